@@ -1,8 +1,30 @@
-import { configDefaults, defineConfig } from 'vitest/config';
+import { dirname, join, relative, resolve } from 'node:path';
+import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
+
+const root = import.meta.dirname;
+
+/**
+ * Tests import sources, and get what the compiler has made of them: the code that users run. Through the transformer of vitest each use of
+ * an import is the call of a getter, and a simulation takes twice as long.
+ */
+const compiledCode: Plugin = {
+  name: 'compiled-code',
+  enforce: 'pre',
+  resolveId(source, importer) {
+    if (importer === undefined || !source.startsWith('.')) return null;
+    const path = relative(root, resolve(dirname(importer), source));
+    const isCompiled = /^(sim|model|scenarios|cli)[\\/].*\.ts$/.test(path);
+    return isCompiled ? join(root, 'dist', path.replace(/ts$/, 'js')) : null;
+  },
+};
 
 /** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. */
 export default defineConfig(({ mode }) => ({
+  plugins: [compiledCode],
   test: {
+    globalSetup: ['test/support/compile.ts'],
+    // Most tests are over before the work of inlining much pays off.
+    execArgv: ['--max-inlined-bytecode-size-cumulative=200'],
     include: ['test/**/*.test.ts'],
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
     setupFiles: ['test/support/propertySeed.ts'],
@@ -14,7 +36,6 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     // No module keeps state between tests, and loading them again for each file takes longer than the tests.
     isolate: false,
-    // Tests of the built package load it as its users do, and not through the transformer of vitest.
     server: { deps: { external: [/\/dist\//] } },
     testTimeout: mode === 'full' ? 300_000 : 60_000,
     hookTimeout: 120_000,

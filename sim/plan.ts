@@ -4,6 +4,7 @@ import { assert } from './assert.ts';
 import { hasFields } from './data/equalValues.ts';
 import type { Fault } from './faults/fault.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
+import { unboxed } from './data/unboxed.ts';
 
 /** When a step happens. All times are integer virtual microseconds. */
 export type Moment =
@@ -34,30 +35,163 @@ export interface PlanStep<Expectation> {
 
 export type Plan<Expectation> = readonly PlanStep<Expectation>[];
 
-/** How far a plan has come. Replaced, never edited. */
-export interface PlanProgress {
-  /** Per step: when it happens next; Infinity while that is unknown or over. */
-  readonly dueUs: readonly number[];
-  /** Per step: how often it still happens. */
-  readonly left: readonly number[];
-  /** Per step: how many fitting observations a `when` has seen. */
-  readonly seen: readonly number[];
+/** What is worked out once for a plan, and shared by the forks of its run. */
+interface Outline {
+  readonly plan: Plan<unknown>;
+  /** The steps that have a time of their own, in the order in which they happen. */
+  readonly timed: readonly number[];
+  /** By kind of observation: the steps that wait for one. */
+  readonly waiting: ReadonlyMap<string, readonly number[]>;
 }
 
-/** @throws AssertionError where a step has a moment that never comes, or falls between two microseconds. */
-export function beginPlan<Expectation>(plan: Plan<Expectation>): PlanProgress {
-  for (const { moment } of plan)
-    assert(isPossible(moment), 'a moment of a plan is made of integers, at least 0, and counts from 1');
-  const dueUs = plan.map(({ moment }, index) => {
-    if (moment.kind === 'at') return moment.us;
-    if (moment.kind === 'every') return moment.times > 0 ? moment.fromUs : Number.POSITIVE_INFINITY;
-    return moment.kind === 'then' && index === 0 ? moment.us : Number.POSITIVE_INFINITY;
-  });
-  return {
-    dueUs,
-    left: plan.map(({ moment }) => (moment.kind === 'every' ? moment.times : 1)),
-    seen: plan.map(() => 0),
-  };
+/** Index: step. */
+interface Counts {
+  /** When it happens next; `NEVER` while that is unknown or over. */
+  readonly dueUs: number[];
+  /** How often it still happens. */
+  readonly left: number[];
+  /** How many fitting observations a `when` has seen. */
+  readonly seen: number[];
+}
+
+const NEVER = -1;
+
+/** How far a plan has come. A step costs the same in a plan of ten steps as in one of a hundred thousand. */
+export class PlanProgress {
+  /** Index of the step that happens next, −1 if none. */
+  next = -1;
+  /** When it does, if there is one. */
+  nextUs = NEVER;
+  private readonly outline: Outline;
+  private counts: Counts;
+  /** Whether a fork has the same `counts`: they are copied before the next change. */
+  private isShared = false;
+  /** How many of the timed steps are over. */
+  private timedOver = 0;
+  /** The other steps that are due. Replaced, never edited. */
+  private armed: readonly number[];
+
+  private constructor(outline: Outline, counts: Counts, armed: readonly number[]) {
+    this.outline = outline;
+    this.counts = counts;
+    this.armed = armed;
+  }
+
+  /** @throws AssertionError where a step has a moment that never comes, or falls between two microseconds. */
+  static begin(plan: Plan<unknown>): PlanProgress {
+    const counts: Counts = { dueUs: [], left: [], seen: [] };
+    const timed: number[] = [];
+    const armed: number[] = [];
+    const waiting = new Map<string, number[]>();
+    for (const [index, { moment }] of plan.entries()) {
+      assert(isPossible(moment), 'a moment of a plan is made of integers, at least 0, and counts from 1');
+      const dueUs = firstDueUs(moment, index);
+      counts.dueUs.push(dueUs);
+      counts.left.push(moment.kind === 'every' ? moment.times : 1);
+      counts.seen.push(0);
+      if (dueUs !== NEVER) (moment.kind === 'at' ? timed : armed).push(index);
+      if (moment.kind !== 'when') continue;
+      if (!waiting.has(moment.observed)) waiting.set(moment.observed, []);
+      waiting.get(moment.observed)?.push(index);
+    }
+    const progress = new PlanProgress({ plan, timed, waiting }, counts, armed);
+    timed.sort((a, b) => progress.compare(a, b));
+    progress.findNext();
+    return progress;
+  }
+
+  fork(): PlanProgress {
+    const fork = new PlanProgress(this.outline, this.counts, this.armed);
+    fork.next = this.next;
+    fork.nextUs = this.nextUs;
+    fork.timedOver = this.timedOver;
+    fork.isShared = true;
+    this.isShared = true;
+    return fork;
+  }
+
+  stepHappened(index: number, nowUs: number): void {
+    const { plan } = this.outline;
+    const { left } = this.ownCounts();
+    const { moment } = plan[index] as PlanStep<unknown>;
+    const leftHere = (left[index] ?? 1) - 1;
+    left[index] = leftHere;
+    this.setDue(index, moment.kind === 'every' && leftHere > 0 ? nowUs + moment.us : NEVER);
+    const following = plan[index + 1]?.moment;
+    if (leftHere === 0 && following?.kind === 'then' && left[index + 1] !== 0)
+      this.setDue(index + 1, nowUs + following.us);
+    this.findNext();
+  }
+
+  /** Some `when` may have been waiting for it. */
+  observe(observation: SeenObservation): void {
+    const { plan, waiting } = this.outline;
+    const steps = waiting.size === 0 ? undefined : waiting.get(observation.kind);
+    if (steps === undefined) return;
+    for (const index of steps) {
+      const { moment } = plan[index] as PlanStep<unknown>;
+      if (moment.kind !== 'when' || this.counts.left[index] === 0 || !fits(moment, observation)) continue;
+      const { seen } = this.ownCounts();
+      seen[index] = (seen[index] ?? 0) + 1;
+      if (seen[index] !== (moment.nth ?? 1)) continue;
+      this.setDue(index, observation.atUs + moment.us);
+      this.findNext();
+    }
+  }
+
+  /** Drops the faults that still wait for an observation, and those that follow them. Expectations are still judged. */
+  dropWaiting(): void {
+    const { left, seen } = this.ownCounts();
+    let isWaiting = false;
+    for (const [index, { moment, action }] of this.outline.plan.entries()) {
+      if (moment.kind !== 'then') isWaiting = moment.kind === 'when';
+      if (!isWaiting || action.do !== 'fault') continue;
+      this.setDue(index, NEVER);
+      left[index] = 0;
+      if (moment.kind === 'when') seen[index] = moment.nth ?? 1;
+    }
+    this.findNext();
+  }
+
+  private ownCounts(): Counts {
+    if (!this.isShared) return this.counts;
+    const { dueUs, left, seen } = this.counts;
+    this.isShared = false;
+    this.counts = { dueUs: dueUs.slice(), left: left.slice(), seen: seen.slice() };
+    return this.counts;
+  }
+
+  private setDue(index: number, us: number): void {
+    this.ownCounts().dueUs[index] = us;
+    const place = this.armed.indexOf(index);
+    if (us === NEVER && place >= 0) this.armed = this.armed.toSpliced(place, 1);
+    if (us !== NEVER && place < 0) this.armed = [...this.armed, index];
+  }
+
+  private findNext(): void {
+    const { timed } = this.outline;
+    const { dueUs } = this.counts;
+    while (this.timedOver < timed.length && dueUs[timed[this.timedOver] as number] === NEVER)
+      this.timedOver++;
+    let next = timed[this.timedOver] ?? -1;
+    for (const index of this.armed) if (next < 0 || this.compare(index, next) < 0) next = index;
+    this.next = next;
+    this.nextUs = next < 0 ? NEVER : unboxed(dueUs[next] as number);
+  }
+
+  /** Of steps that are due at once, the one that waits for fewer events comes first, and of those the first in the plan. */
+  private compare(a: number, b: number): number {
+    const { plan } = this.outline;
+    const { dueUs } = this.counts;
+    return (
+      (dueUs[a] as number) - (dueUs[b] as number) || eventsBefore(plan[a]) - eventsBefore(plan[b]) || a - b
+    );
+  }
+}
+
+function firstDueUs(moment: Moment, index: number): number {
+  if (moment.kind === 'every') return moment.times > 0 ? moment.fromUs : NEVER;
+  return moment.kind === 'at' || (moment.kind === 'then' && index === 0) ? moment.us : NEVER;
 }
 
 function isPossible(moment: Moment): boolean {
@@ -80,102 +214,8 @@ const isCount = (value: number): boolean => Number.isSafeInteger(value) && value
 export const eventsBefore = <Expectation>(step: PlanStep<Expectation> | undefined): number =>
   step?.moment.kind === 'at' ? (step.moment.after ?? 0) : 0;
 
-/**
- * @returns The index of the step that happens next, or −1. Of steps due at once: the one that waits for fewer events, and of those the
- * first in the plan.
- */
-export function nextStep<Expectation>(plan: Plan<Expectation>, { dueUs }: PlanProgress): number {
-  let next = -1;
-  let soonestUs = Number.POSITIVE_INFINITY;
-  for (let index = 0; index < dueUs.length; index++) {
-    const us = dueUs[index] as number;
-    const isSooner = us < soonestUs;
-    const isTie = us === soonestUs && next >= 0;
-    if (isSooner || (isTie && eventsBefore(plan[index]) < eventsBefore(plan[next]))) {
-      soonestUs = us;
-      next = index;
-    }
-  }
-  return next;
-}
-
-/** @returns The progress once step `index` has happened at `nowUs`. */
-export function stepHappened<Expectation>(
-  plan: Plan<Expectation>,
-  progress: PlanProgress,
-  index: number,
-  nowUs: number,
-): PlanProgress {
-  const moment = (plan[index] as PlanStep<Expectation>).moment;
-  const dueUs = [...progress.dueUs];
-  const left = [...progress.left];
-  const leftHere = (left[index] ?? 1) - 1;
-  left[index] = leftHere;
-  dueUs[index] = moment.kind === 'every' && leftHere > 0 ? nowUs + moment.us : Number.POSITIVE_INFINITY;
-  const following = plan[index + 1]?.moment;
-  if (leftHere === 0 && following?.kind === 'then' && left[index + 1] !== 0)
-    dueUs[index + 1] = nowUs + following.us;
-  return { dueUs, left, seen: progress.seen };
-}
-
-/**
- * @param waiting - The steps that wait for observations of this kind.
- * @returns The progress after an observation: some `when` may have been waiting for it.
- */
-export function planObserves<Expectation>(
-  plan: Plan<Expectation>,
-  waiting: readonly number[],
-  progress: PlanProgress,
-  observation: SeenObservation,
-): PlanProgress {
-  let changed = progress;
-  for (const index of waiting) {
-    const { moment } = plan[index] as PlanStep<Expectation>;
-    if (moment.kind !== 'when' || changed.left[index] === 0 || !fits(moment, observation)) continue;
-    const seen = [...changed.seen];
-    const count = (seen[index] ?? 0) + 1;
-    seen[index] = count;
-    const dueUs = [...changed.dueUs];
-    if (count === (moment.nth ?? 1)) dueUs[index] = observation.atUs + moment.us;
-    changed = { dueUs, left: changed.left, seen };
-  }
-  return changed;
-}
-
-/**
- * @returns The progress without the faults that still wait for an observation, and without those that follow them. Expectations are still
- * judged.
- */
-export function withoutWaiting<Expectation>(plan: Plan<Expectation>, progress: PlanProgress): PlanProgress {
-  let isWaiting = false;
-  const isOver = plan.map(({ moment, action }) => {
-    if (moment.kind !== 'then') isWaiting = moment.kind === 'when';
-    return isWaiting && action.do === 'fault';
-  });
-  return {
-    dueUs: progress.dueUs.map((us, index) => (isOver[index] === true ? Number.POSITIVE_INFINITY : us)),
-    left: progress.left.map((times, index) => (isOver[index] === true ? 0 : times)),
-    // Higher than any number that a step waits for.
-    seen: progress.seen.map((times, index) => (isOver[index] === true ? Number.POSITIVE_INFINITY : times)),
-  };
-}
-
 function fits(moment: Extract<Moment, { kind: 'when' }>, observation: SeenObservation): boolean {
   if (moment.observed !== observation.kind) return false;
   if (moment.by !== undefined && moment.by !== observation.process) return false;
   return moment.where === undefined || hasFields(observation.data, moment.where);
-}
-
-/** By kind of observation: the steps that wait for one. The plan can ignore all other kinds. */
-export type Waiting = ReadonlyMap<string, readonly number[]>;
-
-export function waitingIn<Expectation>(plan: Plan<Expectation>): Waiting {
-  const waiting = new Map<string, number[]>();
-  for (const [index, { moment }] of plan.entries()) {
-    if (moment.kind !== 'when') continue;
-    const known = waiting.get(moment.observed);
-    if (known === undefined) waiting.set(moment.observed, [index]);
-    else known.push(index);
-  }
-  return waiting;
 }

@@ -7,19 +7,7 @@ import { type Anchor, AnchoredSteps } from './replay/anchors.ts';
 import { assert } from './assert.ts';
 import type { Fault } from './faults/fault.ts';
 import { Monitors } from './replay/monitors.ts';
-import {
-  beginPlan,
-  eventsBefore,
-  nextStep,
-  type Plan,
-  type PlanProgress,
-  type PlanStep,
-  planObserves,
-  stepHappened,
-  type Waiting,
-  waitingIn,
-  withoutWaiting,
-} from './plan.ts';
+import { eventsBefore, type Plan, PlanProgress, type PlanStep } from './plan.ts';
 import type { Property, PropertyVerdict } from './property.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
 import type { World } from './world.ts';
@@ -62,12 +50,9 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
 export class Run<State, V extends Vocabulary, Expectation> {
   readonly world: World<State, V>;
   private readonly setting: RunSetting<State, V, Expectation>;
-  private readonly waiting: Waiting;
   private readonly monitors: Monitors<State>;
   private readonly anchored: AnchoredSteps | null;
-  private progress: PlanProgress;
-  /** Index of the step that happens next, −1 if none. */
-  private next: number;
+  private readonly progress: PlanProgress;
   /** Events of the current instant so far: with the time, the moment of an intervention. */
   private instantUs = 0;
   private instantEvents = 0;
@@ -81,15 +66,12 @@ export class Run<State, V extends Vocabulary, Expectation> {
     progress: PlanProgress,
     monitors: Monitors<State>,
     anchored: AnchoredSteps | null,
-    waiting: Waiting,
   ) {
     this.world = world;
     this.setting = setting;
     this.progress = progress;
-    this.next = nextStep(setting.plan, progress);
     this.monitors = monitors;
     this.anchored = anchored;
-    this.waiting = waiting;
   }
 
   /** @throws AssertionError if a moment of the plan can never come. */
@@ -102,18 +84,17 @@ export class Run<State, V extends Vocabulary, Expectation> {
     const areNamed = anchors === undefined || world.decisions?.isKept === true;
     assert(areNamed, 'a world in which steps are anchored names its events');
     const anchored = anchors === undefined ? null : new AnchoredSteps(anchors);
-    return new Run(world, setting, beginPlan(plan), monitors, anchored, waitingIn(plan));
+    return new Run(world, setting, PlanProgress.begin(plan), monitors, anchored);
   }
 
   fork(): Run<State, V, Expectation> {
-    const { setting, progress, anchored, waiting } = this;
+    const { setting, progress, anchored } = this;
     const fork = new Run(
       this.world.fork(),
       setting,
-      progress,
+      progress.fork(),
       this.monitors.fork(),
       anchored?.fork() ?? null,
-      waiting,
     );
     fork.instantUs = this.instantUs;
     fork.instantEvents = this.instantEvents;
@@ -145,12 +126,13 @@ export class Run<State, V extends Vocabulary, Expectation> {
   private stepPlanned(untilUs: number): boolean {
     if (this.anchored?.first !== undefined) return this.stepAnchored(this.anchored, untilUs);
     for (;;) {
-      const dueUs = this.next < 0 ? Number.POSITIVE_INFINITY : (this.progress.dueUs[this.next] as number);
-      if (this.stepWorld(Math.min(untilUs, dueUs - 1))) return true;
-      if (this.next < 0 || dueUs > untilUs) return false;
+      const { next, nextUs: dueUs } = this.progress;
+      const isDue = next >= 0 && dueUs <= untilUs;
+      if (this.stepWorld(isDue ? dueUs - 1 : untilUs)) return true;
+      if (!isDue) return false;
       if (this.mustWaitForEvents(dueUs) && this.stepWorld(dueUs)) return true;
       this.world.waitUntil(dueUs);
-      if (this.takeStep(this.next)) return true;
+      if (this.takeStep(next)) return true;
     }
   }
 
@@ -165,10 +147,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
   inject(fault: Fault): void {
     this.world.inject(fault);
     this.anchored?.lookAgain();
-    if (fault.kind === 'settle') {
-      this.progress = withoutWaiting(this.setting.plan, this.progress);
-      this.next = nextStep(this.setting.plan, this.progress);
-    }
+    if (fault.kind === 'settle') this.progress.dropWaiting();
     this.noteEvent();
   }
 
@@ -215,7 +194,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
 
   /** The step wants its place behind some events of the same instant. */
   private mustWaitForEvents(dueUs: number): boolean {
-    return eventsBefore(this.setting.plan[this.next]) > this.eventsAt(dueUs);
+    return eventsBefore(this.setting.plan[this.progress.next]) > this.eventsAt(dueUs);
   }
 
   /** Events of this instant so far: with the time, the place of what is injected now. */
@@ -231,8 +210,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
   private takeStep(index: number): boolean {
     const { world, setting } = this;
     const { action } = setting.plan[index] as PlanStep<Expectation>;
-    this.progress = stepHappened(setting.plan, this.progress, index, world.nowUs);
-    this.next = nextStep(setting.plan, this.progress);
+    this.progress.stepHappened(index, world.nowUs);
     if (action.do === 'fault') {
       this.inject(action.fault);
       return true;
@@ -268,18 +246,9 @@ export class Run<State, V extends Vocabulary, Expectation> {
     const { seen } = world;
     for (let index = 0; index < seen.length; index++) {
       const one = seen[index] as SeenObservation;
-      const waiting = this.waiting.get(one.kind);
-      if (waiting !== undefined) this.notePlan(waiting, one);
+      this.progress.observe(one);
       monitors.note(one, world.states(), world.token, world.eventCount);
     }
-  }
-
-  private notePlan(waiting: readonly number[], seen: SeenObservation): void {
-    const { plan } = this.setting;
-    const progress = planObserves(plan, waiting, this.progress, seen);
-    if (progress === this.progress) return;
-    this.progress = progress;
-    this.next = nextStep(plan, progress);
   }
 
   private checkDeadlines(): void {

@@ -30,6 +30,7 @@ import { permuteOrder } from './kernel/tieOrder.ts';
 import { isOutside } from './outside.ts';
 import type { Trace } from './trace.ts';
 import { dispatch } from './kernel/dispatch.ts';
+import { unboxed } from './data/unboxed.ts';
 
 /** Most events show nothing. Emptying a list and filling it again would allocate room for seventeen each time. */
 const NOTHING_SEEN: readonly SeenObservation[] = [];
@@ -172,7 +173,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     if (untilUs <= this.nowUs) return;
     const next = this.queue.peek();
     assert(next === undefined || next.atUs >= untilUs, 'no wait skips what is still to happen');
-    this.nowUs = untilUs;
+    this.nowUs = unboxed(untilUs);
   }
 
   /** Makes a fault happen now. It is an event like any other. Where a `Run` watches the world, ask that to inject it. */
@@ -280,7 +281,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   /** @returns A tie-breaker that comes before all of the others. Below zero, and yet a small integer where nothing is permuted. @internal */
   takeEarlyOrder(): number {
-    return this.takeOrder() - (this.setting.tieKey === null ? 2_147_483_648 : 4_294_967_296);
+    return unboxed(this.takeOrder() - (this.setting.tieKey === null ? 2_147_483_648 : 4_294_967_296));
   }
 
   /** Counts what happens now and folds it into the digest. @internal */

@@ -7,7 +7,7 @@ interface WritesJson {
 }
 
 export const writesJson = (value: object): value is WritesJson =>
-  'toJSON' in value && typeof value.toJSON === 'function';
+  typeof (value as Partial<WritesJson>).toJSON === 'function';
 
 /** @returns Whether it is a record of fields and nothing else: no `Map`, no `Set`, no instance of a class. */
 export function isPlainRecord(value: object): value is Readonly<Record<string, unknown>> {
@@ -16,5 +16,9 @@ export function isPlainRecord(value: object): value is Readonly<Record<string, u
 }
 
 /** @returns The keys that count: one whose value is undefined is not written. */
-export const presentKeys = (record: Readonly<Record<string, unknown>>): string[] =>
-  Object.keys(record).filter((key) => record[key] !== undefined);
+export function presentKeys(record: Readonly<Record<string, unknown>>): string[] {
+  const keys = Object.keys(record);
+  for (const key in record)
+    if (record[key] === undefined) return keys.filter((one) => record[one] !== undefined);
+  return keys;
+}

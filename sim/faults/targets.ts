@@ -4,6 +4,7 @@ import { assert } from '../assert.ts';
 import type { Fault, FaultKind, Target } from './fault.ts';
 import { drawBelow } from '../randomness/random.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import { unboxed } from '../data/unboxed.ts';
 
 /** The fields of faults that hold targets, or lists of them, in the order in which they are resolved. */
 const FIELDS = [
@@ -39,7 +40,7 @@ export function resolveTargets(world: AnyWorld, fault: Fault): Fault {
 
 /** @returns The process of this number, if there is one. */
 export const knownProcess = (world: AnyWorld, target: Target): ProcessId | null =>
-  typeof target === 'number' && world.processes[target] !== undefined ? target : null;
+  typeof target === 'number' && world.processes[target] !== undefined ? unboxed(target) : null;
 
 const hasWord = (targets: Targets): boolean =>
   typeof targets === 'string' || (typeof targets === 'object' && targets.some(hasWord));

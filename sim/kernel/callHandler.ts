@@ -11,6 +11,7 @@ import { applyEffects } from './effects.ts';
 import { EVENT, type PendingEvent } from './event.ts';
 import { NOTHING_DRAWN, type Process } from './process.ts';
 import type { AnyWorld } from './anyWorld.ts';
+import { unboxed } from '../data/unboxed.ts';
 
 /** Executes an event of the run at `process`, which runs and is writable. */
 export function callHandler(world: AnyWorld, process: Process, event: PendingEvent): void {
@@ -18,7 +19,7 @@ export function callHandler(world: AnyWorld, process: Process, event: PendingEve
   world.countEvent(event);
   const clockUs = readClock(process.clock, world.nowUs);
   input.clockUs = clockUs;
-  input.elapsedUs = clockUs - process.clock.jumpedUs;
+  input.elapsedUs = unboxed(clockUs - process.clock.jumpedUs);
   input.drawn = process.drawn;
   if (process.drawn !== NOTHING_DRAWN) process.drawn = NOTHING_DRAWN;
   outbox.begin(world.network, process.nextTicket);

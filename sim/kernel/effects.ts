@@ -20,12 +20,13 @@ import type { Process } from './process.ts';
 import { drawBelow, drawUint32 } from '../randomness/random.ts';
 import { cancelTimer, setTimer } from './timers.ts';
 import type { AnyWorld } from './anyWorld.ts';
+import { unboxed } from '../data/unboxed.ts';
 
 export function applyEffects(world: AnyWorld, process: Process, outbox: EffectOutbox): void {
   for (let index = 0; index < outbox.count; index++) {
     const kind = outbox.kinds[index] as EffectKind;
-    const first = outbox.firsts[index] as number;
-    const second = outbox.seconds[index] as number;
+    const first = unboxed(outbox.firsts[index] as number);
+    const second = unboxed(outbox.seconds[index] as number);
     const name = outbox.names[index] as string;
     const payload = outbox.payloads[index];
     switch (kind) {

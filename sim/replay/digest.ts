@@ -53,11 +53,16 @@ export class Digest {
   /** Folds the length, then two characters a word. */
   text(value: string): void {
     const { length } = value;
-    this.word(length);
+    let a = foldA(this.laneA, length);
+    let b = foldB(this.laneB, length);
     for (let index = 0; index < length; index += 2) {
       const second = index + 1 < length ? value.charCodeAt(index + 1) : 0;
-      this.word(value.charCodeAt(index) | (second << 16));
+      const word = value.charCodeAt(index) | (second << 16);
+      a = foldA(a, word);
+      b = foldB(b, word);
     }
+    this.laneA = a;
+    this.laneB = b;
   }
 
   /**

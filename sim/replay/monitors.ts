@@ -22,8 +22,8 @@ interface Watchers {
   /** Indices of what is known, and of properties. */
   readonly knowledge: readonly number[];
   readonly properties: readonly number[];
-  /** Whether one of them is an `eventually`, so that a deadline may have moved. */
-  readonly areTimed: boolean;
+  /** Places in `Watched.timed` of those whose deadline may have moved. */
+  readonly timed: readonly number[];
 }
 
 /** What does not change while a run advances, shared by its forks. */
@@ -41,16 +41,18 @@ export class Monitors<State> {
   private readonly watched: Watched<State>;
   private readonly monitors: Monitor[];
   private readonly learnt: Learnt[];
+  /** Of the `eventually` properties, in the order of `Watched.timed`. */
+  private readonly deadlinesUs: number[];
   /** The earliest deadline of an `eventually` property. */
-  deadlineUs: number;
+  deadlineUs = Number.POSITIVE_INFINITY;
   /** How many properties that must hold are broken. */
   breachCount = 0;
 
-  private constructor(watched: Watched<State>, monitors: Monitor[], learnt: Learnt[], deadlineUs: number) {
+  private constructor(watched: Watched<State>, monitors: Monitor[], learnt: Learnt[], deadlinesUs: number[]) {
     this.watched = watched;
     this.monitors = monitors;
     this.learnt = learnt;
-    this.deadlineUs = deadlineUs;
+    this.deadlinesUs = deadlinesUs;
   }
 
   static begin<State>(properties: readonly Property<State>[], owner: object): Monitors<State> {
@@ -59,14 +61,20 @@ export class Monitors<State> {
       watched,
       properties.map((property) => ({ owner, ghost: property.init(), found: null })),
       watched.knowledge.map((knowledge) => ({ owner, known: knowledge.init() })),
-      Number.POSITIVE_INFINITY,
+      watched.timed.map(() => Number.POSITIVE_INFINITY),
     );
-    begun.updateDeadline(); // Something may be owed before anything is observed.
+    begun.updateDeadlines([...watched.timed.keys()]); // Something may be owed before anything is observed.
     return begun;
   }
 
   fork(): Monitors<State> {
-    const fork = new Monitors(this.watched, this.monitors.slice(), this.learnt.slice(), this.deadlineUs);
+    const fork = new Monitors(
+      this.watched,
+      this.monitors.slice(),
+      this.learnt.slice(),
+      this.deadlinesUs.slice(),
+    );
+    fork.deadlineUs = this.deadlineUs;
     fork.breachCount = this.breachCount;
     return fork;
   }
@@ -83,11 +91,12 @@ export class Monitors<State> {
     for (let n = 0; n < knowledge.length; n++) this.learn(knowledge[n] as number, seen, states, owner);
     for (let n = 0; n < properties.length; n++)
       this.observe(properties[n] as number, seen, states, owner, event);
-    if (watchers.areTimed) this.updateDeadline();
+    if (watchers.timed.length > 0) this.updateDeadlines(watchers.timed);
   }
 
   /** What an `eventually` property owed by now and did not get is a breach. */
   checkDeadlines(nowUs: number, event: number): void {
+    if (nowUs <= this.deadlineUs) return;
     const { properties, timed } = this.watched;
     for (const index of timed) {
       const { owner, ghost, found } = this.monitors[index] as Monitor;
@@ -98,7 +107,7 @@ export class Monitors<State> {
       this.monitors[index] = { owner, ghost, found: { finding, event, atUs: deadlineUs } };
       this.breachCount++;
     }
-    this.updateDeadline();
+    this.updateDeadlines([...timed.keys()]);
   }
 
   verdicts(): readonly PropertyVerdict[] {
@@ -147,47 +156,57 @@ export class Monitors<State> {
     if (!isOwn || found !== null) this.monitors[index] = { owner, ghost, found };
   }
 
-  private updateDeadline(): void {
-    const { properties, timed } = this.watched;
-    this.deadlineUs = Number.POSITIVE_INFINITY;
-    for (let n = 0; n < timed.length; n++) {
-      const index = timed[n] as number;
+  private updateDeadlines(places: readonly number[]): void {
+    const { deadlinesUs, watched } = this;
+    for (let n = 0; n < places.length; n++) {
+      const place = places[n] as number;
+      const index = watched.timed[place] as number;
       const { ghost, found } = this.monitors[index] as Monitor;
-      if (found !== null) continue;
-      this.deadlineUs = Math.min(this.deadlineUs, (properties[index] as Property<State>).deadlineUs(ghost));
+      const property = watched.properties[index] as Property<State>;
+      deadlinesUs[place] = found === null ? property.deadlineUs(ghost) : Number.POSITIVE_INFINITY;
     }
+    let earliestUs = Number.POSITIVE_INFINITY;
+    for (let n = 0; n < deadlinesUs.length; n++) earliestUs = Math.min(earliestUs, deadlinesUs[n] as number);
+    this.deadlineUs = earliestUs;
   }
 }
 
-/** By list, once: runs by the thousand share one, and working it out takes a fifth of a short run. */
+/** By the last property of a list. Thousands of runs have equal lists, and working one out takes a fifth of a short run. */
 const known = new WeakMap<object, unknown>();
 
 function watchedBy<State>(properties: readonly Property<State>[]): Watched<State> {
-  const watched = (known.get(properties) as Watched<State> | undefined) ?? lookThrough(properties);
-  known.set(properties, watched);
+  const last = properties.at(-1) ?? properties;
+  const before = known.get(last) as Watched<State> | undefined;
+  const isSame =
+    before?.properties.length === properties.length &&
+    before.properties.every((property, index) => property === properties[index]);
+  if (isSame) return before;
+  const watched = lookThrough([...properties]);
+  known.set(last, watched);
   return watched;
 }
 
 function lookThrough<State>(properties: readonly Property<State>[]): Watched<State> {
   const knowledge = [...new Set(properties.flatMap(({ knows }) => (knows === null ? [] : [knows])))];
   const kinds = new Set([...properties, ...knowledge].flatMap(({ watches }) => watches));
+  const timed = indicesWhere(properties, ({ mood }) => mood === 'eventually');
   const byKind = new Map<string, Watchers>();
   for (const kind of kinds) {
     const watching = indicesWhere(properties, ({ watches }) => watches.includes(kind));
     byKind.set(kind, {
       knowledge: indicesWhere(knowledge, ({ watches }) => watches.includes(kind)),
       properties: watching,
-      areTimed: watching.some((index) => properties[index]?.mood === 'eventually'),
+      timed: indicesWhere(timed, (index) => watching.includes(index)),
     });
   }
   return {
     properties,
     knowledge,
     knows: properties.map(({ knows }) => (knows === null ? -1 : knowledge.indexOf(knows))),
-    timed: indicesWhere(properties, ({ mood }) => mood === 'eventually'),
+    timed,
     byKind,
   };
 }
 
 const indicesWhere = <T>(list: readonly T[], fits: (element: T) => boolean): readonly number[] =>
-  list.flatMap((element, index) => (fits(element) ? [index] : []));
+  [...list.keys()].filter((index) => fits(list[index] as T));

@@ -6,6 +6,7 @@ import { foundInstead } from './foundInstead.ts';
 import { requireKnownEvents } from './ownProperty.ts';
 import { type RunResult, resultOf } from './runResult.ts';
 import { recorders, type RunParts, runWith, type ZabRun } from './runWith.ts';
+import { chronicleProperty } from './chronicle.ts';
 
 export interface RunOptions {
   /** Keeps the rows of the run. */
@@ -16,18 +17,15 @@ export interface RunOptions {
   readonly properties?: readonly Property<ZabProcess>[];
 }
 
-/** One list for all runs: the kernel looks through a list once. */
-const builtIn: readonly Property<ZabProcess>[] = [...properties, ...recorders];
-
 /** Virtual time between two calls of `onProgress`. */
 const PROGRESS_US = 1_000_000;
 
 /** @returns The run at time 0: nothing has happened yet. */
 export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunParts = {}): ZabRun {
-  const { properties: own = [], isUnchecked = false } = parts;
-  const ours = isUnchecked ? recorders : builtIn;
+  const { properties: own = [], isUnchecked = false, skipsOutages = false } = parts;
+  const recording = skipsOutages ? [chronicleProperty] : recorders;
   requireKnownEvents(own);
-  return runWith(own.length === 0 ? ours : [...ours, ...own], scenario, parts, foundInstead);
+  return runWith([...(isUnchecked ? [] : properties), ...recording, ...own], scenario, parts, foundInstead);
 }
 
 /** Runs a story from its beginning to its end. */

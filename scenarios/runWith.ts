@@ -35,6 +35,8 @@ export interface RunParts {
   readonly properties?: readonly Property<ZabProcess>[];
   /** Leaves out the built-in properties, which take a third of the time; outages are still recorded. */
   readonly isUnchecked?: boolean;
+  /** Records no outages, which take a twentieth of the time. */
+  readonly skipsOutages?: boolean;
 }
 
 /** What every run keeps for its result. */
@@ -48,7 +50,7 @@ export const recorders: readonly Property<ZabProcess>[] = [chronicleProperty, ou
 export function runWith(
   properties: readonly Property<ZabProcess>[],
   { run }: Pick<ResolvedScenario, 'run'>,
-  parts: Omit<RunParts, 'properties' | 'isUnchecked'> = {},
+  parts: Omit<RunParts, 'properties' | 'isUnchecked' | 'skipsOutages'> = {},
   explain: typeof foundInstead | null = null,
 ): ZabRun {
   const { anchors } = parts;

@@ -11,7 +11,7 @@ import { askAll, CLIENTS, connectedClients, scenario, SERVERS } from '../workloa
 
 /** Requests of a client under way at once. */
 const EACH = 10;
-const TIMES = 20;
+const TIMES = 100;
 const ROUNDS = 5;
 
 function askOften(run: ZabRun): void {
@@ -33,20 +33,19 @@ class ClientRows extends Trace {
 }
 
 export function clients(): readonly Row[] {
-  const connected = connectedClients();
   const rates = measureInTurns(
     {
       properties: {
         count: CLIENTS * EACH * TIMES,
         prepare: () => {
-          const run = connected.fork();
+          const run = connectedClients();
           return () => askOften(run);
         },
       },
       history: {
         count: CLIENTS * EACH * TIMES,
         prepare: () => {
-          const run = connected.fork();
+          const run = connectedClients();
           return () => {
             const recorder = new ClientRows();
             run.world.trace = recorder;

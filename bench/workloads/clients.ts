@@ -55,7 +55,7 @@ export function askAll(run: ZabRun, each: number): void {
 const WRITE_EVERY = 10;
 
 function requestOf(number: number): ServiceRequest {
-  const path = `/${(number * 7) % ZNODES}`;
+  const path = `/${(number * 7 + Math.floor(number / WRITE_EVERY)) % ZNODES}`;
   return number % WRITE_EVERY === 0
     ? { type: 'setData', path, data: String(number), version: -1 }
     : { type: 'getData', path, watch: false };

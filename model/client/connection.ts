@@ -5,6 +5,7 @@ import { operationClass } from '../processors/operationClass.ts';
 import type { ClientConnection, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { withoutWatcher } from '../watches/watches.ts';
+import { setService } from '../sessions/serviceState.ts';
 
 export function onClientAccepted(self: Server, connection: ConnectionId, client: number): void {
   self.clients = [...self.clients, { connection, client, session: null, holder: null }];
@@ -33,7 +34,7 @@ export function dropClient(self: Server, { connection, holder }: ClientConnectio
   self.clients = self.clients.filter((other) => other.connection !== connection);
   if (holder === null) return;
   const { service } = self;
-  self.service = { ...service, watches: withoutWatcher(service.watches, String(connection)) };
+  setService(self, { watches: withoutWatcher(service.watches, String(connection)) });
 }
 
 /** @returns The id of a new session: the server's id, its clock when it started, and a count. */

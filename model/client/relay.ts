@@ -63,7 +63,7 @@ export function onRelayCommand(
 
 function ask(line: Line, connection: ConnectionId, message: Asked, out: ZabOutbox): Line {
   out.send(connection, message);
-  return { ...line, unanswered: line.unanswered.push(message.request) };
+  return withUnanswered(line, line.unanswered.push(message.request));
 }
 
 /** A server reads no requests while it opens a session. Source: `NIOServerCnxn.disableRecv`. */
@@ -92,9 +92,7 @@ export function onRelayInput(relay: Relay, input: RelayInput, out: ZabOutbox): R
       out.observe({ kind: 'relayed', socket, server, request, message });
       if (message.type === 'sessionOpened' && message.session !== null)
         return withLine(relay, connection, askEarly(line, connection, out));
-      return request === null
-        ? relay
-        : withLine(relay, connection, { ...line, unanswered: unanswered.rest() });
+      return request === null ? relay : withLine(relay, connection, withUnanswered(line, unanswered.rest()));
     }
     case 'refused':
     case 'closed':
@@ -109,9 +107,17 @@ function lineOf({ lines }: Relay, connection: ConnectionId): Line {
   return line;
 }
 
+const withUnanswered = ({ socket, server, opening, early }: Line, unanswered: Backlog<Request>): Line => ({
+  socket,
+  server,
+  opening,
+  early,
+  unanswered,
+});
+
 const withLine = ({ connections, lines }: Relay, connection: ConnectionId, line: Line): Relay => ({
   connections,
-  lines: lines.set(String(connection), line),
+  lines: lines.replace(String(connection), line),
 });
 
 const withoutLine = ({ connections, lines }: Relay, connection: ConnectionId, socket: number): Relay => ({

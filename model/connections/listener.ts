@@ -24,9 +24,9 @@ export const isAccepted = (self: Server, connection: ConnectionId): boolean =>
 
 /** Data for a connection that is not handled yet stays in its socket. */
 export function onUnread(self: Server, connection: ConnectionId, message: ZabMessage, out: ZabOutbox): void {
-  self.accepted = self.accepted.map((accepted) =>
-    accepted.connection === connection ? { ...accepted, unread: [...accepted.unread, message] } : accepted,
-  );
+  const index = self.accepted.findIndex((accepted) => accepted.connection === connection);
+  const { peer, unread, isClosed } = self.accepted[index] as AcceptedConnection;
+  self.accepted = self.accepted.with(index, { connection, peer, unread: [...unread, message], isClosed });
   if (self.accepted[0]?.connection === connection) handleAccepted(self, out);
 }
 

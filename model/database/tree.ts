@@ -102,7 +102,7 @@ function withTransaction(tree: Tree, record: LogRecord, losesChildren = false): 
       const before = nodes.get(txn.path);
       if (before !== undefined) hash = toggled(hash, txn.path, before.value, before.mzxid);
       hash = toggled(hash, txn.path, txn.value, zxid);
-      nodes = nodes.set(txn.path, { value: txn.value, mzxid: zxid });
+      nodes = nodes.replace(txn.path, { value: txn.value, mzxid: zxid });
       break;
     }
     case 'service': {

@@ -20,6 +20,7 @@ import { onEpochAccepted, onLeaderInfo } from './followLeader.ts';
 import type { Broadcasting, LearnerRole, LearnerStage } from './learnerRole.ts';
 import { LEADER_READ, learnerRole, observeBad, setBroadcasting, setLearner } from './learnerState.ts';
 import { loseLeader } from './loseLeader.ts';
+import { setService } from '../sessions/serviceState.ts';
 
 export function onLeaderPacket(self: Server, role: LearnerRole, message: ZabMessage, out: ZabOutbox): void {
   const { ticket, unread, stage } = role;
@@ -212,7 +213,7 @@ function onSteadyPacket(self: Server, role: LearnerRole, packet: QuorumPacket, o
 function answerToPing(self: Server, ping: PacketOf<'ping'>): PacketOf<'ping'> {
   const { touched } = self.service;
   if (touched.size === 0) return ping;
-  self.service = { ...self.service, touched: SharedMap.empty() };
+  setService(self, { touched: SharedMap.empty() });
   return { type: 'ping', zxid: ping.zxid, touched: [...touched] };
 }
 

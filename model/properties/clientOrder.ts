@@ -1,56 +1,43 @@
 /** In which order a client sees what happens. */
-import { type ProcessId, property, type SeenObservation } from '../../sim/index.ts';
+import { type ProcessId, property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
 
 type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
 
-/** The last answer that a client got. */
 interface LastAnswer {
-  readonly client: ProcessId;
   readonly zxid: Zxid;
   readonly row: number;
 }
 
-interface Ghost {
-  answers: readonly LastAnswer[];
-}
+/** The last answer that each client got. Index: process. Edited in place, and copied with its ghost. */
+export type LastAnswers = (LastAnswer | undefined)[];
 
-const lastOf = ({ answers }: Ghost, client: ProcessId): LastAnswer | undefined =>
-  answers.find((answer) => answer.client === client);
-
-function forget(ghost: Ghost, client: ProcessId): void {
-  ghost.answers = ghost.answers.filter((answer) => answer.client !== client);
-}
-
-/** Answers to `auth` have no zxid. */
-function note(ghost: Ghost, { process: client, data, row }: SeenObservation): void {
-  const { zxid } = (data as Of<'requestAnswered'>).reply;
-  if (zxid <= 0) return;
-  forget(ghost, client);
-  ghost.answers = [...ghost.answers, { client, zxid, row }];
+export function setLastAnswer(answers: LastAnswers, client: ProcessId, last: LastAnswer | undefined): void {
+  while (answers.length <= client) answers.push(undefined);
+  answers[client] = last;
 }
 
 /** Source: `ZooKeeperServer.processConnectRequest` refuses a client that has seen a higher zxid. */
-export const noOlderState = property<Ghost, ZabProcess>({
+export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProcess>({
   name: 'no client sees an older state',
   mood: 'always',
   watches: ['requestAnswered', 'sessionChanged'],
   init: () => ({ answers: [] }),
-  copy: ({ answers }) => ({ answers }),
-  observe(ghost, seen) {
-    const { kind, process, data, row } = seen;
+  copy: ({ answers }) => ({ answers: answers.slice() }),
+  observe({ answers }, { kind, process, data, row }) {
     if (kind === 'sessionChanged') {
       const { state } = data as Of<'sessionChanged'>;
       // What one session has seen does not bind the next.
-      if (state === 'expired' || state === 'closed') forget(ghost, process);
+      if (state === 'expired' || state === 'closed') setLastAnswer(answers, process, undefined);
       return null;
     }
-    const last = lastOf(ghost, process);
+    const last = answers[process];
     const { zxid } = (data as Of<'requestAnswered'>).reply;
-    if (last === undefined || zxid <= 0 || zxid >= last.zxid) {
-      note(ghost, seen);
+    if (zxid <= 0) return null; // Answers to `auth` have none.
+    if (last === undefined || zxid >= last.zxid) {
+      setLastAnswer(answers, process, { zxid, row });
       return null;
     }
     return { rows: [last.row, row], values: { client: process, before: last.zxid, zxid } };

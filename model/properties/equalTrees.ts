@@ -1,6 +1,7 @@
 import { property, SharedMap } from '../../sim/index.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { ZabProcess } from '../server.ts';
+import { zxidAsPair } from '../zxid.ts';
 
 interface Ghost {
   /** What the first server to apply each transaction came to, with the row that says so; by zxid. */
@@ -18,8 +19,9 @@ export const equalTrees = property<Ghost, ZabProcess>({
   copy: ({ trees }) => ({ trees }),
   observe(ghost, { data, process, row }) {
     const { zxid, hash } = data as Changed;
-    const first = ghost.trees.get(String(zxid));
-    if (first === undefined) ghost.trees = ghost.trees.set(String(zxid), { hash, row });
+    const key = zxidAsPair(zxid);
+    const first = ghost.trees.get(key);
+    if (first === undefined) ghost.trees = ghost.trees.set(key, { hash, row });
     if (first === undefined || first.hash === hash) return null;
     return { rows: [first.row, row], values: { server: process, zxid } };
   },

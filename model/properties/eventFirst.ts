@@ -3,7 +3,7 @@ import { type ProcessId, property, type SeenObservation } from '../../sim/index.
 import type { ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { WatchEvent } from '../watches/watches.ts';
-import type { Zxid } from '../zxid.ts';
+import { type LastAnswers, setLastAnswer } from './clientOrder.ts';
 
 type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
 
@@ -11,8 +11,8 @@ type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, {
 interface Found {
   readonly about: 'data' | 'children';
   readonly path: string;
-  /** Another text after each change that a watch reports. */
-  readonly state: string;
+  /** Another value after each change that a watch reports. */
+  readonly state: string | number;
 }
 
 /** A one-shot watch that has not fired, and what its client saw when it set the watch. */
@@ -21,14 +21,8 @@ interface Watched extends Found {
   readonly row: number;
 }
 
-interface LastAnswer {
-  readonly client: ProcessId;
-  readonly zxid: Zxid;
-  readonly row: number;
-}
-
 interface Ghost {
-  answers: readonly LastAnswer[];
+  readonly answers: LastAnswers;
   watched: readonly Watched[];
 }
 
@@ -39,17 +33,19 @@ function foundIn({ request, reply }: Of<'requestAnswered'>): Found | null {
   switch (request.type) {
     case 'getData':
     case 'exists': {
-      const named = { about: 'data', path: request.path } as const;
-      if (error === 'NONODE') return { ...named, state: ABSENT };
+      const { path } = request;
+      if (error === 'NONODE') return { about: 'data', path, state: ABSENT };
       return body?.type === 'data' || body?.type === 'stat'
-        ? { ...named, state: String(body.stat.mzxid) }
+        ? { about: 'data', path, state: body.stat.mzxid }
         : null;
     }
     case 'getChildren':
     case 'getChildren2': {
-      const named = { about: 'children', path: request.path } as const;
-      if (error === 'NONODE') return { ...named, state: ABSENT };
-      return body?.type === 'children' ? { ...named, state: `/${body.children.join('/')}` } : null;
+      const { path } = request;
+      if (error === 'NONODE') return { about: 'children', path, state: ABSENT };
+      return body?.type === 'children'
+        ? { about: 'children', path, state: `/${body.children.join('/')}` }
+        : null;
     }
     default:
       return null;
@@ -71,8 +67,7 @@ const endedBy: Readonly<Record<WatchEvent['type'], readonly Found['about'][]>> =
 function onAnswered(ghost: Ghost, { process: client, data, row }: SeenObservation): Watched | undefined {
   const answered = data as Of<'requestAnswered'>;
   const { zxid } = answered.reply;
-  if (zxid > 0)
-    ghost.answers = [...ghost.answers.filter((answer) => answer.client !== client), { client, zxid, row }];
+  if (zxid > 0) setLastAnswer(ghost.answers, client, { zxid, row });
   const found = foundIn(answered);
   if (found === null) return undefined;
   const { about, path, state } = found;
@@ -93,12 +88,12 @@ export const eventFirst = property<Ghost, ZabProcess>({
   mood: 'always',
   watches: ['requestAnswered', 'watchFired', 'sessionChanged'],
   init: () => ({ answers: [], watched: [] }),
-  copy: ({ answers, watched }) => ({ answers, watched }),
+  copy: ({ answers, watched }) => ({ answers: answers.slice(), watched }),
   observe(ghost, seen) {
     const { kind, process: client, data, row } = seen;
     if (kind === 'sessionChanged') {
       const { state } = data as Of<'sessionChanged'>;
-      ghost.answers = ghost.answers.filter((answer) => answer.client !== client);
+      setLastAnswer(ghost.answers, client, undefined);
       if (state === 'expired' || state === 'closed')
         ghost.watched = ghost.watched.filter((watch) => watch.client !== client);
       return null;
@@ -111,7 +106,7 @@ export const eventFirst = property<Ghost, ZabProcess>({
     ghost.watched = ghost.watched.filter(
       (watch) => watch.client !== client || watch.path !== path || !endedBy[type].includes(watch.about),
     );
-    const last = ghost.answers.find((answer) => answer.client === client);
+    const last = ghost.answers[client];
     if (last === undefined || zxid <= 0 || zxid > last.zxid) return null;
     return { rows: [last.row, row], values: { client, answered: last.zxid, zxid } };
   },

@@ -39,8 +39,9 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
       if (fault.kind === 'settle') noteSettled(tail, fault.processes, states);
     }
     tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
-    tail.calm = calmServers(tail, states);
-    tail.boundUs = boundUs(tail.calm ?? [], states);
+    const calm = calmServers(tail, states);
+    tail.calm = calm === null ? null : calm.map(({ id }) => id);
+    tail.boundUs = (calm ?? []).reduce((us, { config }) => Math.max(us, recoveryBoundMs(config) * 1_000), 0);
   },
 };
 
@@ -93,54 +94,57 @@ function noteSettled(ghost: QuietTail, settled: readonly Target[], states: Proce
   ghost.sinceUs = states.underWayUntilUs();
 }
 
-function calmServers(
-  { slow, held }: QuietTail,
-  states: ProcessStates<ZabProcess>,
-): readonly ProcessId[] | null {
-  const running = states.ids.filter((id) => asServer(states.stateOf(id)) !== null && !states.isPaused(id));
-  const isSlow = (id: ProcessId): boolean => slow.includes(id) || held.some(({ ends }) => ends.includes(id));
-  for (const first of running) {
-    const group = reachable(first, running, states);
-    if (group[0] !== first || group.some(isSlow)) continue;
-    const isComplete = group.every((a) =>
-      group.every((b) => a === b || (areNear(a, b, states) && areNear(b, a, states))),
-    );
-    if (isComplete && hasQuorum(group, states)) return group;
+type Group = readonly Readonly<Server>[];
+
+function calmServers({ slow, held }: QuietTail, states: ProcessStates<ZabProcess>): Group | null {
+  const left: Readonly<Server>[] = [];
+  for (const id of states.ids) {
+    const server = asServer(states.stateOf(id));
+    if (server !== null && !states.isPaused(id)) left.push(server);
+  }
+  const isSlow = ({ id }: Readonly<Server>): boolean =>
+    slow.includes(id) || held.some(({ ends }) => ends.includes(id));
+  while (left.length > 0) {
+    const group = takeReachable(left, states);
+    if (!group.some(isSlow) && hasQuorum(group) && areAllNear(group, states)) return group;
   }
   return null;
 }
 
-const areNear = (from: ProcessId, to: ProcessId, states: ProcessStates<ZabProcess>): boolean =>
-  states.isLinked(from, to) && !areFar(from, to, states) && hasAddress(from, to, states);
-
 /** A server whose `zoo.cfg` has a wrong address for another is as good as cut off from it. */
-function hasAddress(from: ProcessId, to: ProcessId, states: ProcessStates<ZabProcess>): boolean {
-  const config = asServer(states.stateOf(from))?.config;
-  return config === undefined || ![...config.misaddressed, ...config.wrongQuorumPorts].includes(to);
+function areAllNear(group: Group, states: ProcessStates<ZabProcess>): boolean {
+  for (const { id: from, config } of group)
+    for (const { id: to } of group) {
+      if (from === to) continue;
+      if (!states.isLinked(from, to) || areFar(from, to, states)) return false;
+      if (config.misaddressed.includes(to) || config.wrongQuorumPorts.includes(to)) return false;
+    }
+  return true;
 }
 
-/** @returns The servers that can be reached from one server, over others too, in whatever direction; in the order of their sids. */
-function reachable(
-  first: ProcessId,
-  running: readonly ProcessId[],
-  states: ProcessStates<ZabProcess>,
-): readonly ProcessId[] {
-  const group = [first];
-  for (const member of group) {
-    for (const id of running) {
-      if (group.includes(id)) continue;
-      if (states.isLinked(member, id) || states.isLinked(id, member)) group.push(id);
+/**
+ * Removes the first server from the list, and all that can be reached from it, over others too, in whatever direction.
+ *
+ * @returns These, in the order of their sids.
+ */
+function takeReachable(left: Readonly<Server>[], states: ProcessStates<ZabProcess>): Group {
+  const group = left.splice(0, 1);
+  for (const { id } of group) {
+    let kept = 0;
+    for (const other of left) {
+      if (states.isLinked(id, other.id) || states.isLinked(other.id, id)) group.push(other);
+      else left[kept++] = other;
     }
+    if (kept < left.length) left.length = kept;
   }
-  return group.sort((a, b) => a - b);
+  return group.sort((a, b) => a.id - b.id);
 }
 
 /**
  * Each of them must have a quorum, by the list in its own `zoo.cfg`. A server that does not trust its empty database has no vote that
  * counts.
  */
-function hasQuorum(group: readonly ProcessId[], states: ProcessStates<ZabProcess>): boolean {
-  const servers = group.flatMap((id) => asServer(states.stateOf(id)) ?? []);
+function hasQuorum(servers: Group): boolean {
   const trusted = servers.filter(({ isUntrusted }) => !isUntrusted).map(({ id }) => id);
   return servers.every(({ config }) => containsQuorum(config.quorum, trusted));
 }
@@ -171,11 +175,6 @@ export function recoveryBoundMs(
   const pollsMs = 3 * config.maxNotificationInterval;
   const onceMs = waitsMs + cnxTimeout + syncLimit * tickTime;
   return startupMs + pollsMs + 2 * onceMs;
-}
-
-function boundUs(calm: readonly ProcessId[], states: ProcessStates<ZabProcess>): number {
-  const configs = calm.flatMap((id) => asServer(states.stateOf(id))?.config ?? []);
-  return Math.max(0, ...configs.map(recoveryBoundMs)) * 1_000;
 }
 
 /** @returns The established leader among the calm servers, with a quorum of them up to date; or null. */

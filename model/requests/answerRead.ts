@@ -117,8 +117,8 @@ class Answering {
     }
   }
 
-  private plain(given: Answer, watches = this.watches): ReadAnswer {
-    return { ...given, watches, events: [] };
+  private plain({ reply, closes }: Answer, watches = this.watches): ReadAnswer {
+    return { reply, closes, watches, events: [] };
   }
 
   /** @param wanted - Permissions of which one is enough. */

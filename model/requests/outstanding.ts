@@ -39,7 +39,7 @@ export const nothingOutstanding: Outstanding = { records: Backlog.empty(), byPat
 
 export const withRecord = ({ records, byPath }: Outstanding, record: ChangeRecord): Outstanding => ({
   records: records.push(record),
-  byPath: byPath.set(record.path, record),
+  byPath: byPath.replace(record.path, record),
 });
 
 /** @returns What is left once a transaction is applied. */

@@ -158,6 +158,8 @@ export interface ServiceSettings {
   readonly frameBytesMax: number;
 }
 
+export const FRAME_BYTES_MAX = 1_048_575;
+
 export const defaultSettings = (release: Release): ServiceSettings => ({
   rules: serviceRulesOf(release),
   extendedTypes: false,
@@ -166,5 +168,5 @@ export const defaultSettings = (release: Release): ServiceSettings => ({
   superDigest: null,
   reconfigEnabled: false,
   membership: null,
-  frameBytesMax: 1_048_575,
+  frameBytesMax: FRAME_BYTES_MAX,
 });

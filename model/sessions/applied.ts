@@ -3,7 +3,7 @@
  *
  * Source: `FinalRequestProcessor.processRequest`, `applyRequest`; `ZooKeeperServer.processTxnInSessionTracker`.
  */
-import { dropClient } from '../client/connection.ts';
+import { dropClient, findClient } from '../client/connection.ts';
 import type { LogRecord, ServiceTxn } from '../database/record.ts';
 import { znodesOf } from '../database/tree.ts';
 import type { Request, ServiceOperation } from '../message.ts';
@@ -18,8 +18,9 @@ import { fire } from '../watches/watches.ts';
 import { closeLocally } from './localSessions.ts';
 import { finishOpening, sendAnswer } from './port.ts';
 import { hexOf } from '../tree/hashWords.ts';
-import { settingsOf } from './serviceState.ts';
+import { setService, settingsOf } from './serviceState.ts';
 import { forget } from './sessionTracker.ts';
+import { draftOf } from '../tree/dataTree.ts';
 
 /** Clients hear of a change before any of them can read it, and before its author has the answer. */
 export function onServiceApplied(self: Server, record: LogRecord, txn: ServiceTxn, out: ZabOutbox): void {
@@ -33,7 +34,7 @@ export function onServiceApplied(self: Server, record: LogRecord, txn: ServiceTx
   const { hash } = application.tree;
   out.observe({ kind: 'treeChanged', zxid: record.zxid, session: txn.session, hash: hexOf(hash) });
   const outstanding = withoutApplied(service.outstanding, record.zxid);
-  self.service = { ...service, watches, outstanding };
+  setService(self, { watches, outstanding });
   for (const { connection, event } of deliveries) out.send(Number(connection), { type: 'watchEvent', event });
   noteSession(self, record, txn, out);
 }
@@ -41,14 +42,13 @@ export function onServiceApplied(self: Server, record: LogRecord, txn: ServiceTx
 function noteSession(self: Server, { cxid }: LogRecord, { session, body }: ServiceTxn, out: ZabOutbox): void {
   const { service, role } = self;
   if (body.type === 'createSession' && (role.kind === 'following' || role.kind === 'observing'))
-    self.service = { ...service, touched: service.touched.set(session, body.timeoutMs) };
+    setService(self, { touched: service.touched.set(session, body.timeoutMs) });
   if (body.type !== 'closeSession') return;
   const { tracker, touched } = service;
-  self.service = {
-    ...service,
+  setService(self, {
     tracker: tracker === null ? null : forget(tracker, session),
     touched: touched.delete(session),
-  };
+  });
   // It has expired: a client that still holds it here is disconnected.
   const client = self.clients.find((other) => other.session === session);
   if (client !== undefined && cxid === 0) dropClient(self, client, out);
@@ -61,7 +61,7 @@ export function answerService(
   operation: ServiceOperation,
   out: ZabOutbox,
 ): void {
-  const client = self.clients.find(({ connection }) => connection === operation.connection);
+  const client = findClient(self, operation.connection);
   if (client?.session !== session) return;
   if (operation.request.type === 'createSession') return finishOpening(self, client.connection, 'open', out);
   sendAnswer(self, client, cxid, answerOf(self, client, operation, out), out);
@@ -92,8 +92,8 @@ function answerOf(
   const settings = settingsOf(self);
   const own = znodesOf(self.database.tree);
   const znodes = readsMembership(request) ? withMembership(own, settings.membership) : own;
-  const given = answerRead({ ...znodes, lastZxid: zxid }, self.service.watches, reader, request, settings);
-  self.service = { ...self.service, watches: given.watches };
+  const given = answerRead(draftOf(znodes, zxid), self.service.watches, reader, request, settings);
+  if (given.watches !== self.service.watches) setService(self, { watches: given.watches });
   for (const event of given.events) out.send(client.connection, { type: 'watchEvent', event });
   return given;
 }

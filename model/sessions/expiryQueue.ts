@@ -38,9 +38,10 @@ export function postpone(
   if (queue.expiries.get(session) === expiryMs) return queue;
   const { expiries, buckets } = withoutSession(queue, session);
   return {
-    ...queue,
+    tickMs: queue.tickMs,
     expiries: expiries.set(session, expiryMs),
     buckets: addToGroup(buckets, String(expiryMs), session, true),
+    nextMs: queue.nextMs,
   };
 }
 
@@ -49,9 +50,10 @@ export function withoutSession(queue: ExpiryQueue, session: SessionId): ExpiryQu
   const expiryMs = expiries.get(session);
   if (expiryMs === undefined) return queue;
   return {
-    ...queue,
+    tickMs: queue.tickMs,
     expiries: expiries.delete(session),
     buckets: removeFromGroup(buckets, String(expiryMs), session),
+    nextMs: queue.nextMs,
   };
 }
 

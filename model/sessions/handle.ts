@@ -50,3 +50,33 @@ export const newHandle = (server: number, timeoutMs: number): Handle => ({
   watchers: noWatchers,
   tries: 0,
 });
+
+/** One literal for all copies: see `leading/leaderState.ts`. */
+export function handleWith(handle: Handle, changes: Partial<Handle>): Handle {
+  const {
+    server = handle.server,
+    connection = handle.connection,
+    isConnected = handle.isConnected,
+    session = handle.session,
+    timeoutMs = handle.timeoutMs,
+    lastZxid = handle.lastZxid,
+    queue = handle.queue,
+    unanswered = handle.unanswered,
+    nextXid = handle.nextXid,
+    watchers = handle.watchers,
+    tries = handle.tries,
+  } = changes;
+  return {
+    server,
+    connection,
+    isConnected,
+    session,
+    timeoutMs,
+    lastZxid,
+    queue,
+    unanswered,
+    nextXid,
+    watchers,
+    tries,
+  };
+}

@@ -9,7 +9,7 @@ import type { AskCommand } from '../client/command.ts';
 import { CLIENT_PORT } from '../ports.ts';
 import type { Request } from '../requests/request.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
-import { type Asked, type Handle, newHandle } from './handle.ts';
+import { type Asked, type Handle, handleWith, newHandle } from './handle.ts';
 import type { SessionMessage } from './messages.ts';
 import { rearming, watchersAfter, watchersBehind } from './watchers.ts';
 
@@ -29,8 +29,9 @@ export function onAskCommand(self: Client, command: AskCommand, server: number, 
     change(self, { server, tries: 0 });
     connect(self, out);
   }
-  for (const request of command.requests)
-    change(self, { queue: handleOf(self).queue.push({ xid: 0, request }) });
+  let { queue } = handleOf(self);
+  for (const request of command.requests) queue = queue.push({ xid: 0, request });
+  change(self, { queue });
   flush(self, out);
 }
 
@@ -40,7 +41,7 @@ function handleOf({ handle }: Client): Handle {
 }
 
 function change(self: Client, changes: Partial<Handle>): void {
-  self.handle = { ...handleOf(self), ...changes };
+  self.handle = handleWith(handleOf(self), changes);
 }
 
 /** A server has its share of the timeout to answer. */
@@ -184,13 +185,10 @@ function end(self: Client, state: 'expired' | 'closed', out: ZabOutbox): void {
 }
 
 function flush(self: Client, out: ZabOutbox): void {
-  for (;;) {
-    const { isConnected, queue } = handleOf(self);
-    const next = queue.first();
-    if (!isConnected || next === undefined) return;
-    change(self, { queue: queue.rest() });
-    send(self, next, out);
-  }
+  const { isConnected, queue } = handleOf(self);
+  if (!isConnected) return;
+  change(self, { queue: Backlog.empty() });
+  for (const asked of queue.toJSON()) send(self, asked, out);
 }
 
 function send(self: Client, { request }: Asked, out: ZabOutbox): void {

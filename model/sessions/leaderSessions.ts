@@ -17,7 +17,7 @@ import type { ZabOutbox } from '../vocabulary.ts';
 import type { Zxid } from '../zxid.ts';
 import { isLocal, isOwnSession, keepsSessions } from './localSessions.ts';
 import type { Touch } from './messages.ts';
-import { armExpiry, elapsedMs, settingsOf, trackerOf } from './serviceState.ts';
+import { armExpiry, elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
 import { claim, expireSessions, markClosing, touch, track, withOwner } from './sessionTracker.ts';
 
 /** A write, with who asks for it. */
@@ -50,7 +50,7 @@ export function preparedTxn(
     lastZxid: zxid - 1,
   };
   const { transaction, outstanding } = prepare(leader, { request, session, cxid, ids, ...refusals }, timeMs);
-  self.service = { ...self.service, outstanding };
+  setService(self, { outstanding });
   return { type: 'service', session, timeMs, body: transaction.body };
 }
 
@@ -64,11 +64,11 @@ function prepareSession(
   switch (request.type) {
     case 'createSession': {
       const tracked = track(tracker, session, request.timeoutMs, elapsedMs(self));
-      self.service = { ...self.service, tracker: withOwner(tracked, session, server) };
+      setService(self, { tracker: withOwner(tracked, session, server) });
       return { refused: null };
     }
     case 'closeSession':
-      self.service = { ...self.service, tracker: markClosing(tracker, session) };
+      setService(self, { tracker: markClosing(tracker, session) });
       return { refused: null };
     case 'deleteContainer':
       return { refused: null };
@@ -90,7 +90,7 @@ function refusalOf(self: Server, session: SessionId, server: number, out: ZabOut
   const claimed = claim(trackerOf(self, out), session, server);
   if (claimed === 'SESSIONEXPIRED' && isOn(self.config, 'ZOOKEEPER-1208')) return null;
   if (typeof claimed === 'string') return claimed;
-  self.service = { ...self.service, tracker: claimed };
+  setService(self, { tracker: claimed });
   return null;
 }
 
@@ -107,7 +107,7 @@ export function touchAll(self: Server, touched: readonly Touch[], out: ZabOutbox
   let tracker = trackerOf(self, out);
   for (const [session, timeoutMs] of touched)
     tracker = touch(tracker, session, timeoutMs, elapsedMs(self)) ?? tracker;
-  self.service = { ...self.service, tracker };
+  setService(self, { tracker });
 }
 
 /** A tick is full: for each session whose bucket ends, the leader proposes its end. */
@@ -115,7 +115,7 @@ export function onExpiryTick(self: Server, out: ZabOutbox): void {
   const before = self.service.tracker;
   if (before === null) return;
   const { tracker, expired } = expireSessions(before, elapsedMs(self));
-  self.service = { ...self.service, tracker };
+  setService(self, { tracker });
   for (const session of expired) {
     const known = before.sessions.get(session);
     if (known === undefined || known.isClosing) continue;

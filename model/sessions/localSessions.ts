@@ -12,7 +12,7 @@ import type { Request as ServiceRequest } from '../requests/request.ts';
 import type { Server } from '../server.ts';
 import type { SessionId } from '../tree/znode.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { elapsedMs, LOCAL_EXPIRY, settingsOf, trackerOf } from './serviceState.ts';
+import { elapsedMs, LOCAL_EXPIRY, setService, settingsOf, trackerOf } from './serviceState.ts';
 import {
   expireSessions,
   forget,
@@ -44,7 +44,7 @@ export function openLocally(self: Server, session: SessionId, timeoutMs: number,
   const nowMs = elapsedMs(self);
   const before = self.service.local ?? startTracking(SharedMap.empty<number>(), self.config.tickTime, nowMs);
   const local = track(before, session, timeoutMs, nowMs);
-  self.service = { ...self.service, local };
+  setService(self, { local });
   if (isFirst) arm(self, local, out);
 }
 
@@ -56,13 +56,13 @@ export function touchLocally(self: Server, session: SessionId, timeoutMs: number
   const { local } = self.service;
   const touched = local === null ? null : touch(local, session, timeoutMs, elapsedMs(self));
   if (touched === null) return false;
-  self.service = { ...self.service, local: touched };
+  setService(self, { local: touched });
   return true;
 }
 
 export function closeLocally(self: Server, session: SessionId): void {
   const { local } = self.service;
-  if (local !== null) self.service = { ...self.service, local: forget(local, session) };
+  if (local !== null) setService(self, { local: forget(local, session) });
 }
 
 /** A request of a local session: its end stays here, too, and an ephemeral znode needs a global session. */
@@ -83,7 +83,7 @@ export function submitLocal(
   // A leader knows it from now on: what its client has asked before, and asks until the session is made, is taken.
   if (self.role.kind === 'leading') {
     const tracked = track(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
-    self.service = { ...self.service, tracker: withOwner(tracked, session, self.id) };
+    setService(self, { tracker: withOwner(tracked, session, self.id) });
   }
   const creation = { type: 'createSession', timeoutMs } as const;
   const upgrade = { ...operation, request: creation, ids: [], connection: NO_CONNECTION };
@@ -101,7 +101,7 @@ export function onLocalExpiryTick(self: Server, out: ZabOutbox): void {
   const before = self.service.local;
   if (before === null) return;
   const { tracker, expired } = expireSessions(before, elapsedMs(self));
-  self.service = { ...self.service, local: tracker };
+  setService(self, { local: tracker });
   for (const session of expired) {
     const { timeoutMs = 0, heardMs = 0 } = before.sessions.get(session) ?? {};
     const silentMs = elapsedMs(self) - heardMs;

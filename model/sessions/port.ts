@@ -20,7 +20,7 @@ import type { ZabOutbox } from '../vocabulary.ts';
 import { decideConnect, negotiatedTimeout } from './connecting.ts';
 import { isLocal, keepsSessions, openLocally, submitLocal, touchLocally } from './localSessions.ts';
 import type { SessionMessage } from './messages.ts';
-import { elapsedMs, settingsOf, trackerOf } from './serviceState.ts';
+import { elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
 import { passwordOf } from './sessionId.ts';
 import { touch, withOwner } from './sessionTracker.ts';
 
@@ -100,7 +100,7 @@ export function reopen(
 ): boolean {
   const touched = touch(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
   if (touched === null) return false;
-  self.service = { ...self.service, tracker: withOwner(touched, session, server) };
+  setService(self, { tracker: withOwner(touched, session, server) });
   return true;
 }
 
@@ -176,11 +176,11 @@ function hear(self: Server, session: SessionId, timeoutMs: number, out: ZabOutbo
   const { role } = self;
   if (touchLocally(self, session, timeoutMs)) return true;
   if (role.kind === 'following' || role.kind === 'observing') {
-    self.service = { ...self.service, touched: self.service.touched.set(session, timeoutMs) };
+    setService(self, { touched: self.service.touched.set(session, timeoutMs) });
     return true;
   }
   const tracker = touch(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
-  if (tracker !== null) self.service = { ...self.service, tracker };
+  if (tracker !== null) setService(self, { tracker });
   return tracker !== null;
 }
 

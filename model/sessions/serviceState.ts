@@ -8,7 +8,7 @@ import { type Database } from '../database/database.ts';
 import { znodesOf } from '../database/tree.ts';
 import type { ReleaseRules } from '../release.ts';
 import { nothingOutstanding, type Outstanding } from '../requests/outstanding.ts';
-import { defaultSettings, type ServiceSettings } from '../requests/serviceRules.ts';
+import { FRAME_BYTES_MAX, serviceRulesOf, type ServiceSettings } from '../requests/serviceRules.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { noWatches, type Watches } from '../watches/watches.ts';
@@ -45,6 +45,20 @@ interface Serving {
   service: ServiceState;
 }
 
+/** One literal for all copies: see `leading/leaderState.ts`. */
+export function setService(self: Pick<Serving, 'service'>, changes: Partial<ServiceState>): void {
+  const before = self.service;
+  const {
+    tracker = before.tracker,
+    local = before.local,
+    outstanding = before.outstanding,
+    touched = before.touched,
+    watches = before.watches,
+    isReadOnly = before.isReadOnly,
+  } = changes;
+  self.service = { tracker, local, outstanding, touched, watches, isReadOnly };
+}
+
 export const EXPIRY = 'sessionExpiry';
 export const LOCAL_EXPIRY = 'localSessionExpiry';
 export const CONTAINERS = 'containers';
@@ -66,7 +80,7 @@ export function trackerOf(self: Serving, out: ZabOutbox): SessionTracker {
   if (tracker !== null) return tracker;
   const { tickTime } = self.config;
   const started = startTracking(znodesOf(self.database.tree).sessions, tickTime, elapsedMs(self));
-  self.service = { ...self.service, tracker: started };
+  setService(self, { tracker: started });
   armExpiry(self, started, out);
   armContainerCheck(out);
   return started;
@@ -86,11 +100,12 @@ export function endService(self: Serving, out: ZabOutbox): void {
 }
 
 export const settingsOf = ({ release, config }: Pick<Serving, 'release' | 'config'>): ServiceSettings => ({
-  ...defaultSettings(release.name),
+  rules: serviceRulesOf(release.name),
   extendedTypes: config.extendedTypes,
   superDigest: config.service.superDigest,
   reconfigEnabled: config.service.reconfigEnabled,
   membership: config.isStandalone ? null : config,
   enforceQuota: config.enforceQuota,
   skipAcl: config.skipACL,
+  frameBytesMax: FRAME_BYTES_MAX,
 });

@@ -40,8 +40,9 @@ export function track(
 ): SessionTracker {
   const { sessions, queue } = tracker;
   const known = sessions.get(session) ?? { timeoutMs, owner: null, heardMs: nowMs, isClosing: false };
+  const { owner, isClosing } = known;
   return {
-    sessions: sessions.set(session, { ...known, heardMs: nowMs }),
+    sessions: sessions.replace(session, { timeoutMs: known.timeoutMs, owner, heardMs: nowMs, isClosing }),
     queue: postpone(queue, session, timeoutMs, nowMs),
   };
 }

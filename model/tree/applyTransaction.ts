@@ -9,6 +9,7 @@ import type { Zxid } from '../zxid.ts';
 import {
   changedZnode,
   type DataTree,
+  draftOf,
   type DraftTree,
   nameOf,
   newZnode,
@@ -67,7 +68,7 @@ export function applyTransaction(
   transaction: Transaction,
   losesChildren = false,
 ): Application {
-  const draft: DraftTree = { ...tree };
+  const draft = draftOf(tree);
   const applying = new Applying(draft, transaction, losesChildren);
   const result = applying.apply(transaction.body);
   draft.lastZxid = Math.max(draft.lastZxid, transaction.zxid);

@@ -31,6 +31,12 @@ export interface DataTree {
 /** A tree while one transaction is applied: its fields are replaced, what they hold is not edited. */
 export type DraftTree = { -readonly [Field in keyof DataTree]: DataTree[Field] };
 
+/** @returns A copy to change. One literal, as in `changedZnode`. */
+export function draftOf(tree: DataTree, lastZxid = tree.lastZxid): DraftTree {
+  const { nodes, sessions, ephemerals, containers, ttls, quotas, hash } = tree;
+  return { nodes, sessions, ephemerals, containers, ttls, quotas, hash, lastZxid };
+}
+
 const everyone = (perms: number): readonly Acl[] => [{ perms, scheme: 'world', id: 'anyone' }];
 
 /** @returns A tree without a root. */

@@ -94,7 +94,7 @@ class Firing {
     happening: 'itself' | 'children',
   ): readonly ConnectionName[] {
     const { table, watchers } = trigger(this.watches[name], path, happening);
-    this.watches = { ...this.watches, [name]: table };
+    if (table !== this.watches[name]) this.watches = { ...this.watches, [name]: table };
     return watchers;
   }
 

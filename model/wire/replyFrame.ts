@@ -245,8 +245,10 @@ function readResult(code: number, from: JuteReader): PartResult {
   }
 }
 
+const ownerOf = (id: string): string | null => (id === NO_SESSION ? null : id);
+
 function readStat(from: JuteReader): Stat {
-  const stat = {
+  return {
     czxid: from.long(),
     mzxid: from.long(),
     ctimeMs: from.long(),
@@ -254,11 +256,7 @@ function readStat(from: JuteReader): Stat {
     version: from.int(),
     cversion: from.int(),
     aversion: from.int(),
-  };
-  const owner = from.id();
-  return {
-    ...stat,
-    ephemeralOwner: owner === NO_SESSION ? null : owner,
+    ephemeralOwner: ownerOf(from.id()),
     dataLength: from.int(),
     numChildren: from.int(),
     pzxid: from.long(),

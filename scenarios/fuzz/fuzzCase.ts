@@ -50,7 +50,7 @@ export function playDrawn(
   const played = playStory(resolved, {
     ...limits,
     ...(early === null ? {} : { everyUs: EARLY_EVERY_US }),
-    parts: { isIncomparable, ...(early === null ? {} : { properties: [lastFault] }) },
+    parts: { isIncomparable, skipsOutages: true, ...(early === null ? {} : { properties: [lastFault] }) },
     isOver(run) {
       onLook?.(run);
       return (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);

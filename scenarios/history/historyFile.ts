@@ -18,7 +18,7 @@ import {
 } from '../format/shape/shape.ts';
 import { ScenarioError } from '../format/scenarioError.ts';
 import { readZxid } from '../format/text/zxidText.ts';
-import { emptyOperation, type History, type Operation, STALE_MS } from './operation.ts';
+import { type History, type Operation, STALE_MS } from './operation.ts';
 
 export const HISTORY_VERSION = 1;
 
@@ -175,41 +175,45 @@ function operationsOf(written: WrittenOperation, line: number): readonly Operati
   const { client, session, from, to = Infinity, op, parts = [], result = 'OK' } = written;
   if (to < from) throw new ScenarioError(['to'], { id: 'history.badTimes', params: { from, to } });
   const isLost = to === Infinity || unknownResults.includes(result);
-  const whole: Operation = {
-    ...emptyOperation,
-    line,
-    session: session === undefined ? String(client) : `${client}/${session}`,
-    verb: op,
-    outcome: isLost ? 'lost' : result === 'OK' ? 'ok' : 'failed',
-    from,
-    to: isLost ? Infinity : to,
-    zxid: Math.max(0, Number(readZxid(written.zxid ?? 0))),
-  };
-  if (op !== 'multi') return [{ ...whole, ...partOf(written, whole, result as ErrorCode) }];
-  return parts.map((part) => ({ ...whole, multi: line, ...partOf(part, whole, result as ErrorCode, true) }));
+  const outcome = isLost ? 'lost' : result === 'OK' ? 'ok' : 'failed';
+  const isMulti = op === 'multi';
+  return (isMulti ? parts : [written]).map((part): Operation => {
+    const { value = null, ifVersion = -1, version = -1, vanishes = false } = part;
+    const key = keyOf(part, isLost);
+    const isRefusedRead = outcome === 'failed' && READS.includes(part.op);
+    // An error of a multi is that of one part, and names none.
+    const ofError = isMulti || key === '' ? 'none' : effectOfError(part.op, result as ErrorCode);
+    return {
+      line,
+      session: session === undefined ? String(client) : `${client}/${session}`,
+      verb: part.op,
+      key,
+      effect: outcome === 'failed' ? ofError : effectOf(part.op),
+      outcome: isRefusedRead ? 'ok' : outcome,
+      value: isRefusedRead ? null : value,
+      expected: null,
+      ifVersion,
+      version,
+      from,
+      to: isLost ? Infinity : to,
+      zxid: Math.max(0, Number(readZxid(written.zxid ?? 0))),
+      multi: isMulti ? line : 0,
+      vanishes,
+    };
+  });
 }
 
-/** What one request says about its znode. */
-function partOf(
-  part: WrittenPart,
-  { outcome }: Operation,
-  result: ErrorCode,
-  isInMulti = false,
-): Partial<Operation> {
-  const { op, path, value = null, ifVersion = -1, version = -1, vanishes = false } = part;
+const READS: readonly Verb[] = ['get', 'exists', 'children', 'read'];
+
+/** @returns Empty for a request that is about no single znode. */
+function keyOf({ op, path, sequential }: WrittenPart, isLost: boolean): string {
   if (path === undefined) {
-    if (op === 'sync' || op === 'multi') return {};
+    if (op === 'sync' || op === 'multi') return '';
     throw new ScenarioError([], { id: 'error.missingKey', params: { key: 'path' } });
   }
-  const isNameUnknown = part.sequential === true && outcome === 'lost';
   // `write` and `read` are about values beside the znodes.
-  const key = op === 'write' || op === 'read' ? `value of ${path}` : isNameUnknown ? path + SEQUENCE : path;
-  const common = { verb: op, key, value, ifVersion, version, vanishes };
-  if (outcome !== 'failed') return { ...common, effect: effectOf(op) };
-  const isRead = ['get', 'exists', 'children', 'read'].includes(op);
-  // An error of a multi is that of one part, and names none.
-  const effect = isInMulti ? 'none' : effectOfError(op, result);
-  return isRead ? { ...common, effect, outcome: 'ok', value: null } : { ...common, effect };
+  if (op === 'write' || op === 'read') return `value of ${path}`;
+  return sequential === true && isLost ? path + SEQUENCE : path;
 }
 
 function effectOf(verb: Verb): Operation['effect'] {

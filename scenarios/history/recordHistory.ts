@@ -1,11 +1,12 @@
 /** Makes the history of a run's clients from its trace. */
-import type {
-  ClientObservation,
-  PartRequest,
-  PartResult,
-  Reply,
-  ServiceRequest,
-  SessionObservation,
+import {
+  type ClientObservation,
+  type PartRequest,
+  type PartResult,
+  type Reply,
+  type ServiceRequest,
+  type SessionObservation,
+  zxidAsHex,
 } from '../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
@@ -21,12 +22,15 @@ import {
 
 type Of<Kind, All> = Extract<All, { readonly kind: Kind }>;
 
+/** Ids of processes have 12 bits. */
+const requestKey = (client: ProcessId, xid: number): number => xid * 4_096 + client;
+
 export class HistoryRecorder {
   private readonly scenario: ResolvedScenario;
   private readonly header: WrittenHeader;
   private readonly operations: WrittenOperation[] = [];
-  /** When each unanswered request was sent, by client and number. */
-  private readonly sentAt = new Map<string, number>();
+  /** When each unanswered request was sent, by `requestKey`. */
+  private readonly sentAt = new Map<number, number>();
   private readonly sessions = new Map<string, string>();
   /** Values that clients write and read with `write` and `read`, unanswered. */
   private readonly values = new Map<string, WrittenOperation>();
@@ -47,7 +51,7 @@ export class HistoryRecorder {
     switch (kind) {
       case 'send': {
         const message = data as { readonly type: string; readonly xid: number };
-        if (message.type === 'ask') this.sentAt.set(`${node} ${message.xid}`, t);
+        if (message.type === 'ask') this.sentAt.set(requestKey(node, message.xid), t);
         return;
       }
       case 'deliver': {
@@ -85,9 +89,11 @@ export class HistoryRecorder {
     this.operations.push(operation);
   }
 
-  private common(node: ProcessId, sessionOf: string): Pick<WrittenOperation, 'client' | 'session'> {
+  private asked(node: ProcessId, sessionOf: string, fromUs: number): Asked {
+    const client = clientLabel(this.scenario, node);
     const session = this.sessions.get(sessionOf);
-    return { client: clientLabel(this.scenario, node), ...(session !== undefined && { session }) };
+    const from = fromUs / 1_000;
+    return session === undefined ? { client, from } : { client, session, from };
   }
 
   private addRequest(
@@ -95,12 +101,12 @@ export class HistoryRecorder {
     t: number,
     observed: Of<'requestAnswered' | 'requestLost', SessionObservation>,
   ): void {
-    const sentAt = this.sentAt.get(`${node} ${observed.xid}`);
-    this.sentAt.delete(`${node} ${observed.xid}`);
+    const sentAt = this.sentAt.get(requestKey(node, observed.xid));
+    this.sentAt.delete(requestKey(node, observed.xid));
     // A request that was never sent did nothing.
     if (sentAt === undefined || observed.xid === 0) return;
     const reply = observed.kind === 'requestAnswered' ? observed.reply : null;
-    const asked = { ...this.common(node, String(node)), from: sentAt / 1_000 };
+    const asked = this.asked(node, String(node), sentAt);
     const operation = writtenOperation(asked, observed.request, reply, t / 1_000);
     if (operation !== null) this.write(operation);
   }
@@ -119,7 +125,7 @@ export class HistoryRecorder {
     if (observed.kind === 'clientAsks') {
       const written = writtenValue(operation);
       if (written === null) return;
-      this.values.set(place, { ...this.common(node, `values of ${node}`), from: t / 1_000, ...written });
+      this.values.set(place, { ...this.asked(node, `values of ${node}`, t), ...written });
       return;
     }
     const asked = this.values.get(place);
@@ -129,7 +135,7 @@ export class HistoryRecorder {
     this.write({
       ...asked,
       to: t / 1_000,
-      ...(zxid > 0 && { zxid: `0x${zxid.toString(16)}` }),
+      ...(zxid > 0 && { zxid: zxidAsHex(zxid) }),
       ...(operation.type === 'get' && { value }),
     });
   }
@@ -141,7 +147,7 @@ export class HistoryRecorder {
  * @returns Null for requests that say nothing about the data of znodes.
  */
 export function writtenOperation(
-  asked: Pick<WrittenOperation, 'client' | 'session' | 'from'>,
+  asked: Asked,
   request: ServiceRequest,
   reply: Reply | null,
   to: number,
@@ -150,14 +156,15 @@ export function writtenOperation(
   if (written === null) return null;
   if (reply === null) return { ...asked, ...written };
   const error = reply.error === 'OK' ? errorOfMulti(reply) : reply.error;
-  return {
-    ...asked,
-    to,
-    ...(error !== undefined && { result: error }),
-    ...(reply.zxid > 0 && { zxid: `0x${reply.zxid.toString(16)}` }),
-    ...written,
-  };
+  // Assigned: a literal of four spreads takes longer than the simulation of the request.
+  const answered: Answered = Object.assign({}, asked, { to });
+  if (error !== undefined) answered.result = error;
+  if (reply.zxid > 0) answered.zxid = zxidAsHex(reply.zxid);
+  return Object.assign(answered, written);
 }
+
+type Asked = Pick<WrittenOperation, 'client' | 'session' | 'from'>;
+type Answered = Asked & { to: number; result?: string; zxid?: string };
 
 function writtenValue(operation: Of<'clientAsks', ClientObservation>['operation']): WrittenPart | null {
   switch (operation.type) {

@@ -17,26 +17,29 @@ export interface ConnectionTraffic extends Packets {
   readonly zxid: number;
 }
 
+type Counted = { -readonly [Field in keyof ConnectionTraffic]: ConnectionTraffic[Field] };
 type Relayed = Extract<RelayObservation, { readonly kind: 'relayed' }>;
 
 export class Traffic {
-  private readonly connections = new Map<number, ConnectionTraffic>();
+  private readonly connections = new Map<number, Counted>();
   private readonly servers = new Map<number, Packets>();
 
   /** A server has sent something to a client: an event, or the answer to a request. */
   note({ socket, server, request, message }: Relayed): void {
     const received = message.type === 'watchEvent' ? 0 : 1;
     this.servers.set(server, plus(this.total(server), received));
-    const before = this.connections.get(socket) ?? { ...nothing, server };
-    const after = { ...before, ...plus(before, received) };
+    const traffic: Counted = this.connections.get(socket) ?? { server, ...nothing };
+    this.connections.set(socket, traffic);
+    traffic.received += received;
+    traffic.sent++;
     if (message.type === 'sessionOpened') {
-      const { session, timeoutMs } = message;
-      this.connections.set(socket, { ...after, session: session?.id ?? after.session, timeoutMs });
+      traffic.session = message.session?.id ?? traffic.session;
+      traffic.timeoutMs = message.timeoutMs;
     } else if (message.type === 'answer') {
-      const { xid, reply } = message;
-      const operation = request?.type ?? after.operation;
-      this.connections.set(socket, { ...after, operation, xid, zxid: reply.zxid });
-    } else this.connections.set(socket, after);
+      traffic.operation = request?.type ?? traffic.operation;
+      traffic.xid = message.xid;
+      traffic.zxid = message.reply.zxid;
+    }
   }
 
   forget(socket: number): void {

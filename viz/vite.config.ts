@@ -11,6 +11,8 @@ const WORKER = here('worker/worker.ts');
 const FIRST_RUN = here('worker/firstRun.ts');
 /** Both languages need them. */
 const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/language/narration/words.ts')];
+/** They are loaded together, and have many words in common: as one file they weigh less. */
+const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/language/firstInEnglish.ts')];
 
 /**
  * Modules of the page that the first picture needs are one file: apart, by who else needs them, they are forty small ones, which weigh eight kilobytes
@@ -85,6 +87,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { debugName: 'page', name: (id, context) => (isFirst(id, context, new Set()) ? 'page' : null) },
+            { name: 'english', test: (id) => ENGLISH.includes(id) },
           ],
         },
       },

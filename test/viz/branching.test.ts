@@ -109,7 +109,7 @@ describe('something that is done', () => {
     const end = labAt([], run.lastRow);
     end.address.value = { ...end.address.value, interventions: all };
     end.act.intervene('20s kill 1');
-    expect(end.notice.value).toBe(english.rooms.branches.tooMany);
+    expect(end.notice.value).toBe(english.tooManyBranches);
     expect(end.wishes).toEqual([]);
     expect([notice.value, wishes]).toEqual([null, []]);
     act.renameBranch(0, 'full');

@@ -45,9 +45,9 @@ it('each change is named', () => {
 });
 
 it.each([
-  [{ settings: { 'start.4': 'abc' } }, 'start.4'],
-  [{ settings: { bug: '1' } }, 'bug'],
-  [{ interventions: ['9s banana 3'] }, 'banana'],
+  [{ settings: { 'start.4': 'abc' } }, /^start\.4: "abc" is not a time/],
+  [{ settings: { bug: '1' } }, /^unknown setting "bug"/],
+  [{ interventions: ['9s banana 3'] }, /^"9s banana 3": unknown verb/],
 ])('what is wrong with a change is said without options of the command line: %j', async (change, place) => {
   let mistake: ScenarioError | null = null;
   try {
@@ -57,6 +57,6 @@ it.each([
   }
   if (mistake === null) throw new Error('nothing was wrong');
   const text = await mistakeText(mistake, 'en');
-  expect(text).toContain(place);
+  expect(text).toMatch(place);
   expect(text).not.toContain('--');
 });

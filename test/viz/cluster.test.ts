@@ -8,7 +8,7 @@ import { markWordsOf } from '../../viz/cluster/markWords.ts';
 import { drawWhole, pictureIn } from '../../viz/cluster/painter.ts';
 import { plain, type SceneOptions, sceneAt, stageOf } from '../../viz/cluster/scene.ts';
 import { processNames } from '../../viz/cluster/serverText.ts';
-import * as partitions from '../../viz/cluster/partition.ts';
+import * as extras from '../../viz/cluster/extras.ts';
 import { clientRow, messageRows, serverRow } from '../../viz/servers/serverRows.ts';
 import { kindAt } from '../../viz/trace/columns.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
@@ -27,7 +27,7 @@ const fresh = replayOfStory('fresh-five');
 
 /** @returns The row at which most messages are drawn, as far as one looks. */
 function busiestRow(replay: Replay): number {
-  const stage = stageOf(replay, partitions);
+  const stage = stageOf(replay, extras);
   const rows = Array.from({ length: Math.floor(replay.lastRow / 50) }, (_, k) => k * 50);
   return 50 * maxIndex(rows, (i) => sceneAt(stage, cursorAtRow(replay, i)).messages.length);
 }
@@ -37,7 +37,7 @@ function easel(replay: Replay) {
   const { document } = parseHTML('<html><body></body></html>');
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const picture = pictureIn(svg);
-  const stage = stageOf(replay, partitions);
+  const stage = stageOf(replay, extras);
   return {
     svg,
     draw: (i: number, options: SceneOptions = plain) => {
@@ -103,7 +103,7 @@ describe('the painter', () => {
 
 describe('the picture', () => {
   const at = (replay: Replay, i: number, options: Partial<SceneOptions> = {}) =>
-    sceneAt(stageOf(replay, partitions), cursorAtRow(replay, i), { ...plain, ...options });
+    sceneAt(stageOf(replay, extras), cursorAtRow(replay, i), { ...plain, ...options });
 
   it('has a wall between the sides of a partition, and counts what waits at it', () => {
     const before = at(split, rowOf(split, 'line.partitioned') - 1);
@@ -143,7 +143,7 @@ describe('the picture', () => {
   it('fills an arc while a server waits for a better vote, and empties all others', () => {
     const waiting = rowOf(fresh, 'line.waiting');
     const end = rowOf(fresh, 'line.elected');
-    const stage = stageOf(fresh, partitions);
+    const stage = stageOf(fresh, extras);
     const turns = (us: number) =>
       sceneAt(stage, { i: waiting, us }).timers.map(({ name, turn }) => [name, turn] as const);
     const { t: fromUs } = rowAt(fresh.store, waiting);
@@ -206,7 +206,7 @@ describe('the picture', () => {
 
   it('draws an arrow for each message where nothing flies, in the same place all the time', () => {
     const i = rowOf(fresh, 'line.voteChanged');
-    const stage = stageOf(fresh, partitions);
+    const stage = stageOf(fresh, extras);
     const { t } = rowAt(fresh.store, i);
     const still = (us: number) => sceneAt(stage, { i, us }, { ...plain, hasFlight: false }).messages;
     expect(still(t).length).toBeGreaterThan(0);
@@ -256,8 +256,8 @@ describe.each([
   });
 
   it('describes the sides of a partition, and is empty without one', () => {
-    expect(partitions.sidesText(shownAt(split, 100), words)).toBe('');
-    const text = partitions.sidesText(shownAt(split, rowOf(split, 'line.epochProposed')), words);
+    expect(extras.sidesText(shownAt(split, 100), words)).toBe('');
+    const text = extras.sidesText(shownAt(split, rowOf(split, 'line.epochProposed')), words);
     expect(text).toMatch(
       words === english ? /Side B, servers 2, 3 and 4: 3 of 5, a quorum\./ : /B 侧是服务器 2、3 和 4/,
     );

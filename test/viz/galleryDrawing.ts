@@ -5,7 +5,7 @@ import type { Cursor } from '../../viz/trace/pace.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { drawWhole, pictureIn } from '../../viz/cluster/painter.ts';
 import { markWordsOf } from '../../viz/cluster/markWords.ts';
-import * as partitions from '../../viz/cluster/partition.ts';
+import * as extras from '../../viz/cluster/extras.ts';
 import { plain, type SceneOptions, sceneAt, stageOf } from '../../viz/cluster/scene.ts';
 import { paletteCss, type Theme } from '../../viz/style/palette.ts';
 import { english } from './allWords.ts';
@@ -101,7 +101,7 @@ export function clusterEntry(
     themes: more.themes ?? ['light'],
     styles: ['viz/cluster/picture.css'],
     draw(svg) {
-      const scene = sceneAt(stageOf(replay, partitions), cursor, { ...plain, ...more.options });
+      const scene = sceneAt(stageOf(replay, extras), cursor, { ...plain, ...more.options });
       drawWhole(pictureIn(svg), scene, markWordsOf(english));
     },
   };

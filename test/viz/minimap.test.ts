@@ -65,7 +65,7 @@ describe.each(runs)('the minimap of %s', (_name, replay) => {
   it('has a text in both languages, with nothing missing', () => {
     const { overview } = replay.summary;
     for (const { words, tell } of speeches) {
-      const own = words.rooms.minimap;
+      const own = words.rooms.runText;
       const { lanes, summary } = runTextOf(replay, own, tell);
       expect(summary).not.toMatch(/undefined|NaN/);
       const leaders = lanes.find(({ name }) => name === own.leaders);

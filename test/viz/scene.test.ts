@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { resolveScenario, stories } from '../../scenarios/index.ts';
 import { laneBetween, pointOn } from '../../viz/cluster/lane.ts';
 import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../viz/cluster/ring.ts';
-import * as partitions from '../../viz/cluster/partition.ts';
+import * as extras from '../../viz/cluster/extras.ts';
 import { plain, type Scene, type SceneOptions, sceneAt, stageOf } from '../../viz/cluster/scene.ts';
 import { cursorAtRow, type Replay, replayOf } from '../../viz/trace/replay.ts';
 import { execute } from '../../viz/worker/execute.ts';
@@ -33,12 +33,12 @@ const anyOptions = (lastRow: number): fc.Arbitrary<SceneOptions> =>
     showsQuiet: fc.boolean(),
   });
 const sceneOf = (replay: Replay, i: number, options: SceneOptions = plain): Scene =>
-  sceneAt(stageOf(replay, partitions), cursorAtRow(replay, i), options);
+  sceneAt(stageOf(replay, extras), cursorAtRow(replay, i), options);
 
 describe.each(runs)('the picture of %s', (_name, ran) => {
   const replay = replayOf(ran);
   const { pace, lastRow, store, columns } = replay;
-  const stage = stageOf(replay, partitions);
+  const stage = stageOf(replay, extras);
 
   it('is the same however one came to the row', () => {
     fc.assert(

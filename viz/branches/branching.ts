@@ -125,13 +125,13 @@ function intervene(context: BranchContext, text: string, held: number | null): v
   const { shown, progress, plan, words, notice } = context;
   const at = shown.value;
   if (at === null || progress.value !== null) return;
-  const own = words.value.rooms.branches;
+  const own = words.value;
   const { happened, continues } = continuationAt(at.replay, shownIn(plan.value).interventions, at.i);
   const next = continues
     ? extended(plan.value, text)
-    : forked(plan.value, happened, text, nameFor(text, own.autoName));
+    : forked(plan.value, happened, text, nameFor(text, own.branchName));
   if (next === null) {
-    notice.value = own.tooMany;
+    notice.value = own.tooManyBranches;
     return;
   }
   const initialRow = ({ columns, summary, lastRow }: Replay): number => {

@@ -4,8 +4,6 @@ import type { Drift } from '../trace/trail.ts';
 export const branchesInEnglish = {
   title: 'Branches',
   main: 'main',
-  /** Until the user gives a branch a name. */
-  autoName: (p: { what: string; time: string }) => `${p.what} at ${p.time}`,
   branch: 'Branch',
   shownBranch: 'Shown branch',
   rename: 'Rename',
@@ -18,7 +16,6 @@ export const branchesInEnglish = {
   goThere: (p: { what: string }) => `Go to: ${p.what}`,
   removeChange: (p: { what: string }) => `Remove: ${p.what}`,
   notReached: 'not reached',
-  tooMany: 'Too many branches, or too many changes in one branch. Delete some first.',
   drift: (p: Drift) => {
     const made = `This link was made with zablab ${p.zablab}.`;
     if (p.parting === null) return `${made} This version runs it differently.`;

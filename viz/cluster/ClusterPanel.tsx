@@ -18,7 +18,7 @@ import { processNames } from './serverText.ts';
 import { Toolbar } from './Toolbar.tsx';
 import type { Zoom } from './zoom.ts';
 import { lazyZoom } from './lazyZoom.ts';
-import { partitions, wantPartitions } from './lazyPartition.ts';
+import { extras, wantExtras } from './lazyExtras.ts';
 
 interface ClusterPanelProps {
   readonly lab: Lab;
@@ -48,7 +48,7 @@ function Caption({ lab }: { readonly lab: Lab }): JSX.Element {
     () =>
       computed(() => {
         const at = lab.shown.value;
-        return at === null ? '' : (partitions.value?.sidesText(at, lab.words.value) ?? '');
+        return at === null ? '' : (extras.value?.sidesText(at, lab.words.value) ?? '');
       }),
     [lab],
   );
@@ -95,8 +95,7 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
   let last: Stage | null = null;
   let drawn: Replay | null = null;
   const stage = (replay: Replay): Stage => {
-    if (last?.replay !== replay || last.partitions !== partitions.value)
-      last = stageOf(replay, partitions.value);
+    if (last?.replay !== replay || last.extras !== extras.value) last = stageOf(replay, extras.value);
     return last;
   };
   const options = computed<SceneOptions>(() => ({
@@ -110,9 +109,9 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
     const own = words.value;
     const { replay, i, state } = at;
     const { cast } = replay.summary;
-    const isLoading = state.network.cuts.length > 0 && partitions.value === null;
+    const isLoading = (state.network.cuts.length > 0 || cast.clients.length > 0) && extras.value === null;
     svg.setAttribute('aria-busy', String(isLoading));
-    if (isLoading) return wantPartitions(lab);
+    if (isLoading) return wantExtras(lab);
     countDrawing('cluster');
     // Another run is another picture: its servers do not come from where those of the last one were.
     svg.classList.toggle('fresh', drawn !== replay);

@@ -6,6 +6,7 @@ import { clientStanding, type ClientView } from '../trace/clientView.ts';
 import { clientSign } from '../words/clientText.ts';
 import type { Focus } from './focus.ts';
 import { xy } from './lane.ts';
+import { type Outcome, outcomeOf } from './outcome.ts';
 import { isCut, type NetworkState } from '../trace/networkState.ts';
 import { directionFrom, type Point, type Seats, seatIn, towards } from './ring.ts';
 import { bracketsPath } from './shapes.ts';
@@ -27,8 +28,6 @@ export interface ClientMark extends Point {
   /** Its connection: a line to the server that it dials or is connected to. */
   readonly link: { readonly path: string; readonly state: 'dialled' | 'open' | 'cut' } | null;
 }
-
-export type Outcome = 'idle' | 'waits' | 'answered' | 'failed' | 'expired' | 'paused' | 'dead';
 
 /** More does not fit between two clients. */
 const RESULT_MAX = 12;
@@ -75,23 +74,6 @@ export function clientMarks(
       link: linkOf(client, network, seats),
     };
   });
-}
-
-export function outcomeOf(client: ClientView): Outcome {
-  const { condition, last, waiting } = client;
-  if (condition !== 'running') return condition;
-  if (clientStanding(client) === 'expired') return 'expired';
-  if (waiting.length > 0) return 'waits';
-  if (last === null) return 'idle';
-  switch (last.outcome.kind) {
-    case 'waits':
-    case 'answered':
-      return last.outcome.kind;
-    case 'replied':
-      return last.outcome.reply.error === 'OK' ? 'answered' : 'failed';
-    default:
-      return 'failed';
-  }
 }
 
 function linkOf(view: ClientView, network: NetworkState, seats: Seats): ClientMark['link'] {

@@ -1,8 +1,9 @@
 /** Draws clients: a square with a number, a sign for what became of the last request, and the connection. */
-import type { ClientMark, Outcome } from './clientMarks.ts';
+import type { ClientMark } from './clientMarks.ts';
 import { placed } from './lane.ts';
 import { signPaths } from './messageLook.ts';
 import type { MarkWords } from './markWords.ts';
+import type { Outcome } from './outcome.ts';
 import { glyphPaths } from './shapes.ts';
 import { attr, type Layer, text } from './attributes.ts';
 

@@ -2,7 +2,6 @@
 import { select } from 'd3';
 import { placed, tenth } from './lane.ts';
 import type { LearnerLinkMark, LinkMark } from './linkMarks.ts';
-import { paintClients } from './paintClients.ts';
 import { paintMessages } from './paintMessages.ts';
 import { paintServers } from './paintServers.ts';
 import { paintTextures } from './textures.ts';
@@ -49,12 +48,12 @@ export function pictureIn(svg: SVGSVGElement): Picture {
     draw(scene, words) {
       const { x, y, width, height } = scene.frame;
       attr(root, 'viewBox', () => [x, y, width, height].map(tenth).join(' '));
-      scene.paintPartition?.(layer, scene, words);
+      scene.extras?.paintPartition(layer, scene, words);
       paintLinks(layer.links, layer.crosses, scene);
       paintFocus(layer.focus, scene);
       paintLearnerLinks(layer.learnerLinks, scene);
       paintServers(layer.servers, scene.servers, words);
-      paintClients(layer.clientLinks, layer.clients, scene.clients, words);
+      scene.extras?.paintClients(layer.clientLinks, layer.clients, scene.clients, words);
     },
     move(scene) {
       paintTimers(layer.timers, scene.timers);

@@ -9,8 +9,6 @@ import { type Seats, seatsOf } from './ring.ts';
 import { type SideMark, sideMarks, sidesOf } from './sideMarks.ts';
 import { type WallMark, wallMark } from './wallMarks.ts';
 
-export { paintPartition } from './paintPartition.ts';
-
 export interface Partition {
   /** The servers of each side beside each other. */
   readonly seats: Seats;

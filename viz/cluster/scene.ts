@@ -9,7 +9,7 @@ import { timeAt } from '../trace/columns.ts';
 import type { Cursor } from '../trace/pace.ts';
 import { committingLeaders } from '../trace/leaders.ts';
 import type { Replay } from '../trace/replay.ts';
-import { type ClientMark, clientMarks } from './clientMarks.ts';
+import type { ClientMark } from './clientMarks.ts';
 import { type Focus, focusOf } from './focus.ts';
 import {
   type LearnerLinkMark,
@@ -22,7 +22,7 @@ import {
 import { type MessageMark, messageMarks } from './messageMarks.ts';
 import { type Frame, frameOf, type Seats, seatsOf } from './ring.ts';
 import { type ServerMark, serverMarks } from './serverMarks.ts';
-import type * as partition from './partition.ts';
+import type * as code from './extras.ts';
 import type { SideMark } from './sideMarks.ts';
 import { type TimerMark, timerMarks } from './timerMarks.ts';
 import type { WallMark } from './wallMarks.ts';
@@ -30,8 +30,8 @@ import type { WallMark } from './wallMarks.ts';
 /** What changes with the row alone. Layers from the back to the front. */
 export interface StillScene {
   readonly seats: Seats;
-  /** Null: its code is not loaded. */
-  readonly paintPartition: Partitions['paintPartition'] | null;
+  /** Null: not loaded. */
+  readonly extras: Extras | null;
   readonly frame: Frame;
   readonly sides: readonly SideMark[];
   readonly links: readonly LinkMark[];
@@ -64,22 +64,22 @@ export interface Stage {
   readonly replay: Replay;
   /** While no link is cut. */
   readonly seats: Seats;
-  readonly partitions: Partitions | null;
+  readonly extras: Extras | null;
 }
 
-/** Finds and draws partitions. */
-export type Partitions = Pick<typeof partition, 'partitionIn' | 'paintPartition'>;
+/** Finds and draws partitions and clients. */
+type Extras = typeof code;
 
-/** @param partitions - Null: without it, cuts are drawn as single links. */
-export const stageOf = (replay: Replay, partitions: Partitions | null): Stage => ({
+/** @param extras - Null: without it, cuts are drawn as single links, and clients not at all. */
+export const stageOf = (replay: Replay, extras: Extras | null): Stage => ({
   replay,
   seats: new Map(seatsOf(replay.summary.cast).map((seat) => [seat.id, seat])),
-  partitions,
+  extras,
 });
 
-function partitionAt({ replay, seats, partitions }: Stage, state: ClusterState) {
-  if (state.network.cuts.length === 0 || partitions === null) return null;
-  return partitions.partitionIn(state, replay.summary.cast.config, seats);
+function partitionAt({ replay, seats, extras }: Stage, state: ClusterState) {
+  if (state.network.cuts.length === 0 || extras === null) return null;
+  return extras.partitionIn(state, replay.summary.cast.config, seats);
 }
 
 /** @param cursor - At a row whose window is here. */
@@ -101,7 +101,7 @@ export function stillAt(stage: Stage, i: number, { selection }: SceneOptions): S
   const members = sides.map((side) => side.members);
   return {
     seats,
-    paintPartition: stage.partitions?.paintPartition ?? null,
+    extras: stage.extras,
     // That of the whole ring: the picture keeps its size.
     frame: frameOf(stage.seats),
     sides,
@@ -109,7 +109,7 @@ export function stillAt(stage: Stage, i: number, { selection }: SceneOptions): S
     wall: found?.wall ?? null,
     learnerLinks: learnerLinkMarks(state, seats),
     focus: focusMark(focus, seats),
-    clients: clientMarks(state, seats, { focus, selected }),
+    clients: stage.extras?.clientMarks(state, seats, { focus, selected }) ?? [],
     servers: serverMarks(state, cast.config, seats, {
       committing: committingLeaders(state, cast.config),
       focus,

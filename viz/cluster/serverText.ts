@@ -7,7 +7,7 @@ import { clientStanding, type ClientView } from '../trace/clientView.ts';
 import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serverView.ts';
 import { tallyOf } from '../trace/tally.ts';
 import type { Words } from '../words/words.ts';
-import { outcomeOf } from './clientMarks.ts';
+import { outcomeOf } from './outcome.ts';
 
 /** @returns By the numbers of the processes. */
 export function processNames(state: ClusterState, cast: Cast, words: Words): ReadonlyMap<ProcessId, string> {

@@ -4,7 +4,7 @@ import type { Look } from '../style/palette.ts';
 import type { ClientStanding } from '../trace/clientView.ts';
 import type { Standing } from '../trace/serverView.ts';
 import { type ClientLabel, clientText } from '../words/clientText.ts';
-import type { Outcome } from './clientMarks.ts';
+import type { Outcome } from './outcome.ts';
 
 const standings: Readonly<Record<Standing, string>> = {
   elected: 'elected, not established yet',

@@ -7,10 +7,10 @@ import { runTextOf } from './runText.ts';
 import { troubleSigns } from './signs.ts';
 
 export function RunText({ lab, replay }: { readonly lab: Lab; readonly replay: Replay }): JSX.Element {
-  const own = lab.words.value.rooms.minimap;
+  const { runText: own, minimap } = lab.words.value.rooms;
   const { summary, lanes } = runTextOf(replay, own, lab.speech.value.tell);
   return (
-    <div class="runText" role="region" tabIndex={0} aria-label={own.inWords}>
+    <div class="runText" role="region" tabIndex={0} aria-label={minimap.inWords}>
       <p>{summary}</p>
       {lanes.map(({ name, entries, more }) => (
         <section key={name}>

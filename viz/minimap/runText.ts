@@ -31,7 +31,7 @@ const ENTRIES_MAX = 40;
 
 export function runTextOf(
   { summary, columns, lastRow }: Replay,
-  own: Words['rooms']['minimap'],
+  own: Words['rooms']['runText'],
   tell: Speech['tell'],
 ): RunText {
   const { leading, epochs, troubles } = summary.overview;

@@ -1,56 +1,10 @@
 /** Words of the timeline: English. */
-import { count, list } from '../../scenarios/language/format.ts';
-import type { TroubleKind } from '../trace/overview.ts';
-
-const until = (to: string | null): string => (to === null ? 'until the end' : `until ${to}`);
+import { list } from '../../scenarios/language/format.ts';
 
 export const minimapInEnglish = {
   inWords: 'Run as text',
-  summary: (p: { leaders: number; outages: number; epochs: number; troubles: number; violations: number }) =>
-    `${count(p.leaders, 'election')} won, ${count(p.outages, 'outage')}, ${count(p.epochs, 'epoch')}, ${count(p.troubles, 'fault')}, ${count(p.violations, 'broken property', 'broken properties')}.`,
-  leaders: 'Leaders',
   leads: (p: { server: number }) => `${p.server} leads`,
   isElected: (p: { server: number }) => `${p.server} elected`,
   leadsAtOnce: (p: { servers: readonly number[] }) => list(p.servers, 'en'),
-  led: (p: {
-    server: number;
-    epoch: number | null;
-    from: string;
-    established: string | null;
-    to: string | null;
-  }) =>
-    p.established === null
-      ? `Server ${p.server}, elected at ${p.from}, never established, ${until(p.to)}`
-      : `Server ${p.server}, elected at ${p.from}, established at ${p.established}${p.epoch === null ? '' : ` in epoch ${p.epoch}`}, ${until(p.to)}`,
-  overlap: (p: { servers: readonly number[]; from: string; to: string }) =>
-    `${list(p.servers, 'en')} both lead from ${p.from} to ${p.to}`,
-  outages: 'Outages',
   noWrites: 'no writes',
-  outage: (p: { why: string; from: string; to: string | null }) =>
-    `No write could succeed from ${p.from} ${until(p.to)}: ${p.why}`,
-  epochs: 'Epochs',
-  epochFrom: (p: { epoch: number; from: string }) => `Epoch ${p.epoch} from ${p.from}`,
-  troubles: 'Faults',
-  kinds: {
-    down: 'down',
-    paused: 'paused',
-    cut: 'cut',
-    slow: 'slow link',
-    disk: 'disk',
-    held: 'message held',
-    clock: 'clock',
-  } satisfies Record<TroubleKind, string>,
-  trouble: (p: { what: string; servers: readonly number[]; from: string; to: string | null }) =>
-    `${p.what}: ${p.servers.join(' → ')}, from ${p.from} ${until(p.to)}`,
-  violations: 'Broken properties',
-  violation: (p: { at: string }) => `At ${p.at}`,
-  more: (p: { count: number }) => `… and ${p.count} more`,
-  signs: 'Legend',
-  signOf: {
-    leading: 'leads, established',
-    elected: 'elected, not established',
-    overlap: 'two leaders at once',
-    broken: 'broken property',
-    outage: 'outage: no write could succeed',
-  },
 };

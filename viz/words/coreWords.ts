@@ -1,5 +1,4 @@
 /** Words that the page starts with: English. Sentences about a run are in `scenarios/language`. */
-import { branchesInEnglish } from '../branches/words.ts';
 import { clusterInEnglish } from '../cluster/words.ts';
 import { minimapInEnglish } from '../minimap/words.ts';
 import { votesInEnglish } from '../votes/words.ts';
@@ -13,7 +12,6 @@ export const coreWordsInEnglish = {
     minimap: minimapInEnglish,
     votes: votesInEnglish,
     why: whyInEnglish,
-    branches: branchesInEnglish,
   },
 };
 

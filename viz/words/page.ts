@@ -135,6 +135,9 @@ export const pageInEnglish = {
   notLoaded:
     'A part of the page could not be loaded. Check that its server is still running, then try again or reload the page.',
   injectFault: 'Inject a fault: kill, pause, cut, partition …',
+  /** Until the user gives a branch a name. */
+  branchName: (p: { what: string; time: string }) => `${p.what} at ${p.time}`,
+  tooManyBranches: 'Too many branches, or too many changes in one branch. Delete some first.',
   computing: 'Computing …',
   dismiss: 'Dismiss',
   notNow: 'Not now',

@@ -1,6 +1,7 @@
 /** Words of panels, menus and legends that are loaded when they are opened: English. */
 import { aboutInEnglish } from '../about/words.ts';
 import { settingsInEnglish } from '../app/settingsWords.ts';
+import { branchesInEnglish } from '../branches/words.ts';
 import { legendInEnglish } from '../cluster/legendWords.ts';
 import { compareInEnglish } from '../compare/words.ts';
 import { consoleInEnglish } from '../console/words.ts';
@@ -11,6 +12,7 @@ import { faultsInEnglish } from '../faults/words.ts';
 import { filesInEnglish } from '../files/words.ts';
 import { lessonsInEnglish } from '../lessons/words.ts';
 import { logInEnglish } from '../log/words.ts';
+import { runTextInEnglish } from '../minimap/runTextWords.ts';
 import { propertiesInEnglish } from '../properties/words.ts';
 import { serversInEnglish } from '../servers/words.ts';
 import { spaceTimeInEnglish } from '../spaceTime/words.ts';
@@ -21,6 +23,8 @@ import { electionInEnglish } from '../why/electionWords.ts';
 
 export const panelWordsInEnglish = {
   lessons: lessonsInEnglish,
+  branches: branchesInEnglish,
+  runText: runTextInEnglish,
   compare: compareInEnglish,
   console: consoleInEnglish,
   log: logInEnglish,

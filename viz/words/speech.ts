@@ -2,9 +2,8 @@
 import { propertyTitle } from '../../model/properties/titles.ts';
 import { sayIfHere } from '../../scenarios/language/catalogue.ts';
 import type { Language, LocalText } from '../../scenarios/language/language.ts';
-import { loadFirstTelling, loadMistakes, loadTelling } from '../../scenarios/language/load.ts';
+import { loadFirstTelling, loadTelling } from '../../scenarios/language/load.ts';
 import type { Telling, TellingMessage } from '../../scenarios/language/telling.ts';
-import { tellErrorFrom } from '../../scenarios/language/mistakes/tellErrorFrom.ts';
 import type { Mistake } from '../app/protocol.ts';
 import type { PanelWords } from './panelWords.ts';
 import { joinWords, type Words } from './words.ts';
@@ -53,13 +52,4 @@ const loadPanelWords = (isEnglish: boolean): Promise<PanelWords> =>
  * @returns What is wrong with what the page was given, in one line.
  */
 export const mistakeText = async (mistake: Mistake, language: Language, file?: string): Promise<string> =>
-  tellErrorFrom(await loadMistakes(language), withoutOption(mistake), file);
-
-/** The simulator names the option of the command line; here the value was in a form or an address. */
-function withoutOption(mistake: Mistake): Mistake {
-  const [first = '', ...rest] = mistake.path;
-  const option = /^--\w+ ?/.exec(String(first))?.[0];
-  if (option === undefined) return mistake;
-  const place = String(first).slice(option.length);
-  return { ...mistake, path: place === '' ? rest : [place, ...rest] };
-}
+  (await import('./mistakeLine.ts')).mistakeLine(mistake, language, file);

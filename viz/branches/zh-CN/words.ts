@@ -4,7 +4,6 @@ import type { branchesInEnglish } from '../words.ts';
 export const branchesInChinese: typeof branchesInEnglish = {
   title: '分支',
   main: '主线',
-  autoName: ({ what, time }) => `${time} ${what}`,
   branch: '分支',
   shownBranch: '当前分支',
   rename: '改名',
@@ -17,7 +16,6 @@ export const branchesInChinese: typeof branchesInEnglish = {
   goThere: ({ what }) => `跳到那里：${what}`,
   removeChange: ({ what }) => `去掉：${what}`,
   notReached: '没有运行到那里',
-  tooMany: '分支太多，或者一个分支里的改动太多：请先删除一些。',
   drift: ({ zablab, parting }) => {
     const made = `这个链接是用 zablab ${zablab} 生成的。`;
     if (parting === null) return `${made}这个版本的运行过程与它不同。`;

@@ -2,7 +2,7 @@
 import { list } from '../../../scenarios/language/format.ts';
 import type { ClientStanding } from '../../trace/clientView.ts';
 import type { Standing } from '../../trace/serverView.ts';
-import type { Outcome } from '../clientMarks.ts';
+import type { Outcome } from '../outcome.ts';
 import { clientText } from '../../words/clientText.ts';
 import type { clusterInEnglish } from '../words.ts';
 

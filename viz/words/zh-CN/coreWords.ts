@@ -1,5 +1,4 @@
 /** Words that the page starts with: Chinese. */
-import { branchesInChinese } from '../../branches/zh-CN/words.ts';
 import { clusterInChinese } from '../../cluster/zh-CN/words.ts';
 import { minimapInChinese } from '../../minimap/zh-CN/words.ts';
 import { votesInChinese } from '../../votes/zh-CN/words.ts';
@@ -14,6 +13,5 @@ export const coreWordsInChinese: CoreWords = {
     minimap: minimapInChinese,
     votes: votesInChinese,
     why: whyInChinese,
-    branches: branchesInChinese,
   },
 };

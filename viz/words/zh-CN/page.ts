@@ -114,6 +114,8 @@ export const pageInChinese: typeof pageInEnglish = {
   panelFailed: (p) => `这个面板因内部错误而失效：${p.failure}。用当前地址可以重现；其余部分仍可使用。`,
   notLoaded: '页面的一部分没有加载成功。请确认页面的服务器仍在运行，再试一次或重新加载页面。',
   injectFault: '注入故障：杀死、暂停、切断、分区……',
+  branchName: ({ what, time }) => `${time} ${what}`,
+  tooManyBranches: '分支太多，或者一个分支里的改动太多：请先删除一些。',
   computing: '正在计算……',
   dismiss: '知道了',
   notNow: '以后再说',

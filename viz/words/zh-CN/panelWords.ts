@@ -1,6 +1,7 @@
 /** Words of panels, menus and legends that are loaded when they are opened: Chinese. */
 import { aboutInChinese } from '../../about/zh-CN/words.ts';
 import { settingsInChinese } from '../../app/zh-CN/settingsWords.ts';
+import { branchesInChinese } from '../../branches/zh-CN/words.ts';
 import { legendInChinese } from '../../cluster/zh-CN/legendWords.ts';
 import { compareInChinese } from '../../compare/zh-CN/words.ts';
 import { consoleInChinese } from '../../console/zh-CN/words.ts';
@@ -11,6 +12,7 @@ import { faultsInChinese } from '../../faults/zh-CN/words.ts';
 import { filesInChinese } from '../../files/zh-CN/words.ts';
 import { lessonsInChinese } from '../../lessons/zh-CN/words.ts';
 import { logInChinese } from '../../log/zh-CN/words.ts';
+import { runTextInChinese } from '../../minimap/zh-CN/runTextWords.ts';
 import { propertiesInChinese } from '../../properties/zh-CN/words.ts';
 import { serversInChinese } from '../../servers/zh-CN/words.ts';
 import { spaceTimeInChinese } from '../../spaceTime/zh-CN/words.ts';
@@ -22,6 +24,8 @@ import type { PanelWords } from '../panelWords.ts';
 
 export const panelWordsInChinese: PanelWords = {
   lessons: lessonsInChinese,
+  branches: branchesInChinese,
+  runText: runTextInChinese,
   compare: compareInChinese,
   console: consoleInChinese,
   log: logInChinese,

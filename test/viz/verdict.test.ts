@@ -205,3 +205,10 @@ it('while a write waits for slow disks, the headline says so, as the band of out
   ]);
   expect(verdictAt(replay, replay.lastRow, english).canCommit).toBe(true);
 });
+
+it('says how many servers must be started if too few are left', () => {
+  const replay = replayOfStory('fresh-five', {}, ['9s kill 3,4,5']);
+  expect(verdictAt(replay, replay.lastRow, english).because).toBe(
+    'Too few voters are running to elect a leader: 3 of 5 make a quorum. Start 1 more.',
+  );
+});

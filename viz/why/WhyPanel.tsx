@@ -4,6 +4,7 @@ import { zxidAsPair } from '../../model/zxid.ts';
 import { moment } from '../../scenarios/language/format.ts';
 import type { Lab, Move, Shown } from '../app/lab.ts';
 import { Panel } from '../app/Panel.tsx';
+import { clientText } from '../words/clientText.ts';
 import { ElectionBlock } from './ElectionBlock.tsx';
 import { MomentButton, MomentList } from './MomentList.tsx';
 import { Question } from './Question.tsx';
@@ -149,6 +150,8 @@ function Ways({ lab, shown }: Pick<WhyProps, 'lab' | 'shown'>): JSX.Element {
   const server = picked?.kind === 'process' ? picked.id : shown.row.node;
   const { i, replay } = shown;
   const { steps } = replay;
+  const { clients, clientLabels } = replay.summary.cast;
+  const name = clientText(clientLabels[clients.indexOf(server)] ?? String(server), words.value.client);
   const way = (label: string, move: Move, to: number): JSX.Element => (
     <button type="button" aria-disabled={to === i} onClick={() => act.move(move)}>
       {label}
@@ -158,8 +161,8 @@ function Ways({ lab, shown }: Pick<WhyProps, 'lab' | 'shown'>): JSX.Element {
     <div class="ways">
       {server === 0 ? null : (
         <>
-          {way(own.backOf({ server }), 'previousOfServer', steps.previousOf(server, i))}
-          {way(own.onOf({ server }), 'nextOfServer', steps.nextOf(server, i))}
+          {way(own.backOf({ name }), 'previousOfServer', steps.previousOf(server, i))}
+          {way(own.onOf({ name }), 'nextOfServer', steps.nextOf(server, i))}
         </>
       )}
       {way(own.alongMessage, 'alongMessage', steps.alongMessage(i))}

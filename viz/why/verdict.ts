@@ -41,6 +41,9 @@ export function verdictOf(
   const first = committing[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
   if (first !== undefined) return leaderVerdict(first, all, { leader, measure, words, isOutage });
 
+  const running = state.servers.filter(({ isUp, isObserver }) => isUp && !isObserver).length;
+  if (lastLeader !== null && measure.unit === 'voters' && running < measure.needed)
+    return noLeader(words.ledLast, words.tooFew({ running, ...measure }));
   const isBereft = lastLeader !== null && state.servers.every((server) => server.state !== 'LOOKING');
   const hasBegun = state.servers.some(({ lives }) => lives > 0);
   const headline = lastLeader !== null ? words.ledLast : hasBegun ? words.noLeader : words.beforeAll;

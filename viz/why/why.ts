@@ -2,7 +2,7 @@
 import type { SyncRule, Zxid } from '../../model/index.ts';
 import type { Line } from '../../scenarios/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { isOutsideAt, kindAt } from '../trace/columns.ts';
+import { causeAt, type Columns, isOutsideAt, kindAt } from '../trace/columns.ts';
 import type { Replay } from '../trace/replay.ts';
 import { known } from '../trace/rows.ts';
 import { narratedCauses } from './causes.ts';
@@ -19,7 +19,7 @@ export interface Why {
   /** Rows that led to it, the nearest first. */
   readonly causes: readonly number[];
   /** Where it came from, if no row led to it. */
-  readonly origin: 'beginning' | 'story' | 'expectation';
+  readonly origin: 'beginning' | 'story' | 'expectation' | 'request';
   /** Of a comparison of votes, or a change of mind: what decided. */
   readonly rung: Rung | null;
   readonly sync: SyncBounds | null;
@@ -45,22 +45,26 @@ export function whyAt(replay: Replay, i: number): Why {
   const line = store.linesAt(i).detail;
   const text = line?.row ?? i;
   const next = nextKey(replay, i, null);
+  const causes = line === null ? [] : narratedCauses(columns, text);
   return {
     line,
     isHere: line?.row === i,
     isBroken: summary.breach?.row === i,
-    causes: line === null ? [] : narratedCauses(columns, text),
-    origin:
-      line === null || !isOutsideAt(columns, text)
-        ? 'beginning'
-        : kindAt(columns, text) === 'expect'
-          ? 'expectation'
-          : 'story',
+    causes,
+    origin: line === null || causes.length > 0 ? 'beginning' : originOf(columns, text),
     rung: rungOf(replay, text),
     sync: syncOf(replay, text),
     next,
     nextOfServer: line === null ? null : nextOf(replay, line.node, i, next),
   };
+}
+
+function originOf(columns: Columns, i: number): Why['origin'] {
+  if (isOutsideAt(columns, i)) return kindAt(columns, i) === 'expect' ? 'expectation' : 'story';
+  // No row on the way of a read has a sentence.
+  for (let at = i; at >= 0; at = causeAt(columns, at))
+    if (kindAt(columns, at) === 'command') return 'request';
+  return 'beginning';
 }
 
 function rungOf({ store }: Replay, i: number): Rung | null {

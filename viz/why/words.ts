@@ -11,6 +11,7 @@ export const whyInEnglish = {
   comesFrom: {
     beginning: 'The run starts here.',
     story: 'This is a step of the story; nothing in the run caused it.',
+    request: 'It follows from a request of a client.',
     expectation: 'The story checks its expectations here.',
   },
   loading: 'Loading …',
@@ -24,8 +25,8 @@ export const whyInEnglish = {
       : p.messages === 1
         ? '1 message in flight.'
         : `${p.messages} messages in flight.`,
-  backOf: (p: { server: number }) => `Previous of ${p.server}`,
-  onOf: (p: { server: number }) => `Next of ${p.server}`,
+  backOf: (p: { name: string }) => `Previous of ${p.name}`,
+  onOf: (p: { name: string }) => `Next of ${p.name}`,
   alongMessage: 'Other end of this message',
   moments: 'Key moments',
   earlierMoments: (p: { count: number }) => `${p.count} earlier`,

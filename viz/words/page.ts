@@ -100,6 +100,8 @@ export const pageInEnglish = {
   ledLast: 'No leader now',
   ledUntilNow: (p: { leader: number } & Measure) =>
     `${p.leader} was the last leader. The servers must elect a new one: ${measure(p)}.`,
+  tooFew: (p: { running: number } & Measure) =>
+    `Too few voters are running to elect a leader: ${measure(p)}. Start ${p.needed - p.running} more.`,
   noVotes: (p: Measure) => `No server has voted yet: ${measure(p)}.`,
   mostVotes: (p: { candidate: number; voters: readonly number[]; counted: number } & Measure) =>
     `${names(p.voters)} ${p.voters.length === 1 ? 'votes' : 'vote'} for ${p.candidate}. ${

@@ -13,6 +13,7 @@ export const whyInChinese: typeof whyInEnglish = {
   comesFrom: {
     beginning: '运行由此开始。',
     story: '这是故事的一步，不是由运行中的事件引起的。',
+    request: '这是由客户端的请求引起的。',
     expectation: '故事在这里检查它的预期。',
   },
   loading: '正在加载……',
@@ -21,8 +22,8 @@ export const whyInChinese: typeof whyInEnglish = {
   nextOf: ({ server }) => `服务器 ${server} 的下一步`,
   nothingNext: '运行到此结束。',
   inFlight: ({ messages }) => (messages === 0 ? '路上没有消息。' : `路上有 ${messages} 条消息。`),
-  backOf: (p) => `${p.server} 的上一步`,
-  onOf: (p) => `${p.server} 的下一步`,
+  backOf: (p) => `${p.name} 的上一步`,
+  onOf: (p) => `${p.name} 的下一步`,
   alongMessage: '这条消息的另一端',
   moments: '关键时刻',
   earlierMoments: ({ count }) => `更早的 ${count} 个`,

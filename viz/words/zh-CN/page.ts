@@ -87,6 +87,7 @@ export const pageInChinese: typeof pageInEnglish = {
   noLeader: '还没有领导者',
   ledLast: '已经没有领导者了',
   ledUntilNow: (p) => `上一个领导者是 ${p.leader}。其余服务器要选出新的：${measure(p)}。`,
+  tooFew: (p) => `运行中的投票者太少，选不出领导者：${measure(p)}。请再启动 ${p.needed - p.running} 台。`,
   noVotes: (p) => `还没有服务器投票：${measure(p)}。`,
   mostVotes: (p) =>
     `${names(p.voters)} 投给 ${p.candidate}。${

@@ -3,9 +3,11 @@
  * row that has something to tell rests on the screen for a while, by its weight, and the time to the next such row is drawn out by its
  * logarithm. Silent rows in between lie where their time puts them: pings and timers do not make a silence longer.
  */
-import { type Columns, timeAt, weightAt } from './columns.ts';
+import { causeAt, type Columns, kindAt, timeAt, weightAt } from './columns.ts';
 
 const REST_MS = { silent: 0, detail: 60, key: 900 } as const;
+/** Added to the way of a request, and to that of its reply. Their rows are silent: a read would be over within one frame. */
+const REQUEST_MS = 500;
 
 /** A place in the run: the last row that has happened, and the virtual time, which may be past that row's. */
 export interface Cursor {
@@ -22,11 +24,13 @@ export interface Pace {
 /**
  * @param rest - How long row i stays on the screen, in milliseconds.
  * @param travel - How long the way takes between two rows that rest.
+ * @param slow - Rows that send a message whose way takes longer.
  */
 export function paceOf(
   columns: Columns,
   rest: (i: number) => number = (i) => REST_MS[weightAt(columns, i)],
   travel: (us: number) => number = travelMs,
+  slow: ReadonlySet<number> = requestsAndReplies(columns),
 ): Pace {
   const last = columns.length - 1;
   const timeOf = (i: number): number => timeAt(columns, i);
@@ -41,6 +45,7 @@ export function paceOf(
     for (let i = from + 1; i <= to; i++) starts[i] = leavesMs + (timeOf(i) - fromUs) * msPerUs;
     from = to;
   }
+  if (slow.size > 0) slowDown(starts, columns, slow);
   function startOf(i: number): number {
     return starts[i] ?? 0;
   }
@@ -62,6 +67,31 @@ export function paceOf(
       return { i, us: t + (timeOf(i + 1) - t) * Math.min(1, travelled / whole) };
     },
   };
+}
+
+/** @returns The rows that send them. */
+function requestsAndReplies(columns: Columns): ReadonlySet<number> {
+  const sends = new Set<number>();
+  if (!columns.kindNames.includes('command')) return sends;
+  for (let i = 0; i < columns.length; i++) {
+    const kind = kindAt(columns, i);
+    if (kind === 'send' && kindAt(columns, causeAt(columns, i)) === 'command') sends.add(i);
+    if (kind === 'requestAnswered') sends.add(causeAt(columns, causeAt(columns, i)));
+  }
+  return sends;
+}
+
+/** Of messages that travel at the same time, the last one sets the speed. */
+function slowDown(starts: Float64Array, columns: Columns, sends: ReadonlySet<number>): void {
+  let [addedMs, msPerUs, end] = [0, 0, -1];
+  for (let i = 0; i < columns.length; i++) {
+    const us = timeAt(columns, i);
+    if (i <= end) addedMs += (us - timeAt(columns, i - 1)) * msPerUs;
+    starts[i] = (starts[i] ?? 0) + addedMs;
+    if (!sends.has(i)) continue;
+    end = columns.ends[i] ?? -1;
+    msPerUs = REQUEST_MS / Math.max(1, timeAt(columns, end) - us);
+  }
 }
 
 /** By the logarithm of the time. */

@@ -15,11 +15,16 @@ const APART_US = 20_000;
 export function shortPaceOf({ columns, summary: { overview, keys } }: Replay): Pace {
   const moments = chiefMoments(columns, overview, keys);
   const before = new Set(moments.flatMap((row) => detailsBefore(columns, row)));
-  const othersMs = paceOf(columns, (i) => (before.has(i) ? BEFORE.restMs : 0), quickly).lengthMs;
+  const othersMs = paceOf(columns, (i) => (before.has(i) ? BEFORE.restMs : 0), quickly, new Set()).lengthMs;
   const shareMs = (LENGTH_MS - othersMs) / Math.max(1, moments.length);
   const restMs = Math.max(REST_MS.least, Math.min(REST_MS.most, shareMs));
   const chief = new Set(moments);
-  return paceOf(columns, (i) => (chief.has(i) ? restMs : before.has(i) ? BEFORE.restMs : 0), quickly);
+  return paceOf(
+    columns,
+    (i) => (chief.has(i) ? restMs : before.has(i) ? BEFORE.restMs : 0),
+    quickly,
+    new Set(),
+  );
 }
 
 const quickly = (us: number): number => travelMs(us) / 4;

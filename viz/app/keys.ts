@@ -7,9 +7,12 @@ import { singleKeys } from './preferences.ts';
 /** @returns A function that stops listening. */
 export function listenToKeys(lab: Lab): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || isTyping(event.target)) return;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey) return;
+    const clicked = lab.preset.peek() === 'present' ? moveOfClicker(event) : null;
+    if (clicked === null && isTyping(event.target)) return;
+    if (clicked === 'nextKey' && lab.shown.peek()?.i !== 0) showAnswer();
     if (isCharacter(event.key) && singleKeys.value.peek() === 'off') return;
-    const move = moveOf(event) ?? (lab.preset.peek() === 'present' ? moveOfClicker(event.key) : null);
+    const move = moveOf(event) ?? clicked;
     if (move !== null) {
       event.preventDefault();
       lab.act.move(move);
@@ -57,9 +60,14 @@ function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement && target.type !== 'range' && target.type !== 'checkbox';
 }
 
-/** Remote controls for presentations send these keys. */
-const moveOfClicker = (key: string): Move | null =>
-  key === 'PageDown' ? 'nextKey' : key === 'PageUp' ? 'previousKey' : null;
+/** Remote controls for presentations send these keys, often while the focus is still on the list of layouts or stories. */
+export function moveOfClicker({ key, target, ctrlKey }: KeyboardEvent): 'nextKey' | 'previousKey' | null {
+  if (ctrlKey || target instanceof HTMLTextAreaElement) return null;
+  return key === 'PageDown' ? 'nextKey' : key === 'PageUp' ? 'previousKey' : null;
+}
+
+/** If the question of the story is shown. */
+const showAnswer = (): void => document.querySelector('.asks details')?.setAttribute('open', '');
 
 function moveOf({ key, shiftKey, altKey, target }: KeyboardEvent): Move | null {
   if (key === ' ') {

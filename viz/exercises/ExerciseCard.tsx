@@ -1,7 +1,9 @@
 /** The task, and what the page thinks of the run so far. */
 import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { textIn } from '../../scenarios/language/language.ts';
 import type { Lab } from '../app/lab.ts';
+import { DEFAULT_STORY, isPlain } from '../app/requests.ts';
 import { Copying } from '../files/Copying.tsx';
 import { changesIn, type Exercise, markOf } from './exercises.ts';
 
@@ -23,6 +25,10 @@ export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element 
   const summary = lab.replay.value?.summary ?? null;
   const request = lab.request.value;
   const mark = summary === null || lab.progress.value !== null ? null : markOf(exercise, summary, request);
+  useEffect(() => {
+    // Opened by a link that names the exercise alone.
+    if (isPlain(lab.request.peek()) && exercise.story !== DEFAULT_STORY) attempt(lab, exercise);
+  }, [lab, exercise]);
   return (
     <section class="lesson exercise" aria-labelledby="exerciseTitle">
       <div>

@@ -1,16 +1,21 @@
 /** The lesson that is taken: what has happened, and a question or a button that leads on. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { textIn } from '../../scenarios/language/language.ts';
 import type { Lab } from '../app/lab.ts';
 import { ExerciseCard } from '../exercises/ExerciseCard.tsx';
 import { exerciseNamed } from '../exercises/exercises.ts';
 import { Terms } from '../terms/Terms.tsx';
+import type { Replay } from '../trace/replay.ts';
+import { reasonOf, useElection } from '../why/useElection.ts';
+import { isGuessing } from '../why/Verdict.tsx';
+import { firstLeading, GUESS } from './guess.ts';
 import { type Guess, stopsOf } from './lesson.ts';
 import { lessons, type Place, placeIn, textOf } from './lessons.ts';
 import { finish } from './progress.ts';
 import { isRunOf, leave, take } from './taking.ts';
+import { useClicker } from './useClicker.ts';
 import './lessons.css';
 
 export function LessonCard({ lab }: { readonly lab: Lab }): JSX.Element | null {
@@ -27,9 +32,9 @@ interface CardProps {
   readonly place: Place;
 }
 
-function Card({ lab, place }: CardProps): JSX.Element {
+/** Keeps the run at the step of the lesson, and takes it to the next one. */
+function useSteps({ lab, place }: CardProps) {
   const { lesson, step } = place;
-  const own = lab.words.value.rooms.lessons;
   const replay = lab.replay.value;
   const i = lab.shown.value?.i ?? 0;
   const isItsRun = isRunOf(place, lab.request.value) && replay?.summary.name === lesson.story;
@@ -70,6 +75,32 @@ function Card({ lab, place }: CardProps): JSX.Element {
     else lab.act.move('play');
     card.current?.focus();
   };
+  const isOnItsWay = here !== null && i >= here && i <= (next ?? here) && lab.preset.value === 'present';
+  const isPlayed = isOnItsWay && next !== null && lab.playing.value === 'forwards';
+  useLayoutEffect(() => {
+    // Play leads on as the buttons of the lesson do.
+    if (isPlayed) isGoing.value = true;
+  }, [isPlayed]);
+  const nextKey = (): void => {
+    if (next === null) return;
+    if (isGoing.value) lab.act.goTo(next);
+    else goOn(null);
+  };
+  const previousKey = (): void => {
+    const before = i === here ? Math.max(0, step - 1) : step;
+    isGoing.value = false;
+    guessed.value = null;
+    lab.act.goTo(stops[before] ?? 0);
+    lab.act.setLesson(textOf({ lesson, step: before }));
+  };
+  useClicker(isOnItsWay ? { nextKey, previousKey } : null);
+  return { card, here, next, isGoing, guessed, goOn, isAtStop: isOnItsWay && i === here };
+}
+
+function Card({ lab, place }: CardProps): JSX.Element {
+  const { lesson, step } = place;
+  const own = lab.words.value.rooms.lessons;
+  const { card, here, next, isGoing, guessed, goOn, isAtStop } = useSteps({ lab, place });
   return (
     <section class="lesson" aria-labelledby="lessonTitle" tabIndex={-1} ref={card}>
       <header>
@@ -85,7 +116,7 @@ function Card({ lab, place }: CardProps): JSX.Element {
         <p>{lab.words.value.computing}</p>
       ) : isGoing.value ? (
         <Going lab={lab} next={next} />
-      ) : here !== null && i === here && lab.preset.value === 'present' ? (
+      ) : isAtStop ? (
         <Stop
           lab={lab}
           place={place}
@@ -141,13 +172,20 @@ function Stop({ lab, place: { lesson, step }, guessed, goOn }: StopProps): JSX.E
   const language = lab.language.value;
   const now = lesson.steps[step];
   const asked = lesson.steps[step - 1]?.next;
+  const replay = lab.replay.value;
+  const won =
+    lesson.name === GUESS && step > 0 && replay !== null ? firstLeading(replay.summary.overview) : undefined;
   return (
     <>
       <p aria-live="polite">
         {guessed === null || asked === undefined || !('asks' in asked) ? null : (
           <Result lab={lab} asked={asked} guessed={guessed} />
         )}
-        <Terms text={now === undefined ? '' : textIn(now.says, language)} />
+        {won === undefined || replay === null ? (
+          <Terms text={now === undefined ? '' : textIn(now.says, language)} />
+        ) : (
+          <Reason lab={lab} replay={replay} row={won.from} />
+        )}
       </p>
       {now?.next === undefined ? (
         <End lab={lab} place={{ lesson, step }} />
@@ -162,6 +200,18 @@ function Stop({ lab, place: { lesson, step }, guessed, goOn }: StopProps): JSX.E
       )}
     </>
   );
+}
+
+interface ReasonProps {
+  readonly lab: Lab;
+  readonly replay: Replay;
+  readonly row: number;
+}
+
+/** Why the server leads that was to be guessed. Most stories answer another question. */
+function Reason({ lab, replay, row }: ReasonProps): JSX.Element | null {
+  const election = useElection(lab, replay, row);
+  return election === null ? null : <Terms text={reasonOf(election, replay, lab.words.value)} />;
 }
 
 const choiceText = (choice: Guess['choices'][number] | undefined, { language }: Lab): string =>
@@ -190,6 +240,12 @@ interface ChoicesProps extends Pick<StopProps, 'lab' | 'goOn'> {
 
 function Choices({ lab, guess, goOn }: ChoicesProps): JSX.Element {
   const question = textIn(guess.asks, lab.language.value);
+  useLayoutEffect(() => {
+    isGuessing.value = true;
+    return () => {
+      isGuessing.value = false;
+    };
+  }, []);
   return (
     <>
       <p class="question">{question}</p>

@@ -1,12 +1,16 @@
 /** "Guess first": any run as a lesson of one question. */
 import type { RunSummary } from '../app/protocol.ts';
+import type { LeadingSpan, Overview } from '../trace/overview.ts';
 import type { Lesson } from './lesson.ts';
 
 export const GUESS = 'guess';
 
-/** @returns A lesson that asks who will lead, and answers with the answer of the story. */
+export const firstLeading = ({ leading }: Overview): LeadingSpan | undefined =>
+  leading.find(({ established }) => established !== null);
+
+/** @returns A lesson that asks who will lead. If no server does, the answer of the story says why. */
 export function guessLesson({ name, title, answer, cast, overview }: RunSummary): Lesson {
-  const first = overview.leading.find(({ established }) => established !== null)?.server;
+  const first = firstLeading(overview)?.server;
   const choices = cast.servers.map(({ id }) => id);
   const none = { en: 'no server', 'zh-CN': '没有' };
   const both = (text: RunSummary['title']): Lesson['title'] => ({

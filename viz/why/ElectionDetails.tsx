@@ -1,14 +1,12 @@
 /** Why a server was elected, and what would have changed the result. */
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
 import { duration } from '../../scenarios/language/format.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import type { LeadingSpan } from '../trace/overview.ts';
 import type { WhatIf } from '../app/protocol.ts';
-import { electionOf, isFirstEstablished } from './election.ts';
+import { isFirstEstablished, winsOf } from './election.ts';
 import { RowButton } from './RowButton.tsx';
-import { measureOf } from '../trace/tally.ts';
-import { winsOf } from './election.ts';
+import { reasonOf, useElection } from './useElection.ts';
 
 export interface ElectionProps {
   readonly lab: Lab;
@@ -18,25 +16,16 @@ export interface ElectionProps {
 
 export function ElectionDetails({ lab, shown, span }: ElectionProps): JSX.Element | null {
   const { replay } = shown;
-  const election = electionOf(replay, span.from);
-  const missing = typeof election === 'number' ? election : null;
-  useEffect(() => {
-    if (missing !== null) lab.act.fetch(missing);
-  }, [lab, replay, missing]);
+  const election = useElection(lab, replay, span.from);
   const { rooms } = lab.words.value;
-  if (election === null || typeof election === 'number') return <p class="quiet">{rooms.why.loading}</p>;
+  if (election === null) return <p class="quiet">{rooms.why.loading}</p>;
   const own = rooms.election;
-  const { leader, row, voters, quorumRow, comparisons } = election;
-  const late = replay.store
-    .stateAfter(row)
-    .servers.filter(({ id, isUp, isObserver }) => id > leader && !isUp && !isObserver)
-    .map(({ id }) => id);
-  const measure = measureOf(replay.summary.cast.config);
+  const { leader, row, quorumRow, comparisons } = election;
   const isOpenToChange =
     isFirstEstablished(replay, span) && replay.summary.capsule?.fidelity.kind !== 'byMeaning';
   return (
     <>
-      <p class="answer">{own.answer({ leader, voters, late, measure })}</p>
+      <p class="answer">{reasonOf(election, replay, lab.words.value)}</p>
       <div class="momentList">
         {quorumRow === null ? null : (
           <>

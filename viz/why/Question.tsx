@@ -26,7 +26,10 @@ export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
         {own.guessFirst}
       </button>
       {answer === null ? null : (
-        <details key={digest}>
+        <details
+          key={digest}
+          onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+        >
           <summary>{own.tellMe}</summary>
           <p id="answer">
             <Terms text={textIn(answer, language)} />

@@ -1,4 +1,5 @@
 /** The headline: who leads, and why. */
+import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { Lab } from '../app/lab.ts';
 import { Badge } from '../cluster/Badge.tsx';
@@ -8,6 +9,9 @@ import { hasOutageAt, leadershipAt } from '../trace/leadership.ts';
 import { Changes } from './Changes.tsx';
 import { verdictOf } from './verdict.ts';
 
+/** While a lesson asks what will happen, the headline does not say whether writes succeed. */
+export const isGuessing = signal(false);
+
 export function Verdict({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const shown = lab.shown.value;
   countDrawing('verdict');
@@ -15,7 +19,9 @@ export function Verdict({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { state, replay, i } = shown;
   const { cast, leaders } = replay.summary;
   const leadership = leadershipAt(leaders, i);
-  const verdict = verdictOf(state, cast, leadership, lab.words.value, hasOutageAt(replay, i));
+  const own = lab.words.value;
+  const words = isGuessing.value ? { ...own, leadsCutOff: own.leads } : own;
+  const verdict = verdictOf(state, cast, leadership, words, hasOutageAt(replay, i));
   const { leader, isEstablished, badge, headline, because } = verdict;
   return (
     <section class="verdict" data-leader={leader ?? ''} data-established={isEstablished}>
@@ -25,7 +31,7 @@ export function Verdict({ lab }: { readonly lab: Lab }): JSX.Element | null {
           <Terms text={headline} />
         </span>
       </h2>
-      <p id="because">
+      <p id="because" hidden={isGuessing.value}>
         <Terms text={because} />
       </p>
       <Changes lab={lab} />

@@ -109,7 +109,7 @@ export async function follow(page: Page, hash: string): Promise<void> {
 export const drawn = (page: Page): Promise<void> =>
   page.evaluate(() => new Promise<void>((done) => requestAnimationFrame(() => setTimeout(done))));
 
-export const headline = (page: Page) => page.locator('#headline span').last().textContent();
+export const headline = (page: Page) => page.locator('#headline > span').last().textContent();
 export const leaderOn = (page: Page) => page.locator('.verdict').getAttribute('data-leader');
 export const digestOn = (page: Page) => page.locator('.lab').getAttribute('data-digest');
 export const rowOn = async (page: Page) => Number(await page.locator('#scrubber').inputValue());

@@ -21,6 +21,13 @@ export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
   const isNarrow = layout.value === 'narrow';
   return (
     <header class="top">
+      <button
+        type="button"
+        class="skip"
+        onClick={() => document.querySelector<HTMLElement>('.play')?.focus()}
+      >
+        {own.skipToControls}
+      </button>
       <h1>
         <b>zablab</b> <span>{own.subtitle}</span>
       </h1>

@@ -62,8 +62,9 @@ interface View {
 
 const noWait = (): void => undefined;
 
-/** Layouts of the picture alone offer nothing to do. */
-const hasActions = (): boolean => document.querySelector('.faultMenuButton, .panel.faults') !== null;
+/** An embedded picture offers nothing to do. */
+const hasActions = (): boolean =>
+  document.querySelector('.faultMenuButton, .panel.faults, .present') !== null;
 
 /** The menu of faults is below the picture; on a phone that is below the screen, so it is scrolled into view. */
 const showActions = (): (() => void) =>

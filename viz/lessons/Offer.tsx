@@ -9,6 +9,7 @@ export function Offer({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const own = lab.words.value;
   if (
     offer.value.value === 'closed' ||
+    ['present', 'embed'].includes(lab.preset.value) ||
     lab.beside.value !== null ||
     lab.lesson.value !== null ||
     !isPlain(lab.request.value)

@@ -161,6 +161,7 @@ export const pageInEnglish = {
   },
 
   // Moving.
+  skipToControls: 'Skip to the controls',
   toStart: 'To the start (Home)',
   previousKey: 'Previous key moment (Shift+Left arrow)',
   stepBack: 'One step back (Left arrow)',

@@ -136,6 +136,7 @@ export const pageInChinese: typeof pageInEnglish = {
     events: '事件',
     about: '关于',
   },
+  skipToControls: '跳到控制栏',
   toStart: '回到开头（Home）',
   previousKey: '上一个关键时刻（Shift+左方向键）',
   stepBack: '后退一步（左方向键）',

@@ -13,6 +13,7 @@ const FIRST_RUN = here('worker/firstRun.ts');
 const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/language/narration/words.ts')];
 /** They are loaded together, and have many words in common: as one file they weigh less. */
 const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/language/firstInEnglish.ts')];
+const CHINESE = [here('words/zh-CN/coreWords.ts'), here('../scenarios/language/zh-CN/first.ts')];
 
 /**
  * Modules of the page that the first picture needs are one file: apart, by who else needs them, they are forty small ones, which weigh eight kilobytes
@@ -88,6 +89,7 @@ export default defineConfig({
           groups: [
             { debugName: 'page', name: (id, context) => (isFirst(id, context, new Set()) ? 'page' : null) },
             { name: 'english', test: (id) => ENGLISH.includes(id) },
+            { name: 'chinese', test: (id) => CHINESE.includes(id) },
           ],
         },
       },

@@ -1,5 +1,6 @@
 /** Executes a run that checks the built-in properties. */
 import { beginRun, type ResolvedScenario } from '../../scenarios/index.ts';
+import { breachOf } from './breach.ts';
 import { type About, type ExecutedRun, executingWith, finish, type Progress } from './executeWith.ts';
 
 /** As `executingWith`. */
@@ -8,7 +9,12 @@ export const executing = (
   about: About | null = null,
   ignoresExpectations = false,
 ): Generator<Progress, ExecutedRun> =>
-  executingWith(scenario, { begin: about?.begin ?? (() => beginRun(scenario)), about, ignoresExpectations });
+  executingWith(scenario, {
+    begin: about?.begin ?? (() => beginRun(scenario)),
+    findBreach: breachOf,
+    about,
+    ignoresExpectations,
+  });
 
 /** @returns The run, executed to its end without giving way. */
 export const execute = (scenario: ResolvedScenario, about: About | null = null): ExecutedRun =>

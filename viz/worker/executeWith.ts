@@ -15,7 +15,7 @@ import type { PropertyVerdict } from '../../sim/index.ts';
 import type { Breach, RunSummary } from '../app/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import type { Columns } from '../trace/columns.ts';
-import { breachOf } from './breach.ts';
+import type { breachOf } from './breach.ts';
 import { Reader } from './reader.ts';
 import { PageRecording } from './recording.ts';
 import type { TraceWindow } from '../trace/window.ts';
@@ -53,6 +53,8 @@ export interface Progress {
 export interface Execution {
   /** Makes the run, at time 0. */
   readonly begin: () => ZabRun;
+  /** Absent where it is known that nothing breaks. */
+  readonly findBreach?: typeof breachOf;
   readonly about?: About | null;
   readonly ignoresExpectations?: boolean;
   /** What the properties find in this run, where that is known and the run does not check them. */
@@ -66,7 +68,7 @@ export interface Execution {
  */
 export function* executingWith(
   scenario: ResolvedScenario,
-  { begin, about = null, ignoresExpectations = false, verdicts }: Execution,
+  { begin, findBreach, about = null, ignoresExpectations = false, verdicts }: Execution,
 ): Generator<Progress, ExecutedRun> {
   const { untilUs = scenario.run.untilUs, eventsMax = EVENTS_MAX } = about ?? {};
   const run = begin();
@@ -80,7 +82,7 @@ export function* executingWith(
   while (recording.advance()) yield { atUs: run.world.nowUs, untilUs, events: run.world.eventCount };
   const columns = recording.columns();
   const { objection } = recording;
-  const breach = breachOf(scenario, about?.property ?? null, { run, columns, objection });
+  const breach = findBreach?.(scenario, about?.property ?? null, { run, columns, objection }) ?? null;
   const result = resultOf(scenario, run);
   const judged = verdicts === undefined ? result : { ...result, properties: verdicts };
   return {

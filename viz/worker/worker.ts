@@ -14,7 +14,6 @@ import type {
 import { buffersOf } from '../trace/columns.ts';
 import { answerers } from './queries.ts';
 import { firstRun } from './firstRun.ts';
-import { explainBreach } from './breach.ts';
 import { type ExecutedRun, executingWith, firstWindows, type Progress } from './executeWith.ts';
 
 /** The last run that came to its end. */
@@ -127,6 +126,7 @@ async function ran(id: number, finished: ExecutedRun, at: number | null): Promis
   const run: RanRun = { summary, columns, stops, firsts, windows: firstWindows(finished, at) };
   say({ type: 'ran', id, run }, buffersOf(columns));
   if (summary.breach === null) return;
+  const { explainBreach } = await import('./breach.ts');
   await pause();
   if (running === id)
     say({ type: 'explained', id, explained: await explainBreach(finished, summary.breach) });

@@ -16,6 +16,7 @@ import { seek } from './sections/seek.ts';
 import { view } from './sections/view.ts';
 import { serve } from './sections/serve.ts';
 import { trees, znodes, znodesToFollower } from './sections/znodes.ts';
+import { explore } from './sections/explore.ts';
 
 export interface Section {
   readonly name: string;
@@ -73,6 +74,7 @@ export const sections: readonly Section[] = [
   { name: 'fuzz-workers', title: 'The same as a command, by the clock', measure: workers },
   { name: 'fuzz-memory', title: 'Kept in memory: a campaign of everything', measure: memoryOfCampaign },
   { name: 'shrink', title: 'Shrinking a failure of a split-brain', measure: shrinking },
+  { name: 'explore', title: 'Every order: three servers, distinct states', measure: explore },
   { name: 'view', title: 'The page in a browser, by the clock', measure: view },
   { name: 'serve', title: '`zablab serve --servers 1`, by the clock', measure: serve },
   { name: 'znodes', title: 'Clients of a server with 10 and with 100,000 znodes', measure: znodes },

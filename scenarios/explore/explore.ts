@@ -15,6 +15,9 @@ import type { Cast } from './moves.ts';
 import { timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
 
+/** Counts the ways in which states were hashed: a saved search has hashes of one of them. */
+const HASHES_VERSION = 2;
+
 export class Exploration {
   readonly search: Search;
   private readonly story: Scenario;
@@ -36,7 +39,12 @@ export class Exploration {
 
   /** @returns The same for the same search: a saved one goes on only from its own beginning. */
   get identity(): string {
-    return digestOf({ version: VERSION, run: this.resolved.run, budget: this.budget });
+    return digestOf({
+      version: VERSION,
+      hashes: HASHES_VERSION,
+      run: this.resolved.run,
+      budget: this.budget,
+    });
   }
 
   /** @returns What was found, as a story, or null if no times force its order. */

@@ -5,95 +5,106 @@ import { channelPlace } from '../../sim/choices/choices.ts';
 import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
 import type { Process } from '../../sim/kernel/process.ts';
 import type { Connection } from '../../sim/network/connectionState.ts';
-import { FieldHashes, type NameOf, Words } from './stateHash.ts';
+import { hash, type Hashed, hashText, type NameOf, NOTHING, Words } from './stateHash.ts';
 
 export type ZabBranch = Branch<ZabProcess, ZabVocabulary>;
 
 interface ProcessPart {
   readonly of: Process;
-  readonly state: FieldHashes;
-  readonly disk: Words;
+  readonly state: Hashed;
+  readonly disk: Hashed;
   readonly words: Words;
 }
 
-interface MonitorPart {
-  readonly of: object;
-  readonly fields: FieldHashes;
+interface EventPart {
+  readonly of: PendingEvent;
+  /** What it is, and in which channel. */
+  readonly words: Words;
 }
 
 export class Hashes {
-  private readonly processes: (ProcessPart | undefined)[];
-  private readonly monitors: (MonitorPart | undefined)[];
-  /** Over the numbers of all connections: another one may change what they are called. */
-  private connections = 0;
   /** The hash of the whole state: two signed words. */
-  a = 0;
-  b = 0;
-
-  private constructor(
-    processes: (ProcessPart | undefined)[],
-    monitors: (MonitorPart | undefined)[],
-    connections: number,
-  ) {
-    this.processes = processes;
-    this.monitors = monitors;
-    this.connections = connections;
-  }
+  readonly a: number;
+  readonly b: number;
+  private readonly processes: (ProcessPart | undefined)[] = [];
+  private readonly monitors: Hashed[] = [];
+  private readonly pending: EventPart[] = [];
+  private readonly open: readonly Connection[];
+  private readonly nameOf: NameOf;
+  private readonly nowUs: number;
 
   /**
    * @param budget - What may still happen, as one number.
-   * @param before - Of a state that this one was forked from.
+   * @param parent - Of a state that this one was forked from.
    */
-  static of(branch: ZabBranch, budget: number, before?: Hashes): Hashes {
-    const hashes =
-      before === undefined
-        ? new Hashes([], [], 0)
-        : new Hashes(before.processes.slice(), before.monitors.slice(), before.connections);
+  constructor({ kernel: world, monitors, queue }: ZabBranch, budget: number, parent?: Hashes) {
+    const open = world.network.openConnections();
+    // Another connection may change what the others are called.
+    const hasSameNames =
+      parent?.open.length === open.length && parent.open.every(({ id }, index) => id === open[index]?.id);
+    const nameOf = hasSameNames ? parent.nameOf : namesAmong(open);
+    this.nameOf = nameOf;
+    this.open = open;
+    this.nowUs = world.nowUs;
     const total = new Words();
     total.word(budget);
-    hashes.compute(branch, total);
-    hashes.a = total.a;
-    hashes.b = total.b;
-    return hashes;
-  }
-
-  private compute({ kernel: world, monitors, queue }: ZabBranch, total: Words): void {
-    const open = world.network.openConnections();
-    const nameOf: NameOf = (id) => nameOfConnection(id, open);
-    let connections = 0;
-    for (const { id } of open) connections = (Math.imul(connections, 31) + id) | 0;
-    const areRenamed = connections !== this.connections;
-    this.connections = connections;
-    for (let id = 0; id < world.processes.length; id++) {
-      const process = world.processes[id];
-      if (process === undefined) continue;
-      let part = this.processes[id];
-      if (part === undefined || areRenamed || part.of !== process) {
-        part = partOfProcess(process, nameOf, areRenamed ? undefined : part);
-        this.processes[id] = part;
-      }
-      total.add(part.words);
-    }
-    for (let index = 0; ; index++) {
-      const known = monitors.partAt(index);
-      if (known === undefined) break;
-      let part = this.monitors[index];
-      if (part === undefined || part.of !== known) {
-        const ghost = ('ghost' in known ? known.ghost : known.known) as object | null;
-        part = { of: known, fields: new FieldHashes(ghost, nameOf, part?.fields) };
-        this.monitors[index] = part;
-      }
-      total.word(part.fields.words.a);
-      total.word(part.fields.words.b);
+    this.addProcesses(total, world.processes, nameOf, parent);
+    for (let index = 0; index < monitors.partCount; index++) {
+      const part = hash(monitors.knownAt(index), nameOf, parent?.monitors[index] ?? NOTHING);
+      this.monitors.push(part);
+      total.fold(part);
     }
     for (const connection of open) addConnection(total, connection, nameOf);
     for (const link of world.network.knownLinks()) if (link.isCut) total.word(link.from * 64 + link.to);
-    addPending(total, queue.events, nameOf);
-    addTimers(total, world.nowUs, world.processes, nameOf);
+    this.addPending(total, queue.events, nameOf, hasSameNames ? parent.pending : []);
+    this.a = total.a;
+    this.b = total.b;
+  }
+
+  private addProcesses(
+    total: Words,
+    processes: readonly (Process | undefined)[],
+    nameOf: NameOf,
+    before: Hashes | undefined,
+  ): void {
+    const isAsBefore = before?.nowUs === this.nowUs && before.nameOf === nameOf;
+    for (let id = 0; id < processes.length; id++) {
+      const process = processes[id];
+      let part = before?.processes[id];
+      if (process !== undefined && (part?.of !== process || !isAsBefore))
+        part = partOfProcess(process, this.nowUs, nameOf, part);
+      this.processes.push(part);
+      if (part !== undefined) total.add(part.words);
+    }
+  }
+
+  /** Each with its place in its channel: the order of channels does not count. */
+  private addPending(
+    total: Words,
+    events: readonly PendingEvent[],
+    nameOf: NameOf,
+    before: readonly EventPart[],
+  ): void {
+    const waiting = events.filter(({ kind }) => kind !== EVENT.timer && kind !== EVENT.connectTimeout);
+    let place = 0;
+    for (let index = 0; index < waiting.length; index++) {
+      const event = waiting[index] as PendingEvent;
+      // Events keep their order, and new ones come last.
+      while (place < before.length && (before[place] as EventPart).of !== event) place++;
+      const part = place < before.length ? (before[place] as EventPart) : partOfEvent(event, nameOf);
+      this.pending.push(part);
+      const words = new Words();
+      words.word(channelPlace(waiting, index));
+      words.fold(part.words);
+      total.add(words);
+    }
   }
 }
 
-const nameOfAny: NameOf = (id) => id;
+const namesAmong =
+  (open: readonly Connection[]): NameOf =>
+  (id) =>
+    nameOfConnection(id, open);
 
 /** An event that can come next. */
 export interface NextEvent {
@@ -121,7 +132,7 @@ function channelOf({ process, kind, key, name }: PendingEvent, open: readonly Co
   const words = new Words();
   const isItem = kind === EVENT.post || kind === EVENT.drainChannel;
   words.word((process << 2) | (kind === EVENT.disk ? 1 : isItem ? 2 : 0));
-  if (isItem) words.fold(name, nameOfAny);
+  if (isItem) words.fold(hashText(name));
   if (kind !== EVENT.disk) words.word(nameOfConnection(key, open));
   return words.a;
 }
@@ -150,85 +161,66 @@ function addConnection(total: Words, connection: Connection, nameOf: NameOf): vo
       (Number(connection.isAcceptorOpen) << 2) |
       (connection.silent << 3),
   );
-  for (const held of [connection.heldForAcceptor, connection.heldForInitiator]) {
-    words.word(held.length);
-    for (let index = 0; index < held.length; index++)
-      foldEvent(words, held.at(index) as PendingEvent, nameOf);
-  }
+  foldHeld(words, connection.heldForAcceptor, nameOf);
+  foldHeld(words, connection.heldForInitiator, nameOf);
   total.add(words);
+}
+
+function foldHeld(words: Words, held: Connection['heldForAcceptor'], nameOf: NameOf): void {
+  words.word(held.length);
+  for (let index = 0; index < held.length; index++) foldEvent(words, held.at(index) as PendingEvent, nameOf);
 }
 
 function foldEvent(words: Words, { kind, name, payload }: PendingEvent, nameOf: NameOf): void {
   words.word(kind);
-  words.fold(name, nameOf);
-  words.fold(payload, nameOf);
+  words.fold(hashText(name));
+  words.fold(hash(payload, nameOf, NOTHING));
 }
 
-/** Each with its place in its channel: the order of channels does not count. */
-function addPending(total: Words, events: readonly PendingEvent[], nameOf: NameOf): void {
-  for (let index = 0; index < events.length; index++) {
-    const event = events[index] as PendingEvent;
-    if (event.kind === EVENT.timer || event.kind === EVENT.connectTimeout) continue;
-    const words = new Words();
-    words.word((event.process << 10) | channelPlace(events, index));
-    words.word(event.kind === EVENT.disk ? 0 : nameOf(event.key));
-    foldEvent(words, event, nameOf);
-    total.add(words);
-  }
+function partOfEvent(event: PendingEvent, nameOf: NameOf): EventPart {
+  const words = new Words();
+  words.word(event.process);
+  words.word(event.kind === EVENT.disk ? 0 : nameOf(event.key));
+  foldEvent(words, event, nameOf);
+  return { of: event, words };
 }
 
-/** How long each has left: the time itself is no part of the state. */
-function addTimers(
-  total: Words,
+function partOfProcess(
+  process: Process,
   nowUs: number,
-  processes: readonly (Process | undefined)[],
   nameOf: NameOf,
-): void {
-  for (const process of processes)
-    if (process !== undefined)
-      for (const { isCancelled, timer, key, dueUs } of process.timers)
-        if (!isCancelled) {
-          const words = new Words();
-          words.word(process.id);
-          words.word(nameOf(key));
-          words.word(dueUs - nowUs);
-          words.fold(timer, nameOf);
-          total.add(words);
-        }
-}
-
-function partOfProcess(process: Process, nameOf: NameOf, before: ProcessPart | undefined): ProcessPart {
-  const state = new FieldHashes(process.state as object | null, nameOf, before?.state);
+  before: ProcessPart | undefined,
+): ProcessPart {
+  const state = hash(process.state, nameOf, before?.state ?? NOTHING);
   const disk =
-    before !== undefined && before.of.disk === process.disk ? before.disk : wordsOfDisk(process, nameOf);
+    before?.of.disk === process.disk
+      ? before.disk
+      : hash(countedOfDisk(process), nameOf, before?.disk ?? NOTHING);
   const words = new Words();
   words.word((process.id << 1) | Number(process.isHostUp));
-  words.word(state.words.a);
-  words.word(state.words.b);
-  words.word(disk.a);
-  words.word(disk.b);
+  words.fold(state);
+  words.fold(disk);
   words.word(process.listening.length);
   for (const { channel, key, isHeld } of process.channels)
-    if (isHeld) {
-      const blocked = new Words();
-      blocked.fold(channel, nameOf);
-      blocked.word(nameOf(key));
-      words.add(blocked);
-    }
+    if (isHeld) words.add(wordsOf(channel, nameOf(key), -1));
+  // How long each has left: the time itself is no part of the state.
+  for (const { isCancelled, timer, key, dueUs } of process.timers)
+    if (!isCancelled) words.add(wordsOf(timer, nameOf(key), dueUs - nowUs));
   return { of: process, state, disk, words };
 }
 
-function wordsOfDisk({ disk: { contents, durable, unsynced } }: Process, nameOf: NameOf): Words {
+function wordsOf(name: string, key: number, leftUs: number): Words {
   const words = new Words();
-  words.fold(contents.log, nameOf);
-  words.fold(contents.cells, nameOf);
-  words.fold(contents.files, nameOf);
-  words.word(durable.log.length);
-  for (const { kind, name, length, value } of unsynced.toJSON()) {
-    words.fold(kind, nameOf);
-    words.fold(name, nameOf);
-    words.word(length);
-    words.fold(value, nameOf);
-  }
+  words.fold(hashText(name));
+  words.word(key);
+  words.word(leftUs);
   return words;
 }
+
+const countedOfDisk = ({ disk: { contents, durable, unsynced } }: Process): readonly unknown[] => [
+  contents.log,
+  contents.cells,
+  contents.files,
+  durable.log.length,
+  unsynced,
+];

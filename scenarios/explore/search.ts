@@ -5,7 +5,7 @@
  * Sleep sets (Godefroid 1996) leave out the second of two orders where they lead to the same state.
  */
 import { assert, type ProcessId } from '../../sim/index.ts';
-import type { PendingEvent } from '../../sim/kernel/event.ts';
+import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
 import { isEager } from './eager.ts';
 import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
@@ -42,7 +42,7 @@ interface Node {
 }
 
 /** A node while it is expanded. */
-interface Expanded extends Node {
+interface Expanded extends Pick<Node, 'index' | 'depth'> {
   readonly world: NonNullable<Node['world']>;
 }
 
@@ -100,7 +100,7 @@ export class Search {
     this.root = root;
     this.firstClient = Math.max(...options.cast.servers) + 1;
     settle(root, this.firstClient, options.budget);
-    const hashes = Hashes.of(root, options.budget);
+    const hashes = new Hashes(root, options.budget);
     const index = this.states.add(hashes.a, hashes.b, -1, 0);
     this.slept[index] = NONE;
     this.level.push({
@@ -130,7 +130,7 @@ export class Search {
     this.isByLevel = isByLevel;
     const nodes = waiting.map((node) => ({ ...node, world: null }));
     // Only those of the deepest level are new.
-    const deepest = Math.max(...waiting.map(({ depth }) => depth), 0);
+    const deepest = waiting.reduce((most, { depth }) => Math.max(most, depth), 0);
     this.level = isByLevel ? nodes.filter(({ depth }) => depth < deepest) : [];
     this.next = isByLevel ? nodes.filter(({ depth }) => depth === deepest) : nodes;
     this.place = 0;
@@ -154,7 +154,7 @@ export class Search {
       settle(next, this.firstClient, left);
       branch = next;
     }
-    return { branch, hashes: Hashes.of(branch, budget) };
+    return { branch, hashes: new Hashes(branch, budget) };
   }
 
   /** About how many states there will be; null while too little is done to tell. */
@@ -206,7 +206,7 @@ export class Search {
   private expand(node: Node): void {
     const { budget, only } = node;
     const world = node.world ?? this.worldOf(node);
-    const expanded = { ...node, world };
+    const expanded = { index: node.index, depth: node.depth, world };
     const { branch } = world;
     const events = nextEvents(branch);
     const tried: Sleeper[] = [...node.sleep];
@@ -261,7 +261,7 @@ export class Search {
       this.found ??= { path, depth, properties };
       return;
     }
-    const hashes = Hashes.of(branch, budget, parent.world.hashes);
+    const hashes = new Hashes(branch, budget, parent.world.hashes);
     const known = this.states.find(hashes.a, hashes.b);
     const channels = sleep.length === 0 ? NONE : sleep.map(({ channel }) => channel);
     let only: readonly number[] | null = null;
@@ -282,7 +282,9 @@ export class Search {
 
 /** Lets happen at once what every order has in common. */
 function settle(branch: ZabBranch, firstClient: ProcessId, budget: number): void {
-  for (;;) {
+  while (
+    branch.queue.events.some((event) => event.kind !== EVENT.timer && isEager(event, firstClient, budget))
+  ) {
     const place = branch
       .enabled()
       .find((index) => isEager(branch.queue.events[index] as PendingEvent, firstClient, budget));
@@ -296,7 +298,7 @@ function footprint(channel: number, before: ZabBranch, after: ZabBranch): Sleepe
   let processes = 0;
   for (let id = 0; id < after.kernel.processes.length; id++)
     if (after.kernel.processes[id] !== before.kernel.processes[id]) processes |= 1 << id;
-  const isSeenByAll = after.monitors.partAt(LOOKS_AT_ALL) !== before.monitors.partAt(LOOKS_AT_ALL);
+  const isSeenByAll = after.monitors.knownAt(LOOKS_AT_ALL) !== before.monitors.knownAt(LOOKS_AT_ALL);
   return { channel, processes, isSeenByAll };
 }
 

@@ -1,20 +1,21 @@
 /**
  * 64 bits over what a state is, and not of how it was reached: no times, no rows, and connections by their two ends.
  *
- * Tuned: this runs for each transition. What has not changed since the parent keeps its hash: processes, disks and ghosts are replaced, never
- * edited, once a branch has been forked.
+ * Tuned: this runs for each transition. What has not changed since the parent keeps its hash, at every depth: what a branch holds is
+ * replaced, never edited, once it has been forked.
  */
+import type { LogRecord } from '../../model/database/record.ts';
+import type { Tree } from '../../model/database/tree.ts';
+import { Backlog, SharedLog, SharedMap } from '../../sim/index.ts';
 
 /** Names a connection, whatever number it has in this branch. */
 export type NameOf = (connection: number) => number;
-
-let outA = 0;
-let outB = 0;
 
 /** What a field is to the hash: part of the state, the number of a connection, a number of which only counts whether there is one, or left out. */
 type Rule = 'value' | 'connection' | 'presence' | 'none';
 
 interface Key {
+  readonly name: string;
   readonly a: number;
   readonly b: number;
   readonly rule: Rule;
@@ -44,16 +45,9 @@ const LEFT_OUT: readonly string[] = [
   'committedBefore',
 ];
 
-const keys = new Map<string, Key>();
-
 function keyOf(name: string): Key {
-  let key = keys.get(name);
-  if (key === undefined) {
-    hashText(name);
-    key = { a: outA, b: outB, rule: ruleOf(name) };
-    keys.set(name, key);
-  }
-  return key;
+  const { a, b } = hashText(name);
+  return { name, a, b, rule: ruleOf(name) };
 }
 
 function ruleOf(name: string): Rule {
@@ -72,121 +66,160 @@ const mixB = (lane: number, word: number): number => {
   return product ^ (product >>> 13);
 };
 
-function hashText(text: string): void {
+/** A value with its hash, and with the hashes of its parts. */
+export interface Hashed {
+  readonly of: unknown;
+  readonly a: number;
+  readonly b: number;
+  /** Of the elements of a list, or of the fields of a record. */
+  readonly parts: readonly Hashed[];
+  /** Of a record, in the order of `parts`. */
+  readonly keys: readonly Key[];
+  /** What has named the connections in it; null: it has none. */
+  readonly nameOf: NameOf | null;
+}
+
+const NONE: readonly never[] = [];
+
+const hashed = (
+  of: unknown,
+  a: number,
+  b: number,
+  parts: readonly Hashed[] = NONE,
+  keys: readonly Key[] = NONE,
+  nameOf: NameOf | null = null,
+): Hashed => ({ of, a, b, parts, keys, nameOf });
+
+const isCurrent = (known: Hashed, value: unknown, nameOf: NameOf): boolean =>
+  known.of === value && (known.nameOf === null || known.nameOf === nameOf);
+
+/** The hash of null, and what stands for an earlier hash where there is none. */
+export const NOTHING = hashed(null, 0x428a2f98, 0x71374491);
+const TRUE = hashed(true, 0x1f83d9ab, 0x510e527f);
+const FALSE = hashed(false, 0x5be0cd19, 0x1b05688c);
+
+const texts = new Map<string, Hashed>();
+
+export function hashText(text: string): Hashed {
+  const known = texts.get(text);
+  if (known !== undefined) return known;
   let a = text.length ^ 0x2545f491;
   let b = text.length ^ 0x1b873593;
   for (let index = 0; index < text.length; index++) {
-    const code = text.charCodeAt(index);
-    a = mixA(a, code);
-    b = mixB(b, code);
+    a = mixA(a, text.charCodeAt(index));
+    b = mixB(b, text.charCodeAt(index));
   }
-  outA = a;
-  outB = b;
+  const made = hashed(text, a, b);
+  if (texts.size < 10_000) texts.set(text, made);
+  return made;
 }
 
-const texts = new Map<string, readonly [number, number]>();
+/** @param counted - What counts of the number. */
+function hashNumber(of: number, counted = of, nameOf: NameOf | null = null): Hashed {
+  const high = Math.floor(counted / 4_294_967_296) | 0;
+  return hashed(
+    of,
+    mixA(mixA(0x51ed270b, counted | 0), high),
+    mixB(mixB(0x2f9be6cc, counted | 0), high),
+    NONE,
+    NONE,
+    nameOf,
+  );
+}
 
-function hashKnownText(text: string): void {
-  const known = texts.get(text);
-  if (known !== undefined) {
-    outA = known[0];
-    outB = known[1];
-    return;
+function hashList(of: object, list: readonly unknown[], nameOf: NameOf, before: Hashed): Hashed {
+  const known = before.keys === NONE ? before.parts : NONE;
+  const parts: Hashed[] = [];
+  let named: NameOf | null = null;
+  let a = list.length ^ 0x0c4f5a3b;
+  let b = list.length ^ 0x3d20adea;
+  for (let index = 0; index < list.length; index++) {
+    const part = hash(list[index], nameOf, index < known.length ? (known[index] as Hashed) : NOTHING);
+    parts.push(part);
+    named ??= part.nameOf;
+    a = mixA(a, part.a);
+    b = mixB(b, part.b);
   }
-  hashText(text);
-  if (texts.size < 10_000) texts.set(text, [outA, outB]);
+  return hashed(of, a, b, parts, NONE, named);
 }
 
-function hashNumber(value: number): void {
-  const high = value > 0x7fffffff || value < -0x80000000 ? Math.floor(value / 4_294_967_296) | 0 : 0;
-  outA = mixA(mixA(0x51ed270b, value | 0), high);
-  outB = mixB(mixB(0x2f9be6cc, value | 0), high);
-}
+type Fields = Readonly<Record<string, unknown>>;
 
-interface Sequence {
-  readonly length: number;
-  at(index: number): unknown;
-}
-
-function hashSequence(list: Sequence, nameOf: NameOf): void {
-  const { length } = list;
-  let a = length ^ 0x0c4f5a3b;
-  let b = length ^ 0x3d20adea;
-  for (let index = 0; index < length; index++) {
-    hash(list.at(index), nameOf);
-    a = mixA(a, outA);
-    b = mixB(b, outB);
-  }
-  outA = a;
-  outB = b;
-}
-
-function hashRecord(value: Readonly<Record<string, unknown>>, nameOf: NameOf): void {
-  let a = 0x6a09e667;
-  let b = 0x3c6ef372;
-  for (const name in value) {
-    const key = keyOf(name);
-    if (key.rule === 'none') continue;
-    const field = value[name];
-    if (field === undefined) continue;
-    if (key.rule === 'connection' && typeof field === 'number') hashNumber(nameOf(field));
-    else if (key.rule === 'presence' && typeof field === 'number') hashNumber(field < 0 ? -1 : 1);
-    else hash(field, nameOf);
-    a = (a + mixA(key.a, outA)) | 0;
-    b = (b + mixB(key.b, outB)) | 0;
-  }
-  outA = a;
-  outB = b;
-}
-
-interface Hashed {
-  readonly hash: unknown;
-  readonly hash2?: number;
-  readonly historyHash?: readonly [number, number];
-}
-
-function hash(value: unknown, nameOf: NameOf): void {
-  switch (typeof value) {
-    case 'number':
-      return hashNumber(value);
-    case 'string':
-      return hashKnownText(value);
-    case 'boolean':
-      outA = value ? 0x1f83d9ab : 0x5be0cd19;
-      outB = value ? 0x510e527f : 0x1b05688c;
-      return;
-    case 'object':
-      break;
-    default:
-      outA = 0x428a2f98;
-      outB = 0x71374491;
-      return;
-  }
-  if (value === null) {
-    outA = 0x428a2f98;
-    outB = 0x71374491;
-    return;
-  }
-  if (Array.isArray(value)) return hashSequence(value, nameOf);
-  const { hash: own, hash2, historyHash } = value as Hashed;
-  if (own !== undefined) {
-    // Records of the log and trees have hashes that stand for all they hold.
-    if (hash2 !== undefined) {
-      outA = own as number;
-      outB = hash2;
-      return;
+/** The sum of its fields, so that their order does not count, and a change of one costs what that one costs. */
+function hashRecord(record: Fields, nameOf: NameOf, before: Hashed): Hashed {
+  const known = before.keys;
+  if (known === NONE) return hashRecord(record, nameOf, withoutValues(record));
+  const parts = before.parts.slice();
+  let { a, b } = before;
+  let named: NameOf | null = null;
+  let index = 0;
+  for (const name in record) {
+    const key = known[index];
+    if (key?.name !== name) return hashRecord(record, nameOf, withoutValues(record));
+    let part = parts[index] as Hashed;
+    if (key.rule !== 'none' && !isCurrent(part, record[name], nameOf)) {
+      const old = part;
+      part = hashField(record[name], key.rule, nameOf, old);
+      parts[index] = part;
+      a = (a + mixA(key.a, part.a) - mixA(key.a, old.a)) | 0;
+      b = (b + mixB(key.b, part.b) - mixB(key.b, old.b)) | 0;
     }
-    if (historyHash !== undefined) {
-      const [a, b] = own as readonly [number, number];
-      outA = mixA(a, historyHash[0]);
-      outB = mixB(b, historyHash[1]);
-      return;
-    }
+    named ??= part.nameOf;
+    index++;
   }
-  if ('at' in value && typeof value.at === 'function')
-    return hashSequence(value as unknown as Sequence, nameOf);
-  if ('toJSON' in value) return hash((value as { toJSON(): unknown }).toJSON(), nameOf);
-  hashRecord(value as Readonly<Record<string, unknown>>, nameOf);
+  if (index < known.length) return hashRecord(record, nameOf, withoutValues(record));
+  return hashed(record, a, b, parts, known, named);
+}
+
+/** By the name of their last field. */
+const emptyRecords = new Map<string | undefined, readonly Hashed[]>();
+
+/** @returns The hash of a record with the same fields, all null. Such a field counts like one that is absent. */
+function withoutValues(record: Fields): Hashed {
+  const names = Object.keys(record);
+  const last = names[names.length - 1];
+  const known = emptyRecords.get(last) ?? NONE;
+  for (const empty of known)
+    if (empty.keys.length === names.length && empty.keys.every(({ name }, index) => name === names[index]))
+      return empty;
+  const empty = hashed(
+    null,
+    0x6a09e667,
+    0x3c6ef372,
+    names.map(() => NOTHING),
+    names.map(keyOf),
+  );
+  emptyRecords.set(last, [...known, empty]);
+  return empty;
+}
+
+function hashField(field: unknown, rule: Rule, nameOf: NameOf, before: Hashed): Hashed {
+  if (rule === 'value' || typeof field !== 'number') return hash(field, nameOf, before);
+  return rule === 'connection'
+    ? hashNumber(field, nameOf(field), nameOf)
+    : hashNumber(field, field < 0 ? -1 : 1);
+}
+
+/** @param before - Of what was in this place before. */
+export function hash(value: unknown, nameOf: NameOf, before: Hashed): Hashed {
+  if (isCurrent(before, value, nameOf)) return before;
+  if (typeof value === 'number') return hashNumber(value);
+  if (typeof value === 'string') return hashText(value);
+  if (typeof value === 'boolean') return value ? TRUE : FALSE;
+  if (typeof value !== 'object' || value === null) return NOTHING;
+  if (Array.isArray(value)) return hashList(value, value, nameOf, before);
+  if (value instanceof SharedLog || value instanceof Backlog || value instanceof SharedMap)
+    return hashList(value, value.toJSON(), nameOf, before);
+  return ownHashOf(value) ?? hashRecord(value as Fields, nameOf, before);
+}
+
+/** Records of the log and trees have hashes that stand for all they hold. */
+function ownHashOf(value: object): Hashed | null {
+  if ((value as Partial<Tree>).hash === undefined) return null;
+  if ('hash2' in value) return hashed(value, (value as LogRecord).hash, (value as LogRecord).hash2);
+  if (!('historyHash' in value)) return null;
+  const { hash: own, historyHash } = value as Tree;
+  return hashed(value, mixA(own[0], historyHash[0]), mixB(own[1], historyHash[1]));
 }
 
 /** Two words that stand for a value. */
@@ -194,11 +227,10 @@ export class Words {
   a = 0;
   b = 0;
 
-  /** Folds a value: the order counts. */
-  fold(value: unknown, nameOf: NameOf): void {
-    hash(value, nameOf);
-    this.a = mixA(this.a, outA);
-    this.b = mixB(this.b, outB);
+  /** Folds what other words stand for: the order counts. */
+  fold({ a, b }: Pick<Words, 'a' | 'b'>): void {
+    this.a = mixA(this.a, a);
+    this.b = mixB(this.b, b);
   }
 
   word(word: number): void {
@@ -210,37 +242,5 @@ export class Words {
   add({ a, b }: Pick<Words, 'a' | 'b'>): void {
     this.a = (this.a + mixA(0x7f4a7c15, a)) | 0;
     this.b = (this.b + mixB(0x1ce4e5b9, b)) | 0;
-  }
-}
-
-/** The hash of a record whose fields are replaced, never edited: a field that is the same as before keeps its hash. */
-export class FieldHashes {
-  readonly words = new Words();
-  private readonly values: unknown[] = [];
-  private readonly as: number[] = [];
-  private readonly bs: number[] = [];
-
-  constructor(record: object | null, nameOf: NameOf, before: FieldHashes | undefined) {
-    if (record === null) return;
-    const { words, values, as, bs } = this;
-    const fields = record as Readonly<Record<string, unknown>>;
-    let index = 0;
-    for (const name in fields) {
-      const key = keyOf(name);
-      if (key.rule === 'none') continue;
-      const value = fields[name];
-      if (before !== undefined && index < before.values.length && before.values[index] === value) {
-        outA = before.as[index] as number;
-        outB = before.bs[index] as number;
-      } else if (key.rule === 'connection' && typeof value === 'number') hashNumber(nameOf(value));
-      else if (key.rule === 'presence' && typeof value === 'number') hashNumber(value < 0 ? -1 : 1);
-      else hash(value, nameOf);
-      values.push(value);
-      as.push(outA);
-      bs.push(outB);
-      words.a = mixA(words.a, outA);
-      words.b = mixB(words.b, outB);
-      index++;
-    }
   }
 }

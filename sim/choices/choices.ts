@@ -43,9 +43,7 @@ export function enabledEvents(world: AnyWorld, { events }: PendingList): readonl
     // At once: a process boots before anything reaches it, and is asked when the outside world asks.
     if (event.kind === EVENT.boot || event.kind === EVENT.command) return [index];
     if (isItem(event) && isReaderBlocked(world, event)) continue;
-    let before = 0;
-    while (before < index && !isSameChannel(events[before] as PendingEvent, event)) before++;
-    if (before === index) enabled.push(index);
+    if (!enabled.some((first) => isSameChannel(events[first] as PendingEvent, event))) enabled.push(index);
   }
   return enabled;
 }

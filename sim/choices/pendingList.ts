@@ -26,7 +26,10 @@ export class PendingList implements PendingEvents {
 
   /** Removes the event at this place; the others keep their order. */
   removeAt(index: number): void {
-    this.events.splice(index, 1);
+    const { events } = this;
+    for (let place = index + 1; place < events.length; place++)
+      events[place - 1] = events[place] as PendingEvent;
+    events.pop();
   }
 
   /** @returns Place of the event that comes first in time, −1 if no event `fits`. */

@@ -232,7 +232,16 @@ export class Network {
 
   /** @returns All connections with an end still open, oldest first. */
   openConnections(): readonly Connection[] {
-    return this.connections.filter((connection) => connection !== undefined).sort((a, b) => a.id - b.id);
+    // Sorted by insertion: mostly they are few, and each cut link and each state of a search asks for them.
+    const open: Connection[] = [];
+    for (const connection of this.connections) {
+      if (connection === undefined) continue;
+      let hole = open.push(connection) - 1;
+      for (; hole > 0 && (open[hole - 1] as Connection).id > connection.id; hole--)
+        open[hole] = open[hole - 1] as Connection;
+      open[hole] = connection;
+    }
+    return open;
   }
 
   /** @returns All links that exist, by sender, then receiver. */

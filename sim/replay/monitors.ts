@@ -122,9 +122,15 @@ export class Monitors<State> {
     return this.monitors[this.watched.properties.findIndex((property) => property.name === name)]?.ghost;
   }
 
-  /** @returns A record of what one property knows by itself, or several together: another record once that has changed in a fork. */
-  partAt(index: number): { readonly ghost: unknown } | { readonly known: unknown } | undefined {
-    return index < this.monitors.length ? this.monitors[index] : this.learnt[index - this.monitors.length];
+  /** How many ghosts there are: one of each property, then those that several share. */
+  get partCount(): number {
+    return this.monitors.length + this.learnt.length;
+  }
+
+  /** @returns One of them: another object once it has changed in a fork. */
+  knownAt(index: number): unknown {
+    const { monitors, learnt } = this;
+    return index < monitors.length ? monitors[index]?.ghost : learnt[index - monitors.length]?.known;
   }
 
   private learn(index: number, seen: SeenObservation, states: ProcessStates<State>, owner: object): void {

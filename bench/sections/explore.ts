@@ -1,0 +1,27 @@
+/** Searches through every order, from the moment at which a follower of three servers starts again. */
+import { type Bound, Exploration, type Scenario, storyNamed } from '../../scenarios/index.ts';
+import { measureInTurns, type Subject } from '../measure.ts';
+import { atLeast, type Row, row } from '../row.ts';
+
+const STATES = 30_000;
+const ROUNDS = 5;
+
+const story: Scenario = { ...(storyNamed('resync-diff') as Scenario), until: '2.33s', expect: [] };
+
+const within = (bound: Bound): Subject => ({
+  count: STATES,
+  prepare() {
+    const { search } = new Exploration(story, bound, { waitingMax: 0 });
+    return () => {
+      while (search.states.size < STATES) if (!search.step()) throw new Error('the search has ended early');
+    };
+  },
+});
+
+export function explore(): readonly Row[] {
+  const { rates } = measureInTurns(
+    { rates: within({ crashes: 2, partitions: 1, writes: 2, powerFailures: 0 }) },
+    ROUNDS,
+  );
+  return [row('crashes=2,partitions=1,writes=2', 'states/s', rates, atLeast(20_000))];
+}

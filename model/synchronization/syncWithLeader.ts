@@ -3,12 +3,13 @@
  *
  * Paper: phase 2, follower. Source: `Learner.syncWithLeader`.
  */
-import { Backlog } from '../../sim/index.ts';
+import { Backlog, equalValues } from '../../sim/index.ts';
 import { committedLogOf } from '../database/committedLog.ts';
 import {
   type Database,
   firstAtLeast,
   restored,
+  type Snapshot,
   snapshotFile,
   type StoredRecord,
   withLastProcessed,
@@ -116,9 +117,18 @@ function truncate(self: Server, epoch: number, zxid: Zxid, out: ZabOutbox): void
   setLearner(self, { stage: { kind: 'truncating', epoch, zxid, uncut }, ticket });
 }
 
+/**
+ * A SNAP at the start of an epoch leaves snapshot 2.0, whose last transaction may be 1.3. After a TRUNC to 1.3 it stays if the disk has no
+ * other copy of its transactions.
+ */
 function removeNewerSnapshots(self: Server, zxid: Zxid, out: ZabOutbox): void {
-  for (const snapshot of self.snapshots) if (snapshot.zxid > zxid) out.remove(snapshotFile(snapshot.zxid));
-  self.snapshots = self.snapshots.filter((snapshot) => snapshot.zxid <= zxid);
+  const older = self.snapshots.filter((snapshot) => snapshot.zxid <= zxid);
+  const isNeeded = ({ tree }: Snapshot): boolean =>
+    (tree.history.last()?.zxid ?? 0) <= zxid &&
+    !equalValues(restored(older, self.log, self).tree.historyHash, tree.historyHash);
+  const removed = self.snapshots.filter((snapshot) => snapshot.zxid > zxid && !isNeeded(snapshot));
+  for (const snapshot of removed) out.remove(snapshotFile(snapshot.zxid));
+  self.snapshots = self.snapshots.filter((snapshot) => !removed.includes(snapshot));
 }
 
 /** The log is cut: memory is rebuilt from what is left. */

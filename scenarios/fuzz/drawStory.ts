@@ -12,6 +12,7 @@ import { drawSessions, drawSessionSettings } from './drawSessions.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
+import { drawStalls } from './disturbances/rounds.ts';
 
 /** The path that only clients of the second act write to. */
 export const FRESH = '/fresh';
@@ -38,6 +39,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
       ...(swarm.search === 'priorities' ? priorities(context) : []),
       ...secondAct(swarm),
     ],
+    ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
   };
 }

@@ -81,13 +81,13 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
   return deepFreeze({ ...drawn, search, ...ofSearch });
 }
 
-/** Three servers in most runs, and short logs in memory, so that SNAP and TRUNC are as frequent as DIFF. */
+/** Three servers in most runs, and short logs in memory, so that SNAP and TRUNC are as frequent as DIFF. More than half of the runs go in rounds. */
 function drawPhases(options: FuzzOptions, drawn: Swarm, seed: string): Partial<Swarm> {
   const choices = new RandomChoices(seed, 'phases');
   const servers = options.servers ?? choices.pick([3, 3, 3, 3, 3, 5]);
   const observers = choices.chance(10) ? 1 : 0;
   const others = choices.some(drawn.kinds, 30);
-  return {
+  const mixed: Partial<Swarm> = {
     servers,
     observers,
     groups: null,
@@ -99,7 +99,37 @@ function drawPhases(options: FuzzOptions, drawn: Swarm, seed: string): Partial<S
     kinds: [...disturbancesOfPhases, ...others],
     disturbances: choices.between(4, 10),
   };
+  if (servers === 1 || choices.chance(40)) return mixed;
+  const ofServers = choices.pick([
+    'changingMajorities',
+    'changingMajorities',
+    'rejoinsDuringWrites',
+  ] as const);
+  const kind = options.profile === 'sessions' && choices.chance(70) ? 'clientAheadOfServer' : ofServers;
+  const watching = choices.chance(35) ? 1 : 0;
+  return {
+    ...mixed,
+    ...OF_ROUNDS,
+    observers: watching,
+    core: upTo(servers + watching),
+    snapCount: choices.pick(kind === 'clientAheadOfServer' ? [6, 15] : [null, null, 6, 15]),
+    kinds: [kind],
+  };
 }
+
+/** A leader is replaced within a round, a recovery takes some ten milliseconds, and little happens besides. */
+const OF_ROUNDS: Partial<Swarm> = {
+  tickTime: 200,
+  syncLimit: 3,
+  maxNotificationInterval: 400,
+  latency: '500us..2ms',
+  disk: { append: '20us', write: '100us', save: '1ms', sync: '1ms..5ms' },
+  busyMs: 20_000,
+  disturbances: 1,
+  startsApart: false,
+  steadyMs: null,
+  bursts: 0,
+};
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 

@@ -45,6 +45,9 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   forget: 'connection forgotten by a firewall',
   dropPackets: 'packets lost',
   newAddress: 'new address',
+  changingMajorities: 'another majority in each round',
+  rejoinsDuringWrites: 'restarts during slow writes',
+  clientAheadOfServer: 'clients that move to a server that is behind',
   faultInPhase: 'fault during recovery',
   fork: 'histories that differ',
 };

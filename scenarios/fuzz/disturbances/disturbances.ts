@@ -33,6 +33,7 @@ import {
   swizzle,
   privateWrites,
 } from './processes.ts';
+import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites } from './rounds.ts';
 
 const disturbances = {
   partition,
@@ -69,6 +70,9 @@ const disturbances = {
   newAddress,
   faultInPhase,
   fork,
+  changingMajorities,
+  rejoinsDuringWrites,
+  clientAheadOfServer,
 } as const satisfies Readonly<Record<string, (context: DisturbanceContext) => readonly AuthoredStep[]>>;
 
 export type DisturbanceName = keyof typeof disturbances;

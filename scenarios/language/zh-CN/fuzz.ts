@@ -47,6 +47,9 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   forget: '防火墙丢弃连接记录',
   dropPackets: '丢包',
   newAddress: '更换地址',
+  changingMajorities: '每轮换一个多数派',
+  rejoinsDuringWrites: '慢速写入期间重启',
+  clientAheadOfServer: '客户端转到落后的服务器',
   faultInPhase: '恢复各阶段的故障',
   fork: '历史出现分歧',
 };

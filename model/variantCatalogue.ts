@@ -127,6 +127,10 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'a COMMIT before UPTODATE finds nothing to commit',
     'At NEWLEADER, a learner logs all proposals and forgets them, so a COMMIT before UPTODATE finds nothing to commit (until 3.8.5).',
   ],
+  'ZOOKEEPER-3023': [
+    'a follower serves before it has applied its history',
+    'A follower logs a DIFF at NEWLEADER, and leaves it to another thread to apply it after UPTODATE (until 3.8.5).',
+  ],
   'ZOOKEEPER-4712': [
     'the log writer outlives its role',
     "The thread that writes the log keeps running after the learner's role ends, and logs more after the vote (until 3.8.5).",

@@ -43,6 +43,7 @@ export const variantNames = [
   'ZOOKEEPER-1282',
   'log-writer-first',
   'ZOOKEEPER-4394',
+  'ZOOKEEPER-3023',
   'ZOOKEEPER-4712',
   'ZOOKEEPER-3642',
   'ZOOKEEPER-2355',

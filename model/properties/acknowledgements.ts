@@ -1,11 +1,12 @@
-/** What a server acknowledges is on its disk, whatever happens to its power. */
+/** What a server acknowledges is on its disk, whatever happens to its power; and in its memory before it serves. */
 import { type Disk, type Finding, type ProcessStates, property } from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../database/database.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ReleaseRules } from '../release.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { asServer, lastLoggedZxid, type ZabProcess } from '../server.ts';
 import type { Zxid } from '../zxid.ts';
 import { treeOf } from './sequences.ts';
+import { stepsOf } from '../synchronization/newLeader.ts';
 
 /** Source: `SyncRequestProcessor.flush` passes on what it has synced; on a leader to `AckRequestProcessor`, on a follower to `SendAckRequestProcessor`. */
 export const acknowledgedIsSynced = property<null, ZabProcess>({
@@ -55,14 +56,51 @@ export const historyBeforeNewLeader = property<Ghost, ZabProcess>({
     >;
     if (observation.kind === 'newLeaderAccepted')
       return lacking(ghost.owed[process], process, row, observation, states);
-    const zxid = treeOf(process, states)?.history.last()?.zxid ?? 0;
-    const owed = ghost.owed.slice();
-    while (owed.length <= observation.learner) owed.push(undefined);
-    owed[observation.learner] = { leader: process, zxid, row };
-    ghost.owed = owed;
+    noteOwed(ghost, process, observation.learner, row, states);
     return null;
   },
 });
+
+/**
+ * Followers that log a DIFF without applying it promise nothing: those of 3.4.14 to 3.8.5, and of the variants that take the steps of these
+ * releases. A history that has not even reached the log is for other properties to report.
+ *
+ * Source: ZOOKEEPER-3023; `Learner.syncWithLeader` since 3.9.3.
+ */
+export const historyBeforeServing = property<Ghost, ZabProcess>({
+  name: 'history is applied before serving',
+  mood: 'always',
+  watches: ['syncDecided', 'learnerActive'],
+  init: () => ({ owed: [] }),
+  copy: ({ owed }) => ({ owed }),
+  observe(ghost, { process, row, data }, states) {
+    const observation = data as Extract<ZabObservation, { readonly kind: 'syncDecided' | 'learnerActive' }>;
+    if (observation.kind === 'syncDecided') {
+      noteOwed(ghost, process, observation.learner, row, states);
+      return null;
+    }
+    const server = asServer(states.stateOf(process));
+    const owed = ghost.owed[process];
+    if (server?.role.kind !== 'following' || owed?.leader !== observation.leader) return null;
+    const applied = server.database.lastProcessedZxid;
+    if (applied >= owed.zxid || lastLoggedZxid(server) < owed.zxid) return null;
+    if (!stepsOf(server).includes('logCommitted')) return null;
+    return { rows: [owed.row, row], values: { server: process, zxid: owed.zxid, applied } };
+  },
+});
+
+function noteOwed(
+  ghost: Ghost,
+  leader: number,
+  learner: number,
+  row: number,
+  states: ProcessStates<ZabProcess>,
+): void {
+  const owed = ghost.owed.slice();
+  while (owed.length <= learner) owed.push(undefined);
+  owed[learner] = { leader, zxid: treeOf(leader, states)?.history.last()?.zxid ?? 0, row };
+  ghost.owed = owed;
+}
 
 function lacking(
   owed: Owed | undefined,

@@ -1,7 +1,7 @@
 /** The checks of the properties in `catalogue.ts`, in its order. Each has a variant that breaks it (see the tests). */
 import type { Property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
-import { acknowledgedIsSynced, historyBeforeNewLeader } from './acknowledgements.ts';
+import { acknowledgedIsSynced, historyBeforeNewLeader, historyBeforeServing } from './acknowledgements.ts';
 import { agreement } from './agreement.ts';
 import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
@@ -59,6 +59,7 @@ const ofRecovery: readonly Property<ZabProcess>[] = [
   newEpochIsLater,
   acknowledgedIsSynced,
   historyBeforeNewLeader,
+  historyBeforeServing,
   noBadState,
 ];
 

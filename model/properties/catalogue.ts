@@ -107,6 +107,10 @@ const texts = {
     sentence:
       "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
   },
+  'history is applied before serving': {
+    mood: 'always',
+    sentence: 'A follower begins to serve only after it has applied the history that it has logged.',
+  },
   'no bad state': {
     mood: 'always',
     sentence: 'No server receives a message that is impossible if all servers follow the protocol.',

@@ -22,7 +22,7 @@ import { type NewLeaderStep, rulesOf } from '../release.ts';
 import type { Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { makeZxid } from '../zxid.ts';
+import { makeZxid, type Zxid } from '../zxid.ts';
 import { deliverInSync } from './deliverInSync.ts';
 
 /** The learner's main thread goes on a moment later: others may be faster. */
@@ -179,17 +179,20 @@ function logAll(self: Server, stage: Synchronizing, out: ZabOutbox): number | nu
 /** Those whose COMMIT has come, in order; the others stay in memory until UPTODATE. */
 function logCommitted(self: Server, stage: Synchronizing, out: ZabOutbox): number | null {
   if (learnerRole(self).kind === 'observing') return null;
-  let { notLogged } = stage;
+  const appliesLater = isOn(self.config, 'ZOOKEEPER-3023');
+  let { notLogged, pendingTxns } = stage;
   let logged = 0;
   for (const zxid of stage.committed.toJSON()) {
     const head = notLogged.first();
     if (head === undefined || head.zxid !== zxid) continue;
     appendToLog(self, head, out);
-    if (!deliverInSync(self, head, out)) return null; // The role has ended.
+    if (appliesLater) pendingTxns = pendingTxns.push(head);
+    else if (!deliverInSync(self, head, out)) return null; // The role has ended.
     notLogged = notLogged.rest();
     logged++;
   }
-  setStage(self, synchronizingWith(stage, { notLogged, committed: Backlog.empty() }));
+  const committed = appliesLater ? stage.committed : Backlog.empty<Zxid>();
+  setStage(self, synchronizingWith(stage, { notLogged, pendingTxns, committed }));
   return logged === 0 ? null : out.sync();
 }
 

@@ -37,6 +37,7 @@ const difficulties: Readonly<Record<Difficulty, readonly VariantName[]>> = {
     'ZOOKEEPER-2845',
     'log-writer-first',
     'ZOOKEEPER-4394',
+    'ZOOKEEPER-3023',
     'ZOOKEEPER-4712',
     'ZOOKEEPER-2355',
     'ZOOKEEPER-962',

@@ -66,6 +66,10 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '历史落盘后才确认 NEWLEADER',
     '跟随者只有在纪元和领导者的全部历史都已写入磁盘并同步之后，才会确认 NEWLEADER。',
   ],
+  'history is applied before serving': [
+    '先应用历史再服务',
+    '跟随者只有在应用了已写入日志的历史之后，才会开始服务。',
+  ],
   'no bad state': ['没有违反协议', '不会有服务器收到在各方都遵守协议时不可能出现的消息。'],
   // Election
   'one backed leader': [

@@ -31,6 +31,7 @@ const titles: Readonly<Record<VariantName, string>> = {
   'ZOOKEEPER-1282': '到 UPTODATE 才存纪元',
   'log-writer-first': '事务先于 NEWLEADER 被确认',
   'ZOOKEEPER-4394': 'UPTODATE 之前的 COMMIT 找不到提议',
+  'ZOOKEEPER-3023': '跟随者尚未应用历史就开始服务',
   'ZOOKEEPER-4712': '写日志的线程比角色活得更久',
   'ZOOKEEPER-3642': 'SNAP 中断后内存超前于磁盘',
   'ZOOKEEPER-2355': 'DIFF 未完就采用领导者的 zxid',

@@ -120,9 +120,12 @@ function messageOf(kind: string, i: number, cause: number): number {
   return kind === 'deliver' || kind === 'drop' || kind === 'duplicate' ? cause : -1;
 }
 
+/** Lists that grow row by row are copied a dozen times. */
+const BLANK: readonly string[] = Array.from({ length: CHUNK_ROWS }, () => '');
+
 const newChunk = (): Chunk => ({
   times: new Float64Array(CHUNK_ROWS),
   columns: new Int32Array(CHUNK_ROWS * COLUMNS),
-  kinds: [],
-  data: [],
+  kinds: BLANK.slice(),
+  data: BLANK.slice(),
 });

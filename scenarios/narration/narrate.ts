@@ -67,7 +67,8 @@ export function narrate(narration: Narration, row: TraceRow): Line | null {
   if (notes === null) return null;
   const [own, message] = notes;
   const weight = isKey ? 'key' : isAside ? 'detail' : own;
-  return { ...message, row: row.i, atUs: row.t, node: row.node, weight };
+  // No spread: it would take a sixth of the time of `zablab run`. The id still decides the parameters.
+  return { id: message.id, params: message.params, row: row.i, atUs: row.t, node: row.node, weight } as Line;
 }
 
 /** Narrates a whole trace, or the part of it that exists. */

@@ -7,7 +7,7 @@ import type { Shape } from './shape.ts';
 import { wrongType } from './valueKind.ts';
 import { wordProblem } from '../words/wordProblem.ts';
 import { clip, readTime, readTimeFrom } from '../text/time.ts';
-import { isZnodePath } from '../text/znodePath.ts';
+import { isZnodePath, PATH_LENGTH_MAX } from '../text/znodePath.ts';
 import { readZxid, readZxidRange } from '../text/zxidText.ts';
 
 export type ScalarShape = Exclude<Shape, { kind: 'list' | 'record' | 'byServer' | 'byClient' | 'either' }>;
@@ -82,8 +82,11 @@ function writtenProblem(kind: 'zxids' | 'occurrence' | 'decision', value: string
     : null;
 }
 
-const znodeProblem = (path: string): Mistake | null =>
-  isZnodePath(path) ? null : { id: 'error.badZnode', params: { found: clip(path) } };
+function znodeProblem(path: string): Mistake | null {
+  if (path.length > PATH_LENGTH_MAX)
+    return { id: 'error.textLength', params: { found: path.length, min: 1, max: PATH_LENGTH_MAX } };
+  return isZnodePath(path) ? null : { id: 'error.badZnode', params: { found: clip(path) } };
+}
 
 function textProblem(value: string, min: number, max: number): Mistake | null {
   const found = Array.from(value).length;

@@ -5,7 +5,7 @@ import { clients } from './sections/clients.ts';
 import { elections } from './sections/elections.ts';
 import { idle, replacing } from './sections/ensemble.ts';
 import { fork, forkOfEnsemble } from './sections/fork.ts';
-import { fuzz, memoryOfCampaign, shrinking, workers } from './sections/fuzz.ts';
+import { fuzz, fuzzEverything, memoryOfCampaign, shrinking, workers } from './sections/fuzz.ts';
 import { growth } from './sections/growth.ts';
 import { growthOfEnsemble } from './sections/growthOfEnsemble.ts';
 import { history } from './sections/history.ts';
@@ -72,6 +72,11 @@ export const sections: readonly Section[] = [
     measure: fuzz,
   },
   { name: 'fuzz-workers', title: 'The same as a command, by the clock', measure: workers },
+  {
+    name: 'fuzz-everything',
+    title: 'A campaign of everything, with runs that end early',
+    measure: fuzzEverything,
+  },
   { name: 'fuzz-memory', title: 'Kept in memory: a campaign of everything', measure: memoryOfCampaign },
   { name: 'shrink', title: 'Shrinking a failure of a split-brain', measure: shrinking },
   { name: 'explore', title: 'Every order: three servers, distinct states', measure: explore },

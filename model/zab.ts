@@ -82,7 +82,7 @@ export function zab(config: EnsembleConfig): Actor<ZabProcess, ZabVocabulary> {
       if (self.kind === 'client') return handleAsClient(self, input, out);
       self.clockUs = input.clockUs;
       self.elapsedUs = input.elapsedUs;
-      self.randomWord = input.drawn.at(-1) ?? self.randomWord;
+      if (input.drawn.length > 0) self.randomWord = input.drawn.at(-1) as number;
       if (input.kind !== 'boot') return handle(self, input, out);
       const member = members.get(self.id);
       assert(member !== undefined, 'every server is a server of the ensemble');
@@ -251,7 +251,7 @@ const isFromClient = (
 ): message is Extract<ZabMessage, { readonly type: (typeof fromClients)[number] }> =>
   fromClients.some((type) => type === message.type);
 
-const fromClients = ['connectRequest', 'clientRequest', 'openSession', 'ask'] as const;
+const fromClients = ['ask', 'clientRequest', 'connectRequest', 'openSession'] as const;
 
 function onOpened(
   self: Server,

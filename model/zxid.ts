@@ -36,7 +36,14 @@ export const epochOf = (zxid: Zxid): number => Math.floor(zxid / COUNTERS_PER_EP
 export const counterOf = (zxid: Zxid): number => zxid - epochOf(zxid) * COUNTERS_PER_EPOCH;
 
 /** @returns `0x100000002`, as ZooKeeper's log prints it. */
-export const zxidAsHex = (zxid: Zxid): string => (zxid < 0 ? '-0x1' : `0x${zxid.toString(16)}`);
+export function zxidAsHex(zxid: Zxid): string {
+  if (zxid < 0) return '-0x1';
+  // In two halves: V8 writes small integers several times as fast.
+  const counter = counterOf(zxid).toString(16);
+  return zxid < COUNTERS_PER_EPOCH
+    ? `0x${counter}`
+    : `0x${epochOf(zxid).toString(16)}${counter.padStart(8, '0')}`;
+}
 
 /** @returns `1.2`: epoch, then counter. */
 export const zxidAsPair = (zxid: Zxid): string => (zxid < 0 ? '-1' : `${epochOf(zxid)}.${counterOf(zxid)}`);

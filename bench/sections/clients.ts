@@ -1,18 +1,18 @@
 /**
  * What the operations of many clients cost, with all that is checked. An operation is seven events of the kernel, which limit it; recording what
- * clients see costs as much again, because each event then writes its rows.
+ * clients see and checking it adds a third.
  */
 import { checkHistory, HistoryRecorder } from '../../scenarios/index.ts';
 import type { ZabRun } from '../../scenarios/runWith.ts';
 import { Trace } from '../../sim/index.ts';
-import { measureInTurns } from '../measure.ts';
+import { cpuSeconds } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
 import { askAll, CLIENTS, connectedClients, scenario, SERVERS } from '../workloads/clients.ts';
 
 /** Requests of a client under way at once. */
 const EACH = 10;
 const TIMES = 100;
-const ROUNDS = 5;
+const ROUNDS = 7;
 
 function askOften(run: ZabRun): void {
   for (let time = 0; time < TIMES; time++) askAll(run, EACH);
@@ -22,7 +22,16 @@ function askOften(run: ZabRun): void {
 class ClientRows extends Trace {
   private readonly recorder = new HistoryRecorder(scenario);
 
-  override add(...[t, node, kind, peer, cause, prevLocal, event, data]: Parameters<Trace['add']>): void {
+  override add(
+    t: number,
+    node: number,
+    kind: string,
+    peer: number,
+    cause: number,
+    prevLocal: number,
+    event: number,
+    data: unknown,
+  ): void {
     if (node > SERVERS)
       this.recorder.add({ i: 0, t, node, kind, peer, cause, prevLocal, event, msg: -1, data });
   }
@@ -32,33 +41,23 @@ class ClientRows extends Trace {
   }
 }
 
-export function clients(): readonly Row[] {
-  const rates = measureInTurns(
-    {
-      properties: {
-        count: CLIENTS * EACH * TIMES,
-        prepare: () => {
-          const run = connectedClients();
-          return () => askOften(run);
-        },
-      },
-      history: {
-        count: CLIENTS * EACH * TIMES,
-        prepare: () => {
-          const run = connectedClients();
-          return () => {
-            const recorder = new ClientRows();
-            run.world.trace = recorder;
-            askOften(run);
-            if (!checkHistory(recorder.history()).isOk) throw new Error('guarantees hold here');
-          };
-        },
-      },
-    },
-    ROUNDS,
-  );
-  return [
-    row('with the properties of the servers', 'operations/s', rates.properties),
-    row('and what the clients saw is checked', 'operations/s', rates.history, atLeast(50_000)),
-  ];
+function askAndCheck(run: ZabRun): void {
+  const recorder = new ClientRows();
+  run.world.trace = recorder;
+  askOften(run);
+  if (!checkHistory(recorder.history()).isOk) throw new Error('guarantees hold here');
 }
+
+/** No collection is forced between rounds, as in a campaign: it would discard the compiled code of the checkers. */
+function ratesOf(work: (run: ZabRun) => void): readonly number[] {
+  const rates = Array.from({ length: ROUNDS + 1 }, () => {
+    const run = connectedClients();
+    return (CLIENTS * EACH * TIMES) / cpuSeconds(() => work(run));
+  });
+  return rates.slice(1);
+}
+
+export const clients = (): readonly Row[] => [
+  row('with the properties of the servers', 'operations/s', ratesOf(askOften)),
+  row('and what the clients saw is checked', 'operations/s', ratesOf(askAndCheck), atLeast(50_000)),
+];

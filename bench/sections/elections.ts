@@ -45,7 +45,7 @@ export function elections(): readonly Row[] {
   const atOnce = resolved('all-at-once');
   const oneByOne = resolved('fresh-five');
   return [
-    row('built, started at once, elected', 'worlds/s', worldsPerSecond(atOnce, elect), atLeast(1_000)),
+    row('built, started at once, elected', 'worlds/s', worldsPerSecond(atOnce, elect), atLeast(2_500)),
     row('built, started one after another, elected', 'worlds/s', worldsPerSecond(oneByOne, elect)),
     row('the story fresh-five to its end, judged', 'worlds/s', worldsPerSecond(oneByOne, runScenario)),
   ];

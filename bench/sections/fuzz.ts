@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { type FuzzCase, fuzzCase, seedOfCase, shrinkStory } from '../../scenarios/index.ts';
-import { cpuSeconds } from '../measure.ts';
+import { cpuSeconds, keptBytes } from '../measure.ts';
 import { atLeast, atMost, type Row, row } from '../row.ts';
 
 const ROUNDS = 5;
@@ -32,6 +32,23 @@ export function fuzz(): readonly Row[] {
   ];
 }
 
+const EVERYTHING_RUNS = 500;
+
+/** As `zablab fuzz` runs them. The first round, in which the code is compiled, has a row of its own. */
+export function fuzzEverything(): readonly Row[] {
+  const [first = 0, ...later] = Array.from({ length: ROUNDS + 1 }, (_, round) => {
+    const spent = cpuSeconds(() => {
+      for (let index = 0; index < EVERYTHING_RUNS; index++)
+        fuzzCase({ profile: 'everything', stopsEarly: true }, seedOfCase(`bench-${round}`, index));
+    });
+    return (EVERYTHING_RUNS * 60) / spent;
+  });
+  return [
+    row('the first 500 runs', 'runs/min', [first]),
+    row('later runs', 'runs/min', later, atLeast(8_000)),
+  ];
+}
+
 const WORKERS_ROUNDS = 3;
 const WORKERS_RUNS = 1_000;
 
@@ -46,7 +63,7 @@ export function workers(): readonly Row[] {
   }
   return [
     row('one thread, start of the program included', 'runs/min', rates),
-    row('two threads', '× one', gains, atLeast(1.8)),
+    row('two threads', '× one', gains, atLeast(1.9)),
   ];
 }
 
@@ -80,14 +97,6 @@ export function memoryOfCampaign(): readonly Row[] {
     row('kept of a run that is over', 'bytes/run', [kept], atMost(100)),
     row('resident after all of them', 'MB', [process.memoryUsage().rss / 1_000_000]),
   ];
-}
-
-function keptBytes(): number {
-  if (globalThis.gc === undefined) throw new Error('memory is measured under --expose-gc');
-  globalThis.gc();
-  globalThis.gc();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
 }
 
 /** Bugs that lose what was committed, and how many of their failures are shrunk. */

@@ -55,7 +55,7 @@ export function kernelHeadless(): readonly Row[] {
   return [
     row('yardstick: a bare heap loop', 'M events/s', millions(bare)),
     row('kernel', 'M events/s', millions(kernel)),
-    row('kernel', '× yardstick', ratios(kernel, bare), atLeast(0.75)),
+    row('kernel', '× yardstick', ratios(kernel, bare), atLeast(0.8)),
   ];
 }
 
@@ -66,7 +66,7 @@ export function kernelRecorded(): readonly Row[] {
 
 export function kernelTraced(): readonly Row[] {
   const { bare, kernel } = besideYardstick(traced);
-  return [row('the same, with the full trace', '× yardstick', ratios(kernel, bare), atLeast(0.3))];
+  return [row('the same, with the full trace', '× yardstick', ratios(kernel, bare), atLeast(0.4))];
 }
 
 export function kernelCopying(): readonly Row[] {

@@ -45,17 +45,19 @@ export function askAll(run: ZabRun, each: number): void {
     run.inject({ kind: 'command', process: SERVERS + client, command });
   }
   const isBusy = (): boolean =>
-    Array.from({ length: CLIENTS }, (_, index) => run.world.stateOf(SERVERS + index + 1)).some(
-      (client) => client?.kind === 'client' && (client.handle?.unanswered.length ?? 0) > 0,
-    );
+    run.world.ids.some((id) => {
+      const client = run.world.stateOf(id);
+      return client?.kind === 'client' && (client.handle?.unanswered.length ?? 0) > 0;
+    });
   do run.advance(run.world.nowUs + 5_000);
   while (isBusy());
 }
 
 const WRITE_EVERY = 10;
+const PATHS = Array.from({ length: ZNODES }, (_, znode) => `/${znode}`);
 
 function requestOf(number: number): ServiceRequest {
-  const path = `/${(number * 7 + Math.floor(number / WRITE_EVERY)) % ZNODES}`;
+  const path = PATHS[(number * 7 + Math.floor(number / WRITE_EVERY)) % ZNODES] as string;
   return number % WRITE_EVERY === 0
     ? { type: 'setData', path, data: String(number), version: -1 }
     : { type: 'getData', path, watch: false };

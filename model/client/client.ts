@@ -15,7 +15,7 @@ import { isRelayed, onRelayCommand, onRelayInput, type RelayInput } from './rela
 const CONNECT_TIMEOUT_US = 5_000_000;
 
 export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: ZabOutbox): void {
-  self.randomWord = input.drawn.at(-1) ?? self.randomWord;
+  if (input.drawn.length > 0) self.randomWord = input.drawn.at(-1) as number;
   if (isOfHandle(self, input)) return onHandleInput(self, input, out);
   if (isOfRelay(self, input)) {
     self.relay = onRelayInput(self.relay, input as RelayInput, out);

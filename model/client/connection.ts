@@ -41,7 +41,8 @@ export function dropClient(self: Server, { connection, holder }: ClientConnectio
 export function takeSessionId(self: Server): string {
   const { base, count } = self.nextSession;
   self.nextSession = { base, count: count + 1 };
-  return `0x${base}${count.toString(16).padStart(4, '0')}`;
+  // Joined, which gives one flat string: it is compared and hashed with each request.
+  return ['0x', base, count.toString(16).padStart(4, '0')].join('');
 }
 
 /**

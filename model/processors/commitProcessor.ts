@@ -24,7 +24,7 @@ import { setSyncProcessor } from './syncProcessorState.ts';
 /** A request of a client here. */
 export function onQueued(self: Server, request: Request, out: ZabOutbox): void {
   const { waiting, pendingSyncs } = self.pipeline;
-  const mustWait = needsCommit(self, request) || firstOf(waiting, request.session) !== undefined;
+  const mustWait = needsCommit(self, request) || hasWaiting(waiting, request.session);
   if (mustWait) self.pipeline = { waiting: waiting.push(request), pendingSyncs };
   else execute(self, request, out);
 }
@@ -98,11 +98,11 @@ export function onSynced(self: Server, request: Request, out: ZabOutbox): void {
   answer(self, request, out);
 }
 
-/** The oldest request of a session. */
-function firstOf(waiting: Backlog<Request>, session: string): Request | undefined {
-  for (let index = 0; index < waiting.length; index++)
-    if (waiting.at(index)?.session === session) return waiting.at(index);
-  return undefined;
+/** From the newest on: a client mostly sends several requests at once. */
+function hasWaiting(waiting: Backlog<Request>, session: string): boolean {
+  for (let index = waiting.length - 1; index >= 0; index--)
+    if (waiting.at(index)?.session === session) return true;
+  return false;
 }
 
 function firstWrite(waiting: Backlog<Request>): Request | undefined {
@@ -116,21 +116,23 @@ function firstWrite(waiting: Backlog<Request>): Request | undefined {
 /** Answers a request that has waited, and then what its session has behind it, up to the next that must wait. */
 function answer(self: Server, request: Request, out: ZabOutbox): void {
   const { waiting, pendingSyncs } = self.pipeline;
-  const others = waiting.first() === request ? waiting.rest() : waiting.filter((other) => other !== request);
-  const next = firstOf(others, request.session);
-  const isBlocked = next === undefined || needsCommit(self, next);
-  const ready = isBlocked ? [] : readyBehind(self, others, request.session);
-  const kept = isBlocked ? others : others.filter((other) => !ready.includes(other));
+  const ready = readyWith(self, waiting, request);
+  const areOldest = ready.every((one, index) => one === waiting.at(index));
+  const kept = areOldest ? waiting.rest(ready.length) : waiting.filter((other) => !ready.includes(other));
   self.pipeline = { waiting: kept, pendingSyncs };
-  execute(self, request, out);
-  for (const other of ready) execute(self, other, out);
+  for (const one of ready) execute(self, one, out);
 }
 
-/** @returns The requests of a session up to the first that must wait. */
-function readyBehind(self: Server, waiting: Backlog<Request>, session: string): readonly Request[] {
-  const ofSession = waiting.toJSON().filter((request) => request.session === session);
-  const blocked = ofSession.findIndex((request) => needsCommit(self, request));
-  return blocked < 0 ? ofSession : ofSession.slice(0, blocked);
+/** @returns The request, and the others of its session up to the first that must wait. */
+function readyWith(self: Server, waiting: Backlog<Request>, request: Request): readonly Request[] {
+  const ready = [request];
+  for (let index = 0; index < waiting.length; index++) {
+    const other = waiting.at(index) as Request;
+    if (other === request || other.session !== request.session) continue;
+    if (needsCommit(self, other)) break;
+    ready.push(other);
+  }
+  return ready;
 }
 
 /** The answer to the client. Source: `FinalRequestProcessor`. */

@@ -5,7 +5,7 @@ import { type Acl, type Lifetime, PERSISTENT } from '../tree/znode.ts';
 import { isAllowed, permissions, storedAcl } from './accessControl.ts';
 import { type Check, nextVersion, noting, type Outcome } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
-import { type PendingZnode, pendingZnode } from './outstanding.ts';
+import { pendingWith, type PendingZnode, pendingZnode } from './outstanding.ts';
 import { pathMistake } from './path.ts';
 import { exceedsQuota } from './quotaCheck.ts';
 import type { CreateRequest } from './request.ts';
@@ -36,7 +36,7 @@ export function checkCreate(check: Check, request: CreateRequest): Outcome {
   return {
     body: bodyOf(request, path, acl, creations),
     outstanding: noting(check, [
-      [parentPath, { ...parent, creations, numChildren: parent.numChildren + 1 }],
+      [parentPath, pendingWith(parent, { creations, numChildren: parent.numChildren + 1 })],
       [path, created(acl, lifetimeOf(check, request), dataLength)],
     ]),
   };

@@ -3,7 +3,7 @@ import { parentOf } from '../tree/dataTree.ts';
 import { isAllowed, permissions, storedAcl } from './accessControl.ts';
 import { type Check, isExpected, nextVersion, noting, type Outcome } from './check.ts';
 import { checkCreate } from './checkCreate.ts';
-import { pendingZnode } from './outstanding.ts';
+import { pendingWith, pendingZnode } from './outstanding.ts';
 import { pathMistake } from './path.ts';
 import { exceedsQuota } from './quotaCheck.ts';
 import type { CheckRequest, DeleteRequest, PartRequest, SetDataRequest, WriteRequest } from './request.ts';
@@ -42,7 +42,7 @@ function checkDelete(check: Check, { path, version }: DeleteRequest): Outcome {
   return {
     body: { type: 'delete', path },
     outstanding: noting(check, [
-      [parentOf(path), { ...parent, numChildren: parent.numChildren - 1 }],
+      [parentOf(path), pendingWith(parent, { numChildren: parent.numChildren - 1 })],
       [path, null],
     ]),
   };
@@ -61,7 +61,7 @@ export function checkDeleteContainer(check: Check, path: string): Outcome {
   return {
     body: { type: 'deleteContainer', path },
     outstanding: noting(check, [
-      [parentOf(path), { ...parent, numChildren: parent.numChildren - 1 }],
+      [parentOf(path), pendingWith(parent, { numChildren: parent.numChildren - 1 })],
       [path, null],
     ]),
   };
@@ -81,7 +81,7 @@ function checkSetData(check: Check, { path, data, version }: SetDataRequest): Ou
   const next = nextVersion(znode.version);
   return {
     body: { type: 'setData', path, data, version: next },
-    outstanding: noting(check, [[path, { ...znode, version: next, dataLength }]]),
+    outstanding: noting(check, [[path, pendingWith(znode, { version: next, dataLength })]]),
   };
 }
 
@@ -113,6 +113,6 @@ export function checkSetAcl(
   return {
     body: { type: 'setACL', path, acl: stored, version: next },
     // The new list counts once it is applied: requests that follow at once are still checked against the old one.
-    outstanding: noting(check, [[path, { ...znode, aversion: next }]]),
+    outstanding: noting(check, [[path, pendingWith(znode, { aversion: next })]]),
   };
 }

@@ -20,6 +20,20 @@ export interface PendingZnode {
   readonly numChildren: number;
 }
 
+/** One literal for all copies: see `leading/leaderState.ts`. */
+export function pendingWith(znode: PendingZnode, changes: Partial<PendingZnode>): PendingZnode {
+  const {
+    acl = znode.acl,
+    lifetime = znode.lifetime,
+    version = znode.version,
+    aversion = znode.aversion,
+    creations = znode.creations,
+    dataLength = znode.dataLength,
+    numChildren = znode.numChildren,
+  } = changes;
+  return { acl, lifetime, version, aversion, creations, dataLength, numChildren };
+}
+
 export interface ChangeRecord {
   readonly zxid: Zxid;
   /** As the request wrote it: the root is empty as a parent and `/` by its own name, and these two do not see each other's changes. */

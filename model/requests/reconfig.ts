@@ -9,7 +9,7 @@ import { isAllowed, permissions } from './accessControl.ts';
 import { type Check, noting, type Outcome } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { CONFIG_PATH, withMembership } from './membership.ts';
-import { pendingZnode } from './outstanding.ts';
+import { pendingWith, pendingZnode } from './outstanding.ts';
 import type { ReconfigRequest } from './request.ts';
 
 interface Member {
@@ -42,7 +42,7 @@ export function checkReconfig(check: Check, request: ReconfigRequest): Outcome {
   const data = textOf(members, zxid);
   return {
     body: { type: 'reconfig', path: CONFIG_PATH, data, version: -1 },
-    outstanding: noting(check, [[CONFIG_PATH, { ...znode, version: -1, dataLength: data.length }]]),
+    outstanding: noting(check, [[CONFIG_PATH, pendingWith(znode, { version: -1, dataLength: data.length })]]),
   };
 }
 

@@ -134,25 +134,28 @@ export type SentRequest = Exclude<Request, { readonly type: 'malformed' | 'unkno
 
 export type RequestType = Request['type'];
 
-const writeTypes: readonly RequestType[] = [
-  'create',
-  'create2',
-  'createContainer',
-  'createTTL',
-  'delete',
-  'deleteContainer',
-  'setData',
-  'setACL',
-  'check',
-  'multi',
-  'createSession',
-  'closeSession',
-  'reconfig',
-  'malformed',
-];
-
 /** Source: `CommitProcessor.needCommit`. */
-export const isWrite = (request: Request): request is WriteRequest => writeTypes.includes(request.type);
+export function isWrite(request: Request): request is WriteRequest {
+  switch (request.type) {
+    case 'create':
+    case 'create2':
+    case 'createContainer':
+    case 'createTTL':
+    case 'delete':
+    case 'deleteContainer':
+    case 'setData':
+    case 'setACL':
+    case 'check':
+    case 'multi':
+    case 'createSession':
+    case 'closeSession':
+    case 'reconfig':
+    case 'malformed':
+      return true;
+    default:
+      return false;
+  }
+}
 
 const connectionTypes: readonly RequestType[] = ['auth', 'sasl', 'unknown'];
 

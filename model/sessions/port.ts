@@ -176,7 +176,8 @@ function hear(self: Server, session: SessionId, timeoutMs: number, out: ZabOutbo
   const { role } = self;
   if (touchLocally(self, session, timeoutMs)) return true;
   if (role.kind === 'following' || role.kind === 'observing') {
-    setService(self, { touched: self.service.touched.set(session, timeoutMs) });
+    const touched = self.service.touched.set(session, timeoutMs);
+    if (touched !== self.service.touched) setService(self, { touched });
     return true;
   }
   const tracker = touch(trackerOf(self, out), session, timeoutMs, elapsedMs(self));

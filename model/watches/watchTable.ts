@@ -82,6 +82,7 @@ export function trigger(
   path: string,
   happening: 'itself' | 'children',
 ): { readonly table: WatchTable; readonly watchers: readonly ConnectionName[] } {
+  if (table.byPath.size === 0) return { table, watchers: [] };
   const watchers = new Set<ConnectionName>();
   const hearing = happening === 'itself' ? ALL_MODES : ALL_MODES & ~modes.recursive;
   let left = table;

@@ -103,6 +103,7 @@ function note(
 
 /** A znode that can vanish without a request may be deleted at any time after its creation. */
 function withVanishing(operations: readonly Operation[]): readonly Operation[] {
+  if (!operations.some(({ vanishes }) => vanishes)) return operations;
   return operations.flatMap((operation): readonly Operation[] =>
     operation.vanishes && changes(operation)
       ? [

@@ -119,6 +119,7 @@ const headerShape = record(
 /** @throws ScenarioError with its position at the first mistake. */
 export function readOwnHistory(content: string): History {
   let staleMs = STALE_MS;
+  const sessions = new SessionNames();
   const operations: Operation[] = [];
   for (const [index, line] of content.split('\n').entries()) {
     if (line.trim() === '') continue;
@@ -131,7 +132,7 @@ export function readOwnHistory(content: string): History {
         continue;
       }
       checkShape(operationShape, value, []);
-      operations.push(...operationsOf(value as WrittenOperation, number));
+      operations.push(...operationsOf(value as WrittenOperation, number, sessions));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       const position = { line: number, column: columnOf(line, error.path, error.atKey) };
@@ -142,11 +143,29 @@ export function readOwnHistory(content: string): History {
 }
 
 /** @returns The history of operations that need no check, because zablab has just written them. */
-export const historyFrom = (written: readonly WrittenOperation[], staleMs = STALE_MS): History =>
-  historyOf(
-    written.flatMap((operation, index) => operationsOf(operation, index + 1)),
-    staleMs,
-  );
+export function historyFrom(written: readonly WrittenOperation[], staleMs = STALE_MS): History {
+  const operations: Operation[] = [];
+  const sessions = new SessionNames();
+  written.forEach((one, index) => operations.push(...operationsOf(one, index + 1, sessions)));
+  return historyOf(operations, staleMs);
+}
+
+/** One string for each session: the checks look it up several times for each operation. */
+class SessionNames {
+  private readonly last = new Map<
+    string | number,
+    { readonly session: string | number; readonly name: string }
+  >();
+
+  of({ client, session }: WrittenOperation): string {
+    if (session === undefined) return String(client);
+    const known = this.last.get(client);
+    if (known?.session === session) return known.name;
+    const name = [client, session].join('/');
+    this.last.set(client, { session, name });
+    return name;
+  }
+}
 
 function historyOf(operations: readonly Operation[], staleMs: number): History {
   const named = withPossibleNames(operations);
@@ -171,8 +190,8 @@ function withPossibleNames(operations: readonly Operation[]): Operation[] {
 const SEQUENCE = '\n#';
 const isNameless = ({ key }: Operation): boolean => key.endsWith(SEQUENCE);
 
-function operationsOf(written: WrittenOperation, line: number): readonly Operation[] {
-  const { client, session, from, to = Infinity, op, parts = [], result = 'OK' } = written;
+function operationsOf(written: WrittenOperation, line: number, sessions: SessionNames): readonly Operation[] {
+  const { from, to = Infinity, op, parts = [], result = 'OK' } = written;
   if (to < from) throw new ScenarioError(['to'], { id: 'history.badTimes', params: { from, to } });
   const isLost = to === Infinity || unknownResults.includes(result);
   const outcome = isLost ? 'lost' : result === 'OK' ? 'ok' : 'failed';
@@ -185,7 +204,7 @@ function operationsOf(written: WrittenOperation, line: number): readonly Operati
     const ofError = isMulti || key === '' ? 'none' : effectOfError(part.op, result as ErrorCode);
     return {
       line,
-      session: session === undefined ? String(client) : `${client}/${session}`,
+      session: sessions.of(written),
       verb: part.op,
       key,
       effect: outcome === 'failed' ? ofError : effectOf(part.op),

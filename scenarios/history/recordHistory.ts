@@ -10,7 +10,7 @@ import {
 } from '../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
-import { clientLabel, clientNumber } from '../narration/processes.ts';
+import { clientLabel } from '../narration/processes.ts';
 import type { History } from './operation.ts';
 import {
   HISTORY_VERSION,
@@ -19,6 +19,7 @@ import {
   type WrittenOperation,
   type WrittenPart,
 } from './historyFile.ts';
+import { clientProcess } from '../format/resolve/servers.ts';
 
 type Of<Kind, All> = Extract<All, { readonly kind: Kind }>;
 
@@ -27,6 +28,7 @@ const requestKey = (client: ProcessId, xid: number): number => xid * 4_096 + cli
 
 export class HistoryRecorder {
   private readonly scenario: ResolvedScenario;
+  private readonly firstClient: ProcessId;
   private readonly header: WrittenHeader;
   private readonly operations: WrittenOperation[] = [];
   /** When each unanswered request was sent, by `requestKey`. */
@@ -37,6 +39,7 @@ export class HistoryRecorder {
 
   constructor(scenario: ResolvedScenario) {
     this.scenario = scenario;
+    this.firstClient = clientProcess({ servers: scenario.run.ensemble.servers.map(({ id }) => id) }, 1);
     const { tickTime, syncLimit } = scenario.run.ensemble;
     this.header = {
       history: HISTORY_VERSION,
@@ -47,7 +50,7 @@ export class HistoryRecorder {
   }
 
   add({ node, kind, t, data }: TraceRow): void {
-    if (clientNumber(this.scenario, node) === 0) return;
+    if (node < this.firstClient) return;
     switch (kind) {
       case 'send': {
         const message = data as { readonly type: string; readonly xid: number };
@@ -156,8 +159,9 @@ export function writtenOperation(
   if (written === null) return null;
   if (reply === null) return { ...asked, ...written };
   const error = reply.error === 'OK' ? errorOfMulti(reply) : reply.error;
+  const { client, session, from } = asked;
   // Assigned: a literal of four spreads takes longer than the simulation of the request.
-  const answered: Answered = Object.assign({}, asked, { to });
+  const answered: Answered = session === undefined ? { client, from, to } : { client, session, from, to };
   if (error !== undefined) answered.result = error;
   if (reply.zxid > 0) answered.zxid = zxidAsHex(reply.zxid);
   return Object.assign(answered, written);

@@ -47,8 +47,8 @@ class Search {
   private readonly states: ZnodeStates;
   private readonly chains: readonly Int32Array[];
   /** Reads, where they may be old. */
-  private readonly isTimeless: Uint8Array;
-  private readonly isObserver: Uint8Array;
+  private readonly isTimeless: readonly number[];
+  private readonly isObserver: readonly number[];
   private readonly positions: Int32Array;
   private readonly visited: Visited;
   private readonly foresight: Foresight;
@@ -64,9 +64,9 @@ class Search {
     this.operations = operations;
     this.states = new ZnodeStates(operations, isKnownAtFirst);
     this.chains = demand === 'ordered' ? bySession(operations) : byTime(operations);
-    this.isObserver = Uint8Array.from(operations, (operation) => (changes(operation) ? 0 : 1));
+    this.isObserver = operations.map((operation) => (changes(operation) ? 0 : 1));
     // A failed write is a transaction like any other.
-    this.isTimeless = Uint8Array.from(operations, (operation) =>
+    this.isTimeless = operations.map((operation) =>
       demand === 'ordered' && !changes(operation) && operation.outcome !== 'failed' ? 1 : 0,
     );
     this.positions = new Int32Array(this.chains.length);

@@ -30,21 +30,24 @@ export function checkViews(
   const report = (guarantee: Guarantee, reason: Reason, ...witness: readonly Operation[]): void => {
     if (!found.has(guarantee)) found.set(guarantee, { guarantee, reason, witness });
   };
-  checkZxids(operations, report);
+  const replies = operations.filter(({ to }) => to !== Infinity).sort((a, b) => a.to - b.to);
+  checkZxids(operations, replies, report);
   const writes = new Map([...byKey].map(([key, own]) => [key, new Writes(own)]));
   const multis = groupBy(
     operations.filter(({ multi }) => multi > 0),
     ({ multi }) => multi,
   );
-  const floors = new Map<string, Floor>();
+  /** By session, then by key. */
+  const floors = new Map<string, Map<string, Floor>>();
   const syncs = new Map<string, Operation>();
   const raise = (session: string, floor: Floor): void => {
-    const place = `${session}\n${floor.write.key}`;
-    const before = floors.get(place);
-    if (before === undefined || before.write.from < floor.write.from) floors.set(place, floor);
+    const own = floors.get(session) ?? new Map<string, Floor>();
+    if (own.size === 0) floors.set(session, own);
+    const before = own.get(floor.write.key);
+    if (before === undefined || before.write.from < floor.write.from) own.set(floor.write.key, floor);
   };
   // In the order of the replies: a client may have sent the next request before it got the reply to the last.
-  for (const operation of operations.filter(({ to }) => to !== Infinity).toSorted((a, b) => a.to - b.to)) {
+  for (const operation of replies) {
     const { session, key, verb, outcome, from, zxid } = operation;
     if (verb === 'sync' && outcome === 'ok') syncs.set(session, operation);
     const own = writes.get(key);
@@ -60,7 +63,7 @@ export function checkViews(
     const isOlder = (write: Operation | undefined): write is Operation =>
       write !== undefined && source.to < write.from;
 
-    const floor = floors.get(`${session}\n${key}`);
+    const floor = floors.get(session)?.get(key);
     if (floor !== undefined && floor.by.to < from && isOlder(floor.write)) {
       const { write, by, why } = floor;
       if (why === 'wrote') report('reliability', 'ownWriteMissing', write, operation);
@@ -94,11 +97,11 @@ export function checkViews(
 
 type Report = (guarantee: Guarantee, reason: Reason, ...witness: readonly Operation[]) => void;
 
-function checkZxids(operations: readonly Operation[], report: Report): void {
+function checkZxids(operations: readonly Operation[], replies: readonly Operation[], report: Report): void {
   const answered = operations.filter(({ zxid, to }) => zxid > 0 && to !== Infinity);
-  const replies = answered.toSorted((a, b) => a.to - b.to);
   const lastOf = new Map<string, Operation>();
   for (const operation of replies) {
+    if (operation.zxid <= 0) continue;
     const last = lastOf.get(operation.session);
     if (last !== undefined && operation.zxid < last.zxid)
       report('single system image', 'olderZxid', last, operation);

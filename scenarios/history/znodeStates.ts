@@ -15,14 +15,14 @@ const ANY_VERSION = -1;
 const VERSIONS = 4_294_967_296;
 
 export class ZnodeStates {
-  private readonly idOfText = new Map<string, number>();
+  private readonly idOfText = new Map<string | null, number>();
   private readonly texts: string[] = ['', '', ''];
   private readonly idOfState = new Map<number, number>();
   private readonly valueOfState: number[] = [];
   private readonly versionOfState: number[] = [];
   private readonly operations: readonly Operation[];
-  private readonly values: Int32Array;
-  private readonly expected: Int32Array;
+  private readonly values: readonly number[];
+  private readonly expected: readonly number[];
   /** Versions that no operation uses would only tell equal states apart. */
   readonly hasVersions: boolean;
   readonly first: number;
@@ -30,12 +30,10 @@ export class ZnodeStates {
   constructor(operations: readonly Operation[], isKnownAtFirst: boolean) {
     this.operations = operations;
     this.hasVersions = operations.some(({ version, ifVersion }) => version >= 0 || ifVersion >= 0);
-    this.values = Int32Array.from(operations, ({ value, effect }) =>
+    this.values = operations.map(({ value, effect }) =>
       value === null && (effect === 'write' || effect === 'compareAndSet') ? ABSENT : this.valueId(value),
     );
-    this.expected = Int32Array.from(operations, ({ expected }) =>
-      expected === null ? ABSENT : this.valueId(expected),
-    );
+    this.expected = operations.map(({ expected }) => (expected === null ? ABSENT : this.valueId(expected)));
     this.first = isKnownAtFirst ? this.stateId(ABSENT, ANY_VERSION) : this.stateId(ANYTHING, ANY_VERSION);
   }
 
@@ -106,12 +104,11 @@ export class ZnodeStates {
 
   private valueId(value: string | null): number {
     // A znode without a value is not the same as none.
-    const text = value === null ? 'null' : `"${value}`;
-    const known = this.idOfText.get(text);
+    const known = this.idOfText.get(value);
     if (known !== undefined) return known;
     const id = this.texts.length;
     this.texts.push(value ?? '');
-    this.idOfText.set(text, id);
+    this.idOfText.set(value, id);
     return id;
   }
 

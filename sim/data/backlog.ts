@@ -52,9 +52,9 @@ export class Backlog<T> {
     return new Backlog(log.append(element), this.length === 0 ? 0 : this.head);
   }
 
-  /** @returns What waits behind the first. Where more have left than wait, those that have left are let go. */
-  rest(): Backlog<T> {
-    const head = Math.min(this.head + 1, this.log.length);
+  /** @returns What waits behind the first, or the first `count`. Where more have left than wait, those that have left are let go. */
+  rest(count = 1): Backlog<T> {
+    const head = Math.min(this.head + count, this.log.length);
     const rest = Backlog.create(this.log, head);
     return head < LEFT_MIN || head < rest.length ? rest : Backlog.from(rest.toJSON());
   }

@@ -4,7 +4,7 @@
  * Tuned: one input object is used for all events, so a call allocates nothing, and the common kinds are filled first.
  */
 import type { DiskOperationKind } from '../disk/operation.ts';
-import { readClock } from './clock.ts';
+import { readClock, trueClock } from './clock.ts';
 import { failureReported } from '../disk/disk.ts';
 import { DISK_FAILED } from '../disk/diskWork.ts';
 import { applyEffects } from './effects.ts';
@@ -17,16 +17,23 @@ import { unboxed } from '../data/unboxed.ts';
 export function callHandler(world: AnyWorld, process: Process, event: PendingEvent): void {
   const { input, outbox, actor } = world.setting;
   world.countEvent(event);
-  const clockUs = readClock(process.clock, world.nowUs);
-  input.clockUs = clockUs;
-  input.elapsedUs = unboxed(clockUs - process.clock.jumpedUs);
-  input.drawn = process.drawn;
-  if (process.drawn !== NOTHING_DRAWN) process.drawn = NOTHING_DRAWN;
+  input.clockUs = world.nowUs;
+  input.elapsedUs = world.nowUs;
+  input.drawn = NOTHING_DRAWN;
+  if (process.clock !== trueClock || process.drawn !== NOTHING_DRAWN) fillOwnInput(world, process);
   outbox.begin(world.network, process.nextTicket);
   world.currentRow = fillInput(world, process, event);
   actor.handle(process.state, input.asInput(), outbox);
   process.nextTicket = outbox.ticket;
   if (outbox.count > 0) applyEffects(world, process, outbox);
+}
+
+/** Of a process whose clock a fault has changed, or that has asked for random numbers. */
+function fillOwnInput({ setting: { input }, nowUs }: AnyWorld, process: Process): void {
+  input.clockUs = readClock(process.clock, nowUs);
+  input.elapsedUs = unboxed(input.clockUs - process.clock.jumpedUs);
+  input.drawn = process.drawn;
+  process.drawn = NOTHING_DRAWN;
 }
 
 /** Fills the input for this kind of event. @returns The index of the event's row. */

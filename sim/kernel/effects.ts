@@ -26,13 +26,14 @@ export function applyEffects(world: AnyWorld, process: Process, outbox: EffectOu
   for (let index = 0; index < outbox.count; index++) {
     const kind = outbox.kinds[index] as EffectKind;
     const first = unboxed(outbox.firsts[index] as number);
+    const payload = outbox.payloads[index];
+    if (kind === EFFECT.send) {
+      send(world, process, first, payload);
+      continue;
+    }
     const second = unboxed(outbox.seconds[index] as number);
     const name = outbox.names[index] as string;
-    const payload = outbox.payloads[index];
     switch (kind) {
-      case EFFECT.send:
-        send(world, process, first, payload);
-        break;
       case EFFECT.observe: {
         const observation = payload as Observation;
         world.addSeenRowOf(process, observation.kind, world.currentRow, observation);

@@ -74,8 +74,17 @@ export class EffectOutbox implements Outbox<Vocabulary> {
     this.payloads[index] = payload;
   }
 
+  /** Of the commonest effects, which have no second number and no name: those columns keep what they had. */
+  private addShort(kind: EffectKind, first: number, payload: unknown): void {
+    if (this.count === this.kinds.length) return this.add(kind, first, 0, '', payload);
+    const index = this.count++;
+    this.kinds[index] = kind;
+    this.firsts[index] = first;
+    this.payloads[index] = payload;
+  }
+
   send(connection: ConnectionId, message: unknown): void {
-    this.add(EFFECT.send, connection, 0, '', message);
+    this.addShort(EFFECT.send, connection, message);
   }
 
   datagram(to: ProcessId, message: unknown): void {
@@ -181,7 +190,7 @@ export class EffectOutbox implements Outbox<Vocabulary> {
   }
 
   observe(observation: Observation): void {
-    this.add(EFFECT.observe, 0, 0, '', observation);
+    this.addShort(EFFECT.observe, 0, observation);
   }
 
   exit(code: number): void {

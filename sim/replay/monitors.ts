@@ -39,10 +39,12 @@ interface Watched<State> {
 
 export class Monitors<State> {
   private readonly watched: Watched<State>;
-  private readonly monitors: Monitor[];
-  private readonly learnt: Learnt[];
+  private monitors: Monitor[];
+  private learnt: Learnt[];
   /** Of the `eventually` properties, in the order of `Watched.timed`. */
-  private readonly deadlinesUs: number[];
+  private deadlinesUs: number[];
+  /** Whether a fork has the same three lists: they are copied before the next change. */
+  private isShared = false;
   /** The earliest deadline of an `eventually` property. */
   deadlineUs = Number.POSITIVE_INFINITY;
   /** How many properties that must hold are broken. */
@@ -68,12 +70,9 @@ export class Monitors<State> {
   }
 
   fork(): Monitors<State> {
-    const fork = new Monitors(
-      this.watched,
-      this.monitors.slice(),
-      this.learnt.slice(),
-      this.deadlinesUs.slice(),
-    );
+    const fork = new Monitors(this.watched, this.monitors, this.learnt, this.deadlinesUs);
+    this.isShared = true;
+    fork.isShared = true;
     fork.deadlineUs = this.deadlineUs;
     fork.breachCount = this.breachCount;
     return fork;
@@ -87,6 +86,7 @@ export class Monitors<State> {
   note(seen: SeenObservation, states: ProcessStates<State>, owner: object, event: number): void {
     const watchers = this.watched.byKind.get(seen.kind);
     if (watchers === undefined) return;
+    if (this.isShared) this.copyLists();
     const { knowledge, properties } = watchers;
     for (let n = 0; n < knowledge.length; n++) this.learn(knowledge[n] as number, seen, states, owner);
     for (let n = 0; n < properties.length; n++)
@@ -97,6 +97,7 @@ export class Monitors<State> {
   /** What an `eventually` property owed by now and did not get is a breach. */
   checkDeadlines(nowUs: number, event: number): void {
     if (nowUs <= this.deadlineUs) return;
+    if (this.isShared) this.copyLists();
     const { properties, timed } = this.watched;
     for (const index of timed) {
       const { owner, ghost, found } = this.monitors[index] as Monitor;
@@ -131,6 +132,13 @@ export class Monitors<State> {
   knownAt(index: number): unknown {
     const { monitors, learnt } = this;
     return index < monitors.length ? monitors[index]?.ghost : learnt[index - monitors.length]?.known;
+  }
+
+  private copyLists(): void {
+    this.monitors = this.monitors.slice();
+    this.learnt = this.learnt.slice();
+    this.deadlinesUs = this.deadlinesUs.slice();
+    this.isShared = false;
   }
 
   private learn(index: number, seen: SeenObservation, states: ProcessStates<State>, owner: object): void {

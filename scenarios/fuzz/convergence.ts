@@ -1,6 +1,6 @@
 /** Whether the servers that get no more faults in the second act recover. */
-import { containsQuorum, readTree, type Server } from '../../model/index.ts';
-import type { ProcessId } from '../../sim/index.ts';
+import { containsQuorum, counterOf, isServing, readTree, type Server } from '../../model/index.ts';
+import { equalValues, type ProcessId } from '../../sim/index.ts';
 import { chronicleOf } from '../chronicle.ts';
 import type { Message } from '../language/message.ts';
 import type { ZabRun } from '../runWith.ts';
@@ -62,7 +62,9 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
     missingQuorum(run, core, running) ??
     untrustedQuorum(running, states) ??
     laterEpoch(running, states) ??
-    lostPacket(run, running) ?? { id: 'fuzz.unexplained', params: {} }
+    lostPacket(run, running) ??
+    differentVotes(running, states) ??
+    lateLeader(running, states) ?? { id: 'fuzz.unexplained', params: {} }
   );
 }
 
@@ -106,6 +108,24 @@ function laterEpoch(running: readonly ProcessId[], states: ZabStates): Message |
       return { id: 'fuzz.laterEpoch', params: { server: id, promised, leader: leader.id, epoch } };
   }
   return null;
+}
+
+/** Until 3.4.5 a server joins a leader only if a quorum names it with the same round (ZOOKEEPER-1732). */
+function differentVotes(running: readonly ProcessId[], states: ZabStates): Message | null {
+  const leader = leaderOf(running, states);
+  if (leader === null || leader.release.votesOfEpoch) return null;
+  const servers = running.filter((id) => serverAt(states, id)?.role.kind === 'looking');
+  const votes = running.filter((id) => !servers.includes(id)).map((id) => serverAt(states, id)?.currentVote);
+  if (servers.length === 0 || votes.every((vote) => equalValues(vote, leader.currentVote))) return null;
+  return { id: 'fuzz.differentVotes', params: { servers } };
+}
+
+/** A leader may use all the time that it has, and then the clients have stopped trying. */
+function lateLeader(running: readonly ProcessId[], states: ZabStates): Message | null {
+  const leader = leaderOf(running, states);
+  if (leader?.role.kind !== 'leading' || counterOf(leader.role.proposals.lastProposed) > 0) return null;
+  const areServing = running.flatMap((id) => serverAt(states, id) ?? []).every(isServing);
+  return areServing ? { id: 'fuzz.lateLeader', params: { leader: leader.id } } : null;
 }
 
 /** No message takes so long that was not lost several times. */

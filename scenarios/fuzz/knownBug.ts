@@ -31,8 +31,8 @@ type Ensemble = ResolvedScenario['run']['ensemble'];
  */
 export function knownBugBehind(scenario: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
   const { ensemble } = scenario.run;
-  const holdsWith = (change: Partial<Ensemble>): boolean => {
-    const run = { ...scenario.run, ensemble: { ...ensemble, ...change } };
+  const holdsWith = (change: Partial<Ensemble>, story = scenario.run): boolean => {
+    const run = { ...story, ensemble: { ...ensemble, ...change } };
     const { failure, isCutShort } = playStory({ run }, { property, eventsMax: EVENTS_MAX });
     return failure === null && !isCutShort;
   };
@@ -45,7 +45,13 @@ export function knownBugBehind(scenario: Pick<ResolvedScenario, 'run'>, property
   const candidates = bugs.length > 0 ? bugs : sufficient;
   // Another delay may hide a bug by chance. Its own fix is also the one that cannot be missing.
   const isNecessary = (name: string): boolean => !holdsWithFixes(fixes.filter((other) => other !== name));
-  const name = candidates.length < 2 ? candidates[0] : (candidates.find(isNecessary) ?? candidates[0]);
+  // Where several hide it, its own fix is the one that holds with other delays, too.
+  const safest = (): string | undefined => {
+    const stories = withOtherDelays(scenario.run);
+    const held = candidates.map((one) => stories.filter((story) => holdsWith({ rules: rulesOfFixes([one], release) }, story)).length);
+    return candidates[held.indexOf(Math.max(...held))];
+  };
+  const name = candidates.length < 2 ? candidates[0] : (candidates.find(isNecessary) ?? safest());
   if (name !== undefined) return { names: [name], fixedIn: fixedIn([name], release) };
   if (fixes.length > 0 && holdsWithFixes(fixes)) {
     const needed = fixes.reduce<readonly string[]>((left, each) => {
@@ -61,6 +67,16 @@ export function knownBugBehind(scenario: Pick<ResolvedScenario, 'run'>, property
   });
   return open === undefined ? null : { names: [open], fixedIn: null };
 }
+
+const VARIATIONS = 24;
+
+/** @returns The story with other seeds, and with disks that take from no time to a few milliseconds. */
+const withOtherDelays = (run: ResolvedScenario['run']): readonly ResolvedScenario['run'][] =>
+  Array.from({ length: VARIATIONS }, (_, index) => ({
+    ...run,
+    seed: index % 2 === 0 ? run.seed : `variation ${index}`,
+    disk: { ...run.disk, sync: { kind: 'uniform', minUs: 0, maxUs: 200 * index } },
+  }));
 
 /** Servers may run different releases. */
 function oldestOf({ run }: Pick<ResolvedScenario, 'run'>): Release {

@@ -5,14 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Release } from '../../model/index.ts';
-import {
-  knownBugBehind,
-  playStory,
-  readStory,
-  resolveScenario,
-  runScenario,
-  type Scenario,
-} from '../../scenarios/index.ts';
+import { fuzzCase, knownBugBehind, playStory, readStory, resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
 
 const folder = new URL('releases/', import.meta.url);
 
@@ -38,6 +31,8 @@ const bugs: readonly (readonly [string, readonly Release[], Release])[] = [
   ['snap-over-a-longer-log', ['3.4.5', '3.4.9'], '3.5.9'],
   ['zookeeper-1366', ['3.4.5', '3.4.9'], '3.5.9'],
   ['zookeeper-2355', ['3.4.9'], '3.5.9'],
+  ['zookeeper-2959', ['3.4.9'], '3.4.14'],
+  ['zookeeper-3911-truncates', ['3.5.7'], '3.8.5'],
   ['zookeeper-3104', ['3.4.5', '3.4.9'], '3.5.9'],
   ['refused-for-a-second', ['3.4.5', '3.4.9', '3.5.9'], '3.8.0'],
   ['zookeeper-3642', ['3.5.9'], '3.8.0'],
@@ -63,6 +58,8 @@ describe('bugs of releases', () => {
 
   it.each([
     ['zookeeper-2355', 'ZOOKEEPER-2355', '3.4.14'],
+    ['zookeeper-2959', 'ZOOKEEPER-2959', '3.4.14'],
+    ['zookeeper-3911-truncates', 'ZOOKEEPER-3911', '3.6.4'],
     ['zookeeper-3104', 'ZOOKEEPER-3104', '3.5.5'],
     ['zookeeper-3642', 'ZOOKEEPER-3642', '3.6.4'],
     ['zookeeper-3911', 'ZOOKEEPER-3911', '3.6.4'],
@@ -96,4 +93,12 @@ describe('bugs of releases', () => {
   it('in 3.8.0 a log writer that died before UPTODATE stays dead after it', () => {
     expect(brokenIn('dead-log-writer', '3.8.0')).toBeNull();
   });
+});
+
+it.each([
+  ['all-3.4.5/722', { id: 'fuzz.lateLeader', params: { leader: 4 } }],
+  ['all-3.4.5/2373', { id: 'fuzz.differentVotes', params: { servers: [1, 2] } }],
+])('run %s of 3.4.5 names why it did not recover', (seed, because) => {
+  const { verdict } = fuzzCase({ profile: 'everything', release: '3.4.5' }, seed);
+  expect(verdict).toEqual({ kind: 'unrecoverable', because });
 });

@@ -1,7 +1,7 @@
 /** Properties that are broken, each with its sentence: English. */
 import { propertyTitle } from '../../../model/index.ts';
 import { sayFrom } from '../catalogue.ts';
-import { duration } from '../format.ts';
+import { moment } from '../format.ts';
 import { propertySentencesInEnglish } from '../propertySentences.ts';
 import type { Claim } from '../words.ts';
 
@@ -10,7 +10,7 @@ const said = (claim: Claim): string =>
 
 export const breachesInEnglish = {
   'line.propertyBroken': (p: { name: string; sentence: Claim; atUs: number }) =>
-    `Violated at ${duration(p.atUs)}: ${propertyTitle(p.name)}. ${said(p.sentence)}`,
+    `Violated at ${moment(p.atUs, 4)}: ${propertyTitle(p.name)}. ${said(p.sentence)}`,
   'line.brokenAsExpected': (p: { name: string; sentence: Claim; atUs: number }) =>
-    `Violated at ${duration(p.atUs)}, as expected: ${propertyTitle(p.name)}. ${said(p.sentence)}`,
+    `Violated at ${moment(p.atUs, 4)}, as expected: ${propertyTitle(p.name)}. ${said(p.sentence)}`,
 };

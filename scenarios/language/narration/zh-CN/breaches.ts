@@ -1,6 +1,6 @@
 /** Properties that are broken, each with its sentence: Chinese. */
 import { sayFrom, type Translation } from '../../catalogue.ts';
-import { duration } from '../../format.ts';
+import { moment } from '../../format.ts';
 import { propertySentencesInChinese, propertyInChinese } from '../../zh-CN/properties.ts';
 import type { Claim } from '../../words.ts';
 import type { breachesInEnglish } from '../breaches.ts';
@@ -10,7 +10,7 @@ const said = (claim: Claim): string =>
 
 export const breachesInChinese: Translation<typeof breachesInEnglish> = {
   'line.propertyBroken': (p) =>
-    `在 ${duration(p.atUs)} 被破坏：${propertyInChinese(p.name)}。${said(p.sentence)}`,
+    `在 ${moment(p.atUs, 4)} 被破坏：${propertyInChinese(p.name)}。${said(p.sentence)}`,
   'line.brokenAsExpected': (p) =>
-    `在 ${duration(p.atUs)} 被破坏，符合预期：${propertyInChinese(p.name)}。${said(p.sentence)}`,
+    `在 ${moment(p.atUs, 4)} 被破坏，符合预期：${propertyInChinese(p.name)}。${said(p.sentence)}`,
 };

@@ -20,9 +20,6 @@ const stepsOf = (release: Release): Pick<Rules, 'newLeaderSteps'> => ({
   newLeaderSteps: rulesOf(release).newLeaderSteps,
 });
 
-/** The steps of 3.9.3, without the bug that came with them (ZOOKEEPER-4925). */
-const appliesInSync: Partial<Rules> = { ...stepsOf('3.9.3'), committedLogFilledInSync: true };
-
 /** Those that lose data first: a change of time-outs may hide a bug by chance. */
 const known: readonly Fix[] = [
   { name: 'ZOOKEEPER-2355', rules: { zxidSetAtDiff: false } },
@@ -31,11 +28,11 @@ const known: readonly Fix[] = [
   { name: 'ZOOKEEPER-2418', of: { diskSync: 'unchecked' }, rules: { diskSync: 'checked' } },
   { name: 'ZOOKEEPER-3642', rules: { halfSnapshotKept: false } },
   { name: 'ZOOKEEPER-2872', rules: { snapshotSynced: true } },
-  { name: 'ZOOKEEPER-3911', of: stepsOf('3.4.14'), rules: appliesInSync },
-  { name: 'ZOOKEEPER-3911', of: stepsOf('3.5.9'), rules: appliesInSync },
+  { name: 'ZOOKEEPER-3911', of: stepsOf('3.4.14'), rules: stepsOf('3.9.3') },
+  { name: 'ZOOKEEPER-3911', of: stepsOf('3.5.9'), rules: stepsOf('3.9.3') },
   { name: 'ZOOKEEPER-4785', of: stepsOf('3.8.0'), rules: stepsOf('3.8.5') },
-  { name: 'ZOOKEEPER-4394', of: stepsOf('3.8.0'), rules: appliesInSync },
-  { name: 'ZOOKEEPER-4394', of: stepsOf('3.8.5'), rules: appliesInSync },
+  { name: 'ZOOKEEPER-4394', of: stepsOf('3.8.0'), rules: stepsOf('3.9.3') },
+  { name: 'ZOOKEEPER-4394', of: stepsOf('3.8.5'), rules: stepsOf('3.9.3') },
   { name: 'ZOOKEEPER-4712', rules: { databaseAtEnd: 'drainedFirst' } },
   {
     name: 'ZOOKEEPER-4925',

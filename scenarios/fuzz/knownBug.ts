@@ -48,7 +48,9 @@ export function knownBugBehind(scenario: Pick<ResolvedScenario, 'run'>, property
   // Where several hide it, its own fix is the one that holds with other delays, too.
   const safest = (): string | undefined => {
     const stories = withOtherDelays(scenario.run);
-    const held = candidates.map((one) => stories.filter((story) => holdsWith({ rules: rulesOfFixes([one], release) }, story)).length);
+    const held = candidates.map(
+      (one) => stories.filter((story) => holdsWith({ rules: rulesOfFixes([one], release) }, story)).length,
+    );
     return candidates[held.indexOf(Math.max(...held))];
   };
   const name = candidates.length < 2 ? candidates[0] : (candidates.find(isNecessary) ?? safest());

@@ -68,7 +68,8 @@ export const fuzzInEnglish = {
     `a packet from ${p.from} to ${p.to} was lost several times, and TCP sends it again only ${p.seconds} s later`,
   'fuzz.differentVotes': (p: { servers: readonly number[] }) =>
     `${p.servers.join(', ')} cannot join the leader, because the others send different votes for it (ZOOKEEPER-1732)`,
-  'fuzz.lateLeader': (p: { leader: number }) => `all follow ${p.leader}, but no write has reached it since it was elected`,
+  'fuzz.lateLeader': (p: { leader: number }) =>
+    `all follow ${p.leader}, but no write has reached it since it was elected`,
   'fuzz.unexplained': () => 'unknown reason',
   'swarm.ensemble': (p: {
     servers: number;

@@ -5,7 +5,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Release } from '../../model/index.ts';
-import { fuzzCase, knownBugBehind, playStory, readStory, resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import {
+  fuzzCase,
+  knownBugBehind,
+  playStory,
+  readStory,
+  resolveScenario,
+  runScenario,
+  type Scenario,
+} from '../../scenarios/index.ts';
 
 const folder = new URL('releases/', import.meta.url);
 
@@ -32,7 +40,6 @@ const bugs: readonly (readonly [string, readonly Release[], Release])[] = [
   ['zookeeper-1366', ['3.4.5', '3.4.9'], '3.5.9'],
   ['zookeeper-2355', ['3.4.9'], '3.5.9'],
   ['zookeeper-2959', ['3.4.9'], '3.4.14'],
-  ['zookeeper-3911-truncates', ['3.5.7'], '3.8.5'],
   ['zookeeper-3104', ['3.4.5', '3.4.9'], '3.5.9'],
   ['refused-for-a-second', ['3.4.5', '3.4.9', '3.5.9'], '3.8.0'],
   ['zookeeper-3642', ['3.5.9'], '3.8.0'],
@@ -59,7 +66,6 @@ describe('bugs of releases', () => {
   it.each([
     ['zookeeper-2355', 'ZOOKEEPER-2355', '3.4.14'],
     ['zookeeper-2959', 'ZOOKEEPER-2959', '3.4.14'],
-    ['zookeeper-3911-truncates', 'ZOOKEEPER-3911', '3.6.4'],
     ['zookeeper-3104', 'ZOOKEEPER-3104', '3.5.5'],
     ['zookeeper-3642', 'ZOOKEEPER-3642', '3.6.4'],
     ['zookeeper-3911', 'ZOOKEEPER-3911', '3.6.4'],

@@ -31,7 +31,11 @@ export function changingMajorities(context: DisturbanceContext): readonly Author
   const { choices, ids } = context;
   const apart: AuthoredAction = { partition: ids.map((id) => [id]) };
   const blackout: AuthoredAction = { powerOff: ids, unsynced: 'lost', for: '10ms' };
-  const restartPercent = choices.pick([10, 35, 70]);
+  const restartPercent = choices.pick([0, 35, 70]);
+  const writePercent = choices.pick([40, 85]);
+  const alonePercent = choices.pick([20, 70]);
+  const blackoutPercent = choices.pick([0, 80]);
+  const isCutInDiscovery = choices.chance(40);
   const rounds = inRounds(context, (at, round) => {
     const members = drawMajority(context);
     const outside = others(ids, members).map((id) => [id]);
@@ -40,16 +44,20 @@ export function changingMajorities(context: DisturbanceContext): readonly Author
       outside.length === 0 ? { at, heal: 'all' } : { at, partition: [members, ...outside] },
       ...restarted.map((id) => thenAfter(0, { restart: id })),
     ];
-    if (choices.chance(75)) steps.push(thenAfter(1_200, drawWrite(context, choices.pick(members))));
-    if (choices.chance(30)) steps.push(thenAfter(200, apart), thenAfter(1, drawWrite(context, 'leader')));
+    const writes = choices.chance(writePercent);
+    if (writes) steps.push(thenAfter(1_200, drawWrite(context, choices.pick(members))));
+    if (choices.chance(alonePercent))
+      steps.push(thenAfter(writes ? 200 : 1_400, apart), thenAfter(1, drawWrite(context, 'leader')));
     if (choices.chance(40))
       steps.push(
         {
-          after: `${ordinal(round + ids.length)} syncReceived`,
-          wait: `${choices.chance(30) ? 0 : choices.below(12_000)}us`,
+          after: isCutInDiscovery
+            ? `${ordinal(round + 2)} epochProposed`
+            : `${ordinal(round + ids.length)} syncReceived`,
+          wait: `${choices.chance(isCutInDiscovery ? 70 : 30) ? 0 : choices.below(12_000)}us`,
           ...apart,
         },
-        ...(choices.chance(60) ? [thenAfter(0, blackout)] : []),
+        ...(choices.chance(blackoutPercent) ? [thenAfter(0, blackout)] : []),
       );
     return steps;
   });

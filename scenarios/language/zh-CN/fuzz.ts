@@ -62,7 +62,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.laterEpoch': (p) =>
     `服务器 ${p.server} 已承诺纪元 ${p.promised}，拒绝领导纪元 ${p.epoch} 的 ${p.leader}：要等下一次选举才能加入`,
   'fuzz.lostPacket': (p) => `从 ${p.from} 到 ${p.to} 的一个数据包多次丢失，TCP 要再过 ${p.seconds} 秒才重传`,
-  'fuzz.differentVotes': (p) => `${p.servers.join('、')} 无法加入领导者，因为其他服务器为它发出的选票不一致（ZOOKEEPER-1732）`,
+  'fuzz.differentVotes': (p) =>
+    `${p.servers.join('、')} 无法加入领导者，因为其他服务器为它发出的选票不一致（ZOOKEEPER-1732）`,
   'fuzz.lateLeader': (p) => `所有服务器都跟随 ${p.leader}，但它当选后还没有收到写入`,
   'fuzz.unexplained': () => '原因不明',
   'swarm.ensemble': (p) => {

@@ -1,52 +1,112 @@
-/** The gallery of bugs in the page: the shortest story that breaks with each bug, from `test/shrink/golden`. */
+/** The gallery of bugs in the page: a short story for each bug that ZooKeeper had, and for some invented ones. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { readStory, type Scenario, storyToLink } from '../../scenarios/index.ts';
+import { bugNamed, bugNames } from '../../model/index.ts';
+import { applySettings, readStory, type Scenario, storyToLink } from '../../scenarios/index.ts';
 import { variantsInEnglish } from '../../scenarios/language/variants.ts';
 import { variantsInChinese } from '../../scenarios/language/zh-CN/variants.ts';
+import type { Exhibit } from '../../viz/museum/exhibit.ts';
+import { runStory } from '../../viz/worker/runStory.ts';
 
-const golden = new URL('../shrink/golden/', import.meta.url);
+type Source = Pick<Exhibit, 'name' | 'title' | 'fix'> & { readonly story: Scenario };
 
-interface ExhibitStory {
-  readonly variant: string;
-  readonly story: Scenario;
+/** What breaks is left out: the page reports it as the run finds it. */
+function storyAt(path: string): Scenario {
+  const { breaks: _, ...story } = readStory(readFileSync(new URL(path, import.meta.url), 'utf8')).scenario;
+  return story;
 }
+
+/** Other ids of the same bug, which `--bug` takes for bugs of their own. */
+const twins: Readonly<Record<string, string>> = {
+  'ZOOKEEPER-4541': 'ZOOKEEPER-4712',
+  'ZOOKEEPER-4785': 'ZOOKEEPER-4643',
+};
+
+function ofVariant(name: string, story: Scenario, fix: Exhibit['fix'] = { variants: '' }): Source {
+  const ids = bugNames.filter(
+    (id) => id.startsWith('ZOOKEEPER-') && (twins[id] ?? bugNamed(id)?.name) === name,
+  );
+  const title = {
+    en: variantsInEnglish['variant.title']({ name }),
+    'zh-CN': variantsInChinese['variant.title']({ name }),
+  };
+  return { name: ids.join(', ') || name, title, fix, story };
+}
+
+const storyOfRelease = (id: number): Scenario => ({
+  ...storyAt(`../fuzz/releases/zookeeper-${id}.yaml`),
+  bugs: 'fixed',
+});
+
+/** A bug without a variant: its fix is a later release. */
+const ofRelease = (
+  id: number,
+  release: string,
+  en: string,
+  chinese: string,
+  story = storyOfRelease(id),
+): Source => ({
+  name: `ZOOKEEPER-${id}`,
+  title: { en, 'zh-CN': chinese },
+  fix: { release },
+  story,
+});
+
+const sources = (): readonly Source[] => [
+  ...['../shrink/golden/', 'exhibits/'].flatMap((folder) =>
+    readdirSync(new URL(folder, import.meta.url)).map((file) =>
+      ofVariant(file.replace('.yaml', ''), storyAt(folder + file)),
+    ),
+  ),
+  ofVariant('log-writer-first', storyOfRelease(4685), { release: '3.9.3' }),
+  // It shows only after a TRUNC that another bug sends.
+  ofVariant(
+    'ZOOKEEPER-5094',
+    applySettings(storyAt('../releases/trunc-interrupted-5094.yaml'), [
+      'variants=trunc-of-committed,ZOOKEEPER-5094',
+    ]),
+  ),
+  ofRelease(1366, '3.5.9', 'a clock that is set back delays the leader', '时钟回拨使领导者迟迟无法确立'),
+  ofRelease(
+    1653,
+    '3.4.9',
+    'a crash between snapshot and epoch prevents the next start',
+    '在快照与纪元之间崩溃后无法再启动',
+    {
+      ...storyOfRelease(1653),
+      expect: [{ state: { 3: 'FOLLOWING' } }],
+    },
+  ),
+  ofRelease(1732, '3.4.9', 'a server cannot join a running ensemble', '服务器无法加入运行中的集群'),
+  ofRelease(2418, '3.9.5', 'a DIFF skips a gap in the log', 'DIFF 跳过了日志中的缺口'),
+  ofRelease(3104, '3.5.9', 'transactions are applied again after a SNAP', 'SNAP 之后事务被再次应用'),
+  ofRelease(4925, '3.9.4', 'the committed log has a hole after a DIFF', 'DIFF 之后已提交日志出现空洞'),
+];
+
+function exhibitOf({ name, title, fix, story }: Source): Exhibit {
+  const link = storyToLink({ ...story, title });
+  const { summary } = runStory({
+    source: { kind: 'file', link },
+    seed: null,
+    settings: {},
+    interventions: [],
+  });
+  return { name, title, link, row: summary.breach?.row ?? null, fix };
+}
+
+const numberOf = ({ name }: Source): number => Number(/^ZOOKEEPER-(\d+)/.exec(name)?.[1] ?? Infinity);
 
 /** Real bugs first, by number. */
-function exhibitStories(): readonly ExhibitStory[] {
-  const names = readdirSync(golden).map((file) => file.replace('.yaml', ''));
-  const numberOf = (name: string): number => Number(/^ZOOKEEPER-(\d+)$/.exec(name)?.[1] ?? Infinity);
-  return names
-    .toSorted((a, b) => numberOf(a) - numberOf(b) || (a < b ? -1 : 1))
-    .map((variant) => {
-      // What breaks is a surprise: the page reports it as the run finds it.
-      const { breaks: _, ...story } = readStory(
-        readFileSync(new URL(`${variant}.yaml`, golden), 'utf8'),
-      ).scenario;
-      const named = { name: variant };
-      return {
-        variant,
-        story: {
-          ...story,
-          title: {
-            en: variantsInEnglish['variant.title'](named),
-            'zh-CN': variantsInChinese['variant.title'](named),
-          },
-        },
-      };
-    });
-}
+const currentExhibits = (): readonly Exhibit[] =>
+  sources()
+    .toSorted((a, b) => numberOf(a) - numberOf(b) || (a.name < b.name ? -1 : 1))
+    .map(exhibitOf);
 
 export const exhibitsFile = (): string => `/** Written by \`npm run gallery\`. */
 import type { Exhibit } from './exhibit.ts';
 
+// biome-ignore format: one line for each
 export const exhibits: readonly Exhibit[] = [
-${exhibitStories()
-  .map(
-    ({ variant, story }) => `  {
-    variant: '${variant}',
-    link: '${storyToLink(story)}',
-  },
-`,
-  )
+${currentExhibits()
+  .map((exhibit) => `  ${JSON.stringify(exhibit)},\n`)
   .join('')}];
 `;

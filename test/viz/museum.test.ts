@@ -2,22 +2,24 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { exhibits } from '../../viz/museum/exhibits.ts';
-import { runStory } from '../../viz/worker/runStory.ts';
-import { oneIn } from '../support/amount.ts';
+import { applySettings, resolveScenario, runScenario, storyFromLink } from '../../scenarios/index.ts';
 import { exhibitsFile } from './exhibitsFile.ts';
+import { bugNames } from '../../model/index.ts';
 
 it('the gallery is up to date: npm run gallery', () => {
   const written = readFileSync(new URL('../../viz/museum/exhibits.ts', import.meta.url), 'utf8');
   expect(written === exhibitsFile()).toBe(true);
 });
 
-it.each(oneIn(4, exhibits))(
-  '$variant breaks a property, and nothing breaks without it',
-  ({ variant, link }) => {
-    const request = { source: { kind: 'file', link }, seed: null, interventions: [] } as const;
-    const { summary } = runStory({ ...request, settings: {} });
-    expect(summary.variants).toEqual([variant]);
-    expect(summary.breach).not.toBeNull();
-    expect(runStory({ ...request, settings: { variants: '' } }).summary.breach).toBeNull();
-  },
-);
+it('has each bug of ZooKeeper that can be switched on', () => {
+  const shown = exhibits.flatMap(({ name }) => name.split(', '));
+  expect(bugNames.filter((name) => name.startsWith('ZOOKEEPER-') && !shown.includes(name))).toEqual([]);
+});
+
+it.each(exhibits)('$name goes wrong, and goes well with its fix', ({ link, fix }) => {
+  const goesWell = (settings: Readonly<Record<string, string>>): boolean => {
+    const changes = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+    return runScenario(resolveScenario(applySettings(storyFromLink(link), changes))).isOk;
+  };
+  expect([goesWell({}), goesWell(fix)]).toEqual([false, true]);
+});

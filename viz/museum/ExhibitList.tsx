@@ -2,6 +2,8 @@
 import type { JSX } from 'preact';
 import type { Lab } from '../app/lab.ts';
 import { exhibits } from './exhibits.ts';
+import type { Exhibit } from './exhibit.ts';
+import { textIn } from '../../scenarios/language/language.ts';
 
 interface ExhibitListProps {
   readonly lab: Lab;
@@ -10,28 +12,34 @@ interface ExhibitListProps {
 
 export function ExhibitList({ lab, close }: ExhibitListProps): JSX.Element {
   const own = lab.words.value.rooms.museum;
-  const { tell } = lab.speech.value;
-  const open = (link: string, how: 'broken' | 'beside'): void => {
+  const open = ({ link, row, fix }: Exhibit, how: 'broken' | 'beside'): void => {
     const isBeside = how === 'beside';
     close();
     lab.act.setLesson(null);
     lab.act.setPreset('explore');
     lab.act.compare(isBeside ? 'story' : null);
-    const settings = isBeside ? { variants: '' } : {};
-    lab.act.ask({ source: { kind: 'file', link }, seed: null, settings, interventions: [] });
+    const settings = isBeside ? fix : {};
+    lab.act.ask(
+      { source: { kind: 'file', link }, seed: null, settings, interventions: [] },
+      isBeside ? undefined : (row ?? undefined),
+    );
   };
   return (
     <section>
       <h3>{own.title}</h3>
       <p>{own.intro}</p>
       <ul class="lessonList">
-        {exhibits.map(({ variant, link }) => (
-          <li key={variant}>
-            <button type="button" onClick={() => open(link, 'broken')}>
-              {tell({ id: 'variant.title', params: { name: variant } })}
-              <small class="quiet"> {variant}</small>
+        {exhibits.map((exhibit) => (
+          <li key={exhibit.name}>
+            <button type="button" onClick={() => open(exhibit, 'broken')}>
+              {textIn(exhibit.title, lab.language.value)}
+              <small class="quiet"> {exhibit.name}</small>
             </button>{' '}
-            <button type="button" onClick={() => open(link, 'beside')} aria-label={own.besideOf({ variant })}>
+            <button
+              type="button"
+              onClick={() => open(exhibit, 'beside')}
+              aria-label={own.besideOf({ variant: exhibit.name })}
+            >
               {own.beside}
             </button>
           </li>

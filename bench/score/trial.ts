@@ -14,7 +14,7 @@ import { NoveltySearch } from './noveltySearch.ts';
 /** A storm of messages is no failure, and would take minutes. */
 const EVENTS_MAX = 200_000;
 const PLAYING = { eventsMax: EVENTS_MAX, isIncomparable: true } as const;
-const WARM_UP_RUNS = 40;
+const WARM_UP_RUNS = 400;
 const SHRINK_CPU_MS_MAX = 8_000;
 
 export function cpuMs(): number {
@@ -32,7 +32,7 @@ const optionsOf = ({ name, profile, release }: Exhibit, way: Way): FuzzOptions =
 
 export function warmUp(): void {
   for (let run = 0; run < WARM_UP_RUNS; run++)
-    fuzzCase({ profile: 'everything' }, seedOfCase('warm-up', run), PLAYING);
+    fuzzCase({ profile: 'everything', stopsEarly: true }, seedOfCase('warm-up', run), PLAYING);
 }
 
 /** Its memory is in the process: an unfinished search starts again in the next one. */

@@ -40,7 +40,7 @@ export class NoveltySearch {
       this.seen.add(shapeOf(world.states()));
     };
     const one = playDrawn(this.draw(seedOfCase(this.campaign, index)), this.options, { ...playing, onLook });
-    if (this.seen.size > before) this.kept.push(one);
+    if (this.seen.size > before) this.kept.push({ seed: one.seed, swarm: one.swarm, story: one.story });
     if (this.kept.length > KEPT_MAX) this.kept.shift();
     return one;
   }

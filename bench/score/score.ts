@@ -1,6 +1,6 @@
 /**
  * `npm run score -- --minutes 10 [BUG…] [--way NAME]`: searches for each bug in several ways, continues what
- * earlier sessions have found out (`results.ndjson`), and writes the tables of `docs/museum.md`.
+ * earlier calls have found out (`results.ndjson`), and writes the tables of `docs/museum.md`.
  *
  * Each way to search for a bug gets the same CPU time, so easy bugs have many seeds and hard ones few.
  */

@@ -118,7 +118,7 @@ export const exhibits: readonly Exhibit[] = variantNames
   .filter((name) => !isAlias(name))
   .map((name) => {
     const known = (['easy', 'medium', 'hard'] as const).find((one) => difficulties[one].includes(name));
-    if (known === undefined) throw new Error(`test/score/exhibits.ts: how hard is ${name} to find?`);
+    if (known === undefined) throw new Error(`bench/score/exhibits.ts: how hard is ${name} to find?`);
     const release = releases[name];
     const never = harmless[name];
     return {

@@ -1,4 +1,4 @@
-/** What the score has measured so far: one line for each search, in a file that later sessions continue. */
+/** What the score has measured so far: one line for each search, in a file that later calls continue. */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 
 /** `whole`: as `swarm`, with runs that are played to the end. */
@@ -26,7 +26,8 @@ export interface ShortStory {
   readonly events: number;
 }
 
-const file = new URL('results.ndjson', import.meta.url);
+/** From the root of the project, where npm runs its scripts. */
+const file = 'bench/score/results.ndjson';
 
 export class Ledger {
   private readonly byKey = new Map<string, Trial>();

@@ -1,11 +1,10 @@
 /** Writes the generated part of `docs/museum.md`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { properties } from '../../model/index.ts';
-import { table } from '../docs/markdown.ts';
+import { properties, propertyTitle } from '../../model/index.ts';
 import { compared, type Exhibit, exhibits } from './exhibits.ts';
 import type { Ledger, Trial, Way } from './ledger.ts';
 
-const page = new URL('../../docs/museum.md', import.meta.url);
+const page = 'docs/museum.md';
 const BEGIN = '<!-- score: begin -->';
 const END = '<!-- score: end -->';
 
@@ -18,8 +17,12 @@ export function writeTables(ledger: Ledger): void {
   writeFileSync(page, `${text.slice(0, before + BEGIN.length)}\n\n${tables(ledger)}\n${text.slice(after)}`);
 }
 
+const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+
 const tables = (ledger: Ledger): string =>
   [
+    summaryOf(ledger),
     '### Each bug, and each way to search',
     table(
       ['bug', 'hard to find', ...searches, 'violates first', 'shrunk to'],
@@ -30,7 +33,7 @@ const tables = (ledger: Ledger): string =>
       ['property', 'bugs'],
       properties
         .filter(({ mood }) => mood !== 'sometimes')
-        .map(({ name }) => [name, killersOf(name, ledger)]),
+        .map(({ name }) => [propertyTitle(name), killersOf(name, ledger)]),
     ),
     '### Runs that end early, against whole runs',
     table(
@@ -39,6 +42,19 @@ const tables = (ledger: Ledger): string =>
     ),
     '',
   ].join('\n\n');
+
+/** A search ends at the limit of its bug, so a median that is known is within that limit. */
+function summaryOf(ledger: Ledger): string {
+  const harmful = exhibits.filter(({ never }) => never === undefined);
+  const escaped = harmful.filter(
+    ({ name }) => !searches.some((way) => Number.isFinite(medianCpuMs(ledger.trialsOf(name, way)))),
+  );
+  const runs = ledger.trials.reduce((sum, trial) => sum + trial.runs, 0);
+  return [
+    `Runs so far: ${runs.toLocaleString('en')}. Of ${harmful.length} bugs, ${harmful.length - escaped.length} are found within their limit, by most seeds of some search.`,
+    ...(escaped.length === 0 ? [] : ['The others:', '', ...escaped.map(({ name }) => `- ${name}`)]),
+  ].join('\n');
+}
 
 function bugRow({ name, difficulty, never }: Exhibit, ledger: Ledger): readonly string[] {
   if (never !== undefined)
@@ -51,7 +67,7 @@ function bugRow({ name, difficulty, never }: Exhibit, ledger: Ledger): readonly 
     name,
     difficulty,
     ...searches.map((way) => resultOf(ledger.trialsOf(name, way))),
-    first ?? '–',
+    first === null ? '–' : propertyTitle(first),
     story === undefined ? '–' : `${story.steps} steps, ${story.events.toLocaleString('en')} events`,
   ];
 }

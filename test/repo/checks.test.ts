@@ -35,6 +35,7 @@ const configuration = [
   'test/tsconfig.json',
   'test/repo/importRules.ts',
   'test/repo/lintRules.mjs',
+  'test/support/build.mjs',
   'test/support/finishBuild.mjs',
 ];
 

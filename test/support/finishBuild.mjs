@@ -2,11 +2,6 @@ import { spawn } from 'node:child_process';
 import { chmodSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 
-// For those who start the program by the name that this file had.
-writeFileSync('dist/bin/main.js', "#!/usr/bin/env node\nimport './main.cjs';\n");
-// `npx zablab` in a fresh clone starts the first file directly, so it must be executable.
-for (const file of ['dist/bin/main.cjs', 'dist/bin/main.js', 'dist/cli/main.js']) chmodSync(file, 0o755);
-
 const int = (value) => [0, 0, value >> 8, value & 255];
 const text = (value) => [...int(value.length), ...Buffer.from(value)];
 const frame = (bytes) => [...int(bytes.length), ...bytes];
@@ -26,16 +21,23 @@ const requests = [
   frame([...int(2), 255, 255, 255, 245]),
 ].flat();
 
-// The first start keeps what it compiles, so that the next ones are quicker. The build is complete without it.
-const ensemble = spawn(process.execPath, ['dist/bin/main.cjs', 'serve', '--port', '0'], {
-  stdio: ['pipe', 'pipe', 'ignore'],
-  timeout: 20_000,
-});
-ensemble.stdout.once('data', (addresses) => {
-  const port = Number(/:(\d+)/.exec(String(addresses))?.[1]);
-  const client = connect(port, '127.0.0.1', () => client.write(Buffer.from(requests)));
-  client
-    .resume()
-    .on('error', () => {})
-    .on('close', () => ensemble.stdin.end());
-});
+export function finishBuild() {
+  // For those who start the program by the name that this file had.
+  writeFileSync('dist/bin/main.js', "#!/usr/bin/env node\nimport './main.cjs';\n");
+  // `npx zablab` in a fresh clone starts the first file directly, so it must be executable.
+  for (const file of ['dist/bin/main.cjs', 'dist/bin/main.js', 'dist/cli/main.js']) chmodSync(file, 0o755);
+
+  // The first start keeps what it compiles, so that the next ones are quicker. The build is complete without it.
+  const ensemble = spawn(process.execPath, ['dist/bin/main.cjs', 'serve', '--port', '0'], {
+    stdio: ['pipe', 'pipe', 'ignore'],
+    timeout: 20_000,
+  });
+  ensemble.stdout.once('data', (addresses) => {
+    const port = Number(/:(\d+)/.exec(String(addresses))?.[1]);
+    const client = connect(port, '127.0.0.1', () => client.write(Buffer.from(requests)));
+    client
+      .resume()
+      .on('error', () => {})
+      .on('close', () => ensemble.stdin.end());
+  });
+}

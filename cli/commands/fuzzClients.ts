@@ -6,13 +6,13 @@ import { EXIT, InputError } from '../errors.ts';
 import { type FuzzCommand, type FuzzSetting, fuzzSetting } from '../input/fuzzOptions.ts';
 import { shellWords } from '../output/oneLine.ts';
 import { newsLine } from '../output/programNews.ts';
-import { Progress } from '../output/progress.ts';
 import { fullName } from '../output/propertyText.ts';
 import { type ClientsFailure, playClients, programOf, storyOf } from '../programs/clientsRun.ts';
 import { reportFailure } from '../programs/reportFailure.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../search/failureFolder.ts';
 import { startPool, type WorkerPool } from '../search/pool.ts';
 import { recorderFor } from './program.ts';
+import { FuzzProgress } from '../search/fuzzProgress.ts';
 
 /** The profile is not one of `profileNames`: its runs are programs, not stories. */
 const CLIENTS = 'clients';
@@ -86,14 +86,16 @@ export async function fuzzClients(typed: FuzzCommand, context: Context): Promise
 
 /** Each thread takes the next runs when it has done its own. */
 async function search(
-  { options, seed: campaign, first, runs, forMs, workers }: FuzzSetting,
+  setting: FuzzSetting,
   pool: WorkerPool,
   isInterrupted: () => boolean,
   context: Context,
 ): Promise<Summary> {
-  const progress = new Progress(context.io.stderr, false);
+  const { options, seed: campaign, first, runs, forMs, workers } = setting;
+  const progress = new FuzzProgress(setting, context);
   const summary: Summary = { runs: 0, requests: 0, found: new Map() };
-  const endMs = performance.now() + forMs;
+  const beganMs = performance.now();
+  const endMs = beganMs + forMs;
   let next = first;
   const work = async (): Promise<void> => {
     while (next < first + runs && performance.now() < endMs && !isInterrupted()) {
@@ -109,7 +111,8 @@ async function search(
         const isFirst = known === undefined || index < known.index;
         summary.found.set(key, { ...(isFirst ? { index, failure } : known), runs: (known?.runs ?? 0) + 1 });
       }
-      progress.show(context.text({ id: 'clients.progress', params: { runs: summary.runs } }));
+      const line = context.text({ id: 'clients.progress', params: { runs: summary.runs } });
+      progress.showLine(line, performance.now() - beganMs);
     }
   };
   await Promise.all(Array.from({ length: workers }, work));

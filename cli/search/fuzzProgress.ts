@@ -25,11 +25,15 @@ export class FuzzProgress {
   }
 
   show(done: Pick<Summary, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void {
+    this.showLine(this.line(done, elapsedMs), elapsedMs);
+  }
+
+  showLine(line: string, elapsedMs: number): void {
     const { stderr } = this.context.io;
-    if (stderr.isTTY) this.progress.show(clipped(this.line(done, elapsedMs), stderr.columns - 1));
+    if (stderr.isTTY) this.progress.show(clipped(line, stderr.columns - 1));
     else if (elapsedMs >= this.lineDueMs) {
       this.lineDueMs = elapsedMs + LINE_EVERY_MS;
-      stderr.write(`${this.line(done, elapsedMs)}\n`);
+      stderr.write(`${line}\n`);
     }
   }
 

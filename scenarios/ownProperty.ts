@@ -13,7 +13,7 @@ import {
   property,
   type Unsynced,
 } from '../sim/index.ts';
-import { ScenarioError } from './format/scenarioError.ts';
+import { ScenarioError, type ScenarioWarning } from './format/scenarioError.ts';
 import { eventKinds } from './format/words/events.ts';
 import { suggest } from './format/words/suggest.ts';
 import type { ZabStates } from './serverFacts.ts';
@@ -100,3 +100,26 @@ export function requireKnownEvents(properties: readonly Property<ZabProcess>[]):
     throw new ScenarioError(['properties', name, 'watches'], { id: 'error.unknownWord', params });
   }
 }
+
+/**
+ * A property holds in every run that lacks its events, which proves nothing.
+ *
+ * @returns The same property, and the events that it watches and has not seen in any run so far.
+ */
+export function withUnseen(own: Property<ZabProcess>): {
+  readonly watched: Property<ZabProcess>;
+  readonly unseen: ReadonlySet<string>;
+} {
+  const unseen = new Set(own.watches);
+  const observe: typeof own.observe = (ghost, seen, states, shared) => {
+    unseen.delete(seen.kind);
+    return own.observe(ghost, seen, states, shared);
+  };
+  return { watched: { ...own, observe }, unseen };
+}
+
+export const unseenWarning = (name: string, kind: string): ScenarioWarning => ({
+  path: ['properties', name, 'watches'],
+  problem: { id: 'error.neverSeen', params: { kind } },
+  within: null,
+});

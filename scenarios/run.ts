@@ -3,7 +3,7 @@ import { properties, type ZabProcess } from '../model/index.ts';
 import type { Property, Trace } from '../sim/index.ts';
 import type { ResolvedScenario } from './format/resolve/resolved.ts';
 import { foundInstead } from './foundInstead.ts';
-import { requireKnownEvents } from './ownProperty.ts';
+import { requireKnownEvents, unseenWarning, withUnseen } from './ownProperty.ts';
 import { type RunResult, resultOf } from './runResult.ts';
 import { recorders, type RunParts, runWith, type ZabRun } from './runWith.ts';
 import { chronicleProperty } from './chronicle.ts';
@@ -30,8 +30,8 @@ export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunPart
 
 /** Runs a story from its beginning to its end. */
 export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
-  const { properties: own } = options;
-  const run = beginRun(scenario, own === undefined ? {} : { properties: own });
+  const own = (options.properties ?? []).map(withUnseen);
+  const run = beginRun(scenario, { properties: own.map(({ watched }) => watched) });
   if (options.trace !== undefined) run.world.trace = options.trace;
   const { untilUs } = scenario.run;
   for (let atUs = PROGRESS_US; atUs < untilUs; atUs += PROGRESS_US) {
@@ -39,5 +39,11 @@ export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}
     options.onProgress?.(atUs);
   }
   run.advance(untilUs);
-  return resultOf(scenario, run);
+  const result = resultOf(scenario, run);
+  const warnings = own
+    .filter(({ watched }) =>
+      result.properties.some(({ name, found }) => name === watched.name && found === null),
+    )
+    .flatMap(({ watched, unseen }) => [...unseen].map((kind) => unseenWarning(watched.name, kind)));
+  return { ...result, warnings: [...result.warnings, ...warnings] };
 }

@@ -12,6 +12,7 @@ import {
   resolveScenario,
   type Scenario,
   shrinkStory,
+  tellWarning,
   writeCapsule,
   writeSteps,
 } from '../../scenarios/index.ts';
@@ -25,6 +26,7 @@ import type { Found } from './found.ts';
 import type { StoryInvariant } from './options.ts';
 import type { InvariantProgress } from './progress.ts';
 import { withFaults } from './storyFaults.ts';
+import { unseenWarning, withUnseen } from '../../scenarios/ownProperty.ts';
 
 const SHRINK_ATTEMPTS_MAX = 2_000;
 
@@ -39,7 +41,9 @@ export async function searchStory(
   const story = storyOf(given, context);
   const { run: description } = resolveScenario(story);
   const servers = description.ensemble.servers.map(({ id }) => id);
-  const property = typeof always === 'function' ? propertyOf(name, always, servers) : always;
+  const { watched: property, unseen } = withUnseen(
+    typeof always === 'function' ? propertyOf(name, always, servers) : always,
+  );
   const parts = { properties: [property], isUnchecked: true };
   for (let run = 1; run <= runs; run++) {
     progress.show(run - 1, runs);
@@ -56,6 +60,8 @@ export async function searchStory(
     });
     return keep(name, { story: shrunk?.story ?? own, run, seed: own.seed ?? '1' }, parts, folder);
   }
+  for (const kind of typeof always === 'function' ? [] : unseen)
+    context.io.stderr.write(`${tellWarning(unseenWarning(name, kind), context.language)}\n`);
   return null;
 }
 

@@ -43,6 +43,12 @@ describe('ownProperty', () => {
     expect(breachOf(story)).toBeNull();
   });
 
+  it('gets a warning for each event that it watches and never saw', () => {
+    const idle = { ...nothingApplied, watches: ['roundStart', 'truncated'], observe: () => null };
+    const { warnings } = runScenario(resolveScenario(story), { properties: [idle] });
+    expect(warnings.map(({ problem }) => problem.params)).toEqual([{ kind: 'truncated' }]);
+  });
+
   it('cannot wait for an event that does not exist', () => {
     const misspelt = { ...nothingApplied, watches: ['delivred'] };
     expect(() => runScenario(resolveScenario(story), { properties: [misspelt] })).toThrow(

@@ -195,6 +195,8 @@ export const errorsInEnglish = {
     `"${p.found}" is not a zxid: write 0x300000007, or epoch.counter as "3.7"`,
   'error.badZxids': (p: { found: string }) =>
     `"${p.found}" is not a range of transactions: write the first and the last zxid of one epoch, as in "1.1-1.5"; counters begin at 1`,
+  'error.neverSeen': (p: { kind: string }) =>
+    `the event ${p.kind} never occurred, so nothing about it was checked`,
   'error.badZnode': (p: { found: string }) => `"${p.found}" is not the path of a znode: write /x or /x/y`,
   'error.badOccurrence': (p: { found: string }) =>
     `"${p.found}" is not an event: write "leaderActive", "2nd appended by 3" or "stateChanged by 3 with to LEADING, leader 3"`,

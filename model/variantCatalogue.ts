@@ -97,6 +97,7 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'votes ignore the length of the history',
     'Votes and leaders compare only the epoch of a history, not its last zxid.',
   ],
+  'vote-by-id': ['the highest id always wins', 'Votes compare server ids before epochs and zxids.'],
 
   // Synchronisation.
   'ZOOKEEPER-2845': [
@@ -274,6 +275,10 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
   'answer-before-event': [
     'replies overtake watch events',
     'A server answers a write before it sends the events that the write causes.',
+  ],
+  'watch-gap': [
+    'a watch misses what changed before it was set again',
+    'A server that sets the watches of a returning client does not report what has changed since that client read.',
   ],
   'child-lost-in-replay': [
     'a restart can lose a child of its parent',

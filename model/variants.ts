@@ -34,6 +34,7 @@ export const variantNames = [
   'epoch-is-round',
   'bump-zxid-before-quorum',
   'vote-ignores-zxid',
+  'vote-by-id',
 
   // Synchronisation.
   'ZOOKEEPER-2845',
@@ -82,6 +83,7 @@ export const variantNames = [
   'expiry-outlives-role',
   'ignore-zxid-seen',
   'answer-before-event',
+  'watch-gap',
   'child-lost-in-replay',
 ] as const;
 

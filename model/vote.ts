@@ -43,6 +43,8 @@ export function compareVotes(
   if (mine === null) return better.peerEpoch; // An observer's epoch is Long.MIN_VALUE.
   if (isOn(context, 'ZOOKEEPER-1419') && theirs.zxid === mine.zxid && theirs.leader > mine.leader)
     return better.sid;
+  if (isOn(context, 'vote-by-id') && theirs.leader !== mine.leader)
+    return (theirs.leader > mine.leader ? better : worse).sid;
   if (theirs.peerEpoch !== mine.peerEpoch)
     return (theirs.peerEpoch > mine.peerEpoch ? better : worse).peerEpoch;
   if (theirs.zxid !== mine.zxid && !isOn(context, 'vote-ignores-zxid'))

@@ -34,6 +34,8 @@ const difficulties: Readonly<Record<Difficulty, readonly VariantName[]>> = {
     'epoch-is-round',
     'bump-zxid-before-quorum',
     'vote-ignores-zxid',
+    'vote-by-id',
+    'watch-gap',
     'ZOOKEEPER-2845',
     'log-writer-first',
     'ZOOKEEPER-4394',
@@ -95,6 +97,7 @@ const ofClients: readonly VariantName[] = [
   'expiry-outlives-role',
   'ignore-zxid-seen',
   'answer-before-event',
+  'watch-gap',
   'child-lost-in-replay',
 ];
 

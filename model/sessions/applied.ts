@@ -21,6 +21,7 @@ import { hexOf } from '../tree/hashWords.ts';
 import { setService, settingsOf } from './serviceState.ts';
 import { forget } from './sessionTracker.ts';
 import { draftOf } from '../tree/dataTree.ts';
+import { isOn } from '../variants.ts';
 
 /** Clients hear of a change before any of them can read it, and before its author has the answer. */
 export function onServiceApplied(self: Server, record: LogRecord, txn: ServiceTxn, out: ZabOutbox): void {
@@ -94,6 +95,7 @@ function answerOf(
   const znodes = readsMembership(request) ? withMembership(own, settings.membership) : own;
   const given = answerRead(draftOf(znodes, zxid), self.service.watches, reader, request, settings);
   if (given.watches !== self.service.watches) setService(self, { watches: given.watches });
+  if (isOn(self.config, 'watch-gap')) return given;
   for (const event of given.events) out.send(client.connection, { type: 'watchEvent', event });
   return given;
 }

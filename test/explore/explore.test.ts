@@ -62,6 +62,16 @@ describe('a search through every order', () => {
     expect(playStory(resolveScenario(story as Scenario)).failure?.property).toBe(property);
   });
 
+  it('finds ZOOKEEPER-3023 in 3.9.5 when it is switched on', () => {
+    const story = { ...rejoin('3.9.5'), ensemble: { servers: 2, variants: ['ZOOKEEPER-3023'] } } as const;
+    const exploration = explored(story, { writes: 1 });
+    const property = 'history is applied before serving';
+    expect(exploration.search.found?.properties).toEqual([property]);
+    expect(playStory(resolveScenario(exploration.counterexample() as Scenario)).failure?.property).toBe(
+      property,
+    );
+  });
+
   it('is complete in 3.9.5', () => {
     const { found, waiting } = explored(rejoin('3.9.5'), { writes: 1 }).search;
     expect([found, waiting]).toEqual([null, 0]);

@@ -24,6 +24,7 @@ const titles: Readonly<Record<VariantName, string>> = {
   'epoch-is-round': '用选举轮次当纪元',
   'bump-zxid-before-quorum': 'zxid 过早使用新纪元',
   'vote-ignores-zxid': '投票不看历史长短',
+  'vote-by-id': '编号最大者总是获胜',
   'ZOOKEEPER-2845': '选举后内存与日志不一致',
   'ZOOKEEPER-3911': '历史写入日志前就确认 NEWLEADER',
   'ZOOKEEPER-4643': '先存纪元后存历史',
@@ -67,6 +68,7 @@ const titles: Readonly<Record<VariantName, string>> = {
   'expiry-outlives-role': '前领导者仍让会话过期',
   'ignore-zxid-seen': '接受见过更新状态的客户端',
   'answer-before-event': '回复先于监视事件',
+  'watch-gap': '监视漏掉重新设置之前的变化',
   'child-lost-in-replay': '重启后父节点可能缺少一个子节点',
 };
 

@@ -51,6 +51,17 @@ export const directedLeaders: readonly Directed[] = [
     ]),
   },
   {
+    // 3 lacks what 1 has. It is elected again and again, and each time gives up when it learns that.
+    variant: 'vote-by-id',
+    kills: ['a leader is established'],
+    story: story(
+      3,
+      0,
+      [atMs(1_000, kill(3)), atMs(3_000, writes(2)), atMs(4_000, kill(2)), atMs(4_000, starts(3))],
+      { untilMs: 60_000 },
+    ),
+  },
+  {
     // No server follows 3 now, and it leads on; 1 comes back, and finds no quorum that looks for a leader.
     variant: 'no-step-down',
     kills: ['a leader is established'],

@@ -76,6 +76,19 @@ export const directedSessions: readonly Directed[] = [
     ]),
   },
   {
+    // 1 is killed before it can send the event.
+    variant: 'watch-gap',
+    kills: ['an event comes before the data'],
+    story: story(3, 0, [
+      atMs(1_000, asks(1, creates('/a'))),
+      atMs(1_500, asks(1, { type: 'getData', path: '/a', watch: true })),
+      atMs(2_000, asks(1, sets('/a'))),
+      when('proposed', { nth: 3 }, kill(1)),
+      after(100, asks(2, { type: 'exists', path: '/', watch: false })),
+      after(1_500, asks(2, { type: 'getData', path: '/a', watch: false })),
+    ]),
+  },
+  {
     // 1 writes a snapshot slowly. Meanwhile /a is deleted, and made again with a child, which the snapshot has, too. The restart replays all of it.
     variant: 'child-lost-in-replay',
     kills: ['equal trees'],

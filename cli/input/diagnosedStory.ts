@@ -11,7 +11,7 @@ import {
 } from '../../scenarios/index.ts';
 import { StoryFileError } from '../errors.ts';
 import type { Io } from '../io.ts';
-import { readAtMost, withFile } from './files.ts';
+import { asUtf8, readAtMost, withFile } from './files.ts';
 import { findStory, isConfigurationWord } from './storySource.ts';
 
 export interface DiagnosedStory {
@@ -44,7 +44,7 @@ function ofConfiguration(word: string, { directory }: Io): DiagnosedStory {
       en: 'The machine of the leader is lost for a minute',
       'zh-CN': '领导者所在的机器停机一分钟',
     },
-    ensemble: { zooCfg: new TextDecoder().decode(bytes) },
+    ensemble: { zooCfg: new TextDecoder().decode(asUtf8(bytes)).replaceAll(/\r\n?/g, '\n') },
     steps: [
       { at: '0s', start: 'all' },
       { at: '30s', powerOff: 'leader' },

@@ -48,6 +48,15 @@ export function readAtMost(descriptor: number, bytesMax: number): Uint8Array {
   return bytes.subarray(0, length);
 }
 
+/** @returns Text that begins with the byte order mark of UTF-16, as Notepad and PowerShell save it, in UTF-8; other bytes as they are. */
+export function asUtf8(bytes: Uint8Array): Uint8Array {
+  const isLittleEndian = bytes[0] === 0xff && bytes[1] === 0xfe;
+  const isBigEndian = bytes[0] === 0xfe && bytes[1] === 0xff;
+  if ((!isLittleEndian && !isBigEndian) || bytes.length % 2 !== 0) return bytes;
+  const units = Buffer.from(bytes.subarray(2));
+  return Buffer.from((isBigEndian ? units.swap16() : units).toString('utf16le'));
+}
+
 /** A line of a file. `none`: the last line, without a newline. `not text`: invalid UTF-8, or too long. */
 export interface Line {
   readonly text: string;

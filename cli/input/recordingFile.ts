@@ -10,7 +10,7 @@ import {
   ScenarioError,
 } from '../../scenarios/index.ts';
 import { InputError, StoryFileError } from '../errors.ts';
-import { readAtMost, withFile } from './files.ts';
+import { asUtf8, readAtMost, withFile } from './files.ts';
 import type { Io } from '../io.ts';
 
 /** Limits for the file and for its unpacked content, which can be a thousand times as large. */
@@ -27,7 +27,7 @@ function readPacked(shown: string, { directory }: Io): Uint8Array {
   const path = resolve(directory, shown);
   const bytes = withFile(path, shown, (descriptor) => readAtMost(descriptor, FILE_BYTES_MAX));
   if (bytes.length > FILE_BYTES_MAX) throw tooLarge(shown, FILE_BYTES_MAX);
-  return isGzip(bytes) ? unzip(bytes, shown) : bytes;
+  return asUtf8(isGzip(bytes) ? unzip(bytes, shown) : bytes);
 }
 
 export const readPackedText = (shown: string, io: Io): string =>

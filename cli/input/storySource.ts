@@ -15,7 +15,7 @@ import {
 import { isCapsuleWord, readCapsuleFile } from './capsuleFile.ts';
 import { InputError, StoryFileError } from '../errors.ts';
 import { readRecordedFile, type RecordedWord, recordedWord, startsRecording } from './recordedFile.ts';
-import { isExistingPath, readAtMost, withFile } from './files.ts';
+import { asUtf8, isExistingPath, readAtMost, withFile } from './files.ts';
 import type { Io } from '../io.ts';
 
 export interface FoundStory {
@@ -84,7 +84,7 @@ export function readStoryFile(path: string, shown: string): FoundStory {
 function decode(bytes: Uint8Array): string {
   if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return new TextDecoder('utf-8', { fatal: true }).decode(asUtf8(bytes));
   } catch {
     throw notText();
   }

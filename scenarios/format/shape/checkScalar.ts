@@ -102,7 +102,8 @@ const seedProblem = (seed: string): Mistake | null =>
     : { id: 'error.textLength', params: { found: seed.length, min: 1, max: 64 } };
 
 function hasControlCharacter(value: string): boolean {
-  for (const character of value) {
+  // The line ends of Windows are ordinary in the text of a `zoo.cfg`.
+  for (const character of value.replaceAll('\r\n', '\n')) {
     const code = character.codePointAt(0) ?? 0;
     if ((code < 32 && character !== '\n' && character !== '\t') || (code >= 127 && code < 160)) return true;
   }

@@ -34,7 +34,8 @@ export {
 } from './conformity/service/recordedService.ts';
 export { diagnose, type Diagnosis, type Remedy } from './diagnose/diagnose.ts';
 export type { LateServer } from './diagnose/serviceRecord.ts';
-export { findCause } from './diagnose/findCause.ts';
+export { findCause, findCauses } from './diagnose/findCause.ts';
+export { isDiskRepair } from './narration/line.ts';
 export { wrongAddresses } from './diagnose/wrongAddresses.ts';
 export { remedyText } from './diagnose/remedyText.ts';
 export { type SafetyRemedy, safetyRemedy } from './diagnose/safetyRemedy.ts';

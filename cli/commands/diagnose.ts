@@ -4,6 +4,7 @@ import {
   diagnose as diagnosisOf,
   type Diagnosis,
   findCause,
+  findCauses,
   moment,
   remedyText,
   safetyRemedy,
@@ -92,7 +93,7 @@ function diagnosisLines(
     oneLine(context.text({ id: 'run.heading', params: { story: resolved.name, seed } })),
     context.text({ id: 'run.ensemble', params: { servers: servers.length, observers, release, tickTime } }),
   ].join(' · ');
-  const cause = diagnosis?.hasProblem === true ? findCause(story, diagnosis.before) : null;
+  const causes = diagnosis?.hasProblem === true ? findCauses(story, diagnosis.before) : [];
   const command = remedyCommand(word, [], diagnosis?.remedy ?? null, isStory);
   const violated = isStory && diagnosis !== null ? violatedIn(word, context) : null;
   const safe = violated === null ? null : safetyRemedy(story, [violated], EVENTS_MAX);
@@ -124,10 +125,7 @@ function diagnosisLines(
         ],
         [
           context.text({ id: 'diagnose.cause', params: {} }),
-          [
-            ...wrong,
-            ...(cause === null ? [] : [`${tell(cause, language)} (${unbroken(moment(cause.atUs))})`]),
-          ],
+          [...wrong, ...causes.map((cause) => `${tell(cause, language)} (${unbroken(moment(cause.atUs))})`)],
         ],
         [context.text({ id: 'run.remedy', params: {} }), [paint.bold(remedy)]],
         [

@@ -22,7 +22,7 @@ interface Restart {
 }
 
 const SECOND_US = 1_000_000;
-const FACTORS: readonly number[] = [2, 4, 8, 16];
+const FACTORS: readonly number[] = [2, 4, 8, 16, 32, 64];
 const REFINEMENTS = 5;
 const MARGIN = 1.1;
 
@@ -37,12 +37,15 @@ export function restartRemedy(story: Scenario, before: Measured, budget: Budget)
     if (after === null || after.outageUs > before.outageUs / 2) return null;
     return { kind: 'restarts', everyUs, betterUs, after, story: changed };
   };
-  let tooShort = Math.max(everyUs, SECOND_US);
-  let best: RestartRemedy | null = null;
+  let tooShort = 0;
+  let best = null as RestartRemedy | null;
   for (const factor of FACTORS) {
-    best = tryGap(wholeSeconds(Math.max(everyUs, SECOND_US) * factor));
-    if (best !== null) break;
-    tooShort = Math.max(everyUs, SECOND_US) * factor;
+    const gapUs = Math.max(everyUs, SECOND_US) * factor;
+    const found = tryGap(wholeSeconds(gapUs));
+    if (best !== null && (found === null || found.after.withoutQuorumUs >= best.after.withoutQuorumUs)) break;
+    best = found;
+    tooShort = gapUs / 2;
+    if (best?.after.withoutQuorumUs === 0) break;
   }
   for (let count = 0; best !== null && count < REFINEMENTS; count++) {
     const middle = wholeSeconds((tooShort + best.betterUs) / 2);

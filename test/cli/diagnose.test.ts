@@ -39,7 +39,7 @@ describe('zablab diagnose', () => {
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out.split('\n').length).toBeLessThan(24);
     expect(out).toMatch(/^outages {2}110\.000 s .*leader 3 stopped$/m);
-    expect(out).toMatch(/^cause {4}2 gives up leading: within 20s \(initLimit\)/m);
+    expect(out).toMatch(/^cause {4}1's disk is slow.*\n +2 gives up leading: within 20s \(initLimit\)/m);
     expect(out).toMatch(/^remedy {3}Change initLimit from 10 \(20s\) to 13 \(26s\)/m);
     expect(out).toContain(`\n  ${COMMAND}\n`);
   });

@@ -8,6 +8,7 @@ import {
   diagnose,
   type Diagnosis,
   findCause,
+  findCauses,
   readStory,
   remedyText,
   resolveScenario,
@@ -190,4 +191,27 @@ it('a fault that no server notices is the cause, and not the lines of the electi
     'A firewall forgets the connections between 1 and 2: their packets vanish',
   );
   expect(causeOf({ at: '0s', cut: [1, 3], ways: 'one' })).toBe('Messages from 1 no longer reach 3');
+});
+
+describe('the causes of an outage', () => {
+  const causesOf = (story: Scenario) =>
+    findCauses(story, diagnosed(story).before).map((line) => tell(line, 'en'));
+
+  it('are the fault that took the quorum, while there is none', () => {
+    const story = incident({ servers: 5, observers: [4, 5] }, [{ at: '10s', kill: [1, 2] }], '60s');
+    expect(causesOf(story)).toEqual(['2 is killed']);
+  });
+
+  it('begin with a disk that is slow', () => {
+    expect(causesOf(slowSnapshot)).toEqual([
+      expect.stringMatching(/disk/),
+      expect.stringMatching(/initLimit/),
+    ]);
+  });
+});
+
+it('the time between restarts that is proposed is longer than a start', () => {
+  const restarts = [1, 2, 3].map((restart) => ({ at: `${28 + 2 * restart}s`, restart }));
+  const { remedy } = diagnosed(incident({ servers: 3, startup: '20s' }, restarts, '90s'));
+  expect(remedy).toMatchObject({ kind: 'restarts', betterUs: 24_000_000, after: { withoutQuorumUs: 0 } });
 });

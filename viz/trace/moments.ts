@@ -1,6 +1,5 @@
 /** The kind of moment that a line describes. The list and the timeline mark it with the same sign. */
-import type { DiskFault } from '../../sim/index.ts';
-import type { Line } from '../../scenarios/index.ts';
+import { isDiskRepair, type Line } from '../../scenarios/index.ts';
 
 type MomentKind =
   | 'start'
@@ -58,7 +57,7 @@ function kindOf(line: Line): MomentKind {
     case 'line.delayed':
       return line.params.latency === null ? 'repaired' : 'fault';
     case 'line.disk':
-      return isRepair(line.params.fault) ? 'repaired' : 'fault';
+      return isDiskRepair(line.params.fault) ? 'repaired' : 'fault';
     case 'line.propertyBroken':
     case 'line.brokenAsExpected':
       return 'broken';
@@ -97,10 +96,4 @@ function rareKindOf(id: Line['id']): MomentKind {
     default:
       return 'other';
   }
-}
-
-function isRepair(fault: DiskFault): boolean {
-  return (
-    fault.kind === 'repair' || fault.kind === 'free' || (fault.kind === 'slow' && fault.latency === null)
-  );
 }

@@ -9,10 +9,9 @@ import type { Context } from '../context.ts';
 import { EXIT, InputError, systemCode } from '../errors.ts';
 import { writeError } from '../input/writeError.ts';
 import { tell } from '../language/message.ts';
-import type { News } from '../../scenarios/live/liveEnsemble.ts';
 import { answerFor, attend, verbInput } from '../serve/attend.ts';
 import { verbErrorText } from '../serve/answerVerb.ts';
-import { EnsembleServer } from '../serve/ensembleServer.ts';
+import { EnsembleServer, type ServerNews } from '../serve/ensembleServer.ts';
 import { Recorder } from '../serve/recorder.ts';
 import { fastSurroundings, servingStory } from '../serve/story.ts';
 
@@ -51,7 +50,7 @@ export async function serve(
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   const recording = recorder === null ? {} : { recorder };
   // Standard output has the answers and nothing else, so that a test can read it line by line.
-  const onNews = (news: News): void => stderr.write(`${newsText(news, language)}\n`);
+  const onNews = (news: ServerNews): void => stderr.write(`${newsText(news, language)}\n`);
   const server = await listening(
     '--port',
     port,
@@ -70,6 +69,8 @@ export async function serve(
     const { connectString } = server;
     const controlPort = control === null ? {} : { control: (control.address() as AddressInfo).port };
     const greeting = { connectString, ...controlPort };
+    if (controlAt === 0 && options.json !== true)
+      stderr.write(`${context.text({ id: 'serve.control', params: { port: controlPort.control ?? 0 } })}\n`);
     if (!LOOPBACK.test(host)) stderr.write(`${context.text({ id: 'serve.open', params: { host } })}\n`);
     await attend(answer, { io, input, isJson: options.json === true, greeting });
   } finally {
@@ -80,10 +81,16 @@ export async function serve(
   return EXIT.ok;
 }
 
-export const newsText = (news: News, language: Language): string =>
-  news.kind === 'leader'
-    ? tell({ id: 'serve.leader', params: { server: news.server } }, language)
-    : tell({ id: 'serve.expired', params: { session: news.session, silentMs: news.silentMs } }, language);
+export function newsText(news: ServerNews, language: Language): string {
+  switch (news.kind) {
+    case 'leader':
+      return tell({ id: 'serve.leader', params: news }, language);
+    case 'expired':
+      return tell({ id: 'serve.expired', params: news }, language);
+    case 'badPacket':
+      return tell({ id: 'serve.badPacket', params: news }, language);
+  }
+}
 
 /** @throws InputError if the file cannot be written. */
 export function recorderOf(shown: string, context: Context): Recorder {

@@ -13,6 +13,9 @@ export const serveInEnglish = {
     p.server === null ? 'no server leads: writes wait for a quorum' : `server ${p.server} leads`,
   'serve.expired': (p: { session: string; silentMs: number }) =>
     `session ${p.session} has expired: its client was silent for ${(p.silentMs / 1_000).toFixed(1)} s`,
+  'serve.badPacket': (p: { server: number; size: { bytes: number; bytesMax: number } | null }) =>
+    `server ${p.server} closes a connection: ${p.size === null ? 'its packet is not a ZooKeeper request' : `its packet has ${p.size.bytes} bytes, and jute.maxbuffer is ${p.size.bytesMax}`}`,
+  'serve.control': (p: { port: number }) => `control port: http://127.0.0.1:${p.port}`,
   'serve.open': (p: { host: string }) =>
     `warning: other machines can connect to ${p.host}; the ensemble trusts every client`,
   'serve.otherRun': (p: { zablab: string; own: string; digest: string }) =>

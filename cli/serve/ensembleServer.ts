@@ -3,6 +3,7 @@
  * moved ahead.
  */
 import type { Socket } from 'node:net';
+import { OversizeFrame } from '../../model/wire/frames.ts';
 import { MalformedFrame, type Server as ServerProcess } from '../../model/index.ts';
 import type { Scenario } from '../../scenarios/index.ts';
 import { LiveEnsemble, type News } from '../../scenarios/live/liveEnsemble.ts';
@@ -25,14 +26,19 @@ const TLS_MAJOR_VERSION = 3;
 /** The fatal alert `handshake_failure`, which a client reports. */
 const TLS_REFUSAL = Uint8Array.of(21, TLS_MAJOR_VERSION, 1, 0, 2, 2, 40);
 
+export type ServerNews =
+  | News
+  /** A packet has closed its connection; it has a `size` if it was too large. */
+  | { readonly kind: 'badPacket'; readonly server: number; readonly size: OversizeFrame['size'] | null };
+
 export interface EnsembleServerOptions {
   /** The port of the first server; the others get the next ones. 0: any that are free. */
   readonly port: number;
   readonly host: string;
   /** Keeps what clients and tests do. It is closed with the server. */
   readonly recorder?: Recorder;
-  /** Called when the leader changes, and when a session expires. */
-  readonly onNews?: (news: News) => void;
+  /** Called when the leader changes, a session expires, or a packet closes a connection. */
+  readonly onNews?: (news: ServerNews) => void;
 }
 
 interface Client {
@@ -51,7 +57,7 @@ interface Client {
 export class EnsembleServer {
   private readonly scenario: Scenario;
   private readonly recorder: Recorder | null;
-  private readonly onNews: (news: News) => void;
+  private readonly onNews: (news: ServerNews) => void;
   private readonly ports: ClientPorts;
   private readonly clients = new Map<number, Client>();
   private ensemble: LiveEnsemble;
@@ -237,6 +243,7 @@ export class EnsembleServer {
     } catch (error) {
       if (!(error instanceof MalformedFrame)) throw error;
       socket.destroy();
+      this.onNews({ kind: 'badPacket', server, size: error instanceof OversizeFrame ? error.size : null });
     }
   }
 

@@ -4,18 +4,17 @@
  */
 import { isRelease } from '../../model/release.ts';
 import type { ScenarioError } from '../../scenarios/format/scenarioError.ts';
-import type { News } from '../../scenarios/live/liveEnsemble.ts';
 import { EXIT } from '../exitCodes.ts';
 import type { Io } from '../io.ts';
 import { answerFor, attend, verbInput } from './attend.ts';
-import { EnsembleServer } from './ensembleServer.ts';
+import { EnsembleServer, type ServerNews } from './ensembleServer.ts';
 import { type EnsembleOptions, servingStory } from './story.ts';
 
 const DEFAULT_PORT = 2181;
 
 /** What the whole program says. It is loaded when there is something to say. */
 export interface ServeTexts {
-  news(news: News): string;
+  news(news: ServerNews): string;
   error(error: ScenarioError): string;
 }
 
@@ -36,7 +35,8 @@ export async function serveQuickly(
     onNews: (news) => void report(news),
   }).catch(() => null);
   if (server === null) return null;
-  const report = async (news: News): Promise<void> => io.stderr.write(`${(await texts()).news(news)}\n`);
+  const report = async (news: ServerNews): Promise<void> =>
+    io.stderr.write(`${(await texts()).news(news)}\n`);
   const { connectString } = server;
   try {
     const answer = answerFor(server, async (error) => (await texts()).error(error));

@@ -16,7 +16,7 @@ export type Controlled = Pick<
  */
 export function doVerb(line: string, server: Controlled): string {
   try {
-    return `ok ${done(line, server)}`;
+    return `ok ${done(line.trim(), server)}`;
   } catch (error) {
     throw error instanceof ScenarioError ? new ScenarioError([], withOwnVerbs(error.problem)) : error;
   }
@@ -32,8 +32,7 @@ function withOwnVerbs(problem: ScenarioError['problem']): ScenarioError['problem
 }
 
 /** @returns What has happened: mostly the line itself. */
-function done(line: string, server: Controlled): string {
-  const text = line.trim();
+function done(text: string, server: Controlled): string {
   const [verb = '', ...words] = text.split(/\s+/);
   const expected = (usage: string, example: string): ScenarioError =>
     new ScenarioError([], { id: 'intervention.usage', params: { usage, example } });
@@ -44,11 +43,11 @@ function done(line: string, server: Controlled): string {
       server.reset();
       return text;
     case 'heal':
-      server.intervene(words.length === 0 ? 'heal all' : line);
+      server.intervene(words.length === 0 ? 'heal all' : text);
       return text;
     case 'start': {
       const down = idsOf(words, server).filter((id) => !server.isUp(id));
-      if (words[0] !== 'all' && idsOf(words, server).length === 0) server.intervene(line); // Says what is wrong with it.
+      if (words[0] !== 'all' && idsOf(words, server).length === 0) server.intervene(text); // Says what is wrong with it.
       for (const id of down) server.intervene(`start ${id}`);
       server.awaitService();
       return text;
@@ -79,7 +78,7 @@ function done(line: string, server: Controlled): string {
       return `${count} expired`;
     }
     default:
-      server.intervene(line);
+      server.intervene(text);
       return text;
   }
 }

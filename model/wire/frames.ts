@@ -26,8 +26,7 @@ export class FrameSplitter {
     let start = 0;
     while (this.length - start >= 4) {
       const size = new DataView(this.waiting.buffer).getInt32(start);
-      if (size < 0 || size > this.bytesMax)
-        throw new MalformedFrame(`a frame of ${size} bytes; the maximum is ${this.bytesMax}`);
+      if (size < 0 || size > this.bytesMax) throw new OversizeFrame(size >>> 0, this.bytesMax);
       if (this.length - start - 4 < size) break;
       frames.push(this.waiting.slice(start + 4, start + 4 + size));
       start += 4 + size;
@@ -46,5 +45,15 @@ export class FrameSplitter {
     }
     this.waiting.set(bytes, this.length);
     this.length = needed;
+  }
+}
+
+/** Its length is above `jute.maxbuffer`. */
+export class OversizeFrame extends MalformedFrame {
+  readonly size: { readonly bytes: number; readonly bytesMax: number };
+
+  constructor(bytes: number, bytesMax: number) {
+    super(`a frame of ${bytes} bytes; the maximum is ${bytesMax}`);
+    this.size = { bytes, bytesMax };
   }
 }

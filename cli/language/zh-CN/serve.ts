@@ -14,6 +14,9 @@ export const serveInChinese: Translation<typeof serveInEnglish> = {
   'serve.leader': (p) =>
     p.server === null ? '没有领导者：写入要等到有法定人数' : `服务器 ${p.server} 成为领导者`,
   'serve.expired': (p) => `会话 ${p.session} 已过期：其客户端已静默 ${(p.silentMs / 1_000).toFixed(1)} 秒`,
+  'serve.badPacket': (p) =>
+    `服务器 ${p.server} 关闭了一个连接：${p.size === null ? '其数据包不是 ZooKeeper 请求' : `其数据包有 ${p.size.bytes} 字节，而 jute.maxbuffer 为 ${p.size.bytesMax}`}`,
+  'serve.control': (p) => `控制端口：http://127.0.0.1:${p.port}`,
   'serve.open': (p) => `警告：其他机器可以连接 ${p.host}；集群信任所有客户端`,
   'serve.otherRun': (p) =>
     `警告：这与录制的运行并不完全相同，后者的摘要为 ${p.digest}：录制它的是 zablab ${p.zablab}，而当前是${

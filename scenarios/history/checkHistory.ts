@@ -31,12 +31,15 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
     operations.filter(({ key, effect }) => key !== '' && effect !== 'none'),
     ({ key }) => key,
   );
-  const contradictions = [...checkViews(history, byKey)];
+  const absentAtFirst = new Set(
+    [...byKey].filter(([, own]) => !history.mayHaveBegun || startsAbsent(own)).map(([key]) => key),
+  );
+  const contradictions = checkViews(history, byKey, absentAtFirst);
   const contradicted = new Set(contradictions.flatMap(({ witness }) => witness.map(({ key }) => key)));
   const orders = new Map<Guarantee, Order>();
   for (const [key, own] of byKey)
     searchKey(own, {
-      isKnownAtFirst: !history.mayHaveBegun || startsAbsent(own),
+      isKnownAtFirst: absentAtFirst.has(key),
       readsAreLinearizable,
       // What a simpler check has found is not searched for again.
       isContradicted: contradicted.has(key),

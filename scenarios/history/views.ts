@@ -21,10 +21,14 @@ interface Floor {
   readonly why: 'saw' | 'wrote' | 'sawPart';
 }
 
-/** @returns The first contradiction to each guarantee. */
+/**
+ * @param absentAtFirst - The keys that certainly have no znode when the history begins.
+ * @returns The first contradiction to each guarantee.
+ */
 export function checkViews(
   { operations, hasTimes, staleMs }: History,
   byKey: ReadonlyMap<string, readonly Operation[]>,
+  absentAtFirst: ReadonlySet<string>,
 ): readonly Contradiction[] {
   const found = new Map<Guarantee, Contradiction>();
   const report = (guarantee: Guarantee, reason: Reason, ...witness: readonly Operation[]): void => {
@@ -60,6 +64,8 @@ export function checkViews(
     if (failed !== null) report('atomicity', 'failedWriteSeen', failed, operation);
     const source = own.sourceOf(operation);
     if (source === null) continue;
+    // Such a value is not an old one. The search finds that no order explains it.
+    if (source.only === null && absentAtFirst.has(key) && own.isUnwritten(operation)) continue;
     const isOlder = (write: Operation | undefined): write is Operation =>
       write !== undefined && source.to < write.from;
 

@@ -68,6 +68,11 @@ export class Writes {
     return this.sources.get(textAfter(read)) ?? BEGINNING;
   }
 
+  /** @returns Whether a read shows a value that none of these writes has. */
+  isUnwritten(read: Operation): boolean {
+    return read.effect === 'read' && (read.value ?? '') !== '' && !this.sources.has(textAfter(read));
+  }
+
   /** @returns The failed write whose value a read shows, if no other wrote it. */
   failedSourceOf(read: Operation): Operation | null {
     if (read.effect !== 'read' || read.value === null) return null;

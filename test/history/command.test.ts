@@ -27,6 +27,8 @@ const folder = folderWith({
   'reply.edn': '{:process 0, :type :ok, :f :read, :value nil}',
   'word.ndjson': '{"client": "a", "op": "put", "path": "/x", "from": 0}\n',
   'times.ndjson': '{"client": "a", "op": "set", "path": "/x", "value": "1", "from": 5, "to": 4}\n',
+  'invented.ndjson': `{"client": 1, "op": "create", "path": "/a", "value": "1", "from": 0, "to": 1}
+{"client": 1, "op": "get", "path": "/a", "value": "2", "from": 2, "to": 3}`,
   'empty.ndjson': '\n',
 });
 afterAll(() => folder.remove());
@@ -77,4 +79,10 @@ describe('zablab check-history', () => {
     expect(err).toMatch(/^[^\n]+\n$/);
     expect(err).toContain(line);
   });
+});
+
+it('no order explains a value that was never written', async () => {
+  const { code, out } = await check('invented.ndjson');
+  expect(code).toBe(1);
+  expect(out).toMatch(/sequential consistency +broken/);
 });

@@ -110,12 +110,24 @@ export function withUnseen(own: Property<ZabProcess>): {
   readonly watched: Property<ZabProcess>;
   readonly unseen: ReadonlySet<string>;
 } {
-  const unseen = new Set(own.watches);
-  const observe: typeof own.observe = (ghost, seen, states, shared) => {
-    unseen.delete(seen.kind);
-    return own.observe(ghost, seen, states, shared);
+  const { name, mood, watches, knows } = own;
+  // A property of the mood `sometimes` reports by itself that it was not reached.
+  const unseen = new Set(mood === 'sometimes' ? [] : watches);
+  // Not a spread: the property may be an instance of a class.
+  const watched: Property<ZabProcess> = {
+    name,
+    mood,
+    watches,
+    knows,
+    init: () => own.init(),
+    copy: (ghost) => own.copy(ghost),
+    deadlineUs: (ghost) => own.deadlineUs(ghost),
+    observe: (ghost, seen, states, shared) => {
+      unseen.delete(seen.kind);
+      return own.observe(ghost, seen, states, shared);
+    },
   };
-  return { watched: { ...own, observe }, unseen };
+  return { watched, unseen };
 }
 
 export const unseenWarning = (name: string, kind: string): ScenarioWarning => ({

@@ -49,6 +49,11 @@ describe('ownProperty', () => {
     expect(warnings.map(({ problem }) => problem.params)).toEqual([{ kind: 'truncated' }]);
   });
 
+  it('may inherit its methods, as an instance of a class does', () => {
+    const result = runScenario(resolveScenario(story), { properties: [Object.create(nothingApplied)] });
+    expect(result.properties.at(-1)).toMatchObject({ name: 'nothing is applied', held: false });
+  });
+
   it('cannot wait for an event that does not exist', () => {
     const misspelt = { ...nothingApplied, watches: ['delivred'] };
     expect(() => runScenario(resolveScenario(story), { properties: [misspelt] })).toThrow(

@@ -15,7 +15,7 @@ import type { Cast } from './moves.ts';
 import { timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
 
-/** Counts the ways in which states were hashed: a saved search has hashes of one of them. */
+/** Raise it when states get other hashes: a search that was saved with the old ones cannot be resumed. */
 const HASHES_VERSION = 2;
 
 export class Exploration {

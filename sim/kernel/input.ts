@@ -7,7 +7,7 @@ import { NOTHING_DRAWN } from './process.ts';
 /** Every field of every member of `Input`. One shape, used again and again: a handler must not keep it. */
 export class ReusedInput {
   kind: Input<Vocabulary>['kind'] = 'boot';
-  /** No small integer from the start: the first clock that jumps far would change the layout of this record (see `unboxed`). */
+  /** NaN makes V8 store a double here from the start. With 0, the first large clock value would change the layout (see `unboxed`). */
   clockUs = Number.NaN;
   elapsedUs = 0;
   drawn: readonly number[] = NOTHING_DRAWN;

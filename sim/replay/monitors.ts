@@ -128,7 +128,7 @@ export class Monitors<State> {
     return this.monitors.length + this.learnt.length;
   }
 
-  /** @returns One of them: another object once it has changed in a fork. */
+  /** @returns The state of a property, or of shared knowledge. A fork that has changed it returns another object. */
   knownAt(index: number): unknown {
     const { monitors, learnt } = this;
     return index < monitors.length ? monitors[index]?.ghost : learnt[index - monitors.length]?.known;

@@ -53,6 +53,12 @@ describe('a search through every order', () => {
     expect(whole.found).toBeNull();
   });
 
+  it('finds the same states when it is resumed after each step, and hashes its worlds anew', () => {
+    const { search } = new Exploration(idle, { ...NOTHING, writes: 1 });
+    while (search.states.size < STATES_MAX && search.step()) search.resume(search.save());
+    expect(search.states.size).toBe(explored(idle, { writes: 1 }).search.states.size);
+  });
+
   it('finds ZOOKEEPER-4394 in 3.8.0, as a story that breaks the same property', () => {
     const exploration = explored(rejoin('3.8.0'), { writes: 1 });
     const [property] = exploration.search.found?.properties ?? [];

@@ -86,7 +86,7 @@ export type {
 } from './client/command.ts';
 export type { Client } from './client/clientState.ts';
 export { isQuorumOf } from './leading/acknowledgements.ts';
-export { isServing } from './processors/serving.ts';
+export { isServing, servesClients } from './processors/serving.ts';
 export type { Database, Snapshot, StoredRecord } from './database/database.ts';
 export { forgetOld } from './database/forget.ts';
 export { type LogRecord, recordOf, type Txn } from './database/record.ts';

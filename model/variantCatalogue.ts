@@ -268,6 +268,14 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'a former leader keeps expiring sessions',
     'A leader that has stepped down keeps expiring sessions.',
   ],
+  'sessions-not-taken-over': [
+    'a new leader does not expire old sessions',
+    'A new leader does not track the sessions in its tree until it hears from a client.',
+  ],
+  'timeouts-not-restarted': [
+    'a new leader expires sessions early',
+    'A new leader counts the silence of each session from its own start, not from when it began to lead.',
+  ],
   'ignore-zxid-seen': [
     'clients that have seen more are accepted',
     'A server accepts a client that has seen a newer state than its own.',

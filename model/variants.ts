@@ -81,6 +81,8 @@ export const variantNames = [
   'ZOOKEEPER-1208',
   'clock-of-each-server',
   'expiry-outlives-role',
+  'sessions-not-taken-over',
+  'timeouts-not-restarted',
   'ignore-zxid-seen',
   'answer-before-event',
   'watch-gap',

@@ -5,6 +5,7 @@
  */
 import { takeRandom } from '../random.ts';
 import { emptyPipeline, type Server } from '../server.ts';
+import { takeOverSessions } from '../sessions/serviceState.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { setSyncProcessor } from './syncProcessorState.ts';
@@ -26,6 +27,7 @@ export function startServing(self: Server, epoch: number, out: ZabOutbox): void 
     isEnding: false,
     isBroken: false,
   });
+  if (self.role.kind === 'leading' || self.role.kind === 'standalone') takeOverSessions(self, out);
   out.observe({ kind: 'phaseChanged', phase: 'broadcast' });
 }
 

@@ -27,7 +27,7 @@ import { primaryIntegrity } from './primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
-import { leaderExpires, noOrphans } from './sessionEnds.ts';
+import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
 import { totalOrder } from './totalOrder.ts';
 import { truncationDurability } from './truncationDurability.ts';
 import { writeAnswered } from './writeAnswered.ts';
@@ -76,6 +76,7 @@ const ofService: readonly Property<ZabProcess>[] = [
   equalTrees,
   noOrphans,
   leaderExpires,
+  timeoutsRestart,
   noOlderState,
   eventFirst,
 ];

@@ -148,6 +148,10 @@ const texts = {
     mood: 'always',
     sentence: 'Only a leader that serves ends the session of a silent client.',
   },
+  'a new leader restarts each session timeout': {
+    mood: 'always',
+    sentence: 'When a leader begins to serve, the whole timeout of each session in its tree begins to run.',
+  },
   'no client sees an older state': {
     mood: 'always',
     sentence:

@@ -50,10 +50,22 @@ function noteSession(self: Server, { cxid }: LogRecord, { session, body }: Servi
     tracker: tracker === null ? null : forget(tracker, session),
     touched: touched.delete(session),
   });
-  // It has expired: a client that still holds it here is disconnected.
+  // It has expired, or was closed on another connection: a client that still holds it here is disconnected.
   const client = self.clients.find((other) => other.session === session);
-  if (client !== undefined && cxid === 0) dropClient(self, client, out);
+  if (client !== undefined && (cxid === 0 || !awaitsAnswer(self, client, cxid)))
+    dropClient(self, client, out);
 }
+
+const awaitsAnswer = ({ pipeline }: Server, { connection }: ClientConnection, xid: number): boolean =>
+  pipeline.waiting
+    .toJSON()
+    .some(
+      ({ cxid, operation }) =>
+        cxid === xid &&
+        operation.type === 'service' &&
+        operation.connection === connection &&
+        operation.request.type === 'closeSession',
+    );
 
 /** The answer to a request whose turn it is, if its connection is still open. */
 export function answerService(

@@ -44,12 +44,16 @@ function change(self: Client, changes: Partial<Handle>): void {
   self.handle = handleWith(handleOf(self), changes);
 }
 
-/** A server has its share of the timeout to answer. */
+/** Each server has its share of the timeout to accept a connection, and to answer the first packet. */
+const connectUs = (self: Client): number =>
+  Math.max(1, Math.floor(handleOf(self).timeoutMs / Math.max(1, self.servers.length))) * 1_000;
+
 function connect(self: Client, out: ZabOutbox): void {
-  const { server, timeoutMs } = handleOf(self);
-  const connectMs = Math.max(1, Math.floor(timeoutMs / Math.max(1, self.servers.length)));
   out.cancelTimer(RETRY);
-  change(self, { connection: out.open(server, CLIENT_PORT, connectMs * 1_000), isConnected: false });
+  change(self, {
+    connection: out.open(handleOf(self).server, CLIENT_PORT, connectUs(self)),
+    isConnected: false,
+  });
 }
 
 export const ownsConnection = ({ handle }: Client, connection: ConnectionId): boolean =>
@@ -61,7 +65,7 @@ export function onHandleInput(self: Client, input: Input<ZabVocabulary>, out: Za
       const { lastZxid: lastZxidSeen, timeoutMs, session, connection } = handleOf(self);
       if (connection === null) return;
       out.send(connection, { type: 'openSession', asked: { lastZxidSeen, timeoutMs, session } });
-      return armSilence(self, out);
+      return out.setTimer(SILENCE, connectUs(self));
     }
     case 'refused':
     case 'closed':

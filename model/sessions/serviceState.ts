@@ -74,12 +74,25 @@ type Clocks = Pick<Serving, 'release' | 'clockUs' | 'elapsedUs'>;
 export const elapsedMs = ({ release, clockUs, elapsedUs }: Clocks): number =>
   Math.floor((release.waitsByWallClock ? clockUs : elapsedUs) / 1_000);
 
+/**
+ * A leader that begins to serve takes over what can expire, even if no client ever connects to it.
+ *
+ * Source: `LeaderZooKeeperServer.startup`, `createSessionTracker`.
+ */
+export function takeOverSessions(self: Serving, out: ZabOutbox): void {
+  const { sessions, containers, ttls } = znodesOf(self.database.tree);
+  if (sessions.size + containers.size + ttls.size === 0 || isOn(self.config, 'sessions-not-taken-over'))
+    return;
+  trackerOf(self, out);
+}
+
 /** @returns The tracker of a leader. With the first session it begins to wait for the next full tick. */
 export function trackerOf(self: Serving, out: ZabOutbox): SessionTracker {
   const { tracker } = self.service;
   if (tracker !== null) return tracker;
   const { tickTime } = self.config;
-  const started = startTracking(znodesOf(self.database.tree).sessions, tickTime, elapsedMs(self));
+  const sinceMs = isOn(self.config, 'timeouts-not-restarted') ? 0 : elapsedMs(self);
+  const started = startTracking(znodesOf(self.database.tree).sessions, tickTime, sinceMs);
   setService(self, { tracker: started });
   armExpiry(self, started, out);
   armContainerCheck(out);

@@ -95,6 +95,10 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '只有领导者使会话过期',
     '只有正在服务的领导者才会结束沉默客户端的会话。',
   ],
+  'a new leader restarts each session timeout': [
+    '新领导者为每个会话重新计时',
+    '领导者开始服务时，其数据树中每个会话的超时都从头开始计时。',
+  ],
   'no client sees an older state': [
     '客户端不会看到更旧的状态',
     '在同一会话中，无论由哪台服务器答复，后一个答复所依据的状态都不旧于前一个。',

@@ -66,6 +66,8 @@ const titles: Readonly<Record<VariantName, string>> = {
   'ZOOKEEPER-1208': '正在关闭的会话仍能创建临时节点',
   'clock-of-each-server': '各服务器用自己的时钟写节点时间',
   'expiry-outlives-role': '前领导者仍让会话过期',
+  'sessions-not-taken-over': '新领导者不使旧会话过期',
+  'timeouts-not-restarted': '新领导者过早使会话过期',
   'ignore-zxid-seen': '接受见过更新状态的客户端',
   'answer-before-event': '回复先于监视事件',
   'watch-gap': '监视漏掉重新设置之前的变化',

@@ -53,6 +53,11 @@ export const directedSessions: readonly Directed[] = [
     kills: ['only a leader expires sessions'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a'))), atMs(2_000, parts([3], [1, 2, CLIENT + 1]))]),
   },
+  ...(['sessions-not-taken-over', 'timeouts-not-restarted'] as const).map((variant) => ({
+    variant,
+    kills: ['a new leader restarts each session timeout'],
+    story: story(3, 0, [atMs(1_000, asks(1, creates('/a', 1))), atMs(2_000, kill(3))]),
+  })),
   {
     // 3 was paused while 2 took over. It still believes that it leads when the client comes.
     variant: 'ignore-zxid-seen',

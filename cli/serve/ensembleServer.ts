@@ -13,6 +13,7 @@ import { type FourLetterWord, isFourLetterWord } from '../../scenarios/live/four
 import { ClientPorts } from './clientPorts.ts';
 import { dateText } from './dateText.ts';
 import { environment } from './environment.ts';
+import { afterResets } from './story.ts';
 import type { Recorder } from './recorder.ts';
 
 /** A server that is paused answers nothing: its clients can send so much until they must wait. */
@@ -46,8 +47,6 @@ interface Client {
   /** Since 1970. */
   readonly sinceMs: number;
   readonly server: number;
-  /** Null until it has one. */
-  session: string | null;
   /** Since it last heard of its server. */
   unansweredBytes: number;
   /** Null once it has sent something else than a four-letter word. */
@@ -62,6 +61,7 @@ export class EnsembleServer {
   private readonly clients = new Map<number, Client>();
   private ensemble: LiveEnsemble;
   private socketCount = 0;
+  private beginCount = 0;
   private timer: NodeJS.Timeout | null = null;
   private soon: NodeJS.Immediate | null = null;
   /** Virtual time minus real time. */
@@ -146,15 +146,13 @@ export class EnsembleServer {
   /** Ends a session at once, or `all`: their clients hear that they have expired, now or when they connect again. @returns How many. */
   expire(session: string): number {
     this.catchUp();
-    const { leader, sessions } = this.ensemble;
-    const connected = new Map([...this.clients.values()].map((client) => [client.session, client.server]));
-    const ended = sessions.filter((id) => session === 'all' || BigInt(id) === BigInt(session));
-    for (const id of ended) {
-      this.catchUp();
-      this.ensemble.expire(id, connected.get(id) ?? leader ?? this.servers[0] ?? 0, ++this.socketCount);
+    const before = this.ensemble.nowUs;
+    try {
+      return this.ensemble.expire(session, () => ++this.socketCount);
+    } finally {
+      this.offsetUs += this.ensemble.nowUs - before;
       this.goOn();
     }
-    return ended.length;
   }
 
   /** An empty tree and new servers, at the same ports. Clients are disconnected, and their sessions are gone. */
@@ -180,9 +178,10 @@ export class EnsembleServer {
   private begin(): LiveEnsemble {
     const { recorder } = this;
     const startedAt = Date.now();
-    recorder?.begin(this.scenario, startedAt);
+    const scenario = afterResets(this.scenario, this.beginCount++);
+    recorder?.begin(scenario, startedAt);
     const ensemble = new LiveEnsemble(
-      this.scenario,
+      scenario,
       recorder === null ? null : (input, place) => recorder.add(input, place),
     );
     ensemble.awaitService();
@@ -205,7 +204,6 @@ export class EnsembleServer {
       socket,
       sinceMs: Date.now(),
       server,
-      session: null,
       unansweredBytes: 0,
       first: new Uint8Array(0),
     };
@@ -309,7 +307,6 @@ export class EnsembleServer {
         client.socket.destroySoon();
         continue;
       }
-      if (heard.kind === 'opened') client.session = heard.session;
       client.socket.write(heard.bytes);
       if (client.unansweredBytes > UNANSWERED_BYTES_MAX) client.socket.resume();
       client.unansweredBytes = 0;

@@ -1,5 +1,6 @@
 /** The story of an ensemble that only serves: messages and disks are as fast as a test wants them. */
 import type { Release } from '../../model/index.ts';
+import { readTimeFrom } from '../../scenarios/format/text/time.ts';
 import type { Scenario } from '../../scenarios/index.ts';
 
 /** What is older than the last snapshots is forgotten: a server that is used for days keeps about 10 MB of transactions. */
@@ -32,3 +33,17 @@ export const fastSurroundings = {
   network: { latency: '10us' },
   disk: { append: '1us', sync: '5us' },
 } as const;
+
+/**
+ * A session id contains the millisecond in which its server started. After each reset the story begins a millisecond later, up to a second:
+ * otherwise a client from before would take over the session of a new one.
+ */
+export function afterResets(story: Scenario, resets: number): Scenario {
+  const laterUs = (resets % 1_000) * 1_000;
+  if (laterUs === 0) return story;
+  const steps = story.steps.map((step) => {
+    const us = 'at' in step ? readTimeFrom(step.at, 0) : null;
+    return typeof us === 'number' ? { ...step, at: `${us + laterUs}us` } : step;
+  });
+  return { ...story, steps };
+}

@@ -22,7 +22,6 @@ export type Pace = 'realTime' | 'instant';
 interface Line {
   readonly server: number;
   readonly listener: Listener;
-  session: string | null;
 }
 
 interface Timer {
@@ -75,7 +74,7 @@ export class Simulation implements Surroundings, Controlled {
     const socket = ++this.socketCount;
     const id = Number(server);
     const isUp = this.ensemble.isUp(id);
-    if (isUp) this.lines.set(socket, { server: id, listener, session: null });
+    if (isUp) this.lines.set(socket, { server: id, listener });
     const stop = this.after(0, () => (isUp ? listener.opened() : listener.closed('ECONNREFUSED')));
     return {
       send: (bytes) => {
@@ -136,14 +135,13 @@ export class Simulation implements Surroundings, Controlled {
   }
 
   expire(session: string): number {
-    const held = [...this.lines.values()].filter(
-      (line) => line.session !== null && (session === 'all' || BigInt(line.session) === BigInt(session)),
-    );
-    for (const { session: id, server } of held) {
-      if (id !== null) this.ensemble.expire(id, server, ++this.socketCount);
+    const before = this.ensemble.nowUs;
+    try {
+      return this.ensemble.expire(session, () => ++this.socketCount);
+    } finally {
+      this.offsetUs += this.ensemble.nowUs - before;
+      this.goOn();
     }
-    this.goOn();
-    return held.length;
   }
 
   reset(): void {
@@ -233,7 +231,6 @@ export class Simulation implements Surroundings, Controlled {
         line.listener.closed('');
         continue;
       }
-      if (heard.kind === 'opened') line.session = heard.session;
       line.listener.received(heard.bytes);
     }
     return all.length > 0;

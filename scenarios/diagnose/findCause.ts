@@ -52,7 +52,7 @@ interface Window {
   readonly lacksQuorum?: boolean;
 }
 
-/** @returns The last of `findCauses`; null if there is none. */
+/** @returns The last of `findCauses`; null if that list is empty. */
 export const findCause = (story: Scenario, measured: Measured): Line | null =>
   findCauses(story, measured).at(-1) ?? null;
 

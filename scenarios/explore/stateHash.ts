@@ -93,7 +93,7 @@ const hashed = (
 const isCurrent = (known: Hashed, value: unknown, nameOf: NameOf): boolean =>
   known.of === value && (known.nameOf === null || known.nameOf === nameOf);
 
-/** The hash of null, and what stands for an earlier hash where there is none. */
+/** The hash of null, which is also used when there is no earlier hash. */
 export const NOTHING = hashed(null, 0x428a2f98, 0x71374491);
 const TRUE = hashed(true, 0x1f83d9ab, 0x510e527f);
 const FALSE = hashed(false, 0x5be0cd19, 0x1b05688c);

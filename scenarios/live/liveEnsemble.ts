@@ -3,9 +3,9 @@
  * The same calls at the same times give the same run.
  */
 import {
-  electedLeader,
   forgetOld,
   isServing,
+  servesClients,
   znodesOf,
   type RelayObservation,
   type SessionMessage,
@@ -15,6 +15,7 @@ import { type Fault, type Property, Run } from '../../sim/index.ts';
 import type { Scenario } from '../format/authored/scenario.ts';
 import { castOf, resolveScenario } from '../format/resolve/resolve.ts';
 import type { Expectation } from '../format/resolve/resolved.ts';
+import { ScenarioError } from '../format/scenarioError.ts';
 import { type Failure, failureOf } from '../fuzz/failure.ts';
 import { createWorld } from '../runWith.ts';
 import { InputFaults } from './inputFaults.ts';
@@ -25,8 +26,6 @@ import { Traffic } from './traffic.ts';
 /** What a client outside receives. */
 export type Heard = { readonly connection: number } & (
   | { readonly kind: 'bytes'; readonly bytes: Uint8Array }
-  /** `session` null: it is refused. */
-  | { readonly kind: 'opened'; readonly session: string | null; readonly bytes: Uint8Array }
   | { readonly kind: 'closed' }
 );
 
@@ -131,15 +130,18 @@ export class LiveEnsemble {
     return state?.kind === 'server' ? state : null;
   }
 
-  get leader(): number | null {
-    return electedLeader(this.run.world.states());
+  private get running(): readonly Readonly<ServerProcess>[] {
+    return this.servers.flatMap((id) => this.serverAt(id) ?? []);
   }
 
-  /** Open sessions; none while there is no leader, for then none can end. */
-  get sessions(): readonly string[] {
-    const states = this.servers.map((id) => this.serverAt(id));
-    const first = states.find((state) => state?.role.kind === 'leading' || state?.role.kind === 'standalone');
-    return first === undefined || first === null ? [] : znodesOf(first.database.tree).sessions.keys();
+  /** The leader of the newest epoch, or the standalone server. A paused one may not know that it was replaced. */
+  private get leader(): Readonly<ServerProcess> | undefined {
+    return this.running
+      .filter(
+        (server) =>
+          isServing(server) && (server.role.kind === 'leading' || server.role.kind === 'standalone'),
+      )
+      .sort((a, b) => b.currentEpoch - a.currentEpoch)[0];
   }
 
   /** Lets time pass until every server that runs serves clients, or so long has passed. @returns Whether they do. */
@@ -148,7 +150,8 @@ export class LiveEnsemble {
     const endUs = world.nowUs + withinUs;
     const isReady = (): boolean =>
       this.servers.some((id) => world.isUp(id)) &&
-      this.servers.every((id) => !world.isUp(id) || this.isServing(id));
+      this.servers.every((id) => !world.isUp(id) || this.isServing(id)) &&
+      this.running.every((server) => !server.config.leaderServes || servesClients(server));
     while (!isReady() && this.step(endUs));
     return isReady();
   }
@@ -182,8 +185,38 @@ export class LiveEnsemble {
     }
   }
 
-  /** Ends a session, and lets time pass until it has ended. @param connection - A new number. */
-  expire(session: string, server: number, connection: number): void {
+  /**
+   * Ends a session, or `all`, and lets time pass until they have ended.
+   *
+   * @param newConnection - Returns a number that no connection has.
+   * @returns How many there were.
+   * @throws ScenarioError if no leader can commit the end of one.
+   */
+  expire(wanted: string, newConnection: () => number): number {
+    const isWanted = (session: string): boolean => wanted === 'all' || BigInt(session) === BigInt(wanted);
+    const { leader, running } = this;
+    const global =
+      leader === undefined ? [] : znodesOf(leader.database.tree).sessions.keys().filter(isWanted);
+    const local = running.flatMap(({ id, service }) =>
+      (service.local?.sessions.keys() ?? []).filter(isWanted).map((session) => ({ session, id })),
+    );
+    for (const { session, id } of local) this.closeThrough(id, session, newConnection());
+    for (const session of global) this.expireGlobal(session, newConnection);
+    return global.length + local.length;
+  }
+
+  /** Through the leader first: the server of the client may be cut off. */
+  private expireGlobal(session: string, newConnection: () => number): void {
+    const hasEnded = (): boolean => {
+      const { leader } = this;
+      return leader !== undefined && znodesOf(leader.database.tree).sessions.get(session) === undefined;
+    };
+    for (const id of [this.leader?.id ?? [], this.servers].flat())
+      if (!hasEnded() && this.isServing(id)) this.closeThrough(id, session, newConnection());
+    if (!hasEnded()) throw new ScenarioError([], { id: 'intervention.noLeader', params: {} });
+  }
+
+  private closeThrough(server: number, session: string, connection: number): void {
     this.give({ kind: 'expire', session, server, connection });
     const endUs = this.nowUs + ANSWER_US;
     const isLast = ({ connection: other, message }: Received): boolean =>
@@ -205,9 +238,7 @@ export class LiveEnsemble {
       }
       const wire = this.inputs.connection(connection);
       if (wire === undefined) return [];
-      const bytes = wire.answer(message);
-      if (message.type !== 'sessionOpened') return [{ connection, kind: 'bytes', bytes }];
-      return [{ connection, kind: 'opened', session: message.session?.id ?? null, bytes }];
+      return [{ connection, kind: 'bytes', bytes: wire.answer(message) }];
     });
   }
 
@@ -269,9 +300,8 @@ export class LiveEnsemble {
   }
 
   private noteLeader(): void {
-    const isLeading = (id: number): boolean =>
-      this.isServing(id) && this.serverAt(id)?.role.kind === 'leading';
-    const server = this.servers.find(isLeading) ?? null;
+    const { leader } = this;
+    const server = leader?.role.kind === 'leading' ? leader.id : null;
     if (server === this.lastLeader) return;
     this.lastLeader = server;
     this.news.push({ kind: 'leader', server });

@@ -197,7 +197,7 @@ describe('the causes of an outage', () => {
   const causesOf = (story: Scenario) =>
     findCauses(story, diagnosed(story).before).map((line) => tell(line, 'en'));
 
-  it('are the fault that took the quorum, while there is none', () => {
+  it('are the fault that took the quorum', () => {
     const story = incident({ servers: 5, observers: [4, 5] }, [{ at: '10s', kill: [1, 2] }], '60s');
     expect(causesOf(story)).toEqual(['2 is killed']);
   });

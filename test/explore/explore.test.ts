@@ -53,7 +53,7 @@ describe('a search through every order', () => {
     expect(whole.found).toBeNull();
   });
 
-  it('finds the same states when it is resumed after each step, and hashes its worlds anew', () => {
+  it('finds the same states when it is resumed after each step, and hashes each world again', () => {
     const { search } = new Exploration(idle, { ...NOTHING, writes: 1 });
     while (search.states.size < STATES_MAX && search.step()) search.resume(search.save());
     expect(search.states.size).toBe(explored(idle, { writes: 1 }).search.states.size);

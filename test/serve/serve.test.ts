@@ -76,6 +76,44 @@ describe('three servers', () => {
     expect(() => ensemble.do('expire all')).toThrow('while there is no leader');
   });
 
+  it.each(['partition 1|2,3', 'pause 1', 'slow 1 2s'])(
+    'expire a session of server 1 after %s',
+    async (verb) => {
+      const [holder, other] = [client(1), client(2)];
+      await holder.open();
+      await holder.ask({ type: 'create', path: '/lock', data: null, acl: anyone, flags: 1 });
+      ensemble.do(verb);
+      expect(ensemble.do('expire all')).toBe('ok 1 expired');
+      await other.open();
+      expect(await other.ask({ type: 'exists', path: '/lock', watch: false })).toMatchObject({
+        reply: { error: 'NONODE' },
+      });
+    },
+  );
+
+  it('expire a session that a paused former leader does not know', async () => {
+    for (const verb of ['kill 3', 'tick 2s', 'start 3', 'pause 1', 'tick 30s']) ensemble.do(verb);
+    expect(ensemble.do('status')).toContain('1 leader, 2 follower, 3 leader');
+    await client(2).open();
+    expect(ensemble.do('expire all')).toBe('ok 1 expired');
+  });
+
+  it('close the old connection of a session that is closed on another server', async () => {
+    const [old, moved] = [client(1), client(2)];
+    await old.open();
+    await moved.open(old.session, old.password);
+    expect(await moved.ask({ type: 'closeSession' })).toMatchObject({ reply: { error: 'OK' } });
+    expect(await old.closed()).toBe(true);
+  });
+
+  it('do not give a client from before a reset the session of a new one', async () => {
+    const before = client(1);
+    await before.open();
+    ensemble.reset();
+    await client(1).open();
+    expect(await client(1).open(before.session, before.password)).toBe(0);
+  });
+
   it('close a connection whose bytes are no request, and serve the others', async () => {
     const [good, bad] = [client(1), client(1)];
     await good.open();

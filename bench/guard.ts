@@ -10,7 +10,7 @@ import { passingLatency, passingWorld } from './workloads/passing.ts';
 import { yardstick } from './yardstick.ts';
 
 /**
- * How many events of a bare heap loop take as long as one of each, as this program printed it on the machine of docs/performance.md. Write new
+ * How many events of a bare heap loop take as long as one of each, as this program printed it on an AMD EPYC. Write new
  * values here when a change is meant to move them.
  */
 const RECORDED = {

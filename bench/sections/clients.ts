@@ -1,6 +1,6 @@
 /**
  * What the operations of many clients cost, with all that is checked. An operation is seven events of the kernel, which limit it; recording what
- * clients see and checking it adds a third.
+ * clients see and checking it adds another half.
  */
 import { checkHistory, HistoryRecorder } from '../../scenarios/index.ts';
 import type { ZabRun } from '../../scenarios/runWith.ts';

@@ -131,7 +131,7 @@ export function readOwnHistory(content: string): History {
         staleMs = (value as WrittenHeader).staleMs ?? STALE_MS;
         continue;
       }
-      checkShape(operationShape, value, []);
+      checkShape(operationShape, withNumbers(value), []);
       operations.push(...operationsOf(value as WrittenOperation, number, sessions));
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
@@ -140,6 +140,16 @@ export function readOwnHistory(content: string): History {
     }
   }
   return historyOf(operations, staleMs);
+}
+
+/** The path of a sequential create that got no number may end in a slash. It is checked as if it had one. */
+function withNumbers(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const { op, path, parts } = value as Readonly<Record<string, unknown>>;
+  if (Array.isArray(parts)) return { ...value, parts: parts.map(withNumbers) };
+  return op === 'create' && typeof path === 'string' && path.endsWith('/')
+    ? { ...value, path: `${path}0` }
+    : value;
 }
 
 /** @returns The history of operations that need no check, because zablab has just written them. */

@@ -2,6 +2,7 @@
  * Checks that need no search. Two kinds of facts order operations: one was over before the other began, and zxids. An operation that shows less
  * than its client must already see breaks a guarantee; which one depends on why the client must see it.
  */
+import { Floors } from './floors.ts';
 import type { Guarantee, Reason } from './guarantees.ts';
 import { changes, type History, type Operation } from './operation.ts';
 import { Writes } from './writes.ts';
@@ -10,15 +11,6 @@ export interface Contradiction {
   readonly guarantee: Guarantee;
   readonly reason: Reason;
   readonly witness: readonly Operation[];
-}
-
-/** What a session has seen of a key, or written to it. */
-interface Floor {
-  /** The write that it must see from then on. */
-  readonly write: Operation;
-  /** The operation that showed it. */
-  readonly by: Operation;
-  readonly why: 'saw' | 'wrote' | 'sawPart';
 }
 
 /**
@@ -41,15 +33,8 @@ export function checkViews(
     operations.filter(({ multi }) => multi > 0),
     ({ multi }) => multi,
   );
-  /** By session, then by key. */
-  const floors = new Map<string, Map<string, Floor>>();
+  const floors = new Floors(absentAtFirst);
   const syncs = new Map<string, Operation>();
-  const raise = (session: string, floor: Floor): void => {
-    const own = floors.get(session) ?? new Map<string, Floor>();
-    if (own.size === 0) floors.set(session, own);
-    const before = own.get(floor.write.key);
-    if (before === undefined || before.write.from < floor.write.from) own.set(floor.write.key, floor);
-  };
   // In the order of the replies: a client may have sent the next request before it got the reply to the last.
   for (const operation of replies) {
     const { session, key, verb, outcome, from, zxid } = operation;
@@ -57,11 +42,12 @@ export function checkViews(
     const own = writes.get(key);
     if (own === undefined || !own.areComparable || outcome === 'failed') continue;
     if (changes(operation)) {
-      raise(session, { write: operation, by: operation, why: 'wrote' });
+      floors.raise(session, { write: operation, by: operation, why: 'wrote' });
       continue;
     }
     const failed = own.failedSourceOf(operation);
-    if (failed !== null) report('atomicity', 'failedWriteSeen', failed, operation);
+    // A key that existed before the history may have had that value.
+    if (failed !== null && absentAtFirst.has(key)) report('atomicity', 'failedWriteSeen', failed, operation);
     const source = own.sourceOf(operation);
     if (source === null) continue;
     // Such a value is not an old one. The search finds that no order explains it.
@@ -69,12 +55,22 @@ export function checkViews(
     const isOlder = (write: Operation | undefined): write is Operation =>
       write !== undefined && source.to < write.from;
 
-    const floor = floors.get(session)?.get(key);
+    const floor = floors.of(session, key);
+    const newest = floors.newestOf(session);
     if (floor !== undefined && floor.by.to < from && isOlder(floor.write)) {
       const { write, by, why } = floor;
       if (why === 'wrote') report('reliability', 'ownWriteMissing', write, operation);
       else if (why === 'saw') report('single system image', 'olderValue', write, by, operation);
       else report('atomicity', 'partOfMulti', write, by, operation);
+    } else if (newest !== undefined && newest.by.to < from) {
+      // All writes have one order: a client that has seen one must see those that were over before it began, on any key.
+      const earlier = own.answeredBefore(newest.write.from);
+      if (isOlder(earlier))
+        report(
+          'sequential consistency',
+          'noOrder',
+          ...new Set([earlier, newest.write, newest.by, operation]),
+        );
     }
     const sync = syncs.get(session);
     const synced = sync === undefined || sync.to >= from ? undefined : own.answeredBefore(sync.from);
@@ -93,10 +89,13 @@ export function checkViews(
 
     const { only } = source;
     // The key had the value before, or none.
-    if (only === null || operation.effect === 'absent' || only.from > operation.to) continue;
-    raise(session, { write: only, by: operation, why: 'saw' });
+    if (only === null || operation.effect !== 'read' || only.from > operation.to) continue;
+    if (zxid > 0 && only.zxid > zxid && absentAtFirst.has(key))
+      report('sequential consistency', 'noOrder', only, operation);
+    floors.raise(session, { write: only, by: operation, why: 'saw' });
     for (const part of multis.get(only.multi) ?? [])
-      if (part.key !== key && changes(part)) raise(session, { write: part, by: operation, why: 'sawPart' });
+      if (part.key !== key && changes(part))
+        floors.raise(session, { write: part, by: operation, why: 'sawPart' });
   }
   return [...found.values()];
 }

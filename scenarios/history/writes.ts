@@ -30,6 +30,7 @@ export class Writes {
     this.areComparable = writes.every(({ effect }) => effect !== 'append');
     for (const write of writes) {
       this.add(textAfter(write), write);
+      if (textAfter(write) !== ABSENT) this.add(PRESENT, write);
       if (write.vanishes) this.add(ABSENT, { ...write, to: Infinity, zxid: 0 });
     }
     for (const operation of operations)
@@ -64,6 +65,7 @@ export class Writes {
 
   /** @returns Where what a read shows comes from; null if it shows no value. */
   sourceOf(read: Operation): Source | null {
+    if (read.verb === 'exists' && read.effect === 'present') return this.sources.get(PRESENT) ?? BEGINNING;
     if (read.effect !== 'read' && read.effect !== 'absent') return null;
     return this.sources.get(textAfter(read)) ?? BEGINNING;
   }
@@ -92,6 +94,8 @@ export class Writes {
 }
 
 const ABSENT = 'absent';
+/** With any value. */
+const PRESENT = 'present';
 
 /** The same for a write and for a read that shows it. */
 const textAfter = ({ effect, value }: Operation): string => {

@@ -1,0 +1,41 @@
+/** What the order of all writes implies for reads, and what a history leaves open. */
+import { expect, it } from 'vitest';
+import { readOwnHistory } from '../../scenarios/history/historyFile.ts';
+import { checkHistory } from '../../scenarios/index.ts';
+
+/** Each operation begins after the one before it. */
+function brokenBy(...operations: readonly object[]) {
+  const lines = operations.map((one, at) =>
+    JSON.stringify({ client: 'a', path: '/x', from: 2 * at, to: 2 * at + 1, ...one }),
+  );
+  const { findings } = checkHistory(readOwnHistory(lines.join('\n')));
+  return findings.filter(({ verdict }) => verdict === 'broken').map(({ guarantee }) => guarantee);
+}
+
+const created = { op: 'create', value: '0' };
+const reads = (value: string, more = {}) => ({ client: 'b', op: 'get', value, ...more });
+
+it('a client that has seen the later write must see the earlier one', () => {
+  const writes = [created, { op: 'set', value: '1' }, { ...created, path: '/ready' }];
+  expect(brokenBy(...writes, reads('0', { path: '/ready' }), reads('0'))).toEqual(['sequential consistency']);
+  expect(brokenBy(...writes, reads('0'), reads('0', { path: '/ready' }))).toEqual([]);
+});
+
+it('a read cannot show a write with a higher zxid than its own', () => {
+  expect(brokenBy(created, { op: 'set', value: '1', zxid: 9 }, reads('1', { zxid: 5 }))).toEqual([
+    'sequential consistency',
+  ]);
+});
+
+it('exists cannot find a znode that was deleted below its zxid', () => {
+  const exists = { client: 'b', op: 'exists', version: 0, zxid: 12 };
+  expect(brokenBy({ ...created, zxid: 3 }, { op: 'delete', zxid: 9 }, exists)).toEqual(['reliability']);
+});
+
+it('a znode from before the history may have the value of a failed write', () => {
+  expect(brokenBy({ op: 'set', value: 'v', ifVersion: 7, result: 'BADVERSION' }, reads('v'))).toEqual([]);
+});
+
+it('the path of a sequential create that failed may end in a slash', () => {
+  expect(brokenBy({ ...created, path: '/no/', result: 'NONODE' })).toEqual([]);
+});

@@ -1,5 +1,5 @@
 /** Barriers: clients wait for each other. */
-import { deleteOnce, ensure, type RecipeClient, watchUntil } from './client.ts';
+import { deleteOnce, ensure, type RecipeClient, settle, watchUntil } from './client.ts';
 import { ownName } from './name.ts';
 
 export const closeBarrier = (zk: RecipeClient, path: string): Promise<void> => ensure(zk, path);
@@ -8,6 +8,8 @@ export const openBarrier = (zk: RecipeClient, path: string): Promise<unknown> =>
 
 /** @returns Once the barrier is open. */
 export async function passBarrier(zk: RecipeClient, path: string): Promise<void> {
+  // A server that is cut off may not know yet that the barrier is closed.
+  await settle(zk, path);
   await watchUntil(zk, async () => ((await zk.exists(path, true)) === null ? true : null));
 }
 

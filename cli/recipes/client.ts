@@ -100,17 +100,23 @@ export async function settle(zk: RecipeClient, folder: string): Promise<void> {
 export const sessionExpired = (why: string): Error =>
   Object.assign(new Error(`${why}: the session has expired`), { code: 'SESSIONEXPIRED' });
 
+/** How often each client has called `commitOnce`. */
+const commits = new WeakMap<RecipeClient, number>();
+
 /**
  * Makes changes exactly once, even if replies are lost: an ephemeral znode that is created with them shows that they have happened.
  *
- * @param mark - A path that no other client uses.
+ * @param prefix - Of the path of that znode. The session and a count follow, so that no other call has it.
  * @throws The error of the change that failed.
  */
 export async function commitOnce(
   zk: RecipeClient,
-  mark: string,
+  prefix: string,
   change: (changes: Changes) => Changes,
 ): Promise<void> {
+  const count = (commits.get(zk) ?? 0) + 1;
+  commits.set(zk, count);
+  const mark = `${prefix}-${zk.session}-${count}`;
   try {
     await again(zk, () => change(zk.transaction()).create(mark, '', { ephemeral: true }).commit());
   } catch (error) {

@@ -14,7 +14,7 @@ export interface Turn {
 }
 
 /**
- * @param id - No other client may have it. It marks our znode when the reply to `create` is lost.
+ * @param id - With the session, it marks our znode when the reply to `create` is lost.
  * @param blocks - Whether a client before this one must leave first.
  */
 export async function waitInLine(
@@ -23,7 +23,7 @@ export async function waitInLine(
   id: string,
   blocks: (name: string) => boolean = () => true,
 ): Promise<Turn> {
-  const mine = await join(zk, folder, id);
+  const mine = await join(zk, folder, `${id}-${zk.session}`);
   for (;;) {
     const names = await numbered(zk, folder);
     const place = names.indexOf(mine);

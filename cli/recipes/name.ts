@@ -1,5 +1,5 @@
 /** A name that one client has at a time: an ephemeral znode. */
-import { again, deleteOnce, isError, type RecipeClient, watchUntil } from './client.ts';
+import { again, isError, type RecipeClient, settle, watchUntil } from './client.ts';
 
 export interface Name {
   /** Larger than that of each owner before. */
@@ -18,7 +18,22 @@ export async function ownName(zk: RecipeClient, path: string, data = ''): Promis
     }
     // It may be our own, created by a request whose reply was lost.
     const stat = await again(zk, () => zk.exists(path));
-    if (stat?.ephemeralOwner === zk.session) return { token: stat.czxid, giveUp: () => deleteOnce(zk, path) };
+    if (stat?.ephemeralOwner === zk.session)
+      return { token: stat.czxid, giveUp: () => giveUp(zk, path, stat.czxid) };
     await watchUntil(zk, async () => ((await zk.exists(path, true)) === null ? true : null));
   }
+}
+
+/** A delete without a reply must not simply be repeated: the znode may belong to the next owner by then. */
+async function giveUp(zk: RecipeClient, path: string, token: number): Promise<boolean> {
+  while ((await again(zk, () => zk.exists(path)))?.czxid === token) {
+    try {
+      await zk.delete(path);
+      return true;
+    } catch (error) {
+      if (!isError(error, 'CONNECTIONLOSS') && !isError(error, 'NONODE')) throw error;
+    }
+    await settle(zk, path);
+  }
+  return false;
 }

@@ -169,7 +169,6 @@ export const trials: Readonly<Record<string, (client: ProgramClient) => Promise<
     await persist(client, 'closes', (zk) => closeBarrier(zk, '/barrier'));
     let isOpen = false;
     const passing = all(client, async (zk, name) => {
-      await again(zk, () => zk.sync('/barrier'));
       await passBarrier(zk, '/barrier');
       if (!isOpen) throw new Error(`${name} passes a closed barrier`);
     });

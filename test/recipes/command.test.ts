@@ -65,7 +65,9 @@ describe('zablab run PROGRAM', () => {
     const { code, out, err } = await zablabProcess(['run', join(folder.path, 'typed.ts')]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     const uuid = '0a3c13c2-79a6-4e12-a7bb-08e6379dbdbc';
-    expect(out).toContain(`${uuid}-0000000000 0.9917948106303811 2026-01-01T00:00:00.248Z\n`);
+    expect(out).toContain(
+      `${uuid}-0x100000000000000-0000000000 0.9917948106303811 2026-01-01T00:00:00.248Z\n`,
+    );
   });
 
   it.each([

@@ -83,6 +83,7 @@ function programOf(context: Context, exit: (code: number) => void): Command {
   addMeasureCommand(program, exit, context);
   addCheckCommand(program, exit, context);
   addSearchCommands(program, exit, context);
+  addFailureCommands(program, exit, context);
   addCampaignCommands(program, exit, context);
   addComparisonCommands(program, exit, context);
   program
@@ -320,6 +321,9 @@ function addSearchCommands(program: Command, exit: (code: number) => void, conte
       const { explore } = await import('./explore.ts');
       exit(await explore(story, options, context));
     });
+}
+
+function addFailureCommands(program: Command, exit: (code: number) => void, context: Context): void {
   program
     .command('replay')
     .argument('[file]')

@@ -85,22 +85,27 @@ async function follow(
   outside: OutsideWaits | null,
 ): Promise<ProgramEnd | OutsideEnd> {
   const result: { end: ProgramEnd | null } = { end: null };
-  const run = async (): Promise<void> => {
-    try {
-      await main(client);
-      result.end = { type: 'finished' };
-    } catch (error) {
-      result.end = { type: 'failed', error };
-    }
+  const fail = (error: unknown): void => {
+    if (result.end?.type !== 'failed') result.end = { type: 'failed', error };
   };
-  void run();
-  for (;;) {
-    // By then the program has done all that it can do without waiting.
-    await setImmediate();
-    const place = outside?.first ?? null;
-    if (place !== null) return { type: 'outside', place, lastAwait: null };
-    if (result.end !== null) return result.end;
-    if (!stage.isWaiting) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
-    if (!stage.pass(END_US)) return { type: 'endless' };
+  const run = async (): Promise<void> => {
+    await main(client);
+    result.end ??= { type: 'finished' };
+  };
+  // An error of a task that the program does not await fails the run, too.
+  process.on('unhandledRejection', fail);
+  try {
+    run().catch(fail);
+    for (;;) {
+      // By then the program has done all that it can do without waiting.
+      await setImmediate();
+      const place = outside?.first ?? null;
+      if (place !== null) return { type: 'outside', place, lastAwait: null };
+      if (result.end !== null) return result.end;
+      if (!stage.isWaiting) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
+      if (!stage.pass(END_US)) return { type: 'endless' };
+    }
+  } finally {
+    process.off('unhandledRejection', fail);
   }
 }

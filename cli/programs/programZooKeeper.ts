@@ -1,7 +1,8 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
-import type { PartRequest, Stat } from '../../model/index.ts';
+import type { Acl, PartRequest, Stat } from '../../model/index.ts';
 import type { SessionEvent, SessionOptions } from '../shell/client/session.ts';
-import { type Creation, ZooKeeper } from '../shell/client/zooKeeper.ts';
+import { type Creation, KeeperError, ZooKeeper } from '../shell/client/zooKeeper.ts';
+import { bytesOf, textOf } from '../shell/format.ts';
 import type { Owner, Stage } from './stage.ts';
 
 /** Everyone may do everything, as `OPEN_ACL_UNSAFE` says. */
@@ -10,6 +11,8 @@ const OPEN_ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }] as const;
 export interface CreateOptions {
   readonly ephemeral?: boolean;
   readonly sequential?: boolean;
+  /** Open to all by default. */
+  readonly acl?: readonly Acl[];
 }
 
 type Asking = NonNullable<SessionOptions['onAsk']>;
@@ -62,7 +65,8 @@ export class ProgramZooKeeper {
 
   /** @returns The path of the new znode, with its number if it is sequential. */
   async create(path: string, data = '', options: CreateOptions = {}): Promise<string> {
-    return await this.inner.create({ path, data, acl: OPEN_ACL, mode: modeOf(options), ttlMs: 0 });
+    const { acl = OPEN_ACL } = checkedOptions(options);
+    return await this.inner.create({ path, data: bytesOf(data), acl, mode: modeOf(options), ttlMs: 0 });
   }
 
   /** @param version - That the data must have; −1: any. */
@@ -71,21 +75,27 @@ export class ProgramZooKeeper {
   }
 
   async getData(path: string, watch = false): Promise<{ readonly data: string | null; readonly stat: Stat }> {
-    return await this.inner.getData(path, watch);
+    const { data, stat } = await this.inner.getData(path, checkedWatch(watch));
+    return { data: data === null ? null : textOf(data), stat };
   }
 
   async setData(path: string, data: string, version = -1): Promise<Stat> {
-    return await this.inner.setData(path, data, version);
+    return await this.inner.setData(path, bytesOf(data), version);
   }
 
   /** @returns Null if there is no such znode. */
   async exists(path: string, watch = false): Promise<Stat | null> {
-    return await this.inner.exists(path, watch);
+    return await this.inner.exists(path, checkedWatch(watch));
   }
 
   /** @returns Their names, sorted. */
   async getChildren(path: string, watch = false): Promise<readonly string[]> {
-    return (await this.inner.getChildren(path, watch)).names;
+    return (await this.inner.getChildren(path, checkedWatch(watch))).names;
+  }
+
+  /** A watch that stays: on this znode and its children, or with `recursive` on all below it. */
+  async addWatch(path: string, { recursive = false } = {}): Promise<void> {
+    await this.inner.addWatch(path, recursive ? 'recursive' : 'persistent');
   }
 
   async sync(path = '/'): Promise<void> {
@@ -99,13 +109,15 @@ export class ProgramZooKeeper {
 
   /** Who this client is, for znodes that not everyone may use. If the servers refuse it, the session ends. */
   async addAuth(scheme: string, auth: string): Promise<void> {
-    await this.inner.addAuth(scheme, auth);
+    await this.inner.addAuth(scheme, bytesOf(auth));
   }
 
   /** Waits for the next event: of a watch, or of the session (`state` is Disconnected, SyncConnected, Expired or AuthFailed). */
   async nextEvent(): Promise<SessionEvent> {
-    await this.stage.until(() => this.events.length > 0, this.owner);
-    return this.events.shift() as SessionEvent;
+    await this.stage.until(() => this.events.length > 0 || !this.inner.session.isAlive, this.owner);
+    const event = this.events.shift();
+    if (event === undefined) throw new KeeperError('SESSIONEXPIRED', null);
+    return event;
   }
 
   async sleep(ms: number): Promise<void> {
@@ -126,9 +138,10 @@ export class Transaction {
     this.send = send;
   }
 
-  create(path: string, data = '', { ephemeral = false, sequential = false }: CreateOptions = {}): this {
+  create(path: string, data = '', options: CreateOptions = {}): this {
+    const { ephemeral = false, sequential = false, acl = OPEN_ACL } = checkedOptions(options);
     const flags = (ephemeral ? 1 : 0) + (sequential ? 2 : 0);
-    return this.add({ type: 'create', path, data, acl: OPEN_ACL, flags });
+    return this.add({ type: 'create', path, data: bytesOf(data), acl, flags });
   }
 
   delete(path: string, version = -1): this {
@@ -136,7 +149,7 @@ export class Transaction {
   }
 
   setData(path: string, data: string, version = -1): this {
-    return this.add({ type: 'setData', path, data, version });
+    return this.add({ type: 'setData', path, data: bytesOf(data), version });
   }
 
   /** The znode must exist, with this version of its data. */
@@ -156,6 +169,17 @@ export class Transaction {
     this.parts.push(part);
     return this;
   }
+}
+
+/** Programs run without a type check, and other clients take a mode or a callback in these places. */
+function checkedOptions(options: CreateOptions): CreateOptions {
+  if (typeof options === 'object') return options;
+  throw new TypeError('create: expected options such as { ephemeral: true }');
+}
+
+function checkedWatch(watch: boolean): boolean {
+  if (typeof watch === 'boolean') return watch;
+  throw new TypeError('watch: expected true or false; events come from nextEvent()');
 }
 
 function modeOf({ ephemeral = false, sequential = false }: CreateOptions): Creation['mode'] {

@@ -22,7 +22,7 @@ interface Wait {
 }
 
 interface Timer {
-  readonly us: number;
+  us: number;
   readonly owner: Owner;
   readonly run: () => void;
 }
@@ -44,6 +44,8 @@ export class Stage {
   private readonly ensemble: LiveEnsemble;
   private readonly recorder: Recorder | null;
   private readonly lines = new Map<number, Line>();
+  /** Closed by their servers. A client that stands still does not know it yet. */
+  private readonly closed = new Set<number>();
   private waits: readonly Wait[] = [];
   /** Soonest first. */
   private timers: readonly Timer[] = [];
@@ -160,8 +162,10 @@ export class Stage {
 
   private fire(timer: Timer): void {
     this.timers = this.timers.filter((one) => one !== timer);
-    if (timer.owner.pausedUntilUs > this.nowUs) this.add({ ...timer, us: timer.owner.pausedUntilUs });
-    else timer.run();
+    if (timer.owner.pausedUntilUs <= this.nowUs) return timer.run();
+    // The same object, so that it can still be cancelled.
+    timer.us = timer.owner.pausedUntilUs;
+    this.add(timer);
   }
 
   private connect(server: number, listener: Listener, owner: Owner): Connection {
@@ -171,7 +175,7 @@ export class Stage {
     const stop = this.after(0, () => (isUp ? listener.opened() : listener.closed('ECONNREFUSED')), owner);
     return {
       send: (bytes) => {
-        if (!this.lines.has(socket)) return;
+        if (!this.lines.has(socket) || this.closed.has(socket)) return;
         try {
           this.ensemble.give({ kind: 'bytes', connection: socket, server, bytes });
         } catch (error) {
@@ -188,7 +192,8 @@ export class Stage {
   }
 
   private drop(socket: number): void {
-    if (this.lines.delete(socket)) this.ensemble.give({ kind: 'closed', connection: socket });
+    if (this.lines.delete(socket) && !this.closed.has(socket))
+      this.ensemble.give({ kind: 'closed', connection: socket });
   }
 
   /** @returns Whether there was anything. */
@@ -197,8 +202,10 @@ export class Stage {
     for (const heard of all) {
       const line = this.lines.get(heard.connection);
       if (line === undefined) continue;
+      if (heard.kind === 'closed') this.closed.add(heard.connection);
       const { owner, listener } = line;
       const hear = (): void => {
+        if (!this.lines.has(heard.connection)) return;
         if (heard.kind !== 'closed') listener.received(heard.bytes);
         else if (this.lines.delete(heard.connection)) listener.closed('');
       };

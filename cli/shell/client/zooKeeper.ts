@@ -105,6 +105,12 @@ export class ZooKeeper {
    * @throws KeeperError about the one that failed.
    */
   async multi(parts: readonly PartRequest[]): Promise<readonly (string | Stat | null)[]> {
+    for (const part of parts) {
+      const isSequential =
+        'flags' in part &&
+        (part.flags === createModes.sequential || part.flags === createModes.ephemeralSequential);
+      valid(isSequential ? `${part.path}0` : part.path);
+    }
     const { results } = await this.expect('results', { type: 'multi', parts }, null);
     for (const [index, result] of results.entries()) {
       // Those before the one that failed have no error, those after it have this one.

@@ -10,9 +10,8 @@ export const quorumLesson: Lesson = {
     {
       at: { line: 'voteChanged', by: 1 },
       says: {
-        en: 'Five servers choose a leader. It needs the votes of more than half of them: three of five are a quorum. So far only 1 and 2 are running.',
-        'zh-CN':
-          '五台服务器要选出一个领导者。它需要过半数的选票：五台中的三台就是法定人数（quorum）。现在只有 1 和 2 在运行。',
+        en: 'A leader needs a quorum, the votes of three of these five servers, and so far only 1 and 2 are running.',
+        'zh-CN': '领导者需要法定人数（quorum），即这五台服务器中三台的选票，而现在只有 1 和 2 在运行。',
       },
       next: {
         asks: {
@@ -27,9 +26,8 @@ export const quorumLesson: Lesson = {
     {
       at: { line: 'learnerActive', by: 5 },
       says: {
-        en: 'With 3 there were three servers, enough to decide, and 3 has the largest number of them. 4 and 5 came later: a server that starts follows a leader that works.',
-        'zh-CN':
-          '3 启动后就有了三台，足以决定，而 3 是其中编号最大的。4 和 5 来得更晚：新启动的服务器会跟随正常工作的领导者。',
+        en: '3 leads because it has the largest number of the first three servers, which decided before 4 and 5 started.',
+        'zh-CN': '3 成为领导者，因为最先启动的三台在 4 和 5 启动之前就做出了决定，而 3 是其中编号最大的。',
       },
       next: {
         asks: {
@@ -44,8 +42,8 @@ export const quorumLesson: Lesson = {
     {
       at: { line: 'leaderActive', by: 5 },
       says: {
-        en: 'Four of five servers are left. That is still a quorum, and again the largest number wins.',
-        'zh-CN': '还剩五台中的四台，仍然是法定人数，而且又是编号最大者当选。',
+        en: 'The four servers that are left are still a quorum, and again the largest number wins.',
+        'zh-CN': '剩下的四台服务器仍然达到法定人数，又是编号最大的获胜。',
       },
       next: { press: { en: 'Start 3 again, then split the network', 'zh-CN': '重新启动 3，然后让网络分区' } },
       seen: ['3 is killed', '5 leads epoch 2'],
@@ -53,8 +51,8 @@ export const quorumLesson: Lesson = {
     {
       at: { line: 'partitioned' },
       says: {
-        en: '3 is back and follows 5. Now the network is split: the leader, 5, reaches only 1.',
-        'zh-CN': '3 已归来，并跟随 5。现在网络分区：领导者 5 只能联系到 1。',
+        en: '3 is back, and now the network splits so that the leader, 5, reaches only 1.',
+        'zh-CN': '3 回来了，现在网络发生分区，领导者 5 只能到达 1。',
       },
       next: {
         asks: {
@@ -72,8 +70,8 @@ export const quorumLesson: Lesson = {
     {
       at: { line: 'leaderActive', by: 4 },
       says: {
-        en: 'Only 5 and 1 can save "red", two of five: too few. 5 has stopped leading, and the side with a quorum has elected 4.',
-        'zh-CN': '只有 5 和 1 能保存 “red”，五台中的两台：太少了。5 已不再领导，有法定人数的一侧选出了 4。',
+        en: 'Two of five servers are too few to confirm "red", so 5 stops leading, and the other three elect 4.',
+        'zh-CN': '五台中的两台不足以确认 “red”，所以 5 不再担任领导者，另外三台选出了 4。',
       },
       next: { press: { en: 'Ask 4 to save "blue"', 'zh-CN': '请 4 保存 “blue”' } },
       seen: ['to set /colour = red', '5 steps down', '4 leads epoch 3'],
@@ -81,8 +79,8 @@ export const quorumLesson: Lesson = {
     {
       at: { line: 'clientAnswered' },
       says: {
-        en: '4 confirms "blue", because three of five servers have saved it. Next, the network is repaired, and the old leader returns with its "red".',
-        'zh-CN': '4 确认了 “blue”，因为五台中有三台保存了它。接下来网络恢复，旧领导者带着它的 “red” 归来。',
+        en: '4 confirms "blue" once three of five servers have saved it, just before the old leader returns with its "red".',
+        'zh-CN': '五台中的三台保存了 “blue”，4 便确认了它，紧接着旧领导者将带着它的 “red” 回来。',
       },
       next: {
         asks: { en: 'Which colour will all five have?', 'zh-CN': '最后五台服务器上是哪种颜色？' },

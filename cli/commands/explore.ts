@@ -57,7 +57,8 @@ export async function explore(word: string, options: ExploreOptions, context: Co
   saved?.resume(deep);
   const isInterrupted = await searchAll(deep, statesMax, context);
   if (deep.search.found === null) saved?.save(deep);
-  const exploration = deep.search.found === null ? deep : await shortest(deep, story, bound, context);
+  const exploration =
+    deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;
   const name = story.name ?? fallbackName;
   const explored: Explored = {
@@ -84,10 +85,11 @@ async function shortest(
   deep: Exploration,
   story: Scenario,
   bound: Bound,
+  statesMax: number,
   context: Context,
 ): Promise<Exploration> {
   const byLevels = new Exploration(story, bound, { waitingMax: WAITING_MAX });
-  await searchAll(byLevels, STATES_MAX, context, () => !byLevels.search.isByLevel);
+  await searchAll(byLevels, statesMax, context, () => !byLevels.search.isByLevel);
   return byLevels.search.found === null ? deep : byLevels;
 }
 

@@ -17,6 +17,8 @@ export function storyOfPath(
   cast: Pick<Cast, 'servers'>,
 ): Scenario {
   const { expect: _expect, breaks: _breaks, ...others } = story;
+  const forced = decisions.map(({ meaning, value }) => decisionText(meaning, value, cast));
+  const places = new Set(forced.map(placeOf));
   return {
     ...others,
     bugs: bugModeOf(story),
@@ -24,13 +26,14 @@ export function storyOfPath(
       ...story.steps,
       ...faults.map(({ atUs, fault }): AuthoredStep => ({ at: duration(atUs), ...authored(fault) })),
     ],
-    decisions: [
-      ...(story.decisions ?? []),
-      ...decisions.map(({ meaning, value }) => decisionText(meaning, value, cast)),
-    ],
+    // The story may have decisions for the time after its end.
+    decisions: [...(story.decisions ?? []).filter((own) => !places.has(placeOf(own))), ...forced],
     until: duration(endUs + REST_US),
   };
 }
+
+/** @returns What a decision is about: `queue 2 sync #1`. */
+const placeOf = (decision: string): string => decision.replace(/:.*/, '');
 
 /** Only what a search does (`moves.ts`). */
 function authored(fault: Fault): AuthoredAction {

@@ -59,7 +59,12 @@ export class Reports {
     const path = resolve(this.context.io.directory, shown);
     if (inputs.some((input) => isSameFile(path, input)))
       throw new InputError({ id: 'wrong.reportOverStory', params: { option, path: shown } });
-    const other = names.find((name) => name !== format && options[name] === shown);
+    const other = names.find(
+      (name) =>
+        name !== format &&
+        options[name] !== undefined &&
+        resolve(this.context.io.directory, options[name]) === path,
+    );
     if (other !== undefined)
       throw new InputError({
         id: 'wrong.sameReport',

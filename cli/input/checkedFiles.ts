@@ -18,7 +18,7 @@ const NO_PROGRAM = /\.(?:test|spec|config|d)\.\w+$/i;
  * `export default async function (client) {`. A folder may also hold scripts that deploy or delete something, so no other file is loaded to find
  * out what it is.
  */
-const EXPORTS_PROGRAM = /^export default (?:async\s*)?(?:function\b[^(]*)?\(\s*client\b/m;
+const EXPORTS_PROGRAM = /^export default (?:async\s*)?(?:(?:function\b[^(]*)?\(\s*client\b|client\s*=>)/m;
 /** Hidden folders and installed packages contain no files of the user. */
 const isSkipped = (name: string): boolean => name.startsWith('.') || name === 'node_modules';
 

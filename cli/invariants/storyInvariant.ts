@@ -83,9 +83,12 @@ function propertyOf(
     copy: () => null,
     observe: (_ghost, { row, atUs }, states) => {
       try {
-        if (holds(ensembleView(states, servers, atUs)) !== false) return null;
-        return { rows: [row], values: {} };
+        const result: unknown = holds(ensembleView(states, servers, atUs));
+        if (result instanceof Promise) throw new TypeError('always: expected a function that is not async');
+        return result === false ? { rows: [row], values: {} } : null;
       } catch (error) {
+        // A mistake in the invariant itself must not count as the violation that a canary expects.
+        if (error instanceof TypeError || error instanceof ReferenceError) throw error;
         return { rows: [row], values: { message: error instanceof Error ? error.message : String(error) } };
       }
     },

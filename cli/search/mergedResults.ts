@@ -79,15 +79,19 @@ export function mergeResults(lines: readonly ResultLine[]): MergedResults {
   };
 }
 
-/** A campaign that continued with another number of runs has done some of them twice. */
+/** A campaign that continued with another number of runs has done some of them twice. Runs and failures count once; events may count twice. */
 function withoutOverlaps(chunks: readonly ChunkLine[]): readonly ChunkLine[] {
   const ends = new Map<string, number>();
   return chunks
     .toSorted((a, b) => a.from - b.from || b.runs - a.runs)
-    .filter(({ campaign, from, runs }) => {
-      if (from < (ends.get(campaign) ?? 0)) return false;
-      ends.set(campaign, from + runs);
-      return true;
+    .flatMap((chunk) => {
+      const from = Math.max(chunk.from, ends.get(chunk.campaign) ?? 0);
+      const end = chunk.from + chunk.runs;
+      if (end <= from) return [];
+      ends.set(chunk.campaign, end);
+      return [
+        { ...chunk, from, runs: end - from, failures: chunk.failures.filter(({ index }) => index >= from) },
+      ];
     });
 }
 

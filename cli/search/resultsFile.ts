@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { appendFileSync, closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { ownVersion } from '../context.ts';
+import { InputError } from '../errors.ts';
 import type { FuzzSetting } from '../input/fuzzOptions.ts';
 import { writeError } from '../input/writeError.ts';
 import type { FailureReport } from './failureReport.ts';
@@ -51,6 +52,8 @@ export const CHUNK_RUNS = 100;
 /** For campaigns with a queue, which should always be able to continue. */
 export const DEFAULT_RESULTS = 'zablab-results.ndjson';
 
+const BEGINNING = '{"type":"campaign"';
+
 export class ResultsFile {
   readonly shown: string;
   private readonly path: string;
@@ -59,13 +62,17 @@ export class ResultsFile {
   /** By first run and number of runs. */
   private readonly done = new Map<string, ChunkResult>();
 
-  /** @throws InputError if the file cannot be written. */
+  /** @throws InputError if the file cannot be written, or holds something else. */
   constructor(path: string, shown: string, { drawOptions }: Pick<FuzzSetting, 'drawOptions'>) {
     this.path = path;
     this.shown = shown;
     const identity = JSON.stringify([ownVersion(), ...drawOptions]);
     this.campaign = createHash('sha256').update(identity).digest('hex').slice(0, 16);
-    const lines = existsSync(path) && statSync(path).isFile() ? readResults(readFileSync(path, 'utf8')) : [];
+    const text = existsSync(path) && statSync(path).isFile() ? readFileSync(path, 'utf8') : '';
+    const lines = readResults(text);
+    // Its first line may be incomplete.
+    if (lines.length === 0 && !BEGINNING.startsWith(text.trim().slice(0, BEGINNING.length)))
+      throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
     for (const line of lines)
       if (line.type === 'chunk' && line.campaign === this.campaign)
         this.done.set(`${line.from}-${line.runs}`, line);
@@ -154,6 +161,11 @@ export function readResults(text: string): readonly ResultLine[] {
 function parsed(line: string): ResultLine | null {
   try {
     const value = JSON.parse(line) as Partial<ResultLine> | null;
+    if (
+      value?.type === 'chunk' &&
+      ![value.reached, value.failures, value.unrecoverable].every((part) => part instanceof Object)
+    )
+      return null;
     return typeof value?.campaign === 'string' && isKind(value.type) ? (value as ResultLine) : null;
   } catch {
     return null;

@@ -64,3 +64,15 @@ it('reports wrong input', async () => {
   expect(await wrong('worker')).toMatch(/^zablab: missing queue/);
   expect(await wrong('worker', '--queue', 'http://x:1')).toMatch(/expected the address of a Redis server/);
 });
+
+it('counts the runs of chunks that overlap in part', async () => {
+  await type('fuzz', '--runs', '4', '--workers', '1', '--results', 'overlap.ndjson');
+  await type('fuzz', '--runs', '6', '--workers', '1', '--shard', '2/2', '--results', 'overlap.ndjson');
+  expect((await type('report', 'overlap.ndjson')).out).toMatch(/^6 runs/);
+});
+
+it('does not append to another kind of file, or read an incomplete chunk', async () => {
+  expect((await type('fuzz', '--runs', '1', '--results', 'note.txt')).code).toBe(2);
+  expect(readFileSync(pathOf('note.txt'), 'utf8')).toBe('no results\n');
+  expect(readResults('{"type":"chunk","campaign":"x"}')).toEqual([]);
+});

@@ -37,6 +37,18 @@ const failureOf = async (name: string, options: InvariantOptions): Promise<strin
   );
 
 describe('an invariant over a story', () => {
+  it('does not pass if it is async, has no runs, or has a typo where a violation is expected', async () => {
+    const later = (() => Promise.resolve(false)) as never;
+    expect(await failureOf('async', { story, runs: 1, always: later })).toContain('not async');
+    expect(await failureOf('no runs', { story, runs: Number.NaN, always: () => false })).toContain(
+      'found NaN',
+    );
+    const typo = (({ server }: { server: number[] }) => server.length === 1) as never;
+    expect(await failureOf('canary', { story, runs: 1, violated: true, always: typo })).toContain(
+      'undefined',
+    );
+  });
+
   it('passes if it holds in each run', async () => {
     expect(
       await failureOf('one server', { story, runs: 2, always: ({ servers }) => servers.length === 1 }),

@@ -59,12 +59,12 @@ it('a lesson keeps its answer back and follows Play and a remote control; a gues
       expect(await headline(page)).toBe('Server 5 leads epoch 2');
       expect(await page.locator('#because').isVisible()).toBe(false);
       await page.keyboard.press('PageDown');
-      await says('two of five: too few');
+      await says('are too few to confirm');
       await page.keyboard.press('PageUp');
       await says('Will 5 confirm it?');
       await press(page, 'Play');
       await press(page, 'Skip');
-      await says('two of five: too few');
+      await says('are too few to confirm');
 
       await follow(page, '#story=one-write&lesson=guess.1&preset=present');
       await says('voted for 3, and 2 of 3 votes are enough');

@@ -19,9 +19,6 @@ interface Entry {
 export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value.rooms.console;
   const entries = useSignal<readonly Entry[]>([]);
-  const typed = useSignal('');
-  /** How far back the arrow key has gone in what was typed before. */
-  const back = useSignal(0);
   const speaker = useSignal<Speaker | null>(null);
   const output = useRef<HTMLDivElement>(null);
   useEffect(() => output.current?.scrollTo(0, output.current.scrollHeight), [entries.value]);
@@ -61,11 +58,6 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
         whenRun(lab, (replay) => answer(line, ...(replay === null ? [] : answersIn(lab, replay))));
     }
   };
-  const recall = (step: number): void => {
-    const lines = entries.value.map(({ line }) => line);
-    back.value = Math.max(0, Math.min(lines.length, back.value + step));
-    typed.value = lines.at(-back.value || lines.length) ?? '';
-  };
   return (
     <div class="console">
       <div class="output" ref={output} role="log" aria-label={own.title} tabIndex={0}>
@@ -80,38 +72,59 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
           ))}
         </ol>
       </div>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          const line = typed.value.trim();
-          if (line === '' || lab.progress.value !== null) return;
-          typed.value = '';
-          back.value = 0;
-          run(line);
-        }}
-      >
-        <label class="field">
-          <span aria-hidden="true">&gt;</span> <span class="unseen">{own.title}</span>
-          <input
-            autocomplete="off"
-            autocapitalize="off"
-            spellcheck={false}
-            maxLength={500}
-            placeholder={own.hint}
-            value={typed.value}
-            onInput={({ currentTarget }) => {
-              typed.value = currentTarget.value;
-            }}
-            onKeyDown={(event) => {
-              const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
-              if (step === undefined) return;
-              event.preventDefault();
-              recall(step);
-            }}
-          />
-        </label>
-      </form>
+      <Prompt lab={lab} lines={entries.value.map(({ line }) => line)} run={run} />
     </div>
+  );
+}
+
+interface PromptProps {
+  readonly lab: Lab;
+  /** What was typed before: the arrow keys bring it back. */
+  readonly lines: readonly string[];
+  readonly run: (line: string) => void;
+}
+
+function Prompt({ lab, lines, run }: PromptProps): JSX.Element {
+  const own = lab.words.value.rooms.console;
+  const typed = useSignal('');
+  /** How far back the arrow key has gone in what was typed before. */
+  const back = useSignal(0);
+  const recall = (step: number): void => {
+    back.value = Math.max(0, Math.min(lines.length, back.value + step));
+    typed.value = lines.at(-back.value || lines.length) ?? '';
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        const line = typed.value.trim();
+        if (line === '' || lab.progress.value !== null) return;
+        typed.value = '';
+        back.value = 0;
+        run(line);
+      }}
+    >
+      <label class="field">
+        <span aria-hidden="true">&gt;</span> <span class="unseen">{own.title}</span>
+        <input
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck={false}
+          maxLength={500}
+          placeholder={own.hint}
+          value={typed.value}
+          onInput={({ currentTarget }) => {
+            typed.value = currentTarget.value;
+          }}
+          onKeyDown={(event) => {
+            const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+            if (step === undefined) return;
+            event.preventDefault();
+            recall(step);
+          }}
+        />
+      </label>
+    </form>
   );
 }
 

@@ -1,4 +1,5 @@
 /** Searches through every order, from the moment at which a follower of three servers starts again. */
+import { setFlagsFromString } from 'node:v8';
 import { type Bound, Exploration, type Scenario, storyNamed } from '../../scenarios/index.ts';
 import { measureInTurns, type Subject } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';
@@ -19,6 +20,7 @@ const within = (bound: Bound): Subject => ({
 });
 
 export function explore(): readonly Row[] {
+  setFlagsFromString('--no-allocation-site-pretenuring'); // As `zablab explore` does.
   const { rates } = measureInTurns(
     { rates: within({ crashes: 2, partitions: 1, writes: 2, powerFailures: 0 }) },
     ROUNDS,

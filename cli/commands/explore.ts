@@ -1,5 +1,6 @@
 /** `zablab explore`: every order of what can happen from the end of a story on, within a bound. */
 import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import {
   applySettings,
   type Bound,
@@ -52,6 +53,8 @@ export async function explore(word: string, options: ExploreOptions, context: Co
   const story = applySettings(scenario, settings);
   const folder = new FailureFolder(options.out ?? DEFAULT_FOLDER, io);
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
+  // While the search goes deeper, all worlds are kept. V8 would conclude that later ones live long too, which halves the speed.
+  setFlagsFromString('--no-allocation-site-pretenuring');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
   const deep = new Exploration(story, bound, { waitingMax: 0 });
   saved?.resume(deep);
@@ -68,6 +71,7 @@ export async function explore(word: string, options: ExploreOptions, context: Co
     steps: search.transitions,
     depth: search.depth,
     waiting: search.waiting,
+    interchangeable: search.symmetry?.learners ?? [],
     found: search.found,
     isShortest: search.isByLevel,
     file: keepFound(exploration, name, folder),
@@ -156,6 +160,7 @@ const documentOf = ({
   steps,
   depth,
   waiting,
+  interchangeable,
   found,
   isShortest,
   file,
@@ -167,6 +172,7 @@ const documentOf = ({
   steps,
   depth,
   waiting,
+  interchangeable,
   violated: found?.properties ?? [],
   length: found?.depth ?? null,
   shortest: found !== null && isShortest,

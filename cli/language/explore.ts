@@ -10,6 +10,8 @@ export const exploreInEnglish = {
     p.expected === null
       ? `${grouped(p.states)} states, ${p.depth} deep, ${grouped(p.waiting)} to go on from`
       : `${grouped(p.states)} of about ${grouped(p.expected)} states, ${p.depth} deep`,
+  'explore.symmetry': (p: { servers: readonly number[] }) =>
+    `servers ${p.servers.join(', ')} are interchangeable: states in which they have changed places count once`,
   'explore.complete': () => 'complete for this bound: no property is violated',
   'explore.incomplete': (p: { waiting: number }) =>
     `not complete: the search has not gone on from ${count(p.waiting, 'state')} (--states sets the limit)`,

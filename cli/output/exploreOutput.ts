@@ -13,6 +13,8 @@ export interface Explored {
   readonly depth: number;
   /** States from which the search has not gone on. */
   readonly waiting: number;
+  /** Servers that the search has treated as interchangeable. */
+  readonly interchangeable: readonly number[];
   readonly found: Found | null;
   readonly isShortest: boolean;
   /** The capsule; null without one. */
@@ -26,6 +28,8 @@ export function exploredLines(explored: Explored, context: Context): readonly st
   const heading = context.text({ id: 'explore.heading', params: { story: oneLine(story), limits } });
   const size = context.text({ id: 'explore.size', params: { states, steps, depth } });
   const lines = [paint.bold(heading), size];
+  const servers = explored.interchangeable;
+  if (servers.length > 0) lines.push(context.text({ id: 'explore.symmetry', params: { servers } }));
   if (found === null) {
     const verdict =
       waiting === 0

@@ -16,7 +16,7 @@ import { timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /** Raise it when states get other hashes: a search that was saved with the old ones cannot be resumed. */
-const HASHES_VERSION = 2;
+const HASHES_VERSION = 3;
 
 export class Exploration {
   readonly search: Search;

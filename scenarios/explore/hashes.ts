@@ -5,19 +5,30 @@ import { channelPlace } from '../../sim/choices/choices.ts';
 import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
 import type { Process } from '../../sim/kernel/process.ts';
 import type { Connection } from '../../sim/network/connectionState.ts';
+import { namesAmong } from './connectionNames.ts';
 import { hash, type Hashed, hashText, type NameOf, NOTHING, Words } from './stateHash.ts';
 
 export type ZabBranch = Branch<ZabProcess, ZabVocabulary>;
 
-interface ProcessPart {
+export interface ProcessPart {
   readonly of: Process;
   readonly state: Hashed;
   readonly disk: Hashed;
   readonly words: Words;
 }
 
+interface MonitorsPart {
+  readonly of: ZabBranch['monitors'];
+  readonly parts: readonly Hashed[];
+  /** Null if no part has a connection in it. */
+  readonly nameOf: NameOf | null;
+  readonly words: Words;
+}
+
 interface EventPart {
   readonly of: PendingEvent;
+  readonly payload: Hashed;
+  readonly nameOf: NameOf;
   /** What it is, and in which channel. */
   readonly words: Words;
 }
@@ -27,7 +38,7 @@ export class Hashes {
   readonly a: number;
   readonly b: number;
   private readonly processes: (ProcessPart | undefined)[] = [];
-  private readonly monitors: Hashed[] = [];
+  private readonly monitors: MonitorsPart;
   private readonly pending: EventPart[] = [];
   private readonly open: readonly Connection[];
   private readonly nameOf: NameOf;
@@ -49,14 +60,11 @@ export class Hashes {
     const total = new Words();
     total.word(budget);
     this.addProcesses(total, world.processes, nameOf, parent);
-    for (let index = 0; index < monitors.partCount; index++) {
-      const part = hash(monitors.knownAt(index), nameOf, parent?.monitors[index] ?? NOTHING);
-      this.monitors.push(part);
-      total.fold(part);
-    }
+    this.monitors = partOfMonitors(monitors, nameOf, parent?.monitors);
+    total.fold(this.monitors.words);
     for (const connection of open) addConnection(total, connection, nameOf);
     for (const link of world.network.knownLinks()) if (link.isCut) total.word(link.from * 64 + link.to);
-    this.addPending(total, queue.events, nameOf, hasSameNames ? parent.pending : []);
+    this.addPending(total, queue.events, nameOf, parent?.pending ?? []);
     this.a = total.a;
     this.b = total.b;
   }
@@ -85,26 +93,21 @@ export class Hashes {
     nameOf: NameOf,
     before: readonly EventPart[],
   ): void {
-    const waiting = events.filter(({ kind }) => kind !== EVENT.timer && kind !== EVENT.connectTimeout);
     let place = 0;
-    for (let index = 0; index < waiting.length; index++) {
-      const event = waiting[index] as PendingEvent;
+    for (let index = 0; index < events.length; index++) {
+      const event = events[index] as PendingEvent;
       // Events keep their order, and new ones come last.
       while (place < before.length && (before[place] as EventPart).of !== event) place++;
-      const part = place < before.length ? (before[place] as EventPart) : partOfEvent(event, nameOf);
+      const known = place < before.length ? (before[place] as EventPart) : null;
+      const part = known?.nameOf === nameOf ? known : partOfEvent(event, nameOf, known?.payload);
       this.pending.push(part);
       const words = new Words();
-      words.word(channelPlace(waiting, index));
+      words.word(channelPlace(events, index));
       words.fold(part.words);
       total.add(words);
     }
   }
 }
-
-const namesAmong =
-  (open: readonly Connection[]): NameOf =>
-  (id) =>
-    nameOfConnection(id, open);
 
 /** An event that can come next. */
 export interface NextEvent {
@@ -119,40 +122,25 @@ export interface NextEvent {
 export function nextEvents(branch: ZabBranch): readonly NextEvent[] {
   const places = branch.enabled();
   if (places.length === 0) return [];
-  const open = branch.kernel.network.openConnections();
+  const nameOf = namesAmong(branch.kernel.network.openConnections());
   const next = places.map((place) => ({
     place,
     process: (branch.queue.events[place] as PendingEvent).process,
-    channel: channelOf(branch.queue.events[place] as PendingEvent, open),
+    channel: channelOf(branch.queue.events[place] as PendingEvent, nameOf),
   }));
   return next.sort((a, b) => a.process - b.process || a.channel - b.channel);
 }
 
-function channelOf({ process, kind, key, name }: PendingEvent, open: readonly Connection[]): number {
+function channelOf({ process, kind, key, name }: PendingEvent, nameOf: NameOf): number {
   const words = new Words();
   const isItem = kind === EVENT.post || kind === EVENT.drainChannel;
   words.word((process << 2) | (kind === EVENT.disk ? 1 : isItem ? 2 : 0));
   if (isItem) words.fold(hashText(name));
-  if (kind !== EVENT.disk) words.word(nameOfConnection(key, open));
+  if (kind !== EVENT.disk) words.word(nameOf(key));
   return words.a;
 }
 
-/** By its ends and its port; of two that have these in common, the older one is first. */
-function nameOfConnection(id: number, open: readonly Connection[]): number {
-  if (id < 65_536) return id; // No connection: a process, or nothing.
-  let known: Connection | undefined;
-  for (const connection of open) if (connection.id === id) known = connection;
-  if (known === undefined) return -2;
-  const { initiator, acceptor, port } = known;
-  let rank = 0;
-  for (const other of open) {
-    if (other === known) break;
-    if (other.initiator === initiator && other.acceptor === acceptor && other.port === port) rank++;
-  }
-  return 65_536 + ((initiator * 64 + acceptor) * 128 + port.charCodeAt(0)) * 16 + rank;
-}
-
-function addConnection(total: Words, connection: Connection, nameOf: NameOf): void {
+export function addConnection(total: Words, connection: Connection, nameOf: NameOf): void {
   const words = new Words();
   words.word(nameOf(connection.id));
   words.word(
@@ -168,24 +156,41 @@ function addConnection(total: Words, connection: Connection, nameOf: NameOf): vo
 
 function foldHeld(words: Words, held: Connection['heldForAcceptor'], nameOf: NameOf): void {
   words.word(held.length);
-  for (let index = 0; index < held.length; index++) foldEvent(words, held.at(index) as PendingEvent, nameOf);
+  for (let index = 0; index < held.length; index++)
+    words.fold(partOfEvent(held.at(index) as PendingEvent, nameOf).words);
 }
 
-function foldEvent(words: Words, { kind, name, payload }: PendingEvent, nameOf: NameOf): void {
-  words.word(kind);
-  words.fold(hashText(name));
-  words.fold(hash(payload, nameOf, NOTHING));
+function partOfMonitors(
+  monitors: MonitorsPart['of'],
+  nameOf: NameOf,
+  before: MonitorsPart | undefined,
+): MonitorsPart {
+  if (before !== undefined && monitors.knowsTheSame(before.of) && (before.nameOf ?? nameOf) === nameOf)
+    return before;
+  const parts: Hashed[] = [];
+  const words = new Words();
+  let named: NameOf | null = null;
+  for (let index = 0; index < monitors.partCount; index++) {
+    const part = hash(monitors.knownAt(index), nameOf, before?.parts[index] ?? NOTHING);
+    parts.push(part);
+    words.fold(part);
+    named ??= part.nameOf;
+  }
+  return { of: monitors, parts, nameOf: named, words };
 }
 
-function partOfEvent(event: PendingEvent, nameOf: NameOf): EventPart {
+export function partOfEvent(event: PendingEvent, nameOf: NameOf, before = NOTHING): EventPart {
+  const payload = hash(event.payload, nameOf, before);
   const words = new Words();
   words.word(event.process);
   words.word(event.kind === EVENT.disk ? 0 : nameOf(event.key));
-  foldEvent(words, event, nameOf);
-  return { of: event, words };
+  words.word(event.kind);
+  words.fold(hashText(event.name));
+  words.fold(payload);
+  return { of: event, payload, nameOf, words };
 }
 
-function partOfProcess(
+export function partOfProcess(
   process: Process,
   nowUs: number,
   nameOf: NameOf,

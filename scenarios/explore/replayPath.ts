@@ -128,10 +128,8 @@ class PathReplay {
   private settle(): void {
     const { branch, firstClient } = this;
     for (;;) {
-      const place = branch
-        .enabled()
-        .find((index) => isEager(branch.queue.events[index] as PendingEvent, firstClient, this.budget));
-      if (place === undefined) return;
+      const place = branch.firstEnabled((event) => isEager(event, firstClient, this.budget));
+      if (place < 0) return;
       this.takeEvent(place);
     }
   }

@@ -2,15 +2,17 @@
  * The search: every state that can follow, level by level, until none is new. What it keeps of a state is its hash and how it was
  * reached. Worlds are kept only of the states that are still to be expanded; where these become too many, the search goes into the depth.
  *
- * Sleep sets (Godefroid 1996) leave out the second of two orders where they lead to the same state.
+ * Sleep sets (Godefroid 1996) leave out the second of two orders where they lead to the same state. Where servers are interchangeable
+ * (`symmetry.ts`) they are not used: a channel of one state may be another channel of an equal one.
  */
 import { assert, type ProcessId } from '../../sim/index.ts';
-import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
+import type { PendingEvent } from '../../sim/kernel/event.ts';
 import { isEager } from './eager.ts';
 import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
 import { type SavedStates, States } from './states.ts';
 import { LOOKS_AT_ALL } from './checked.ts';
+import { Symmetry } from './symmetry.ts';
 
 /** Numbers of moves: an event by its place among those that can come next, the passing of time, and what happens from outside by its place in the list. */
 export const TIME_PASSES = 0x7fff;
@@ -53,6 +55,7 @@ export interface SavedSearch {
   readonly waiting: readonly Omit<Node, 'world'>[];
   readonly transitions: number;
   readonly isByLevel: boolean;
+  readonly isSymmetric: boolean;
 }
 
 export interface Found {
@@ -72,7 +75,7 @@ export interface SearchOptions {
   readonly budget: number;
   /** How many states may wait with their worlds before the search goes into the depth; 0: it does from the beginning, which is faster. */
   readonly waitingMax?: number;
-  /** Tries every order, also where two lead to the same state: for tests. */
+  /** Tries every order, also where two lead to the same state, and treats no servers as interchangeable: for tests. */
   readonly isUnreduced?: boolean;
 }
 
@@ -84,6 +87,10 @@ export class Search {
   found: Found | null = null;
   /** Whether states were expanded level by level so far: then what is found is the shortest. */
   isByLevel = true;
+  /** Null if no servers are interchangeable. */
+  symmetry: Symmetry | null;
+  /** A state was reached in which they no longer are. */
+  private isSymmetryBroken = false;
   private level: Node[] = [];
   private next: Node[] = [];
   private place = 0;
@@ -100,18 +107,27 @@ export class Search {
     this.root = root;
     this.firstClient = Math.max(...options.cast.servers) + 1;
     settle(root, this.firstClient, options.budget);
-    const hashes = new Hashes(root, options.budget);
-    const index = this.states.add(hashes.a, hashes.b, -1, 0);
+    this.symmetry = options.isUnreduced === true ? null : Symmetry.of(root, options.budget, options.cast);
+    this.begin();
+  }
+
+  private begin(): void {
+    const { budget } = this.options;
+    const world = { branch: this.root, hashes: new Hashes(this.root, budget) };
+    const { a, b } = this.symmetry?.hashOf(this.root, budget) ?? world.hashes;
+    const index = this.states.add(a, b, -1, 0);
     this.slept[index] = NONE;
-    this.level.push({
-      world: { branch: root, hashes },
-      budget: options.budget,
-      index,
-      depth: 0,
-      sleep: NO_SLEEPERS,
-      only: null,
-      share: 1,
-    });
+    this.level.push({ world, budget, index, depth: 0, sleep: NO_SLEEPERS, only: null, share: 1 });
+  }
+
+  /** States that were taken for one may have different futures. */
+  private beginWithoutSymmetry(): void {
+    const states = new States().save();
+    this.resume({ states, slept: [], waiting: [], transitions: 0, isByLevel: true, isSymmetric: false });
+    this.isSymmetryBroken = false;
+    this.done = 0;
+    this.depth = 0;
+    this.begin();
   }
 
   /** @returns All that is needed to go on later, in another process. */
@@ -119,11 +135,19 @@ export class Search {
     const nodes = [...this.level.slice(this.place), ...this.next];
     const waiting = nodes.map(({ world: _world, ...node }) => node);
     const { slept, transitions, isByLevel } = this;
-    return { states: this.states.save(), slept, waiting, transitions, isByLevel };
+    return {
+      states: this.states.save(),
+      slept,
+      waiting,
+      transitions,
+      isByLevel,
+      isSymmetric: this.symmetry !== null,
+    };
   }
 
   /** Goes on where a search with the same beginning and bound was saved. */
-  resume({ states, slept, waiting, transitions, isByLevel }: SavedSearch): void {
+  resume({ states, slept, waiting, transitions, isByLevel, isSymmetric }: SavedSearch): void {
+    if (!isSymmetric) this.symmetry = null;
     this.states = States.from(states);
     this.slept = [...slept];
     this.transitions = transitions;
@@ -179,6 +203,7 @@ export class Search {
     if (length === before) this.done += node.share;
     for (let index = before; index < length; index++)
       (this.next[index] as Node).share = node.share / (length - before);
+    if (this.isSymmetryBroken && this.found === null) this.beginWithoutSymmetry();
     return true;
   }
 
@@ -209,6 +234,7 @@ export class Search {
     const expanded = { index: node.index, depth: node.depth, world };
     const { branch } = world;
     const events = nextEvents(branch);
+    const usesSleep = this.options.isUnreduced !== true && this.symmetry === null;
     const tried: Sleeper[] = [...node.sleep];
     for (const [move, { place, channel }] of events.entries()) {
       if (only !== null && !only.includes(channel)) continue;
@@ -217,13 +243,7 @@ export class Search {
       child.take(place);
       settle(child, this.firstClient, budget);
       const step = footprint(channel, branch, child);
-      this.visit(
-        expanded,
-        child,
-        budget,
-        move,
-        this.options.isUnreduced === true ? NO_SLEEPERS : awakeAfter(tried, step),
-      );
+      this.visit(expanded, child, budget, move, usesSleep ? awakeAfter(tried, step) : NO_SLEEPERS);
       tried.push(step);
     }
     if (only !== null) return;
@@ -261,13 +281,19 @@ export class Search {
       this.found ??= { path, depth, properties };
       return;
     }
-    const hashes = new Hashes(branch, budget, parent.world.hashes);
-    const known = this.states.find(hashes.a, hashes.b);
+    const { symmetry } = this;
+    if (symmetry?.holdsIn(branch) === false) {
+      this.isSymmetryBroken = true;
+      return;
+    }
+    const hashes = symmetry === null ? new Hashes(branch, budget, parent.world.hashes) : parent.world.hashes;
+    const { a, b } = symmetry?.hashOf(branch, budget) ?? hashes;
+    const known = this.states.find(a, b);
     const channels = sleep.length === 0 ? NONE : sleep.map(({ channel }) => channel);
     let only: readonly number[] | null = null;
     let index = known;
     if (known < 0) {
-      index = this.states.add(hashes.a, hashes.b, parent.index, move);
+      index = this.states.add(a, b, parent.index, move);
       this.slept[index] = channels;
     } else {
       const before = this.slept[known] as readonly number[];
@@ -282,15 +308,9 @@ export class Search {
 
 /** Lets happen at once what every order has in common. */
 function settle(branch: ZabBranch, firstClient: ProcessId, budget: number): void {
-  while (
-    branch.queue.events.some((event) => event.kind !== EVENT.timer && isEager(event, firstClient, budget))
-  ) {
-    const place = branch
-      .enabled()
-      .find((index) => isEager(branch.queue.events[index] as PendingEvent, firstClient, budget));
-    if (place === undefined) return;
+  const fits = (event: PendingEvent): boolean => isEager(event, firstClient, budget);
+  for (let place = branch.firstEnabled(fits); place >= 0; place = branch.firstEnabled(fits))
     branch.take(place);
-  }
 }
 
 /** What a step has changed: two steps that change nothing in common lead to the same state in both orders. */

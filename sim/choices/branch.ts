@@ -6,7 +6,7 @@ import type { PendingEvent } from '../kernel/event.ts';
 import type { Property } from '../property.ts';
 import { Monitors } from '../replay/monitors.ts';
 import type { World } from '../world.ts';
-import { enabledEvents, passTime, tidy } from './choices.ts';
+import { enabledEvents, firstEnabled, passTime, tidy } from './choices.ts';
 import { PendingList } from './pendingList.ts';
 
 /** @returns Properties at work in a world that has not begun. */
@@ -43,7 +43,8 @@ export class Branch<State, V extends Vocabulary> {
     monitors: Monitors<State>,
   ): Branch<State, V> {
     const events = world.queue.inOrder().toSorted((a, b) => a.order - b.order);
-    const queue = new PendingList(events);
+    const queue = new PendingList();
+    for (const event of events) queue.push(event);
     const branch = new Branch(world.forkWith(queue), monitors.fork(), queue);
     tidy(branch.world, queue);
     return branch;
@@ -57,6 +58,11 @@ export class Branch<State, V extends Vocabulary> {
   /** @returns Places in `queue` of the events that can come next; none: only time can pass. */
   enabled(): readonly number[] {
     return enabledEvents(this.world, this.queue);
+  }
+
+  /** @returns The first of these places whose event fits, or −1. */
+  firstEnabled(fits: (event: PendingEvent) => boolean): number {
+    return firstEnabled(this.world, this.queue, fits);
   }
 
   /** Executes the event at this place. */

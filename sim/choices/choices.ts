@@ -36,16 +36,32 @@ export function channelPlace(events: readonly PendingEvent[], place: number): nu
 
 /** @returns Places in the queue of the events that can come next, ascending. */
 export function enabledEvents(world: AnyWorld, { events }: PendingList): readonly number[] {
+  const urgent = events.findIndex(isUrgent);
+  if (urgent >= 0) return [urgent];
   const enabled: number[] = [];
-  for (let index = 0; index < events.length; index++) {
-    const event = events[index] as PendingEvent;
-    if (isTimed(event)) continue;
-    // At once: a process boots before anything reaches it, and is asked when the outside world asks.
-    if (event.kind === EVENT.boot || event.kind === EVENT.command) return [index];
-    if (isItem(event) && isReaderBlocked(world, event)) continue;
-    if (!enabled.some((first) => isSameChannel(events[first] as PendingEvent, event))) enabled.push(index);
-  }
+  for (let place = 0; place < events.length; place++)
+    if (isEnabled(world, events, place)) enabled.push(place);
   return enabled;
+}
+
+/** @returns The first place of `enabledEvents` whose event fits, or −1. */
+export function firstEnabled(
+  world: AnyWorld,
+  { events }: PendingList,
+  fits: (event: PendingEvent) => boolean,
+): number {
+  const urgent = events.findIndex(isUrgent);
+  if (urgent >= 0) return fits(events[urgent] as PendingEvent) ? urgent : -1;
+  return events.findIndex((event, place) => fits(event) && isEnabled(world, events, place));
+}
+
+/** A process boots before anything reaches it, and is asked when the outside world asks. */
+const isUrgent = ({ kind }: PendingEvent): boolean => kind === EVENT.boot || kind === EVENT.command;
+
+function isEnabled(world: AnyWorld, events: readonly PendingEvent[], place: number): boolean {
+  const event = events[place] as PendingEvent;
+  if (isTimed(event) || (isItem(event) && isReaderBlocked(world, event))) return false;
+  return channelPlace(events, place) === 0;
 }
 
 function isReaderBlocked(world: AnyWorld, { process, name, key }: PendingEvent): boolean {
@@ -88,11 +104,11 @@ function isDead(world: AnyWorld, event: PendingEvent): boolean {
 
 /** Lets time pass to the next timer. @returns What happened, or null if nothing was left to happen. */
 export function passTime(world: AnyWorld & Taking, queue: PendingList): PendingEvent | null {
+  queue.timeouts = queue.timeouts.filter((event) => !isDead(world, event));
   for (;;) {
-    const index = queue.soonest(isTimed);
-    if (index < 0) return null;
-    const event = queue.events[index] as PendingEvent;
-    queue.removeAt(index);
+    const event = queue.soonest(isTimed);
+    if (event === undefined) return null;
+    queue.remove(event);
     if (world.take(event, Math.max(world.nowUs, event.atUs))) return event;
   }
 }

@@ -134,6 +134,11 @@ export class Monitors<State> {
     return index < monitors.length ? monitors[index]?.ghost : learnt[index - monitors.length]?.known;
   }
 
+  /** @returns Whether one is a fork of the other, and neither has seen anything since. */
+  knowsTheSame(other: Monitors<State>): boolean {
+    return this.monitors === other.monitors;
+  }
+
   private copyLists(): void {
     this.monitors = this.monitors.slice();
     this.learnt = this.learnt.slice();

@@ -2,9 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Exploration, playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import type { Bound } from '../../scenarios/index.ts';
+import type { ZabBranch } from '../../scenarios/explore/hashes.ts';
 import { searchAcknowledged } from './acknowledged.ts';
 import { zablab } from '../cli/terminal.ts';
 
@@ -81,6 +82,65 @@ describe('a search through every order', () => {
   it('is complete in 3.9.5', () => {
     const { found, waiting } = explored(rejoin('3.9.5'), { writes: 1 }).search;
     expect([found, waiting]).toEqual([null, 0]);
+  });
+});
+
+describe('symmetry of servers', () => {
+  const three = (ensemble = {}, through = 3): Scenario => ({
+    ...idle,
+    ensemble: { servers: 3, ...ensemble },
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '1s', write: { through, path: '/x', value: 0, session: 'kept' } },
+    ],
+  });
+  const interchangeable = (story: Scenario, bound: Partial<Bound> = {}) =>
+    new Exploration(story, { ...NOTHING, writes: 1, ...bound }).search.symmetry?.learners;
+
+  it('reaches one state for each that the whole search reaches, and no other', () => {
+    const { symmetry, states } = explored(three(), { writes: 1 }).search;
+    const whole = new Exploration(three(), { ...NOTHING, writes: 1 }, { isUnreduced: true }).search;
+    const visit = vi.spyOn(
+      whole as unknown as { visit(parent: unknown, branch: ZabBranch, budget: number): void },
+      'visit',
+    );
+    while (whole.step());
+    const reached = new Set([0]);
+    for (const [, branch, budget] of visit.mock.calls) {
+      const { a = 0, b = 0 } = symmetry?.hashOf(branch, budget) ?? {};
+      reached.add(states.find(a, b));
+    }
+    expect(reached).not.toContain(-1);
+    expect(reached.size).toBe(states.size);
+    expect(states.size).toBeLessThan(whole.states.size / 2);
+  });
+
+  it('holds for learners without a client, while no fault lasts or can come', () => {
+    const paused: Scenario = { ...three(), steps: [...three().steps, { at: '1.5s', pause: 1 }] };
+    expect(interchangeable(three())).toEqual([1, 2]);
+    expect(interchangeable(three({}, 1))).toBeUndefined();
+    expect(interchangeable(three(), { crashes: 1 })).toBeUndefined();
+    expect(interchangeable(paused)).toBeUndefined();
+  });
+
+  it('is given up when a server may take a snapshot', () => {
+    const { search } = new Exploration(three({ snapCount: 6 }), { ...NOTHING, writes: 1 });
+    expect(search.symmetry).not.toBeNull();
+    while (search.symmetry !== null && search.step());
+    expect([search.symmetry, search.states.size, search.waiting]).toEqual([null, 1, 1]);
+  });
+
+  it('finds a bug by as short a way, and as a story', () => {
+    const story: Scenario = {
+      ...three({ variants: ['ack-before-sync'] }),
+      steps: [{ at: '0s', start: 'all' }],
+    };
+    const exploration = explored(story, { writes: 1 });
+    const { found, symmetry } = exploration.search;
+    expect(symmetry).not.toBeNull();
+    expect(found?.depth).toBe(explored(story, { writes: 1 }, { isUnreduced: true }).search.found?.depth);
+    const { failure } = playStory(resolveScenario(exploration.counterexample() as Scenario));
+    expect([failure?.property]).toEqual(found?.properties);
   });
 });
 

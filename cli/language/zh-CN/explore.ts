@@ -10,6 +10,7 @@ export const exploreInChinese: Translation<typeof exploreInEnglish> = {
     p.expected === null
       ? `${grouped(p.states)} 个状态，深度 ${p.depth}，还有 ${grouped(p.waiting)} 个待展开`
       : `${grouped(p.states)} 个状态，共约 ${grouped(p.expected)} 个，深度 ${p.depth}`,
+  'explore.symmetry': (p) => `服务器 ${p.servers.join('、')} 可以互换：只是它们互换了位置的状态只计一次`,
   'explore.complete': () => '在此界限内完整：没有性质被违反',
   'explore.incomplete': (p) => `不完整：还有 ${grouped(p.waiting)} 个状态没有展开（--states 设置上限）`,
   'explore.found': (p) =>

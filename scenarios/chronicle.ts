@@ -143,8 +143,9 @@ function noteCommand(chronicle: Chronicle, command: ClientCommand): void {
 }
 
 function count(chronicle: Chronicle, path: string, what: keyof WriteCount): void {
-  const before = chronicle.writes.get(path) ?? { asked: 0, answered: 0 };
-  chronicle.writes = chronicle.writes.set(path, { ...before, [what]: before[what] + 1 });
+  const { asked, answered } = chronicle.writes.get(path) ?? { asked: 0, answered: 0 };
+  const counted = what === 'asked' ? { asked: asked + 1, answered } : { asked, answered: answered + 1 };
+  chronicle.writes = chronicle.writes.replace(path, counted);
 }
 
 /** One write keeps its path; of several each has its number behind it. */

@@ -73,10 +73,18 @@ export interface Property<State> {
 /** Hides the type of the ghost, so that properties of different ghosts fit in one list. */
 export const property = <Ghost, State, Known = null>(
   definition: PropertyDefinition<Ghost, State, Known>,
-): Property<State> => ({
+): Property<State> => Object.assign(blankProperty(), definition);
+
+/** Tuned: with their fields in one order, V8 sees one shape where all properties are called. */
+const blankProperty = () => ({
+  name: '',
+  mood: '',
+  watches: [] as readonly string[],
+  init: null as unknown,
+  copy: null as unknown,
+  observe: null as unknown,
   knows: null,
   deadlineUs: () => Number.POSITIVE_INFINITY,
-  ...definition,
 });
 
 /** What became of a property in one run. */

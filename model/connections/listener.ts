@@ -26,7 +26,9 @@ export const isAccepted = (self: Server, connection: ConnectionId): boolean =>
 export function onUnread(self: Server, connection: ConnectionId, message: ZabMessage, out: ZabOutbox): void {
   const index = self.accepted.findIndex((accepted) => accepted.connection === connection);
   const { peer, unread, isClosed } = self.accepted[index] as AcceptedConnection;
-  self.accepted = self.accepted.with(index, { connection, peer, unread: [...unread, message], isClosed });
+  const changed = self.accepted.slice();
+  changed[index] = { connection, peer, unread: [...unread, message], isClosed };
+  self.accepted = changed;
   if (self.accepted[0]?.connection === connection) handleAccepted(self, out);
 }
 
@@ -52,10 +54,10 @@ export function onHandshakeTimeout(self: Server, out: ZabOutbox): void {
 export function handleAccepted(self: Server, out: ZabOutbox): void {
   for (;;) {
     if (isDialling(self, 'listener')) return out.cancelTimer('handshake');
-    const [oldest, ...others] = self.accepted;
+    const oldest = self.accepted.at(0);
     if (oldest === undefined) return out.cancelTimer('handshake');
     if (oldest.unread.length === 0 && !oldest.isClosed) return armHandshakeTimer(self, out);
-    self.accepted = others;
+    self.accepted = self.accepted.slice(1);
     if (oldest.unread.length === 0) out.close(oldest.connection);
     else handleConnection(self, oldest, out);
   }

@@ -9,6 +9,7 @@ import type { LearnerDroppedReason } from '../observation.ts';
 import type { Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { LeaderRole, LearnerHandler, Proposals } from './leaderRole.ts';
+import { withChanges } from '../withChanges.ts';
 
 /** Read time-out of a learner's socket, and the time-out of a thread that waits for a quorum; its key is the connection. */
 export const LEARNER_READ = 'learnerRead';
@@ -21,43 +22,28 @@ export function leaderRole(self: Server): LeaderRole {
 
 export function setLeader(self: Server, changes: Partial<LeaderRole>): void {
   const before = leaderRole(self);
-  const {
-    leadingVoteSet = before.leadingVoteSet,
-    step = before.step,
-    ticket = before.ticket,
-    epoch = before.epoch,
-    connecting = before.connecting,
-    electing = before.electing,
-    newLeaderAcks = before.newLeaderAcks,
-    isElectionFinished = before.isElectionFinished,
-    isQuorumFormed = before.isQuorumFormed,
-    quorumWaitEndsUs = before.quorumWaitEndsUs,
-    servesFromUs = before.servesFromUs,
-    stateSummary = before.stateSummary,
-    tick = before.tick,
-    tickSkip = before.tickSkip,
-    handlers = before.handlers,
-    proposals = before.proposals,
-  } = changes;
-  self.role = {
-    kind: 'leading',
-    leadingVoteSet,
-    step,
-    ticket,
-    epoch,
-    connecting,
-    electing,
-    newLeaderAcks,
-    isElectionFinished,
-    isQuorumFormed,
-    quorumWaitEndsUs,
-    servesFromUs,
-    stateSummary,
-    tick,
-    tickSkip,
-    handlers,
-    proposals,
-  };
+  self.role = withChanges<LeaderRole>(
+    {
+      kind: 'leading',
+      leadingVoteSet: before.leadingVoteSet,
+      step: before.step,
+      ticket: before.ticket,
+      epoch: before.epoch,
+      connecting: before.connecting,
+      electing: before.electing,
+      newLeaderAcks: before.newLeaderAcks,
+      isElectionFinished: before.isElectionFinished,
+      isQuorumFormed: before.isQuorumFormed,
+      quorumWaitEndsUs: before.quorumWaitEndsUs,
+      servesFromUs: before.servesFromUs,
+      stateSummary: before.stateSummary,
+      tick: before.tick,
+      tickSkip: before.tickSkip,
+      handlers: before.handlers,
+      proposals: before.proposals,
+    },
+    changes,
+  );
 }
 
 export function setProposals(self: Server, changes: Partial<Proposals>): void {

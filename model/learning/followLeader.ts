@@ -45,7 +45,8 @@ export function dial(self: Server, out: ZabOutbox): void {
   out.observe({ kind: 'learnerConnects', leader, triesLeft: stage.triesLeft });
   // It dials itself, or a port at which no leader listens.
   if (self.config.wrongQuorumPorts.includes(leader)) return onLeaderRefused(self, stage, out);
-  setStage(self, { ...stage, dialing: out.open(leader, QUORUM_PORT, timeoutUs) });
+  const dialing = out.open(leader, QUORUM_PORT, timeoutUs);
+  setStage(self, { kind: 'connecting', dialing, triesLeft: stage.triesLeft, sinceUs: stage.sinceUs });
 }
 
 const connectBudgetUs = ({ config, release }: Server): number =>
@@ -67,7 +68,7 @@ export function onLeaderRefused(self: Server, stage: Connecting, out: ZabOutbox)
       self.config.wrongQuorumPorts.includes(leader) ? 'wrongAddress' : 'cannotConnect',
       out,
     );
-  setStage(self, { ...stage, dialing: null, triesLeft });
+  setStage(self, { kind: 'connecting', dialing: null, triesLeft, sinceUs: stage.sinceUs });
   out.setTimer(CONNECT_RETRY, retryMs * 1_000);
 }
 

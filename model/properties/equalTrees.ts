@@ -1,11 +1,18 @@
-import { property, SharedMap } from '../../sim/index.ts';
+import { property, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { ZabProcess } from '../server.ts';
-import { zxidAsPair } from '../zxid.ts';
+import type { Zxid } from '../zxid.ts';
+
+/** What the first server to apply a transaction came to, with the row that says so. */
+interface FirstTree {
+  readonly zxid: Zxid;
+  readonly hash: string;
+  readonly row: number;
+}
 
 interface Ghost {
-  /** What the first server to apply each transaction came to, with the row that says so; by zxid. */
-  trees: SharedMap<{ readonly hash: string; readonly row: number }>;
+  /** In the order of their zxids. */
+  trees: SharedLog<FirstTree>;
 }
 
 type Changed = Extract<SessionObservation, { readonly kind: 'treeChanged' }>;
@@ -15,14 +22,29 @@ export const equalTrees = property<Ghost, ZabProcess>({
   name: 'equal trees',
   mood: 'always',
   watches: ['treeChanged'],
-  init: () => ({ trees: SharedMap.empty() }),
+  init: () => ({ trees: SharedLog.empty() }),
   copy: ({ trees }) => ({ trees }),
   observe(ghost, { data, process, row }) {
     const { zxid, hash } = data as Changed;
-    const key = zxidAsPair(zxid);
-    const first = ghost.trees.get(key);
-    if (first === undefined) ghost.trees = ghost.trees.set(key, { hash, row });
-    if (first === undefined || first.hash === hash) return null;
-    return { rows: [first.row, row], values: { server: process, zxid } };
+    const { trees } = ghost;
+    const place = placeOf(zxid, trees);
+    const first = trees.at(place);
+    if (first?.zxid === zxid)
+      return first.hash === hash ? null : { rows: [first.row, row], values: { server: process, zxid } };
+    const tree = { zxid, hash, row };
+    ghost.trees =
+      first === undefined ? trees.append(tree) : SharedLog.from(trees.toJSON().toSpliced(place, 0, tree));
+    return null;
   },
 });
+
+/** @returns How many trees have a lower zxid. */
+function placeOf(zxid: Zxid, trees: Ghost['trees']): number {
+  let low = 0;
+  for (let high = trees.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if ((trees.at(middle) as FirstTree).zxid < zxid) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -128,6 +128,8 @@ function areAllNear(group: Group, states: ProcessStates<ZabProcess>): boolean {
  * @returns These, in the order of their sids.
  */
 function takeReachable(left: Readonly<Server>[], states: ProcessStates<ZabProcess>): Group {
+  const { id: first } = left[0] as Server;
+  if (left.every(({ id }) => id === first || states.isLinked(first, id))) return left.splice(0);
   const group = left.splice(0, 1);
   for (const { id } of group) {
     let kept = 0;

@@ -38,7 +38,12 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail>({
     if (isDisturbance(seen)) {
       ghost.sinceUs = quiet.sinceUs;
       ghost.boundUs = 2 * quiet.boundUs;
-      ghost.asked = ghost.asked.map((asked) => ({ ...asked, isOwed: isOwed(quiet, asked, states) }));
+      ghost.asked = ghost.asked.map(({ client, server, writes }) => ({
+        client,
+        server,
+        writes,
+        isOwed: isOwed(quiet, { client, server }, states),
+      }));
       return null;
     }
     const { kind, process: client, atUs, data } = seen;

@@ -33,7 +33,10 @@ export class HistoryRecorder {
   private readonly operations: WrittenOperation[] = [];
   /** When each unanswered request was sent, by `requestKey`. */
   private readonly sentAt = new Map<number, number>();
-  private readonly sessions = new Map<string, string>();
+  private readonly labels = new Map<ProcessId, Asked['client']>();
+  private readonly sessions = new Map<ProcessId, string>();
+  /** Sessions of `write` and `read`. */
+  private readonly valueSessions = new Map<ProcessId, string>();
   /** Values that clients write and read with `write` and `read`, unanswered. */
   private readonly values = new Map<string, WrittenOperation>();
 
@@ -59,12 +62,12 @@ export class HistoryRecorder {
       }
       case 'deliver': {
         const message = data as { readonly type: string; readonly session: string };
-        if (message.type === 'connectResponse') this.sessions.set(`values of ${node}`, message.session);
+        if (message.type === 'connectResponse') this.valueSessions.set(node, message.session);
         return;
       }
       case 'sessionChanged': {
         const { session } = data as Of<'sessionChanged', SessionObservation>;
-        if (session !== null) this.sessions.set(String(node), session);
+        if (session !== null) this.sessions.set(node, session);
         return;
       }
       case 'requestAnswered':
@@ -92,9 +95,12 @@ export class HistoryRecorder {
     this.operations.push(operation);
   }
 
-  private asked(node: ProcessId, sessionOf: string, fromUs: number): Asked {
-    const client = clientLabel(this.scenario, node);
-    const session = this.sessions.get(sessionOf);
+  private asked(node: ProcessId, session: string | undefined, fromUs: number): Asked {
+    let client = this.labels.get(node);
+    if (client === undefined) {
+      client = clientLabel(this.scenario, node);
+      this.labels.set(node, client);
+    }
     const from = fromUs / 1_000;
     return session === undefined ? { client, from } : { client, session, from };
   }
@@ -109,7 +115,7 @@ export class HistoryRecorder {
     // A request that was never sent did nothing.
     if (sentAt === undefined || observed.xid === 0) return;
     const reply = observed.kind === 'requestAnswered' ? observed.reply : null;
-    const asked = this.asked(node, String(node), sentAt);
+    const asked = this.asked(node, this.sessions.get(node), sentAt);
     const operation = writtenOperation(asked, observed.request, reply, t / 1_000);
     if (operation !== null) this.write(operation);
   }
@@ -128,7 +134,7 @@ export class HistoryRecorder {
     if (observed.kind === 'clientAsks') {
       const written = writtenValue(operation);
       if (written === null) return;
-      this.values.set(place, { ...this.asked(node, `values of ${node}`, t), ...written });
+      this.values.set(place, { ...this.asked(node, this.valueSessions.get(node), t), ...written });
       return;
     }
     const asked = this.values.get(place);

@@ -130,10 +130,9 @@ function put<T>(node: Node<T> | undefined, leaf: Leaf<T>, depthBits: number): No
       const way = wayAt(leaf.hash, depthBits);
       const index = indexOf(node, way);
       if ((node.ways & way) === 0) return branch(node.ways | way, node.nodes.toSpliced(index, 0, leaf));
-      return branch(
-        node.ways,
-        node.nodes.with(index, put(node.nodes[index], leaf, depthBits + BITS_PER_LEVEL)),
-      );
+      const nodes = node.nodes.slice(); // Faster than `with`.
+      nodes[index] = put(nodes[index], leaf, depthBits + BITS_PER_LEVEL);
+      return branch(node.ways, nodes);
     }
   }
 }

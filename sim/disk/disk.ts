@@ -201,9 +201,9 @@ function applyOtherOperation<Stored>(
       );
     }
     case 'write':
-      return withCells(contents, { ...cells, [name]: value }, markName(unreadableCells, name, isDamaged));
+      return withCells(contents, withEntry(cells, name, value), markName(unreadableCells, name, isDamaged));
     case 'save':
-      return withFiles(contents, { ...files, [name]: value }, markName(unreadableFiles, name, isDamaged));
+      return withFiles(contents, withEntry(files, name, value), markName(unreadableFiles, name, isDamaged));
     case 'remove': {
       const { [name]: _removed, ...others } = files;
       return withFiles(contents, others, markName(unreadableFiles, name, false));
@@ -260,4 +260,12 @@ export function markName(marked: readonly string[], name: string, isMarked: bool
   if (marked.includes(name) === isMarked) return marked;
   if (!isMarked) return marked.filter((other) => other !== name);
   return [...marked, name].sort((a, b) => (a < b ? -1 : 1));
+}
+
+/** Tuned: a literal with a spread and a computed name leaves compiled code, for each epoch that is written. */
+function withEntry<T>(record: Readonly<Record<string, T>>, name: string, value: T): Record<string, T> {
+  if (!Object.hasOwn(record, name)) return { ...record, [name]: value };
+  const copy = { ...record };
+  copy[name] = value;
+  return copy;
 }

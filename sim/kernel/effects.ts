@@ -114,18 +114,19 @@ function applyOtherEffect(
       return resume(world, process, name, second);
     case EFFECT.clear:
       return clear(world, process, name, second);
-    case EFFECT.draw: {
-      const stream = world.streams.own('process', process.id, world.token);
-      const numbers = Array.from({ length: first }, () => drawUint32(stream));
-      process.drawn = [
-        ...process.drawn,
-        ...numbers.map((word) => decide(world, `random ${process.id}`, word)),
-      ];
-      return;
-    }
+    case EFFECT.draw:
+      return draw(world, process, first);
     default:
       return assertNever(kind);
   }
+}
+
+function draw(world: AnyWorld, process: Process, count: number): void {
+  const stream = world.streams.own('process', process.id, world.token);
+  const drawn = process.drawn.slice();
+  for (let left = count; left >= 1; left--)
+    drawn.push(decide(world, `random ${process.id}`, drawUint32(stream)));
+  process.drawn = drawn;
 }
 
 /** What counts where chance says `drawn`. */

@@ -10,16 +10,22 @@ import type { Cast } from './servers.ts';
 /** By number or by name. */
 type Client = number | string;
 
-export const isRequest = (step: AuthoredAction): step is AuthoredRequest =>
-  requests.some((verb) => verb in step);
+const REQUESTS: ReadonlySet<string> = new Set(requests);
+const SERVICES: ReadonlySet<string> = new Set(serviceVerbs);
 
-export const isService = (step: AuthoredAction): step is AuthoredService =>
-  serviceVerbs.some((verb) => verb in step);
+function verbIn(step: AuthoredAction, verbs: ReadonlySet<string>): string | null {
+  for (const key in step) if (verbs.has(key)) return key;
+  return null;
+}
+
+export const isRequest = (step: AuthoredAction): step is AuthoredRequest => verbIn(step, REQUESTS) !== null;
+
+export const isService = (step: AuthoredAction): step is AuthoredService => verbIn(step, SERVICES) !== null;
 
 /** @returns Who acts in a step; null where no client does. Without a word it is client 1. */
 export function clientIn(step: AuthoredAction): Client | null {
-  if (!isService(step) && !isRequest(step)) return null;
-  const verb = [...serviceVerbs, ...requests].find((known) => known in step) ?? '';
+  const verb = verbIn(step, SERVICES) ?? verbIn(step, REQUESTS);
+  if (verb === null) return null;
   const asked = (step as Readonly<Record<string, { readonly by?: Client; readonly client?: number }>>)[verb];
   return asked?.by ?? asked?.client ?? 1;
 }

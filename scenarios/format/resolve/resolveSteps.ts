@@ -191,6 +191,7 @@ function keepingZooCfgs(steps: readonly UnfoldedStep[]): readonly UnfoldedStep[]
 
 /** Only what some step holds can be let go. */
 function requireHeldNames(steps: readonly UnfoldedStep[]): void {
+  if (!steps.some(({ step: { action } }) => action.do === 'fault' && action.fault.kind === 'release')) return;
   const faults = steps.flatMap(({ step: { action }, path }) =>
     action.do === 'fault' ? [{ fault: action.fault, path }] : [],
   );

@@ -63,7 +63,8 @@ function checkRecord(shape: RecordShape, value: Keyed, path: Path): void {
     checkShape(known, value[key], [...path, key]);
   }
   for (const group of shape.oneOf) checkGroup(group, present, path);
-  for (const [key, demanded] of Object.entries(shape.demands)) {
+  for (const key in shape.demands) {
+    const demanded = shape.demands[key] ?? [];
     if (present.includes(key) && !demanded.some((other) => present.includes(other)))
       throw new ScenarioError(
         [...path, key],

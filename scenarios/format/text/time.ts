@@ -22,7 +22,7 @@ export function readTime(text: string): number | Mistake {
   const [, sign, whole = '', fraction = '', unitText = ''] = match;
   const unit = UNITS[unitText === 'µs' || unitText === 'μs' ? 'us' : unitText === 'min' ? 'm' : unitText];
   if (unit === undefined) return { id: 'error.badTime', params: { found: clip(text) } };
-  const digits = fraction.replace(/0+$/, '');
+  const digits = fraction.endsWith('0') ? fraction.replace(/0+$/, '') : fraction;
   if (digits.length > unit.decimals) return { id: 'error.timeTooFine', params: { found: text } };
   const us = Number(whole + digits.padEnd(unit.decimals, '0')) * unit.factor;
   if (us > TIME_US_MAX) return { id: 'error.timeTooLong', params: { found: text } };

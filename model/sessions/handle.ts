@@ -9,6 +9,7 @@ import type { Request } from '../requests/request.ts';
 import type { SessionId } from '../tree/znode.ts';
 import type { Zxid } from '../zxid.ts';
 import { noWatchers, type Watchers } from './watchers.ts';
+import { withChanges } from '../withChanges.ts';
 
 export interface Asked {
   /** 0 until it is sent. */
@@ -54,19 +55,6 @@ export const newHandle = (server: number, timeoutMs: number): Handle => ({
 /** One literal for all copies: see `leading/leaderState.ts`. */
 export function handleWith(handle: Handle, changes: Partial<Handle>): Handle {
   const {
-    server = handle.server,
-    connection = handle.connection,
-    isConnected = handle.isConnected,
-    session = handle.session,
-    timeoutMs = handle.timeoutMs,
-    lastZxid = handle.lastZxid,
-    queue = handle.queue,
-    unanswered = handle.unanswered,
-    nextXid = handle.nextXid,
-    watchers = handle.watchers,
-    tries = handle.tries,
-  } = changes;
-  return {
     server,
     connection,
     isConnected,
@@ -78,5 +66,21 @@ export function handleWith(handle: Handle, changes: Partial<Handle>): Handle {
     nextXid,
     watchers,
     tries,
-  };
+  } = handle;
+  return withChanges<Handle>(
+    {
+      server,
+      connection,
+      isConnected,
+      session,
+      timeoutMs,
+      lastZxid,
+      queue,
+      unanswered,
+      nextXid,
+      watchers,
+      tries,
+    },
+    changes,
+  );
 }

@@ -190,7 +190,7 @@ function end(self: Client, state: 'expired' | 'closed', out: ZabOutbox): void {
 
 function flush(self: Client, out: ZabOutbox): void {
   const { isConnected, queue } = handleOf(self);
-  if (!isConnected) return;
+  if (!isConnected || queue.length === 0) return;
   change(self, { queue: Backlog.empty() });
   for (const asked of queue.toJSON()) send(self, asked, out);
 }

@@ -1,75 +1,81 @@
 /**
  * A persistent FIFO: what waits for a paused process, a cut link, a blocked activity, a sync. Versions share storage. Pushing and taking are
- * O(1), amortised.
+ * O(1), amortised; the first push after another version's push copies what waits.
+ *
+ * Tuned: it is not made of a `SharedLog`. V8 learns that the lists of logs live long, and would treat all that has waited here as long-lived, too.
  */
-import { SharedLog } from './sharedLog.ts';
 
 /** Fewer elements that have left are not worth a copy of those that wait. */
 const LEFT_MIN = 64;
 
 export class Backlog<T> {
-  private readonly log: SharedLog<T>;
+  /** Only grows. Later versions may have added to it. */
+  private readonly elements: T[];
   /** Index of the first element that still waits. */
   private readonly head: number;
   /** How many wait. */
   readonly length: number;
 
-  private constructor(log: SharedLog<T>, head: number) {
-    this.log = log;
+  private constructor(elements: T[], head: number, length: number) {
+    this.elements = elements;
     this.head = head;
-    this.length = log.length - head;
+    this.length = length;
   }
 
   static empty<T>(): Backlog<T> {
     return Backlog.none as Backlog<T>;
   }
 
-  private static create<T>(log: SharedLog<T>, head: number): Backlog<T> {
-    return head === log.length ? Backlog.empty<T>() : new Backlog(log, head);
+  private static of<T>(elements: T[]): Backlog<T> {
+    return elements.length === 0 ? Backlog.empty<T>() : new Backlog(elements, 0, elements.length);
   }
 
-  static readonly none = new Backlog<unknown>(SharedLog.empty<unknown>(), 0);
+  static readonly none = new Backlog<unknown>([], 0, 0);
 
   static from<T>(elements: Iterable<T>): Backlog<T> {
-    return Backlog.create(SharedLog.from(elements), 0);
+    return Backlog.of([...elements]);
   }
 
   first(): T | undefined {
-    return this.log.at(this.head);
+    return this.at(0);
   }
 
   last(): T | undefined {
-    return this.log.at(this.length === 0 ? -1 : this.log.length - 1);
+    return this.at(this.length - 1);
   }
 
   /** @returns The element that has `index` before it, or undefined outside 0 … length − 1. */
   at(index: number): T | undefined {
-    return index < 0 ? undefined : this.log.at(this.head + index);
+    return index >= 0 && index < this.length ? this.elements[this.head + index] : undefined;
   }
 
   push(element: T): Backlog<T> {
-    const log = this.length === 0 ? SharedLog.empty<T>() : this.log;
-    return new Backlog(log.append(element), this.length === 0 ? 0 : this.head);
+    const { elements, head, length } = this;
+    if (length === 0) return new Backlog([element], 0, 1);
+    if (elements.length > head + length) return Backlog.of([...this.toJSON(), element]);
+    elements.push(element);
+    return new Backlog(elements, head, length + 1);
   }
 
   /** @returns What waits behind the first, or the first `count`. Where more have left than wait, those that have left are let go. */
   rest(count = 1): Backlog<T> {
-    const head = Math.min(this.head + count, this.log.length);
-    const rest = Backlog.create(this.log, head);
-    return head < LEFT_MIN || head < rest.length ? rest : Backlog.from(rest.toJSON());
+    const head = this.head + count;
+    const length = this.length - count;
+    if (length <= 0) return Backlog.empty<T>();
+    if (head < LEFT_MIN || head < length) return new Backlog(this.elements, head, length);
+    return Backlog.of(this.elements.slice(head, head + length));
   }
 
   /** @returns Only what fits. */
   filter(fits: (element: T) => boolean): Backlog<T> {
-    return Backlog.from(this.toJSON().filter(fits));
+    return Backlog.of(this.toJSON().filter(fits));
   }
 
-  *[Symbol.iterator](): Iterator<T> {
-    for (let index = this.head; index < this.log.length; index++) yield this.log.at(index) as T;
+  [Symbol.iterator](): Iterator<T> {
+    return this.toJSON().values();
   }
 
-  /** Faster than iterating. */
   toJSON(): readonly T[] {
-    return this.log.toArray(this.head);
+    return this.elements.slice(this.head, this.head + this.length);
   }
 }

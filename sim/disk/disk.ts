@@ -6,6 +6,7 @@ import type { Ticket, UnsyncedOperation } from './operation.ts';
 import { Backlog } from '../data/backlog.ts';
 import { withFailureReported, type DiskCondition, HEALTHY } from './diskCondition.ts';
 import { SharedLog } from '../data/sharedLog.ts';
+import { merged } from '../data/merged.ts';
 
 /** What a process finds on its disk when it boots. */
 export interface DiskContents<Stored> {
@@ -157,7 +158,7 @@ export function losePower<Stored>(disk: Disk<Stored>, reached: number, tears: bo
   const isTorn = tears && survivors.at(-1)?.kind === 'append';
   if (isTorn) survivors.pop();
   const survived = survivors.reduce(applyOperation, disk.durable);
-  const contents = { ...survived, torn: survived.torn || isTorn };
+  const contents = merged(survived, { torn: survived.torn || isTorn });
   return {
     disk: {
       contents,
@@ -262,7 +263,7 @@ export function markName(marked: readonly string[], name: string, isMarked: bool
   return [...marked, name].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** Tuned: a literal with a spread and a computed name leaves compiled code, for each epoch that is written. */
+/** Tuned: a literal with a spread and a computed name is slow, and most cells are written many times. */
 function withEntry<T>(record: Readonly<Record<string, T>>, name: string, value: T): Record<string, T> {
   if (!Object.hasOwn(record, name)) return { ...record, [name]: value };
   const copy = { ...record };

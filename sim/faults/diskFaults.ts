@@ -1,7 +1,7 @@
 /** What goes wrong with a disk. Its process sees nothing of it before it uses the disk, or boots. */
 import type { DiskOperationKind } from '../disk/operation.ts';
 import { assert } from '../assert.ts';
-import { type Disk, emptyDisk } from '../disk/disk.ts';
+import { type Disk, emptyDisk, withCondition } from '../disk/disk.ts';
 import { type DiskCondition, HEALTHY } from '../disk/diskCondition.ts';
 import { damageDisk } from '../disk/diskDamage.ts';
 import type { DiskFault } from './fault.ts';
@@ -41,7 +41,7 @@ function diskAfter({ disk, state }: Process, fault: DiskFault): Disk<unknown> {
 /** @returns The same disk if that is its condition already. */
 function inCondition<Stored>(disk: Disk<Stored>, condition: DiskCondition): Disk<Stored> {
   if (equalValues(condition, disk.condition)) return disk;
-  return { ...disk, condition: equalValues(condition, HEALTHY) ? HEALTHY : condition };
+  return withCondition(disk, equalValues(condition, HEALTHY) ? HEALTHY : condition);
 }
 
 function slowed(

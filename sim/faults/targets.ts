@@ -5,6 +5,7 @@ import type { Fault, FaultKind, Target } from './fault.ts';
 import { drawBelow } from '../randomness/random.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { unboxed } from '../data/unboxed.ts';
+import { merged } from '../data/merged.ts';
 
 /** The fields of faults that hold targets, or lists of them, in the order in which they are resolved. */
 const FIELDS = [
@@ -33,7 +34,7 @@ export function resolveTargets(world: AnyWorld, fault: Fault): Fault {
     const targets = fields[field];
     if (targets === undefined || !hasWord(targets) || (field === 'between' && targets === 'all')) continue;
     const taken = field === 'among' ? new Set(numbersIn([targets, fields.through ?? []])) : null;
-    fields = { ...fields, [field]: resolve(world, fault.kind, targets, taken) };
+    fields = merged(fields, { [field]: resolve(world, fault.kind, targets, taken) });
   }
   return fields as Fault;
 }

@@ -11,15 +11,14 @@ import { resolveInitialDisk } from './resolveInitialDisk.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 import { membersNamed, requireServer } from './servers.ts';
 import { millisOf } from './wholeMillis.ts';
+import { merged } from '../../../sim/data/merged.ts';
 
 /**
  * @param clients - How many the steps name.
  * @throws ScenarioError when the ensemble contradicts itself.
  */
-export const resolveEnsemble = (ensemble: AuthoredServerList, clients: number): EnsembleConfig => ({
-  ...listedEnsemble(ensemble),
-  ...surroundingsOf(ensemble, clients),
-});
+export const resolveEnsemble = (ensemble: AuthoredServerList, clients: number): EnsembleConfig =>
+  merged(listedEnsemble(ensemble), surroundingsOf(ensemble, clients));
 
 /** What no `zoo.cfg` says. What is left out stays out of the canonical form: older digests fold nothing there. */
 export function surroundingsOf(
@@ -85,8 +84,7 @@ function listedEnsemble(
   const inOrder = members.toSorted((a, b) => a.id - b.id);
   const servers = listed.map((server, index): EnsembleServer => {
     const path = serverPath(ensemble, index);
-    return {
-      ...(members[index] ?? { id: server.id, role: 'participant' }),
+    return merged(members[index] as ListedMember, {
       disk: resolveInitialDisk(server, path),
       logicalClock: server.logicalClock ?? 0,
       ...(server.release === undefined ? {} : { release: releaseMeant(server.release) }),
@@ -97,7 +95,7 @@ function listedEnsemble(
               servers: membersNamed(server.members, { servers: ids, members: inOrder }, [...path, 'members']),
             },
           }),
-    };
+    });
   });
   const optional = OPTIONAL.flatMap((key) => {
     const value = ensemble[key];

@@ -16,6 +16,7 @@ import { ScenarioError } from '../scenarioError.ts';
 import { propertyNamed } from '../words/propertyNames.ts';
 import { type Cast, memberOf, requireServer, type ZooCfgReader } from './servers.ts';
 import type { ResolvedZooCfg } from './zooCfgEnsemble.ts';
+import { merged } from '../../../sim/data/merged.ts';
 
 /** Where a story says nothing, it goes on for so long after its last step. */
 const UNTIL_AFTER_LAST_STEP_US = 5_000_000;
@@ -81,13 +82,12 @@ export function resolveAmong(
   const decisions = decide(scenario.decisions ?? [], cast);
   const run: RunDescription = {
     zablab: 1,
-    ensemble: {
-      ...ensemble,
+    ensemble: merged(ensemble, {
       ...(bugModeOf(scenario) === 'fixed' ? {} : { bugs: 'as-released' as const }),
       ...(cast.names.length === 0 ? {} : { clientNames: cast.names }),
       ...(recorded === undefined ? {} : { clients: cast.clients + 1, service: serviceForTests }),
       ...(scenario.steps.some(makesTtlNode) ? { extendedTypesEnabled: true } : {}),
-    },
+    }),
     network,
     disk: resolveDisk(scenario.disk ?? {}),
     handOver: toLatency(scenario.handOver ?? '1us'),

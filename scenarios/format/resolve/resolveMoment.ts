@@ -8,6 +8,7 @@ import { micros } from '../text/latencyText.ts';
 import { readOccurrence } from '../text/occurrence.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 import { type Cast, clientProcess, requireClient, requireServer } from './servers.ts';
+import { merged } from '../../../sim/data/merged.ts';
 
 export const momentKey = (step: AuthoredStep): 'at' | 'then' | 'every' | 'when' | 'after' =>
   'at' in step
@@ -92,7 +93,7 @@ export function withoutThen(moment: Moment, previous: Moment | null): Moment {
 export function later(moment: Moment, us: number): Moment {
   if (us === 0) return moment;
   if (moment.kind === 'every') return { ...moment, fromUs: moment.fromUs + us };
-  return moment.kind === 'at' ? { kind: 'at', us: moment.us + us } : { ...moment, us: moment.us + us };
+  return moment.kind === 'at' ? { kind: 'at', us: moment.us + us } : merged(moment, { us: moment.us + us });
 }
 
 /** @returns The latest time at which it comes; null if only the run will tell. */

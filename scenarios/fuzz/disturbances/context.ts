@@ -9,6 +9,7 @@ import type {
 import type { RandomChoices } from '../randomChoices.ts';
 import type { SwarmSettings } from '../swarmSettings.ts';
 import { drawWindow } from './windows.ts';
+import { merged } from '../../../sim/data/merged.ts';
 
 export interface DisturbanceContext {
   readonly choices: RandomChoices;
@@ -56,7 +57,7 @@ export const thenAfter = (milliseconds: number, action: AuthoredAction): Authore
   ...action,
 });
 
-export const when = (moment: Moment, action: AuthoredAction): AuthoredStep => ({ ...moment, ...action });
+export const when = (moment: Moment, action: AuthoredAction): AuthoredStep => merged(moment, action);
 
 /**
  * @returns How long something lasts: an instant, or about as long as one of the time-outs. At most five

@@ -1,9 +1,19 @@
-/** `zablab explore` finds bugs of 3.8.0, and its capsule repeats them. */
+/** `zablab explore` finds known bugs, and its capsule repeats them. */
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
-const folder = folderWith({});
+const folder = folderWith({
+  'writing.yaml': `zablab: 1
+ensemble: { servers: 2 }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 2, path: /x, value: "1" } }
+until: 1.002s
+`,
+});
 afterAll(() => folder.remove());
 const here = { directory: folder.path };
 
@@ -20,3 +30,21 @@ it.each([
   const { capsule } = JSON.parse(found.out) as { capsule: string };
   expect((await zablab(['explain', capsule], here)).out).toContain(property);
 });
+
+it.each([
+  ['4394', 'resync-diff', '2.33s', 'writes=1', 'release=3.8.5', 43, 11_750],
+  ['3023', 'resync-diff', '2.33s', 'writes=1', 'variants=ZOOKEEPER-3023', 35, 11_750],
+  ['4685', resolve('test/fuzz/releases/zookeeper-4685.yaml'), '1.051s', 'writes=0', 'release=3.8.0', 54, 300],
+  ['4712', 'writing.yaml', '1.002s', 'crashes=1', 'variants=ZOOKEEPER-4712', 35, 599_241],
+])(
+  'finds the shortest way to ZOOKEEPER-%s, and is complete without it',
+  async (_bug, story, until, bound, setting, length, states) => {
+    const explored = async (set: string) =>
+      JSON.parse(
+        (await zablab(['explore', story, '--until', until, '--bound', bound, '--set', set, '--json'], here))
+          .out,
+      ) as unknown;
+    expect(await explored(setting)).toMatchObject({ length, shortest: true, capsule: expect.any(String) });
+    expect(await explored('release=3.9.5')).toMatchObject({ complete: true, states });
+  },
+);

@@ -13,6 +13,8 @@ import { WireClient } from '../workloads/wireClient.ts';
 const STARTS = 5;
 const SECONDS = 2;
 const CLIENTS = 50;
+/** Reads, and as many writes, before memory is measured again. */
+const WORK = 10_000;
 const START_MS_MAX = 60_000;
 /** Where Debian's package `zookeeper` puts its jars. They name those that they need. */
 const JARS = '/usr/share/java';
@@ -31,8 +33,10 @@ const program = fileURLToPath(new URL('../../bin/main.cjs', import.meta.url));
 
 const startSimulated: Start = (port) => {
   const options = ['serve', '--servers', '1', '--port', String(port)];
+  // With this variable, Node 20 reads certificates for 60 ms before it starts any program.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
   return serverOf(
-    spawn(process.execPath, [program, ...options], { stdio: ['pipe', 'ignore', 'inherit'] }),
+    spawn(process.execPath, [program, ...options], { stdio: ['pipe', 'ignore', 'inherit'], env }),
     port,
   );
 };
@@ -71,11 +75,12 @@ export async function serve(): Promise<readonly Row[]> {
   const ours = await measured(startSimulated);
   const isInstalled = existsSync(join(JARS, 'zookeeper.jar'));
   const theirs = isInstalled ? await measured(startReal) : null;
-  const { startMs, memoryMb, ownMemoryMb, rates } = ours;
+  const { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates } = ours;
   const rows = [
     row('from the start to the first answered write', 'ms', startMs),
     row('memory after that', 'MB', memoryMb),
     row('of it, other than files', 'MB', ownMemoryMb),
+    row('memory after 10,000 reads and writes', 'MB', laterMemoryMb),
     ...[...rates].map(([what, values]) => row(what, 'requests/s', values)),
   ];
   if (theirs === null) return [...rows, row('real servers: not installed (package zookeeper)', '', [0])];
@@ -84,11 +89,18 @@ export async function serve(): Promise<readonly Row[]> {
     row('real: from the start to the first answered write', 'ms', theirs.startMs),
     row('real: memory after that', 'MB', theirs.memoryMb),
     row('real: of it, other than files', 'MB', theirs.ownMemoryMb),
+    row('real: memory after 10,000 reads and writes', 'MB', theirs.laterMemoryMb),
     ...[...theirs.rates].map(([what, values]) => row(`real: ${what}`, 'requests/s', values)),
     row('starts faster than the real one', '×', quotients(theirs.startMs, startMs), atLeast(10)),
     row('memory, against the real one', '×', quotients(memoryMb, theirs.memoryMb), atMost(0.5)),
     // Processes share the pages of Node and of the Java machine, which are most of the memory of both.
     row('other than files, against the real one', '×', quotients(ownMemoryMb, theirs.ownMemoryMb)),
+    row(
+      'memory after the work, against the real one',
+      '×',
+      quotients(laterMemoryMb, theirs.laterMemoryMb),
+      atMost(0.5),
+    ),
   ];
 }
 
@@ -99,6 +111,7 @@ interface Measured {
   readonly startMs: readonly number[];
   readonly memoryMb: readonly number[];
   readonly ownMemoryMb: readonly number[];
+  readonly laterMemoryMb: readonly number[];
   readonly rates: ReadonlyMap<string, readonly number[]>;
 }
 
@@ -106,6 +119,7 @@ async function measured(start: Start): Promise<Measured> {
   const startMs: number[] = [];
   const memoryMb: number[] = [];
   const ownMemoryMb: number[] = [];
+  const laterMemoryMb: number[] = [];
   const rates = new Map<string, readonly number[]>();
   for (let round = 0; round < STARTS; round++) {
     const port = await freePort();
@@ -119,6 +133,8 @@ async function measured(start: Start): Promise<Measured> {
       ownMemoryMb.push(megabytesOf(server.process.pid, 'RssAnon'));
       client.close();
       if (round === STARTS - 1) {
+        await work(server.address);
+        laterMemoryMb.push(megabytesOf(server.process.pid, 'VmRSS'));
         for (const clients of [1, CLIENTS])
           for (const [what, rate] of await ratesWith(server.address, clients)) rates.set(what, [rate]);
       }
@@ -126,7 +142,7 @@ async function measured(start: Start): Promise<Measured> {
       await server.stop();
     }
   }
-  return { startMs, memoryMb, ownMemoryMb, rates };
+  return { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates };
 }
 
 async function firstClient(address: string): Promise<WireClient> {
@@ -139,6 +155,18 @@ async function firstClient(address: string): Promise<WireClient> {
       await sleep(2);
     }
   }
+}
+
+async function work(address: string): Promise<void> {
+  const share = async (): Promise<void> => {
+    const client = await WireClient.open(address);
+    for (let done = 0; done < WORK / CLIENTS; done++) {
+      await client.ask({ type: 'setData', path: '/first', data: 'y', version: -1 });
+      await client.ask({ type: 'getData', path: '/first', watch: false });
+    }
+    client.close();
+  };
+  await Promise.all(Array.from({ length: CLIENTS }, share));
 }
 
 async function ratesWith(address: string, count: number): Promise<readonly (readonly [string, number])[]> {

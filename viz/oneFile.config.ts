@@ -69,6 +69,11 @@ export default defineConfig({
     target: 'es2023',
     modulePreload: false,
     cssCodeSplit: false,
-    rolldownOptions: { input: here('oneFile/main.ts'), output: { codeSplitting: false } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      experimental: { lazyBarrel: true },
+      input: here('oneFile/main.ts'),
+      output: { codeSplitting: false },
+    },
   },
 });

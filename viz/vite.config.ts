@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { firstRun } from './worker/firstRun.ts';
+import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -42,8 +41,23 @@ function isFirstOfWorker(id: string, context: Rolldown.ChunkingContext, known: S
 /** Writes the values of `worker/firstRun.ts` in its place. */
 export const firstRunAsData = (): Plugin => ({
   name: 'first-run-as-data',
-  load: (id) => (id === FIRST_RUN ? `export const firstRun = ${JSON.stringify(firstRun)};` : null),
+  load: {
+    filter: { id: /\/firstRun\.ts$/ },
+    handler: async () => `export const firstRun = ${JSON.stringify(await firstRunValues())};`,
+  },
 });
+
+/** Not imported: Vite takes a second to read a configuration that imports the simulator. */
+async function firstRunValues(): Promise<unknown> {
+  const { output } = (await build({
+    configFile: false,
+    logLevel: 'warn',
+    ssr: { noExternal: true },
+    build: { ssr: FIRST_RUN, write: false, rolldownOptions: { platform: 'neutral' } },
+  })) as Rolldown.RolldownOutput;
+  const code = Buffer.from(output[0].code).toString('base64');
+  return ((await import(`data:text/javascript;base64,${code}`)) as { readonly firstRun: unknown }).firstRun;
+}
 
 /** Some sites show a preview picture only if its address is whole: `ZABLAB_PAGE` is where the page will be. */
 const withItsAddress = (): Plugin => ({
@@ -60,6 +74,7 @@ export default defineConfig({
     format: 'es',
     plugins: () => [firstRunAsData()],
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       output: {
         codeSplitting: {
           groups: [
@@ -84,6 +99,7 @@ export default defineConfig({
     rolldownOptions: {
       // The worker is built inside this build, which takes seconds on a busy machine.
       checks: { bundlerTimings: false },
+      experimental: { lazyBarrel: true },
       output: {
         codeSplitting: {
           groups: [

@@ -57,9 +57,17 @@ async function bundle(name, finish) {
   writeFileSync(stamp, hash);
 }
 
+/** Types are checked by `npm run check`. One thread does less work in all, and the bundler needs the other cores. */
 async function compile() {
+  // The compiler is written in Go, and by default spends a third of its time collecting garbage.
+  const env = { GOGC: 'off', GOMEMLIMIT: '1GiB', ...process.env };
   // What tsc is called on Windows, only a shell can start.
-  const [status] = await once(spawn('tsc -b tsconfig.build.json', { shell: true, stdio: 'inherit' }), 'exit');
+  const compiler = spawn('tsc -b tsconfig.build.json --noCheck --singleThreaded', {
+    shell: true,
+    stdio: 'inherit',
+    env,
+  });
+  const [status] = await once(compiler, 'exit');
   if (status !== 0) process.exit(status ?? 1);
 }
 

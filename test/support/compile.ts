@@ -2,5 +2,5 @@
 import { execSync } from 'node:child_process';
 
 export function setup(): void {
-  execSync('npx tsc -b tsconfig.build.json', { stdio: 'inherit' });
+  execSync('npx tsc -b tsconfig.build.json --noCheck', { stdio: 'inherit' });
 }

@@ -2,8 +2,8 @@
 import { type BugMode, properties, type Release } from '../../model/index.ts';
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
 import { checkHistory, type Scenario } from '../../scenarios/index.ts';
-import { trials } from '../recipes/trials.ts';
-import { workload } from '../recipes/workload.ts';
+import { trials } from './trials.ts';
+import { workload } from './workload.ts';
 import { drawFaults } from './drawFaults.ts';
 import type { Main } from './loadProgram.ts';
 import { type PlayOptions, playProgram } from './playProgram.ts';

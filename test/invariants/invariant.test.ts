@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { fileOfCaller, requireInvariant } from '../../cli/invariants/invariant.ts';
 import type { EnsembleView } from '../../cli/invariants/ensembleView.ts';
 import type { InvariantOptions } from '../../cli/invariants/options.ts';
-import { acquireLock } from '../../cli/recipes/index.ts';
+import { acquireLock } from '../../scenarios/recipes/index.ts';
 import {
   capsuleFromLink,
   ownProperty,

@@ -9,7 +9,7 @@ import {
   ensure,
   passBarrier,
   put,
-} from '../../cli/recipes/index.ts';
+} from '../../scenarios/recipes/index.ts';
 import type { AuthoredStep } from '../../scenarios/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 

@@ -4,8 +4,8 @@ import { playClients } from '../../cli/programs/clientsRun.ts';
 import { drawFaults } from '../../cli/programs/drawFaults.ts';
 import { playProgram } from '../../cli/programs/playProgram.ts';
 import type { ProgramClient } from '../../cli/programs/programClient.ts';
-import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../cli/recipes/index.ts';
-import { trials } from '../../cli/recipes/trials.ts';
+import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../scenarios/recipes/index.ts';
+import { trials } from '../../cli/programs/trials.ts';
 
 it.each(Object.keys(trials))('%s: holds under faults', async (name) => {
   expect(await playClients(name, drawFaults(`${name}/1`))).toMatchObject({ failure: null });

@@ -39,6 +39,13 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: '^(sim|model|scenarios)/' },
     to: { dependencyTypes: ['core'] },
   },
+  // Recipes may use `await`, so nothing that a world can call may reach them: it could not be forked.
+  {
+    name: 'only cli and test import recipes',
+    severity: 'error',
+    from: { pathNot: '^(cli|test|scenarios/recipes)/' },
+    to: { path: '^scenarios/recipes/' },
+  },
 ];
 
 function sourceFiles(folder: string): string[] {

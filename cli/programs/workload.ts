@@ -1,6 +1,6 @@
 /** Clients that do anything with a few znodes, at the same time: what they see is checked afterwards. `Math.random` follows the seed. */
-import type { ProgramClient } from '../programs/programClient.ts';
-import type { ProgramZooKeeper } from '../programs/programZooKeeper.ts';
+import type { ProgramClient } from './programClient.ts';
+import type { ProgramZooKeeper } from './programZooKeeper.ts';
 import { KeeperError } from '../shell/client/zooKeeper.ts';
 
 const CLIENTS = 4;

@@ -1,20 +1,20 @@
 /** A program for each recipe, with what must hold. No fault may break it. */
-import type { ProgramClient } from '../programs/programClient.ts';
-import type { ProgramZooKeeper } from '../programs/programZooKeeper.ts';
-import { closeBarrier, enterTogether, leaveTogether, openBarrier, passBarrier } from './barrier.ts';
-import { again, ensure, isError, sessionExpired, watchUntil } from './client.ts';
-import { Agreed, OnlyOnce, Together } from './conditions.ts';
-import { changeConfiguration, configurationOf } from './configuration.ts';
-import { becomeLeader } from './election.ts';
-import { joinGroup, membersOf } from './group.ts';
-import { newId } from './ids.ts';
-import { doAsMaster } from './jobMaster.ts';
-import { acquireLock, type Lock } from './lock.ts';
-import { put, take } from './queue.ts';
-import { acquireReadLock, acquireWriteLock } from './readWriteLock.ts';
-import { acquireSimpleLock } from './simpleLock.ts';
-import { joinQueue } from './synchronousQueue.ts';
-import { askSites, decide, vote } from './twoPhaseCommit.ts';
+import type { ProgramClient } from './programClient.ts';
+import type { ProgramZooKeeper } from './programZooKeeper.ts';
+import { closeBarrier, enterTogether, leaveTogether, openBarrier, passBarrier } from '../../scenarios/recipes/barrier.ts';
+import { again, ensure, isError, sessionExpired, watchUntil } from '../../scenarios/recipes/client.ts';
+import { Agreed, OnlyOnce, Together } from '../../scenarios/recipes/conditions.ts';
+import { changeConfiguration, configurationOf } from '../../scenarios/recipes/configuration.ts';
+import { becomeLeader } from '../../scenarios/recipes/election.ts';
+import { joinGroup, membersOf } from '../../scenarios/recipes/group.ts';
+import { newId } from '../../scenarios/recipes/ids.ts';
+import { doAsMaster } from '../../scenarios/recipes/jobMaster.ts';
+import { acquireLock, type Lock } from '../../scenarios/recipes/lock.ts';
+import { put, take } from '../../scenarios/recipes/queue.ts';
+import { acquireReadLock, acquireWriteLock } from '../../scenarios/recipes/readWriteLock.ts';
+import { acquireSimpleLock } from '../../scenarios/recipes/simpleLock.ts';
+import { joinQueue } from '../../scenarios/recipes/synchronousQueue.ts';
+import { askSites, decide, vote } from '../../scenarios/recipes/twoPhaseCommit.ts';
 
 type Work = (zk: ProgramZooKeeper, name: string) => Promise<void>;
 

@@ -1,6 +1,4 @@
-/** `zablab/recipes`: for programs that `zablab run` runs. They wait for clients, so they are not below `cli`, where nothing waits. */
-export type { ProgramClient as Client } from '../programs/programClient.ts';
-export type { ProgramZooKeeper as ZooKeeper } from '../programs/programZooKeeper.ts';
+/** Locks, queues and more, for any client that has the methods of `RecipeClient`. */
 export { closeBarrier, enterTogether, leaveTogether, openBarrier, passBarrier } from './barrier.ts';
 export { ensure, type RecipeClient } from './client.ts';
 export { Agreed, AtMostOne, Fenced, OnlyOnce, Together } from './conditions.ts';

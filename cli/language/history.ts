@@ -5,6 +5,7 @@ const reasons: Readonly<Record<Reason, string>> = {
   noOrder: 'no order of these operations explains their results',
   zxidsAgainstTime: 'the second write began after the first was answered, but has a lower zxid',
   zxidsAgainstOrder: 'the client sent the second write later, but it has a lower zxid',
+  lateWrite: 'a write without a reply took effect after a later write of its session',
   sameZxid: 'two writes have the same zxid',
   failedWriteSeen: 'a client read what only a failed write contained',
   partOfMulti: 'a client saw one part of a multi without another',

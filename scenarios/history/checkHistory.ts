@@ -9,6 +9,7 @@ import { changes, type History, type Operation } from './operation.ts';
 import { type Demand, search, type Verdict } from './search.ts';
 import { type Contradiction, checkViews, groupBy } from './views.ts';
 import { smallestWitness } from './witness.ts';
+import { holdsInZxidOrder } from './zxidOrder.ts';
 
 export interface HistoryReport {
   /** Whether nothing contradicts what is expected. */
@@ -75,17 +76,20 @@ interface KeySearch {
  * reported once.
  */
 function searchKey(all: readonly Operation[], key: KeySearch): void {
+  if (!key.readsAreLinearizable && holdsInZxidOrder(all, key.isKnownAtFirst)) return;
   const known = withVanishing(all.filter((operation) => operation.to !== Infinity || changes(operation)));
-  const writes = known.filter((operation) => changes(operation) || operation.outcome === 'failed');
   const find = (operations: readonly Operation[], demand: Demand): Verdict =>
     search(operations, demand, key.isKnownAtFirst);
-  if (key.readsAreLinearizable) {
+  // One witness is reported for each guarantee, and the keys without an order are the slow ones.
+  const isOpen = (guarantee: Guarantee): boolean => key.orders.get(guarantee)?.verdict !== 'broken';
+  if (key.readsAreLinearizable && isOpen('linearizable reads')) {
     const verdict = find(known, 'linearizable');
     if (verdict === 'holds') return;
     note('linearizable reads', verdict, known, 'linearizable', key);
   }
-  const ordered = key.isContradicted ? null : find(known, 'ordered');
+  const ordered = key.isContradicted || !isOpen('sequential consistency') ? null : find(known, 'ordered');
   if (ordered === 'holds') return;
+  const writes = known.filter((operation) => changes(operation) || operation.outcome === 'failed');
   const ofWrites = find(writes, 'linearizable');
   if (ofWrites !== 'holds') note('linearizable writes', ofWrites, writes, 'linearizable', key);
   else if (ordered !== null) note('sequential consistency', ordered, known, 'ordered', key);

@@ -20,6 +20,7 @@ export type Reason =
   | 'noOrder'
   | 'zxidsAgainstTime'
   | 'zxidsAgainstOrder'
+  | 'lateWrite'
   | 'sameZxid'
   | 'failedWriteSeen'
   | 'partOfMulti'

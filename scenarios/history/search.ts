@@ -50,11 +50,13 @@ class Search {
   private readonly isTimeless: readonly number[];
   private readonly isObserver: readonly number[];
   private readonly positions: Int32Array;
-  private readonly visited: Visited;
   private readonly foresight: Foresight;
   /** The order so far: the chain of each operation, and the state before it. */
   private readonly taken: Int32Array;
   private readonly before: Int32Array;
+  /** Of the answered writes that have one, ascending, and how many of these writes are in order. */
+  private readonly zxids: readonly number[];
+  private committed = 0;
   private depth = 0;
   private state: number;
   /** Operations with a reply that are not in order yet. */
@@ -70,25 +72,29 @@ class Search {
       demand === 'ordered' && !changes(operation) && operation.outcome !== 'failed' ? 1 : 0,
     );
     this.positions = new Int32Array(this.chains.length);
-    this.visited = new Visited(this.chains.length + 1);
     this.foresight = new Foresight(operations, isKnownAtFirst);
     this.taken = new Int32Array(operations.length);
     this.before = new Int32Array(operations.length);
+    this.zxids = operations
+      .filter(isCommitted)
+      .map(({ zxid }) => zxid)
+      .sort((a, b) => a - b);
     this.state = this.states.first;
     this.left = operations.reduce((sum, { to }) => (to === Infinity ? sum : sum + 1), 0);
   }
 
   run(placesMax: number): Verdict {
     const branches: Branch[] = [];
+    // Most searches never have a choice.
+    let visited: Visited | undefined;
     for (;;) {
       this.takeObservers();
       if (this.left === 0) return 'holds';
       const chains = this.fitting();
       if (chains.length > 1) {
-        if (this.visited.size >= placesMax || this.visited.size * this.chains.length > INTEGERS_MAX)
-          return 'unknown';
-        if (this.visited.add(this.positions, this.state))
-          branches.push({ depth: this.depth, chains, next: 0 });
+        visited ??= new Visited(this.chains.length + 1);
+        if (visited.size >= placesMax || visited.size * this.chains.length > INTEGERS_MAX) return 'unknown';
+        if (visited.add(this.positions, this.state)) branches.push({ depth: this.depth, chains, next: 0 });
         if (!this.goOn(branches)) return 'broken';
       } else if (chains[0] !== undefined) this.take(chains[0]);
       else if (!this.goOn(branches)) return 'broken';
@@ -163,9 +169,13 @@ class Search {
     return zxid > 0 ? zxid - Number.MAX_SAFE_INTEGER : Math.min(to, Number.MAX_SAFE_INTEGER);
   }
 
-  /** No operation comes after one that began when it was over. */
+  /** No operation comes after one that began when it was over, or before a write that its zxid includes. */
   private mayCome(index: number, firstReply: number): boolean {
-    return this.isTimeless[index] === 1 || (this.operations[index] as Operation).from <= firstReply;
+    const { from, to, zxid, multi } = this.operations[index] as Operation;
+    if (this.isTimeless[index] === 0 && from > firstReply) return false;
+    if (this.committed === this.zxids.length || to === Infinity) return true;
+    const next = this.zxids[this.committed] as number;
+    return zxid < next || (zxid === next && (this.isObserver[index] === 0 || multi > 0));
   }
 
   private firstReply(): number {
@@ -191,6 +201,7 @@ class Search {
     this.positions[chain] = (this.positions[chain] as number) + 1;
     this.foresight.take(index);
     if ((this.operations[index] as Operation).to !== Infinity) this.left--;
+    if (isCommitted(this.operations[index] as Operation)) this.committed++;
   }
 
   private giveBack(): void {
@@ -201,8 +212,12 @@ class Search {
     const index = this.head(chain);
     this.foresight.giveBack(index);
     if ((this.operations[index] as Operation).to !== Infinity) this.left++;
+    if (isCommitted(this.operations[index] as Operation)) this.committed--;
   }
 }
+
+const isCommitted = (operation: Operation): boolean =>
+  operation.zxid > 0 && operation.to !== Infinity && changes(operation);
 
 const isEqual = (a: Operation, b: Operation): boolean =>
   a.to === b.to &&

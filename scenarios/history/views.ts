@@ -4,6 +4,7 @@
  */
 import { Floors } from './floors.ts';
 import type { Guarantee, Reason } from './guarantees.ts';
+import { findLateWrite } from './lateWrites.ts';
 import { changes, type History, type Operation } from './operation.ts';
 import { Writes } from './writes.ts';
 
@@ -18,7 +19,7 @@ export interface Contradiction {
  * @returns The first contradiction to each guarantee.
  */
 export function checkViews(
-  { operations, hasTimes, staleMs }: History,
+  { operations, hasTimes, staleMs, readsAreLinearizable }: History,
   byKey: ReadonlyMap<string, readonly Operation[]>,
   absentAtFirst: ReadonlySet<string>,
 ): readonly Contradiction[] {
@@ -97,13 +98,15 @@ export function checkViews(
       if (part.key !== key && changes(part))
         floors.raise(session, { write: part, by: operation, why: 'sawPart' });
   }
+  // The processes of other formats are no sessions of ZooKeeper.
+  const late = readsAreLinearizable ? null : findLateWrite(operations, byKey, writes);
+  if (late !== null) report('sequential consistency', 'lateWrite', ...late);
   return [...found.values()];
 }
 
 type Report = (guarantee: Guarantee, reason: Reason, ...witness: readonly Operation[]) => void;
 
 function checkZxids(operations: readonly Operation[], replies: readonly Operation[], report: Report): void {
-  const answered = operations.filter(({ zxid, to }) => zxid > 0 && to !== Infinity);
   const lastOf = new Map<string, Operation>();
   for (const operation of replies) {
     if (operation.zxid <= 0) continue;
@@ -112,7 +115,12 @@ function checkZxids(operations: readonly Operation[], replies: readonly Operatio
       report('single system image', 'olderZxid', last, operation);
     else lastOf.set(operation.session, operation);
   }
-  const writes = answered.filter((operation) => changes(operation) || operation.outcome === 'failed');
+  const writes = operations.filter(
+    (operation) =>
+      operation.zxid > 0 &&
+      operation.to !== Infinity &&
+      (changes(operation) || operation.outcome === 'failed'),
+  );
   const ofZxid = new Map<number, Operation>();
   const lastWriteOf = new Map<string, Operation>();
   const over = writes.toSorted((a, b) => a.to - b.to);

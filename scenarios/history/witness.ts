@@ -78,6 +78,7 @@ function latestStart(
 /** A read can always be left out, and a write whose value no other operation depends on. */
 function isRemovable(operation: Operation, all: readonly Operation[]): boolean {
   if (!changes(operation)) return true;
+  if (all.some(({ effect }) => effect === 'append')) return isInNoRead(operation, all);
   if (operation.effect !== 'write') return false;
   return all.every(
     ({ effect, value, expected }) =>
@@ -86,3 +87,12 @@ function isRemovable(operation: Operation, all: readonly Operation[]): boolean {
       (effect === 'compareAndSet' && expected !== operation.value),
   );
 }
+
+/** Where operations append, each read until the next write contains what was written. */
+const isInNoRead = ({ value: part }: Operation, all: readonly Operation[]): boolean =>
+  part !== null &&
+  all.every(({ effect, value }) =>
+    effect === 'read'
+      ? !(value ?? '').includes(part)
+      : effect === 'write' || effect === 'append' || effect === 'absent',
+  );

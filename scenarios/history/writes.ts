@@ -1,4 +1,5 @@
 /** The writes on one key: which of them a value shows, and what a read must not be older than. */
+import { countBelow } from './countBelow.ts';
 import { changes, type Operation } from './operation.ts';
 
 /** The writes that gave a key the same value. */
@@ -15,8 +16,8 @@ export interface Source {
 const BEGINNING: Source = { only: null, from: -Infinity, to: -Infinity, zxid: 0 };
 
 export class Writes {
-  private readonly sources = new Map<string, Source>();
-  private readonly failed = new Map<string, Operation>();
+  private readonly sources = new Map<Shown, Source>();
+  private readonly failed = new Map<Shown, Operation>();
   /** Answered writes in the order of their replies, each with the one up to there that was requested last. */
   private readonly replies: number[] = [];
   private readonly latest: Operation[] = [];
@@ -46,7 +47,7 @@ export class Writes {
     this.zxids = this.byZxid.map(({ zxid }) => zxid);
   }
 
-  private add(text: string, write: Operation): void {
+  private add(text: Shown, write: Operation): void {
     const { from, to, zxid } = write;
     const before = this.sources.get(text);
     const known = zxid > 0 ? zxid : Infinity;
@@ -77,7 +78,7 @@ export class Writes {
 
   /** @returns The failed write whose value a read shows, if no other wrote it. */
   failedSourceOf(read: Operation): Operation | null {
-    if (read.effect !== 'read' || read.value === null) return null;
+    if (this.failed.size === 0 || read.effect !== 'read' || read.value === null) return null;
     const text = textAfter(read);
     return this.sources.has(text) ? null : (this.failed.get(text) ?? null);
   }
@@ -93,23 +94,14 @@ export class Writes {
   }
 }
 
-const ABSENT = 'absent';
+/** A value, or one of the two numbers. */
+type Shown = string | number;
+const ABSENT = 0;
 /** With any value. */
-const PRESENT = 'present';
+const PRESENT = 1;
 
 /** The same for a write and for a read that shows it. */
-const textAfter = ({ effect, value }: Operation): string => {
+const textAfter = ({ effect, value }: Operation): Shown => {
   const isAbsent = effect === 'absent' || effect === 'delete' || (effect === 'write' && value === null);
-  return isAbsent ? ABSENT : `=${value ?? ''}`;
+  return isAbsent ? ABSENT : (value ?? '');
 };
-
-/** @returns How many of these ascending numbers are below a bound. */
-function countBelow(numbers: readonly number[], bound: number): number {
-  let [low, high] = [0, numbers.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((numbers[middle] as number) < bound) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}

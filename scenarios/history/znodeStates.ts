@@ -1,4 +1,5 @@
 /** One key as a sequential object: what each operation does to it. States are small integers, so that the search can compare them fast. */
+import { countBelow } from './countBelow.ts';
 import type { Operation } from './operation.ts';
 
 /** The operation is impossible in this state. */
@@ -10,13 +11,19 @@ const ABSENT = 0;
 const ANYTHING = 1;
 /** A znode whose value no operation shows. */
 const NOT_SHOWN = 2;
+/** What appends have made, if no operation names a value that begins with it. As one value, their orders are not tried one by one. */
+const NEVER_READ = 3;
 
 const ANY_VERSION = -1;
 const VERSIONS = 4_294_967_296;
 
 export class ZnodeStates {
   private readonly idOfText = new Map<string | null, number>();
-  private readonly texts: string[] = ['', '', ''];
+  private readonly texts: string[] = ['', '', '', ''];
+  /** By value and operation: texts that grow are slow to compare. */
+  private readonly appended = new Map<number, number>();
+  /** The values that operations name, sorted. */
+  private named: readonly string[] | undefined;
   private readonly idOfState = new Map<number, number>();
   private readonly valueOfState: number[] = [];
   private readonly versionOfState: number[] = [];
@@ -41,7 +48,9 @@ export class ZnodeStates {
   leadsTo(state: number, read: number): boolean {
     const value = this.valueOfState[state] as number;
     if (value === ANYTHING || value === ABSENT || value === this.values[read]) return true;
-    return (this.operations[read]?.value ?? '').startsWith(this.texts[value] as string);
+    return (
+      value !== NEVER_READ && (this.operations[read]?.value ?? '').startsWith(this.texts[value] as string)
+    );
   }
 
   /** @returns The next state, or `IMPOSSIBLE`. */
@@ -80,9 +89,20 @@ export class ZnodeStates {
           ? this.stateId(given, ANY_VERSION)
           : IMPOSSIBLE;
       case 'append':
-        if (value === ANYTHING) return state;
-        return this.stateId(this.valueId(`${this.texts[value] ?? ''}${operation.value ?? ''}`), ANY_VERSION);
+        if (value === ANYTHING || value === NEVER_READ) return state;
+        return this.stateId(this.append(value, index), ANY_VERSION);
     }
+  }
+
+  private append(value: number, index: number): number {
+    const key = value * this.operations.length + index;
+    const known = this.appended.get(key);
+    if (known !== undefined) return known;
+    const text = `${this.texts[value] ?? ''}${this.operations[index]?.value ?? ''}`;
+    this.named ??= this.texts.toSorted();
+    const id = this.named[countBelow(this.named, text)]?.startsWith(text) ? this.valueId(text) : NEVER_READ;
+    this.appended.set(key, id);
+    return id;
   }
 
   private set(given: number, version: number, { ifVersion, version: after }: Operation): number {

@@ -9,6 +9,9 @@ export function hasOrder(operations: readonly HistoryOperation[], areReadsTimed:
       const isFree = !areReadsTimed && next.verb === 'read';
       const comesTooEarly = rest.some(
         (other) =>
+          (other.verb === 'write' &&
+            other.zxid > 0 &&
+            other.zxid < next.zxid + (next.verb === 'write' ? 0 : 1)) ||
           (!isFree && other.to < next.from) ||
           (other.session === next.session && other.to !== Infinity && other.from < next.from),
       );
@@ -21,6 +24,7 @@ export function hasOrder(operations: readonly HistoryOperation[], areReadsTimed:
 /** @returns Undefined if the operation cannot have this result. */
 function valueAfter(before: string | null, { verb, effect, value, expected }: HistoryOperation) {
   if (verb === 'write') return value;
+  if (verb === 'append') return `${before ?? ''}${value}`;
   if (verb === 'read') return before === value ? before : undefined;
   const isEqual = before === expected;
   if (effect === 'otherValue') return isEqual ? undefined : before;

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { changes, emptyOperation, type Operation } from '../../scenarios/history/operation.ts';
 import { search } from '../../scenarios/history/search.ts';
 import { smallestWitness } from '../../scenarios/history/witness.ts';
+import { holdsInZxidOrder } from '../../scenarios/history/zxidOrder.ts';
 import { hasOrder } from './bruteForce.ts';
 
 const value = fc.constantFrom('1', '2', '3');
@@ -21,36 +22,77 @@ const effects = fc.oneof(
 );
 
 /** Three clients, each with one operation after the other, and writes that were lost. */
-const history = fc
-  .array(
-    fc.record({
-      client: fc.integer({ min: 0, max: 2 }),
-      pause: fc.integer({ min: 1, max: 6 }),
-      length: fc.integer({ min: 0, max: 12 }),
-      isLost: fc.integer({ min: 0, max: 5 }).map((number) => number === 0),
-      what: effects,
-    }),
-    { minLength: 2, maxLength: 7 },
-  )
-  .map((drawn) => {
-    const ends = [0, 0, 0];
-    return drawn
-      .map(({ client, pause, length, isLost, what }, line): Operation => {
-        const from = (ends[client] ?? 0) + pause;
-        ends[client] = from + length;
-        const operation = { ...emptyOperation, line, from, to: from + length, ...what } as Operation;
-        const isUnknown = isLost && changes(operation);
-        return {
-          ...operation,
-          session: isUnknown ? `lost ${line}` : String(client),
-          ...(isUnknown && { to: Infinity, outcome: 'lost' }),
-          ...(operation.effect === 'otherValue' && { outcome: 'failed' }),
-        };
-      })
-      .toSorted((a, b) => a.from - b.from);
-  });
+const historyOf = (what: fc.Arbitrary<object>) =>
+  fc
+    .array(
+      fc.record({
+        client: fc.integer({ min: 0, max: 2 }),
+        pause: fc.integer({ min: 1, max: 6 }),
+        length: fc.integer({ min: 0, max: 12 }),
+        isLost: fc.integer({ min: 0, max: 5 }).map((number) => number === 0),
+        what,
+      }),
+      { minLength: 2, maxLength: 7 },
+    )
+    .map((drawn) => {
+      const ends = [0, 0, 0];
+      return drawn
+        .map(({ client, pause, length, isLost, what }, line): Operation => {
+          const from = (ends[client] ?? 0) + pause;
+          ends[client] = from + length;
+          const operation = { ...emptyOperation, line, from, to: from + length, ...what } as Operation;
+          const isUnknown = isLost && changes(operation);
+          return {
+            ...operation,
+            session: isUnknown ? `lost ${line}` : String(client),
+            ...(isUnknown && { to: Infinity, outcome: 'lost', zxid: 0 }),
+            ...(operation.effect === 'otherValue' && { outcome: 'failed' }),
+          };
+        })
+        .toSorted((a, b) => a.from - b.from);
+    });
+
+const history = historyOf(effects);
+
+const doing = (verb: string, values = fc.constantFrom<string>('1', '2'), zxid = fc.constant<number>(0)) =>
+  fc.record({ verb: fc.constant(verb), effect: fc.constant(verb), value: values, zxid });
 
 describe('the search', () => {
+  it('finds an order of appends if there is one, and otherwise a witness', () => {
+    const read = doing('read', fc.string({ unit: value, minLength: 1, maxLength: 2 }));
+    const appends = historyOf(fc.oneof(doing('append', value), doing('append'), doing('write'), read));
+    fc.assert(
+      fc.property(appends, (operations) => {
+        const holds = hasOrder(operations, true);
+        expect(search(operations, 'linearizable', true)).toBe(holds ? 'holds' : 'broken');
+        expect(holds || !hasOrder(smallestWitness(operations, 'linearizable', true), true)).toBe(true);
+      }),
+      { numRuns: 500, seed: 1 },
+    );
+  });
+
+  it('keeps the order of zxids, and so does the check without a search', () => {
+    const zxid = fc.integer({ min: 1, max: 3 });
+    const stamped = historyOf(fc.oneof(doing('write', undefined, zxid), doing('read', undefined, zxid)));
+    fc.assert(
+      fc.property(stamped, (operations) => {
+        const holds = hasOrder(operations, false);
+        expect(search(operations, 'ordered', true)).toBe(holds ? 'holds' : 'broken');
+        expect(holds || !holdsInZxidOrder(operations, true)).toBe(true);
+      }),
+      { numRuns: 500, seed: 1 },
+    );
+  });
+
+  it('does not try each order of appends that no read shows', () => {
+    const appends = Array.from(
+      { length: 10 },
+      (_, line): Operation => ({ ...emptyOperation, to: 1, effect: 'append', value: String(line) }),
+    );
+    const read = { ...emptyOperation, from: 2, to: 3, effect: 'read', value: 'x' } as const;
+    expect(search([...appends, read], 'linearizable', true, 2_000)).toBe('broken');
+  });
+
   it.each([
     ['linearizable', true],
     ['ordered', false],

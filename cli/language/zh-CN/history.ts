@@ -17,6 +17,7 @@ const reasons: Readonly<Record<Reason, string>> = {
   noOrder: '这些操作的任何顺序都无法解释其结果',
   zxidsAgainstTime: '第二次写入在第一次得到应答之后才开始，zxid 却更小',
   zxidsAgainstOrder: '客户端后发出第二次写入，其 zxid 却更小',
+  lateWrite: '一次没有应答的写入在同一会话的后续写入之后才生效',
   sameZxid: '两次写入的 zxid 相同',
   failedWriteSeen: '客户端读到了只有失败的写入才包含的值',
   partOfMulti: '客户端看到了一个 multi 的一部分，却没有看到另一部分',

@@ -18,9 +18,9 @@ import { searchStory } from './storyInvariant.ts';
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant(name: string, options: InvariantOptions, path: string): Promise<void> {
   const { runs = RUNS, seed = '1', folder = DEFAULT_FOLDER } = options;
-  if (!Number.isInteger(runs) || runs < 1)
-    throw new RangeError(`runs: expected an integer from 1, found ${runs}`);
   const context = contextOf(testIo(), languageFor([], process.env));
+  if (!Number.isInteger(runs) || runs < 1)
+    throw new RangeError(context.text({ id: 'invariant.wrongRuns', params: { found: String(runs) } }));
   const progress = new InvariantProgress(name, context);
   let found: Found | null;
   try {

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { moment, type Scenario, writeSteps } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
-import { InputError } from '../errors.ts';
+import { InputError, messageOf } from '../errors.ts';
 import { viewTarget } from '../input/viewTarget.ts';
 import { drawFaults } from '../programs/drawFaults.ts';
 import { fewestFaults } from '../programs/fewestFaults.ts';
@@ -45,7 +45,7 @@ export async function searchProgram(
   const textOf = ({ end, atUs }: Played<ProgramEnd>): string | null => {
     if (end.type === 'finished') return null;
     if (end.type === 'endless') return context.text({ id: 'program.endless', params: { at: moment(atUs) } });
-    return end.error instanceof Error ? end.error.message : String(end.error);
+    return end.error instanceof Error ? messageOf(end.error, context.language) : String(end.error);
   };
   for (let run = 1; run <= runs; run++) {
     progress.show(run - 1, runs);

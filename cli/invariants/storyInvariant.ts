@@ -42,7 +42,7 @@ export async function searchStory(
   const { run: description } = resolveScenario(story);
   const servers = description.ensemble.servers.map(({ id }) => id);
   const { watched: property, unseen } = withUnseen(
-    typeof always === 'function' ? propertyOf(name, always, servers) : always,
+    typeof always === 'function' ? propertyOf(name, always, servers, context) : always,
   );
   const parts = { properties: [property], isUnchecked: true };
   for (let run = 1; run <= runs; run++) {
@@ -75,6 +75,7 @@ function propertyOf(
   name: string,
   holds: Exclude<StoryInvariant['always'], Property<ZabProcess>>,
   servers: readonly number[],
+  context: Context,
 ): Property<ZabProcess> {
   return ownProperty({
     name,
@@ -84,7 +85,8 @@ function propertyOf(
     observe: (_ghost, { row, atUs }, states) => {
       try {
         const result: unknown = holds(ensembleView(states, servers, atUs));
-        if (result instanceof Promise) throw new TypeError('always: expected a function that is not async');
+        if (result instanceof Promise)
+          throw new TypeError(context.text({ id: 'invariant.wrongAsync', params: {} }));
         return result === false ? { rows: [row], values: {} } : null;
       } catch (error) {
         // A mistake in the invariant itself must not count as the violation that a canary expects.

@@ -15,7 +15,11 @@ export function endText(program: Program, { end, atUs }: Played<ProgramEnd>, con
     case 'endless':
       return context.text({ id: 'program.endless', params: { at } });
     case 'failed': {
-      const params = { at, why: oneLine(errorText(end.error)), place: placeOf(program, end.error) };
+      const params = {
+        at,
+        why: oneLine(errorText(end.error, context.language)),
+        place: placeOf(program, end.error),
+      };
       return context.text({ id: 'program.failed', params });
     }
   }

@@ -1,5 +1,6 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
 import type { Acl, PartRequest, Stat } from '../../model/index.ts';
+import { ArgumentError } from '../errors.ts';
 import type { SessionEvent, SessionOptions } from '../shell/client/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../shell/client/zooKeeper.ts';
 import { bytesOf, textOf } from '../shell/format.ts';
@@ -174,12 +175,12 @@ export class Transaction {
 /** Programs run without a type check, and other clients take a mode or a callback in these places. */
 function checkedOptions(options: CreateOptions): CreateOptions {
   if (typeof options === 'object') return options;
-  throw new TypeError('create: expected options such as { ephemeral: true }');
+  throw new ArgumentError({ id: 'wrong.createOptions', params: {} });
 }
 
 function checkedWatch(watch: boolean): boolean {
   if (typeof watch === 'boolean') return watch;
-  throw new TypeError('watch: expected true or false; events come from nextEvent()');
+  throw new ArgumentError({ id: 'wrong.watchArgument', params: {} });
 }
 
 function modeOf({ ephemeral = false, sequential = false }: CreateOptions): Creation['mode'] {

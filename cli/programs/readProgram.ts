@@ -1,7 +1,7 @@
 /** Loads and runs a program that a command line or a folder names. */
-import { InputError } from '../errors.ts';
+import { InputError, messageOf } from '../errors.ts';
 import { oneLine } from '../output/oneLine.ts';
-import type { Scenario } from '../../scenarios/index.ts';
+import type { Language, Scenario } from '../../scenarios/index.ts';
 import { loadProgram, type Main, type Program } from './loadProgram.ts';
 import { type Played, type PlayOptions, playProgram, type ProgramEnd } from './playProgram.ts';
 
@@ -51,5 +51,5 @@ export async function playAgain(
 
 const isSeed = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
-export const errorText = (error: unknown): string =>
-  error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+export const errorText = (error: unknown, language: Language = 'en'): string =>
+  error instanceof Error ? `${error.name}: ${messageOf(error, language)}` : String(error);

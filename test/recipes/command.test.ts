@@ -24,6 +24,7 @@ export default async function (client: any): Promise<void> {
   client.log(await zk.getChildren('/lock'), Math.random(), new Date().toISOString());
 }
 `,
+  'mode.mjs': program(`  await zk.create('/x', '', 'EPHEMERAL');`),
   'none.mjs': 'export const main = 1;\n',
 });
 afterAll(() => folder.remove());
@@ -50,6 +51,10 @@ describe('zablab run PROGRAM', () => {
     const { code, out } = await run(file);
     expect(out).toContain(text);
     expect(code).toBe(1);
+  });
+
+  it('translates the error for a wrong argument', async () => {
+    expect((await run('mode.mjs', '--lang', 'zh-CN')).out).toContain('TypeError: create：应为选项');
   });
 
   it('searches for faults with which it fails', async () => {

@@ -22,7 +22,7 @@ export async function enterTogether(
   id: string,
   size: number,
 ): Promise<void> {
-  await ownName(zk, `${barrier}/${id}`);
+  await ownName(zk, `${barrier}/member-${id}`);
   const isComplete = await watchUntil(zk, async () => {
     const names = await zk.getChildren(barrier, true);
     if (names.includes(READY)) return 'known';
@@ -34,7 +34,7 @@ export async function enterTogether(
 
 /** @returns Once all have left. Who dies has left, too. */
 export async function leaveTogether(zk: RecipeClient, barrier: string, id: string): Promise<void> {
-  await deleteOnce(zk, `${barrier}/${id}`);
+  await deleteOnce(zk, `${barrier}/member-${id}`);
   await watchUntil(zk, async () =>
     (await zk.getChildren(barrier, true)).every((name) => name === READY) ? true : null,
   );

@@ -12,9 +12,9 @@ type Step = (term: number) => Promise<boolean>;
  */
 export async function doAsMaster(zk: RecipeClient, folder: string, id: string, step: Step): Promise<void> {
   const { term, resign } = await becomeLeader(zk, folder, id);
-  while (!(await step(term))) {
+  do {
     while (zk.state === 'CONNECTING') await zk.nextEvent();
     if (zk.state !== 'CONNECTED') throw sessionExpired('another client is master');
-  }
+  } while (!(await step(term)));
   await resign();
 }

@@ -4,9 +4,12 @@ import { playProgram } from '../../cli/programs/playProgram.ts';
 import type { ProgramClient } from '../../cli/programs/programClient.ts';
 import {
   acquireLock,
+  acquireReadLock,
   acquireSimpleLock,
   closeBarrier,
+  doAsMaster,
   ensure,
+  enterTogether,
   passBarrier,
   put,
 } from '../../scenarios/recipes/index.ts';
@@ -84,6 +87,34 @@ describe('recipes', () => {
       expect(holders).toBe(0);
     },
   );
+
+  it('an id may be a word that the recipe uses', async () => {
+    const done = await resultOf(async (client) => {
+      const [a, b] = [await client.connect(), await client.connect()];
+      for (const path of ['/l', '/b']) await ensure(a, path);
+      await acquireReadLock(a, '/l', 'log-write');
+      return [
+        await doneOf(client, [acquireReadLock(b, '/l', 'other')]),
+        await doneOf(client, [enterTogether(a, '/b', 'ready', 2)]),
+      ];
+    });
+    expect(done).toEqual([1, 0]);
+  });
+
+  it('a master that loses its connection as it is elected waits with its first step', async () => {
+    const states: string[] = [];
+    await resultOf(
+      async (client) => {
+        const zk = await client.connect();
+        const exists = zk.exists.bind(zk);
+        // The last reply of the election and the end of the connection arrive together.
+        zk.exists = (path) => exists(path).finally(() => zk.nextEvent());
+        await doAsMaster(zk, await zk.create('/m'), 'a', async () => states.push(zk.state) > 0);
+      },
+      { at: '1s', restart: 'leader' },
+    );
+    expect(states).toEqual(['CONNECTED']);
+  });
 
   it('one session can put several items at once', async () => {
     const items = await resultOf(async (client) => {

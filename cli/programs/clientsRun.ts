@@ -2,7 +2,7 @@
 import { type BugMode, properties, type Release } from '../../model/index.ts';
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
 import { checkHistory, type Scenario } from '../../scenarios/index.ts';
-import { trials } from './trials.ts';
+import { trials } from '../../scenarios/recipes/trials/all.ts';
 import { workload } from './workload.ts';
 import { drawFaults } from './drawFaults.ts';
 import type { Main } from './loadProgram.ts';
@@ -29,11 +29,9 @@ export interface ClientsRun {
   readonly failure: ClientsFailure | null;
   readonly requests: number;
   readonly atUs: number;
-  readonly digest: string;
 }
 
 const WORKLOAD = 'random requests';
-const programs: Readonly<Record<string, Main>> = { ...trials, [WORKLOAD]: workload };
 /** Random requests are more different from each other than the runs of a recipe. */
 const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
 
@@ -57,10 +55,13 @@ export async function playClients(
   story: Scenario,
   options: PlayOptions = {},
 ): Promise<ClientsRun> {
-  const main = programs[program] as Main;
-  const { end, broken, history, atUs, digest } = await playProgram(null, main, story, {
+  const trial = trials[program];
+  const main: Main =
+    trial === undefined ? workload : (client) => trial(client, new RandomChoices(story.seed ?? '1', 'trial'));
+  const { end, broken, history, atUs } = await playProgram(null, main, story, {
     ...options,
     properties,
+    isIncomparable: true,
   });
   const failure = ((): ClientsFailure | null => {
     if (broken !== null) return { kind: 'property', name: broken.property };
@@ -72,7 +73,7 @@ export async function playClients(
     const what = end.type === 'failed' ? String(end.error) : end.type;
     return { kind: 'program', name: `${program}: ${what}` };
   })();
-  return { program, failure, requests: history.length, atUs, digest };
+  return { program, failure, requests: history.length, atUs };
 }
 
 export interface ClientsTask {

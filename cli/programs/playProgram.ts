@@ -45,6 +45,8 @@ export interface PlayOptions {
   readonly onNews?: NewsListener;
   /** Whether the end `outside` has its `lastAwait`: slow. */
   readonly notesAwaits?: boolean;
+  /** A run that is not recorded has an empty digest then, and is faster. */
+  readonly isIncomparable?: boolean;
 }
 
 /** Sessions have expired and elections are over by then, whatever happened. */
@@ -58,10 +60,16 @@ export async function playProgram(
   program: Program | null,
   main: Main,
   story: Scenario,
-  { properties = [], recorder, onNews = () => {}, notesAwaits = false }: PlayOptions = {},
+  {
+    properties = [],
+    recorder,
+    onNews = () => {},
+    notesAwaits = false,
+    isIncomparable = false,
+  }: PlayOptions = {},
 ): Promise<Played> {
   const { ofServers, pauses } = splitStory(story);
-  const stage = new Stage(ofServers, recorder ?? null, properties);
+  const stage = new Stage(ofServers, recorder ?? null, { properties, isIncomparable });
   const seed = String(story.seed ?? 1);
   const client = new ProgramClient(stage, seed, onNews);
   client.pauseAt(pauses);

@@ -40,7 +40,14 @@ interface ProcessNews {
   readonly isUp: boolean;
 }
 
+interface StageOptions {
+  /** What is checked of the servers. */
+  readonly properties: readonly Property<ZabProcess>[];
+  readonly isIncomparable: boolean;
+}
+
 export class Stage {
+  private readonly hasDigest: boolean;
   private readonly ensemble: LiveEnsemble;
   private readonly recorder: Recorder | null;
   private readonly lines = new Map<number, Line>();
@@ -54,19 +61,17 @@ export class Stage {
   onNews = (_news: News | ProcessNews): void => {};
   private readonly down = new Set<number>();
 
-  /**
-   * @param recorder - Keeps what the clients send, so that the run can be viewed without the program.
-   * @param properties - What is checked of the servers.
-   */
-  constructor(
-    scenario: Scenario,
-    recorder: Recorder | null,
-    properties: readonly Property<ZabProcess>[] = [],
-  ) {
+  /** @param recorder - Keeps what the clients send, so that the run can be viewed without the program. */
+  constructor(scenario: Scenario, recorder: Recorder | null, { properties, isIncomparable }: StageOptions) {
     this.recorder = recorder;
     recorder?.keep();
     recorder?.begin(scenario, BEGINS_MS);
-    this.ensemble = new LiveEnsemble(scenario, (input, place) => recorder?.add(input, place), properties);
+    this.hasDigest = recorder !== null || !isIncomparable;
+    this.ensemble = new LiveEnsemble(
+      scenario,
+      this.hasDigest ? (input, place) => recorder?.add(input, place) : null,
+      properties,
+    );
     this.ensemble.awaitService();
     this.ensemble.takeNews();
     this.ensemble.give({ kind: 'clocks', us: BEGINS_MS * 1_000 });
@@ -87,7 +92,7 @@ export class Stage {
 
   /** Of the run so far. */
   get digest(): string {
-    return this.ensemble.summary().digest;
+    return this.hasDigest ? this.ensemble.summary().digest : '';
   }
 
   get isWaiting(): boolean {

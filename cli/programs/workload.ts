@@ -4,7 +4,7 @@ import type { ProgramZooKeeper } from './programZooKeeper.ts';
 import { KeeperError } from '../shell/client/zooKeeper.ts';
 
 const CLIENTS = 4;
-const REQUESTS = 25;
+const REQUESTS = 20;
 const PATHS = ['/a', '/b', '/a/a', '/a/b'] as const;
 
 const below = (bound: number): number => Math.floor(Math.random() * bound);

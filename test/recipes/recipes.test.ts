@@ -5,7 +5,8 @@ import { drawFaults } from '../../cli/programs/drawFaults.ts';
 import { playProgram } from '../../cli/programs/playProgram.ts';
 import type { ProgramClient } from '../../cli/programs/programClient.ts';
 import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../scenarios/recipes/index.ts';
-import { trials } from '../../cli/programs/trials.ts';
+import { again, isError } from '../../scenarios/recipes/client.ts';
+import { trials } from '../../scenarios/recipes/trials/all.ts';
 
 it.each(Object.keys(trials))('%s: holds under faults', async (name) => {
   expect(await playClients(name, drawFaults(`${name}/1`))).toMatchObject({ failure: null });
@@ -13,9 +14,27 @@ it.each(Object.keys(trials))('%s: holds under faults', async (name) => {
 
 /** Zxids: a leader that has lost its quorum answers `sync`, and the next leader still creates the znode of the first request. */
 it('a client has one place in line although the reply to its create was lost', async () => {
-  expect(await playClients('read/write lock', drawFaults('read/write lock/101'))).toMatchObject({
+  const steps = [
+    { at: '0s', start: 'all' },
+    { when: { event: 'proposed', nth: 8 }, kill: 1, for: '3976ms' },
+    { when: { event: 'proposed', nth: 5 }, wait: '1241us', kill: 2, for: '7479ms' },
+  ] as const;
+  expect(await playClients('read/write lock', { ...drawFaults('1/1285'), steps })).toMatchObject({
     failure: null,
   });
+});
+
+it('random faults often lose the reply to a write that has happened', async () => {
+  const main = async (client: ProgramClient): Promise<void> => {
+    const zk = await client.connect({ timeout: 30_000 });
+    for (let count = 0; count < 10; count++) await again(zk, () => zk.create(`/${count}`));
+  };
+  let repeated = 0;
+  for (let run = 1; run <= 30; run++) {
+    const { end } = await playProgram(null, main, drawFaults(`1/${run}`));
+    if (end.type === 'failed' && isError(end.error, 'NODEEXISTS')) repeated++;
+  }
+  expect(repeated).toBeGreaterThanOrEqual(5);
 });
 
 describe('two holders of a lock', () => {

@@ -1,5 +1,5 @@
 /** Lines about znodes, sessions and watches. */
-import { isWriteRequest, type SessionObservation } from '../../model/index.ts';
+import { isWriteRequest, type Reply, type SessionObservation } from '../../model/index.ts';
 import { assertNever, type ProcessId } from '../../sim/index.ts';
 import type { Narrated, Narration } from './narration.ts';
 import { clientLabel } from './processes.ts';
@@ -25,7 +25,13 @@ export function narrateSession(
     }
     case 'requestAnswered': {
       const { server, request, reply } = observation;
-      return ['key', { id: 'told.requestAnswered', params: { client, server, request, reply } }];
+      return [
+        'key',
+        {
+          id: 'told.requestAnswered',
+          params: { client, server, request, reply: withErrorOfPart(request, reply) },
+        },
+      ];
     }
     case 'requestLost': {
       const { server, request } = observation;
@@ -97,9 +103,20 @@ function narrateRelayed({
       if (request === null || request.type === 'ping') return null;
       return [
         'key',
-        { id: 'told.requestAnswered', params: { client, server, request, reply: message.reply } },
+        {
+          id: 'told.requestAnswered',
+          params: { client, server, request, reply: withErrorOfPart(request, message.reply) },
+        },
       ];
     default:
       return null;
   }
+}
+
+/** The reply to a multi that has failed says OK. The first error among its parts is the reason. */
+function withErrorOfPart({ type }: { readonly type: string }, reply: Reply): Reply {
+  if (type !== 'multi' || reply.body?.type !== 'results') return reply;
+  for (const result of reply.body.results)
+    if (result.type === 'error' && result.error !== 'OK') return { ...reply, error: result.error };
+  return reply;
 }

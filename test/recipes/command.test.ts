@@ -98,3 +98,8 @@ it('zablab fuzz --profile clients finds what a bug breaks', async () => {
   expect(JSON.parse(out)).toMatchObject({ runs: 1, failures: [{ run: 1, kind: 'property' }] });
   expect(err).toContain('zablab fuzz --profile clients --bug half-is-a-quorum --seed 1 --only 1');
 });
+
+it('two-holders says that the fenced transaction is refused', async () => {
+  const { out } = await run('two-holders');
+  expect(out.replace(/\s+/g, ' ')).toContain('refuses alice-writes: do 2 things at once: NONODE');
+});

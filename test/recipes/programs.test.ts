@@ -108,7 +108,11 @@ describe('recipes', () => {
         const zk = await client.connect();
         const exists = zk.exists.bind(zk);
         // The last reply of the election and the end of the connection arrive together.
-        zk.exists = (path) => exists(path).finally(() => zk.nextEvent());
+        zk.exists = async (path) => {
+          const stat = await exists(path);
+          await zk.nextEvent();
+          return stat;
+        };
         await doAsMaster(zk, await zk.create('/m'), 'a', async () => states.push(zk.state) > 0);
       },
       { at: '1s', restart: 'leader' },

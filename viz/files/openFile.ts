@@ -33,7 +33,7 @@ export async function open({ act }: Pick<Lab, 'act'>, file: File): Promise<Outco
   if (mistake !== null) return { kind: 'wrong', mistake };
   let bytes: Uint8Array;
   try {
-    bytes = new Uint8Array(await file.arrayBuffer());
+    bytes = asUtf8(new Uint8Array(await file.arrayBuffer()));
   } catch {
     return { kind: 'unreadable' }; // A folder, or a file that has gone meanwhile.
   }
@@ -43,6 +43,13 @@ export async function open({ act }: Pick<Lab, 'act'>, file: File): Promise<Outco
   const { source, isLinkable } = reply.answer;
   act.ask({ source, seed: null, settings: {}, interventions: [] });
   return { kind: 'opened', isLinkable };
+}
+
+/** Notepad and PowerShell save text as UTF-16, after a byte order mark. */
+function asUtf8(bytes: Uint8Array): Uint8Array {
+  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
+  if (encoding === undefined || bytes.length % 2 !== 0) return bytes;
+  return new TextEncoder().encode(new TextDecoder(encoding).decode(bytes));
 }
 
 /** What became of the last file. */

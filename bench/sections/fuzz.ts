@@ -80,14 +80,15 @@ function campaignSeconds(threads: number): number {
   return Number(process.hrtime.bigint() - before) / 1e9;
 }
 
-const MEMORY_RUNS = 3_000;
-const MEMORY_WARM_UP = 1_000;
+const MEMORY_RUNS = 6_000;
+/** Until then the compiled code grows, by about a megabyte. */
+const MEMORY_WARM_UP = 4_000;
 
 /** What is kept of each run that is over. */
 export function memoryOfCampaign(): readonly Row[] {
   const play = (from: number, to: number): void => {
     for (let index = from; index < to; index++)
-      fuzzCase({ profile: 'everything' }, seedOfCase('bench', index));
+      fuzzCase({ profile: 'everything', stopsEarly: true }, seedOfCase('bench', index));
   };
   play(0, MEMORY_WARM_UP);
   const before = keptBytes();

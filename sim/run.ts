@@ -151,6 +151,12 @@ export class Run<State, V extends Vocabulary, Expectation> {
     this.noteEvent();
   }
 
+  /** Earliest time at which an event or a step of the plan is still to happen; Infinity if nothing is. */
+  get nextUs(): number {
+    const { next, nextUs } = this.progress;
+    return next < 0 ? this.world.nextUs : Math.min(this.world.nextUs, nextUs);
+  }
+
   verdicts(): readonly PropertyVerdict[] {
     return this.monitors.verdicts();
   }

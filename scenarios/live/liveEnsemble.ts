@@ -99,7 +99,7 @@ export class LiveEnsemble {
 
   /** When something is still to happen, if nothing comes from outside. */
   get nextUs(): number {
-    return Math.min(this.run.world.nextUs, this.later.first?.us ?? Number.POSITIVE_INFINITY);
+    return Math.min(this.run.nextUs, this.later.first?.us ?? Number.POSITIVE_INFINITY);
   }
 
   /** The first property that has broken; null: none has. */

@@ -23,7 +23,7 @@ interface SearchSetting {
   readonly path: string;
 }
 
-/** @returns Null if it finished in all runs. @throws InputError if it waits for something that no seed decides. */
+/** @returns Null if it finished in all runs. @throws InputError if it waits for an unseeded source of randomness. */
 export async function searchProgram(
   name: string,
   { program }: ProgramInvariant,

@@ -31,7 +31,7 @@ export const checkInEnglish = {
   'check.differs': (p: { digests: readonly string[] }) =>
     `two runs with the same seed differ: digests ${p.digests.join(' and ')}`,
   'check.programDiffers': (p: { seed: string; digests: readonly string[] }) =>
-    `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses something that no seed decides, such as crypto`,
+    `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses an unseeded source of randomness, such as crypto`,
   'check.unmet': (p: { text: string; found: string | null }) =>
     `not met: ${p.text}${p.found === null ? '' : `; found: ${p.found}`}`,
   'check.broken': (p: { name: string }) => `violated: ${p.name}`,

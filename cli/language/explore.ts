@@ -8,17 +8,17 @@ export const exploreInEnglish = {
     `${grouped(p.states)} states, ${grouped(p.steps)} steps between them, up to ${p.depth} deep`,
   'explore.progress': (p: { states: number; depth: number; waiting: number; expected: number | null }) =>
     p.expected === null
-      ? `${grouped(p.states)} states, ${p.depth} deep, ${grouped(p.waiting)} to go on from`
+      ? `${grouped(p.states)} states, ${p.depth} deep, ${grouped(p.waiting)} queued`
       : `${grouped(p.states)} of about ${grouped(p.expected)} states, ${p.depth} deep`,
   'explore.symmetry': (p: { servers: readonly number[] }) =>
     `servers ${p.servers.join(', ')} are interchangeable: states in which they have changed places count once`,
   'explore.complete': () => 'complete for this bound: no property is violated',
   'explore.incomplete': (p: { waiting: number }) =>
-    `not complete: the search has not gone on from ${count(p.waiting, 'state')} (--states sets the limit)`,
+    `not complete: ${count(p.waiting, 'state')} left to explore (--states sets the limit)`,
   'explore.found': (p: { property: string; steps: number; isShortest: boolean }) =>
     p.isShortest
-      ? `violated after ${count(p.steps, 'step')}, and by no shorter way: ${p.property}`
-      : `violated after ${count(p.steps, 'step')}, perhaps not the shortest way: ${p.property}`,
+      ? `"${p.property}" is violated after ${count(p.steps, 'step')} (the shortest path)`
+      : `"${p.property}" is violated after ${count(p.steps, 'step')} (a shorter path may exist)`,
   'explore.noCapsule': () =>
     'no capsule: latencies alone do not force this order, because two timers end almost at the same time',
   'explore.bound': (p: { found: string; known: readonly string[]; most: number }) =>

@@ -2,7 +2,7 @@
 import type { Page } from './page.ts';
 
 export const explorePage: Page = {
-  title: 'try every order of what can happen from the end of a story on',
+  title: 'explore every order of events after the end of a story',
   sections: [
     { heading: 'Usage', rows: [['zablab explore <story or file> [options]', '']] },
     {
@@ -15,11 +15,11 @@ export const explorePage: Page = {
     {
       heading: 'Options',
       rows: [
-        ['--bound LIST', 'what happens at most, at any moment (default: writes=1)'],
+        ['--bound LIST', 'maximum number of faults and writes (default: writes=1)'],
         ['--until TIME', 'where the story ends and the search begins'],
         ['--set KEY=VALUE', 'change a setting of the story; repeatable'],
-        ['--states N', 'stop after so many states (default: 1000000)'],
-        ['--save FILE', 'go on with the search in this file, and save it there at the end'],
+        ['--states N', 'maximum number of states (default: 1000000)'],
+        ['--save FILE', 'resume from this file, and save progress to it'],
         ['--out FOLDER', 'folder for what is found (default: zablab-failures)'],
         ['--json', 'print one JSON document'],
       ],

@@ -9,7 +9,7 @@ export const measurePage: Page = {
       heading: 'Examples',
       rows: [
         ['zablab measure', 'three servers with default settings'],
-        ['zablab measure zoo.cfg --set tickTime=500', 'your settings, and beside them with another tickTime'],
+        ['zablab measure zoo.cfg --set tickTime=500', 'compare your settings with a different tickTime'],
         ['zablab measure zoo.cfg --max leader-killed=1s', 'for CI: exit code 1 if an outage lasts longer'],
       ],
     },

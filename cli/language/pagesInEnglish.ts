@@ -135,7 +135,7 @@ const run: Page = {
           '--trace FILE',
           'write every row to a file, one JSON object per line; the first line describes the run',
         ],
-        ['--history FILE', 'write what its clients asked and were answered, for zablab check-history'],
+        ['--history FILE', 'save the requests of clients and their replies, for zablab check-history'],
         ['--lang en|zh-CN', 'language'],
       ],
     },

@@ -14,9 +14,9 @@ export const queueInEnglish = {
   'wrong.queuePassword': (p: { queue: string }) =>
     `--queue ${p.queue}: Redis refuses the password: write redis://:PASSWORD@HOST:PORT`,
   'wrong.queueFull': (p: { queue: string }) =>
-    `--queue ${p.queue}: Redis is full (maxmemory); give it more memory and repeat the command, which continues`,
+    `--queue ${p.queue}: Redis is full (maxmemory); give it more memory and run the command again to resume`,
   'wrong.queueGone': (p: { queue: string }) =>
-    `--queue ${p.queue}: Redis has gone away; when it is back, repeat the command, which continues`,
+    `--queue ${p.queue}: Redis has gone away; when it is back, run the command again to resume`,
   'wrong.resultsForgotten': () =>
     'missing results: give a file that "zablab fuzz --results FILE" has written',
   'wrong.noResults': (p: { path: string }) =>
@@ -41,7 +41,7 @@ export const queueInEnglish = {
   'report.saturation': () => 'Different situations seen, by number of runs',
   'report.unseen': (p: { seenOnce: number; runs: number }) =>
     p.seenOnce === 0
-      ? 'Each situation was seen in several runs: more runs of this kind will hardly find another.'
+      ? 'Each situation was seen in several runs: more runs of this kind are unlikely to find another.'
       : `${count(p.seenOnce, 'situation')} seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
   'report.missing': (p: { names: readonly string[] }) => `Not reached: ${list(p.names, 'en')}`,
   'report.speed': () => 'Runs per second',

@@ -23,7 +23,7 @@ export const serveInEnglish = {
       p.zablab === p.own ? 'another build of it' : p.own
     }`,
   'serve.recordingStopped': (p: { path: string; why: string }) =>
-    `warning: ${p.path} is recorded no further, ${
-      p.why === 'size' ? 'because it has 100 MB' : `because it cannot be written (${p.why})`
+    `warning: ${p.path} is no longer being recorded, ${
+      p.why === 'size' ? 'because it reached the limit of 100 MB' : `because it cannot be written (${p.why})`
     }; the ensemble goes on`,
 };

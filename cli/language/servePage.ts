@@ -30,11 +30,11 @@ export const servePage: Page = {
     {
       heading: 'Verbs, one per line on standard input; each is answered with one line',
       rows: [
-        ['kill 3, start 3, pause 2, resume 2', 'a server crashes, starts, stops for a while, goes on'],
+        ['kill 3, start 3, pause 2, resume 2', 'crash, start, pause or resume a server'],
         ['partition 1,2|3, heal', 'split the network between servers, and repair it'],
         ['slow 1 200ms', 'delay everything between server 1 and the others'],
         ['expire all, expire 0x100…', 'expire sessions at once'],
-        ['tick 30s', 'let virtual time pass at once'],
+        ['tick 30s', 'advance virtual time instantly'],
         ['reset', 'empty tree, same ports'],
         ['status, quit', 'print the state of the servers; end'],
       ],

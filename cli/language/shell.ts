@@ -12,14 +12,14 @@ export const shellInEnglish = {
       '',
       'For the simulated servers:',
       '\tstatus                                state of each server',
-      '\tkill 3, start 3, pause 2, resume 2    a server crashes, starts, stops for a while, goes on',
+      '\tkill 3, start 3, pause 2, resume 2    crash, start, pause or resume a server',
       '\tpartition 1,2|3, heal                 split the network between servers, and repair it',
       '\tslow 1 200ms                          delay everything between server 1 and the others',
-      '\texpire all                            expire the session of this shell',
-      '\ttick 10s                              let virtual time pass at once',
+      '\texpire all                            expire all sessions',
+      '\ttick 10s                              advance virtual time instantly',
       '\treset                                 empty tree, new servers',
       '\tconnect 2                             a new session at server 2',
-      '\tclient 2                              go on as a second client; client 1 goes back',
+      '\tclient 2                              switch to a second client; "client 1" switches back',
     ].join('\n'),
   'shell.noVerbs': () =>
     '\nSimulated servers can also be killed, paused and partitioned: zablab shell --servers 3',
@@ -32,7 +32,7 @@ export const shellInEnglish = {
   'shell.address': (p: { found: string }) =>
     `--connect ${p.found}: expected HOST:PORT[,HOST:PORT…][/PATH], such as localhost:2181`,
   'shell.noServer': (p: { servers: string; reason: string }) =>
-    `${p.servers}: no server takes the connection${p.reason === '' ? '' : ` (${p.reason})`}`,
+    `${p.servers}: could not connect to any server${p.reason === '' ? '' : ` (${p.reason})`}`,
   'shell.either': (p: { option: string }) =>
     `${p.option} describes simulated servers, and --connect names real ones: use one of them`,
 };

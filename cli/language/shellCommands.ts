@@ -14,7 +14,7 @@ export const shellCommands = {
   deleteall: 'Deletes a znode and all below it.',
   delquota: 'Removes the quota of a path, or one limit of it.',
   exit: 'Ends the shell.',
-  get: 'Prints the data of a znode. -s: and its stat; -w: and the next change, when it happens; -b, -x: as base64, as hexadecimal numbers.',
+  get: 'Prints the data of a znode. -s: also print its stat; -w: set a watch; -b, -x: as base64, as hexadecimal numbers.',
   getAcl:
     'Prints who may do what with a znode: c create children, d delete children, r read, w write, a set this list.',
   getAllChildrenNumber: 'Counts all znodes below a path.',
@@ -30,7 +30,7 @@ export const shellCommands = {
   removewatches: 'Removes the watches of this client on a path. -c: on its children; -d: on its data.',
   set: 'Replaces the data of a znode. -v: only if it has this version; -s: prints the stat; -b: the data is base64.',
   setAcl:
-    'Says who may do what with a znode: setAcl /a world:anyone:r,digest:user:hash:cdrwa. -R: and with all below it.',
+    'Sets the ACL of a znode: setAcl /a world:anyone:r,digest:user:hash:cdrwa. -R: and with all below it.',
   setquota: 'Limits a path to so many znodes (-n, -N) or bytes (-b, -B). Lower-case limits only warn.',
   stat: 'Prints the stat of a znode. -w: and its next change or its creation, when it happens.',
   sync: 'Waits until the server of this session has everything that was committed before.',

@@ -36,7 +36,7 @@ export const shellPage: Page = {
       rows: [
         ['0', 'every command succeeded, or they were typed at the prompt'],
         ['1', 'a command of the script failed; the others were run'],
-        ['2', 'invalid options, or no server takes the connection'],
+        ['2', 'invalid options, or could not connect to any server'],
       ],
     },
   ],

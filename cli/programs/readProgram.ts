@@ -30,7 +30,7 @@ export async function readProgram(program: Program, seed = '1'): Promise<ReadPro
 /**
  * Loads a program again, and runs it once.
  *
- * @throws InputError if it is not such a program, or waits for something that no seed decides.
+ * @throws InputError if it is not such a program, or waits for an unseeded source of randomness.
  */
 export async function playAgain(
   program: Program,

@@ -102,7 +102,7 @@ export class Ensemble {
 const warnOfStop =
   (path: string) =>
   (why: string): void =>
-    process.emitWarning(`${path} is recorded no further: ${why}`);
+    process.emitWarning(`${path} is no longer being recorded: ${why}`);
 
 /** @returns An ensemble that is ready for its first client. @throws Error where a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {

@@ -92,7 +92,7 @@ export class Clients {
     throw new CommandError(context.text({ id: 'shell.server', params: { found: server ?? '' } }));
   }
 
-  /** @throws CommandError if no server takes the connection; the client goes on trying. */
+  /** @throws CommandError if could not connect to any server; the client goes on trying. */
   private async begin(target: Target): Promise<void> {
     const { session } = this.open(target);
     if (await session.begin()) return;

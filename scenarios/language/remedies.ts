@@ -53,5 +53,5 @@ export const remediesInEnglish = {
       ? 'No setting helps: too few servers were running and connected'
       : 'None of the settings that were tried helps',
   'remedy.notNeeded': (): string => 'None needed',
-  'remedy.tooLong': (): string => 'Not searched for: this run has too many events',
+  'remedy.tooLong': (): string => 'Search for a fix skipped: this run has too many events',
 };

@@ -132,7 +132,7 @@ describe('zablab fuzz --queue', () => {
     redis.process.kill('SIGKILL');
     for (const { ended } of [running, worker]) {
       const { code, err } = await ended;
-      expect(err).toMatch(/Redis has gone away; when it is back, repeat the command, which continues/);
+      expect(err).toMatch(/Redis has gone away; when it is back, run the command again to resume/);
       expect(code).toBe(2);
     }
     folder.remove();

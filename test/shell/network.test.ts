@@ -47,7 +47,7 @@ it('runs one command of the command line', async () => {
   expect(read).toEqual({ code: 0, out: 'two words\n', err: '' });
 });
 
-it('says that no server takes the connection', async () => {
+it('says that could not connect to any server', async () => {
   const refusing = createServer((socket) => socket.destroy());
   await new Promise<void>((listening) => {
     refusing.listen(0, '127.0.0.1', listening);
@@ -56,7 +56,7 @@ it('says that no server takes the connection', async () => {
   const { code, err } = await zablab(['shell', '--connect', server, 'ls', '/']);
   refusing.close();
   expect(err).toMatch(
-    /^zablab: --connect 127\.0\.0\.1:\d+: no server takes the connection(?: \(ECONNRESET\))?\n$/,
+    /^zablab: --connect 127\.0\.0\.1:\d+: could not connect to any server(?: \(ECONNRESET\))?\n$/,
   );
   expect(code).toBe(2);
 });

@@ -16,7 +16,7 @@ export const compareInEnglish = {
     p.time === null
       ? 'They differ from the start.'
       : `Both are the same until ${p.time}.${p.what === null ? '' : ` Then: ${p.what}.`}`,
-  goThere: 'Show where they part',
+  goThere: 'Show where they diverge',
   onlyHere: 'Only here:',
   nothingElse: 'nothing that the other run does not have',
 };

@@ -32,7 +32,7 @@ export const fourLesson: Lesson = {
     {
       at: { line: 'started', by: 4 },
       says: {
-        en: 'Two of four are no quorum, so no server has led since. The fourth server costs a vote more and survives nothing more: use three, five or seven.',
+        en: 'Two of four are no quorum, so no server has led since. A fourth server enlarges the quorum but tolerates no extra failure: use three, five or seven.',
         'zh-CN':
           '四台中的两台不是法定人数，所以一直没有领导者。第四台多要一票，却不能多承受一次故障：请用三台、五台或七台。',
       },

@@ -4,7 +4,7 @@ import type { Lesson } from './lesson.ts';
 export const noAnswerLesson: Lesson = {
   name: 'no-answer',
   story: 'leader-crash-after-quorum',
-  title: { en: 'No answer does not mean: not done', 'zh-CN': '没有应答不等于没有完成' },
+  title: { en: 'A write can succeed without a reply', 'zh-CN': '没有应答不等于没有完成' },
   minutes: 3,
   steps: [
     {

@@ -3,7 +3,7 @@ export const termsInEnglish = {
   sentences: {
     quorum:
       'More than half of the servers that vote. Nothing is decided or saved without one, and any two quorums have a server in common.',
-    epoch: 'The number of a leadership: each new leader begins a new epoch.',
+    epoch: 'The number of a leader’s term: each new leader begins a new epoch.',
     zxid: 'The number of a transaction: the epoch, then a counter. The larger one is newer.',
     round: 'The number of an election: votes of different rounds are not counted together.',
     session:

@@ -39,7 +39,7 @@ export function requestText(request: ServiceRequest): string {
     case 'removeWatches':
       return `remove the watches at ${request.path}`;
     case 'multi':
-      return `do ${request.parts.length} things at once`;
+      return `run a multi of ${request.parts.length} operations`;
     case 'multiRead':
       return `read ${request.parts.length} things at once`;
     case 'closeSession':
@@ -121,7 +121,7 @@ export const requestsInEnglish = {
       ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${found(p.reply)} (server at ${zxid(p.reply.zxid)})`
       : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error} (server at ${zxid(p.reply.zxid)})`,
   'told.requestLost': (p: { client: Client; server: number; request: ServiceRequest; isWrite: boolean }) =>
-    `${subject(p.client)} gets no answer from server ${p.server}: ${requestText(p.request)}${p.isWrite ? '; it may or may not be done' : ''}`,
+    `${subject(p.client)} gets no answer from server ${p.server}: ${requestText(p.request)}${p.isWrite ? '; it may or may not have been applied' : ''}`,
   'told.watchFired': (p: { client: Client; event: WatchEvent; isLate: boolean }) =>
     `The watch of ${clientText(p.client)} fires: ${p.event.path} ${happened[p.event.type]}${p.isLate ? ', since the client was last connected' : ''}`,
   'told.sessionConnected': (p: { client: Client; server: number; timeoutMs: number; isAgain: boolean }) =>

@@ -57,7 +57,7 @@ export interface EnsembleConfig extends Partial<Flags> {
   readonly counterMax?: number;
   /** Whether its one server runs alone, without elections (`ZooKeeperServerMain`). False if absent. */
   readonly standalone?: boolean;
-  /** Whether clients can make TTL nodes (`zookeeper.extendedTypesEnabled`). False if absent. */
+  /** Whether clients can make TTL nodes (`zookeeper.extendedTypesEnabled`). By default only with `service`. */
   readonly extendedTypesEnabled?: boolean;
   /** What clients may do that servers do not allow by default. */
   readonly service?: ServiceOptions;
@@ -249,7 +249,7 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     ...flagsOf(config),
     counterMax: config.counterMax ?? 4_294_967_294,
     isStandalone: config.standalone ?? false,
-    extendedTypes: config.extendedTypesEnabled ?? false,
+    extendedTypes: config.extendedTypesEnabled ?? config.service !== undefined,
     service: config.service ?? noOptions,
     variants: variantsNamed(
       config.bugs === 'as-released' ? [...config.variants, ...openBugs] : config.variants,

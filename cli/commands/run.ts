@@ -87,6 +87,7 @@ export async function run(word: string, options: RunOptions, context: Context): 
 
 /** Another version of zablab may give another run. */
 function warnOfDifference({ end, zablab }: RecordedPart, { digest }: RunResult, context: Context): void {
+  if (end === null) context.io.stderr.write(`${context.text({ id: 'serve.cutOff', params: {} })}\n`);
   if (end === null || end.digest === digest) return;
   const params = { zablab, own: ownVersion(), digest: end.digest };
   context.io.stderr.write(`${context.text({ id: 'serve.otherRun', params })}\n`);

@@ -4,7 +4,13 @@ import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import type { Readable } from 'node:stream';
 import { isRelease } from '../../model/index.ts';
-import { type Language, type Scenario, ScenarioError, unknownRelease } from '../../scenarios/index.ts';
+import {
+  applySettings,
+  type Language,
+  type Scenario,
+  ScenarioError,
+  unknownRelease,
+} from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { EXIT, InputError, systemCode } from '../errors.ts';
 import { writeError } from '../input/writeError.ts';
@@ -50,7 +56,8 @@ export async function serve(
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   const recording = recorder === null ? {} : { recorder };
   // Standard output has the answers and nothing else, so that a test can read it line by line.
-  const onNews = (news: ServerNews): void => stderr.write(`${newsText(news, language)}\n`);
+  const onNews = (news: ServerNews): void =>
+    stderr.write(`${options.json === true ? JSON.stringify(news) : newsText(news, language)}\n`);
   const server = await listening(
     '--port',
     port,
@@ -72,7 +79,8 @@ export async function serve(
     if (controlAt === 0 && options.json !== true)
       stderr.write(`${context.text({ id: 'serve.control', params: { port: controlPort.control ?? 0 } })}\n`);
     if (!LOOPBACK.test(host)) stderr.write(`${context.text({ id: 'serve.open', params: { host } })}\n`);
-    await attend(answer, { io, input, isJson: options.json === true, greeting });
+    const quit = new Promise<void>((end) => control?.once('quit', end));
+    await attend(answer, { io, input, isJson: options.json === true, quit, greeting });
   } finally {
     control?.close();
     control?.closeAllConnections();
@@ -117,9 +125,12 @@ export async function storyOf(
   if (release !== undefined && !isRelease(release))
     throw new ScenarioError(['--release'], unknownRelease(release));
   if (story !== undefined) {
+    if (servers !== undefined) throw new InputError({ id: 'serve.serversOfStory', params: {} });
     // Loaded here, because an ensemble without a story must be ready at once.
     const { findStory } = await import('../input/storySource.ts');
-    const { scenario } = findStory(story, io);
+    const settings =
+      release === undefined ? [] : [{ option: '--release', key: 'release', value: release } as const];
+    const scenario = applySettings(findStory(story, io).scenario, settings);
     return { ...scenario, ...fastSurroundings, until: '1000h', ...(seed === undefined ? {} : { seed }) };
   }
   const count = servers === undefined ? 3 : Number(servers);

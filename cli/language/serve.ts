@@ -8,6 +8,9 @@ export const serveInEnglish = {
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}: each server needs a port of its own, and the highest is 65535`
         : `${p.option} ${p.port}: cannot listen there (${p.code})`,
+  'serve.serversOfStory': () => '--servers: a story has its own servers; leave out --servers or --story',
+  'serve.cutOff': () =>
+    'warning: the recording has no end, as after a crash; it was read up to its last whole line',
   'serve.host': (p: { host: string }) => `--host ${p.host}: this machine has no such address`,
   'serve.leader': (p: { server: number | null }) =>
     p.server === null ? 'no server leads: writes wait for a quorum' : `server ${p.server} leads`,
@@ -25,5 +28,5 @@ export const serveInEnglish = {
   'serve.recordingStopped': (p: { path: string; why: string }) =>
     `warning: ${p.path} is no longer being recorded, ${
       p.why === 'size' ? 'because it reached the limit of 100 MB' : `because it cannot be written (${p.why})`
-    }; the ensemble goes on`,
+    }; the ensemble keeps running`,
 };

@@ -32,7 +32,7 @@ export const servePage: Page = {
       rows: [
         ['kill 3, start 3, pause 2, resume 2', 'crash, start, pause or resume a server'],
         ['partition 1,2|3, heal', 'split the network between servers, and repair it'],
-        ['slow 1 200ms', 'delay everything between server 1 and the others'],
+        ['slow 1 200ms, slow 1 normal', 'delay everything between server 1 and the others; end the delay'],
         ['expire all, expire 0x100…', 'expire sessions at once'],
         ['tick 30s', 'advance virtual time instantly'],
         ['reset', 'empty tree, same ports'],

@@ -5,7 +5,10 @@ import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
 import type { Io } from '../io.ts';
 import type { VerbAnswer } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
-import { doVerb } from './verbs.ts';
+import { doVerb, tickUs } from './verbs.ts';
+
+/** A longer tick is done in parts, so that a signal is noticed. */
+const TICK_US_MAX = 3_600_000_000;
 
 /** @returns Standard input where verbs may come from; null if it has no verbs, as with `/dev/null`. */
 export function verbInput(): Readable | null {
@@ -16,6 +19,8 @@ export function verbInput(): Readable | null {
     return null;
   }
 }
+
+export const isQuit = (line: string): boolean => line.trim() === 'quit';
 
 export type Answer = (line: string) => Promise<VerbAnswer>;
 
@@ -28,6 +33,16 @@ export function answerFor(
   errorText: (error: ScenarioError) => Promise<string>,
 ): Answer {
   const answerNow = async (line: string): Promise<VerbAnswer> => {
+    if (server.isClosed) return { isOk: false, text: 'error: the ensemble is closed' };
+    if (isQuit(line)) return { isOk: true, text: 'ok quit' };
+    let leftUs = tickUs(line) ?? 0;
+    if (leftUs > TICK_US_MAX) {
+      for (; leftUs > 0 && !server.isClosed; leftUs -= TICK_US_MAX) {
+        server.tick(Math.min(leftUs, TICK_US_MAX));
+        await new Promise((resume) => setImmediate(resume));
+      }
+      return leftUs > 0 ? await answerNow(line) : { isOk: true, text: `ok ${line.trim()}` };
+    }
     try {
       const text = doVerb(line, server);
       await server.untilOpen();
@@ -49,60 +64,66 @@ export interface Attendance {
   readonly io: Pick<Io, 'stdout' | 'onInterrupt'>;
   readonly input: Readable | null;
   readonly isJson: boolean;
+  /** Settles when `quit` has come in another way. */
+  readonly quit?: Promise<void>;
   /** Printed first. */
   readonly greeting: { readonly connectString: string; readonly control?: number };
 }
 
 /** Prints the connect string, and answers until the input ends, `quit`, or an interruption. */
-export async function attend(answer: Answer, { io, input, isJson, greeting }: Attendance): Promise<void> {
+export async function attend(
+  answer: Answer,
+  { io, input, isJson, quit, greeting }: Attendance,
+): Promise<void> {
   const say = (text: string, fields: object): void => {
     io.stdout.write(isJson ? `${JSON.stringify(fields)}\n` : `${text}\n`);
   };
-  say(greeting.connectString, greeting);
-  let answered: Promise<void> = Promise.resolve();
-  await untilEnd(input, io, (line) => {
-    const asked = answer(line);
-    answered = answered.then(async () => {
-      const { isOk, text } = await asked;
-      say(text, { isOk, text });
+  const answerAll = async (verbs: Readable): Promise<void> => {
+    let answered: Promise<void> = Promise.resolve();
+    await readLines(verbs, (line) => {
+      const asked = answer(line);
+      answered = answered.then(async () => {
+        const { isOk, text } = await asked;
+        say(text, { isOk, text });
+      });
     });
+    await answered;
+  };
+  let stopListening: (() => void) | undefined;
+  // Without an input, the ports keep the process alive.
+  await new Promise<void>((end, fail) => {
+    // Before the greeting: a test may send its signal as soon as it has read that.
+    stopListening = io.onInterrupt(end);
+    say(greeting.connectString, greeting);
+    void quit?.then(end);
+    if (input !== null) answerAll(input).then(end, fail);
+  }).finally(() => {
+    stopListening?.();
+    input?.destroy();
   });
-  await answered;
 }
 
-async function untilEnd(
-  input: Readable | null,
-  { onInterrupt }: Attendance['io'],
-  onLine: (line: string) => void,
-): Promise<void> {
-  await new Promise<void>((end) => {
-    const stopListening = onInterrupt(finish);
-    // Without an input something must keep the process alive: the ports do.
-    let hasEnded = false;
+/** Reads up to `quit` or the end. Not with `node:readline`, which takes time to load. */
+function readLines(input: Readable, onLine: (line: string) => void): Promise<void> {
+  return new Promise((end) => {
+    let hasQuit = false;
     let begun = '';
-    function finish(): void {
-      hasEnded = true;
-      stopListening();
-      input?.destroy();
-      end();
-    }
-    function read(line: string): void {
-      // What came in one piece with the last verb is still read.
-      if (hasEnded) return;
-      if (line.trim() === 'quit') finish();
-      else if (line.trim() !== '') onLine(line);
-    }
-    // Not `node:readline`, which takes time to load.
-    input?.setEncoding('utf8');
-    input?.on('data', (text: string) => {
+    const read = (line: string): void => {
+      if (hasQuit || line.trim() === '') return;
+      onLine(line);
+      hasQuit = isQuit(line);
+      if (hasQuit) end();
+    };
+    input.setEncoding('utf8');
+    input.on('data', (text: string) => {
       const lines = `${begun}${text}`.split('\n');
       begun = lines.pop() ?? '';
       for (const line of lines) read(line);
     });
-    input?.on('end', () => {
+    input.on('end', () => {
       read(begun);
-      if (!hasEnded) finish();
+      end();
     });
-    input?.on('error', finish);
+    input.on('error', () => end());
   });
 }

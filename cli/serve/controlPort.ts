@@ -3,13 +3,18 @@
  * machine could send requests here, too, so those are refused.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { Answer } from './attend.ts';
+import { type Answer, isQuit } from './attend.ts';
 
 const BODY_BYTES_MAX = 10_000;
 
-/** @returns The server, when it listens. Rejects where the port cannot be used. */
+/** @returns The server, when it listens. It emits `quit` after it has answered that verb. Rejects where the port cannot be used. */
 export function openControlPort(port: number, answer: Answer): Promise<Server> {
-  const server = createServer((request, response) => respond(request, response, answer));
+  const server = createServer((request, response) =>
+    respond(request, response, (line) => {
+      if (isQuit(line)) response.once('close', () => server.emit('quit'));
+      return answer(line);
+    }),
+  );
   return new Promise((listening, failed) => {
     server.once('error', failed);
     server.listen({ port, host: '127.0.0.1' }, () => {

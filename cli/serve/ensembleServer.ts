@@ -54,6 +54,7 @@ interface Client {
 }
 
 export class EnsembleServer {
+  isClosed = false;
   private readonly scenario: Scenario;
   private readonly recorder: Recorder | null;
   private readonly onNews: (news: ServerNews) => void;
@@ -108,6 +109,10 @@ export class EnsembleServer {
   /** `leader`, `follower`, `observer`, `standalone`, `looking`, or `down`. */
   modeOf(server: number): string {
     return this.ensemble.modeOf(server);
+  }
+
+  isPaused(server: number): boolean {
+    return this.ensemble.isPaused(server);
   }
 
   isUp(server: number): boolean {
@@ -165,6 +170,8 @@ export class EnsembleServer {
   }
 
   async close(): Promise<void> {
+    if (this.isClosed) return;
+    this.isClosed = true;
     this.endRecording();
     this.recorder?.close();
     const { clients } = this;

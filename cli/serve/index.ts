@@ -5,6 +5,7 @@
  *     const client = createClient(ensemble.connectString);
  *     ensemble.kill(3);
  */
+import { ScenarioError, tellError } from '../../scenarios/index.ts';
 import { answerVerb } from './answerVerb.ts';
 import { EnsembleServer } from './ensembleServer.ts';
 import { Recorder } from './recorder.ts';
@@ -38,7 +39,7 @@ export class Ensemble {
     this.do(`kill ${id}`);
   }
 
-  /** Starts a server, and waits until it serves clients if there is a quorum. A server that runs goes on. */
+  /** Starts a server, and waits until it serves clients if there is a quorum. Does nothing if it runs. */
   start(id: number): void {
     this.do(`start ${id}`);
   }
@@ -60,6 +61,11 @@ export class Ensemble {
     this.do(`resume ${id}`);
   }
 
+  /** Delays everything between a server and the others. @param time - `200ms`, or `normal`. */
+  slow(id: number, time: string): void {
+    this.do(`slow ${id} ${time}`);
+  }
+
   /** Ends a session, or all of them, at once: their clients hear that they have expired. */
   expire(session: string = 'all'): void {
     this.do(`expire ${session}`);
@@ -75,13 +81,19 @@ export class Ensemble {
     this.do('reset');
   }
 
+  /** @returns `1 follower, 2 down, 3 leader; 2 clients`. */
+  status(): string {
+    return this.do('status').slice('ok '.length);
+  }
+
   /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
   modeOf(id: number): string {
     return this.server.modeOf(id);
   }
 
-  /** Any verb of `zablab serve`. @throws Error where the line is wrong. */
+  /** Any verb of `zablab serve` except `quit`. @throws Error where the line is wrong. */
   do(line: string): string {
+    if (this.server.isClosed) throw new Error('the ensemble is closed');
     const { isOk, text } = answerVerb(line, this.server);
     if (!isOk) throw new Error(text);
     // The port of a server that starts opens before anything else in this process happens.
@@ -93,20 +105,31 @@ export class Ensemble {
     await this.server.close();
   }
 
+  /** The same as `close`. */
+  async quit(): Promise<void> {
+    await this.close();
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }
 }
 
-/** The ensemble goes on: a full disk must not end the tests. */
+/** The ensemble keeps running: a full disk must not end the tests. */
 const warnOfStop =
   (path: string) =>
   (why: string): void =>
     process.emitWarning(`${path} is no longer being recorded: ${why}`);
 
-/** @returns An ensemble that is ready for its first client. @throws Error where a port cannot be used. */
+/** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
   const { port = 0, host = '127.0.0.1', record } = options;
   const recording = record === undefined ? {} : { recorder: new Recorder(record, warnOfStop(record)) };
-  return new Ensemble(await EnsembleServer.start(servingStory(options), { port, host, ...recording }));
+  try {
+    return new Ensemble(await EnsembleServer.start(servingStory(options), { port, host, ...recording }));
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    recording.recorder?.close();
+    throw new Error(tellError(error, 'en'), { cause: error });
+  }
 }

@@ -36,7 +36,7 @@ export async function serveQuickly(
   }).catch(() => null);
   if (server === null) return null;
   const report = async (news: ServerNews): Promise<void> =>
-    io.stderr.write(`${(await texts()).news(news)}\n`);
+    io.stderr.write(`${isJson ? JSON.stringify(news) : (await texts()).news(news)}\n`);
   const { connectString } = server;
   try {
     const answer = answerFor(server, async (error) => (await texts()).error(error));

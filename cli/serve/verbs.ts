@@ -1,5 +1,6 @@
 /** What a test can make happen while the ensemble serves: one line of text for each request, and one for each answer. */
 import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
+import { suggest } from '../../scenarios/format/words/suggest.ts';
 import { readTimeFrom } from '../../scenarios/format/text/time.ts';
 import { count } from '../../scenarios/language/format.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
@@ -7,7 +8,16 @@ import type { EnsembleServer } from './ensembleServer.ts';
 /** What the verbs act on. */
 export type Controlled = Pick<
   EnsembleServer,
-  'servers' | 'clientCount' | 'modeOf' | 'isUp' | 'intervene' | 'awaitService' | 'tick' | 'expire' | 'reset'
+  | 'servers'
+  | 'clientCount'
+  | 'modeOf'
+  | 'isUp'
+  | 'isPaused'
+  | 'intervene'
+  | 'awaitService'
+  | 'tick'
+  | 'expire'
+  | 'reset'
 >;
 
 /**
@@ -28,7 +38,10 @@ const ownVerbs = 'kill start pause resume partition heal slow expire tick reset 
 function withOwnVerbs(problem: ScenarioError['problem']): ScenarioError['problem'] {
   if (problem.id !== 'intervention.unknownVerb') return problem;
   const known = [...new Set([...ownVerbs, ...problem.params.known])];
-  return { ...problem, params: { ...problem.params, known } };
+  return {
+    ...problem,
+    params: { ...problem.params, known, suggestion: suggest(problem.params.word, known) },
+  };
 }
 
 /** @returns What has happened: mostly the line itself. */
@@ -37,38 +50,42 @@ function done(text: string, server: Controlled): string {
   const expected = (usage: string, example: string): ScenarioError =>
     new ScenarioError([], { id: 'intervention.usage', params: { usage, example } });
   switch (verb) {
+    case '':
+      throw expected('VERB', 'kill 3');
     case 'status':
       return statusOf(server);
     case 'reset':
-      server.reset();
+      // With servers it is the verb of stories, which resets their connections.
+      if (words.length === 0) server.reset();
+      else server.intervene(text);
       return text;
     case 'heal':
       server.intervene(words.length === 0 ? 'heal all' : text);
       return text;
     case 'start': {
-      const down = idsOf(words, server).filter((id) => !server.isUp(id));
-      if (words[0] !== 'all' && idsOf(words, server).length === 0) server.intervene(text); // Says what is wrong with it.
-      for (const id of down) server.intervene(`start ${id}`);
+      const ids = idsOf(words.join(), server);
+      // What is not a list of servers is read as in a story, which also reports what is wrong with it.
+      if (ids === null) server.intervene(text);
+      for (const id of ids ?? []) if (!server.isUp(id)) server.intervene(`start ${id}`);
       server.awaitService();
       return text;
     }
     case 'slow': {
       const [id = '', latency = ''] = words;
-      if (idsOf([id], server).length !== 1 || latency === '')
-        throw expected('slow SERVER TIME', 'slow 1 200ms');
+      if (!/^\d+$/.test(id) || words.length !== 2) throw expected('slow SERVER TIME', 'slow 1 200ms');
       for (const other of server.servers)
         if (other !== Number(id)) server.intervene(`delay ${id}-${other} ${latency}`);
       return text;
     }
     case 'tick': {
-      const us = readTimeFrom(words[0] ?? '', 0);
-      if (typeof us !== 'number' || words.length !== 1) throw expected('tick TIME', 'tick 30s');
+      const us = tickUs(text);
+      if (us === null) throw expected('tick TIME', 'tick 30s');
       server.tick(us);
       return text;
     }
     case 'expire': {
       const [session = ''] = words;
-      if (session !== 'all' && !/^0x[0-9a-f]{1,16}$/i.test(session))
+      if (words.length > 1 || (session !== 'all' && !/^0x[0-9a-f]{1,16}$/i.test(session)))
         throw expected('expire SESSION', 'expire all');
       if (!server.servers.some((id) => isServing(server.modeOf(id))))
         throw new ScenarioError([], { id: 'intervention.noLeader', params: {} });
@@ -83,16 +100,20 @@ function done(text: string, server: Controlled): string {
   }
 }
 
-/** @returns The servers that the words name; unknown ones are left out. */
-function idsOf(words: readonly string[], { servers }: Controlled): readonly number[] {
-  if (words[0] === 'all') return servers;
-  return (words[0] ?? '')
-    .split(',')
-    .map(Number)
-    .filter((id) => servers.includes(id));
+/** @returns How much time a line lets pass; null if it is not a valid `tick`. */
+export function tickUs(line: string): number | null {
+  const us = readTimeFrom(/^tick\s+(\S+)$/.exec(line.trim())?.[1] ?? '', 0);
+  return typeof us === 'number' ? us : null;
+}
+
+/** @returns The servers of a list such as `1,2`; null if it has anything else. */
+function idsOf(list: string, { servers }: Controlled): readonly number[] | null {
+  if (list === 'all') return servers;
+  const ids = list.split(/,+/).map((word) => (word === '' ? Number.NaN : Number(word)));
+  return ids.every((id) => servers.includes(id)) ? ids : null;
 }
 
 const isServing = (mode: string): boolean => mode !== 'down' && mode !== 'looking';
 
 const statusOf = (server: Controlled): string =>
-  `${server.servers.map((id) => `${id} ${server.modeOf(id)}`).join(', ')}; ${count(server.clientCount, 'client')}`;
+  `${server.servers.map((id) => `${id} ${server.modeOf(id)}${server.isPaused(id) ? ' (paused)' : ''}`).join(', ')}; ${count(server.clientCount, 'client')}`;

@@ -66,6 +66,10 @@ export class Simulation implements Surroundings, Controlled {
     return this.ensemble.modeOf(server);
   }
 
+  isPaused(server: number): boolean {
+    return this.ensemble.isPaused(server);
+  }
+
   isUp(server: number): boolean {
     return this.ensemble.isUp(server);
   }

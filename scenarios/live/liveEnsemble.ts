@@ -120,6 +120,10 @@ export class LiveEnsemble {
     return this.isServing(id) ? modes[server.role.kind] : 'looking';
   }
 
+  isPaused(server: number): boolean {
+    return this.run.world.isPaused(server);
+  }
+
   isUp(server: number): boolean {
     return this.run.world.isUp(server);
   }

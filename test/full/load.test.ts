@@ -1,4 +1,4 @@
-/** A thousand clients at a time, ten thousand sessions, and half of the clients killed in the middle of a packet. */
+/** A thousand clients at a time, twice ten thousand sessions, and half of the clients killed in the middle of a packet. */
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
@@ -11,6 +11,8 @@ const CLIENTS = 1_000;
 const WAVES = 10;
 /** The newest transactions of three servers. */
 const BYTES_MAX = 20_000_000;
+/** From then on, each snapshot frees what has come since the one before. */
+const SNAPSHOT_BYTES_MAX = 5_000_000;
 const BEGUN_PACKET = new Uint8Array([0, 0, 0, 50, 1, 2]);
 
 setFlagsFromString('--expose-gc');
@@ -58,7 +60,10 @@ it('nothing of clients that have gone stays', { timeout: 300_000 }, async () => 
   await wave();
   const warm = heapBytes();
   for (let n = 2; n < WAVES; n++) await wave();
-  expect(heapBytes() - warm).toBeLessThan(BYTES_MAX);
+  const full = heapBytes();
+  expect(full - warm).toBeLessThan(BYTES_MAX);
+  for (let n = 0; n < WAVES; n++) await wave();
+  expect(heapBytes() - full).toBeLessThan(SNAPSHOT_BYTES_MAX);
   const after = await ask(addresses[0] ?? '');
   expect(after).toMatch(/zk_ephemerals_count\t0\n/);
   expect(after).toMatch(/zk_global_sessions\t0\n/);

@@ -93,7 +93,7 @@ describe('three servers', () => {
 
   it('expire a session that a paused former leader does not know', async () => {
     for (const verb of ['kill 3', 'tick 2s', 'start 3', 'pause 1', 'tick 30s']) ensemble.do(verb);
-    expect(ensemble.do('status')).toContain('1 leader, 2 follower, 3 leader');
+    expect(ensemble.do('status')).toContain('1 leader (paused), 2 follower, 3 leader');
     await client(2).open();
     expect(ensemble.do('expire all')).toBe('ok 1 expired');
   });

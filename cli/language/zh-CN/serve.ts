@@ -10,6 +10,8 @@ export const serveInChinese: Translation<typeof serveInEnglish> = {
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}：每个服务器都需要一个端口，而最大的端口是 65535`
         : `${p.option} ${p.port}：无法监听（${p.code}）`,
+  'serve.serversOfStory': () => '--servers：故事有自己的服务器；请去掉 --servers 或 --story',
+  'serve.cutOff': () => '警告：录制没有结尾（例如崩溃之后）；已读取到最后一个完整的行',
   'serve.host': (p) => `--host ${p.host}：本机没有这个地址`,
   'serve.leader': (p) =>
     p.server === null ? '没有领导者：写入要等到有法定人数' : `服务器 ${p.server} 成为领导者`,

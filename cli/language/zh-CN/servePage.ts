@@ -32,7 +32,7 @@ export const servePageInChinese: Page = {
       rows: [
         ['kill 3, start 3, pause 2, resume 2', '服务器崩溃、启动、暂停、继续'],
         ['partition 1,2|3, heal', '切断服务器之间的网络，以及恢复'],
-        ['slow 1 200ms', '延迟服务器 1 与其他服务器之间的一切消息'],
+        ['slow 1 200ms, slow 1 normal', '延迟服务器 1 与其他服务器之间的一切消息；结束延迟'],
         ['expire all, expire 0x100…', '立即使会话（session）过期'],
         ['tick 30s', '虚拟时间立即前进'],
         ['reset', '清空数据，端口不变'],

@@ -310,6 +310,7 @@ function addSearchCommands(program: Command, exit: (code: number) => void, conte
     .option('--bound <list>')
     .option('--until <time>')
     .option('--set <setting>', '', collect, [])
+    .option('--within <time>')
     .option('--states <count>')
     .option('--save <file>')
     .option('--out <folder>')

@@ -9,9 +9,11 @@ import {
   EXPLORED_MAX,
   Exploration,
   type Scenario,
+  ScenarioError,
   type Setting,
   writeCapsule,
 } from '../../scenarios/index.ts';
+import { readTimeFrom } from '../../scenarios/format/text/time.ts';
 import { type Context, ownVersion } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
 import { findStory } from '../input/storySource.ts';
@@ -23,6 +25,7 @@ import { SearchFile } from '../search/savedSearch.ts';
 export interface ExploreOptions {
   readonly bound?: string;
   readonly until?: string;
+  readonly within?: string;
   readonly set: readonly string[];
   readonly states?: string;
   readonly save?: string;
@@ -56,7 +59,7 @@ export async function explore(word: string, options: ExploreOptions, context: Co
   // While the search goes deeper, all worlds are kept. V8 would conclude that later ones live long too, which halves the speed.
   setFlagsFromString('--no-allocation-site-pretenuring');
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
-  const deep = new Exploration(story, bound, { waitingMax: 0 });
+  const deep = new Exploration(story, bound, { waitingMax: 0, withinUs: withinOf(options.within) });
   saved?.resume(deep);
   const isInterrupted = await searchAll(deep, statesMax, context);
   if (deep.search.found === null) saved?.save(deep);
@@ -71,6 +74,8 @@ export async function explore(word: string, options: ExploreOptions, context: Co
     steps: search.transitions,
     depth: search.depth,
     waiting: search.waiting,
+    withinUs: deep.withinUs,
+    expected: search.expected,
     interchangeable: search.symmetry?.learners ?? [],
     found: search.found,
     isShortest: search.isByLevel,
@@ -92,7 +97,7 @@ async function shortest(
   statesMax: number,
   context: Context,
 ): Promise<Exploration> {
-  const byLevels = new Exploration(story, bound, { waitingMax: WAITING_MAX });
+  const byLevels = new Exploration(story, bound, { waitingMax: WAITING_MAX, withinUs: deep.withinUs });
   await searchAll(byLevels, statesMax, context, () => !byLevels.search.isByLevel);
   return byLevels.search.found === null ? deep : byLevels;
 }
@@ -147,6 +152,12 @@ function boundOf(text: string): Bound {
   return bound;
 }
 
+function withinOf(text: string | undefined): number | null {
+  const us = text === undefined ? null : readTimeFrom(text, 0);
+  if (us === null || typeof us === 'number') return us;
+  throw new ScenarioError(['--within'], us);
+}
+
 function statesOf(text: string | undefined): number {
   const states = text === undefined ? STATES : /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (states >= 1 && states <= STATES_MAX) return states;
@@ -160,6 +171,8 @@ const documentOf = ({
   steps,
   depth,
   waiting,
+  withinUs,
+  expected,
   interchangeable,
   found,
   isShortest,
@@ -172,6 +185,8 @@ const documentOf = ({
   steps,
   depth,
   waiting,
+  withinUs,
+  expected,
   interchangeable,
   violated: found?.properties ?? [],
   length: found?.depth ?? null,

@@ -59,6 +59,7 @@ const valueExamples: Readonly<Record<string, string>> = {
   '--record': 'night.ndjson',
   '--max': 'leader-killed=5s',
   '--bound': 'crashes=1,writes=1',
+  '--within': '10s',
   '--states': '5000000',
   '--save': 'search.bin',
   '--max-rounds': '3',

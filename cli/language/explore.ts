@@ -8,19 +8,18 @@ export const exploreInEnglish = {
     `${grouped(p.states)} states, ${grouped(p.steps)} steps between them, up to ${p.depth} deep`,
   'explore.progress': (p: { states: number; depth: number; waiting: number; expected: number | null }) =>
     p.expected === null
-      ? `${grouped(p.states)} states, ${p.depth} deep, ${grouped(p.waiting)} queued`
+      ? `${grouped(p.states)} states, ${p.depth} deep, ${grouped(p.waiting)} queued, less than 1 % done`
       : `${grouped(p.states)} of about ${grouped(p.expected)} states, ${p.depth} deep`,
   'explore.symmetry': (p: { servers: readonly number[] }) =>
     `servers ${p.servers.join(', ')} are interchangeable: states in which they have changed places count once`,
   'explore.complete': () => 'complete for this bound: no property is violated',
-  'explore.incomplete': (p: { waiting: number }) =>
-    `not complete: ${count(p.waiting, 'state')} left to explore (--states sets the limit)`,
+  'explore.incomplete': (p: { states: number; expected: number | null }) =>
+    `not complete: by a rough estimate ${p.expected === null ? 'less than 1' : Math.min(99, Math.round((100 * p.states) / p.expected))} % is covered (--states sets the limit)`,
   'explore.found': (p: { property: string; steps: number; isShortest: boolean }) =>
     p.isShortest
       ? `"${p.property}" is violated after ${count(p.steps, 'step')} (the shortest path)`
       : `"${p.property}" is violated after ${count(p.steps, 'step')} (a shorter path may exist)`,
-  'explore.noCapsule': () =>
-    'no capsule: latencies alone do not force this order, because two timers end almost at the same time',
+  'explore.noCapsule': () => 'no capsule: latencies alone do not force this order in a normal run',
   'explore.bound': (p: { found: string; known: readonly string[]; most: number }) =>
     `--bound: expected NAME=NUMBER with ${p.known.join(', ')} and numbers up to ${p.most}, found "${p.found}"`,
   'explore.otherSearch': (p: { path: string }) =>

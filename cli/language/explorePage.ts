@@ -18,6 +18,7 @@ export const explorePage: Page = {
         ['--bound LIST', 'maximum number of faults and writes (default: writes=1)'],
         ['--until TIME', 'where the story ends and the search begins'],
         ['--set KEY=VALUE', 'change a setting of the story; repeatable'],
+        ['--within TIME', 'maximum virtual time (default: 10s for stories with znodes, otherwise none)'],
         ['--states N', 'maximum number of states (default: 1000000)'],
         ['--save FILE', 'resume from this file, and save progress to it'],
         ['--out FOLDER', 'folder for what is found (default: zablab-failures)'],

@@ -1,5 +1,5 @@
 /** What `zablab explore` prints. */
-import { type Bound, boundNames, type Found } from '../../scenarios/index.ts';
+import { type Bound, boundNames, duration, type Found } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { oneLine, shellWords } from './oneLine.ts';
 import { commandLines } from './fuzzOutput.ts';
@@ -13,6 +13,10 @@ export interface Explored {
   readonly depth: number;
   /** States from which the search has not gone on. */
   readonly waiting: number;
+  /** The limit of virtual time; null without one. */
+  readonly withinUs: number | null;
+  /** An estimate of all states; null while less than a hundredth seems done. */
+  readonly expected: number | null;
   /** Servers that the search has treated as interchangeable. */
   readonly interchangeable: readonly number[];
   readonly found: Found | null;
@@ -25,6 +29,7 @@ export function exploredLines(explored: Explored, context: Context): readonly st
   const { story, bound, states, steps, depth, waiting, found, isShortest, file } = explored;
   const paint = context.paint(context.io.stdout);
   const limits = boundNames.filter((name) => bound[name] > 0).map((name) => `${name}=${bound[name]}`);
+  if (explored.withinUs !== null) limits.push(`within=${duration(explored.withinUs)}`);
   const heading = context.text({ id: 'explore.heading', params: { story: oneLine(story), limits } });
   const size = context.text({ id: 'explore.size', params: { states, steps, depth } });
   const lines = [paint.bold(heading), size];
@@ -34,7 +39,9 @@ export function exploredLines(explored: Explored, context: Context): readonly st
     const verdict =
       waiting === 0
         ? paint.green(context.text({ id: 'explore.complete', params: {} }))
-        : paint.yellow(context.text({ id: 'explore.incomplete', params: { waiting } }));
+        : paint.yellow(
+            context.text({ id: 'explore.incomplete', params: { states, expected: explored.expected } }),
+          );
     return [...lines, verdict];
   }
   for (const name of found.properties) {

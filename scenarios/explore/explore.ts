@@ -2,6 +2,7 @@
 import { digestOf, type ProcessId } from '../../sim/index.ts';
 import { Branch, noteSeen, watch } from '../../sim/choices/branch.ts';
 import type { Scenario } from '../format/authored/scenario.ts';
+import { isService } from '../format/resolve/clients.ts';
 import { castOf, resolveScenario } from '../format/resolve/resolve.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
 import { clientProcess } from '../format/resolve/servers.ts';
@@ -12,13 +13,18 @@ import { checked } from './checked.ts';
 import { storyOfPath } from './counterexample.ts';
 import type { ZabBranch } from './hashes.ts';
 import type { Cast } from './moves.ts';
-import { timePath } from './replayPath.ts';
+import { type SentTimes, timePath } from './replayPath.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /** Raise it when states get other hashes: a search that was saved with the old ones cannot be resumed. */
 const HASHES_VERSION = 3;
 
+/** Sessions count pings and keep times, so no state comes again, and a search without a limit would never end. */
+const SESSIONS_WITHIN_US = 10_000_000;
+
 export class Exploration {
+  /** How much virtual time may pass; null: any. */
+  readonly withinUs: number | null;
   readonly search: Search;
   private readonly story: Scenario;
   private readonly resolved: ResolvedScenario;
@@ -34,7 +40,14 @@ export class Exploration {
     const root = branchAtEnd(this.resolved);
     const client = clientProcess({ servers }, 1);
     this.cast = { servers, client, through: usedBy(client, root, servers) };
-    this.search = new Search(root, { ...options, cast: this.cast, budget: this.budget });
+    const hasSessions = story.steps.some(isService) || story.recorded !== undefined;
+    this.withinUs = options.withinUs ?? (hasSessions ? SESSIONS_WITHIN_US : null);
+    this.search = new Search(root, {
+      ...options,
+      withinUs: this.withinUs,
+      cast: this.cast,
+      budget: this.budget,
+    });
   }
 
   /** @returns The same for the same search: a saved one goes on only from its own beginning. */
@@ -44,6 +57,7 @@ export class Exploration {
       hashes: HASHES_VERSION,
       run: this.resolved.run,
       budget: this.budget,
+      withinUs: this.withinUs,
     });
   }
 
@@ -51,8 +65,9 @@ export class Exploration {
   counterexample(): Scenario | null {
     const { found } = this.search;
     if (found === null) return null;
-    const root = branchAtEnd(this.resolved, true);
-    const timed = timePath(root, found.path, this.budget, this.cast);
+    const sent: SentTimes = new Map();
+    const root = branchAtEnd(this.resolved, sent);
+    const timed = timePath(root, sent, found.path, this.budget, this.cast);
     return timed === null ? null : storyOfPath(this.story, timed, this.cast);
   }
 }
@@ -63,12 +78,21 @@ function usedBy(client: ProcessId, { world }: ZabBranch, servers: readonly Proce
   return state?.kind === 'client' && servers.includes(state.server) ? state.server : Math.max(...servers);
 }
 
-/** @returns The state at the end of a story, with everything that was seen up to there. */
-function branchAtEnd({ run: description }: Pick<ResolvedScenario, 'run'>, keepsDecisions = false): ZabBranch {
+/**
+ * @param sent - Is filled for a replay.
+ * @returns The state at the end of a story, with everything that was seen up to there.
+ */
+function branchAtEnd({ run: description }: Pick<ResolvedScenario, 'run'>, sent?: SentTimes): ZabBranch {
+  const keepsDecisions = sent !== undefined;
   const run = beginRun({ run: description }, { isIncomparable: true, isUnchecked: true, keepsDecisions });
   const { world } = run;
   const monitors = watch(world, checked);
-  while (run.step(description.untilUs)) noteSeen(world, monitors);
+  while (run.step(description.untilUs)) {
+    noteSeen(world, monitors);
+    if (sent === undefined) continue;
+    for (const event of (world as unknown as ZabBranch['kernel']).queue.inOrder())
+      if (!sent.has(event)) sent.set(event, world.nowUs);
+  }
   world.waitUntil(description.untilUs);
   return Branch.from(world, monitors);
 }

@@ -4,7 +4,9 @@
  */
 import type { GivenDecision } from '../format/resolve/resolved.ts';
 import { assert, type Fault } from '../../sim/index.ts';
+import { isDead, isSegment } from '../../sim/choices/choices.ts';
 import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
+import { heldFor, LOST_SEGMENTS } from '../../sim/network/sendSegments.ts';
 import { subjectOfItem, subjectOfSegment } from '../../sim/randomness/decisions.ts';
 import { Differences } from './differences.ts';
 import { isEager } from './eager.ts';
@@ -38,16 +40,20 @@ interface ArmedTimer {
   readonly delayUs: number;
 }
 
+/** When each event of the story was put into the queue. */
+export type SentTimes = Map<PendingEvent, number>;
+
 const LATER_US = 3_600_000_000;
 
 /** @param root - The beginning of the search, in a world that keeps its decisions. */
 export function timePath(
   root: ZabBranch,
+  sent: SentTimes,
   path: readonly number[],
   budget: number,
   cast: Cast,
 ): TimedPath | null {
-  const replay = new PathReplay(root, budget, cast);
+  const replay = new PathReplay(root, sent, budget, cast);
   for (const move of path) replay.take(move);
   return replay.times();
 }
@@ -71,15 +77,17 @@ class PathReplay {
   }[] = [];
   private readonly timers = new Map<string, ArmedTimer>();
   private readonly faults: { readonly step: number; readonly fault: Fault }[] = [];
+  /** Index: process. When its disk completed the last operation before the search. */
+  private readonly diskDoneUs: number[] = [];
   private readonly startUs: number;
 
-  constructor(root: ZabBranch, budget: number, cast: Cast) {
+  constructor(root: ZabBranch, sent: SentTimes, budget: number, cast: Cast) {
     this.branch = root;
     this.cast = cast;
     this.budget = budget;
     this.firstClient = Math.max(...cast.servers) + 1;
     this.startUs = root.world.nowUs;
-    this.nameRoot();
+    this.nameRoot(sent);
     root.queue.onPush = (event) => this.noteSent(event);
     this.noteTimers();
     this.settle();
@@ -109,7 +117,7 @@ class PathReplay {
     const timeOf = (step: number): number => times[step] as number;
     const endUs = timeOf(this.step);
     const decisions: GivenDecision[] = [];
-    const busyUs: number[] = [];
+    const busyUs = [...this.diskDoneUs];
     for (const { travelling, event, step } of this.arrivals) {
       const sentUs = travelling.sentUs ?? timeOf(travelling.step);
       const isDisk = event.kind === EVENT.disk;
@@ -135,7 +143,11 @@ class PathReplay {
   }
 
   private takeEvent(place: number): void {
-    const event = this.branch.queue.events[place] as PendingEvent;
+    const taken = this.branch.queue.events[place] as PendingEvent;
+    const held = this.firstHeld(taken);
+    // In the story no segment waits for a cut link: its latency lasts until it is read.
+    if (held !== undefined && taken.kind !== EVENT.drainPipe) return this.branch.take(place);
+    const event = held ?? taken;
     const isOfFault = event.kind === EVENT.boot || event.kind === EVENT.command;
     this.beginStep(event.process);
     if (isOfFault) this.differences.exactly(this.lastFault, this.step, 0);
@@ -149,16 +161,23 @@ class PathReplay {
     this.noteTimers();
   }
 
+  /** @returns What has waited longest in the direction in which this event travels. */
+  private firstHeld(event: PendingEvent): PendingEvent | undefined {
+    const connection = isSegment(event) ? this.branch.kernel.network.findConnection(event.key) : undefined;
+    const held = connection === undefined ? undefined : heldFor(connection, event.process);
+    return held === LOST_SEGMENTS ? undefined : held?.first();
+  }
+
   private passTime(): void {
     const { branch } = this;
     const before = new Map(this.timers);
     const next = branch.fork().passTime();
     assert(next !== null, 'time passes to a timer');
-    const { kind, process, name, key } = next;
+    const { process, name, key } = next;
     this.beginStep(process);
     branch.passTime();
     const armed = before.get(timerKey(process, name, key));
-    if (kind === EVENT.timer && armed !== undefined) {
+    if (armed !== undefined) {
       this.differences.exactly(armed.step, this.step, armed.delayUs);
       this.timers.delete(timerKey(process, name, key));
     }
@@ -206,17 +225,18 @@ class PathReplay {
   }
 
   /** What was under way before: of several with one name, the last was sent last. */
-  private nameRoot(): void {
+  private nameRoot(sent: SentTimes): void {
     const { world, queue } = this.branch;
     const later = new Map<string, number>();
-    const decided = new Map(world.decisions?.kept.toJSON().map(({ meaning, atUs }) => [meaning, atUs]));
+    for (const { kind, process, atUs } of sent.keys())
+      if (kind === EVENT.disk && atUs <= world.nowUs) this.diskDoneUs[process] = atUs;
     for (const event of queue.events.toReversed()) {
       const subject = this.subjectOf(event);
       if (subject === null) continue;
       const after = later.get(subject) ?? 0;
       later.set(subject, after + 1);
       const meaning = `${subject} #${(world.decisions?.countOf(subject) ?? 0) - after}`;
-      this.travelling.set(event, { meaning, step: 0, sentUs: decided.get(meaning) ?? world.nowUs });
+      this.travelling.set(event, { meaning, step: 0, sentUs: sent.get(event) ?? world.nowUs });
     }
   }
 
@@ -224,22 +244,32 @@ class PathReplay {
   private noteTimers(): void {
     const { step, timers } = this;
     const armed = new Set<string>();
-    for (const process of this.branch.kernel.processes)
-      for (const { timer, key, order, dueUs, delayUs, isCancelled } of process?.timers ?? []) {
-        if (isCancelled) continue;
-        const name = timerKey(process?.id ?? 0, timer, key);
-        armed.add(name);
-        const before = timers.get(name);
-        if (before?.order === order) continue;
-        if (before !== undefined) this.differences.demand(step, before.step, 1 - before.delayUs);
-        timers.set(name, { order, step, delayUs: step === 0 ? dueUs : delayUs });
-      }
+    for (const { name, order, dueUs } of deadlinesOf(this.branch)) {
+      armed.add(name);
+      const before = timers.get(name);
+      if (before?.order === order) continue;
+      if (before !== undefined) this.differences.demand(step, before.step, 1 - before.delayUs);
+      timers.set(name, { order, step, delayUs: step === 0 ? dueUs : dueUs - this.branch.world.nowUs });
+    }
     for (const [name, before] of timers)
       if (!armed.has(name)) {
         this.differences.demand(step, before.step, 1 - before.delayUs);
         timers.delete(name);
       }
   }
+}
+
+/** Timers, and time-outs of dials. */
+function* deadlinesOf({
+  kernel,
+  queue,
+}: ZabBranch): Generator<{ name: string; order: number; dueUs: number }> {
+  for (const process of kernel.processes)
+    for (const { timer, key, order, dueUs, isCancelled } of process?.timers ?? [])
+      if (!isCancelled) yield { name: timerKey(process?.id ?? 0, timer, key), order, dueUs };
+  for (const event of queue.timeouts)
+    if (event.kind === EVENT.connectTimeout && !isDead(kernel, event))
+      yield { name: timerKey(event.process, event.name, event.key), order: event.order, dueUs: event.atUs };
 }
 
 const timerKey = (process: number, timer: string, key: number): string => `${process}/${timer}/${key}`;

@@ -12,6 +12,7 @@ import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
 import { type SavedStates, States } from './states.ts';
 import { LOOKS_AT_ALL } from './checked.ts';
+import { Words } from './stateHash.ts';
 import { Symmetry } from './symmetry.ts';
 
 /** Numbers of moves: an event by its place among those that can come next, the passing of time, and what happens from outside by its place in the list. */
@@ -75,6 +76,8 @@ export interface SearchOptions {
   readonly budget: number;
   /** How many states may wait with their worlds before the search goes into the depth; 0: it does from the beginning, which is faster. */
   readonly waitingMax?: number;
+  /** How much virtual time may pass. With a limit the time is part of each state. */
+  readonly withinUs?: number | null;
   /** Tries every order, also where two lead to the same state, and treats no servers as interchangeable: for tests. */
   readonly isUnreduced?: boolean;
 }
@@ -100,6 +103,7 @@ export class Search {
   private slept: (readonly number[])[] = [];
   private readonly options: SearchOptions;
   private readonly root: ZabBranch;
+  private readonly endUs: number;
   private readonly firstClient: ProcessId;
 
   constructor(root: ZabBranch, options: SearchOptions) {
@@ -107,17 +111,31 @@ export class Search {
     this.root = root;
     this.firstClient = Math.max(...options.cast.servers) + 1;
     settle(root, this.firstClient, options.budget);
-    this.symmetry = options.isUnreduced === true ? null : Symmetry.of(root, options.budget, options.cast);
+    this.endUs = root.world.nowUs + (options.withinUs ?? Number.POSITIVE_INFINITY);
+    this.symmetry =
+      options.isUnreduced === true || Number.isFinite(this.endUs)
+        ? null
+        : Symmetry.of(root, options.budget, options.cast);
     this.begin();
   }
 
   private begin(): void {
     const { budget } = this.options;
     const world = { branch: this.root, hashes: new Hashes(this.root, budget) };
-    const { a, b } = this.symmetry?.hashOf(this.root, budget) ?? world.hashes;
+    const { a, b } = this.keyOf(this.root, budget, world.hashes);
     const index = this.states.add(a, b, -1, 0);
     this.slept[index] = NONE;
     this.level.push({ world, budget, index, depth: 0, sleep: NO_SLEEPERS, only: null, share: 1 });
+  }
+
+  /** @returns The two words under which a state is kept. */
+  private keyOf(branch: ZabBranch, budget: number, hashes: Hashes): Pick<Words, 'a' | 'b'> {
+    if (!Number.isFinite(this.endUs)) return this.symmetry?.hashOf(branch, budget) ?? hashes;
+    const words = new Words();
+    words.fold(hashes);
+    words.word(branch.world.nowUs);
+    words.word(branch.world.nowUs / 4_294_967_296);
+    return words;
   }
 
   /** States that were taken for one may have different futures. */
@@ -249,7 +267,7 @@ export class Search {
     if (only !== null) return;
     if (events.length === 0) {
       const child = branch.fork();
-      if (child.passTime() !== null) {
+      if (child.passTime() !== null && child.world.nowUs <= this.endUs) {
         settle(child, this.firstClient, budget);
         this.visit(expanded, child, budget, TIME_PASSES, NO_SLEEPERS);
       }
@@ -287,7 +305,7 @@ export class Search {
       return;
     }
     const hashes = symmetry === null ? new Hashes(branch, budget, parent.world.hashes) : parent.world.hashes;
-    const { a, b } = symmetry?.hashOf(branch, budget) ?? hashes;
+    const { a, b } = this.keyOf(branch, budget, hashes);
     const known = this.states.find(a, b);
     const channels = sleep.length === 0 ? NONE : sleep.map(({ channel }) => channel);
     let only: readonly number[] | null = null;

@@ -13,7 +13,7 @@ import type { PendingList } from './pendingList.ts';
 const isTimed = ({ kind }: PendingEvent): boolean =>
   kind === EVENT.timer || kind === EVENT.connectTimeout || kind === EVENT.flap;
 
-const isSegment = ({ kind }: PendingEvent): boolean =>
+export const isSegment = ({ kind }: PendingEvent): boolean =>
   kind === EVENT.message || (kind >= EVENT.accepted && kind <= EVENT.closed) || kind === EVENT.drainPipe;
 
 const isItem = ({ kind }: PendingEvent): boolean => kind === EVENT.post || kind === EVENT.drainChannel;
@@ -89,7 +89,7 @@ interface Taking {
 }
 
 /** A connection without answers is given up after 15 minutes: no search waits so long. */
-function isDead(world: AnyWorld, event: PendingEvent): boolean {
+export function isDead(world: AnyWorld, event: PendingEvent): boolean {
   if (event.kind === EVENT.giveUp || event.kind === EVENT.probe) return true;
   if (event.kind === EVENT.closed) return !isEndOpen(world, event.key, event.process);
   if (event.kind === EVENT.message) return world.network.findConnection(event.key) === undefined;

@@ -1,9 +1,10 @@
 /**
  * A persistent FIFO: what waits for a paused process, a cut link, a blocked activity, a sync. Versions share storage. Pushing and taking are
- * O(1), amortised; the first push after another version's push copies what waits.
+ * O(1), amortised; a push copies what waits only if another version has pushed something else in its place.
  *
  * Tuned: it is not made of a `SharedLog`. V8 learns that the lists of logs live long, and would treat all that has waited here as long-lived, too.
  */
+import { equalValues } from './equalValues.ts';
 
 /** Fewer elements that have left are not worth a copy of those that wait. */
 const LEFT_MIN = 64;
@@ -52,8 +53,8 @@ export class Backlog<T> {
   push(element: T): Backlog<T> {
     const { elements, head, length } = this;
     if (length === 0) return new Backlog([element], 0, 1);
-    if (elements.length > head + length) return Backlog.of([...this.toJSON(), element]);
-    elements.push(element);
+    if (elements.length === head + length) elements.push(element);
+    else if (!equalValues(elements[head + length], element)) return Backlog.of([...this.toJSON(), element]);
     return new Backlog(elements, head, length + 1);
   }
 
@@ -71,8 +72,8 @@ export class Backlog<T> {
     return Backlog.of(this.toJSON().filter(fits));
   }
 
-  [Symbol.iterator](): Iterator<T> {
-    return this.toJSON().values();
+  *[Symbol.iterator](): Iterator<T> {
+    for (let index = 0; index < this.length; index++) yield this.at(index) as T;
   }
 
   toJSON(): readonly T[] {

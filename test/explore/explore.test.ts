@@ -79,6 +79,12 @@ describe('a search through every order', () => {
     );
   });
 
+  it('forces the order of what was under way with a constant latency when the story ended', () => {
+    const story = { ...rejoin('3.8.0'), network: { latency: '1ms' }, until: '2.0015s' };
+    const found = explored(story, { writes: 1 }).counterexample() as Scenario;
+    expect(playStory(resolveScenario(found)).failure?.property).toBe('no bad state');
+  });
+
   it('is complete in 3.9.5', () => {
     const { found, waiting } = explored(rejoin('3.9.5'), { writes: 1 }).search;
     expect([found, waiting]).toEqual([null, 0]);
@@ -167,6 +173,14 @@ describe('zablab explore', () => {
     const codes = [await again('5'), await again('10'), await again('1000')].map(({ code }) => code);
     rmSync(folder, { recursive: true });
     expect(codes).toEqual([3, 3, 0]);
+  });
+
+  it('limits the time where sessions would never repeat a state, and says so', async () => {
+    const search = (...more: string[]) =>
+      zablab(['explore', 'watch-once', '--bound', 'writes=0', '--states', '1000', ...more]);
+    expect((await search()).out).toMatch(/within=10s\n.*\ncomplete for this bound/);
+    expect((await search('--within', '1h')).code).toBe(3);
+    expect((await search('--within', 'soon')).code).toBe(2);
   });
 
   it('names what is wrong with a bound', async () => {

@@ -229,3 +229,12 @@ describe('the client of a program', () => {
     expect(await zablab(['run', 'run.ndjson'], here)).toMatchObject({ code: 0, err: '' });
   });
 });
+
+it('a client notices a timed fault when it happens', async () => {
+  const timeOfLoss = async (client: ProgramClient) => {
+    const zk = await client.connect();
+    while (zk.state === 'CONNECTED') await zk.nextEvent();
+    return client.now();
+  };
+  expect(await resultOf(timeOfLoss, { at: '2300ms', kill: 'all' })).toBeCloseTo(2_300, -1);
+});

@@ -208,6 +208,20 @@ describe('a file that is opened', () => {
     expect(await open({ act }, fileOf(10))).toEqual({ kind: 'unreadable' });
   });
 
+  it.each(['little', 'big'])('may be UTF-16, %s-endian', async (order) => {
+    const saved = Buffer.from('\ufefftitle: 领导者', 'utf16le');
+    let sent = '';
+    const query = async (_kind: string, { bytes }: { bytes: Uint8Array }) => {
+      sent = Buffer.from(bytes).toString();
+      return { mistake: null };
+    };
+    await open(
+      { act: { query } as never },
+      new File([new Uint8Array(order === 'big' ? saved.swap16() : saved)], 'a.yaml'),
+    );
+    expect(sent).toBe('title: 领导者');
+  });
+
   it('links have no number of a file, and numbers are no links', () => {
     expect(isMemoryLink(memoryLink(12))).toBe(true);
     expect(isMemoryLink(storyToLink(story))).toBe(false);

@@ -8,16 +8,17 @@ export const exploreInChinese: Translation<typeof exploreInEnglish> = {
   'explore.size': (p) => `${grouped(p.states)} 个状态，其间 ${grouped(p.steps)} 步，深度最多 ${p.depth}`,
   'explore.progress': (p) =>
     p.expected === null
-      ? `${grouped(p.states)} 个状态，深度 ${p.depth}，还有 ${grouped(p.waiting)} 个待展开`
+      ? `${grouped(p.states)} 个状态，深度 ${p.depth}，还有 ${grouped(p.waiting)} 个待展开，完成不到 1%`
       : `${grouped(p.states)} 个状态，共约 ${grouped(p.expected)} 个，深度 ${p.depth}`,
   'explore.symmetry': (p) => `服务器 ${p.servers.join('、')} 可以互换：只是它们互换了位置的状态只计一次`,
   'explore.complete': () => '在此界限内完整：没有性质被违反',
-  'explore.incomplete': (p) => `不完整：还有 ${grouped(p.waiting)} 个状态没有展开（--states 设置上限）`,
+  'explore.incomplete': (p) =>
+    `不完整：粗略估计已覆盖${p.expected === null ? '不到 1' : ` ${Math.min(99, Math.round((100 * p.states) / p.expected))}`}%（--states 设置上限）`,
   'explore.found': (p) =>
     p.isShortest
       ? `${p.steps} 步之后违反，没有更短的路径：${p.property}`
       : `${p.steps} 步之后违反，也许有更短的路径：${p.property}`,
-  'explore.noCapsule': () => '没有胶囊：两个定时器几乎同时到期，仅靠延迟不能强制这一顺序',
+  'explore.noCapsule': () => '没有胶囊：在普通运行中，仅靠延迟不能强制这一顺序',
   'explore.bound': (p) =>
     `--bound：应为 名称=数字，名称为 ${p.known.join('、')}，数字最大 ${p.most}，实为 “${p.found}”`,
   'explore.otherSearch': (p) => `--save ${p.path}：文件中没有使用此故事、界限和 zablab 版本的搜索`,

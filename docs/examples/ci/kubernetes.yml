@@ -21,7 +21,8 @@ spec:
             - sh
             - -c
             - >
-              cd /results && npx --yes zablab fuzz --runs 1000000
+              npm install --global zablab && cd /results || exit 2;
+              zablab fuzz --runs 1000000
               --shard $((JOB_COMPLETION_INDEX + 1))/20
               --results part-$JOB_COMPLETION_INDEX.ndjson
               || test $? = 1

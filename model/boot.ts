@@ -13,6 +13,7 @@ import {
   type Snapshot,
   snapshotFile,
   type StoredRecord,
+  withLastProcessed,
 } from './database/database.ts';
 import { saveSnapshot, trustsEmptySnapshot } from './database/snapshots.ts';
 import { emptyTree } from './database/tree.ts';
@@ -27,7 +28,7 @@ import { processTimeUs, type Server, serverState, votedZxid } from './server.ts'
 import { nextFollowsGap } from './synchronization/syncWithLeader.ts';
 import { isOn } from './variants.ts';
 import type { ZabOutbox } from './vocabulary.ts';
-import { epochOf, UNTRUSTED_ZXID, type Zxid } from './zxid.ts';
+import { epochOf, makeZxid, UNTRUSTED_ZXID, type Zxid } from './zxid.ts';
 
 export interface BootInput {
   readonly incarnation: number;
@@ -137,6 +138,8 @@ function readDisk(
   if (epochOfLog > self.currentEpoch || self.currentEpoch > self.acceptedEpoch)
     return refuse('epochsInconsistent', out);
   writeWhatIsMissing(self, disk, out);
+  if (disk.torn && isOn(self.config, 'ZOOKEEPER-596'))
+    self.database = withLastProcessed(self.database, Math.max(zxid, makeZxid(self.currentEpoch, 0)) + 1);
   const snapshot = self.snapshots.length === 0 ? null : newestZxid(self.snapshots);
   out.observe({
     kind: 'recovered',

@@ -28,6 +28,10 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'votes of an earlier round make a leader',
     'A server that others name as leader does not compare the round, so votes of an earlier election make it lead (3.4.0–3.4.3).',
   ],
+  'ZOOKEEPER-480': [
+    'an elected server waits for its own word',
+    'A server that a quorum already follows waits for a vote in which the leader says that it leads, although it is that leader (3.2.0).',
+  ],
   'half-is-a-quorum': [
     'half of the voters count as a quorum',
     'Half of the voters, rounded down, count as a quorum.',
@@ -76,6 +80,18 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
   'ZOOKEEPER-2959': [
     "observers count towards the epoch's quorum",
     'Observers count towards the quorums that choose and accept a new epoch (until 3.4.12).',
+  ],
+  'ZOOKEEPER-1144': [
+    "the leader's own ACK does not start it",
+    'A leader does not begin to serve if its own acknowledgement of NEWLEADER is the one that completes the quorum (before 3.4.0).',
+  ],
+  'ZOOKEEPER-1270': [
+    'the epoch is chosen without the leader',
+    'A quorum of learners that connect early chooses the new epoch before the leader has added the one that it accepted (before 3.4.0).',
+  ],
+  'ZOOKEEPER-596': [
+    'a torn record counts as logged',
+    'A server whose log ends with a torn record votes and registers with the zxid of that record, which it cannot load (before 3.3.0).',
   ],
   'forget-accepted-epoch': [
     'the accepted epoch is not written to disk',
@@ -259,6 +275,38 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
   'ZOOKEEPER-1208': [
     'a closing session can still create ephemerals',
     'A leader accepts requests of a session whose end it has already proposed, so an ephemeral znode created then is never deleted (3.3.3).',
+  ],
+  'ZOOKEEPER-1367': [
+    'sessions are missed during synchronisation',
+    'Sessions whose creation a learner applies while it synchronises do not reach its table of sessions, so as leader it never expires them (until 3.4.2).',
+  ],
+  'ZOOKEEPER-1412': [
+    'answers to reads have no zxid',
+    'A server answers a read with zxid −1, so the client does not learn how new the state is that it has seen (until 3.4.3).',
+  ],
+  'ZOOKEEPER-1496': [
+    'an expired session comes back',
+    'A leader forgets a session as it expires. If the creation of that session is applied only then, it is open again and can create ephemerals (until 3.4.3).',
+  ],
+  'ZOOKEEPER-3125': [
+    'a replayed delete skips the parent',
+    'A delete that is replayed on a snapshot that already lacks the znode leaves the pzxid of its parent as it was (before 3.5.5).',
+  ],
+  'ZOOKEEPER-3145': [
+    'the end of a session does not list its ephemerals',
+    'The end of a session deletes the ephemerals that a server has at that moment, so a replay on a snapshot without them skips their parents (before 3.6.0).',
+  ],
+  'replay-one-more': [
+    'the last transaction of a snapshot is replayed',
+    'A server that loads a snapshot replays its log from the zxid of that snapshot, instead of the next one (ZOOKEEPER-882).',
+  ],
+  'learners-expire': [
+    'learners expire sessions',
+    'A learner ends each session that it has not heard from itself, even if the client uses another server.',
+  ],
+  'local-sync': [
+    'sync does not ask the leader',
+    'A learner answers a sync like a read, without asking its leader.',
   ],
   'clock-of-each-server': [
     'each server uses its own clock for znode times',

@@ -22,9 +22,9 @@ export function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-const optionsOf = ({ name, profile, release }: Exhibit, way: Way): FuzzOptions => ({
+const optionsOf = ({ variants, profile, release }: Exhibit, way: Way): FuzzOptions => ({
   profile,
-  variants: [name],
+  variants,
   ...(release === undefined ? {} : { release }),
   ...(way === 'whole' || way === 'novelty' ? {} : { search: way }),
   ...(way === 'whole' ? {} : { stopsEarly: true }),
@@ -50,6 +50,7 @@ export function search(
 ): { readonly trial: Trial; readonly failed: FuzzCase | null } {
   const { way, seed } = before;
   const options = optionsOf(exhibit, way);
+  const playing = exhibit.rules === undefined ? PLAYING : { ...PLAYING, rules: exhibit.rules };
   const campaign = `score-${seed}`;
   const key = `${exhibit.name} ${seed}`;
   const isNew = way === 'novelty' && !novelties.has(key);
@@ -58,28 +59,38 @@ export function search(
   const spentBefore = isNew ? 0 : before.cpuMs;
   const beganMs = cpuMs();
   for (let runs = isNew ? 0 : before.runs; ; ) {
-    const one = novelty?.play(runs, PLAYING) ?? fuzzCase(options, seedOfCase(campaign, runs), PLAYING);
+    const one = novelty?.play(runs, playing) ?? fuzzCase(options, seedOfCase(campaign, runs), playing);
     runs++;
+    const property = violatedByBug(exhibit, one);
     const spentMs = cpuMs() - beganMs;
-    const property = one.played.failure?.property ?? null;
     if (property === null && spentMs < cpuMsMax && runs < runsMax[exhibit.difficulty]) continue;
     const known = { ...before, runs, cpuMs: Math.round(spentBefore + spentMs), property };
     if (property === null) return { trial: known, failed: null };
     novelties.delete(key);
-    return { trial: { ...known, violated: violatedBy(one, property) }, failed: one };
+    return {
+      trial: { ...known, violated: [...new Set([property, ...violatedIn(one.resolved.run)])] },
+      failed: one,
+    };
   }
 }
 
-/** The run goes on after its first violation: others may follow from it. */
-function violatedBy({ resolved }: FuzzCase, first: string): readonly string[] {
-  const { run } = playStory(resolved, { property: 'none of them', eventsMax: EVENTS_MAX });
-  const broken = run
-    .verdicts()
-    .flatMap(({ name, mood, held }) => (mood === 'sometimes' || held ? [] : [name]));
-  return [...new Set([first, ...broken])];
+function violatedByBug({ needs }: Exhibit, { played, resolved: { run } }: FuzzCase): string | null {
+  const property = played.failure?.property ?? null;
+  if (property === null || needs === undefined) return property;
+  const ensemble = { ...run.ensemble, variants: [needs] };
+  const ofOther = violatedIn({ ...run, ensemble });
+  return violatedIn(run).find((name) => !ofOther.includes(name)) ?? null;
 }
 
-export function shorten({ name }: Exhibit, { story, played }: FuzzCase): ShortStory | null {
+/** The run goes on after its first violation: others may follow from it. */
+const violatedIn = (run: FuzzCase['resolved']['run']): readonly string[] =>
+  playStory({ run }, { property: 'none of them', eventsMax: EVENTS_MAX })
+    .run.verdicts()
+    .flatMap(({ name, mood, held }) => (mood === 'sometimes' || held ? [] : [name]));
+
+export function shorten({ name, rules, needs }: Exhibit, { story, played }: FuzzCase): ShortStory | null {
+  // A story cannot name single rules, and one with two bugs may shrink to the other.
+  if (rules !== undefined || needs !== undefined) return null;
   const beganMs = cpuMs();
   const isOver = (): boolean => cpuMs() - beganMs > SHRINK_CPU_MS_MAX;
   const short = shrinkStory(story, played.failure?.property ?? '', { isOver });

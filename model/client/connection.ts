@@ -3,6 +3,7 @@ import type { ConnectionId } from '../../sim/index.ts';
 import type { Request } from '../message.ts';
 import { operationClass } from '../processors/operationClass.ts';
 import type { ClientConnection, Server } from '../server.ts';
+import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { withoutWatcher } from '../watches/watches.ts';
 import { setService } from '../sessions/serviceState.ts';
@@ -58,6 +59,7 @@ export function submit(self: Server, request: Request, out: ZabOutbox): void {
   const kind = operationClass(request.operation);
   if (kind === 'read') return;
   if (kind === 'sync') {
+    if (isOn(self.config, 'local-sync')) return;
     const { waiting, pendingSyncs } = self.pipeline;
     self.pipeline = { waiting, pendingSyncs: [...pendingSyncs, request] };
   }

@@ -16,7 +16,7 @@ import {
   maxCommittedLog,
 } from './committedLog.ts';
 import type { LogRecord } from './record.ts';
-import { applyLosingChildren, applyToTree, emptyTree, type Tree } from './tree.ts';
+import { applyToTree, emptyTree, type Tree, withTransaction } from './tree.ts';
 import { isOn, type Variants } from '../variants.ts';
 
 export interface Database {
@@ -61,13 +61,19 @@ export interface ApplyRules {
   readonly config: { readonly commitLogCount: number; readonly variants: Variants };
 }
 
-const losesChildren = ({ txn }: LogRecord, { release, config }: ApplyRules): boolean =>
-  txn.type === 'service' && release.findsOrphans && isOn(config, 'child-lost-in-replay');
+function treeAfter(tree: Tree, record: LogRecord, { release, config }: ApplyRules): Tree {
+  if (record.txn.type !== 'service') return applyToTree(tree, record);
+  const losesChildren = release.findsOrphans && isOn(config, 'child-lost-in-replay');
+  const skipsParent = isOn(config, 'ZOOKEEPER-3125');
+  return losesChildren || skipsParent
+    ? withTransaction(tree, record, { losesChildren, skipsParent })
+    : applyToTree(tree, record);
+}
 
 /** @returns The database with one more transaction, which also counts as committed. Source: `ZooKeeperServer.processTxn`. */
 export function applied(database: Database, record: LogRecord, rules: ApplyRules): Database {
   return {
-    tree: (losesChildren(record, rules) ? applyLosingChildren : applyToTree)(database.tree, record),
+    tree: treeAfter(database.tree, record, rules),
     lastProcessedZxid: Math.max(database.lastProcessedZxid, record.zxid),
     committedLog: addCommitted(database.committedLog, record, rules.config.commitLogCount, rules.release),
   };
@@ -102,7 +108,13 @@ export const restored = (
   snapshots: readonly Snapshot[],
   log: SharedLog<StoredRecord>,
   rules: ApplyRules,
-): Database => replayed(fromSnapshot(snapshots), log, rules);
+): Database =>
+  replayed(
+    fromSnapshot(snapshots),
+    log,
+    rules,
+    isOn(rules.config, 'replay-one-more') ? firstAtLeast : firstBeyond,
+  );
 
 /** @returns The database as the newest snapshot has it, before the log is replayed. */
 export function fromSnapshot(snapshots: readonly Snapshot[]): Database {
@@ -119,9 +131,14 @@ export function fromSnapshot(snapshots: readonly Snapshot[]): Database {
  *
  * Source: `FileTxnSnapLog.fastForwardFromEdits`.
  */
-export function replayed(database: Database, log: SharedLog<StoredRecord>, rules: ApplyRules): Database {
+export function replayed(
+  database: Database,
+  log: SharedLog<StoredRecord>,
+  rules: ApplyRules,
+  first = firstBeyond,
+): Database {
   let next = database;
-  for (let index = firstBeyond(log, database.lastProcessedZxid); index < log.length; index++)
+  for (let index = first(log, database.lastProcessedZxid); index < log.length; index++)
     next = applied(next, (log.at(index) as StoredRecord).record, rules);
   return next;
 }

@@ -5,7 +5,7 @@
  * Source: `DataTree.processTxn`, `ZKDatabase`.
  */
 import { SharedLog, SharedMap } from '../../sim/index.ts';
-import { type Application as Applied, applyTransaction } from '../tree/applyTransaction.ts';
+import { type Application as Applied, applyTransaction, type ReplayBugs } from '../tree/applyTransaction.ts';
 import { type DataTree, emptyTree as emptyDataTree } from '../tree/dataTree.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { type HashWords, hashText, type LogRecord } from './record.ts';
@@ -65,10 +65,6 @@ export function applyToTree(tree: Tree, record: LogRecord): Tree {
   return after;
 }
 
-/** As `applyToTree`, with a bug of some releases: see `applyTransaction`. */
-export const applyLosingChildren = (tree: Tree, record: LogRecord): Tree =>
-  withTransaction(tree, record, true);
-
 /** Their hashes stand for all they hold, here as in the digest. */
 const isSameTree = (a: Tree, b: Tree): boolean =>
   a === b ||
@@ -78,7 +74,8 @@ const isSameTree = (a: Tree, b: Tree): boolean =>
 
 const isSameHash = (a: HashWords, b: HashWords): boolean => a[0] === b[0] && a[1] === b[1];
 
-function withTransaction(tree: Tree, record: LogRecord, losesChildren = false): Tree {
+/** As `applyToTree`, but the result is not shared with other servers. */
+export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs): Tree {
   const { zxid, txn } = record;
   const last = tree.history.last();
   const isNew = last === undefined || zxid > last.zxid;
@@ -108,11 +105,7 @@ function withTransaction(tree: Tree, record: LogRecord, losesChildren = false): 
     case 'service': {
       const { session, timeMs, body } = txn;
       const before = znodesOf(tree);
-      const applied = applyTransaction(
-        before,
-        { zxid, timeMs, session, cxid: record.cxid, body },
-        losesChildren,
-      );
+      const applied = applyTransaction(before, { zxid, timeMs, session, cxid: record.cxid, body }, bugs);
       const after = applied.tree.hash;
       service = applied;
       hash = [hash[0] ^ before.hash[0] ^ after[0], hash[1] ^ before.hash[1] ^ after[1]];

@@ -146,7 +146,7 @@ function doubtAboutLeader(
   votes: readonly RecordedVote[],
   { vote, round }: RecordedVote,
 ): 'silent' | 'notLeading' | 'otherRound' | null {
-  if (vote.leader === self.id) {
+  if (vote.leader === self.id && !isOn(self.config, 'ZOOKEEPER-480')) {
     return round === self.logicalClock || isOn(self.config, 'ZOOKEEPER-1514') ? null : 'otherRound';
   }
   const word = votes.find(({ sid }) => sid === vote.leader);

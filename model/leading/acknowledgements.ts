@@ -47,7 +47,8 @@ export function joinEpoch(self: Server, sid: number, lastAccepted: number, out: 
   const epoch = raises ? lastAccepted + 1 : role.epoch;
   const connecting = countsInDiscovery(self, sid) ? withSid(role.connecting, sid) : role.connecting;
   setLeader(self, { epoch, connecting });
-  if (!connecting.includes(self.id) || !isQuorumToLead(self, connecting)) return false;
+  const hasLeader = connecting.includes(self.id) || isOn(self.config, 'ZOOKEEPER-1270');
+  if (!hasLeader || !isQuorumToLead(self, connecting)) return false;
   const promised = epochToPropose(self, epoch);
   out.cancelTimer(QUORUM_WAIT);
   out.observe({
@@ -107,7 +108,8 @@ export function joinNewLeader(self: Server, sid: number, zxid: number, out: ZabO
   const isCounted = counts(self, sid) || self.release.observersAckHistory;
   if (sid !== self.id) out.observe({ kind: 'newLeaderAcked', learner: sid, zxid, counted: isCounted });
   const newLeaderAcks = isCounted ? withSid(role.newLeaderAcks, sid) : role.newLeaderAcks;
-  const isQuorumFormed = isQuorumToLead(self, newLeaderAcks);
+  const isUnchecked = sid === self.id && isOn(self.config, 'ZOOKEEPER-1144');
+  const isQuorumFormed = !isUnchecked && isQuorumToLead(self, newLeaderAcks);
   setLeader(self, { newLeaderAcks, isQuorumFormed });
   return isQuorumFormed;
 }

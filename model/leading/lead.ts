@@ -77,6 +77,7 @@ export function onLeaderDisk(self: Server, role: LeaderRole, failed: boolean, ou
 function onLoaded(self: Server, out: ZabOutbox): void {
   setLeader(self, { step: 'epoch' });
   armQuorumWait(self, out);
+  if (isOn(self.config, 'ZOOKEEPER-1270')) acceptLearners(self, out); // Their threads win the race.
   joinEpoch(self, self.id, self.acceptedEpoch, out);
   acceptLearners(self, out);
 }

@@ -30,10 +30,11 @@ export function onQueued(self: Server, request: Request, out: ZabOutbox): void {
 }
 
 /** Writes, and on a learner syncs, wait for their commit. */
-function needsCommit({ role }: Server, { operation }: Request): boolean {
+function needsCommit({ role, config }: Server, { operation }: Request): boolean {
   const kind = operationClass(operation);
   if (kind === 'read') return false;
-  return kind === 'write' || role.kind === 'following' || role.kind === 'observing';
+  if (kind === 'write') return true;
+  return (role.kind === 'following' || role.kind === 'observing') && !isOn(config, 'local-sync');
 }
 
 /** COMMIT at a follower: it commits the oldest pending proposal, and no other. Source: `FollowerZooKeeperServer.commit`. */

@@ -34,6 +34,12 @@ export function onSubmitted(self: Server, request: Request, connection: Connecti
 
 /** No client waits for it. */
 export function onOwnRequest(self: Server, session: string, request: WriteRequest, out: ZabOutbox): void {
+  const { role } = self;
+  // Only a variant lets a learner expire a session.
+  if ('connection' in role && role.connection !== null) {
+    const operation = { type: 'service', request, ids: [], refused: null, connection: 0 } as const;
+    return out.send(role.connection, { type: 'request', request: { session, cxid: 0, operation } });
+  }
   const isAlone = self.role.kind === 'standalone';
   const zxid = isAlone ? nextZxidAlone(self) : nextZxid(self, out);
   if (zxid === null) return;

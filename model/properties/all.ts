@@ -6,6 +6,7 @@ import { agreement } from './agreement.ts';
 import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
 import { contiguity } from './contiguity.ts';
+import { currentAnswers } from './currentAnswers.ts';
 import { equalTrees } from './equalTrees.ts';
 import { epochsNeverDecrease } from './epochs.ts';
 import { eventFirst } from './eventFirst.ts';
@@ -26,6 +27,7 @@ import { prefixConsistency } from './prefixConsistency.ts';
 import { primaryIntegrity } from './primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
+import { leaderCountsItself } from './leaderCountsItself.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
 import { totalOrder } from './totalOrder.ts';
@@ -69,6 +71,7 @@ const ofElection: readonly Property<ZabProcess>[] = [
   honestTally,
   quorumBehindDecision,
   orderOfVotes,
+  leaderCountsItself,
 ];
 
 /** Of znodes, sessions and watches. */
@@ -79,6 +82,7 @@ const ofService: readonly Property<ZabProcess>[] = [
   timeoutsRestart,
   noOlderState,
   eventFirst,
+  currentAnswers,
 ];
 
 const ofLiveness: readonly Property<ZabProcess>[] = [leaderEstablished, writeAnswered, writeReachesAll];

@@ -134,6 +134,11 @@ const texts = {
     mood: 'always',
     sentence: 'No vote is both better and worse than another.',
   },
+  'a leader counts itself': {
+    mood: 'always',
+    sentence:
+      'A server leads once it sees that a quorum follows it in its round, takes part in choosing its epoch, and serves once a quorum, itself included, has acknowledged NEWLEADER.',
+  },
 
   // Znodes, sessions and watches
   'equal trees': {
@@ -160,6 +165,11 @@ const texts = {
   'an event comes before the data': {
     mood: 'always',
     sentence: 'A client gets the event of a watch before any answer that can show the change.',
+  },
+  'answers are current': {
+    mood: 'always',
+    sentence:
+      'The zxid of an answer covers the znode that it shows; that of a sync covers what the leader of its epoch had committed when the client asked.',
   },
 
   // Liveness

@@ -18,8 +18,8 @@ import { fire } from '../watches/watches.ts';
 import { closeLocally } from './localSessions.ts';
 import { finishOpening, sendAnswer } from './port.ts';
 import { hexOf } from '../tree/hashWords.ts';
-import { setService, settingsOf } from './serviceState.ts';
-import { forget } from './sessionTracker.ts';
+import { elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
+import { forget, track } from './sessionTracker.ts';
 import { draftOf } from '../tree/dataTree.ts';
 import { isOn } from '../variants.ts';
 
@@ -42,8 +42,12 @@ export function onServiceApplied(self: Server, record: LogRecord, txn: ServiceTx
 
 function noteSession(self: Server, { cxid }: LogRecord, { session, body }: ServiceTxn, out: ZabOutbox): void {
   const { service, role } = self;
-  if (body.type === 'createSession' && (role.kind === 'following' || role.kind === 'observing'))
-    setService(self, { touched: service.touched.set(session, body.timeoutMs) });
+  if (body.type === 'createSession') {
+    const isLearner = role.kind === 'following' || role.kind === 'observing';
+    if (isLearner) setService(self, { touched: service.touched.set(session, body.timeoutMs) });
+    if (isOn(self.config, isLearner ? 'learners-expire' : 'ZOOKEEPER-1496'))
+      setService(self, { tracker: track(trackerOf(self, out), session, body.timeoutMs, elapsedMs(self)) });
+  }
   if (body.type !== 'closeSession') return;
   const { tracker, touched } = service;
   setService(self, {
@@ -105,7 +109,8 @@ function answerOf(
   const settings = settingsOf(self);
   const own = znodesOf(self.database.tree);
   const znodes = readsMembership(request) ? withMembership(own, settings.membership) : own;
-  const given = answerRead(draftOf(znodes, zxid), self.service.watches, reader, request, settings);
+  const reported = isOn(self.config, 'ZOOKEEPER-1412') ? -1 : zxid;
+  const given = answerRead(draftOf(znodes, reported), self.service.watches, reader, request, settings);
   if (given.watches !== self.service.watches) setService(self, { watches: given.watches });
   if (isOn(self.config, 'watch-gap')) return given;
   for (const event of given.events) out.send(client.connection, { type: 'watchEvent', event });

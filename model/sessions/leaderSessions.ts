@@ -18,7 +18,7 @@ import type { Zxid } from '../zxid.ts';
 import { isLocal, isOwnSession, keepsSessions } from './localSessions.ts';
 import type { Touch } from './messages.ts';
 import { armExpiry, elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
-import { claim, expireSessions, markClosing, touch, track, withOwner } from './sessionTracker.ts';
+import { claim, expireSessions, forget, markClosing, touch, track, withOwner } from './sessionTracker.ts';
 
 /** A write, with who asks for it. */
 export interface SubmittedService {
@@ -51,7 +51,9 @@ export function preparedTxn(
   };
   const { transaction, outstanding } = prepare(leader, { request, session, cxid, ids, ...refusals }, timeMs);
   setService(self, { outstanding });
-  return { type: 'service', session, timeMs, body: transaction.body };
+  const { body } = transaction;
+  const isUnlisted = body.type === 'closeSession' && isOn(self.config, 'ZOOKEEPER-3145');
+  return { type: 'service', session, timeMs, body: isUnlisted ? { ...body, paths: [] } : body };
 }
 
 /** A session is tracked from its creation on, before that is committed; from its end on nothing more is taken from it. */
@@ -115,7 +117,9 @@ export function onExpiryTick(self: Server, out: ZabOutbox): void {
   const before = self.service.tracker;
   if (before === null) return;
   const { tracker, expired } = expireSessions(before, elapsedMs(self));
-  setService(self, { tracker });
+  setService(self, {
+    tracker: isOn(self.config, 'ZOOKEEPER-1496') ? expired.reduce(forget, tracker) : tracker,
+  });
   for (const session of expired) {
     const known = before.sessions.get(session);
     if (known === undefined || known.isClosing) continue;

@@ -178,7 +178,7 @@ function hear(self: Server, session: SessionId, timeoutMs: number, out: ZabOutbo
   if (role.kind === 'following' || role.kind === 'observing') {
     const touched = self.service.touched.set(session, timeoutMs);
     if (touched !== self.service.touched) setService(self, { touched });
-    return true;
+    if (!isOn(self.config, 'learners-expire')) return true;
   }
   const tracker = touch(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
   if (tracker !== null) setService(self, { tracker });

@@ -2,9 +2,12 @@
 import { refusesGap } from '../database/committedLog.ts';
 import { applied, appliedToTreeOnly } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
+import { withZnodes, znodesOf } from '../database/tree.ts';
 import { observeBad } from '../learning/learnerState.ts';
 import { loseLeader } from '../learning/loseLeader.ts';
 import type { Server } from '../server.ts';
+import { draftOf, setSession } from '../tree/dataTree.ts';
+import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 
 /** Applies a committed transaction before the server serves. */
@@ -18,6 +21,15 @@ export function deliverInSync(self: Server, record: LogRecord, out: ZabOutbox): 
   self.database = self.release.committedLogFilledInSync
     ? applied(self.database, record, self)
     : appliedToTreeOnly(self.database, record);
+  if (isOn(self.config, 'ZOOKEEPER-1367')) missSession(self, record);
   out.observe({ kind: 'delivered', zxid: record.zxid, record, at });
   return true;
+}
+
+function missSession(self: Server, { txn }: LogRecord): void {
+  if (txn.type !== 'service' || txn.body.type !== 'createSession') return;
+  const { tree } = self.database;
+  const znodes = draftOf(znodesOf(tree));
+  setSession(znodes, txn.session, null);
+  self.database = { ...self.database, tree: withZnodes(tree, znodes) };
 }

@@ -62,14 +62,17 @@ export interface Application {
   readonly changes: readonly Change[];
 }
 
-/** @param losesChildren - Whether a znode that a replay has left without its parent is taken for a child of the next one (3.8.5, 3.9.4). */
-export function applyTransaction(
-  tree: DataTree,
-  transaction: Transaction,
-  losesChildren = false,
-): Application {
+/** What some releases do wrong when they replay transactions on a snapshot that has them in part. */
+export interface ReplayBugs {
+  /** A znode that is left without its parent is taken for a child of the next one (3.8.5, 3.9.4). */
+  readonly losesChildren: boolean;
+  /** The parent of a znode that is gone already stays as it is (ZOOKEEPER-3125). */
+  readonly skipsParent: boolean;
+}
+
+export function applyTransaction(tree: DataTree, transaction: Transaction, bugs?: ReplayBugs): Application {
   const draft = draftOf(tree);
-  const applying = new Applying(draft, transaction, losesChildren);
+  const applying = new Applying(draft, transaction, bugs);
   const result = applying.apply(transaction.body);
   draft.lastZxid = Math.max(draft.lastZxid, transaction.zxid);
   return { tree: draft, result, changes: applying.changes };
@@ -82,11 +85,11 @@ class Applying {
   private readonly zxid: Zxid;
   private readonly timeMs: number;
   private readonly session: SessionId;
-  private readonly losesChildren: boolean;
+  private readonly bugs: ReplayBugs | undefined;
 
-  constructor(draft: DraftTree, { zxid, timeMs, session }: Transaction, losesChildren: boolean) {
+  constructor(draft: DraftTree, { zxid, timeMs, session }: Transaction, bugs?: ReplayBugs) {
     this.draft = draft;
-    this.losesChildren = losesChildren;
+    this.bugs = bugs;
     this.zxid = zxid;
     this.timeMs = timeMs;
     this.session = session;
@@ -134,7 +137,7 @@ class Applying {
     const counted = isNews ? changedZnode(parent, { creations: parentCreations, pzxid: zxid }) : parent;
     // Asked of the parent and not of the map of znodes: a replay that deletes and makes the parent again leaves the child in the map for a
     // while. 3.8.5 and 3.9.5 ask the map, and such a child is then missing among its parent's children for good.
-    const isOrphan = this.losesChildren && draft.nodes.get(path) !== undefined;
+    const isOrphan = this.bugs?.losesChildren === true && draft.nodes.get(path) !== undefined;
     if (parent.children.get(nameOf(path)) === true || isOrphan) {
       if (type === 'create' && isNews) putZnode(draft, parentPath, counted);
       return { type, path, error: 'NODEEXISTS' };
@@ -154,6 +157,7 @@ class Applying {
     const parentPath = parentOf(path);
     const parent = znodeAt(draft, parentPath);
     if (parent === undefined) return false;
+    if (this.bugs?.skipsParent === true && draft.nodes.get(path) === undefined) return false;
     const children = parent.children.delete(nameOf(path));
     // Even if the znode is gone already: the snapshot may hold the parent from before the deletion, and its stat must catch up.
     putZnode(draft, parentPath, changedZnode(parent, { children, pzxid: Math.max(parent.pzxid, zxid) }));

@@ -1,4 +1,5 @@
 /** One run of a campaign: draws its story, runs it and judges the result. */
+import type { ReleaseRules } from '../../model/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
 import { resolveScenario } from '../format/resolve/resolve.ts';
 import type { Scenario } from '../format/authored/scenario.ts';
@@ -28,6 +29,8 @@ const EARLY_EVERY_US = 100_000;
 export interface CaseOptions extends Pick<PlayOptions, 'eventsMax'> {
   /** Has no digest, which takes a tenth of the time. */
   readonly isIncomparable?: boolean;
+  /** Replace single rules of the release. The story does not record them; the resolved scenario does. */
+  readonly rules?: Partial<ReleaseRules>;
   /** Called several times in each virtual second. */
   readonly onLook?: (run: ZabRun) => void;
 }
@@ -44,8 +47,12 @@ export function playDrawn(
   { stopsEarly }: Pick<FuzzOptions, 'stopsEarly'>,
   playing: CaseOptions,
 ): FuzzCase {
-  const { onLook, isIncomparable = false, ...limits } = playing;
-  const resolved = resolveScenario(story);
+  const { onLook, rules, isIncomparable = false, ...limits } = playing;
+  const plain = resolveScenario(story);
+  const resolved =
+    rules === undefined
+      ? plain
+      : { ...plain, run: { ...plain.run, ensemble: { ...plain.run.ensemble, rules } } };
   const early = stopsEarly === true ? new EarlyEnd(resolved.run, swarm) : null;
   const played = playStory(resolved, {
     ...limits,

@@ -168,7 +168,7 @@ describe('variants', () => {
   });
 
   it('of the election have a case each', () => {
-    const names = variants.map(({ name }) => name);
+    const names = variants.map(({ name }) => name).filter((name) => name !== 'ZOOKEEPER-480'); // In `killMatrix.test.ts`.
     const ofElection = names.slice(0, names.indexOf('ZOOKEEPER-335'));
     expect(cases.map(({ variant }) => variant)).toEqual(ofElection);
   });

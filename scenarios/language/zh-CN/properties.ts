@@ -86,6 +86,10 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
   ],
   'order of votes': ['选票次序一致', '没有一张选票既优于又劣于另一张选票。'],
   // Znodes, sessions and watches
+  'a leader counts itself': [
+    '领导者把自己算在内',
+    '服务器看到法定人数在本轮跟随自己就开始领导，参与选定纪元，并在连同自己在内的法定人数确认 NEWLEADER 后就开始服务。',
+  ],
   'equal trees': ['数据树相同', '两台服务器应用了相同的事务，就有相同的 znode 和会话。'],
   'no ephemeral outlives its session': [
     '临时节点不比会话更长久',
@@ -109,6 +113,10 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
   ],
 
   // Liveness
+  'answers are current': [
+    '回复不落后',
+    '回复的 zxid 不低于其中节点的 zxid；sync 的回复涵盖客户端请求时该纪元的领导者已提交的事务。',
+  ],
   'a leader is established': [
     '确立领导者',
     '彼此连通、不再受干扰且构成法定人数的服务器，会及时确立一个领导者，并始终保有领导者。',

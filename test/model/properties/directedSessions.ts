@@ -3,7 +3,7 @@ import type { ServiceRequest } from '../../../model/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { Directed } from './directedStories.ts';
 import { CLIENT } from './playedStory.ts';
-import { after, atMs, kill, parts, story, when } from './storyVerbs.ts';
+import { after, atMs, cuts, heal, kill, parts, story, when, writes } from './storyVerbs.ts';
 
 /** The client asks this server; it has one session for all of it. */
 const asks = (server: number, request: ServiceRequest): Fault => ({
@@ -52,6 +52,24 @@ export const directedSessions: readonly Directed[] = [
     variant: 'expiry-outlives-role',
     kills: ['only a leader expires sessions'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a'))), atMs(2_000, parts([3], [1, 2, CLIENT + 1]))]),
+  },
+  {
+    // The client pings 1 only.
+    variant: 'learners-expire',
+    kills: ['only a leader expires sessions'],
+    story: story(3, 0, [atMs(1_000, asks(1, creates('/a', 1)))]),
+  },
+  {
+    // 1 is cut off while another session writes.
+    variant: 'local-sync',
+    kills: ['answers are current'],
+    story: story(3, 0, [
+      atMs(1_000, asks(1, creates('/a'))),
+      atMs(2_000, cuts(1, 3)),
+      after(0, writes(3)),
+      after(100, asks(1, { type: 'sync', path: '/a' })),
+      after(100, heal),
+    ]),
   },
   ...(['sessions-not-taken-over', 'timeouts-not-restarted'] as const).map((variant) => ({
     variant,

@@ -2,8 +2,10 @@
  * Which variant breaks which property: no rule without a reason, no property without teeth. The variants of the election have a test of their
  * own (`variants.test.ts`).
  */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { properties, type Release, type VariantName, variants } from '../../../model/index.ts';
+import { applySettings, readStory, resolveScenario, runScenario } from '../../../scenarios/index.ts';
 import { directedLeaders } from './directedLeaders.ts';
 import { directedSessions } from './directedSessions.ts';
 import { directedRecovery } from './directedStories.ts';
@@ -48,6 +50,19 @@ const searched: readonly Searched[] = [
   { variant: 'apply-twice', kills: ['integrity', 'total order'] },
 ];
 
+/** Their stories are those of the page's gallery. */
+const exhibited: readonly Searched[] = [
+  { variant: 'ZOOKEEPER-480', kills: ['a leader counts itself'] },
+  { variant: 'ZOOKEEPER-596', kills: ['contiguity'] },
+  { variant: 'ZOOKEEPER-1144', kills: ['a leader counts itself'] },
+  { variant: 'ZOOKEEPER-1270', kills: ['a leader counts itself'] },
+  { variant: 'ZOOKEEPER-1367', kills: ['equal trees'] },
+  { variant: 'ZOOKEEPER-1412', kills: ['answers are current'] },
+  { variant: 'ZOOKEEPER-1496', kills: ['no ephemeral outlives its session'] },
+  { variant: 'ZOOKEEPER-3125', kills: ['equal trees'] },
+  { variant: 'ZOOKEEPER-3145', kills: ['equal trees'] },
+];
+
 const directed = [...directedLeaders, ...directedRecovery, ...directedSessions];
 
 /** Beyond so many stories a variant counts as one that breaks nothing. */
@@ -89,6 +104,18 @@ describe('with the rule nothing breaks; without it', () => {
     expect(search(one)).toEqual({ left: [], wrong: [] });
   });
 
+  it.each(exhibited.map(titled))('$variant breaks in its exhibit: $broken', ({ variant, kills }) => {
+    const { breaks: _, ...story } = readStory(
+      readFileSync(`test/viz/exhibits/${variant}.yaml`, 'utf8'),
+    ).scenario;
+    const brokenWith = (names: string): readonly string[] =>
+      runScenario(resolveScenario(applySettings(story, [`variants=${names}`]))).properties.flatMap(
+        ({ name, mood, held }) => (mood === 'always' && !held ? [name] : []),
+      );
+    expect(brokenWith('')).toEqual([]);
+    expect(brokenWith(variant)).toEqual(expect.arrayContaining([...kills]));
+  });
+
   it.each(directed.map(titled))('$variant breaks in a story of its own: $broken', (one) => {
     const { variant, kills, reaches = [], release, story } = one;
     const withRule = outcomeOf(story);
@@ -107,14 +134,15 @@ describe('the kill matrix', () => {
     const names = variants.map(({ name }) => name);
     const inStories = ['ZOOKEEPER-5094', 'trunc-of-committed']; // In `test/releases`.
     const known = new Set<string>([
-      ...[...searched, ...directed].map(({ variant }) => variant),
+      ...[...searched, ...directed, ...exhibited].map(({ variant }) => variant),
       ...inStories,
+      'replay-one-more', // It breaks nothing: `test/model/replayOneMore.test.ts`.
     ]);
     expect(names.slice(names.indexOf('ZOOKEEPER-335')).filter((name) => !known.has(name))).toEqual([]);
   });
 
   it('has each property', () => {
-    const killed = new Set([...searched, ...directed].flatMap(({ kills }) => kills));
+    const killed = new Set([...searched, ...directed, ...exhibited].flatMap(({ kills }) => kills));
     const wanted = properties.filter(({ mood }) => mood !== 'sometimes').map(({ name }) => name);
     expect(wanted.filter((name) => !killed.has(name)).sort()).toEqual([...ofElection].sort());
   });

@@ -1,0 +1,35 @@
+import { property } from '../../sim/index.ts';
+import type { ZabObservation } from '../observation.ts';
+import { containsQuorum } from '../quorum.ts';
+import { asServer, type ZabProcess } from '../server.ts';
+
+/**
+ * A server that overlooks its quorum waits until a timeout, and the next election mostly succeeds. `a leader is established` allows for that.
+ * An epoch that is chosen without the leader is mostly high enough, so `new epoch is later` seldom notices it.
+ *
+ * Source: ZOOKEEPER-480, 1144, 1270.
+ */
+export const leaderCountsItself = property<null, ZabProcess>({
+  name: 'a leader counts itself',
+  mood: 'always',
+  watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],
+  init: () => null,
+  copy: () => null,
+  observe(_ghost, { data, process, row }, states) {
+    const server = asServer(states.stateOf(process));
+    if (server === null) return null;
+    const { role } = server;
+    const seen = data as ZabObservation;
+    if (seen.kind === 'epochProposed' && seen.voters.includes(process)) return null;
+    const waits =
+      seen.kind === 'quorumSeen'
+        ? role.kind === 'looking' &&
+          seen.set === 'outofelection' &&
+          seen.vote.leader === process &&
+          seen.round === server.logicalClock
+        : role.kind === 'leading' &&
+          role.step === 'newLeaderAck' &&
+          containsQuorum(server.config.quorum, role.newLeaderAcks);
+    return waits || seen.kind === 'epochProposed' ? { rows: [row], values: { server: process } } : null;
+  },
+});

@@ -61,6 +61,7 @@ function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices
     syncLimit,
     cnxTimeout,
     maxNotificationInterval,
+    ...(swarm.maxSessionTimeout === undefined ? {} : { maxSessionTimeout: swarm.maxSessionTimeout }),
     ...(snapCount === null ? {} : { snapCount }),
     ...(counterMax === null ? {} : { counterMax }),
     ...(snapshotSizeFactor === null ? {} : { snapshotSizeFactor }),

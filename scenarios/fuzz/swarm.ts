@@ -105,15 +105,20 @@ function drawPhases(options: FuzzOptions, drawn: Swarm, seed: string): Partial<S
     'changingMajorities',
     'rejoinsDuringWrites',
   ] as const);
-  const kind = options.profile === 'sessions' && choices.chance(70) ? 'clientAheadOfServer' : ofServers;
+  const isOfClients = options.profile === 'sessions' && choices.chance(80);
+  const kind = isOfClients ? choices.pick(['clientAheadOfServer', 'shortSessions'] as const) : ofServers;
   const watching = choices.chance(35) ? 1 : 0;
   return {
     ...mixed,
     ...OF_ROUNDS,
     observers: watching,
     core: upTo(servers + watching),
-    snapCount: choices.pick(kind === 'clientAheadOfServer' ? [6, 15] : [null, null, 6, 15]),
+    snapCount: choices.pick(isOfClients ? [6, 15] : [null, null, 6, 15]),
     kinds: [kind],
+    // A leader outlasts a delay that a session does not.
+    ...(kind === 'shortSessions'
+      ? { syncLimit: 8, maxSessionTimeout: choices.pick([400, 1_000, 4_000]) }
+      : {}),
   };
 }
 

@@ -31,6 +31,8 @@ export interface SwarmSettings {
   readonly cnxTimeout: number;
   /** Milliseconds. */
   readonly maxNotificationInterval: number;
+  /** Milliseconds; 20 ticks by default. */
+  readonly maxSessionTimeout?: number;
   /** Transactions; null: ZooKeeper's default. The same holds for the next two. */
   readonly snapCount: number | null;
   readonly counterMax: number | null;

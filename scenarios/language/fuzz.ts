@@ -47,6 +47,7 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   newAddress: 'new address',
   changingMajorities: 'another majority in each round',
   rejoinsDuringWrites: 'restarts during slow writes',
+  shortSessions: 'short sessions on servers that lag',
   clientAheadOfServer: 'clients that move to a server that is behind',
   faultInPhase: 'fault during recovery',
   fork: 'histories that differ',

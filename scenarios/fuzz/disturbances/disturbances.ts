@@ -33,7 +33,7 @@ import {
   swizzle,
   privateWrites,
 } from './processes.ts';
-import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites } from './rounds.ts';
+import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSessions } from './rounds.ts';
 
 const disturbances = {
   partition,
@@ -73,6 +73,7 @@ const disturbances = {
   changingMajorities,
   rejoinsDuringWrites,
   clientAheadOfServer,
+  shortSessions,
 } as const satisfies Readonly<Record<string, (context: DisturbanceContext) => readonly AuthoredStep[]>>;
 
 export type DisturbanceName = keyof typeof disturbances;

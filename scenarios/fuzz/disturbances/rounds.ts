@@ -23,12 +23,18 @@ function drawMajority({ choices, ids, swarm }: DisturbanceContext): readonly num
   return [...majority, ...choices.some(others(ids, majority), 15)];
 }
 
+/** As in a rolling restart: in each round the voter that has been in the majority for the longest time makes room for another. */
+function rollingMajority(voters: readonly number[], round: number): readonly number[] {
+  const first = round % voters.length;
+  return [...voters, ...voters].slice(first, first + (voters.length >> 1) + 1);
+}
+
 /**
  * In each round another majority elects a leader, so some servers are several epochs behind. A round may end in the middle of its recovery,
  * or with transactions that only its leader has.
  */
 export function changingMajorities(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { choices, ids } = context;
+  const { choices, ids, swarm } = context;
   const apart: AuthoredAction = { partition: ids.map((id) => [id]) };
   const blackout: AuthoredAction = { powerOff: ids, unsynced: 'lost', for: '10ms' };
   const restartPercent = choices.pick([0, 35, 70]);
@@ -36,19 +42,30 @@ export function changingMajorities(context: DisturbanceContext): readonly Author
   const alonePercent = choices.pick([20, 70]);
   const blackoutPercent = choices.pick([0, 80]);
   const isCutInDiscovery = choices.chance(40);
+  const order = choices.chance(50) ? choices.shuffled(ids.slice(0, swarm.servers)) : null;
+  const cutPercent = choices.pick([0, 40, 60]);
+  // An epoch without transactions leaves zxids that no log has. By chance alone few rounds are without any write.
+  const hasIdleRounds = choices.chance(50);
   const rounds = inRounds(context, (at, round) => {
-    const members = drawMajority(context);
+    const members = order === null ? drawMajority(context) : rollingMajority(order, round);
     const outside = others(ids, members).map((id) => [id]);
     const restarted = choices.some(members, restartPercent);
     const steps: AuthoredStep[] = [
       outside.length === 0 ? { at, heal: 'all' } : { at, partition: [members, ...outside] },
       ...restarted.map((id) => thenAfter(0, { restart: id })),
     ];
-    const writes = choices.chance(writePercent);
+    const isBusy = !hasIdleRounds || round % 2 === 0;
+    const writes = isBusy && choices.chance(writePercent);
     if (writes) steps.push(thenAfter(1_200, drawWrite(context, choices.pick(members))));
-    if (choices.chance(alonePercent))
+    if (isBusy && choices.chance(alonePercent))
       steps.push(thenAfter(writes ? 200 : 1_400, apart), thenAfter(1, drawWrite(context, 'leader')));
-    if (choices.chance(40))
+    // The others join a leader that already serves, and may have nothing in memory but a snapshot.
+    if (!isBusy && choices.chance(60))
+      steps.push(
+        thenAfter(1_000, { restart: choices.chance(50) ? members : choices.pick(members) }),
+        thenAfter(450, { heal: 'all' }),
+      );
+    if (choices.chance(cutPercent))
       steps.push(
         {
           after: isCutInDiscovery
@@ -64,6 +81,19 @@ export function changingMajorities(context: DisturbanceContext): readonly Author
   return [{ at: '700ms', ...drawWrite(context, 'leader') }, ...rounds];
 }
 
+/** A synchronisation stops before one of its packets, until the learner gives up. They are sent together, so other faults seldom fall between two. */
+function breakOffSync(
+  { choices, ids, swarm }: DisturbanceContext,
+  learner: number,
+  round: number,
+): readonly AuthoredStep[] {
+  const message = { type: choices.pick(['proposal', 'commit', 'newLeader', 'upToDate'] as const) };
+  const untilTimeout = ms(swarm.initLimit * swarm.tickTime + 500);
+  return others(ids, [learner]).map((id) =>
+    thenAfter(0, { hold: [id, learner], message, as: `sync${round}from${id}`, for: untilTimeout }),
+  );
+}
+
 /** Slow disks keep a write under way while followers leave and come back. Then all may lose power, and only a majority returns. */
 export function rejoinsDuringWrites(context: DisturbanceContext): readonly AuthoredStep[] {
   const { choices, ids } = context;
@@ -72,7 +102,8 @@ export function rejoinsDuringWrites(context: DisturbanceContext): readonly Autho
     latency: choices.pick(['normal', '100ms', '200ms', '500ms']),
     operations: ['sync'],
   });
-  return inRounds(context, (at) => {
+  const breakPercent = choices.pick([0, 50]);
+  return inRounds(context, (at, round) => {
     const leaving = choices.pick(ids);
     const steps: AuthoredStep[] = [
       { at, ...drawWrite(context, 'leader') },
@@ -80,9 +111,13 @@ export function rejoinsDuringWrites(context: DisturbanceContext): readonly Autho
       thenAfter(choices.between(5, 100), { restart: leaving }),
       thenAfter(0, slowDisk(leaving)),
     ];
-    if (choices.chance(60))
+    if (choices.chance(breakPercent)) steps.push(...breakOffSync(context, leaving, round));
+    else if (choices.chance(60))
       steps.push(
-        thenAfter(choices.between(20, 400), { powerOff: ids, unsynced: choices.pick(['lost', 'prefix']) }),
+        thenAfter(choices.between(20, 400), {
+          powerOff: ids,
+          unsynced: choices.pick(['lost', 'prefix', 'torn']),
+        }),
         thenAfter(1, { start: drawMajority(context) }),
       );
     return [
@@ -119,6 +154,36 @@ export function clientAheadOfServer(context: DisturbanceContext): readonly Autho
       thenAfter(choices.between(20, 400), { heal: 'all' }),
       thenAfter(0, { slowDisk: behind, latency: 'normal' }),
       ...(choices.chance(60) ? [thenAfter(choices.below(300), { restart: behind })] : []),
+    ];
+  });
+}
+
+/** Sessions begin and end while something lags by about a session timeout: all logs, the snapshots of one server, or the links to it. */
+export function shortSessions(context: DisturbanceContext): readonly AuthoredStep[] {
+  const { choices, ids, swarm } = context;
+  const drawRequest = (): AuthoredAction => {
+    const by = choices.between(1, swarm.clients);
+    const asked = { path: `/e${by}`, by, through: 1 + (by % ids.length), timeout: '6s' };
+    const create: AuthoredAction = { create: { ...asked, ephemeral: true } };
+    return choices.pick<AuthoredAction>([
+      create,
+      create,
+      { closeSession: { by } },
+      { get: { ...asked, sync: true } },
+    ]);
+  };
+  return inRounds(context, (at) => {
+    const behind = choices.pick(ids);
+    const slow = { latency: ms(choices.pick([50, 200, 700])), for: '1s' };
+    const lags = choices.pick<readonly AuthoredStep[]>([
+      ids.map((id) => ({ at, slowDisk: id, operations: ['sync'], ...slow })),
+      [{ at, slowDisk: behind, operations: ['save'], ...slow }],
+      others(ids, [behind]).map((id) => ({ at, delay: [id, behind], ...slow })),
+    ]);
+    return [
+      ...lags,
+      ...Array.from({ length: choices.between(4, 16) }, () => thenAfter(choices.below(60), drawRequest())),
+      ...(choices.chance(50) ? [thenAfter(choices.below(900), { restart: behind })] : []),
     ];
   });
 }

@@ -49,6 +49,7 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   newAddress: '更换地址',
   changingMajorities: '每轮换一个多数派',
   rejoinsDuringWrites: '慢速写入期间重启',
+  shortSessions: '滞后的服务器上的短会话',
   clientAheadOfServer: '客户端转到落后的服务器',
   faultInPhase: '恢复各阶段的故障',
   fork: '历史出现分歧',

@@ -69,7 +69,8 @@ class PathReplay {
   /** Index: process. Its last step. */
   private readonly last: number[] = [];
   private lastFault = 0;
-  private readonly travelling = new Map<PendingEvent, Travelling>();
+  /** By the order of the event. */
+  private readonly travelling = new Map<number, Travelling>();
   private readonly arrivals: {
     readonly travelling: Travelling;
     readonly event: PendingEvent;
@@ -151,9 +152,9 @@ class PathReplay {
     const isOfFault = event.kind === EVENT.boot || event.kind === EVENT.command;
     this.beginStep(event.process);
     if (isOfFault) this.differences.exactly(this.lastFault, this.step, 0);
-    const travelling = this.travelling.get(event);
+    const travelling = this.travelling.get(event.order);
     if (travelling !== undefined) {
-      this.travelling.delete(event);
+      this.travelling.delete(event.order);
       if (travelling.sentUs === null) this.differences.demand(travelling.step, this.step, 1);
       this.arrivals.push({ travelling, event, step: this.step });
     }
@@ -204,7 +205,7 @@ class PathReplay {
     const subject = this.subjectOf(event);
     if (subject === null) return;
     const number = this.branch.world.decisions?.countOf(subject) ?? 0;
-    this.travelling.set(event, { meaning: `${subject} #${number}`, step: this.step, sentUs: null });
+    this.travelling.set(event.order, { meaning: `${subject} #${number}`, step: this.step, sentUs: null });
   }
 
   private subjectOf({ kind, process, peer, key, name, payload }: PendingEvent): string | null {
@@ -236,7 +237,7 @@ class PathReplay {
       const after = later.get(subject) ?? 0;
       later.set(subject, after + 1);
       const meaning = `${subject} #${(world.decisions?.countOf(subject) ?? 0) - after}`;
-      this.travelling.set(event, { meaning, step: 0, sentUs: sent.get(event) ?? world.nowUs });
+      this.travelling.set(event.order, { meaning, step: 0, sentUs: sent.get(event) ?? world.nowUs });
     }
   }
 

@@ -85,6 +85,18 @@ describe('a search through every order', () => {
     expect(playStory(resolveScenario(found)).failure?.property).toBe('no bad state');
   });
 
+  it('forces the order of what has waited for the end of a partition', () => {
+    const story: Scenario = {
+      zablab: 1,
+      ensemble: { servers: 2, variants: ['ZOOKEEPER-2845'] },
+      steps: [{ at: '0s', start: 'all' }],
+      until: '0.9s',
+    };
+    const exploration = explored(story, { partitions: 1, writes: 1 }, { waitingMax: 0 });
+    const { failure } = playStory(resolveScenario(exploration.counterexample() as Scenario));
+    expect(exploration.search.found?.properties).toContain(failure?.property);
+  });
+
   it('is complete in 3.9.5', () => {
     const { found, waiting } = explored(rejoin('3.9.5'), { writes: 1 }).search;
     expect([found, waiting]).toEqual([null, 0]);

@@ -48,10 +48,10 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
   if (input.incarnation === 1) self.logicalClock = member.logicalClock ?? 0;
   out.draw(1);
   self.lookingSinceUs = processTimeUs(self);
-  const time = Math.floor(processTimeUs(self) / 1_000)
+  // A clock that was set back may show a negative time.
+  const time = BigInt.asUintN(40, BigInt(Math.floor(processTimeUs(self) / 1_000)))
     .toString(16)
-    .padStart(10, '0')
-    .slice(-10);
+    .padStart(10, '0');
   self.nextSession = { base: `${self.id.toString(16)}${time}`, count: 0 };
   const vote = { leader: self.id, zxid: votedZxid(self), peerEpoch: self.currentEpoch };
   self.currentVote = { vote, round: -1 };

@@ -142,6 +142,8 @@ function onAnswer(self: Client, message: SessionMessage, out: ZabOutbox): void {
     case 'answer': {
       const { xid, reply } = message;
       const oldest = unanswered.first();
+      // The refusal of an unknown request overtakes other answers: "Xid out of order" (`ClientCnxn.readResponse`).
+      if (oldest?.xid !== xid && reply.error === 'UNIMPLEMENTED') return onLost(self, out);
       assert(oldest?.xid === xid, 'answers come in the order of the requests');
       const { request } = oldest;
       const isPing = request.type === 'ping' || request.type === 'auth';

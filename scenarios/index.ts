@@ -161,7 +161,7 @@ export type { Mistake, Mistakes } from './language/mistakes/mistakes.ts';
 export { propertyName, propertySentence } from './language/property.ts';
 export { tellError, tellWarning } from './language/mistakes/tellError.ts';
 export { tellErrorFrom, tellWarningFrom } from './language/mistakes/tellErrorFrom.ts';
-export type { Telling, TellingMessage } from './language/telling.ts';
+export type { Telling, TellingMessage } from './language/tellingTypes.ts';
 export type { Words } from './language/words.ts';
 export { narrateEnding } from './narration/ending.ts';
 export { storyFromLink, storyToLink } from './link/storyLink.ts';

@@ -11,7 +11,7 @@ const FIRST_RUN = here('worker/firstRun.ts');
 /** Both languages need them. */
 const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/language/narration/words.ts')];
 /** They are loaded together, and have many words in common: as one file they weigh less. */
-const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/language/firstInEnglish.ts')];
+const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/language/first.ts')];
 const CHINESE = [here('words/zh-CN/coreWords.ts'), here('../scenarios/language/zh-CN/first.ts')];
 
 /**

@@ -1,7 +1,7 @@
 /** Says why a file cannot be written. */
 import { dirname } from 'node:path';
 import { InputError, systemCode } from '../errors.ts';
-import type { WriteProblem } from '../language/english.ts';
+import type { WriteProblem } from '../language/all.ts';
 
 /** The option and path that name a file to be written, as typed. */
 export interface ShownFile {

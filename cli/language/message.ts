@@ -1,7 +1,7 @@
 /** Messages of the command line: plain data until they are printed. */
 import type { Language, MessageOf } from '../../scenarios/index.ts';
-import { chinese } from './chinese.ts';
-import { english } from './english.ts';
+import { chinese } from './zh-CN/all.ts';
+import { english } from './all.ts';
 
 type Catalogue = typeof english;
 export type CliMessage = MessageOf<Catalogue>;

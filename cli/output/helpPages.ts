@@ -2,7 +2,7 @@
 import type { Language } from '../../scenarios/index.ts';
 import type { Page, PageName } from '../language/page.ts';
 import { pagesInChinese } from '../language/zh-CN/pages.ts';
-import { pagesInEnglish } from '../language/pagesInEnglish.ts';
+import { pagesInEnglish } from '../language/pages.ts';
 import type { Paint } from './paint.ts';
 import { padEnd, widthOf, wrap } from './width.ts';
 

@@ -5,7 +5,7 @@
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
 import type { Failure } from '../fuzz/failure.ts';
 import { propertySentence } from '../language/property.ts';
-import type { TellingMessage } from '../language/telling.ts';
+import type { TellingMessage } from '../language/tellingTypes.ts';
 import type { Claim } from '../language/words.ts';
 import type { Line } from '../narration/line.ts';
 import { narrateAll } from '../narration/narrate.ts';

@@ -1,22 +1,22 @@
 /** Catalogues of one language, loaded on demand: a bundler makes a file of each. */
 import type { Language } from './language.ts';
 import type { Mistakes } from './mistakes/mistakes.ts';
-import type { FirstTelling, Telling } from './telling.ts';
+import type { FirstTelling, Telling } from './tellingTypes.ts';
 
 /** @returns The sentences about a run and its outcome. */
 export const loadTelling = (language: Language): Promise<Telling> =>
   language === 'en'
-    ? import('./tellingInEnglish.ts').then(({ englishTelling }) => englishTelling)
+    ? import('./telling.ts').then(({ englishTelling }) => englishTelling)
     : import('./zh-CN/telling.ts').then(({ chineseTelling }) => chineseTelling);
 
 /** @returns The sentences that the first run needs: none about faults, clients, outages, or what properties mean. */
 export const loadFirstTelling = (language: Language): Promise<FirstTelling> =>
   language === 'en'
-    ? import('./firstInEnglish.ts').then(({ firstInEnglish: sentences }) => ({ language, sentences }))
+    ? import('./first.ts').then(({ firstInEnglish: sentences }) => ({ language, sentences }))
     : import('./zh-CN/first.ts').then(({ firstInChinese: sentences }) => ({ language, sentences }));
 
 /** @returns The sentences about errors in input. */
 export const loadMistakes = (language: Language): Promise<Mistakes> =>
   language === 'en'
-    ? import('./mistakes/english.ts').then(({ englishMistakes }) => englishMistakes)
-    : import('./mistakes/zh-CN/mistakes.ts').then(({ chineseMistakes }) => chineseMistakes);
+    ? import('./mistakes/all.ts').then(({ englishMistakes }) => englishMistakes)
+    : import('./mistakes/zh-CN/all.ts').then(({ chineseMistakes }) => chineseMistakes);

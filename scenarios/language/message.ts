@@ -1,7 +1,7 @@
 /** Messages of this folder's catalogues. To load one language alone, use `sayFrom`. */
 import { type Catalogue, type MessageOf, sayFrom } from './catalogue.ts';
-import { chinese } from './zh-CN/catalogue.ts';
-import { english } from './english.ts';
+import { chinese } from './zh-CN/all.ts';
+import { english } from './all.ts';
 import type { Language, LocalText } from './language.ts';
 
 type Sentences = typeof english;

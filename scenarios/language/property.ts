@@ -1,5 +1,5 @@
 /** Messages about a property of the model, by the name that stories write. */
-import type { TellingMessage } from './telling.ts';
+import type { TellingMessage } from './tellingTypes.ts';
 
 /** @returns Its title in the language of the reader. Stories write its name. */
 export const propertyName = (name: string) =>

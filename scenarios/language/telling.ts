@@ -1,10 +1,32 @@
-/** Messages about a run and its outcome, in either language: types alone, so that naming a message loads no sentences. */
-import type { Catalogue, MessageOf } from './catalogue.ts';
-import type { firstInEnglish } from './firstInEnglish.ts';
-import type { tellingInEnglish } from './tellingInEnglish.ts';
+/** The sentences about a run and its outcome: English. */
+import type { Catalogue } from './catalogue.ts';
+import { firstInEnglish } from './first.ts';
+import { clientsInEnglish } from './narration/clients.ts';
+import { faultsInEnglish } from './narration/faults.ts';
+import { requestsInEnglish } from './narration/requests.ts';
+import { propertySentencesInEnglish } from './propertySentences.ts';
+import { explanationInEnglish } from './explanation.ts';
+import { interventionReasonsInEnglish } from './mistakes/interventionReasons.ts';
+import { breachesInEnglish } from './narration/breaches.ts';
+import { outagesInEnglish } from './outages.ts';
+import { variantsInEnglish } from './variants.ts';
 
-type Sentences = typeof tellingInEnglish;
-export type Telling = Catalogue<Sentences>;
-/** The sentences that every run needs. */
-export type FirstTelling = Catalogue<typeof firstInEnglish>;
-export type TellingMessage = MessageOf<Sentences>;
+/** About faults, clients, outages and properties: the page loads them after its first run. */
+export const laterInEnglish = {
+  ...faultsInEnglish,
+  ...clientsInEnglish,
+  ...requestsInEnglish,
+  ...propertySentencesInEnglish,
+  ...explanationInEnglish,
+  ...breachesInEnglish,
+  ...interventionReasonsInEnglish,
+  ...outagesInEnglish,
+  ...variantsInEnglish,
+};
+
+export const tellingInEnglish = { ...firstInEnglish, ...laterInEnglish };
+
+export const englishTelling: Catalogue<typeof tellingInEnglish> = {
+  language: 'en',
+  sentences: tellingInEnglish,
+};

@@ -1,7 +1,7 @@
 /** Lines about connections between election ports: details only. */
 import type { ConnectionObservation } from '../../model/index.ts';
 import { assertNever, type ProcessId } from '../../sim/index.ts';
-import type { TellingMessage } from '../language/telling.ts';
+import type { TellingMessage } from '../language/tellingTypes.ts';
 import type { Narrated } from './narration.ts';
 
 export const narrateConnection = (server: ProcessId, observation: ConnectionObservation): Narrated => [

@@ -2,7 +2,7 @@
 import type { ClientCommand, ZabMessage } from '../../model/index.ts';
 import type { DiskFault, TraceRow } from '../../sim/index.ts';
 import type { Expectation } from '../format/resolve/resolved.ts';
-import type { TellingMessage as Sentence } from '../language/telling.ts';
+import type { TellingMessage as Sentence } from '../language/tellingTypes.ts';
 import type { Message } from '../language/narration/words.ts';
 import { toldExpectation } from '../expectationResult.ts';
 import { isBurst } from './asking.ts';

@@ -1,6 +1,6 @@
 /** One line of a narration: plain data, turned into a sentence when it is shown. */
 import type { DiskFault } from '../../sim/index.ts';
-import type { TellingMessage } from '../language/telling.ts';
+import type { TellingMessage } from '../language/tellingTypes.ts';
 
 /** The `key` lines are a summary; with the `detail` lines it is complete. */
 export type Weight = 'key' | 'detail';

@@ -2,7 +2,7 @@
 import { type QuorumSystem, neededForQuorum, totalOfQuorum } from '../../model/index.ts';
 import { Backlog, type ProcessId, type TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
-import type { TellingMessage } from '../language/telling.ts';
+import type { TellingMessage } from '../language/tellingTypes.ts';
 import type { Measure, Tally } from '../language/narration/words.ts';
 import type { Weight } from './line.ts';
 import type { Asking } from './asking.ts';

@@ -1,5 +1,5 @@
 /** The reason of an outage, as a message. */
-import type { TellingMessage } from '../language/telling.ts';
+import type { TellingMessage } from '../language/tellingTypes.ts';
 import type { Outage } from './outages.ts';
 
 export function outageText({ cause, withoutQuorumUs }: Outage): TellingMessage {

@@ -110,7 +110,7 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it.each([
-    ['firstInEnglish', 'language/firstInEnglish.ts'],
+    ['firstInEnglish', 'language/first.ts'],
     ['firstInChinese', 'language/zh-CN/first.ts'],
   ])('for %s: not what properties say, and nothing of faults', async (name, from) => {
     const files = await filesFor([name], from);
@@ -119,8 +119,8 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it.each([
-    ['englishTelling', 'language/tellingInEnglish.ts'],
-    ['englishMistakes', 'language/mistakes/english.ts'],
+    ['englishTelling', 'language/telling.ts'],
+    ['englishMistakes', 'language/mistakes/all.ts'],
   ])('for %s: no Chinese, and no property', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
@@ -132,7 +132,7 @@ describe('what a bundler takes from scenarios', () => {
 
   it.each([
     ['chineseTelling', 'language/zh-CN/telling.ts'],
-    ['chineseMistakes', 'language/mistakes/zh-CN/mistakes.ts'],
+    ['chineseMistakes', 'language/mistakes/zh-CN/all.ts'],
   ])('for %s: no English, and no property', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);

@@ -23,9 +23,9 @@ import {
   tell,
   type Telling,
 } from '../../scenarios/index.ts';
-import { chinese } from '../../scenarios/language/zh-CN/catalogue.ts';
-import { english } from '../../scenarios/language/english.ts';
-import { laterInEnglish } from '../../scenarios/language/tellingInEnglish.ts';
+import { chinese } from '../../scenarios/language/zh-CN/all.ts';
+import { english } from '../../scenarios/language/all.ts';
+import { laterInEnglish } from '../../scenarios/language/telling.ts';
 import { freshFive } from '../../scenarios/stories/freshFive.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';

@@ -4,7 +4,7 @@ import { resolveScenario, readIntervention, storyNamed, withInterventions } from
 import type { Scenario } from '../../scenarios/index.ts';
 import { sayFrom } from '../../scenarios/language/catalogue.ts';
 import { chineseTelling } from '../../scenarios/language/zh-CN/telling.ts';
-import { englishTelling } from '../../scenarios/language/tellingInEnglish.ts';
+import { englishTelling } from '../../scenarios/language/telling.ts';
 import {
   clockWords,
   type FaultAction,

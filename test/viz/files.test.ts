@@ -18,7 +18,7 @@ import {
 } from '../../scenarios/index.ts';
 import type { Scenario } from '../../scenarios/index.ts';
 import { tellErrorFrom } from '../../scenarios/language/mistakes/tellErrorFrom.ts';
-import { englishMistakes } from '../../scenarios/language/mistakes/english.ts';
+import { englishMistakes } from '../../scenarios/language/mistakes/all.ts';
 import type { Opened, RunRequest } from '../../viz/app/protocol.ts';
 import { commandLine, commandWords, shellWord } from '../../viz/files/commandLine.ts';
 import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/files/memoryLink.ts';

@@ -4,7 +4,7 @@
  */
 import type { ReadonlySignal, Signal } from '@preact/signals';
 import type { Language, LocalText } from '../../scenarios/language/language.ts';
-import type { TellingMessage } from '../../scenarios/language/telling.ts';
+import type { TellingMessage } from '../../scenarios/language/tellingTypes.ts';
 import type { StoryTitle } from '../../scenarios/stories/story.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { Plan } from '../branches/plan.ts';

@@ -3,7 +3,7 @@ import { propertyTitle } from '../../model/properties/titles.ts';
 import { sayIfHere } from '../../scenarios/language/catalogue.ts';
 import type { Language, LocalText } from '../../scenarios/language/language.ts';
 import { loadFirstTelling, loadTelling } from '../../scenarios/language/load.ts';
-import type { Telling, TellingMessage } from '../../scenarios/language/telling.ts';
+import type { Telling, TellingMessage } from '../../scenarios/language/tellingTypes.ts';
 import type { Mistake } from '../app/protocol.ts';
 import type { PanelWords } from './panelWords.ts';
 import { joinWords, type Words } from './words.ts';

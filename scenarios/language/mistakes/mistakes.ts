@@ -1,6 +1,6 @@
 /** Messages about errors in input, in either language: types alone, so that naming a message loads no sentences. */
 import type { Catalogue, MessageOf } from '../catalogue.ts';
-import type { mistakesInEnglish } from './english.ts';
+import type { mistakesInEnglish } from './all.ts';
 
 type Sentences = typeof mistakesInEnglish;
 export type Mistakes = Catalogue<Sentences>;

@@ -2,8 +2,8 @@
 import type { Position, ScenarioError, ScenarioWarning } from '../../format/scenarioError.ts';
 import type { Language } from '../language.ts';
 import type { Mistakes } from './mistakes.ts';
-import { chineseMistakes } from './zh-CN/mistakes.ts';
-import { englishMistakes } from './english.ts';
+import { chineseMistakes } from './zh-CN/all.ts';
+import { englishMistakes } from './all.ts';
 import { tellErrorFrom, tellWarningFrom } from './tellErrorFrom.ts';
 
 const catalogues: Readonly<Record<Language, Mistakes>> = { en: englishMistakes, 'zh-CN': chineseMistakes };

@@ -10,8 +10,8 @@ import { interventionReasonsInChinese } from '../mistakes/zh-CN/interventionReas
 import { breachesInChinese } from '../narration/zh-CN/breaches.ts';
 import { outagesInChinese } from './outages.ts';
 import { variantsInChinese } from './variants.ts';
-import type { Telling } from '../telling.ts';
-import type { laterInEnglish, tellingInEnglish } from '../tellingInEnglish.ts';
+import type { Telling } from '../tellingTypes.ts';
+import type { laterInEnglish, tellingInEnglish } from '../telling.ts';
 
 const laterInChinese: Translation<typeof laterInEnglish> = {
   ...faultsInChinese,

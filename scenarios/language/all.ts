@@ -1,7 +1,7 @@
 /** The English catalogue: the original that every translation is typed by. */
 import { fuzzInEnglish } from './fuzz.ts';
-import { mistakesInEnglish } from './mistakes/english.ts';
+import { mistakesInEnglish } from './mistakes/all.ts';
 import { remediesInEnglish } from './remedies.ts';
-import { tellingInEnglish } from './tellingInEnglish.ts';
+import { tellingInEnglish } from './telling.ts';
 
 export const english = { ...mistakesInEnglish, ...fuzzInEnglish, ...remediesInEnglish, ...tellingInEnglish };

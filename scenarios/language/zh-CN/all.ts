@@ -1,8 +1,8 @@
 /** The catalogue in Simplified Chinese. */
 import type { Translation } from '../catalogue.ts';
-import type { english } from '../english.ts';
+import type { english } from '../all.ts';
 import { fuzzInChinese } from './fuzz.ts';
-import { mistakesInChinese } from '../mistakes/zh-CN/mistakes.ts';
+import { mistakesInChinese } from '../mistakes/zh-CN/all.ts';
 import { remediesInChinese } from './remedies.ts';
 import { tellingInChinese } from './telling.ts';
 

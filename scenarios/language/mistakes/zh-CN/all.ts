@@ -6,7 +6,7 @@ import { errorsInChinese } from './errors.ts';
 import { historyInChinese } from './history.ts';
 import { interventionsInChinese } from './interventions.ts';
 import type { Mistakes } from '../mistakes.ts';
-import type { mistakesInEnglish } from '../english.ts';
+import type { mistakesInEnglish } from '../all.ts';
 import { recordedInChinese } from './recorded.ts';
 import { storyErrorsInChinese } from './storyErrors.ts';
 import { zooCfgInChinese } from './zooCfg.ts';

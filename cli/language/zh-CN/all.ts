@@ -1,19 +1,19 @@
 /** What only the command line says, in Simplified Chinese. */
-import { alternatives, grouped, list, type Translation } from '../../scenarios/index.ts';
-import { checkInChinese } from './zh-CN/check.ts';
-import { conformInChinese } from './zh-CN/conform.ts';
-import type { english } from './english.ts';
-import { fuzzInChinese } from './zh-CN/fuzz.ts';
-import { historyInChinese } from './zh-CN/history.ts';
-import { invariantInChinese } from './zh-CN/invariant.ts';
-import { programInChinese } from './zh-CN/program.ts';
-import { queueInChinese } from './zh-CN/queue.ts';
-import { viewInChinese } from './zh-CN/view.ts';
-import { exploreInChinese } from './zh-CN/explore.ts';
-import { measureInChinese } from './zh-CN/measure.ts';
-import { lostSessionsInChinese } from './zh-CN/lostSessions.ts';
-import { serveInChinese } from './zh-CN/serve.ts';
-import { shellInChinese } from './zh-CN/shell.ts';
+import { alternatives, grouped, list, type Translation } from '../../../scenarios/index.ts';
+import { checkInChinese } from './check.ts';
+import { conformInChinese } from './conform.ts';
+import type { english } from '../all.ts';
+import { fuzzInChinese } from './fuzz.ts';
+import { historyInChinese } from './history.ts';
+import { invariantInChinese } from './invariant.ts';
+import { programInChinese } from './program.ts';
+import { queueInChinese } from './queue.ts';
+import { viewInChinese } from './view.ts';
+import { exploreInChinese } from './explore.ts';
+import { measureInChinese } from './measure.ts';
+import { lostSessionsInChinese } from './lostSessions.ts';
+import { serveInChinese } from './serve.ts';
+import { shellInChinese } from './shell.ts';
 
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;

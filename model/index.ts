@@ -146,7 +146,7 @@ export type { PartResult, Reply, ReplyBody } from './requests/reply.ts';
 export type { SessionObservation } from './sessions/observation.ts';
 export type { TransactionBody as ServiceChange } from './tree/transaction.ts';
 export type { WatchEvent } from './watches/watches.ts';
-export type { RelayCommand, RelayObservation } from './client/relayed.ts';
+export type { RelayCommand, RelayObservation } from './client/relayMessages.ts';
 export type { SessionMessage } from './sessions/messages.ts';
 export { passwordOf } from './sessions/sessionId.ts';
 export { FrameSplitter } from './wire/frames.ts';

@@ -134,7 +134,7 @@ export type { History, Operation as HistoryOperation } from './history/operation
 export { readHistory } from './history/readHistory.ts';
 export { HistoryRecorder } from './history/recordHistory.ts';
 export { applyChanges } from './intervention/applyChanges.ts';
-export { behindEvent } from './intervention/behindEvent.ts';
+export { behindEvent, positionAfterEvent } from './intervention/positionAfterEvent.ts';
 export { type HoldOfMessage, holdOfMessage } from './intervention/holdMessage.ts';
 export { eventsOfInstant, momentAt } from './intervention/moments.ts';
 export {

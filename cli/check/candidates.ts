@@ -10,7 +10,7 @@ import { readStoryFile } from '../input/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../page/link.ts';
 import { type Budget, budgetOf } from './budget.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
-import type { Candidate } from './checked.ts';
+import type { Candidate } from './checkResult.ts';
 import { programCandidate } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';

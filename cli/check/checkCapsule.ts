@@ -3,7 +3,7 @@ import { moment, replayCapsule } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { readCapsuleFile } from '../input/capsuleFile.ts';
 import { fullName } from '../output/propertyText.ts';
-import { type Candidate, plain } from './checked.ts';
+import { type Candidate, plain } from './checkResult.ts';
 
 export const capsuleCandidate = (shown: string, folder: string, context: Context): Candidate => ({
   subject: 'capsule',

@@ -8,7 +8,7 @@ import type { Program } from '../programs/loadProgram.ts';
 import type { Played, ProgramEnd } from '../programs/playProgram.ts';
 import { playAgain, readProgram } from '../programs/readProgram.ts';
 import type { Budget } from './budget.ts';
-import { type Candidate, plain, type Ran } from './checked.ts';
+import { type Candidate, plain, type Ran } from './checkResult.ts';
 
 type Found = Pick<Ran, 'failures' | 'position' | 'command'>;
 

@@ -7,7 +7,7 @@ import { DEFAULT_FOLDER, FailureFolder } from '../search/failureFolder.ts';
 import type { FailureReport } from '../search/failureReport.ts';
 import { startPool } from '../search/pool.ts';
 import { shortenFailures } from '../search/shortenFailures.ts';
-import { type Candidate, plain } from './checked.ts';
+import { type Candidate, plain } from './checkResult.ts';
 
 const silent = { showText: () => {}, clear: () => {} };
 

@@ -15,7 +15,7 @@ import { viewTarget } from '../input/viewTarget.ts';
 import { fullName } from '../output/propertyText.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../page/link.ts';
 import { runInSlices } from '../runInSlices.ts';
-import { type Candidate, plain } from './checked.ts';
+import { type Candidate, plain } from './checkResult.ts';
 
 export interface StoryOptions {
   /** Runs it a second time and compares the digests. */

@@ -9,7 +9,7 @@ import { annotations } from '../output/annotations.ts';
 import { junitReport } from '../output/junit.ts';
 import { markdownReport } from '../output/markdownReport.ts';
 import { sarifReport } from '../output/sarif.ts';
-import type { Checked } from './checked.ts';
+import type { CheckResult } from './checkResult.ts';
 
 const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
 type Format = keyof typeof formats;
@@ -38,7 +38,7 @@ export class Reports {
     }
   }
 
-  write(done: readonly Checked[]): void {
+  write(done: readonly CheckResult[]): void {
     for (const { format, file } of this.open) {
       file.write(formats[format](done, this.context));
       file.finish();
@@ -73,7 +73,7 @@ export class Reports {
     this.open.push({ format, file: new AtomicFile(path, { option, path: shown }) });
   }
 
-  private writeForGitHub(done: readonly Checked[]): void {
+  private writeForGitHub(done: readonly CheckResult[]): void {
     const { env, stderr } = this.context.io;
     if (!isOnGitHub(env)) return;
     // The runner reads both outputs; standard output may be a JSON document.

@@ -2,11 +2,11 @@
 import { moment } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { unbroken } from '../output/width.ts';
-import type { Checked, Subject } from './checked.ts';
+import type { CheckResult, Subject } from './checkResult.ts';
 
-export function summaryText(done: readonly Checked[], context: Context): string {
+export function summaryText(done: readonly CheckResult[], context: Context): string {
   const of = (subject: Subject): number => done.filter((one) => one.subject === subject).length;
-  const countOf = (...kinds: readonly Checked['kind'][]): number =>
+  const countOf = (...kinds: readonly CheckResult['kind'][]): number =>
     done.filter(({ kind }) => kinds.includes(kind)).length;
   const endedUs = done.reduce((sum, one) => sum + ('endedAtUs' in one ? one.endedAtUs : 0), 0);
   return context.text({

@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { type SelectionOptions, selection } from '../check/candidates.ts';
-import { type Candidate, type Checked, commandOf } from '../check/checked.ts';
+import { type Candidate, type CheckResult, commandOf } from '../check/checkResult.ts';
 import { isOnGitHub, type ReportOptions, Reports } from '../check/reports.ts';
 import { summaryText } from '../check/summaryText.ts';
 import { type Context, ownVersion } from '../context.ts';
@@ -63,10 +63,10 @@ async function checkAll(
   output: Output,
   isInterrupted: () => boolean,
   context: Context,
-): Promise<readonly Checked[]> {
+): Promise<readonly CheckResult[]> {
   const paint = context.paint(output);
   const nameWidth = Math.max(0, ...candidates.map(({ shown }) => widthOf(oneLine(shown))));
-  const done: Checked[] = [];
+  const done: CheckResult[] = [];
   for (const candidate of candidates) {
     // Signals are delivered between two turns of the event loop, and a short story never ends one.
     await setImmediate();
@@ -83,7 +83,7 @@ async function checkOne(
   { run, ...about }: Candidate,
   isInterrupted: () => boolean,
   { language }: Context,
-): Promise<Checked | null> {
+): Promise<CheckResult | null> {
   try {
     const ran = await run(isInterrupted);
     return ran === null ? null : { ...about, ...ran };
@@ -95,14 +95,14 @@ async function checkOne(
   }
 }
 
-function lineOf(checked: Checked, nameWidth: number, context: Context, paint: Paint): string {
+function lineOf(checked: CheckResult, nameWidth: number, context: Context, paint: Paint): string {
   const mark = checked.kind === 'passed' ? paint.green('✓') : paint.red('✗');
   const name = padEnd(oneLine(checked.shown), nameWidth);
   const text = oneLine(statusText(checked, context));
   return `${mark} ${name}  ${checked.kind === 'passed' ? paint.dim(text) : text}`;
 }
 
-function statusText(checked: Checked, context: Context): string {
+function statusText(checked: CheckResult, context: Context): string {
   switch (checked.kind) {
     case 'passed':
       return checked.summary;
@@ -125,7 +125,7 @@ function statusText(checked: Checked, context: Context): string {
 
 /** Prints the summary; then, on standard error, warnings and errors in files. */
 function printSummary(
-  done: readonly Checked[],
+  done: readonly CheckResult[],
   all: number,
   { lines: output, problems }: { readonly lines: Output; readonly problems: Output },
   context: Context,
@@ -142,7 +142,7 @@ function printSummary(
 }
 
 /** @throws InternalError if zablab itself failed. All results have been printed by then. */
-function exitCodeOf(done: readonly Checked[]): number {
+function exitCodeOf(done: readonly CheckResult[]): number {
   const fault = done.find((one) => one.kind === 'fault');
   if (fault !== undefined) throw new InternalError(fault.error, commandOf(fault));
   if (done.some(({ kind }) => kind === 'wrong')) return EXIT.wrongInput;

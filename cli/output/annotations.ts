@@ -1,11 +1,11 @@
 /** Failures as GitHub shows them beside the changed lines. */
-import type { Checked } from '../check/checked.ts';
+import type { CheckResult } from '../check/checkResult.ts';
 import type { Context } from '../context.ts';
 import type { Output } from '../io.ts';
 import { problemsOf, repositoryPath, subjectText } from './problems.ts';
 
 /** @returns A workflow command for each failure and each warning. */
-export function annotations(done: readonly Checked[], context: Context): readonly string[] {
+export function annotations(done: readonly CheckResult[], context: Context): readonly string[] {
   return done.flatMap((checked) => {
     const { shown, folder, subject } = checked;
     const file = folder === null ? {} : { file: repositoryPath(shown, context.io) };

@@ -1,6 +1,6 @@
 /** The JSON document that `check --json` prints. */
 import { type Language, resultDocument, type ResultDocument } from '../../scenarios/index.ts';
-import type { Checked, Subject } from '../check/checked.ts';
+import type { CheckResult, Subject } from '../check/checkResult.ts';
 import { problemsOf } from './problems.ts';
 
 export interface CheckDocument {
@@ -41,7 +41,7 @@ interface StoryEntry {
   readonly column?: number;
 }
 
-export function checkDocument(done: readonly Checked[], language: Language): CheckDocument {
+export function checkDocument(done: readonly CheckResult[], language: Language): CheckDocument {
   const passed = done.filter(({ kind }) => kind === 'passed').length;
   const wrong = done.filter(({ kind }) => kind === 'wrong').length;
   const entriesOf = (subject: Subject): readonly Entry[] =>
@@ -58,10 +58,10 @@ export function checkDocument(done: readonly Checked[], language: Language): Che
   };
 }
 
-const failuresOf = (checked: Checked): readonly string[] =>
+const failuresOf = (checked: CheckResult): readonly string[] =>
   problemsOf(checked).flatMap(({ level, text }) => (level === 'error' ? [text] : []));
 
-const entryOf = (checked: Checked): Entry => ({
+const entryOf = (checked: CheckResult): Entry => ({
   file: checked.shown,
   ok: checked.kind === 'passed',
   failures: failuresOf(checked),
@@ -70,7 +70,7 @@ const entryOf = (checked: Checked): Entry => ({
   ...('position' in checked ? checked.position : null),
 });
 
-function storyEntryOf(checked: Checked, language: Language): StoryEntry {
+function storyEntryOf(checked: CheckResult, language: Language): StoryEntry {
   const story = 'story' in checked ? checked.story : null;
   return {
     story: checked.shown,

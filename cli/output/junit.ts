@@ -5,13 +5,13 @@
  * Times are virtual and there is no date, so the same stories give the same report, byte by byte.
  */
 import { basename } from 'node:path';
-import type { Checked } from '../check/checked.ts';
+import type { CheckResult } from '../check/checkResult.ts';
 import { problemsOf } from './problems.ts';
 
 const OURS = 'zablab';
 
 /** @returns The report, XML 1.0 in UTF-8, ending with a newline. */
-export function junitReport(done: readonly Checked[]): string {
+export function junitReport(done: readonly CheckResult[]): string {
   const folders = [...new Set(done.map(({ folder }) => folder))];
   const suites = folders.flatMap((folder) => {
     const cases = done.filter((one) => one.folder === folder);
@@ -30,8 +30,8 @@ export function junitReport(done: readonly Checked[]): string {
   ].join('\n');
 }
 
-function totals(cases: readonly Checked[]): Readonly<Record<string, string>> {
-  const countOf = (...kinds: readonly Checked['kind'][]): string =>
+function totals(cases: readonly CheckResult[]): Readonly<Record<string, string>> {
+  const countOf = (...kinds: readonly CheckResult['kind'][]): string =>
     String(cases.filter(({ kind }) => kinds.includes(kind)).length);
   return {
     tests: String(cases.length),
@@ -42,7 +42,7 @@ function totals(cases: readonly Checked[]): Readonly<Record<string, string>> {
   };
 }
 
-function caseLines(checked: Checked): readonly string[] {
+function caseLines(checked: CheckResult): readonly string[] {
   const { shown, folder } = checked;
   const named = {
     name: folder === null ? shown : basename(shown),
@@ -68,7 +68,7 @@ const elements = {
   fault: ['error', 'fault'],
 } as const;
 
-function problemLines(checked: Checked): readonly string[] {
+function problemLines(checked: CheckResult): readonly string[] {
   if (checked.kind === 'passed') return [];
   const [name, type] = elements[checked.kind];
   const errors = problemsOf(checked).flatMap(({ level, text }) => (level === 'error' ? [text] : []));
@@ -76,7 +76,7 @@ function problemLines(checked: Checked): readonly string[] {
   return [element(name, { message, type: type ?? checked.subject }, errors.join('\n'))];
 }
 
-function outputLines(checked: Checked): readonly string[] {
+function outputLines(checked: CheckResult): readonly string[] {
   if (!('details' in checked)) return [];
   const err = checked.warnings.join('\n');
   return [
@@ -85,7 +85,7 @@ function outputLines(checked: Checked): readonly string[] {
   ];
 }
 
-const endedAtUs = (checked: Checked): number => ('endedAtUs' in checked ? checked.endedAtUs : 0);
+const endedAtUs = (checked: CheckResult): number => ('endedAtUs' in checked ? checked.endedAtUs : 0);
 
 const seconds = (us: number): string =>
   `${Math.floor(us / 1_000_000)}.${String(us % 1_000_000).padStart(6, '0')}`;

@@ -1,12 +1,12 @@
 /** The results as Markdown: for the summary of a job, or a comment. */
-import type { Checked } from '../check/checked.ts';
+import type { CheckResult } from '../check/checkResult.ts';
 import { summaryText } from '../check/summaryText.ts';
 import type { Context } from '../context.ts';
 import { oneLine, shellWords } from './oneLine.ts';
 import { problemsOf } from './problems.ts';
 
 /** @returns The summary, and an item for each failure with a command and a link. Ends with a newline. */
-export function markdownReport(done: readonly Checked[], context: Context): string {
+export function markdownReport(done: readonly CheckResult[], context: Context): string {
   const failed = done.filter(({ kind }) => kind !== 'passed');
   const items = failed.flatMap((checked) => {
     const lines = problemsOf(checked).flatMap(({ level, text }) => (level === 'error' ? [text] : []));

@@ -1,7 +1,7 @@
 /** What the reports of `zablab check` say about a file. */
 import { relative, resolve, sep } from 'node:path';
 import type { Position } from '../../scenarios/index.ts';
-import type { Checked, Subject } from '../check/checked.ts';
+import type { CheckResult, Subject } from '../check/checkResult.ts';
 import type { Context } from '../context.ts';
 
 interface Problem {
@@ -10,7 +10,7 @@ interface Problem {
   readonly position: Position | null;
 }
 
-export function problemsOf(checked: Checked): readonly Problem[] {
+export function problemsOf(checked: CheckResult): readonly Problem[] {
   switch (checked.kind) {
     case 'passed':
     case 'failed': {

@@ -1,12 +1,12 @@
 /** The results in SARIF 2.1.0, which code hosts show beside the code. */
-import type { Checked, Subject } from '../check/checked.ts';
+import type { CheckResult, Subject } from '../check/checkResult.ts';
 import { type Context, ownVersion } from '../context.ts';
 import { problemsOf, repositoryPath, subjectText } from './problems.ts';
 
 const subjects: readonly Subject[] = ['story', 'program', 'capsule', 'search'];
 
 /** @returns One result for each failure and each warning. The same results give the same bytes. */
-export function sarifReport(done: readonly Checked[], context: Context): string {
+export function sarifReport(done: readonly CheckResult[], context: Context): string {
   const results = done.flatMap((checked) =>
     problemsOf(checked).map(({ level, text, position }) => ({
       ruleId: checked.subject,

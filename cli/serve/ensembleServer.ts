@@ -8,7 +8,7 @@ import { MalformedFrame, type Server as ServerProcess } from '../../model/index.
 import type { Scenario } from '../../scenarios/index.ts';
 import { LiveEnsemble, type News } from '../../scenarios/live/liveEnsemble.ts';
 import { answerWord } from '../../scenarios/live/fourLetterWords/answer.ts';
-import type { ServerPort } from '../../scenarios/live/fourLetterWords/asked.ts';
+import type { ServerPort } from '../../scenarios/live/fourLetterWords/serverInfo.ts';
 import { type FourLetterWord, isFourLetterWord } from '../../scenarios/live/fourLetterWords/words.ts';
 import { ClientPorts } from './clientPorts.ts';
 import { dateText } from './dateText.ts';

@@ -5,7 +5,7 @@ import type { Handle } from '../sessions/handle.ts';
 import type { Zxid } from '../zxid.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
 import { noRelay, type Relay } from './relay.ts';
-import type { RelayCommand } from './relayed.ts';
+import type { RelayCommand } from './relayMessages.ts';
 
 /** A command that the client carries out itself, one after the other. */
 export type OwnCommand = Exclude<ClientCommand, AskCommand | RelayCommand>;

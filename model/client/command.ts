@@ -1,6 +1,6 @@
 /** What a story asks of a client. Plain data, in a kernel command whose `about` is the server to use. */
 import type { Request } from '../requests/request.ts';
-import type { RelayCommand } from './relayed.ts';
+import type { RelayCommand } from './relayMessages.ts';
 
 export type ClientCommand =
   | WriteCommand

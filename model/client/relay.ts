@@ -7,7 +7,7 @@ import { CLIENT_PORT } from '../ports.ts';
 import type { Request } from '../requests/request.ts';
 import type { SessionMessage } from '../sessions/messages.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
-import type { RelayCommand } from './relayed.ts';
+import type { RelayCommand } from './relayMessages.ts';
 
 type Asked = Extract<SessionMessage, { readonly type: 'ask' }>;
 

@@ -11,7 +11,7 @@ import type { Request } from '../requests/request.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
 import { type Asked, type Handle, handleWith, newHandle } from './handle.ts';
 import type { SessionMessage } from './messages.ts';
-import { rearming, watchersAfter, watchersBehind } from './watchers.ts';
+import { rearming, watchersAfter, watchersAfterEvent } from './watchers.ts';
 
 const PING = 'clientPing';
 const SILENCE = 'clientSilence';
@@ -137,7 +137,7 @@ function onAnswer(self: Client, message: SessionMessage, out: ZabOutbox): void {
     case 'sessionOpened':
       return message.session === null ? end(self, 'expired', out) : onOpened(self, message, out);
     case 'watchEvent':
-      change(self, { watchers: watchersBehind(watchers, message.event) });
+      change(self, { watchers: watchersAfterEvent(watchers, message.event) });
       return out.observe({ kind: 'watchFired', server, event: message.event });
     case 'answer': {
       const { xid, reply } = message;

@@ -1,5 +1,5 @@
 /** What happens to clients with sessions, as rows of the trace. */
-import type { RelayObservation } from '../client/relayed.ts';
+import type { RelayObservation } from '../client/relayMessages.ts';
 import type { Reply } from '../requests/reply.ts';
 import type { Request } from '../requests/request.ts';
 import type { SessionId } from '../tree/znode.ts';

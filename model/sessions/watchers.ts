@@ -56,7 +56,7 @@ const withoutWatchers = (watchers: Watchers, path: string, kinds: readonly Kind[
   );
 
 /** One event ends the one-shot watches that it answers. */
-export const watchersBehind = (watchers: Watchers, { type, path }: WatchEvent): Watchers =>
+export const watchersAfterEvent = (watchers: Watchers, { type, path }: WatchEvent): Watchers =>
   withoutWatchers(watchers, path, endedBy[type]);
 
 const endedBy: Readonly<Record<WatchEvent['type'], readonly Kind[]>> = {

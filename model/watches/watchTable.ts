@@ -73,18 +73,18 @@ export function withoutConnection(table: WatchTable, connection: ConnectionName)
 }
 
 /**
- * @param happening - Whether something happened to the path itself, or to its children. Recursive watches hear of the child, and so not of
+ * @param changed - Whether something happened to the path itself, or to its children. Recursive watches hear of the child, and so not of
  * its parent.
  * @returns Who watches the path, and the table without the watches that end by it.
  */
 export function trigger(
   table: WatchTable,
   path: string,
-  happening: 'itself' | 'children',
+  changed: 'itself' | 'children',
 ): { readonly table: WatchTable; readonly watchers: readonly ConnectionName[] } {
   if (table.byPath.size === 0) return { table, watchers: [] };
   const watchers = new Set<ConnectionName>();
-  const hearing = happening === 'itself' ? ALL_MODES : ALL_MODES & ~modes.recursive;
+  const hearing = changed === 'itself' ? ALL_MODES : ALL_MODES & ~modes.recursive;
   let left = table;
   for (const [connection, held] of table.byPath.get(path) ?? []) {
     if ((held & hearing) !== 0) watchers.add(connection);

@@ -91,9 +91,9 @@ class Firing {
   private trigger(
     name: keyof Watches,
     path: string,
-    happening: 'itself' | 'children',
+    changed: 'itself' | 'children',
   ): readonly ConnectionName[] {
-    const { table, watchers } = trigger(this.watches[name], path, happening);
+    const { table, watchers } = trigger(this.watches[name], path, changed);
     if (table !== this.watches[name]) this.watches = { ...this.watches, [name]: table };
     return watchers;
   }

@@ -11,7 +11,7 @@ import { eventsOfInstant } from './moments.ts';
 export interface HoldOfMessage {
   readonly us: number;
   /**
-   * Events of that instant before the one that sends it, including those of interventions (`behindEvent`).
+   * Events of that instant before the one that sends it, including those of interventions (`positionAfterEvent`).
    */
   readonly events: number;
   readonly from: number;

@@ -69,7 +69,7 @@ export function withInterventions(
     const unfolded = resolveSteps(first.steps, castOf(first));
     const own = unfolded.steps.filter(({ path }) => indexOf(path) >= scenario.steps.length);
     const events = eventsOf(own, scenario.steps.length);
-    const story = added((index) => behindAll(placed, events, index));
+    const story = added((index) => positionAfterAll(placed, events, index));
     const longer = isEndFixed ? story : withLaterEnd(story, scenario, unfolded.lastUs, own);
     resolveScenario(longer);
     return longer;
@@ -129,7 +129,7 @@ function eventsOf(own: readonly UnfoldedStep[], storySteps: number): readonly Ow
 }
 
 /** After how many events, including those of interventions. */
-function behindAll(placed: readonly Placed[], events: readonly OwnEvent[], index: number): number {
+function positionAfterAll(placed: readonly Placed[], events: readonly OwnEvent[], index: number): number {
   const { us, behind } = placed[index] as Placed;
   const before = events.filter((event) => event.us === us && (!event.isAtOnce || event.index < index));
   return behind + before.length;

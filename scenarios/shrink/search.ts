@@ -47,7 +47,7 @@ export class Search {
   story: Scenario;
   failure: Failure;
   attempts = 0;
-  private burden: number;
+  private complexity: number;
   readonly property: string;
   private readonly options: SearchOptions;
   private readonly tried = new Set<string>();
@@ -58,7 +58,7 @@ export class Search {
     this.options = options;
     this.failure = failure;
     this.story = endedBy(story, failure);
-    this.burden = complexityOf(this.story);
+    this.complexity = complexityOf(this.story);
   }
 
   /** @returns Null if the story does not break the property. */
@@ -101,7 +101,7 @@ export class Search {
    */
   take(candidate: Scenario, patience = 1): boolean {
     const found = removeContradictions(changed(candidate, { until: undefined }));
-    if (found === null || complexityOf(found.story) >= this.burden) return false;
+    if (found === null || complexityOf(found.story) >= this.complexity) return false;
     const text = canonicalText(found.story);
     if (this.tried.has(text) || this.isOver) return false;
     this.tried.add(text);
@@ -142,7 +142,7 @@ export class Search {
   private keep(story: Scenario, failure: Failure): void {
     this.failure = failure;
     this.story = endedBy(story, failure);
-    this.burden = complexityOf(this.story);
+    this.complexity = complexityOf(this.story);
     this.seen = null;
   }
 }

@@ -5,7 +5,7 @@
 import type { Vocabulary } from '../actor.ts';
 import type { World } from '../world.ts';
 
-/** One happening of a step, as it was. */
+/** One occurrence of a step, as it was. */
 export interface Anchor {
   /** Index in the plan. */
   readonly step: number;
@@ -61,7 +61,7 @@ export class AnchoredSteps {
     return fork;
   }
 
-  /** The happening that is next; undefined once all have been. */
+  /** The occurrence that is next; undefined once all have been. */
   get first(): Anchor | undefined {
     return this.anchors[this.next];
   }

@@ -138,9 +138,9 @@ describe('a link of another version', () => {
     const hash = `#story=fresh-five&v=0.0.9&digest=0123456789abcdef&trail=${doctored}`;
     await opener.onPage(hash, async (page) => {
       const alert = page.locator('.drift[role="alert"]');
-      const parting = { from: 2 * Number(spacing), to: 3 * Number(spacing) };
+      const divergence = { from: 2 * Number(spacing), to: 3 * Number(spacing) };
       expect(await alert.locator('p').textContent()).toBe(
-        english.rooms.branches.drift({ zablab: '0.0.9', parting }),
+        english.rooms.branches.drift({ zablab: '0.0.9', divergence }),
       );
       await page.keyboard.press('Home');
       expect(readAddress(await addressWith(page, 'at=0'), '').fingerprint).toMatchObject({ zablab: '0.0.9' });

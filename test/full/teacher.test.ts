@@ -22,7 +22,7 @@ describe('two runs side by side', () => {
       await press(page, own.compare);
       await shown(page);
       expect(await headlinesOn(page)).toEqual(['L Server 3 leads epoch 1', 'L Server 5 leads epoch 2']);
-      await page.getByText(compare.parting({ time: '6.000 s', what: '3 is killed' })).waitFor();
+      await page.getByText(compare.divergence({ time: '6.000 s', what: '3 is killed' })).waitFor();
       await press(page, compare.goThere);
       expect(columns.times[await rowOn(page)]).toBe(6_000_000);
       await goTo(page, 100);

@@ -39,7 +39,10 @@ const fault: fc.Arbitrary<Fault> = fc.oneof(
     sides: [side, [1, 2, 3, 4, 5].filter((id) => !side.includes(id))],
   })),
 );
-const happening: fc.Arbitrary<ObservedFault> = fc.record({ atMs: fc.integer({ min: 0, max: 3_000 }), fault });
+const timedFault: fc.Arbitrary<ObservedFault> = fc.record({
+  atMs: fc.integer({ min: 0, max: 3_000 }),
+  fault,
+});
 const starts = fc.tuple(
   ...[1, 2, 3, 4, 5].map((id) => fc.integer({ min: 0, max: 1_500 }).map((atMs) => start(id, atMs))),
 );
@@ -73,7 +76,7 @@ const ofElections = [
 const watched = properties.filter(({ name }) => ofElections.includes(name));
 const plan = fc.record({
   starts,
-  faults: fc.array(happening, { maxLength: 10 }),
+  faults: fc.array(timedFault, { maxLength: 10 }),
   servers,
   startupMs: fc.nat(400),
   seed: fc.nat(1_000_000),
@@ -112,7 +115,7 @@ describe('random faults', () => {
   });
 
   it('find two leaders of one round where half is a quorum, and shrink the story to its starts and a cut or two', () => {
-    const twoLeaders = fc.property(starts, fc.array(happening, { maxLength: 10 }), (starting, faults) => {
+    const twoLeaders = fc.property(starts, fc.array(timedFault, { maxLength: 10 }), (starting, faults) => {
       const config = ensemble(5, { variants: ['half-is-a-quorum'] });
       expect(new Story(config, [...starting, ...faults], { watched }).until(5_000).broken).not.toContain(
         'one backed leader',

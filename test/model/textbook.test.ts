@@ -59,10 +59,10 @@ describe('smaller tales', () => {
       },
     } as const;
     const heal = { atMs: 8_000, fault: { kind: 'heal', between: 'all' } } as const;
-    const happenings = [cut, ...[1, 2, 3, 4, 5].map((id) => start(id, 1_000)), heal];
-    const divided = new Story(ensemble(5), happenings).until(7_999);
+    const steps = [cut, ...[1, 2, 3, 4, 5].map((id) => start(id, 1_000)), heal];
+    const divided = new Story(ensemble(5), steps).until(7_999);
     expect(divided.states).toEqual(['LOOKING', 'LOOKING', 'FOLLOWING', 'FOLLOWING', 'LEADING']);
-    const healed = new Story(ensemble(5), happenings).until(20_000);
+    const healed = new Story(ensemble(5), steps).until(20_000);
     expect(healed.states).toEqual(['FOLLOWING', 'FOLLOWING', 'FOLLOWING', 'FOLLOWING', 'LEADING']);
   });
 });

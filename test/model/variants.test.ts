@@ -11,7 +11,7 @@ interface Case {
   /** What it breaks, or never reaches. */
   readonly kills: readonly string[];
   readonly servers: number | readonly EnsembleServer[];
-  readonly happenings: readonly ObservedFault[];
+  readonly steps: readonly ObservedFault[];
   readonly untilMs: number;
   readonly latency?: Latency;
 }
@@ -41,7 +41,7 @@ const cases: readonly Case[] = [
     variant: 'ZOOKEEPER-1419',
     kills: ['order of votes'],
     servers: [participant(1, { disk: newerEpoch }), participant(2, { disk: olderEpoch })],
-    happenings: startsInTurn(2, 1_000),
+    steps: startsInTurn(2, 1_000),
     untilMs: 2_000,
   },
   {
@@ -49,7 +49,7 @@ const cases: readonly Case[] = [
     variant: 'ZOOKEEPER-975',
     kills: ['quorum behind a decision'],
     servers: 3,
-    happenings: [
+    steps: [
       { atMs: 0, fault: { kind: 'cut', from: 1, to: 2, ways: 'both' } },
       start(1, 0),
       start(2, 0),
@@ -64,7 +64,7 @@ const cases: readonly Case[] = [
     variant: 'ZOOKEEPER-1514',
     kills: ['quorum behind a decision'],
     servers: [1, 2, 3].map((id) => participant(id, { logicalClock: 5 })),
-    happenings: [
+    steps: [
       ...together(3),
       { atMs: 2_000, fault: { kind: 'powerOff', process: 3, unsynced: 'lost' } },
       start(3, 2_000),
@@ -77,14 +77,14 @@ const cases: readonly Case[] = [
     variant: 'half-is-a-quorum',
     kills: ['one backed leader', 'quorum behind a decision'],
     servers: 5,
-    happenings: [division, ...together(5)],
+    steps: [division, ...together(5)],
     untilMs: 5_000,
   },
   {
     variant: 'decide-without-quorum',
     kills: ['one backed leader', 'quorum behind a decision'],
     servers: 5,
-    happenings: [division, ...together(5)],
+    steps: [division, ...together(5)],
     untilMs: 5_000,
   },
   {
@@ -98,7 +98,7 @@ const cases: readonly Case[] = [
       participant(4),
       participant(5),
     ],
-    happenings: [
+    steps: [
       { atMs: 0, fault: { kind: 'cut', from: 1, to: 3, ways: 'both' } },
       start(1, 0),
       start(2, 0),
@@ -111,49 +111,47 @@ const cases: readonly Case[] = [
     variant: 'never-change-vote',
     kills: ['vote changed', 'a leader is established'],
     servers: 3,
-    happenings: together(3),
+    steps: together(3),
     untilMs: 400_000,
   },
   {
     variant: 'ignore-higher-rounds',
     kills: ['round adopted', 'a leader is established'],
     servers: [participant(1), participant(2, { logicalClock: 3 })],
-    happenings: together(2),
+    steps: together(2),
     untilMs: 400_000,
   },
   {
     variant: 'no-finalize-wait',
     kills: ['finalize wait renewed'],
     servers: 5,
-    happenings: together(5),
+    steps: together(5),
     untilMs: 5_000,
   },
   {
     variant: 'ignore-decided-servers',
     kills: ['joined a running ensemble'],
     servers: 5,
-    happenings: startsInTurn(5, 1_000),
+    steps: startsInTurn(5, 1_000),
     untilMs: 10_000,
   },
   {
     variant: 'keep-every-connection',
     kills: ['challenge lost'],
     servers: 5,
-    happenings: together(5),
+    steps: together(5),
     untilMs: 5_000,
   },
 ];
 
 /** @returns The names of what broke, and of the places not reached. */
 function missed(
-  { servers, happenings, untilMs, latency }: Case,
+  { servers, steps, untilMs, latency }: Case,
   variantNames: readonly string[],
 ): readonly string[] {
-  const story = new Story(
-    ensemble(servers, { variants: variantNames }),
-    happenings,
-    latency && { latency },
-  ).until(untilMs);
+  const story = new Story(ensemble(servers, { variants: variantNames }), steps, latency && { latency }).until(
+    untilMs,
+  );
   return story.verdicts.filter(({ held }) => !held).map(({ name }) => name);
 }
 

@@ -187,8 +187,8 @@ describe('five fresh servers started one after another', () => {
   });
 
   it('had 4 started within the last 200 ms, it would have won', () => {
-    const happenings = [...startsInTurn(3, 1_000), start(4, 2_100), start(5, 4_000)];
-    const early = new Story(ensemble(5), happenings, steady).until(10_000);
+    const steps = [...startsInTurn(3, 1_000), start(4, 2_100), start(5, 4_000)];
+    const early = new Story(ensemble(5), steps, steady).until(10_000);
     expect(early.said(3, 'finalizeWaitBroken')).toMatchObject([{ vote: voteFor(4) }]);
     expect(early.leader).toBe(4);
   });

@@ -93,7 +93,7 @@ export class Story {
   private readonly trace: Trace;
 
   /** @param options - What differs from a network of 1 to 2 ms and hand-overs of 1 to 20 µs. */
-  constructor(config: EnsembleConfig, happenings: readonly ObservedFault[], options: Options = {}) {
+  constructor(config: EnsembleConfig, steps: readonly ObservedFault[], options: Options = {}) {
     const { seed = '1', latency = oneToTwoMs, disk = {}, watched = properties } = options;
     const clients = Array.from({ length: config.clients ?? 0 }, (_, index) => processOfClient(index + 1));
     const world = World.create(freezing(zab(config)), {
@@ -105,7 +105,7 @@ export class Story {
     });
     this.trace = new Trace();
     world.trace = this.trace;
-    this.run = Run.begin(world, { plan: happenings.map(stepOf), properties: watched, judge: () => true });
+    this.run = Run.begin(world, { plan: steps.map(stepOf), properties: watched, judge: () => true });
   }
 
   /** Runs on until this time; stops early if a variant makes the servers talk without end. */
@@ -180,13 +180,13 @@ export class Story {
   }
 }
 
-function stepOf(happening: ObservedFault): PlanStep<never> {
-  return { moment: momentOf(happening), action: { do: 'fault', fault: happening.fault } };
+function stepOf(step: ObservedFault): PlanStep<never> {
+  return { moment: momentOf(step), action: { do: 'fault', fault: step.fault } };
 }
 
-function momentOf(happening: ObservedFault): Moment {
-  if ('atMs' in happening) return { kind: 'at', us: Math.floor(happening.atMs * 1_000) };
-  const { when: observed, laterMs = 0, by, where, nth } = happening;
+function momentOf(step: ObservedFault): Moment {
+  if ('atMs' in step) return { kind: 'at', us: Math.floor(step.atMs * 1_000) };
+  const { when: observed, laterMs = 0, by, where, nth } = step;
   return {
     kind: 'when',
     observed,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  behindEvent,
+  positionAfterEvent,
   beginRun,
   checkScenario,
   eventsOfInstant,
@@ -91,7 +91,7 @@ const isFault = (row: TraceRow, kind: string): boolean =>
 const isLetGo = (row: TraceRow): boolean => isFault(row, 'release');
 
 /** The first row that is new is a fault behind the event of `row`; between the two there are only steps that the story had for that instant. */
-function expectDirectlyBehind(row: TraceRow, before: readonly TraceRow[], after: readonly TraceRow[]): void {
+function expectDirectlyAfter(row: TraceRow, before: readonly TraceRow[], after: readonly TraceRow[]): void {
   const first = after.findIndex((one, index) => JSON.stringify(one) !== JSON.stringify(before[index]));
   expect(first).toBeGreaterThan(row.i);
   expect(after[first]).toMatchObject({ t: row.t, kind: 'fault' });
@@ -107,7 +107,7 @@ describe('an intervention', () => {
         const before = rowsWithout(story);
         const row = at(eventRows(story), part);
         const rows = rowsOf(withInterventions(story, [`${behind(before, row)} ${action}`]));
-        expectDirectlyBehind(row, before, rows);
+        expectDirectlyAfter(row, before, rows);
       }),
       { numRuns: 60 },
     );
@@ -158,10 +158,10 @@ describe('an intervention', () => {
           const seen = rows[place];
           if (seen === undefined) return;
           const events = eventsOfInstant((index) => rows[index], place);
-          const n = behindEvent(story, interventions, { us: seen.t, events });
+          const n = positionAfterEvent(story, interventions, { us: seen.t, events });
           const next = `${seen.t}us/${n} ${action}`;
           const more = rowsOf(withInterventions(story, [...interventions, next]));
-          expectDirectlyBehind(seen, rows, more);
+          expectDirectlyAfter(seen, rows, more);
         },
       ),
       { numRuns: 40 },

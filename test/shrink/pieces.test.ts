@@ -161,9 +161,9 @@ const lighter: Readonly<Record<string, readonly Scenario[]>> = {
 };
 
 it.each(Object.entries(lighter))('of two %s the simpler one has the lower complexity', (_name, stories) => {
-  const burdens = stories.map(complexityOf);
-  expect(burdens).toEqual(burdens.toSorted((a, b) => b - a));
-  expect(new Set(burdens).size).toBe(burdens.length);
+  const complexities = stories.map(complexityOf);
+  expect(complexities).toEqual(complexities.toSorted((a, b) => b - a));
+  expect(new Set(complexities).size).toBe(complexities.length);
 });
 
 it('an additional step outweighs any change within one', () => {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readAddress } from '../../viz/app/address.ts';
-import { partingOf, TrailBuilder } from '../../viz/trace/trail.ts';
+import { divergenceOf, TrailBuilder } from '../../viz/trace/trail.ts';
 import { replayOfStory } from './replays.ts';
 
 /** Of a run that has another digest from some event on. */
@@ -31,18 +31,18 @@ describe('the trail of a run', () => {
     const events = fc.integer({ min: 64, max: 20_000 });
     fc.assert(
       fc.property(events, events, fc.integer({ min: 1, max: 25_000 }), (one, other, differs) => {
-        const parting = partingOf(trailOf(one, Number.POSITIVE_INFINITY), trailOf(other, differs));
-        expect(parting).not.toBeNull();
-        expect(parting?.from).toBeLessThan(differs);
-        expect(parting?.to ?? Number.POSITIVE_INFINITY).toBeGreaterThanOrEqual(differs);
+        const divergence = divergenceOf(trailOf(one, Number.POSITIVE_INFINITY), trailOf(other, differs));
+        expect(divergence).not.toBeNull();
+        expect(divergence?.from).toBeLessThan(differs);
+        expect(divergence?.to ?? Number.POSITIVE_INFINITY).toBeGreaterThanOrEqual(differs);
       }),
       { numRuns: 100 },
     );
   });
 
   it('of a short run or of an old link shows nothing', () => {
-    expect(partingOf('', trailOf(500, 1_000))).toBeNull();
-    expect(partingOf(trailOf(500, 1_000), '')).toBeNull();
+    expect(divergenceOf('', trailOf(500, 1_000))).toBeNull();
+    expect(divergenceOf(trailOf(500, 1_000), '')).toBeNull();
   });
 
   it('is the same for the same story, and another from where something else is done', () => {
@@ -53,16 +53,16 @@ describe('the trail of a run', () => {
     expect(again.summary.trail).toBe(one.summary.trail);
     const [row = -1] = killed.summary.interventions;
     const event = killed.columns.events[row] ?? 0;
-    const parting = partingOf(one.summary.trail, killed.summary.trail);
+    const divergence = divergenceOf(one.summary.trail, killed.summary.trail);
     // Each run has a digest of its own story, so they are apart from the beginning.
-    expect(parting).toEqual({ from: 0, to: 64 });
+    expect(divergence).toEqual({ from: 0, to: 64 });
     expect(event).toBeGreaterThan(64);
   });
 
   it('doctored in one place, as by another version, says where', () => {
     const { trail } = replayOfStory('fresh-five').summary;
     const doctored = `${trail.slice(0, 12)}${trail.slice(12).replaceAll(/[0-9a-f]/g, (digit) => (digit === '0' ? '1' : '0'))}`;
-    expect(partingOf(doctored, trail)).toEqual({ from: 192, to: 256 });
-    expect(partingOf(trail, trail)).toEqual({ from: 384, to: null });
+    expect(divergenceOf(doctored, trail)).toEqual({ from: 192, to: 256 });
+    expect(divergenceOf(trail, trail)).toEqual({ from: 384, to: null });
   });
 });

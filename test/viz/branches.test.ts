@@ -26,7 +26,7 @@ import {
 } from '../../viz/branches/planChanges.ts';
 import { chinese } from './allWords.ts';
 import { english } from './allWords.ts';
-import { instantBehind, lastRowOfEvent } from '../../viz/trace/instants.ts';
+import { instantAfter, lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { kindAt } from '../../viz/trace/columns.ts';
 import { momentAt } from '../../scenarios/intervention/moments.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
@@ -167,8 +167,8 @@ describe('where one looks when something is done or taken back', () => {
 });
 
 /** Directly behind the event at a row, as the page writes it if there is no other intervention at that instant. */
-function textBehind({ columns }: Replay, i: number, words: string): string {
-  const { us, events } = instantBehind(columns, i);
+function textAfter({ columns }: Replay, i: number, words: string): string {
+  const { us, events } = instantAfter(columns, i);
   const { at, behind } = momentAt(us, events);
   return `${at}${behind === undefined ? '' : `/${behind}`} ${words}`;
 }
@@ -179,7 +179,7 @@ describe('what is done directly behind an event', () => {
   it('comes next, and all rows before it are those of the old run', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: story.lastRow }), fc.constantFrom(1, 2, 3), (i, server) => {
-        const done = replayOfStory('fresh-five', {}, [textBehind(story, i, `kill ${server}`)]);
+        const done = replayOfStory('fresh-five', {}, [textAfter(story, i, `kill ${server}`)]);
         const [row = -1] = done.summary.interventions;
         expect(row).toBe(lastRowOfEvent(story.columns, i) + 1 - expectationsAt(story, i));
         expect(kindAt(done.columns, row)).toBe('fault');
@@ -195,14 +195,14 @@ describe('what is done directly behind an event', () => {
   it('at the end lets the run go on, and anywhere else makes a branch', () => {
     expect(continuationAt(story, [], story.lastRow)).toEqual({ happened: [], continues: true });
     expect(continuationAt(story, [], 300)).toEqual({ happened: [], continues: false });
-    const text = textBehind(story, story.lastRow, 'kill 3');
+    const text = textAfter(story, story.lastRow, 'kill 3');
     const longer = replayOfStory('fresh-five', {}, [text]);
     expect(longer.summary.endedAtUs).toBeGreaterThan(story.summary.endedAtUs);
   });
 
   it('goes on with a branch where the cursor stands at what was done last in it', () => {
-    const killed = textBehind(story, 300, 'kill 1');
-    const texts = [killed, textBehind(replayOfStory('fresh-five', {}, [killed]), 500, 'kill 2')];
+    const killed = textAfter(story, 300, 'kill 1');
+    const texts = [killed, textAfter(replayOfStory('fresh-five', {}, [killed]), 500, 'kill 2')];
     const done = replayOfStory('fresh-five', {}, texts);
     const [first = -1, second = -1] = done.summary.interventions;
     expect(second).toBeGreaterThan(first);

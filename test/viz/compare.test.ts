@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Line } from '../../scenarios/index.ts';
 import { planIn } from '../../viz/branches/plan.ts';
 import { besideIn, requestBeside } from '../../viz/compare/beside.ts';
-import { partingOf } from '../../viz/compare/parting.ts';
+import { divergenceOf } from '../../viz/compare/divergence.ts';
 import { replayOfStory } from './replays.ts';
 
 const shown = {
@@ -31,21 +31,21 @@ describe('two runs', () => {
   const fresh = replayOfStory('fresh-five');
 
   it('do not part if they are the same', () => {
-    expect(partingOf(fresh, replayOfStory('fresh-five'), textOf)).toBeNull();
+    expect(divergenceOf(fresh, replayOfStory('fresh-five'), textOf)).toBeNull();
   });
 
   it('part where a server is killed in one of them', () => {
     const killed = replayOfStory('fresh-five', {}, ['3.5s kill 3']);
-    const parting = partingOf(fresh, killed, textOf);
-    expect(parting).toMatchObject({ atUs: 3_500_000, only: [{}, { id: 'line.killed', node: 3 }] });
-    const row = parting?.row ?? 0;
+    const divergence = divergenceOf(fresh, killed, textOf);
+    expect(divergence).toMatchObject({ atUs: 3_500_000, only: [{}, { id: 'line.killed', node: 3 }] });
+    const row = divergence?.row ?? 0;
     expect(killed.columns.times[row]).toBe(3_500_000);
     expect(fresh.columns.times.slice(0, row)).toEqual(killed.columns.times.slice(0, row));
   });
 
   it('part where a client writes something else', () => {
     const [one, other] = ['1', '2'].map((data) => replayOfStory('fresh-five', {}, [`6s write 3 /x=${data}`]));
-    const parting = one && other && partingOf(one, other, textOf);
-    expect(parting?.only.map((line) => line?.id)).toEqual(['line.clientAsks', 'line.clientAsks']);
+    const divergence = one && other && divergenceOf(one, other, textOf);
+    expect(divergence?.only.map((line) => line?.id)).toEqual(['line.clientAsks', 'line.clientAsks']);
   });
 });

@@ -120,7 +120,7 @@ describe('cones', () => {
       expect(relationTo(part, columns, i)).toBe(relationTo(whole, columns, i));
   });
 
-  it('count every happening once', () => {
+  it('count every process event once', () => {
     const processEvents = processEventsOf(columns, 'folded', summary.cast.clients);
     for (const row of [0, 1_500, 2_901, 5_000, columns.length - 1]) {
       const cones = conesOf(columns, row, { first: 0, end: columns.length });
@@ -147,7 +147,7 @@ describe('cones', () => {
   });
 });
 
-describe('happenings', () => {
+describe('process events', () => {
   const { columns, lastRow, summary } = replayOfStory('one-write');
 
   it.each(['folded', 'shown'] as const)('hold every row that has a line, in order: quiet %s', (quiet) => {

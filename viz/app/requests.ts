@@ -1,6 +1,6 @@
 /** Compares and names requests for runs. */
 import { type Language, languageOf } from '../../scenarios/language/language.ts';
-import { partingOf } from '../trace/trail.ts';
+import { divergenceOf } from '../trace/trail.ts';
 import type { Address, Fingerprint } from './address.ts';
 import type { Linked } from './lab.ts';
 import type { Drift } from '../trace/trail.ts';
@@ -18,7 +18,7 @@ export const fingerprintOf = ({ digest, zablab, trail }: RunSummary): Fingerprin
 export const driftOf = (said: Fingerprint | null, { digest, trail }: RunSummary): Drift | null =>
   said === null || said.digest === digest
     ? null
-    : { zablab: said.zablab, parting: partingOf(said.trail, trail) };
+    : { zablab: said.zablab, divergence: divergenceOf(said.trail, trail) };
 
 export const requestIn = ({ source, seed, settings, interventions }: RunRequest): RunRequest => ({
   source,

@@ -3,7 +3,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals';
 import { momentAt } from '../../scenarios/intervention/moments.ts';
 import type { Address } from '../app/address.ts';
 import type { Act, Shown } from '../app/lab.ts';
-import { firstRowAt, hasOutsideRow, type Instant, instantBehind, lastRowOfEvent } from '../trace/instants.ts';
+import { firstRowAt, hasOutsideRow, type Instant, instantAfter, lastRowOfEvent } from '../trace/instants.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Words } from '../words/words.ts';
@@ -150,7 +150,7 @@ async function interveneHere(context: BranchContext, what: string): Promise<void
   const at = context.shown.value;
   if (at === null || context.progress.value !== null) return;
   context.stop();
-  const instant = instantBehind(at.replay.columns, at.i);
+  const instant = instantAfter(at.replay.columns, at.i);
   const moment = momentAt(instant.us, await behind(context, instant));
   const slash = moment.behind === undefined ? '' : `/${moment.behind}`;
   if (context.shown.value === at) intervene(context, `${moment.at}${slash} ${what}`, null);

@@ -21,8 +21,8 @@ export function continuationAt(
     const row = rows[index] ?? -1;
     return row >= 0 && row <= here;
   });
-  const isBehindLast =
+  const isAfterLast =
     happened.length === interventions.length &&
     rows.some((row) => row >= 0 && columns.events[row] === columns.events[here]);
-  return { happened, continues: here >= lastRow || isBehindLast };
+  return { happened, continues: here >= lastRow || isAfterLast };
 }

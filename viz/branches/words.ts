@@ -18,8 +18,8 @@ export const branchesInEnglish = {
   notReached: 'not reached',
   drift: (p: Drift) => {
     const made = `This link was made with zablab ${p.zablab}.`;
-    if (p.parting === null) return `${made} This version runs it differently.`;
-    const { from, to } = p.parting;
+    if (p.divergence === null) return `${made} This version runs it differently.`;
+    const { from, to } = p.divergence;
     if (to === null) return `${made} This version runs it differently from some event after ${from}.`;
     return `${made} This version runs it differently from an event between ${from} and ${to}.`;
   },

@@ -16,7 +16,7 @@ import { leadershipAt } from '../trace/leadership.ts';
 import { changesIn } from '../why/Changes.tsx';
 import { verdictOf } from '../why/verdict.ts';
 import { type Beside, besideIn, requestBeside } from './beside.ts';
-import type { Parting } from './parting.ts';
+import type { Divergence } from './divergence.ts';
 import { secondRunOf } from './secondRun.ts';
 import './compare.css';
 
@@ -27,9 +27,9 @@ export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
   useEffect(() => () => second.close(), [second]);
   const request = requestBeside(beside, lab.request.value, lab.plan.value);
   useEffect(() => second.ask(request), [JSON.stringify(request)]);
-  const parting = second.parting.value;
+  const divergence = second.divergence.value;
   const mistake = useMistake(lab, second.refusal.value);
-  const share = parting === null ? null : parting.row / Math.max(1, lab.replay.value?.lastRow ?? 1);
+  const share = divergence === null ? null : divergence.row / Math.max(1, lab.replay.value?.lastRow ?? 1);
   useEffect(() => markInTimeline(share), [share]);
   const isHere = second.lab.replay.value !== null && lab.progress.value === null;
   return (
@@ -37,17 +37,17 @@ export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
       <header>
         <h2 id="comparisonTitle">{own.title}</h2>
         <Choice lab={lab} beside={beside} />
-        <p role="status" class="parting">
+        <p role="status" class="divergence">
           {mistake !== null
             ? mistake
             : !isHere
               ? lab.words.value.computing
-              : parting === null
+              : divergence === null
                 ? own.same
-                : own.parting(sentenceOf(parting, lab))}
+                : own.divergence(sentenceOf(divergence, lab))}
         </p>
-        {parting === null || !isHere ? null : (
-          <button type="button" class="strong" onClick={() => lab.act.goTo(parting.row)}>
+        {divergence === null || !isHere ? null : (
+          <button type="button" class="strong" onClick={() => lab.act.goTo(divergence.row)}>
             {own.goThere}
           </button>
         )}
@@ -55,8 +55,13 @@ export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
           {lab.words.value.close}
         </button>
       </header>
-      <Side lab={second.lab} name={nameOf(beside, lab)} only={parting?.only[0] ?? null} isShown={false} />
-      <Side lab={lab} name={own.shown({ changes: changesOf(lab) })} only={parting?.only[1] ?? null} isShown />
+      <Side lab={second.lab} name={nameOf(beside, lab)} only={divergence?.only[0] ?? null} isShown={false} />
+      <Side
+        lab={lab}
+        name={own.shown({ changes: changesOf(lab) })}
+        only={divergence?.only[1] ?? null}
+        isShown
+      />
       <FaultMenuButton lab={lab} />
     </section>
   );
@@ -70,7 +75,7 @@ function markInTimeline(share: number | null): () => void {
 }
 
 /** What happens at that very moment, if it is a key moment. */
-function sentenceOf({ atUs, only }: Parting, { speech }: Lab) {
+function sentenceOf({ atUs, only }: Divergence, { speech }: Lab) {
   const line = only.find((one) => one?.atUs === atUs) ?? null;
   return {
     time: atUs < START_US ? null : moment(atUs),

@@ -5,13 +5,13 @@ import type { Mistake, RunRequest } from '../app/protocol.ts';
 import { Simulation } from '../app/simulation.ts';
 import { firstRowAt } from '../trace/instants.ts';
 import { type Replay, replayOf } from '../trace/replay.ts';
-import { type Parting, partingOf } from './parting.ts';
+import { type Divergence, divergenceOf } from './divergence.ts';
 
 export interface SecondRun {
   /** A lab whose run is the second one, for parts that draw a run. */
   readonly lab: Lab;
   /** Null: nothing differs, or the run has not come. */
-  readonly parting: ReadonlySignal<Parting | null>;
+  readonly divergence: ReadonlySignal<Divergence | null>;
   readonly refusal: ReadonlySignal<Mistake | null>;
   ask(request: RunRequest): void;
   close(): void;
@@ -42,17 +42,17 @@ export function secondRunOf(first: Lab): SecondRun {
       first.notice.value = first.words.peek().ourFault({ message });
     },
   });
-  const parting = computed(() => {
+  const divergence = computed(() => {
     const [one, other] = [first.replay.value, replay.value];
     return one === null || other === null
       ? null
-      : partingOf(eventsOf(other), eventsOf(one), first.speech.value.tell);
+      : divergenceOf(eventsOf(other), eventsOf(one), first.speech.value.tell);
   });
   const stop = effect(() => {
     void arrivals.value;
     const [at, run] = [first.shown.value, replay.value];
     if (at === null || run === null) return;
-    const i = rowBeside(at, run, first.us.value, parting.value?.atUs ?? Number.POSITIVE_INFINITY);
+    const i = rowBeside(at, run, first.us.value, divergence.value?.atUs ?? Number.POSITIVE_INFINITY);
     const row = run.store.row(i);
     // Until its window has come, the picture stays what it was.
     if (row === undefined) return simulation.fetch(run.store.windowOf(i));
@@ -61,7 +61,7 @@ export function secondRunOf(first: Lab): SecondRun {
   });
   return {
     lab: { ...first, replay, shown, request, arrivals },
-    parting,
+    divergence,
     refusal,
     ask(wanted) {
       request.value = wanted;
@@ -85,9 +85,9 @@ function rowBeside(
   { i, replay }: Shown,
   { columns, lastRow }: Replay,
   us: number,
-  partingUs: number,
+  divergenceUs: number,
 ): number {
   if (i >= replay.lastRow) return lastRow;
-  if (us < partingUs) return Math.min(i, lastRow);
+  if (us < divergenceUs) return Math.min(i, lastRow);
   return Math.max(0, firstRowAt(columns.times, us + 1) - 1);
 }

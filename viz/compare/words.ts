@@ -12,7 +12,7 @@ export const compareInEnglish = {
     p.changes.length === 0 ? 'This run' : `With your change: ${p.changes.join(', ')}`,
   same: 'Both runs are the same.',
   /** `time`: null at the start. `what`: the event with which they part. */
-  parting: (p: { time: string | null; what: string | null }) =>
+  divergence: (p: { time: string | null; what: string | null }) =>
     p.time === null
       ? 'They differ from the start.'
       : `Both are the same until ${p.time}.${p.what === null ? '' : ` Then: ${p.what}.`}`,

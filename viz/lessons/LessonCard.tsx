@@ -147,7 +147,7 @@ function Going({ lab, next }: { readonly lab: Lab; readonly next: number | null 
   const line = shown?.replay.store.linesAt(shown.i).key ?? null;
   return (
     <>
-      <p class="happening">{line === null ? '' : lab.speech.value.tell(line)}</p>
+      <p class="currentLine">{line === null ? '' : lab.speech.value.tell(line)}</p>
       <p class="choices">
         {lab.playing.value === null ? (
           <button type="button" class="strong" onClick={() => lab.act.move('play')}>

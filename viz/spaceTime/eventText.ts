@@ -34,7 +34,7 @@ export interface EventText {
   readonly others: readonly string[];
 }
 
-/** @param row - The row that stands for the happening. */
+/** @param row - The row that stands for the process event. */
 export function eventTextOf(
   { columns, store, summary }: Replay,
   { firsts, lasts }: ProcessEvents,
@@ -102,6 +102,6 @@ function carrierOf({ columns, store }: Pick<Replay, 'columns' | 'store'>, cause:
   return name === '' ? own.families[family] : name;
 }
 
-/** @returns The happening that holds a row, or that was the last before it. */
+/** @returns The process event that holds a row, or that was the last before it. */
 export const eventIndexOfRow = (processEvents: ProcessEvents, row: number): number =>
   Math.max(0, eventIndexAt(processEvents, row));

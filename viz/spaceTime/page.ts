@@ -2,17 +2,17 @@
 import { type Columns, timeAt } from '../trace/columns.ts';
 import { type ProcessEvents, eventIndexAt } from '../trace/processEvents.ts';
 
-/** Happenings `first` up to and without `end`. */
+/** Process events `first` up to and without `end`. */
 export interface Page {
   readonly first: number;
   readonly end: number;
 }
 
-/** How time becomes length: silences shortened by their logarithm, one place for each happening, or as it is. */
+/** How time becomes length: silences shortened by their logarithm, one place for each process event, or as it is. */
 export type Scale = 'shortened' | 'order' | 'real';
 export const scales: readonly Scale[] = ['shortened', 'order', 'real'];
 
-/** So many happenings are on a page. */
+/** So many process events are on a page. */
 export const zooms: readonly number[] = [15, 30, 60, 120, 250, 500, 1_000];
 
 /**
@@ -30,9 +30,9 @@ export function pageAround(processEvents: ProcessEvents, row: number, size: numb
 }
 
 export interface TimeAxis {
-  /** @returns Where a happening lies, in pixels; one that is not on the page lies beyond its edge. */
+  /** @returns Where a process event lies, in pixels; one that is not on the page lies beyond its edge. */
   of(eventIndex: number): number;
-  /** @returns Where a row lies: with its happening, or on its way to the next one. */
+  /** @returns Where a row lies: with its process event, or on its way to the next one. */
   ofRow(row: number): number;
   /** @param us - The time of the row, or later. */
   ofMoment(row: number, us: number): number;

@@ -24,7 +24,7 @@ import { type Page, pageAround, type Scale, type TimeAxis, timeAxis } from './pa
 export interface ViewOptions {
   /** A row of the page. */
   readonly row: number;
-  /** So many happenings are on a page. */
+  /** So many process events are on a page. */
   readonly zoom: number;
   readonly scale: Scale;
   readonly quiet: Quiet;
@@ -45,7 +45,7 @@ export interface BandMark {
 export type EventKind = 'key' | 'detail' | 'message' | 'lost' | 'broken';
 
 export interface EventMark extends Point {
-  /** Its place among the happenings of the run. */
+  /** Its place among the process events of the run. */
   readonly eventIndex: number;
   /** The row that stands for it. */
   readonly row: number;
@@ -81,7 +81,7 @@ export interface SpaceTimeScene {
   readonly pointOf: (row: number) => Point;
 }
 
-/** Room for the names of lifelines, for times, and before the first happening; pixels. */
+/** Room for the names of lifelines, for times, and before the first process event; pixels. */
 const NAMES_BESIDE = 34;
 const NAMES_ABOVE = 30;
 const TIMES_BELOW = 16;

@@ -51,7 +51,7 @@ export function relationTo(
   return i >= (futureFrom[node] ?? columns.length) ? 'after' : 'concurrent';
 }
 
-/** How many other happenings of the range come before, after, and neither. */
+/** How many other process events of the range come before, after, and neither. */
 export interface ConeCounts {
   readonly before: number;
   readonly after: number;

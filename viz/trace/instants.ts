@@ -37,7 +37,7 @@ export function hasOutsideRow({ times, events, nodes, length }: Columns, instant
 }
 
 /** @returns The place directly behind the event at a row. */
-export function instantBehind({ times, events }: Columns, i: number): Instant {
+export function instantAfter({ times, events }: Columns, i: number): Instant {
   const us = times[i] ?? 0;
   const before = firstRowAt(times, us) - 1;
   return { us, events: (events[i] ?? 0) - (before < 0 ? 0 : (events[before] ?? 0)) };

@@ -1,15 +1,15 @@
 /**
  * What there is to see of a run, in places of a row: an event of one process, with its sentences. A message that arrives, the comparison that it
- * causes and the vote that goes out are one happening. Read from the numbers alone, so all of a run is known at once.
+ * causes and the vote that goes out are one process event. Read from the numbers alone, so all of a run is known at once.
  */
 import type { ProcessId } from '../../sim/index.ts';
 import { type Columns, kindAt, nodeAt } from './columns.ts';
 
 export interface ProcessEvents {
   readonly count: number;
-  /** Of each happening the first row that is shown; ascending. */
+  /** Of each process event the first row that is shown; ascending. */
   readonly firsts: Int32Array;
-  /** Of each happening the last row that is shown. */
+  /** Of each process event the last row that is shown. */
   readonly lasts: Int32Array;
 }
 
@@ -23,7 +23,7 @@ const known: Readonly<Record<Quiet, WeakMap<Columns, ProcessEvents>>> = {
 
 /**
  * @param clients - Of the run. Their requests and answers are described at the client; the messages themselves have no sentence but belong to the diagram.
- * @returns All happenings of a run, found when they are first asked for.
+ * @returns All process events of a run, found when they are first asked for.
  */
 export function processEventsOf(
   columns: Columns,
@@ -65,7 +65,7 @@ export const isNarratedMessage = (columns: Columns, send: number, clients: reado
 
 const isOfMessage = (kind: string): boolean => kind === 'send' || kind === 'deliver' || kind === 'drop';
 
-/** @returns The last happening that has begun at row `i`; −1: none has. */
+/** @returns The last process event that has begun at row `i`; −1: none has. */
 export function eventIndexAt({ count, firsts }: ProcessEvents, i: number): number {
   let low = 0;
   let high = count;
@@ -77,7 +77,7 @@ export function eventIndexAt({ count, firsts }: ProcessEvents, i: number): numbe
   return low - 1;
 }
 
-/** @returns The row that stands for a happening: the heaviest, and of equals the one that is no message. */
+/** @returns The row that stands for a process event: the heaviest, and of equals the one that is no message. */
 export function mainRowOf(columns: Columns, { firsts, lasts }: ProcessEvents, eventIndex: number): number {
   const first = firsts[eventIndex] ?? 0;
   let main = first;

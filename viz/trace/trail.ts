@@ -32,7 +32,7 @@ export class TrailBuilder {
 }
 
 /** Between which events two runs part. */
-export interface Parting {
+export interface Divergence {
   /** Up to here they are the same, as far as can be seen. */
   readonly from: number;
   /** Here they are not; null: they part behind all places that both have. */
@@ -44,11 +44,11 @@ export interface Drift {
   /** The version that made the link. */
   readonly zablab: string;
   /** Null: the link does not say. */
-  readonly parting: Parting | null;
+  readonly divergence: Divergence | null;
 }
 
 /** @returns Null where one of them says nothing. */
-export function partingOf(one: string, other: string): Parting | null {
+export function divergenceOf(one: string, other: string): Divergence | null {
   const [a, b] = [placesIn(one), placesIn(other)];
   if (a.size === 0 || b.size === 0) return null;
   let from = 0;

@@ -83,12 +83,12 @@ function syncOf({ store }: Replay, i: number): SyncBounds | null {
 
 /** @returns The first key line behind row `i`; of one server, if one is given. */
 function nextKey({ keys }: Replay, i: number, server: ProcessId | null): Line | null {
-  let at = firstBehind(keys, i);
+  let at = firstAfter(keys, i);
   while (server !== null && at < keys.length && keys[at]?.node !== server) at++;
   return keys[at] ?? null;
 }
 
-function firstBehind(keys: readonly Line[], i: number): number {
+function firstAfter(keys: readonly Line[], i: number): number {
   let low = 0;
   let high = keys.length;
   while (low < high) {

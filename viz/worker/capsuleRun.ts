@@ -12,7 +12,7 @@ import {
   startTimes,
 } from '../../scenarios/index.ts';
 import type { CapsuleFacts, Fidelity } from '../app/protocol.ts';
-import { capsuleBehindLink, REPLAY_EVENTS_MAX } from './imports.ts';
+import { capsuleInLink, REPLAY_EVENTS_MAX } from './imports.ts';
 import { executing } from './execute.ts';
 import { type About, type ExecutedRun, type Progress, EVENTS_MAX as RUN_EVENTS_MAX } from './executeWith.ts';
 
@@ -31,7 +31,7 @@ export function* executingCapsule(
   change: (story: Scenario) => Scenario,
   isChanged: boolean,
 ): Generator<Progress, ExecutedRun> {
-  const capsule = capsuleBehindLink(link);
+  const capsule = capsuleInLink(link);
   const { executed, fidelity } = isChanged
     ? yield* executingChanged(capsule, change)
     : yield* executingReplay(capsule);

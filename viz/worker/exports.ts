@@ -5,11 +5,11 @@ import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../app/protocol.ts';
 import { rowAt } from '../trace/rows.ts';
 import type { ExecutedRun } from './executeWith.ts';
-import { changed, storyBehind } from './runStory.ts';
+import { changed, storyOfSource } from './runStory.ts';
 
 /** @returns A story file, with the changes and interventions of the run in it. */
 export const storyText = (request: RunRequest): string =>
-  writeStory(changed(storyBehind(request.source), request));
+  writeStory(changed(storyOfSource(request.source), request));
 
 /** Longer traces are cut: browsers lose what is much larger. */
 const TRACE_CHARACTERS_MAX = 100_000_000;
@@ -54,7 +54,7 @@ export function traceFile(
     events: summary.events,
     endedAtMs: summary.endedAtUs / 1_000,
     trace: TRACE_VERSION,
-    scenario: changed(storyBehind(request.source), request),
+    scenario: changed(storyOfSource(request.source), request),
     run: scenario.run,
   };
   return {

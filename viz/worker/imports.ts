@@ -25,8 +25,8 @@ export function rememberCapsule(capsule: Capsule): string {
 }
 
 /** @throws ScenarioError where this is no such link. */
-export const storyBehindLink = (link: string): Scenario => stories.get(link) ?? storyFromLink(link);
+export const storyInLink = (link: string): Scenario => stories.get(link) ?? storyFromLink(link);
 
 /** @throws ScenarioError where this is no such link. */
-export const capsuleBehindLink = (link: string): Capsule =>
+export const capsuleInLink = (link: string): Capsule =>
   capsules.get(link) ?? capsuleFromLink(link, REPLAY_EVENTS_MAX);

@@ -1,7 +1,7 @@
 /** Runs what the page asks for: the very code that the command line runs, with the same digests. */
 import {
   applyChanges,
-  behindEvent,
+  positionAfterEvent,
   beginRun,
   type ResolvedScenario,
   resolveScenario,
@@ -14,7 +14,7 @@ import {
 } from '../../scenarios/index.ts';
 import type { RunRequest, RunSummary, Source } from '../app/protocol.ts';
 import { executingCapsule } from './capsuleRun.ts';
-import { capsuleBehindLink, storyBehindLink } from './imports.ts';
+import { capsuleInLink, storyInLink } from './imports.ts';
 import { interventionRows } from './interventionRows.ts';
 import { executing } from './execute.ts';
 import { finish, type ExecutedRun, type Progress } from './executeWith.ts';
@@ -26,7 +26,7 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
     ? executingCapsule(source.link, (story) => changed(story, request), isChanged(request))
     : executing(resolveScenario(changed(authored(source), request)), null, isChanged(request));
   const { capsule, ...summary } = executed.summary;
-  const story = capsule === null || interventions.length > 0 ? storyBehind(source) : null;
+  const story = capsule === null || interventions.length > 0 ? storyOfSource(source) : null;
   return {
     ...executed,
     summary: {
@@ -76,14 +76,14 @@ export function changed(story: Scenario, { seed, settings, interventions }: Chan
  * @returns The story that is run, as it was written.
  * @throws ScenarioError when there is no such story.
  */
-export const storyBehind = (source: Source): Scenario =>
-  source.kind === 'capsule' ? capsuleBehindLink(source.link).story : authored(source);
+export const storyOfSource = (source: Source): Scenario =>
+  source.kind === 'capsule' ? capsuleInLink(source.link).story : authored(source);
 
 const isChanged = ({ seed, settings, interventions }: Changes): boolean =>
   seed !== null || Object.keys(settings).length > 0 || interventions.length > 0;
 
 function authored(source: Exclude<Source, { readonly kind: 'capsule' }>): Scenario {
-  if (source.kind === 'file') return storyBehindLink(source.link);
+  if (source.kind === 'file') return storyInLink(source.link);
   const story = storyNamed(source.name);
   if (story !== undefined) return story;
   const known = stories.map(({ name }) => name);
@@ -99,6 +99,6 @@ function authored(source: Exclude<Source, { readonly kind: 'capsule' }>): Scenar
 /** @returns The number after the slash of an intervention that comes directly after so many events of an instant. */
 export function interventionPlace(request: RunRequest, us: number, events: number): number {
   const { interventions, ...others } = request;
-  const story = changed(storyBehind(request.source), { ...others, interventions: [] });
-  return behindEvent(story, interventions, { us, events });
+  const story = changed(storyOfSource(request.source), { ...others, interventions: [] });
+  return positionAfterEvent(story, interventions, { us, events });
 }

@@ -11,7 +11,7 @@ import { beginRun } from '../../scenarios/run.ts';
 import { startTimes } from '../../scenarios/startTimes.ts';
 import { AssertionError, type ProcessId } from '../../sim/index.ts';
 import type { Outcome, RunRequest, WhatIf } from '../app/protocol.ts';
-import { changed, storyBehind } from './runStory.ts';
+import { changed, storyOfSource } from './runStory.ts';
 
 /** So many starts are moved. */
 const STARTS_MAX = 6;
@@ -32,7 +32,7 @@ export function* findAlternatives(
   { digest, winner }: { readonly digest: string; readonly winner: ProcessId },
 ): Generator<void, WhatIf> {
   const request = { source, seed: ownSeed, settings: ownSettings, interventions };
-  const story = storyBehind(request.source);
+  const story = storyOfSource(request.source);
   const own = resolveScenario(changed(story, request));
   const starts: WhatIf['starts'][number][] = [];
   for (const start of otherStarts(own.run, winner)) {

@@ -9,7 +9,7 @@ import { fieldDifferences } from '../../../sim/index.ts';
 import type { Keyed } from '../decode.ts';
 import { dumpOf } from './dump.ts';
 import type { Sequence, Step } from './sequence.ts';
-import { type Shown, shownBody } from './shown.ts';
+import { type ReplyFields, replyFieldsOf } from './replyFields.ts';
 import type { StepDifference } from './stepDifference.ts';
 import { type Served, Standalone } from './standalone.ts';
 
@@ -64,7 +64,7 @@ const isDue = ({ last, until, lastZxid }: Cut, index: number, step: Step, zxid: 
   index > last && index < until && zxid >= lastZxid && (step.type !== 'request' || isWrite(step.request));
 
 /** @returns What a step answered, in the words of the recording. */
-function take(server: Standalone, step: Step): Shown {
+function take(server: Standalone, step: Step): ReplyFields {
   switch (step.type) {
     case 'connect':
       server.open(step.client, step.timeoutMs);
@@ -79,7 +79,7 @@ function take(server: Standalone, step: Step): Shown {
       const served = server.serve(step.client, step.request);
       const { reply } = served;
       const header = reply === null ? {} : { err: reply.error, zxid: reply.zxid };
-      const shown = { ...header, ...shownBody(reply?.body ?? null), events: eventsOf(served, step) };
+      const shown = { ...header, ...replyFieldsOf(reply?.body ?? null), events: eventsOf(served, step) };
       return inOrder(shown, step.request);
     }
   }
@@ -88,7 +88,7 @@ function take(server: Standalone, step: Step): Shown {
 const LOST = 'connection lost';
 
 /** Events by client, in the order in which they come. What a client is sent that closes its session was not recorded. */
-function eventsOf({ deliveries, closes }: Served, { client, request }: RequestStep): Shown {
+function eventsOf({ deliveries, closes }: Served, { client, request }: RequestStep): ReplyFields {
   const events: Record<string, unknown[]> = {};
   const isClosing = request.type === 'closeSession';
   for (const { connection: receiver, event } of deliveries) {
@@ -104,14 +104,14 @@ type RequestStep = Extract<Step, { type: 'request' }>;
 /** Fields that say what was asked, and where it stands. */
 const asked = ['seq', 'i', 'c', 'op', 'args', 'label'];
 
-function answered(step: Extract<Step, { recorded: Keyed }>): Shown {
+function answered(step: Extract<Step, { recorded: Keyed }>): ReplyFields {
   const fields = Object.entries(step.recorded).filter(([key]) => !asked.includes(key));
   const recorded = Object.fromEntries(fields);
   return step.type === 'dump' ? recorded : inOrder({ events: {}, ...recorded }, step.request);
 }
 
 /** Sorts what a real server sends in the order of Java's hashes: identities, and the events of several ephemerals that end together. */
-function inOrder(shown: Shown, { type }: Request): Shown {
+function inOrder(shown: ReplyFields, { type }: Request): ReplyFields {
   const { who, events } = shown;
   if (type === 'whoAmI') return { ...shown, who: sorted(who) };
   if (type !== 'closeSession' || typeof events !== 'object' || events === null) return shown;

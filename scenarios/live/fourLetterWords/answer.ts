@@ -1,5 +1,5 @@
 /** What a server prints about itself when a client sends four letters instead of a request. Source: `org.apache.zookeeper.server.command`. */
-import type { AskedServer } from './asked.ts';
+import type { AskedServer } from './serverInfo.ts';
 import { dump } from './dump.ts';
 import { mntr } from './monitor.ts';
 import { conf, dirs, envi } from './settings.ts';

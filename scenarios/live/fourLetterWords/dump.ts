@@ -1,6 +1,6 @@
 /** `dump`: sessions, ephemerals and connections. Source: `DumpCommand`, `SessionTrackerImpl.dumpSessions`, `ExpiryQueue.dump`. */
 import { type Server, znodesOf } from '../../../model/index.ts';
-import type { AskedServer } from './asked.ts';
+import type { AskedServer } from './serverInfo.ts';
 
 export function dump(asked: AskedServer): string {
   const { state, port, traffic } = asked;

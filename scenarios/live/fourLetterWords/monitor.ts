@@ -1,6 +1,6 @@
 /** `mntr`. Source: `MonitorCommand`, `ServerMetrics`, `Leader.registerMetrics`. */
 import { type Server, znodesOf } from '../../../model/index.ts';
-import type { AskedServer } from './asked.ts';
+import type { AskedServer } from './serverInfo.ts';
 import { averageOf, nodeCountOf } from './status.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';

@@ -1,6 +1,6 @@
 /** `conf`, `envi` and `dirs`. Source: `ConfCommand`, `QuorumZooKeeperServer.dumpConf`, `EnviCommand`, `DirsCommand`. */
 import { CONFIG_PATH, portsOf, type Server, withMembership, znodesOf } from '../../../model/index.ts';
-import type { AskedServer } from './asked.ts';
+import type { AskedServer } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
 

@@ -1,6 +1,6 @@
 /** `srvr`, `stat` and `cons`. Source: `StatCommand`, `ConsCommand`, `ServerStats.toString`, `ServerCnxn.dumpConnectionInfo`. */
 import { type ServiceRequest, zxidAsHex, znodesOf } from '../../../model/index.ts';
-import type { AskedServer, OpenConnection } from './asked.ts';
+import type { AskedServer, OpenConnection } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
 

@@ -1,5 +1,5 @@
 /** `wchs`, `wchc` and `wchp`: watches on data. Those on children are in no word. Source: `WatchCommand`, `WatchManager`. */
-import type { AskedServer } from './asked.ts';
+import type { AskedServer } from './serverInfo.ts';
 
 interface Watch {
   readonly path: string;

@@ -31,19 +31,18 @@ const clientFault = (kind: 'kill' | 'pause' | 'resume', client: number): Fault =
   process: 100 + client,
 });
 
-const play = (untilMs: number, ...happenings: readonly ObservedFault[]): Story =>
-  playWith({}, untilMs, ...happenings);
+const play = (untilMs: number, ...steps: readonly ObservedFault[]): Story => playWith({}, untilMs, ...steps);
 
 const playWith = (
   changes: Partial<EnsembleConfig>,
   untilMs: number,
-  ...happenings: readonly ObservedFault[]
+  ...steps: readonly ObservedFault[]
 ): Story =>
   new Story({ ...ensemble(3), clients: 2, ...changes }, [
     ...startsInTurn(3, 10),
     startsClient(1),
     startsClient(2),
-    ...happenings,
+    ...steps,
   ]).until(untilMs);
 
 /** @returns Errors of a client's requests, in the order of the answers. */
@@ -173,10 +172,10 @@ describe('a local session', () => {
     ['a follower', 1],
     ['the leader', 3],
   ])('gets no ephemeral znode through %s, unless it may become a global one', (_through, server) => {
-    const happenings = [wants(1_500, 1, server, create('/a', 1)), wants(1_600, 1, server, create('/b'))];
-    const refused = playWith(local, 3_000, ...happenings);
+    const steps = [wants(1_500, 1, server, create('/a', 1)), wants(1_600, 1, server, create('/b'))];
+    const refused = playWith(local, 3_000, ...steps);
     expect(errorsOf(refused, 1)).toEqual(['EPHEMERALONLOCALSESSION', 'OK']);
-    const upgraded = playWith({ ...local, localSessionsUpgradingEnabled: true }, 3_000, ...happenings);
+    const upgraded = playWith({ ...local, localSessionsUpgradingEnabled: true }, 3_000, ...steps);
     expect(errorsOf(upgraded, 1)).toEqual(['OK', 'OK']);
     expect([1, 2, 3].map((id) => sessionsOf(upgraded, id))).toEqual([1, 1, 1]);
     expect(everywhere(upgraded, '/a')).toEqual([true, true, true]);

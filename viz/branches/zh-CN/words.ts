@@ -16,10 +16,10 @@ export const branchesInChinese: typeof branchesInEnglish = {
   goThere: ({ what }) => `跳到那里：${what}`,
   removeChange: ({ what }) => `去掉：${what}`,
   notReached: '没有运行到那里',
-  drift: ({ zablab, parting }) => {
+  drift: ({ zablab, divergence }) => {
     const made = `这个链接是用 zablab ${zablab} 生成的。`;
-    if (parting === null) return `${made}这个版本的运行过程与它不同。`;
-    const { from, to } = parting;
+    if (divergence === null) return `${made}这个版本的运行过程与它不同。`;
+    const { from, to } = divergence;
     if (to === null) return `${made}这个版本的运行从第 ${from} 个事件之后的某处起与它不同。`;
     return `${made}这个版本的运行从第 ${from} 到第 ${to} 个事件之间起与它不同。`;
   },

@@ -12,7 +12,7 @@ export const compareInChinese: typeof compareInEnglish = {
   otherReleases: '另一个版本',
   shown: (p) => (p.changes.length === 0 ? '当前运行' : `有你的改动：${p.changes.join('、')}`),
   same: '两次运行完全相同。',
-  parting: (p) =>
+  divergence: (p) =>
     p.time === null
       ? '两者从一开始就不同。'
       : `${p.time} 之前两者相同。${p.what === null ? '' : `然后：${p.what}。`}`,

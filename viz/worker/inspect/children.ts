@@ -1,6 +1,6 @@
 /** The children of a node by key, in the order of their names as `ls` prints them; below the root, values come last. */
 import { type Tree, znodesOf } from '../../../model/index.ts';
-import { behindOf } from './behind.ts';
+import { treeDifferenceOf } from './treeDifference.ts';
 import { nodeAt, VALUE } from './nodes.ts';
 
 /** Sorting 100,000 names takes half a second, so the last list of a node is kept, and what has changed since is put into it. */
@@ -24,7 +24,7 @@ export function childKeys(tree: Tree, key: string): readonly string[] {
 
 function keysSince(last: Kept, tree: Tree, key: string): readonly string[] {
   if (isSameList(last.tree, tree, key)) return last.keys;
-  const { changed, isComplete } = behindOf(last.tree, tree);
+  const { changed, isComplete } = treeDifferenceOf(last.tree, tree);
   if (!isComplete || changed.size === 0) return listed(tree, key);
   const own = [...changed].filter((path) => parentKey(path) === key);
   return withKeys(last.keys, own, (child) => nodeAt(tree, child) !== null);

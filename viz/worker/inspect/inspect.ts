@@ -4,7 +4,7 @@ import { emptyTree } from '../../../model/database/tree.ts';
 import { establishedLeader, type ZabRun } from '../../../scenarios/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Inspection, InspectionAsked, PickedNode } from '../../data/inspection.ts';
-import { type Behind, behindOf } from './behind.ts';
+import { type TreeDifference, treeDifferenceOf } from './treeDifference.ts';
 import { linesOf, type ServerTree } from './lines.ts';
 import { fieldsOf, nodeAt } from './nodes.ts';
 import { sessionsOf, type Tracking, watchesOf } from './sessions.ts';
@@ -16,18 +16,18 @@ export function inspect({ world }: ZabRun, ids: readonly ProcessId[], asked: Ins
   const newest = newestOf(running.map(({ database }) => database.tree));
   const trees = servers.map(({ id, server }) => {
     const tree = server?.database.tree ?? null;
-    return { id, tree, behind: tree === null ? null : behindOf(tree, newest) };
+    return { id, tree, difference: tree === null ? null : treeDifferenceOf(tree, newest) };
   });
   const compared = trees.map(
-    ({ id, tree, behind }): ServerTree => ({ id, tree, changed: behind?.changed ?? new Set() }),
+    ({ id, tree, difference }): ServerTree => ({ id, tree, changed: difference?.changed ?? new Set() }),
   );
   return {
     row: asked.row,
-    servers: trees.map(({ id, tree, behind }) => ({
+    servers: trees.map(({ id, tree, difference }) => ({
       id,
       isUp: tree !== null,
       lastZxid: tree?.history.last()?.zxid ?? 0,
-      ...rangesOf(behind),
+      ...rangesOf(difference),
     })),
     first: asked.first,
     ...linesOf(compared, newest, asked),
@@ -37,9 +37,9 @@ export function inspect({ world }: ZabRun, ids: readonly ProcessId[], asked: Ins
   };
 }
 
-const rangesOf = (behind: Behind | null): Pick<Behind, 'lacks' | 'hasAlone'> => ({
-  lacks: behind?.lacks ?? null,
-  hasAlone: behind?.hasAlone ?? null,
+const rangesOf = (difference: TreeDifference | null): Pick<TreeDifference, 'lacks' | 'hasAlone'> => ({
+  lacks: difference?.lacks ?? null,
+  hasAlone: difference?.hasAlone ?? null,
 });
 
 /** Transactions are applied once they are committed, so the one that has applied the last is the newest. */

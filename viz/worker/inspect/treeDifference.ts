@@ -2,7 +2,7 @@
 import type { LogRecord, ServiceChange, Tree } from '../../../model/index.ts';
 import type { TransactionRange } from '../../data/inspection.ts';
 
-export interface Behind {
+export interface TreeDifference {
   readonly lacks: TransactionRange | null;
   readonly hasAlone: TransactionRange | null;
   /** Keys of the nodes that these transactions changed. */
@@ -11,16 +11,16 @@ export interface Behind {
   readonly isComplete: boolean;
 }
 
-const notBehind: Behind = { lacks: null, hasAlone: null, changed: new Set(), isComplete: true };
+const noDifference: TreeDifference = { lacks: null, hasAlone: null, changed: new Set(), isComplete: true };
 
 /** Nodes of more transactions are not looked for: such a server is far behind, and nearly everything differs. */
 const RECORDS_MAX = 2_000;
 
-export function behindOf({ history }: Tree, newest: Tree): Behind {
-  if (history === newest.history) return notBehind;
+export function treeDifferenceOf({ history }: Tree, newest: Tree): TreeDifference {
+  if (history === newest.history) return noDifference;
   const common = commonLengths(history, newest.history);
   const [lacked, alone] = [restOf(newest.history, common.newest), restOf(history, common.own)];
-  if (lacked === null && alone === null) return notBehind;
+  if (lacked === null && alone === null) return noDifference;
   const records = [...(lacked?.records ?? []), ...(alone?.records ?? [])];
   const changed = new Set(records.flatMap(({ txn }) => changedBy(txn)));
   const [lacks, hasAlone] = [lacked?.range ?? null, alone?.range ?? null];

@@ -2,9 +2,9 @@
 import type { PartResult, ReplyBody } from '../../../model/requests/reply.ts';
 import type { Acl, Stat } from '../../../model/tree/znode.ts';
 
-export type Shown = Readonly<Record<string, unknown>>;
+export type ReplyFields = Readonly<Record<string, unknown>>;
 
-export function shownBody(body: ReplyBody | null): Shown {
+export function replyFieldsOf(body: ReplyBody | null): ReplyFields {
   switch (body?.type) {
     case undefined:
     case 'watching':
@@ -32,12 +32,12 @@ export function shownBody(body: ReplyBody | null): Shown {
   }
 }
 
-function shownResult(result: PartResult): Shown {
+function shownResult(result: PartResult): ReplyFields {
   if (result.type === 'error') return { type: 'error', err: result.error };
   return 'stat' in result ? { ...result, stat: shownStat(result.stat) } : { ...result };
 }
 
-const shownStat = ({ ctimeMs: _created, mtimeMs: _modified, ...stat }: Stat): Shown => ({
+const shownStat = ({ ctimeMs: _created, mtimeMs: _modified, ...stat }: Stat): ReplyFields => ({
   ...stat,
   ephemeralOwner: stat.ephemeralOwner ?? 0,
 });

@@ -4,7 +4,7 @@ import { type Columns, kindAt, timeAt } from '../trace/columns.ts';
 import { firstRowAt } from '../trace/instants.ts';
 import type { Replay } from '../trace/replay.ts';
 
-export interface Parting {
+export interface Divergence {
   /** The first row of the shown run that differs. */
   readonly row: number;
   readonly atUs: number;
@@ -18,7 +18,7 @@ type Run = Pick<Replay, 'columns' | 'keys'>;
  * @param tell - Key moments are the same if it says the same of them: with another seed, everything happens a little sooner or later.
  * @returns Null: nothing differs, but that one run may be longer.
  */
-export function partingOf(other: Run, shown: Run, tell: (line: Line) => string): Parting | null {
+export function divergenceOf(other: Run, shown: Run, tell: (line: Line) => string): Divergence | null {
   const only = [
     firstOnlyIn(other.keys, shown.keys, tell),
     firstOnlyIn(shown.keys, other.keys, tell),

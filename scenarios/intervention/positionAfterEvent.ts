@@ -16,7 +16,7 @@ import { withInterventions } from './withInterventions.ts';
  *   (`eventsOfInstant`).
  * @returns How many of these no intervention caused.
  */
-export function behindEvent(
+export function positionAfterEvent(
   scenario: Scenario,
   interventions: readonly string[] | readonly AuthoredStep[],
   { us, events }: { readonly us: number; readonly events: number },
@@ -41,6 +41,9 @@ export function behindEvent(
   }
   return events - own;
 }
+
+/** @deprecated Use `positionAfterEvent`. */
+export const behindEvent: typeof positionAfterEvent = positionAfterEvent;
 
 const isMarked = (fault: unknown): boolean =>
   (fault as { readonly isIntervention?: boolean }).isIntervention === true;

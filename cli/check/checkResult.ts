@@ -49,7 +49,7 @@ interface Fault extends About {
   readonly error: unknown;
 }
 
-export type Checked = Ran | Wrong | Fault;
+export type CheckResult = Ran | Wrong | Fault;
 
 /** Something to check. */
 export interface Candidate extends About {

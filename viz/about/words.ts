@@ -3,15 +3,16 @@ export const aboutInEnglish = {
   // What is modelled, and what is not.
   honesty: 'What this is',
   modelled: (p: { release: string }) =>
-    `ZAB as ZooKeeper ${p.release} implements it: election, discovery, synchronisation, broadcast, recovery and clients. Each rule follows the source code of ZooKeeper. The page shows what the trace of the run contains.`,
+    `ZAB as ZooKeeper ${p.release} implements it: election, discovery, synchronisation, broadcast, recovery, and clients with znodes, sessions and watches. Each rule follows the source code of ZooKeeper. The page shows what the trace of the run contains.`,
   otherRelease: (p: { servers: string }) => `Some servers run another release: ${p.servers}.`,
   releaseOf: (p: { server: number; release: string }) => `${p.server} runs ${p.release}`,
   abstracted: 'What is left out',
   leftOut: [
     'Time is virtual. Computation takes no time; messages, disks and queues between threads take the time that the story sets. Playback slows down busy milliseconds and shortens idle periods.',
-    'Known bugs in 3.9.5 are fixed in the model. Variants turn them back on.',
-    'A snapshot is a single write and holds the tree at one instant. ZooKeeper writes it while it applies transactions.',
-    'The tree has paths and values. Ephemeral nodes, watches, ACLs, multi, reconfiguration and encryption are not modelled. Sessions do not expire.',
+    'Known bugs in 3.9.5 are fixed, unless the story names a release. Variants turn them back on.',
+    'A snapshot file is written in two parts, while transactions are applied. A SNAP sends the tree of one instant; ZooKeeper reads it while it changes.',
+    'Voters change only when servers restart with another zoo.cfg. Read-only mode and reconfig of observers work only with zablab serve.',
+    'SASL, TLS, observer masters and the purging of old files are not modelled.',
   ],
   variant: (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name}).`,
 

@@ -4,15 +4,16 @@ import type { aboutInEnglish } from '../words.ts';
 export const aboutInChinese: typeof aboutInEnglish = {
   honesty: '这是什么',
   modelled: ({ release }) =>
-    `ZooKeeper ${release} 所实现的 ZAB：选举、发现、同步、广播、恢复和客户端。每条规则都依照 ZooKeeper 的源代码写成。页面显示的是运行轨迹中的内容。`,
+    `ZooKeeper ${release} 所实现的 ZAB：选举、发现、同步、广播、恢复，以及客户端的 znode、会话和监视。每条规则都依照 ZooKeeper 的源代码写成。页面显示的是运行轨迹中的内容。`,
   otherRelease: ({ servers }) => `这次运行中还有别的版本：${servers}。`,
   releaseOf: ({ server, release }) => `${server} 运行 ${release}`,
   abstracted: '省略了什么',
   leftOut: [
     '时间是虚拟的：服务器计算不花时间；消息、磁盘和线程间的队列花多少时间，由故事决定。播放时，繁忙的毫秒被拉长，安静的时段被缩短。',
-    '3.9.5 中已知的缺陷在模型里已修复，可以用变体重新打开。',
-    '快照一次写成，保存某一瞬间的数据树；在 ZooKeeper 中，写快照的同时还在应用事务。',
-    '数据树只有路径和值。没有临时节点、监听、ACL、multi、重新配置和加密；会话不会过期。',
+    '除非故事指定了版本，3.9.5 中已知的缺陷都已修复；可以用变体重新打开。',
+    '快照文件分两部分写入，其间事务照常应用。SNAP 发送的是某一瞬间的数据树；ZooKeeper 则在数据树变化的同时读取它。',
+    '只有服务器用另一份 zoo.cfg 重启，投票成员才会改变。只读模式和针对观察者的 reconfig 仅在 zablab serve 中可用。',
+    '没有模拟 SASL、TLS、observer master 和旧文件的清理。',
   ],
   variant: ({ name, title }) => `已打开的缺陷：${title}（${name}）。`,
 

@@ -98,13 +98,31 @@ const groups: readonly (readonly [title: string, path: RegExp])[] = [
   ['Runs and results', /^/],
 ];
 
-const entries = {
-  zablab: exportsOf('scenarios/index.ts'),
-  'zablab/fast-check': exportsOf('scenarios/arbitraries/index.ts'),
-  'zablab/model': exportsOf('model/index.ts'),
-  'zablab/sim': exportsOf('sim/index.ts'),
+/** What each entry of `package.json` is for, in the order of the page. */
+const purposes: Readonly<Record<string, string>> = {
+  zablab: 'stories, runs, sentences, fuzzing. `zablab/scenarios` is the same.',
+  'zablab/serve': 'an ensemble that serves real clients, [for your tests](testing.md)',
+  'zablab/recipes': '[locks, queues and elections](recipes.md) for client programs',
+  'zablab/vitest': '[your own invariants](invariants.md), as tests of vitest',
+  'zablab/node-test': 'the same for `node:test`',
+  'zablab/fast-check': 'arbitraries for property tests',
+  'zablab/model': "ZooKeeper's servers, and the properties that are checked",
+  'zablab/sim': 'the simulator, which knows nothing of ZooKeeper',
 };
-const all: readonly Exported[] = Object.values(entries).flat();
+
+const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as {
+  readonly exports: Readonly<Record<string, string | { readonly types: string }>>;
+};
+
+const entries = new Map<string, readonly Exported[]>();
+for (const [path, target] of Object.entries(manifest.exports)) {
+  if (typeof target === 'string' || path === './scenarios') continue;
+  const entry = `zablab${path.slice(1)}`;
+  if (!Object.hasOwn(purposes, entry)) throw new Error(`test/docs/api.ts does not describe ${entry}`);
+  entries.set(entry, exportsOf(target.types.replace('./dist/', '').replace('.d.ts', '.ts')));
+}
+const exportsOfEntry = (entry: string): readonly Exported[] => entries.get(entry) ?? [];
+const all = Object.keys(purposes).flatMap(exportsOfEntry);
 
 function outputsOfExamples(): Readonly<Record<string, string>> {
   const argv = ['--import', 'tsx', 'test/docs/runExamples.ts'];
@@ -137,17 +155,28 @@ function taskSection({ title, example, names }: Task): string {
 const groupOf = ({ file }: Exported): string => groups.find(([, path]) => path.test(file))?.[0] ?? '';
 
 const byGroup = groups
-  .map(([title]) => `### ${title}\n\n${listOf(entries.zablab.filter((one) => groupOf(one) === title))}\n`)
+  .map(
+    ([title]) =>
+      `### ${title}\n\n${listOf(exportsOfEntry('zablab').filter((one) => groupOf(one) === title))}\n`,
+  )
+  .join('\n');
+
+const entryList = Object.entries(purposes)
+  .map(([use, text]) => lineOf({ use, text }))
+  .join('\n');
+
+const otherEntries = Object.keys(purposes)
+  .filter((entry) => entry !== 'zablab')
+  .map((entry) => `## All of \`${entry}\`\n\n${listOf(exportsOfEntry(entry))}\n`)
   .join('\n');
 
 export const apiPage = `# Using zablab in a program
 
-The package has typed entries for Node.js 20 and later, and for bundlers:
+The package has typed entries for Node.js 20 and later:
 
-- \`zablab\`: stories, runs, sentences, fuzzing. \`zablab/scenarios\` is the same.
-- \`zablab/fast-check\`: arbitraries for property tests
-- \`zablab/model\`: ZooKeeper's servers, and the properties that are checked
-- \`zablab/sim\`: the simulator, which knows nothing of ZooKeeper
+${entryList}
+
+\`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
 
 All exports keep working in later versions. A function that gets a new name keeps the old one as a
 deprecated alias.
@@ -158,15 +187,4 @@ ${tasks.map(taskSection).join('\n')}
 ## All of \`zablab\`
 
 ${byGroup}
-## All of \`zablab/fast-check\`
-
-${listOf(entries['zablab/fast-check'])}
-
-## All of \`zablab/model\`
-
-${listOf(entries['zablab/model'])}
-
-## All of \`zablab/sim\`
-
-${listOf(entries['zablab/sim'])}
-`;
+${otherEntries}`;

@@ -27,14 +27,31 @@ function sourceOf(file: string): ts.SourceFile {
 /** @returns The exports of an index file, in its order. Exports of exports are followed to their declaration. */
 export function exportsOf(file: string): readonly Exported[] {
   return sourceOf(file).statements.flatMap((statement) => {
-    if (!ts.isExportDeclaration(statement) || statement.exportClause === undefined) return [];
+    if (!ts.isExportDeclaration(statement))
+      return namesExportedBy(statement).map((name) => declaredIn(file, name));
+    if (statement.exportClause === undefined) return exportsOf(targetOf(statement, file));
     if (!ts.isNamedExports(statement.exportClause)) return [];
     return statement.exportClause.elements.map(({ name, propertyName }) => {
       const { text } = propertyName ?? name;
-      return { ...declaredIn(targetOf(statement, file), text), name: name.text };
+      const declared = declaredIn(targetOf(statement, file), text);
+      return { ...declared, name: name.text, use: declared.use.replace(text, name.text) };
     });
   });
 }
+
+function namesExportedBy(statement: ts.Statement): readonly string[] {
+  const modifiers = ts.canHaveModifiers(statement) ? (ts.getModifiers(statement) ?? []) : [];
+  if (!modifiers.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword)) return [];
+  if (ts.isVariableStatement(statement))
+    return statement.declarationList.declarations.map(({ name }) => name.getText());
+  return isDeclaration(statement) && statement.name !== undefined ? [statement.name.text] : [];
+}
+
+const isDeclaration = (statement: ts.Statement) =>
+  ts.isFunctionDeclaration(statement) ||
+  ts.isClassDeclaration(statement) ||
+  ts.isInterfaceDeclaration(statement) ||
+  ts.isTypeAliasDeclaration(statement);
 
 const targetOf = ({ moduleSpecifier }: ts.ExportDeclaration, file: string): string =>
   moduleSpecifier !== undefined && ts.isStringLiteral(moduleSpecifier)
@@ -59,12 +76,7 @@ function declaredIn(file: string, name: string): Exported {
 function nameOf(statement: ts.Statement, name: string): ts.Node | null {
   if (ts.isVariableStatement(statement))
     return statement.declarationList.declarations.find((one) => one.name.getText() === name) ?? null;
-  const isDeclaration =
-    ts.isFunctionDeclaration(statement) ||
-    ts.isClassDeclaration(statement) ||
-    ts.isInterfaceDeclaration(statement) ||
-    ts.isTypeAliasDeclaration(statement);
-  return isDeclaration && statement.name?.text === name ? statement : null;
+  return isDeclaration(statement) && statement.name?.text === name ? statement : null;
 }
 
 function parametersOf(node: ts.Node): readonly string[] | null {
@@ -82,6 +94,8 @@ function parametersOf(node: ts.Node): readonly string[] | null {
 function firstSentence(statement: ts.Statement): string {
   const [comment] = ts.getJSDocCommentsAndTags(statement).filter(ts.isJSDoc);
   if (comment === undefined) return '';
+  const deprecated = comment.tags?.find(ts.isJSDocDeprecatedTag);
+  if (deprecated !== undefined) return `Deprecated. ${ts.getTextOfJSDocComment(deprecated.comment) ?? ''}`;
   const own = ts.getTextOfJSDocComment(comment.comment) ?? '';
   const returned = comment.tags?.find(ts.isJSDocReturnTag)?.comment;
   const whole = own === '' || own.startsWith('Source:') ? (ts.getTextOfJSDocComment(returned) ?? '') : own;

@@ -50,11 +50,22 @@ describe.each(documents)('%s', (document) => {
   });
 });
 
-it.each(documents)('%s is wrapped at 100 columns', (document) => {
-  const prose = readFileSync(document, 'utf8').replaceAll(/```[^]*?```/g, '');
-  // A table row and a picture stay on one line.
-  expect(prose.split('\n').filter((line) => line.length > 100 && !/^[|<]/.test(line))).toEqual([]);
+it.each(['sim', 'model', 'scenarios', 'cli'])('ARCHITECTURE.md lists every folder of %s', (top) => {
+  const section = readFileSync('ARCHITECTURE.md', 'utf8').split(`### \`${top}\``)[1]?.split('\n##')[0] ?? '';
+  const names = readdirSync(top, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+  expect(names.filter((name) => name !== 'node_modules' && !section.includes(`\`${name}/\``))).toEqual([]);
 });
+
+it.each([...documents, 'docs/gallery/README.md', 'docs/examples/README.md'])(
+  '%s is wrapped at 100 columns',
+  (document) => {
+    const prose = readFileSync(document, 'utf8').replaceAll(/```[^]*?```/g, '');
+    // A table row and a picture stay on one line.
+    expect(prose.split('\n').filter((line) => line.length > 100 && !/^[|<]/.test(line))).toEqual([]);
+  },
+);
 
 describe('docs/stories.md', () => {
   const text = readFileSync('docs/stories.md', 'utf8');

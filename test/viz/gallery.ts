@@ -1,4 +1,5 @@
 /** The pictures of `docs/gallery`, in the order in which they are listed there. Another room adds its own entries to the list. */
+import { wrap } from '../docs/markdown.ts';
 import { clusterEntry, drawGallery, type GalleryEntry, type GalleryFile, lineOf } from './galleryDrawing.ts';
 import { minimapEntry, spaceTimeEntry } from './galleryOfTime.ts';
 
@@ -120,11 +121,11 @@ export const entries: readonly GalleryEntry[] = [
 function listing(): string {
   const pictures = entries.map(
     ({ name, caption, story, row }) =>
-      `## ${name}\n\n${caption}\n\n\`zablab view ${story}\`, row ${row}\n\n![${caption}](${name}.svg)\n`,
+      `## ${name}\n\n${wrap(caption)}\n\n\`zablab view ${story}\`, row ${row}\n\n${wrap(`![${caption}](${name}.svg)`)}\n`,
   );
   const intro =
     'Pictures of the page, drawn from built-in stories. `npm run gallery` draws them again. A test fails when they are outdated.\n';
-  return `# Gallery\n\n${intro}\n${pictures.join('\n')}`;
+  return `# Gallery\n\n${wrap(intro)}\n${pictures.join('\n')}`;
 }
 
 /** @returns All files of `docs/gallery`. */

@@ -22,7 +22,7 @@ export interface EnsembleConfig extends Partial<Flags> {
   /** Milliseconds from the opening of the election port to the first election, part of `startupMs`; all of it if absent. */
   readonly listeningMs?: number;
   /**
-   * Milliseconds that a main thread takes to leave a role, at least and at most: it closes sockets and joins threads, while the log writer goes on.
+   * Milliseconds that a main thread takes to leave a role, at least and at most: it closes sockets and joins threads, while the log writer continues.
    * Nothing if absent; recordings on a busy machine show 5 to 55.
    */
   readonly leavingMs?: readonly [number, number];

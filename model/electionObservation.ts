@@ -98,7 +98,7 @@ export interface StateChanged {
 export type VoteSet = 'recvset' | 'outofelection';
 
 export type IgnoredReason =
-  /** The sender or its candidate is no voter. */
+  /** The sender or its candidate is not a voter. */
   | 'notAVoter'
   | 'observing'
   | 'lowerRound'

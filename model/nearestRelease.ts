@@ -22,7 +22,7 @@ const alike: ReadonlyMap<string, Release> = new Map([
   ['3.8.6', '3.8.5'],
 ]);
 
-/** @returns Null if `name` is no version, or no release of its line (3.8 of 3.8.3) is known. For a line, its newest. */
+/** @returns Null if `name` is not a version, or no release of its line (3.8 of 3.8.3) is known. For a line, its newest. */
 export function nearestRelease(name: string): NearestRelease | null {
   const same = alike.get(name);
   if (same !== undefined) return { release: same, isAlike: true };

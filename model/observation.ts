@@ -31,7 +31,7 @@ export type LifeObservation =
       readonly release: Release;
       /** Zxid of the snapshot it begins with; null without a snapshot. */
       readonly snapshot: Zxid | null;
-      /** Records read from the log behind it. */
+      /** Records read from the log after it. */
       readonly replayed: number;
       readonly zxid: Zxid;
       readonly currentEpoch: number;
@@ -154,9 +154,9 @@ export type SynchronizationObservation =
       readonly lastProcessedZxid: Zxid;
       /** What the packet carries. */
       readonly zxid: Zxid;
-      /** Committed transactions that are sent behind it. */
+      /** Committed transactions that are sent after it. */
       readonly committed: number;
-      /** Proposals that are not committed yet, sent behind those. */
+      /** Proposals that are not committed yet, sent after those. */
       readonly outstanding: number;
     }
   | { readonly kind: 'syncReceived'; readonly leader: number; readonly mode: SyncMode; readonly zxid: Zxid }

@@ -64,7 +64,7 @@ export interface ReleaseRules {
   readonly zxidSetAtDiff: boolean;
   /**
    * What becomes of the database when a role ends. `reloaded`: from the disk. `replayedFirst`: what is on disk is replayed, then the
-   * sync processor drained. `notDrained`: replayed, and on a learner the sync processor goes on by itself (ZOOKEEPER-4712).
+   * sync processor drained. `notDrained`: replayed, and on a learner the sync processor continues by itself (ZOOKEEPER-4712).
    * `drainedFirst`: drained, then replayed.
    */
   readonly databaseAtEnd: 'reloaded' | 'replayedFirst' | 'notDrained' | 'drainedFirst';

@@ -63,7 +63,7 @@ export interface LinkTo {
   readonly lastSent: Notification | null;
 }
 
-/** The thread that sends votes, the main thread when it dials all servers again, or the listener after a won challenge. */
+/** The thread that sends votes, the main thread when it redials all servers, or the listener after a won challenge. */
 export type Dialler = 'sender' | 'main' | 'listener';
 
 /** A thread that holds the lock of the connection manager, or waits for it. */

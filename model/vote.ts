@@ -30,7 +30,7 @@ export interface Comparison {
 
 /**
  * Whether `theirs` succeeds `mine`: the higher epoch, then the higher zxid, then the higher sid. Strict: an equal vote is not better.
- * The round is no part of the order; it is looked at before.
+ * The round is not part of the order; it is looked at before.
  *
  * Source: `FastLeaderElection.totalOrderPredicate`.
  */

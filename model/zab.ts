@@ -6,7 +6,7 @@
  * - election: `receiver` (recvQueue of the connection manager, read by the election receiver), `main` (recvqueue of the election, read by
  *   its main loop), `sender` (sendqueue, read by the election sender), one `sendWorker` for each peer;
  * - leader: `prep` (requests), one `toLearner` for each learner's sending thread; each learner's reading thread has its socket;
- * - learner: `learner` (its main thread, going on a moment later);
+ * - learner: `learner` (its main thread, continuing a moment later);
  * - every server: `sync` (the log writer), `commit` (the commit processor).
  */
 import { type Actor, assert, assertNever, type Input, type InputOf } from '../sim/index.ts';

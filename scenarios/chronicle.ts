@@ -148,6 +148,6 @@ function count(chronicle: Chronicle, path: string, what: keyof WriteCount): void
   chronicle.writes = chronicle.writes.replace(path, counted);
 }
 
-/** One write keeps its path; of several each has its number behind it. */
+/** One write keeps its path; of several each has its number after it. */
 const writtenPath = ({ path, count: writes }: WriteCommand, index: number): string =>
   writes === 1 ? path : `${path}${index}`;

@@ -108,7 +108,7 @@ export function createWorld(run: RunDescription, parts: RunParts = {}): World<Za
   });
 }
 
-/** The servers, and behind them the clients. */
+/** The servers, and after them the clients. */
 function processesOf({ ensemble }: RunDescription): readonly ProcessId[] {
   const servers = ensemble.servers.map(({ id }) => id);
   const clients = Array.from({ length: ensemble.clients ?? 0 }, (_, index) =>

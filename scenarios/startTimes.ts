@@ -34,7 +34,7 @@ export function startTimes(run: Pick<RunDescription, 'steps' | 'ensemble'>): Sta
           : moment.kind === 'then' && previousUs !== null
             ? previousUs + moment.us
             : null;
-    // The step behind an interval follows its last time.
+    // The step after an interval follows its last time.
     previousUs = moment.kind === 'every' ? moment.fromUs + (moment.times - 1) * moment.us : atUs;
     if (action.do === 'expect') continue;
     const { fault } = action;

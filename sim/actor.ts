@@ -174,7 +174,7 @@ export interface Outbox<V extends Vocabulary> {
   post(channel: string, item: V['item'], key?: number): void;
   /** Blocks the reader of a channel: items wait in order. */
   block(channel: string, key?: number): void;
-  /** The reader of a channel goes on. */
+  /** The reader of a channel continues. */
   resume(channel: string, key?: number): void;
   /** @deprecated Use `block`. */
   hold(channel: string, key?: number): void;

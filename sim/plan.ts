@@ -8,13 +8,13 @@ import { unboxed } from './data/unboxed.ts';
 
 /** When a step happens. All times are integer virtual microseconds. */
 export type Moment =
-  /** At a time; with `after`, behind that many events of the same instant, and otherwise before all of them. */
+  /** At a time; with `after`, after that many events of the same instant, and otherwise before all of them. */
   | { readonly kind: 'at'; readonly us: number; readonly after?: number }
-  /** So long after the step before it in the plan. */
+  /** This long after the step before it in the plan. */
   | { readonly kind: 'then'; readonly us: number }
   /** Again and again: `times` times from `fromUs` on. */
   | { readonly kind: 'every'; readonly us: number; readonly fromUs: number; readonly times: number }
-  /** So long after the `nth` observation of this kind, of process `by`, whose data has these fields. */
+  /** This long after the `nth` observation of this kind, of process `by`, whose data has these fields. */
   | {
       readonly kind: 'when';
       readonly observed: string;
@@ -210,7 +210,7 @@ function isPossible(moment: Moment): boolean {
 
 const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
 
-/** @returns Behind how many events of its instant a step wants to be. */
+/** @returns After how many events of its instant a step wants to be. */
 export const eventsBefore = <Expectation>(step: PlanStep<Expectation> | undefined): number =>
   step?.moment.kind === 'at' ? (step.moment.after ?? 0) : 0;
 

@@ -23,7 +23,7 @@ export interface Judgement<Expectation> {
   readonly row: number;
 }
 
-/** A fault of a recorded run, at its exact place: `after` so many events of its instant. */
+/** A fault of a recorded run, at its exact place: `after` this many events of its instant. */
 export interface RecordedInput {
   readonly us: number;
   readonly after: number;
@@ -34,7 +34,7 @@ export interface RecordedInput {
 export interface RunSetting<State, V extends Vocabulary, Expectation> {
   readonly plan: Plan<Expectation>;
   readonly properties: readonly Property<State>[];
-  /** In the order in which they happen, beside the plan. A plan of so many steps would be slow. */
+  /** In the order in which they happen, beside the plan. A plan of this many steps would be slow. */
   readonly inputs?: readonly RecordedInput[];
   /**
    * Steps that happened in another run, in their order: they happen at the same places of this one, and until then no others do. The world
@@ -198,7 +198,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
     return true;
   }
 
-  /** The step wants its place behind some events of the same instant. */
+  /** The step wants its place after some events of the same instant. */
   private mustWaitForEvents(dueUs: number): boolean {
     return eventsBefore(this.setting.plan[this.progress.next]) > this.eventsAt(dueUs);
   }

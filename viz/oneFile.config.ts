@@ -25,7 +25,7 @@ const POLICY = `default-src 'none'; script-src 'sha256-${LOADER_HASH}' blob:; wo
 
 /** @returns `index.html` with its styles and its script inside. */
 function withAll(html: string, script: string, styles: string): string {
-  // Browsers run a module from a disk in the page, but not in a worker: so this is no module.
+  // Browsers run a module from a disk in the page, but not in a worker: so this is not a module.
   const plain = `(async () => {'use strict';${script.replaceAll('import.meta', '({})')}})();`;
   const packed = gzipSync(plain, { level: 9 }).toString('base64');
   return html

@@ -21,7 +21,7 @@ export interface CheckHistoryOptions {
 
 const OPERATIONS_SHOWN = 12;
 
-/** @returns The exit code: 1 if a guarantee is broken. */
+/** @returns The exit code: 1 if a guarantee is violated. */
 export function checkHistoryFile(file: string, options: CheckHistoryOptions, context: Context): number {
   const { reads, json = false } = options;
   if (reads !== undefined && reads !== 'linearizable' && reads !== 'stale')

@@ -38,7 +38,7 @@ const STATES = 1_000_000;
 const STATES_MAX = 100_000_000;
 /** Each state that waits in a search by levels keeps its world, of about 20 kB. */
 const WAITING_MAX = 50_000;
-/** So long the search runs before an interruption is noticed. */
+/** This long the search runs before an interruption is noticed. */
 const SLICE_MS = 100;
 
 /** @returns 0 if the search was complete, 1 if a property was violated, 3 if there is more to search. */

@@ -80,7 +80,7 @@ interface Search {
   readonly options: ProgramOptions;
 }
 
-/** Runs the program with other faults each time, until it fails. */
+/** Runs the program with different faults each time, until it fails. */
 async function search(
   program: Program,
   { storyOf, runs, options }: Search,

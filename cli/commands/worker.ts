@@ -13,7 +13,7 @@ export interface WorkerCommandOptions {
   readonly workers?: string;
 }
 
-/** A worker that has not renewed the lock of its chunk for so long is dead, and another one takes the chunk. */
+/** A worker that has not renewed the lock of its chunk for this long is dead, and another one takes the chunk. */
 const LOCK_MS = 10_000;
 const LOOK_FOR_DEAD_MS = 5_000;
 

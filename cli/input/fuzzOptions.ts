@@ -179,7 +179,7 @@ const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_60
 /** A month: Node's timers overflow with longer times. */
 const WALL_MS_MAX = 30 * 24 * 3_600_000;
 
-/** @returns Milliseconds of a time such as `60s`, `5m` or `2h`; null if it is no such time. */
+/** @returns Milliseconds of a time such as `60s`, `5m` or `2h`; null if it is not such a time. */
 export function wallTime(word: string): number | null {
   const [, amount = '', unit = ''] = /^(\d{1,9}(?:\.\d{1,3})?)(s|m|h)$/.exec(word) ?? [];
   const ms = Math.round(Number(amount) * (UNIT_MS[unit] ?? Number.NaN));

@@ -29,7 +29,10 @@ export const checkPage: Page = {
     {
       heading: 'Options',
       rows: [
-        ['--fuzz N|TIME', 'search with random faults: N runs of each program and of the model, or so long'],
+        [
+          '--fuzz N|TIME',
+          'search with random faults: N runs of each program and of the model, or for this time',
+        ],
         ['--seed S', 'seed of this search (default: 1)'],
         ['--shard I/N', 'check only part I of N, so that N machines share the work'],
         ['--junit FILE', 'write a JUnit report; its times are virtual'],

@@ -11,7 +11,7 @@ export const exploreInEnglish = {
       ? `${grouped(p.states)} states, ${p.depth} deep, ${grouped(p.waiting)} queued, less than 1 % done`
       : `${grouped(p.states)} of about ${grouped(p.expected)} states, ${p.depth} deep`,
   'explore.symmetry': (p: { servers: readonly number[] }) =>
-    `servers ${p.servers.join(', ')} are interchangeable: states in which they have changed places count once`,
+    `servers ${p.servers.join(', ')} are interchangeable: states that differ only by swapping them count once`,
   'explore.complete': () => 'complete for this bound: no property is violated',
   'explore.incomplete': (p: { states: number; expected: number | null }) =>
     `not complete: by a rough estimate ${p.expected === null ? 'less than 1' : Math.min(99, Math.round((100 * p.states) / p.expected))} % is covered (--states sets the limit)`,

@@ -8,7 +8,7 @@ export const explorePage: Page = {
     {
       heading: 'Examples',
       rows: [
-        ['zablab explore one-write --bound writes=1', 'every order in which one more write can go'],
+        ['zablab explore one-write --bound writes=1', 'every order of the events of one more write'],
         ['zablab explore resync-diff --until 3.1s --bound writes=1', 'a write while a follower comes back'],
       ],
     },
@@ -21,7 +21,7 @@ export const explorePage: Page = {
         ['--within TIME', 'maximum virtual time (default: 10s for stories with znodes, otherwise none)'],
         ['--states N', 'maximum number of states (default: 1000000)'],
         ['--save FILE', 'resume from this file, and save progress to it'],
-        ['--out FOLDER', 'folder for what is found (default: zablab-failures)'],
+        ['--out FOLDER', 'folder for failures (default: zablab-failures)'],
         ['--json', 'print one JSON document'],
       ],
     },
@@ -29,7 +29,7 @@ export const explorePage: Page = {
       heading: 'What can happen',
       rows: [
         ['crashes=N', 'a server is killed'],
-        ['powerFailures=N', 'a machine loses power, and all that is not synced'],
+        ['powerFailures=N', 'a machine loses power and its unsynced writes'],
         ['partitions=N', 'one server is cut off from the others'],
         ['writes=N', 'a client writes'],
       ],

@@ -19,9 +19,9 @@ const reasons: Readonly<Record<Reason, string>> = {
 
 const verdicts: Readonly<Record<HistoryVerdict, string>> = {
   holds: 'holds',
-  broken: 'broken',
+  broken: 'violated',
   unknown: 'unknown: too many possible orders to try them all',
-  none: 'not checked: the history has nothing to check it with',
+  none: 'not checked: the history has no operations that it applies to',
 };
 
 export const historyInEnglish = {

@@ -28,7 +28,7 @@ export const historyPage: Page = {
     {
       heading: 'Formats, gzipped or not',
       rows: [
-        ['NDJSON', 'one operation a line, as docs/history.md describes'],
+        ['NDJSON', 'one operation per line, as docs/history.md describes'],
         ['EDN', 'histories of Jepsen, and the key-value histories of Porcupine'],
         ['text', 'logs of Jepsen: 0 :invoke :write 3'],
       ],
@@ -37,7 +37,7 @@ export const historyPage: Page = {
       heading: 'Exit codes',
       rows: [
         ['0', 'nothing contradicts the guarantees'],
-        ['1', 'a guarantee is broken: the fewest operations that show it are printed'],
+        ['1', 'a guarantee is violated: the fewest operations that show it are printed'],
         ['2', 'the file is not a history: one line says where, and what was expected'],
       ],
     },

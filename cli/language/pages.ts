@@ -96,7 +96,7 @@ const run: Page = {
       heading: 'Run a program that uses clients',
       rows: [
         ['zablab run lock.ts', 'in virtual time: docs/programs.md'],
-        ['zablab run lock.ts --fuzz 1000', 'with other faults each time, until it fails'],
+        ['zablab run lock.ts --fuzz 1000', 'with different faults each time, until it fails'],
         ['--story FILE', 'with these faults'],
         ['--record FILE', 'write the run, for zablab view, run and explain'],
       ],

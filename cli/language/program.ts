@@ -27,7 +27,7 @@ export const programInEnglish = {
   'program.outsideAwait': (p: { path: string; place: string | null }) =>
     `${p.path}${p.place === null ? '' : `:${p.place}`}: the program waits for something other than its clients: expected only their methods after "await"`,
   'program.finished': (p: { at: string }) => `finished at ${p.at} of virtual time`,
-  'program.endless': (p: { at: string }) => `still waits at ${p.at}`,
+  'program.endless': (p: { at: string }) => `is still waiting at ${p.at}`,
   'program.failed': (p: { at: string; why: string; place: string | null }) =>
     `failed at ${p.at}${p.place === null ? '' : `, line ${p.place}`}: ${p.why}`,
   'program.progress': (p: { done: number; runs: number }) => `${p.done} of ${count(p.runs, 'run')}`,
@@ -37,7 +37,7 @@ export const programInEnglish = {
     p.needed === 0
       ? 'it fails without any fault, too'
       : `it needs ${p.needed} of the ${count(p.all, 'fault')}`,
-  'program.paused': (p: { client: number; for: string }) => `client ${p.client} stands still for ${p.for}`,
+  'program.paused': (p: { client: number; for: string }) => `client ${p.client} is paused for ${p.for}`,
   'program.session': (p: { client: number; state: SessionState }) =>
     `client ${p.client} ${sessionStates[p.state]}`,
   'program.expired': (p: { client: number; silentMs: number }) =>
@@ -59,8 +59,8 @@ export const programInEnglish = {
     runs: number;
   }) => {
     const text = {
-      property: `a property of the servers is broken: ${p.what} (clients: ${p.program})`,
-      guarantee: `clients saw what ZooKeeper rules out: ${p.what} is broken (clients: ${p.program})`,
+      property: `a property of the servers is violated: ${p.what} (clients: ${p.program})`,
+      guarantee: `clients saw what ZooKeeper rules out: ${p.what} is violated (clients: ${p.program})`,
       program: p.what,
     }[p.kind];
     return `✗ ${text}: ${count(p.runs, 'run')}, first run ${p.index}`;

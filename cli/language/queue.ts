@@ -26,9 +26,9 @@ export const queueInEnglish = {
     `All results are in ${p.path}. "${p.command}" shows them as a page.`,
   'fuzz.queue': (p: { command: string }) => `Run "${p.command}" on each machine that takes part.`,
   'worker.waits': (p: { queue: string; workers: number }) =>
-    `Waits for runs from ${p.queue} with ${count(p.workers, 'thread')}. Stop with Ctrl-C.`,
+    `Waiting for runs from ${p.queue} with ${count(p.workers, 'thread')}. Stop with Ctrl-C.`,
   'worker.ended': (p: { chunks: number }) =>
-    `Stopped after ${count(p.chunks, 'chunk')} of runs. Other workers continue what was not done.`,
+    `Stopped after ${count(p.chunks, 'chunk')} of runs. Other workers take over the remaining runs.`,
 
   'report.written': (p: { runs: number; found: number; path: string }) =>
     `${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}: ${p.path}`,

@@ -24,7 +24,7 @@ export const workerPage: Page = {
     {
       heading: 'Exit codes',
       rows: [
-        ['0', 'stopped with Ctrl-C; other workers continue what was not done'],
+        ['0', 'stopped with Ctrl-C; other workers take over the remaining runs'],
         ['2', 'Redis does not answer, or refuses'],
       ],
     },

@@ -28,7 +28,7 @@ export const shellInEnglish = {
   'shell.realServers': (p: { name: string }) =>
     `${p.name}: only for simulated servers (zablab shell --servers 3)`,
   'shell.server': (p: { found: string }) =>
-    `"${p.found}" is no server: expected a number such as 2, or HOST:PORT of a real one`,
+    `"${p.found}" is not a server: expected a number such as 2, or HOST:PORT of a real one`,
   'shell.address': (p: { found: string }) =>
     `--connect ${p.found}: expected HOST:PORT[,HOST:PORT…][/PATH], such as localhost:2181`,
   'shell.noServer': (p: { servers: string; reason: string }) =>

@@ -1,4 +1,4 @@
-/** Prints a causal chain from a fault to a broken property, then what the property says. */
+/** Prints a causal chain from a fault to a violated property, then what the property says. */
 import { type Explanation, say } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import type { Paint } from './paint.ts';

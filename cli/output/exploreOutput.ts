@@ -11,7 +11,7 @@ export interface Explored {
   readonly states: number;
   readonly steps: number;
   readonly depth: number;
-  /** States from which the search has not gone on. */
+  /** States from which the search has not continued. */
   readonly waiting: number;
   /** The limit of virtual time; null without one. */
   readonly withinUs: number | null;

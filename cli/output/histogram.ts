@@ -23,7 +23,7 @@ export const columnOf = (us: number, { fromUs, untilUs, columns }: Scale): numbe
     Math.floor((Math.max(0, Math.log(us / fromUs)) * columns) / Math.log(untilUs / fromUs)),
   );
 
-/** @returns How many outages lasted so long, for each column. */
+/** @returns How many outages lasted that long, for each column. */
 export function countsOf(times: readonly number[], scale: Scale): readonly number[] {
   const counts = Array.from({ length: scale.columns }, () => 0);
   for (const us of times) {
@@ -33,7 +33,7 @@ export function countsOf(times: readonly number[], scale: Scale): readonly numbe
   return counts;
 }
 
-/** @returns A bar for each part of the time: the higher, the more outages lasted so long. */
+/** @returns A bar for each part of the time: the higher, the more outages lasted that long. */
 export function histogram(times: readonly number[], scale: Scale): string {
   const counts = countsOf(times, scale);
   const most = Math.max(...counts);

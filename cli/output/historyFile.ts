@@ -1,4 +1,4 @@
-/** The file that `--history` writes: what the clients of a run asked and were answered. */
+/** The file that `--history` writes: what the clients of a run sent and received. */
 import { resolve } from 'node:path';
 import { HistoryRecorder, type ResolvedScenario } from '../../scenarios/index.ts';
 import type { TraceRow } from '../../sim/index.ts';

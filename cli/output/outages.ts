@@ -3,10 +3,10 @@ import { moment, type Outage, outageText, type RunResult, say } from '../../scen
 import type { Context } from '../context.ts';
 import { unbroken } from './width.ts';
 
-/** A first election that is shorter than this is no outage worth a line of its own. */
+/** A first election that is shorter than this is not an outage worth a line of its own. */
 const FIRST_ELECTION_US = 1_000_000;
 
-/** So many outages in a row with the same reason are printed as one line. */
+/** This many outages in a row with the same reason are printed as one line. */
 const TOGETHER = 3;
 
 /** @returns The outages in their order; together those that follow each other for the same reason. */

@@ -1,4 +1,4 @@
-/** What the clients of a program asked and were answered. */
+/** What the clients of a program sent and received. */
 import type { Reply, SentRequest, ServiceRequest } from '../../model/index.ts';
 import { HISTORY_VERSION, historyFrom, type WrittenOperation } from '../../scenarios/history/historyFile.ts';
 import { writtenOperation } from '../../scenarios/history/recordHistory.ts';

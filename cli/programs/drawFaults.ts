@@ -53,7 +53,7 @@ function drawTimed(choices: RandomChoices, servers: number, lastMs: number): Aut
 }
 
 function drawFault(choices: RandomChoices, servers: number): AuthoredFault {
-  // All replies under way are lost. With a follower only those of its clients are, and the others go on.
+  // All replies under way are lost. With a follower only those of its clients are, and the others continue.
   if (choices.chance(30)) return { restart: servers === 1 ? 1 : 'leader' };
   const server = choices.between(1, servers);
   const short = `${choices.between(100, 8_000)}ms`;

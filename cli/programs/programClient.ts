@@ -83,7 +83,7 @@ export class ProgramClient {
     this.tell({ kind: 'said', text: values.map(String).join(' ') });
   }
 
-  /** For the story that the program runs in: clients stand still at these times, if there are so many. */
+  /** For the story that the program runs in: clients are paused at these times, if there are that many. */
   pauseAt(pauses: readonly ClientPause[]): void {
     for (const { client, atUs, forUs } of pauses) {
       const pause = (): void => {

@@ -10,7 +10,7 @@ import type { Recorder } from '../serve/recorder.ts';
 import type { Connection, Listener, Surroundings } from '../shell/client/surroundings.ts';
 import { BEGINS_MS } from './seededGlobals.ts';
 
-/** A client's process: it stands still until then. */
+/** A client's process: it is paused until then. */
 export interface Owner {
   pausedUntilUs: number;
 }
@@ -51,7 +51,7 @@ export class Stage {
   private readonly ensemble: LiveEnsemble;
   private readonly recorder: Recorder | null;
   private readonly lines = new Map<number, Line>();
-  /** Closed by their servers. A client that stands still does not know it yet. */
+  /** Closed by their servers. A client that is paused does not know it yet. */
   private readonly closed = new Set<number>();
   private waits: readonly Wait[] = [];
   /** Soonest first. */

@@ -27,7 +27,7 @@ export interface MergedResults {
   /** In how many runs each situation was reached, by name. */
   readonly reached: Readonly<Record<string, number>>;
   readonly found: readonly FoundProperty[];
-  /** Distinct situations, reasons and violated properties after so many runs. */
+  /** Distinct situations, reasons and violated properties after this many runs. */
   readonly saturation: readonly Point[];
   /** How many of these were seen in one run only: with many, there is more to find. */
   readonly seenOnce: number;

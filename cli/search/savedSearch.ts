@@ -1,4 +1,4 @@
-/** A search through every order in a file, to go on with later. */
+/** A search through every order in a file, to continue with later. */
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
@@ -24,7 +24,7 @@ export class SearchFile {
     this.open().abandon();
   }
 
-  /** Goes on where the search in the file ended, if there is one. */
+  /** Continues where the search in the file ended, if there is one. */
   resume({ identity, search }: Exploration): void {
     if (!existsSync(this.path)) return;
     const saved = this.read();

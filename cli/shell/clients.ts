@@ -17,7 +17,7 @@ export interface Place {
   readonly surroundings: Surroundings;
   /** Null: the servers are real. */
   readonly simulation: Simulation | null;
-  /** @returns What `connect` means by a text; null where it is no server. */
+  /** @returns What `connect` means by a text; null where it is not a server. */
   readonly targetOf: (text: string) => Target | null;
 }
 
@@ -59,7 +59,7 @@ export class Clients {
     await this.begin(target);
   }
 
-  /** Goes on as another client. @param server - Where it gets a new session; null: it keeps the one that it has. */
+  /** Continues as another client. @param server - Where it gets a new session; null: it keeps the one that it has. */
   async use(name: string, server: string | null): Promise<void> {
     const target = this.targetOf(server);
     this.name = name;
@@ -84,7 +84,7 @@ export class Clients {
     for (const { zooKeeper } of this.byName.values()) await zooKeeper.session.close();
   }
 
-  /** @throws CommandError where the text is no server. */
+  /** @throws CommandError where the text is not a server. */
   private targetOf(server: string | null): Target {
     const { place, context } = this.options;
     const target = server === null ? this.current.target : place.targetOf(server);
@@ -92,7 +92,7 @@ export class Clients {
     throw new CommandError(context.text({ id: 'shell.server', params: { found: server ?? '' } }));
   }
 
-  /** @throws CommandError if could not connect to any server; the client goes on trying. */
+  /** @throws CommandError if could not connect to any server; the client continues trying. */
   private async begin(target: Target): Promise<void> {
     const { session } = this.open(target);
     if (await session.begin()) return;

@@ -217,7 +217,7 @@ export class Simulation implements Surroundings, Controlled {
     this.alarm = setTimeout(() => this.goOn(), Math.min(Math.max(waitMs, 0), IDLE_MS));
   }
 
-  /** For a person: goes on as soon as the caller has returned. */
+  /** For a person: continues as soon as the caller has returned. */
   private hurry(): void {
     if (this.pace === 'instant' || this.isEnded) return;
     if (this.alarm !== null) clearTimeout(this.alarm);

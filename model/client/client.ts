@@ -187,7 +187,7 @@ function onAnswer(self: Client, message: ZabMessage, out: ZabOutbox): void {
   goOn(self, out);
 }
 
-/** Sends what the command still has to send; when all is answered, closes the session or goes on to the next command. */
+/** Sends what the command still has to send; when all is answered, closes the session or moves on to the next command. */
 function goOn(self: Client, out: ZabOutbox): void {
   const { task } = self;
   if (task === null) return;
@@ -241,6 +241,6 @@ function operationOf(command: OwnCommand, index: number): Operation {
       return { type: 'sync' };
     case 'open':
     case 'close':
-      throw new AssertionError('opening and closing are no requests of their own');
+      throw new AssertionError('opening and closing are not requests of their own');
   }
 }

@@ -48,7 +48,7 @@ export interface SyncCommand extends Choosing {
 /** Asks for znodes or watches, in a session that the client keeps from its first such request to `closeSession`. */
 export interface AskCommand {
   readonly do: 'ask';
-  /** Sent one behind the other; without any, the client only connects. */
+  /** Sent one after the other; without any, the client only connects. */
   readonly requests: readonly Request[];
   /** What the client asks for when it opens the session, in milliseconds. */
   readonly timeoutMs: number;

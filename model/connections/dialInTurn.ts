@@ -22,7 +22,7 @@ export function dialInTurn(self: Server, turn: TurnToDial, dialNow: DialNow, out
   if (holdsUpElection(self)) out.block('receiver');
 }
 
-/** The dial of the thread that holds the lock has ended, and the thread goes on. */
+/** The dial of the thread that holds the lock has ended, and the thread continues. */
 export function endTurn(self: Server, dialNow: DialNow, out: ZabOutbox): void {
   const wasDialling = (dialler: Dialler): boolean => before.some((turn) => turn.dialler === dialler);
   const before = self.turnsToDial;

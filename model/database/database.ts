@@ -100,7 +100,7 @@ export function newestSnapshot(snapshots: readonly Snapshot[]): Snapshot | null 
 }
 
 /**
- * @returns The database as a boot rebuilds it: the newest snapshot, then the log behind it, committed or not.
+ * @returns The database as a boot rebuilds it: the newest snapshot, then the log after it, committed or not.
  *
  * Source: `FileTxnSnapLog.restore`.
  */

@@ -1,5 +1,5 @@
 /**
- * A snapshot of znodes is written while transactions go on: each znode is as it is when its turn comes, so what is written late is newer than the
+ * A snapshot of znodes is written while transactions continue: each znode is as it is when its turn comes, so what is written late is newer than the
  * snapshot's zxid says. A start replays all transactions after that zxid, and some of them are in the snapshot already.
  *
  * Source: `FileSnap.serialize`, `DataTree.serializeNode`.

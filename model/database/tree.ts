@@ -51,7 +51,7 @@ interface Application {
 
 /**
  * The last applications of all servers, by the low bits of their zxids. The servers of an ensemble apply the same transactions to equal trees:
- * the first to do so makes the next tree, the others find it here and share it. It is no state: forgetting changes nothing.
+ * the first to do so makes the next tree, the others find it here and share it. It is not state: forgetting changes nothing.
  */
 const applications: (Application | undefined)[] = Array.from({ length: 256 }, () => undefined);
 

@@ -29,7 +29,7 @@ export function startFinalizeWait(self: Server, election: Election, out: ZabOutb
 }
 
 /**
- * A better vote goes back to the end of the queue, and the main loop goes on. Any other message is thrown away, whatever its sender, state
+ * A better vote goes back to the end of the queue, and the main loop continues. Any other message is thrown away, whatever its sender, state
  * and round, and restarts the wait.
  */
 export function takeWhileFinalizing(
@@ -73,7 +73,7 @@ export interface Decision {
 
 /**
  * State and current vote change together here. In ZooKeeper the state changes first, so for an instant a server may answer with its new state
- * and its old vote. The connections stay open, and the election receiver goes on answering.
+ * and its old vote. The connections stay open, and the election receiver continues answering.
  */
 export function decide(self: Server, { vote, round, voters, reason }: Decision, out: ZabOutbox): void {
   const from = serverState(self);

@@ -100,7 +100,7 @@ export function handlerWith(handler: LearnerHandler, changes: Partial<LearnerHan
   };
 }
 
-/** The leader goes on without this learner; what it has acknowledged stays counted. */
+/** The leader continues without this learner; what it has acknowledged stays counted. */
 export function dropLearner(
   self: Server,
   { connection, sid }: LearnerHandler,

@@ -1,6 +1,6 @@
 /**
  * The threads that read the learners' sockets, one for each: what a leader does with each packet. A thread that waits for a quorum reads nothing;
- * packets that arrive meanwhile lie in the socket until it goes on.
+ * packets that arrive meanwhile lie in the socket until it continues.
  *
  * Source: `Leader.LearnerCnxAcceptor`, `LearnerHandler.run`.
  */
@@ -175,7 +175,7 @@ function onAckEpoch(
   else armWait(self, handler, out);
 }
 
-/** An ACK of another epoch is not counted, but its thread goes on all the same (ZOOKEEPER-4685). */
+/** An ACK of another epoch is not counted, but its thread continues all the same (ZOOKEEPER-4685). */
 function onNewLeaderAck(
   self: Server,
   handler: LearnerHandler,
@@ -202,20 +202,20 @@ function onNewLeaderAck(
   else if (!self.release.quorumSeenAtTick) armWait(self, handler, out); // Else it waits as long as it has a leader.
 }
 
-/** A quorum has the leader's history: it serves, and the threads that waited for that go on. */
+/** A quorum has the leader's history: it serves, and the threads that waited for that continue. */
 export function establish(self: Server, out: ZabOutbox): void {
   startUp(self, out);
   resumeAt(self, 'newLeaderQuorum', out);
   resumeAt(self, 'startup', out);
 }
 
-/** All threads that are blocked at a step go on. */
+/** All threads that are blocked at a step continue. */
 export function resumeAt(self: Server, step: HandlerStep, out: ZabOutbox): void {
   const { handlers } = leaderRole(self);
   for (const handler of handlers) if (handler.step === step) resume(self, handler.connection, out);
 }
 
-/** A thread that was blocked goes on. If it reads again, it first reads what lies in its socket. */
+/** A thread that was blocked continues. If it reads again, it first reads what lies in its socket. */
 function resume(self: Server, connection: ConnectionId, out: ZabOutbox): void {
   const handler = findHandler(self, connection);
   if (handler === undefined) return;

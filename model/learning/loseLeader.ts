@@ -21,7 +21,7 @@ export function loseLeader(self: Server, reason: LeaderLostReason, out: ZabOutbo
   out.cancelTimer(CONNECT_RETRY);
   out.clear('learner');
   out.observe({ kind: 'leaderLost', leader, reason });
-  // Behind a TRUNC, too, memory is ahead of the log until NEWLEADER: ZooKeeper discards it behind a SNAP only (ZOOKEEPER-5094).
+  // After a TRUNC, memory is also ahead of the log until NEWLEADER: ZooKeeper discards it only after a SNAP (ZOOKEEPER-5094).
   const isAheadOfLog =
     stage.kind === 'synchronizing' &&
     stage.newLeaderStep < 0 &&

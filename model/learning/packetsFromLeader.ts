@@ -118,7 +118,7 @@ function onDiskFailed(self: Server, stage: LearnerStage, out: ZabOutbox): void {
   loseLeader(self, 'internalError', out);
 }
 
-/** Goes on reading until the thread waits again; a closed socket is noticed after all that lay in it. */
+/** Continues reading until the thread waits again; a closed socket is noticed after all that lay in it. */
 function readUnread(self: Server, out: ZabOutbox): void {
   for (;;) {
     const { role } = self;

@@ -1,5 +1,5 @@
 /**
- * Commits are applied in the order of their zxids, one at a time; requests of one client are answered in the order they came, a read behind the
+ * Commits are applied in the order of their zxids, one at a time; requests of one client are answered in the order they came, a read after the
  * writes before it. Its two queues are one channel here: the local request always comes before the commit of its transaction.
  *
  * Source: `CommitProcessor.run`, `needCommit`; `FinalRequestProcessor.processRequest`; `Leader.ToBeAppliedRequestProcessor`.
@@ -114,7 +114,7 @@ function firstWrite(waiting: Backlog<Request>): Request | undefined {
   return undefined;
 }
 
-/** Answers a request that has waited, and then what its session has behind it, up to the next that must wait. */
+/** Answers a request that has waited, and then what its session has after it, up to the next that must wait. */
 function answer(self: Server, request: Request, out: ZabOutbox): void {
   const { waiting, pendingSyncs } = self.pipeline;
   const ready = readyWith(self, waiting, request);

@@ -58,7 +58,7 @@ function nextZxid(self: Server, out: ZabOutbox): Zxid | null {
   return null;
 }
 
-/** Reads of clients here go through the same processors; a sync of a learner is answered behind all that is proposed. */
+/** Reads of clients here go through the same processors; a sync of a learner is answered after all that is proposed. */
 function onRead(self: Server, request: Request, connection: ConnectionId, out: ZabOutbox): void {
   if (connection === 0)
     return out.post('commit', { type: 'queued', request: checkedRead(self, request, out) });

@@ -93,7 +93,7 @@ function roll(self: Server, out: ZabOutbox): void {
   setSyncProcessor(self, { randRoll, snapshotting, logCount: 0, opensFile: true });
 }
 
-/** The batch is durable: each record goes on to the next processor, in order. */
+/** The batch is durable: each record passes to the next processor, in order. */
 export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
   const { flushing } = self.syncProcessor;
   assert(flushing !== null, 'a flush that completes was begun');

@@ -31,7 +31,7 @@ const hashAt = (chain: Chain, length: number): HashWords => chain.at(length - 1)
 export const linked = (chain: Chain, record: LogRecord, row: number): Chain =>
   chain.append({ record, hash: extended(hashAt(chain, chain.length), record), row });
 
-/** @returns The chain with what `history` has behind it; the chain must be a beginning of it. */
+/** @returns The chain with what `history` has after it; the chain must be a beginning of it. */
 export function linkedAll(chain: Chain, { history }: History, row: number): Chain {
   let longer = chain;
   for (let index = chain.length; index < history.length; index++)

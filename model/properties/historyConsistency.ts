@@ -116,7 +116,7 @@ function replaced(newest: EpochHistory | undefined, one: EpochHistory, other: Ep
   return { leader, epoch, chain, older: replaced(older, one, other) };
 }
 
-/** Its memory is a beginning of the leader's history, and what its log has beyond that goes on there. */
+/** Its memory is a beginning of the leader's history, and what its log has beyond that continues there. */
 function accept(
   ghost: Ghost,
   server: number,

@@ -11,7 +11,7 @@ interface Preference {
   readonly before: Preference | undefined;
 }
 
-/** At most so many pairs are kept, and as many of the time before: old votes name zxids that no server has now. */
+/** At most this many pairs are kept, and as many of the time before: old votes name zxids that no server has now. */
 const KEPT = 64;
 
 interface Ghost {

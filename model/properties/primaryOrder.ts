@@ -42,7 +42,7 @@ export const localPrimaryOrder = property<null, ZabProcess, Course>({
   },
 });
 
-/** @returns Whether a record is a proposal of the same leader, behind the one at `index`. */
+/** @returns Whether a record is a proposal of the same leader, after the one at `index`. */
 const isLater = (
   proposed: Parameters<typeof indexOfRecord>[0] | undefined,
   record: LogRecord,

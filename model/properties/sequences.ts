@@ -3,7 +3,7 @@
  * server has.
  *
  * A server's sequence begins when it begins to serve, with the whole history of its tree; from then on it grows by what is committed. What a
- * boot replays, what a synchronisation applies and what is fast-forwarded as a role ends are no deliveries: some of it may never commit.
+ * boot replays, what a synchronisation applies and what is fast-forwarded as a role ends are not deliveries: some of it may never commit.
  *
  * Source: the delivered sequence of the Zab paper's properties, for a server that keeps its tree over restarts.
  */
@@ -51,7 +51,7 @@ export interface Delivered {
   readonly before: LogRecord | undefined;
   readonly records: readonly LogRecord[];
   readonly agrees: boolean;
-  /** The record is delivered behind one with a zxid that is no lower: again, or too late. It has no place in the sequence. */
+  /** The record is delivered after one with a zxid that is no lower: again, or too late. It has no place in the sequence. */
   readonly isLate: boolean;
 }
 

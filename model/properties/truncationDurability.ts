@@ -107,7 +107,7 @@ function keepOnly(ghost: Ghost, committed: Chain, server: number, states: Proces
   if (had > 0) ghost.has = withCount(ghost.has, server, Math.min(had, commonWith(committed, server, states)));
 }
 
-/** What was logged twice may go once: only what lies behind the last record that is left is gone. */
+/** What was logged twice may go once: only what lies after the last record that is left is gone. */
 function cut(
   ghost: Ghost,
   committed: Chain,

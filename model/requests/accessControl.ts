@@ -42,7 +42,7 @@ export function storedAcl(
   const stored: Acl[] = [];
   for (const { perms, scheme, id } of entries) {
     if (scheme === 'auth') {
-      // An address is no proof of who one is.
+      // An address is not proof of who one is.
       const proven = ids.filter((identity) => identity.scheme === 'digest');
       if (proven.length === 0) return 'INVALIDACL';
       stored.push(...proven.map((identity) => ({ perms, ...identity })));

@@ -1,4 +1,4 @@
-/** The leader's checks of a write that is no create, in their order. Source: `PrepRequestProcessor.pRequest2Txn`. */
+/** The leader's checks of a write that is not a create, in their order. Source: `PrepRequestProcessor.pRequest2Txn`. */
 import { parentOf } from '../tree/dataTree.ts';
 import { isAllowed, permissions, storedAcl } from './accessControl.ts';
 import { type Check, isExpected, nextVersion, noting, type Outcome } from './check.ts';

@@ -51,7 +51,7 @@ export function openLocally(self: Server, session: SessionId, timeoutMs: number,
 const arm = (self: Server, { queue }: SessionTracker, out: ZabOutbox): void =>
   out.setTimer(LOCAL_EXPIRY, Math.max(0, queue.nextMs - elapsedMs(self)) * 1_000);
 
-/** @returns Whether it is a local session, which then goes on. */
+/** @returns Whether it is a local session, which then continues. */
 export function touchLocally(self: Server, session: SessionId, timeoutMs: number): boolean {
   const { local } = self.service;
   const touched = local === null ? null : touch(local, session, timeoutMs, elapsedMs(self));

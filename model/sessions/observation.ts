@@ -38,7 +38,7 @@ export type SessionObservation =
       readonly timeoutMs: number;
       /** Since the leader last heard of it, or began to lead. */
       readonly silentMs: number;
-      /** Only this server knew of the session, and it is no leader's business. */
+      /** Only this server knew of the session, and it is not the leader's business. */
       readonly isLocal?: true;
     }
   /** A server has applied a transaction on znodes or sessions. */

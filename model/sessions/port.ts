@@ -171,7 +171,7 @@ function onAuth(
   sendAnswer(self, client, xid, given, out);
 }
 
-/** @returns Whether the request goes on. A leader drops those of sessions that it does not know or that end; a learner cannot tell. */
+/** @returns Whether the request continues. A leader drops those of sessions that it does not know or that end; a learner cannot tell. */
 function hear(self: Server, session: SessionId, timeoutMs: number, out: ZabOutbox): boolean {
   const { role } = self;
   if (touchLocally(self, session, timeoutMs)) return true;

@@ -25,7 +25,7 @@ import type { ZabOutbox } from '../vocabulary.ts';
 import { makeZxid, type Zxid } from '../zxid.ts';
 import { deliverInSync } from './deliverInSync.ts';
 
-/** The learner's main thread goes on a moment later: others may be faster. */
+/** The learner's main thread continues a moment later: others may be faster. */
 const LEARNER_CHANNEL = 'learner';
 
 /** Stands for a ticket while the main thread waits for nothing but its turn. */

@@ -89,7 +89,7 @@ function receiveSnapshot(self: Server, { zxid, tree }: PacketOf<'snap'>, out: Za
 /**
  * Cuts from the log all that lies beyond `zxid`, and removes snapshots that do.
  *
- * ZooKeeper cuts behind the first record that is at `zxid` or beyond, so where `zxid` is not in the log, because it only begins an epoch, one
+ * ZooKeeper cuts after the first record that is at `zxid` or beyond, so where `zxid` is not in the log, because it only begins an epoch, one
  * record too many survives; and it loads a newer snapshot, if there is one, with effects that were never committed (ZOOKEEPER-1549). The
  * variants `trunc-keeps-next` and `ZOOKEEPER-1549` do the same; docs/decisions/0005 says why the model does not by default.
  *
@@ -179,7 +179,7 @@ function onProposal(self: Server, stage: Synchronizing, record: LogRecord, out: 
   setStage(self, synchronizingWith(stage, { notLogged: stage.notLogged.push(record), lastQueued: zxid }));
 }
 
-/** @returns Whether the synchronisation goes on: a gap within an epoch ends it, since 3.9.4; before, it is only warned of. */
+/** @returns Whether the synchronisation continues: a gap within an epoch ends it, since 3.9.4; before, it is only warned of. */
 function isContinuous(self: Server, { lastQueued }: Synchronizing, zxid: Zxid, out: ZabOutbox): boolean {
   const isGap = lastQueued !== 0 && zxid !== lastQueued + 1 && epochOf(zxid) <= epochOf(lastQueued);
   if (!isGap) return true;

@@ -1,6 +1,6 @@
 /**
  * Applies a transaction to a data tree. A second application changes nothing, so a server may load a snapshot that was written while
- * transactions went on, and replay all of them: what is there already is left as it is, what is gone already stays so.
+ * transactions continued, and replay all of them: what is there already is left as it is, what is gone already stays so.
  *
  * Source: `DataTree.processTxn`, `createNode`, `deleteNode`, `setData`, `setACL`, `killSession`.
  */

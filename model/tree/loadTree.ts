@@ -15,7 +15,7 @@ import { quotaOwner } from './quotaPaths.ts';
 import { recount } from './quotas.ts';
 import type { SessionId, Znode } from './znode.ts';
 
-/** Written while transactions went on, so each part may be as old as `lastZxid` or newer: all after that one are to be replayed. */
+/** Written while transactions continued, so each part may be as old as `lastZxid` or newer: all after that one are to be replayed. */
 export interface Snapshot {
   readonly lastZxid: Zxid;
   readonly sessions: Iterable<readonly [SessionId, number]>;

@@ -23,7 +23,7 @@ export type Lifetime =
   | { readonly type: 'ephemeral'; readonly session: SessionId }
   /** Until it has lost its last child. */
   | { readonly type: 'container' }
-  /** Until it was not written to for so long and has no child. */
+  /** Until it was not written to for this long and has no child. */
   | { readonly type: 'ttl'; readonly ttlMs: number };
 
 export const PERSISTENT: Lifetime = { type: 'persistent' };

@@ -18,7 +18,7 @@ export class FrameSplitter {
 
   /**
    * @returns The frames that these bytes complete, without their lengths.
-   * @throws MalformedFrame at a length that no frame has. The connection cannot go on after it.
+   * @throws MalformedFrame at a length that no frame has. The connection cannot continue after it.
    */
   add(bytes: Uint8Array): readonly Uint8Array[] {
     this.append(bytes);

@@ -7,7 +7,7 @@ export class MalformedFrame extends Error {
   override readonly name = 'MalformedFrame';
 }
 
-/** Beyond it a long is no exact number. A zxid stays far below. */
+/** Beyond it a long is not an exact number. A zxid stays far below. */
 const LONG_MAX = BigInt(Number.MAX_SAFE_INTEGER);
 
 export class JuteReader {
@@ -48,7 +48,7 @@ export class JuteReader {
     const bytes = this.counted();
     if (bytes === null) return null;
     let text = '';
-    // In pieces, because a call takes only so many arguments.
+    // In pieces, because a call takes a limited number of arguments.
     for (let start = 0; start < bytes.length; start += 8_192)
       text += String.fromCharCode(...bytes.subarray(start, start + 8_192));
     return text;

@@ -18,7 +18,7 @@ export function eachByte(text: string, put: (byte: number) => void): void {
 
 const REPLACEMENT = '\ufffd';
 
-/** Reads UTF-8; what is no UTF-8 becomes the replacement character. */
+/** Reads UTF-8; what is not UTF-8 becomes the replacement character. */
 export function textOfBytes(bytes: Uint8Array): string {
   let text = '';
   for (let index = 0; index < bytes.length; ) {

@@ -1,7 +1,7 @@
 /**
  * What the settings of a server must be together, before anybody asks for other servers.
  *
- * Source: `QuorumPeerConfig.parseProperties` behind its loop, `configureSSLAuth`.
+ * Source: `QuorumPeerConfig.parseProperties` after its loop, `configureSSLAuth`.
  */
 import { isPort } from './address.ts';
 import type { Findings, Place } from './problem.ts';

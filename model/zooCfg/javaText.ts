@@ -27,7 +27,7 @@ const MAGNITUDES_MAX = {
 } as const;
 
 /**
- * @returns The number, or null where Java throws a `NumberFormatException`. Where it is no safe integer it is the nearest number there is.
+ * @returns The number, or null where Java throws a `NumberFormatException`. Where it is not a safe integer it is the nearest number there is.
  *
  * Source: `Integer.parseInt`, `Long.parseLong`. Digits of other scripts, which Java reads too, are not read.
  */

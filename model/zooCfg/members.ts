@@ -99,7 +99,7 @@ class MemberLine {
     this.findings = findings;
   }
 
-  /** @returns The number behind the first dot, or of the whole key if it has no dot; null without a number. */
+  /** @returns The number after the first dot, or of the whole key if it has no dot; null without a number. */
   idOfKey(): number | null {
     const id = parseDecimal(this.key.slice(this.key.indexOf('.') + 1), 'int64');
     if (id === null) this.findings.error(this.keyAt, 'zooCfg.notANumberInKey', { key: this.key });

@@ -20,7 +20,7 @@ export interface ErrorParams {
 
   // One value
   'zooCfg.notANumber': { readonly key: string; readonly value: string };
-  /** `server.x`, `weightless`: Java reads the number of the server behind the first dot. */
+  /** `server.x`, `weightless`: Java reads the number of the server after the first dot. */
   'zooCfg.notANumberInKey': { readonly key: string };
   /** Source: `QuorumCnxManager`. */
   'zooCfg.cnxTimeoutNotANumber': { readonly value: string };

@@ -1,5 +1,5 @@
 /**
- * The syntax of `.properties` files: comments, three separators, escapes, lines that go on, and the place of everything.
+ * The syntax of `.properties` files: comments, three separators, escapes, lines that continue, and the place of everything.
  *
  * A file is bytes of ISO 8859-1 to Java; here it is text, whose characters stay what they are.
  *
@@ -61,7 +61,7 @@ interface LogicalLine {
   readonly chars: string;
   /** Where in the text each of the characters stands. */
   readonly offsets: readonly number[];
-  /** Behind the last of them. */
+  /** After the last of them. */
   readonly endOffset: number;
 }
 
@@ -115,7 +115,7 @@ function partsOf({ chars }: LogicalLine): { readonly keyEnd: number; readonly va
 
 const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' };
 
-/** One character as it is written: by its code, behind a backslash, or plain. */
+/** One character as it is written: by its code, after a backslash, or plain. */
 const CHARACTER = /^(?:\\u([\da-fA-F]{4})|\\(.)|(.))/s;
 
 interface Unescaped {
@@ -146,7 +146,7 @@ function positionsOf(text: string): (offset: number) => Position {
   const begins = [...naturalLines(text)].map(({ begin }) => begin);
   return (offset) => {
     let low = 0; // The line begins at or before the offset,
-    let high = begins.length; // this one behind it.
+    let high = begins.length; // this one after it.
     while (high - low > 1) {
       const middle = (low + high) >>> 1;
       if ((begins[middle] ?? 0) <= offset) low = middle;

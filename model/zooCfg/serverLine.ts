@@ -86,7 +86,7 @@ function readAddress(line: Line, [host = '', quorum = '', election = '']: readon
   return { host, quorumPort, electionPort };
 }
 
-/** No blank is stripped: one at the end of the line is part of the last port, which is no number then. */
+/** No blank is stripped: one at the end of the line is part of the last port, which is not a number then. */
 function readPort({ key }: Line, host: string, text: string): number {
   const port = parseDecimal(text, 'int32');
   if (port === null) throw new LineError('zooCfg.addressUnresolved', { host, port: text });

@@ -37,7 +37,7 @@ export const settingRows = {
   clientPortAddress: { name: 'clientPortAddress', type: 'text', byDefault: null },
   secureClientPort: { name: 'secureClientPort', type: 'int32', byDefault: null },
   secureClientPortAddress: { name: 'secureClientPortAddress', type: 'text', byDefault: null },
-  /** Of one address; 0 is no limit. */
+  /** Of one address; 0 means no limit. */
   maxClientCnxns: { name: 'maxClientConnectionsPerAddress', type: 'int32', byDefault: 60 },
   /** −1: what the machine gives. */
   clientPortListenBacklog: { name: 'clientPortListenBacklog', type: 'int32', byDefault: -1 },

@@ -13,7 +13,7 @@ export type Surface =
   /** ZooKeeper would start: it is this model that cannot. */
   | 'model';
 
-/** Those that are no cause: by far the most are. */
+/** Those that are not a cause: by far the most are. */
 const others: Readonly<Partial<Record<ErrorId, Surface>>> = {
   'zooCfg.notABoolean': 'configException',
   'zooCfg.electionAlg': 'configException',

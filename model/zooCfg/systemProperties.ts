@@ -47,7 +47,7 @@ interface PropertyRow {
   readonly byDefault: number;
   /** What a number is replaced by that ZooKeeper does not take. */
   readonly corrected?: (value: number) => number;
-  /** Whether a text that is no number ends the process. */
+  /** Whether a text that is not a number ends the process. */
   readonly isFatal?: true;
   /** Whether only a server with others reads it. */
   readonly isElections?: true;

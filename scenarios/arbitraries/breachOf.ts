@@ -6,7 +6,7 @@ import type { Failure } from '../fuzz/failure.ts';
 import { playStory } from '../fuzz/play.ts';
 
 /**
- * Runs a story until something breaks.
+ * Runs a story until a property is violated.
  *
  * @param options - `properties`: checked besides the built-in ones.
  * @returns The first property that must hold and did not, and when; null if none.

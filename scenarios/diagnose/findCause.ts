@@ -1,4 +1,4 @@
-/** The line of a narration that says why an outage, or the wait of a server, went on. */
+/** The line of a narration that says why an outage, or the wait of a server, continued. */
 import type { Scenario } from '../format/authored/scenario.ts';
 import { resolveScenario } from '../format/resolve/resolve.ts';
 import { isDiskRepair, type Line } from '../narration/line.ts';

@@ -1,4 +1,4 @@
-/** A rolling restart that goes on too early stops a second server before the first one serves again: finds the interval that it needs. */
+/** A rolling restart that continues too early stops a second server before the first one serves again: finds the interval that it needs. */
 import type { AuthoredStep } from '../format/authored/authoredStep.ts';
 import type { Scenario, Time } from '../format/authored/scenario.ts';
 import { readTimeFrom } from '../format/text/time.ts';

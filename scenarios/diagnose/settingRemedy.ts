@@ -82,7 +82,7 @@ const isSameRun = (a: Measured, b: Measured): boolean =>
   a.events === b.events && a.avoidableUs === b.avoidableUs && a.outageUs === b.outageUs;
 
 /**
- * A link is cut without end, and the story ends soon after the leader has dropped the follower behind it. With a higher limit the story ends
+ * A link is cut without end, and the story ends soon after the leader has dropped the follower at its other end. With a higher limit the story ends
  * before that, which helps no client. So a higher limit must help in a longer story, too.
  */
 function lasts(story: Scenario, { key, value, better }: SettingRemedy, budget: Budget): boolean {

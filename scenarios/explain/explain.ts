@@ -1,5 +1,5 @@
 /**
- * Why a run broke: the shortest causal chain from a fault to the breach, in at most twelve lines of
+ * Why a run broke: the shortest causal chain from a fault to the violation, in at most twelve lines of
  * narration.
  */
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';

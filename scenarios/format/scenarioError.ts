@@ -67,7 +67,7 @@ export function placeIn({ path, within }: Pick<ScenarioWarning, 'path' | 'within
   return place === '' ? '' : `${place}:`;
 }
 
-/** `steps[2].kill`; keys that are no identifiers are quoted: `ensemble.weights["1.5"]`. */
+/** `steps[2].kill`; keys that are not identifiers are quoted: `ensemble.weights["1.5"]`. */
 function pathText(path: Path): string {
   let text = '';
   for (const key of path) {

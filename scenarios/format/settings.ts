@@ -182,7 +182,7 @@ function plainValue(scenario: Scenario, key: SettingKey, value: string, path: Pa
   return key === 'servers' ? resized(scenario.ensemble, number) : number;
 }
 
-/** The first `count` servers of the list, and as many fresh ones behind it as it lacks. */
+/** The first `count` servers of the list, and as many fresh ones after it as it lacks. */
 function resized(ensemble: AuthoredEnsemble, count: number): AuthoredServerList['servers'] {
   if (ensemble.servers === undefined || typeof ensemble.servers === 'number') return count;
   const servers = ensemble.servers.slice(0, count);

@@ -128,11 +128,11 @@ function lateLeader(running: readonly ProcessId[], states: ZabStates): Message |
   return areServing ? { id: 'fuzz.lateLeader', params: { leader: leader.id } } : null;
 }
 
-/** No message takes so long that was not lost several times. */
+/** Only a message that was lost several times takes this long. */
 const RESENT_MS = 5_000;
 
 /**
- * TCP doubles its wait after each loss, up to two minutes, and goes on waiting after the fault has ended. What comes later on the connection
+ * TCP doubles its wait after each loss, up to two minutes, and continues waiting after the fault has ended. What comes later on the connection
  * waits, too.
  */
 function lostPacket({ world }: ZabRun, running: readonly ProcessId[]): Message | null {

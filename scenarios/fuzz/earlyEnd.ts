@@ -58,7 +58,7 @@ export class EarlyEnd {
     }
     this.agreedUs ??= nowUs;
     const { atUs } = run.ghostOf(lastFault.name) as { readonly atUs: number };
-    // A step that changes nothing, such as the start of a running server, is no fault, and was waited for.
+    // A step that changes nothing, such as the start of a running server, is not a fault, and was waited for.
     const faultUs = Math.max(atUs, this.stepUs);
     if (nowUs - Math.max(this.agreedUs, faultUs) < QUIET_US || areWritesOpen(states)) return null;
     this.verdict = { kind: 'recoverable', tookMs: Math.max(0, this.agreedUs - faultUs) / 1_000 };

@@ -27,7 +27,7 @@ export interface FuzzOptions {
   readonly release?: Release;
   /** Bugs that every run has. */
   readonly variants?: readonly string[];
-  /** Whether the bugs that are open in every release are fixed, so that a broken property is news. They are by default. */
+  /** Whether the bugs that are open in every release are fixed, so that a violated property is news. They are by default. */
   readonly bugs?: BugMode;
   /** How faults are drawn: `swarm` by default. */
   readonly search?: SearchName;

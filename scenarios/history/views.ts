@@ -98,7 +98,7 @@ export function checkViews(
       if (part.key !== key && changes(part))
         floors.raise(session, { write: part, by: operation, why: 'sawPart' });
   }
-  // The processes of other formats are no sessions of ZooKeeper.
+  // The processes of other formats are not sessions of ZooKeeper.
   const late = readsAreLinearizable ? null : findLateWrite(operations, byKey, writes);
   if (late !== null) report('sequential consistency', 'lateWrite', ...late);
   return [...found.values()];

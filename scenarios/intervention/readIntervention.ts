@@ -2,7 +2,7 @@
  * An intervention as a text: a moment, a verb, what goes with it.
  *
  *     1.24s kill 3                      at a time of the run
- *     1.24s/2 cut 1>3 for 200ms         behind two events of that very instant; one way; until it heals
+ *     1.24s/2 cut 1>3 for 200ms         after two events of that very instant; one way; until it heals
  *     5s hold 1>3 commit #2 as late     the second COMMIT from then on
  */
 import type { AuthoredStep } from '../format/authored/authoredStep.ts';

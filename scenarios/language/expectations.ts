@@ -150,9 +150,7 @@ export const expectationsInEnglish = {
   'expect.sessions': (p: {
     sessions: readonly { readonly client: number | string; readonly state: SessionState }[];
   }) =>
-    inTurn(
-      p.sessions.map(({ client, state }) => `the session of ${clientText(client)} ${sessionStates[state]}`),
-    ),
+    inTurn(p.sessions.map(({ client, state }) => `${clientText(client)}'s session ${sessionStates[state]}`)),
   'expect.zxids': (p: { zxids: readonly ZxidOf[] }) => inTurn(p.zxids.map(zxid)),
   'expect.epochs': (p: { epochs: readonly EpochsOf[] }) => inTurn(p.epochs.map(epochs)),
   'expect.logs': (p: { logs: readonly LogOf[] }) => inTurn(p.logs.map(log)),

@@ -45,7 +45,7 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   forget: 'connection forgotten by a firewall',
   dropPackets: 'packets lost',
   newAddress: 'new address',
-  changingMajorities: 'another majority in each round',
+  changingMajorities: 'a different majority in each round',
   rejoinsDuringWrites: 'restarts during slow writes',
   shortSessions: 'short sessions on servers that lag',
   clientAheadOfServer: 'clients that move to a server that is behind',

@@ -1,7 +1,7 @@
 /** Times of many runs in a few numbers. */
 
 export interface Distribution {
-  /** Microseconds; null where so many outages did not end. */
+  /** Microseconds; null where too many outages did not end. */
   readonly medianUs: number | null;
   /** 95 of 100 outages were no longer than this. */
   readonly p95Us: number | null;

@@ -15,7 +15,7 @@ export async function passBarrier(zk: RecipeClient, path: string): Promise<void>
 
 const READY = 'ready';
 
-/** @returns Once so many clients have entered. A barrier can be used once. */
+/** @returns Once `size` clients have entered. A barrier can be used once. */
 export async function enterTogether(
   zk: RecipeClient,
   barrier: string,

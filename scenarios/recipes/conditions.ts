@@ -1,4 +1,4 @@
-/** What must hold for a recipe, for any program: each condition throws an error at the moment at which it is broken. */
+/** What must hold for a recipe, for any program: each condition throws an error as soon as it is violated. */
 
 /** At most one has it at a time: a lock, the role of a leader. */
 export class AtMostOne {
@@ -20,7 +20,7 @@ export class AtMostOne {
 }
 
 /**
- * What a lock protects, with fencing: it refuses a holder when it has seen a later one. Holders that stood still are harmless then.
+ * What a lock protects, with fencing: it refuses a holder when it has seen a later one. Holders that were paused are harmless then.
  */
 export class Fenced {
   private highest = 0;

@@ -1,4 +1,4 @@
-/** A job that one of several clients does. When that one fails, another goes on. */
+/** A job that one of several clients does. When that one fails, another takes over. */
 import { type RecipeClient, sessionExpired } from './client.ts';
 import { becomeLeader } from './election.ts';
 

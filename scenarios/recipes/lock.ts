@@ -4,7 +4,7 @@ import { waitInLine } from './line.ts';
 
 export interface Lock {
   /**
-   * Pass it on with each request to what the lock protects, which must refuse a smaller one than it has seen. A holder that stood still may
+   * Pass it on with each request to what the lock protects, which must refuse a smaller one than it has seen. A holder that was paused may
    * believe that it has the lock after its session has expired; only this makes it harmless.
    */
   readonly token: number;

@@ -8,7 +8,7 @@ export interface SynchronousQueue {
   take(): Promise<string>;
 }
 
-/** @returns Once so many members have joined. */
+/** @returns Once all members have joined. */
 export async function joinQueue(
   zk: RecipeClient,
   folder: string,

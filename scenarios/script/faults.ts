@@ -47,7 +47,7 @@ export const bridge = (through: AuthoredTarget, among: AuthoredTargets = 'all'):
 });
 /** Each sees its two neighbours only. */
 export const ring = (among: readonly AuthoredTarget[] | 'all' = 'all'): AuthoredFault => ({ ring: among });
-/** Each sees a majority, and each another one. */
+/** Each sees a different majority. */
 export const majoritiesRing = (among: readonly AuthoredTarget[] | 'all' = 'all'): AuthoredFault => ({
   majoritiesRing: among,
 });
@@ -62,7 +62,7 @@ export const settle = (servers: readonly AuthoredTarget[] | 'all' = 'all'): Auth
   settle: servers,
 });
 
-/** Holds one message, and what is sent behind it, until `letGo`. */
+/** Holds one message, and what is sent after it, until `letGo`. */
 export const hold = (
   from: AuthoredTarget,
   to: AuthoredTarget,

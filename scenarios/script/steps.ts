@@ -18,7 +18,7 @@ import type { Time } from '../format/authored/scenario.ts';
 
 /** At a time of the run. */
 export const at = (time: Time, action: AuthoredAction): AuthoredStep => ({ at: time, ...action });
-/** So long after the step before. */
+/** This long after the step before. */
 // oxlint-disable-next-line unicorn/no-thenable -- a word of the format: text, never a function
 export const thenAfter = (time: Time, action: AuthoredAction): AuthoredStep => ({ then: time, ...action });
 /** Again and again. */

@@ -12,7 +12,7 @@ export const deadClient: Story = {
   },
   answer: {
     en: 'The lock outlives the client by about its session timeout. The leader then ends the session, and that deletes its ephemeral znodes.',
-    'zh-CN': '锁在客户端死后大约再保留一个会话超时。随后领导者结束会话，会话的临时 znode 随之删除。',
+    'zh-CN': '锁在客户端死后大约再保留一个会话超时。随后领导者结束会话，会话的临时节点随之删除。',
   },
   source: 'SessionTrackerImpl.run, ExpiryQueue.update, DataTree.killSession',
   ensemble: { servers: 3 },

@@ -22,7 +22,7 @@ import type { Story } from './story.ts';
 
 /**
  * How a longer log comes to be worth less: an epoch was begun without it. Were 5 to lead all the same, 1.3 would be committed although epoch 2
- * has gone on without it, and a server that had written in epoch 2 could have a history with 2.1 and without 1.3.
+ * has continued without it, and a server that had written in epoch 2 could have a history with 2.1 and without 1.3.
  */
 export const epochOverLog: Story = {
   zablab: 1,

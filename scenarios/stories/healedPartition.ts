@@ -1,7 +1,7 @@
 import { at, expectation, followersAre, healAll, leaderIs, partition, start, stateIs } from '../script.ts';
 import type { Story } from './story.ts';
 
-/** The side with a quorum goes on, the other waits; when the network heals there is nothing to undo. */
+/** The side with a quorum continues, the other waits; when the network heals there is nothing to undo. */
 export const healedPartition: Story = {
   zablab: 1,
   name: 'healed-partition',

@@ -31,7 +31,7 @@ export const leaderCrashBeforeQuorum: Story = {
     'zh-CN': '领导者已记下一次写入，但 PROPOSAL 还没有到达任何服务器，它就崩溃了。这次写入消失，对吗？',
   },
   answer: {
-    en: 'Yes. Only one disk of three had the write, so no client got an answer to it, and the others may go on without it.',
+    en: 'Yes. Only one disk of three had the write, so no client got an answer to it, and the others may continue without it.',
     'zh-CN': '是的。三块磁盘中只有一块有这次写入，没有客户端被告知成功，其余服务器可以不带它继续。',
   },
   source:
@@ -68,7 +68,7 @@ export const leaderCrashBeforeQuorum: Story = {
     unansweredAre(['/second']),
     valueIs('running', '/second', null, {
       text: {
-        en: '/second has vanished, and rightly: one disk of three is no quorum, so no client ever got an answer to it',
+        en: '/second has vanished, and rightly: one disk of three is not a quorum, so no client ever got an answer to it',
         'zh-CN': '/second 消失了，而且理应如此：三块磁盘中的一块不是法定人数，没有谁得到过它已完成的答复',
       },
     }),

@@ -22,7 +22,7 @@ export const majorityLost: Story = {
   group: 'quorums',
   title: { en: 'The leader loses its majority', 'zh-CN': '领导者失去多数' },
   asks: {
-    en: '1 and 2 freeze, 3 goes on. How long does it lead, and what becomes of the writes that it gets meanwhile?',
+    en: '1 and 2 freeze, 3 continues. How long does it lead, and what becomes of the writes that it gets meanwhile?',
     'zh-CN': '1 和 2 冻结了，3 还在运行。它还能领导多久？这期间交给它的写入会怎样？',
   },
   answer: {

@@ -52,7 +52,7 @@ export const oldLeaderSnapshot: Story = {
           { 1: '2.3', 2: '2.3', 3: '1.3' },
           {
             text: {
-              en: '1 and 2 have gone on to 2.3, in epoch 2; 3 is still at 1.3',
+              en: '1 and 2 have advanced to 2.3, in epoch 2; 3 is still at 1.3',
               'zh-CN': '1 和 2 在纪元 2 中已到 2.3；3 仍停在 1.3',
             },
           },

@@ -1,13 +1,13 @@
 import type { Story } from './story.ts';
 
-/** The client cannot know that it has lost its lock while it stands still: whatever it does before it hears so, it does without the lock. */
+/** The client cannot know that it has lost its lock while it is paused: whatever it does before it hears so, it does without the lock. */
 export const pausedClient: Story = {
   zablab: 1,
   name: 'paused-client',
   group: 'sessions',
   title: { en: 'A client wakes up without its session', 'zh-CN': '客户端醒来时已失去会话' },
   asks: {
-    en: 'A client holds a lock and stops for 10 s, as in a long garbage collection. Does it still hold the lock when it goes on?',
+    en: 'A client holds a lock and stops for 10 s, as in a long garbage collection. Does it still hold the lock when it resumes?',
     'zh-CN': '客户端持有锁，却停顿了 10 秒，例如长时间的垃圾回收。恢复运行时，它还持有锁吗？',
   },
   answer: {

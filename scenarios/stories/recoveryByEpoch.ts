@@ -15,7 +15,7 @@ import {
 } from '../script.ts';
 import type { Story } from './story.ts';
 
-/** 2 led epoch 3 and logged 3.9, which no other server has. 1, 4 and 5 went on to epoch 4 without it; 4 and 5 are still down. */
+/** 2 led epoch 3 and logged 3.9, which no other server has. 1, 4 and 5 advanced to epoch 4 without it; 4 and 5 are still down. */
 export const recoveryByEpoch: Story = {
   zablab: 1,
   name: 'recovery-by-epoch',

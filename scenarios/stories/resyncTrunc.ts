@@ -18,19 +18,19 @@ import {
 } from '../script.ts';
 import type { Story } from './story.ts';
 
-/** An acknowledgement is no promise that a transaction is kept: a quorum of them is. */
+/** An acknowledgement is not a promise that a transaction is kept: a quorum of them is. */
 export const resyncTrunc: Story = {
   zablab: 1,
   name: 'resync-trunc',
   group: 'catchingUp',
   title: { en: 'A follower has too much: TRUNC', 'zh-CN': '跟随者多出事务：TRUNC' },
   asks: {
-    en: '5 and 1 have 1.3 on disk, two of five, and 1 has even acknowledged it. They crash, and the others go on. What does 1 get when it comes back?',
+    en: '5 and 1 have 1.3 on disk, two of five, and 1 has even acknowledged it. They crash, and the others continue. What does 1 get when it comes back?',
     'zh-CN':
       '5 和 1 的磁盘上有 1.3，五台中的两台，1 甚至已经确认。它们崩溃之后，其余服务器继续工作。1 归来时会得到什么指示？',
   },
   answer: {
-    en: '1 must cut 1.3 from its log (TRUNC). Two of five is no quorum, so 1.3 was never committed, and the others elected 4 without it.',
+    en: '1 must cut 1.3 from its log (TRUNC). Two of five is not a quorum, so 1.3 was never committed, and the others elected 4 without it.',
     'zh-CN':
       '1 必须把 1.3 从日志中截去（TRUNC）。五台中的两台不构成法定人数，1.3 从未提交，其余服务器在没有它的情况下选出了 4。',
   },

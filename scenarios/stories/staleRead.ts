@@ -1,6 +1,6 @@
 import type { Story } from './story.ts';
 
-/** A read is answered from the server's own tree. sync goes to the leader and back on the same connection as the commits, so it arrives behind them. */
+/** A read is answered from the server's own tree. sync goes to the leader and back on the same connection as the commits, so it arrives after them. */
 export const staleRead: Story = {
   zablab: 1,
   name: 'stale-read',

@@ -7,7 +7,7 @@ export const twoHolders: Story = {
   group: 'sessions',
   title: { en: 'Two clients believe that they have the lock', 'zh-CN': '两个客户端都以为自己持有锁' },
   asks: {
-    en: 'alice has a lock and stands still for 10 s. bob gets the lock and writes. Then alice goes on and writes, too. What prevents it?',
+    en: 'alice has a lock and is paused for 10 s. bob gets the lock and writes. Then alice resumes and writes, too. What prevents it?',
     'zh-CN': 'alice 持有锁，停顿了 10 秒。bob 得到锁并写入。随后 alice 恢复，也去写入。什么能阻止它？',
   },
   answer: {

@@ -13,7 +13,7 @@ export const weights: Story = {
       '4 和 5 的权重为 0，其余为 1。5 的 id 最大：它会成为领导者吗？1 和 2 故障后，3、4、5 算法定人数吗？',
   },
   answer: {
-    en: 'No: a server of weight 0 cannot lead, so 3 leads. And 3, 4 and 5 are no quorum, because together they have only 1 of the 3 votes that count.',
+    en: 'No: a server of weight 0 cannot lead, so 3 leads. And 3, 4 and 5 are not a quorum, because together they have only 1 of the 3 votes that count.',
     'zh-CN':
       '不会：权重为 0 的服务器不能领导，所以 3 领导。3、4、5 也不构成法定人数，因为 3 份权重中它们总共只有 1 份。',
   },

@@ -13,7 +13,7 @@ const MASK = (1 << BITS) - 1;
 
 export class SharedLog<T> {
   readonly length: number;
-  /** Shelves of 64 chunks of 64 records; a version owns the first `length` records and may find more behind them. */
+  /** Shelves of 64 chunks of 64 records; a version owns the first `length` records and may find more after them. */
   private readonly shelves: T[][][];
 
   private constructor(shelves: T[][][], length: number) {
@@ -58,7 +58,7 @@ export class SharedLog<T> {
     return new SharedLog(shelves, length + 1);
   }
 
-  /** The slot behind our last record holds another's: what it lies in is copied up to there. */
+  /** The slot after our last record holds another's: what it lies in is copied up to there. */
   private branch(shelf: readonly T[][], chunk: readonly T[], record: T): SharedLog<T> {
     const { length } = this;
     const ownChunk = chunk.slice(0, length & MASK);
@@ -89,7 +89,7 @@ export class SharedLog<T> {
     for (let index = 0; index < this.length; index++) yield this.at(index) as T;
   }
 
-  /** Only what is ours: storage behind our length belongs to another version. */
+  /** Only what is ours: storage beyond our length belongs to another version. */
   toJSON(): readonly T[] {
     return this.toArray(0);
   }

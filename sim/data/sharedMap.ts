@@ -19,7 +19,7 @@ interface Leaf<T> {
   readonly value: T;
 }
 
-/** Bit n of `ways` is set when something lies behind the five bits n of the hash; `nodes` has one for each bit, in their order. */
+/** Bit n of `ways` is set when something lies under the five bits n of the hash; `nodes` has one for each bit, in their order. */
 interface Branch<T> {
   readonly kind: 'branch';
   readonly ways: number;

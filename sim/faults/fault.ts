@@ -29,7 +29,7 @@ export type DiskFault =
     }
   /**
    * Input or output errors: of each of these kinds the next `times` operations that are asked for fail, or, without `times`, all until
-   * a `repair`. What fails completes in its time, has no effect, and makes nothing durable; what was asked for before goes on.
+   * a `repair`. What fails completes in its time, has no effect, and makes nothing durable; what was asked for before continues.
    */
   | { readonly kind: 'fail'; readonly operations: readonly DiskOperationKind[]; readonly times?: number }
   /** Operations succeed again, unless the disk is full. */
@@ -67,7 +67,7 @@ export type Fault =
     }
   /** Something goes wrong with the disk of a process, running or not, or is put right. */
   | { readonly kind: 'disk'; readonly process: Target; readonly disk: DiskFault }
-  /** Stops the process, not its machine: its sockets go on receiving. */
+  /** Stops the process, not its machine: its sockets continue receiving. */
   | { readonly kind: 'pause'; readonly process: Target }
   | { readonly kind: 'resume'; readonly process: Target }
   /** Nothing that `from` sends reaches `to` until it heals; both `ways` or one. */
@@ -110,7 +110,7 @@ export type Fault =
     }
   /**
    * Holds the `nth` (by default the next) message that `from` sends to `to` from now on, over whatever connection, and that has
-   * these fields. As in TCP, what is sent behind it on that connection waits, too; other connections go on, and so does the way back. Unless
+   * these fields. As in TCP, what is sent after it on that connection waits, too; other connections continue, and so does the way back. Unless
    * it is released, its sender gives up as after a cut.
    */
   | {

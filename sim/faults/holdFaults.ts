@@ -43,7 +43,7 @@ export function releaseWhere(
     for (const { name, to, order } of released) {
       const from = senderTo(to);
       world.addSeenRow(0, 'messageReleased', world.currentRow, { name, from, to, connection: id });
-      // Held up by something else, too, or not there yet, it goes on when that is over.
+      // Held up by something else, too, or not there yet, it continues when that is over.
       const isNext = heldFor(connection, to).first()?.order === order;
       if (isNext && !connection.isForgotten && !isUnreachable(world, from, to))
         drainLater(world, connection, from, to);

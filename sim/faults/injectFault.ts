@@ -139,7 +139,7 @@ function powerOff(world: AnyWorld, process: Process, unsynced: Unsynced): void {
   process.isHostUp = false;
 }
 
-/** @returns How many of so many unsynced writes had reached the disk. */
+/** @returns How many of this many unsynced writes had reached the disk. */
 function reachedDisk({ streams, token, decisions, nowUs }: AnyWorld, id: ProcessId, writes: number): number {
   const drawn = drawBelow(streams.own('faultDisk', id, token), writes + 1);
   return Math.min(writes, decisions?.decide(`unsynced ${id}`, drawn, false, nowUs) ?? drawn);

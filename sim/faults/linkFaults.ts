@@ -85,7 +85,7 @@ export function losePackets(
   });
 }
 
-/** A dial that is not answered yet goes on: its next packet makes a new entry wherever connections are remembered. */
+/** A dial that is not answered yet continues: its next packet makes a new entry wherever connections are remembered. */
 export function forget(world: AnyWorld, { between }: FaultOf<'forget'>): void {
   onPair(world, between, (a, b) => {
     for (const connection of connectionsBetween(world, a, b))

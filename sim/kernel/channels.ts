@@ -10,7 +10,7 @@ import { drawLatency, isConstant } from '../network/latency.ts';
 import { type Channel, copyChannel, type Process } from './process.ts';
 import type { AnyWorld } from './anyWorld.ts';
 
-/** Puts an item into a channel; it is handed over behind all that was posted before. */
+/** Puts an item into a channel; it is handed over after all that was posted before. */
 export function post(world: AnyWorld, process: Process, name: string, key: number, item: unknown): void {
   const channel = ownChannel(world, process, name, key);
   const { handOver } = world.setting;

@@ -1,4 +1,4 @@
-/** A process stops and goes on, its machine does not: what arrives meanwhile waits. */
+/** A process stops and resumes, its machine does not: what arrives meanwhile waits. */
 import { EVENT } from './event.ts';
 import type { Process } from './process.ts';
 import type { AnyWorld } from './anyWorld.ts';

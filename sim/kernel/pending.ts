@@ -6,7 +6,7 @@ import { LOST_SEGMENTS } from '../network/sendSegments.ts';
 import { EVENT, type PendingEvent } from './event.ts';
 import type { AnyWorld } from './anyWorld.ts';
 
-/** Index: the number of the kind of event; null for what never waits. What comes behind these is no input. */
+/** Index: the number of the kind of event; null for what never waits. What comes after these is not an input. */
 const KINDS = [
   'boot',
   'message',

@@ -62,7 +62,7 @@ export interface Channel {
   dueUs: number;
   /** Its reader is blocked. */
   isHeld: boolean;
-  /** Items that came up while it was held, and those behind them. */
+  /** Items that came up while it was held, and those after them. */
   waiting: Backlog<PendingEvent>;
   /** Row of the trace from which on its items are still wanted: what was posted in an earlier one has been cleared. */
   wantedFromRow: number;

@@ -17,7 +17,7 @@ export type PendingEvents = Pick<EventQueue, 'length' | 'peek' | 'removeFirst' |
 
 export class EventQueue {
   private readonly times: number[];
-  /** A permutation: the slots in use in heap order, behind them the free ones. */
+  /** A permutation: the slots in use in heap order, after them the free ones. */
   private readonly slots: number[];
   private readonly events: PendingEvent[];
   /** Entries of the heap, the empty root included. */

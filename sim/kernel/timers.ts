@@ -101,7 +101,7 @@ export function takeTimer(world: AnyWorld, process: Process, event: PendingEvent
   return false;
 }
 
-/** The entry that came up is gone; the one behind it is next. */
+/** The entry that came up is gone; the one after it is next. */
 function useEntry(timer: Timer, { us, order, behind }: QueuedEntry): void {
   timer.queuedUs = us;
   timer.queuedOrder = order;

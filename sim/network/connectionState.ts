@@ -3,7 +3,7 @@ import type { ConnectionId, ProcessId } from '../actor.ts';
 import { Backlog } from '../data/backlog.ts';
 import type { PendingEvent } from '../kernel/event.ts';
 
-/** A message that is held: it, and all that comes behind it, waits. */
+/** A message that is held: it, and all that comes after it, waits. */
 export interface Stop {
   /** Of the fault that holds it. */
   readonly name: string;
@@ -39,7 +39,7 @@ export interface Connection {
   /** When the last segment sent towards each end arrives: FIFO means later ones arrive later. */
   dueAtAcceptorUs: number;
   dueAtInitiatorUs: number;
-  /** Segments that found the link cut or the host off, and those behind them. */
+  /** Segments that found the link cut or the host off, and those after them. */
   heldForAcceptor: Backlog<PendingEvent>;
   heldForInitiator: Backlog<PendingEvent>;
   /** Messages at which it stops until they are released. Replaced, never edited. */

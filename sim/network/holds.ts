@@ -28,6 +28,6 @@ export function stopAtHeld(
   world.network.setHolds(from, to, left, world.token);
 }
 
-/** @returns Whether a segment towards `to` is held, and with it what comes behind. */
+/** @returns Whether a segment towards `to` is held, and with it what comes after. */
 export const isStoppedAt = ({ stops, isForgotten }: Connection, to: ProcessId, order: number): boolean =>
   isForgotten || stops.some((stop) => stop.to === to && stop.order === order);

@@ -22,7 +22,7 @@ export type SegmentKind =
   | typeof EVENT.refused
   | typeof EVENT.closed;
 
-/** Sends one segment along a connection, behind all that was sent before it. */
+/** Sends one segment along a connection, after all that was sent before it. */
 export function sendSegment(
   world: AnyWorld,
   connection: Connection,
@@ -98,7 +98,7 @@ export const LOST_SEGMENTS: Backlog<PendingEvent> = Backlog.empty<PendingEvent>(
   cause: -1,
 });
 
-/** What is held towards `to` is gone, and with it all that comes behind. */
+/** What is held towards `to` is gone, and with it all that comes after. */
 export function loseSegments(world: AnyWorld, { id }: Connection, to: ProcessId): void {
   const connection = world.network.ownConnection(id, world.token);
   if (connection === undefined) return;
@@ -157,7 +157,7 @@ export function releaseHeldSegments(world: AnyWorld, from: ProcessId, to: Proces
   }
 }
 
-/** The first of what is held arrives one latency from now, the others behind it. */
+/** The first of what is held arrives one latency from now, the others after it. */
 export function drainLater(world: AnyWorld, { id }: Connection, from: ProcessId, to: ProcessId): void {
   const link = world.network.ownLinkForLatency(from, to, world.token);
   let delayUs = drawLatency(link.latency, link);

@@ -38,9 +38,9 @@ export interface AnchoredFault {
   readonly atUs: number;
   /** Events of its instant before it. */
   readonly after: number;
-  /** Meaning of the last event before it that was no fault; null if there was none. */
+  /** Meaning of the last event before it that was not a fault; null if there was none. */
   readonly behind: string | null;
-  /** How long behind that, in microseconds. */
+  /** How long after that, in microseconds. */
   readonly behindUs: number;
 }
 
@@ -56,10 +56,10 @@ const NOTHING_GIVEN: ReadonlyMap<string, number> = new Map();
 export class Decisions {
   readonly given: ReadonlyMap<string, number>;
   readonly isKept: boolean;
-  /** All decisions so far, in the order in which they were made; empty where they are not kept. A constant latency is no decision, unless its value was given. */
+  /** All decisions so far, in the order in which they were made; empty where they are not kept. A constant latency is not a decision, unless its value was given. */
   kept: SharedLog<Decision> = SharedLog.empty<Decision>();
   faults: SharedLog<AnchoredFault> = SharedLog.empty<AnchoredFault>();
-  /** Meaning of the last event that was no fault; null before the first, and where nothing is kept. */
+  /** Meaning of the last event that was not a fault; null before the first, and where nothing is kept. */
   lastEvent: string | null = null;
   lastEventUs = 0;
   /** How often each meaning was counted, without its number. */

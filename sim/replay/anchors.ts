@@ -1,5 +1,5 @@
 /**
- * Steps of a plan that have happened in another run, and are to happen at the same places of this one: not at a time, but behind an event. Where
+ * Steps of a plan that have happened in another run, and are to happen at the same places of this one: not at a time, but after an event. Where
  * the code has changed in between, times are others; what a step was aimed at mostly is not.
  */
 import type { Vocabulary } from '../actor.ts';
@@ -13,13 +13,13 @@ export interface Anchor {
   readonly atUs: number;
   /** Events of its instant before it. */
   readonly after: number;
-  /** Meaning of the last event before it that was no fault; null if there was none. */
+  /** Meaning of the last event before it that was not a fault; null if there was none. */
   readonly behind: string | null;
-  /** How long behind that, in microseconds. */
+  /** How long after that, in microseconds. */
   readonly behindUs: number;
 }
 
-/** An event that comes so much earlier or later than expected is still the one that is meant: time-outs and retries fit in. */
+/** An event that comes this much earlier or later than expected is still the one that is meant: time-outs and retries fit in. */
 const WINDOW_US = 5_000_000;
 
 /** When the next step happens, as far as that is known. */
@@ -36,14 +36,14 @@ interface NextMoment {
 export class AnchoredSteps {
   private readonly anchors: readonly Anchor[];
   private readonly wanted: ReadonlySet<string>;
-  /** When the events came up behind which something happens. */
+  /** When the events came up after which something happens. */
   private readonly seenUs: Map<string, number>;
   private next = 0;
   /** How much later than in the other run the last step happened. */
   private driftUs = 0;
   /** Whether the event of the first comes up in time; null before a look ahead. */
   private isAwaited: boolean | null = null;
-  /** Steps that happened behind the event behind which they had happened. */
+  /** Steps that happened after the event after which they had happened. */
   faithful = 0;
 
   constructor(anchors: readonly Anchor[], seenUs: ReadonlyMap<string, number> = new Map()) {
@@ -70,7 +70,7 @@ export class AnchoredSteps {
     if (event !== null && this.wanted.has(event) && !this.seenUs.has(event)) this.seenUs.set(event, atUs);
   }
 
-  /** When the first happens: behind its event, or, where that is out of reach, as long after the step before it as in the other run. */
+  /** When the first happens: after its event, or, where that is out of reach, as long after the step before it as in the other run. */
   moment({ atUs, after, behind, behindUs }: Anchor, nowUs: number): NextMoment {
     const expectedUs = Math.max(nowUs, atUs + this.driftUs);
     const seenUs = behind === null ? expectedUs - behindUs : this.seenUs.get(behind);

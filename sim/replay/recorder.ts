@@ -88,7 +88,7 @@ export class Recording<State, V extends Vocabulary, Expectation> {
 
   /**
    * Windows side by side have every row once. What the plan expected between two events comes with the later one, though the `event` of
-   * such a row is the number of the earlier; what it expected behind the last event is in no window (only `trace` has it).
+   * such a row is the number of the earlier; what it expected after the last event is in no window (only `trace` has it).
    *
    * @param first - From 1 on; beyond the end there are no rows.
    * @returns The rows of events `first` to `last`, made by executing them again.

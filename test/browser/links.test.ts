@@ -48,7 +48,7 @@ describe('a link to a failure', () => {
     const { tell } = await loadSpeech('en', true);
     await opener.onPage(link, async (page) => {
       expect([await rowOn(page), await digestOn(page)]).toEqual([breach.row, digest]);
-      expect(await page.locator('#breachTitle').textContent()).toBe('Broken: quorum behind a decision');
+      expect(await page.locator('#breachTitle').textContent()).toBe('Violated: quorum behind a decision');
       const items = page.locator('#chainBox .momentList button .sentence');
       await items.first().waitFor();
       expect(await items.count()).toBe(chain.length);
@@ -151,7 +151,7 @@ describe('a link of another version', () => {
   });
 });
 
-it('a link that is followed right behind a step is followed', async () => {
+it('a link that is followed right after a step is followed', async () => {
   await opener.onPage('#story=fresh-five&at=5', async (page) => {
     await page.keyboard.press('ArrowRight');
     await page.evaluate(() => {
@@ -203,7 +203,7 @@ describe('what means harm', () => {
       'a seed without end': `#seed=${'s'.repeat(100_000)}`,
       'unknown server': '#do=3s kill 99',
       'a time before time': '#do=-1s kill 3',
-      'a time behind all time': '#do=1e99s kill 3',
+      'a time beyond all time': '#do=1e99s kill 3',
       'a deed that there is not': '#do=3s explode',
       'markup to do': `#do=${encodeURIComponent(`3s ${HARM}`)}`,
       'a deed without end': `#do=3s kill ${'3,'.repeat(50_000)}3`,

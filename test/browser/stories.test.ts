@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => opener.close());
 
-/** At so many moments of its virtual time a story is compared. */
+/** At this many moments of its virtual time a story is compared. */
 const MOMENTS = 5;
 
 /** The same story in Node: its result, and what its servers were at some rows on the way. */

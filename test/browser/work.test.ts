@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => opener.close());
 
-/** A state is kept every so many rows. */
+/** A state is kept every this many rows. */
 const EVERY_ROWS = 32;
 
 /** What is drawn and read again while something is done. */
@@ -31,7 +31,7 @@ async function costOf(page: Page, act: () => Promise<unknown>) {
 const always = { cluster: 1, faults: 1, verdict: 1, why: 1 };
 const nothing = { drawn: {}, steps: 0 };
 
-it('a move draws each panel that is seen once, and no other; it reads again what lies behind the last kept state', async () => {
+it('a move draws each panel that is seen once, and no other; it reads again what lies after the last kept state', async () => {
   const { lastRow, steps } = replayAt('');
   await opener.onPage('#story=fresh-five&tab=votes&sel=s2', async (page) => {
     expect((await countersOn(page)).steps).toBe(lastRow + 1);

@@ -24,7 +24,7 @@ const folder = folderWith({
 const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(folder.path, 'summary.md') };
 const reports = ['--junit', 'r.xml', '--sarif', 'r.sarif', '--summary', 'r.md'];
 const fileOf = (name: string): string => readFileSync(join(folder.path, name), 'utf8');
-/** The first part of so many is one built-in story; the last files come after those. */
+/** The first part of this many is one built-in story; the last files come after those. */
 const from = stories.length;
 let answer: Answer;
 

@@ -68,7 +68,7 @@ describe('zablab fuzz, with a failure', () => {
     expect(wide.filter((line) => !/^(repeat|replay|link| {2}- [{]) /.test(line))).toEqual([]);
   });
 
-  it('prints a broken property to standard error at once, and no progress without a terminal', () => {
+  it('prints a violated property to standard error at once, and no progress without a terminal', () => {
     expect(found.err).toMatch(/^run \d+ violates: quorum behind a decision$/m);
     // A long campaign prints its progress every ten seconds, which may happen here on a slow
     // machine.
@@ -214,7 +214,7 @@ describe('explain and shrink', () => {
     expect(out).toContain('1 truncates 1.3 from its log');
   });
 
-  it('shrink writes a story that breaks the same property', async () => {
+  it('shrink writes a story that violates the same property', async () => {
     const { code, out } = await type(['shrink', 'half-is-a-quorum', '--out', 'short.yaml']);
     expect(code).toBe(0);
     expect(out).toMatch(/^ {2}- \{ at: /m);

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Io } from '../../cli/io.ts';
 
-/** The function behind the command. */
+/** The function that the command calls. */
 export type Program = (argv: readonly string[], io: Io) => Promise<number>;
 
 export interface Answer {

@@ -93,7 +93,7 @@ const notARecording: readonly (readonly [what: string, text: string, line: RegEx
     /config\.tickTime: 0 is out of range: expected 1 to 3600000$/,
   ],
   [
-    'a property that is no number',
+    'a property that is not a number',
     withChange((raw) => (raw.config.java = ['-Dzookeeper.commitLogCount=many'])),
     /config\.java\[0\]: "many" is not a value of zookeeper\.commitLogCount/,
   ],

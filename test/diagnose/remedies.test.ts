@@ -85,7 +85,7 @@ describe('the remedy of an outage', () => {
     expect(remedy?.after.lateServers).toEqual([]);
   });
 
-  it('is a longer interval where a rolling restart goes on before the last server serves', () => {
+  it('is a longer interval where a rolling restart continues before the last server serves', () => {
     const { before, remedy } = diagnosed(earlyRestarts);
     expect(seconds(before.outageUs)).toBeGreaterThan(20);
     expect(remedy).toMatchObject({ kind: 'restarts', everyUs: 10_000_000, betterUs: 22_000_000 });

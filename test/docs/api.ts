@@ -57,9 +57,9 @@ const tasks: readonly Task[] = [
     title: 'Search for failures',
     example: 'fuzz',
     names: {
-      fuzzCase: 'Draws a story from a seed and runs it until something breaks.',
-      shrinkStory: 'Returns a shorter story that breaks the same property.',
-      explainFailure: 'Returns the chain of events from a fault to the breach.',
+      fuzzCase: 'Draws a story from a seed and runs it until a property is violated.',
+      shrinkStory: 'Returns a shorter story that violates the same property.',
+      explainFailure: 'Returns the chain of events from a fault to the violation.',
     },
   },
   {
@@ -75,7 +75,7 @@ const tasks: readonly Task[] = [
     example: 'fastCheck',
     names: {
       anyStory: 'Draws stories for a property test; they shrink by the rules of fast-check.',
-      breachOf: 'Runs a story and returns the first property that breaks, or null.',
+      breachOf: 'Runs a story and returns the first property that is violated, or null.',
     },
   },
   {

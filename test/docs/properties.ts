@@ -22,13 +22,13 @@ can break would check nothing.
 
 ## Always true
 
-A run in which one of these is broken fails, unless the story lists it under \`breaks\`.
+A run in which one of these is violated fails, unless the story lists it under \`breaks\`.
 
 ${table(head, rows('always'))}
 
 ## True in the end
 
-These are judged when a run goes on long enough after its last fault.
+These are judged when a run continues long enough after its last fault.
 
 ${table(head, rows('eventually'))}
 

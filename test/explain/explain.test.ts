@@ -1,4 +1,4 @@
-/** Why a run broke: a readable chain from a fault to the breach. */
+/** Why a run broke: a readable chain from a fault to the violation. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

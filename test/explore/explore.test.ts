@@ -60,7 +60,7 @@ describe('a search through every order', () => {
     expect(search.states.size).toBe(explored(idle, { writes: 1 }).search.states.size);
   });
 
-  it('finds ZOOKEEPER-4394 in 3.8.0, as a story that breaks the same property', () => {
+  it('finds ZOOKEEPER-4394 in 3.8.0, as a story that violates the same property', () => {
     const exploration = explored(rejoin('3.8.0'), { writes: 1 });
     const [property] = exploration.search.found?.properties ?? [];
     expect(property).toBe('no bad state');
@@ -176,7 +176,7 @@ describe('zablab explore', () => {
     expect([cut.code, cut.out]).toEqual([3, expect.stringContaining('not complete')]);
   });
 
-  it('goes on with a saved search', async () => {
+  it('continues with a saved search', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'zablab-explore-'));
     const again = (states: string) =>
       zablab(['explore', 'one-write', '--bound', 'writes=0', '--save', 'search', '--states', states], {

@@ -10,7 +10,7 @@ import { readRecorded, resolveScenario, runScenario } from '../../scenarios/inde
 import { LiveEnsemble } from '../../scenarios/live/liveEnsemble.ts';
 import { anyone } from '../serve/testClient.ts';
 
-it('goes on as if it had forgotten nothing, also where servers come back late', () => {
+it('continues as if it had forgotten nothing, also where servers come back late', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-'));
   const recorder = new Recorder(join(folder, 'long.ndjson'), () => {});
   const serving = servingStory({});

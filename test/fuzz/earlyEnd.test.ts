@@ -34,7 +34,7 @@ describe('a run that stops early', () => {
     }
   });
 
-  it('goes on while a leader cannot commit: ZOOKEEPER-2247', () => {
+  it('continues while a leader cannot commit: ZOOKEEPER-2247', () => {
     const options = { profile: 'disk', variants: ['ZOOKEEPER-2247'], stopsEarly: true } as const;
     expect(fuzzCase(options, 'sus/38').played.failure?.property).toBe('a write is answered');
   });

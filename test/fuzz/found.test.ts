@@ -131,7 +131,7 @@ describe('found by fuzzing', () => {
     expect(seen.map(({ kind }) => kind)).toEqual(['learnerActive', 'leaderLost', 'learnerActive']);
   });
 
-  it('a server that truncated all transactions of an epoch needs none of them: 1.0 is no transaction', () => {
+  it('a server that truncated all transactions of an epoch needs none of them: 1.0 is not a transaction', () => {
     const cut = story({
       ensemble: { servers: [2, 5, 7] },
       network: { latency: '100us' },

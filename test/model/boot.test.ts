@@ -118,7 +118,7 @@ describe('the disk of a story', () => {
 });
 
 describe('recovery', () => {
-  it('begins with the newest snapshot, and replays what lies behind it, committed or not', () => {
+  it('begins with the newest snapshot, and replays what lies after it, committed or not', () => {
     const talk = boots({
       log: logOf(z(1), z(2), z(3)),
       files: { ...empty, ...snapshotAt(z(2), 2) },
@@ -166,7 +166,7 @@ describe('recovery', () => {
     expect([votedZxid(talk.self), historyOf(talk)]).toEqual([z(3), ['1.1', '1.2', '1.3']]);
   });
 
-  it('reads a log that repeats itself forward: what lies behind the repeated part counts', () => {
+  it('reads a log that repeats itself forward: what lies after the repeated part counts', () => {
     const log = SharedLog.from<ZabStored>([...logOf(z(1), z(2), z(3)), stored(z(1), { repeats: true })]);
     const talk = boots({
       log,

@@ -36,7 +36,7 @@ function leading(config: EnsembleConfig = three): Talk {
 const withObserver = ensemble([...participants(3), { id: 6, role: 'observer' }]);
 const five = ensemble(5);
 
-/** Prep has taken a write of learner 1, so often. */
+/** Prep has taken a write of learner 1, this many times. */
 function proposes(talk: Talk, count = 1): Talk {
   for (let cxid = 1; cxid <= count; cxid++) submits(talk, 1, set, cxid).takes('prep');
   return talk;
@@ -178,7 +178,7 @@ describe('sync()', () => {
     expect(queuedFor(talk, 1)).toEqual(['sync']);
   });
 
-  it('else behind the COMMIT of the last proposal', () => {
+  it('else after the COMMIT of the last proposal', () => {
     const talk = submits(proposes(leading(), 2), 1, sync, 3).takes('prep');
     proposes(talk);
     const before = queuedFor(talk, 1);

@@ -172,7 +172,7 @@ describe('case 4: within memory', () => {
 describe('case 5: from the log on disk', () => {
   const committed = txns(1, 6, 9);
 
-  it('begins with the file that could hold the zxid, and goes on in memory', () => {
+  it('begins with the file that could hold the zxid, and continues in memory', () => {
     expect(choose(z(1, 3), { committed, files: [txns(1, 1, 4), txns(1, 5, 9)] })).toBe(
       'DIFF 1.9 onDisk: 1.4 … 1.9',
     );
@@ -229,7 +229,7 @@ describe('case 5: from the log on disk', () => {
 
   it('serves a fresh learner if the log goes back to the beginning, and not from a fresh leader, which has no file', () => {
     const whole = { committed, files: [txns(1, 1, 9)] };
-    expect(choose(z(0, 0), whole)).toBe('SNAP 1.9 tooOld'); // The file begins behind 0.
+    expect(choose(z(0, 0), whole)).toBe('SNAP 1.9 tooOld'); // The file begins after 0.
     expect(choose(z(1, 0), whole)).toBe('SNAP 1.9 tooOld');
     expect(choose(0, { last: z(1, 0) })).toBe('SNAP 1.0 tooOld');
   });

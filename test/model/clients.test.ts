@@ -139,7 +139,7 @@ describe('a client', () => {
     expect(talk.self).toMatchObject({ session: null, connection: null, task: null });
   });
 
-  it('writes many, so many at a time, each at a path of its own', () => {
+  it('writes many, several at a time, each at a path of its own', () => {
     const talk = open(new ClientTalk().gets(writes('/x', { count: 4, window: 2, session: 'kept' })));
     expect(without(talk.course, 'clientAsks')).toEqual(['1: set /x0', '2: set /x1']);
     expect(without(talk.replied(1, 1).course, 'clientAsks')).toEqual([
@@ -184,7 +184,7 @@ describe('a client', () => {
     expect(new ClientTalk().gets(writes('/x'), 0).course).toEqual(['fails: refused']);
   });
 
-  it('goes on with the next command after one that failed, and hears nothing of the old connection', () => {
+  it('continues with the next command after one that failed, and hears nothing of the old connection', () => {
     const talk = open(new ClientTalk().gets(writes('/x')).gets(writes('/y'))).broken(1);
     expect(talk.course).toEqual(['fails: connectionLoss', 'open 3']);
     expect(talk.replied(1, 1).course).toEqual([]);
@@ -297,7 +297,7 @@ describe('in a world', () => {
     ]);
   });
 
-  it('a read may be stale; behind a sync it is not', () => {
+  it('a read may be stale; after a sync it is not', () => {
     const lag = at(2_100, {
       kind: 'delay',
       from: 3,

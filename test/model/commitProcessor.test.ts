@@ -62,7 +62,7 @@ describe('the commit processor', () => {
     expect(replies(asks(serving(), 1, 1, get))).toEqual(['client 1: 1 at 1.2 null']);
   });
 
-  it('lets a read wait behind the write of its own session, and not behind that of another', () => {
+  it('lets a read wait for the write of its own session, and not for that of another', () => {
     const talk = asks(serving(), 1, 1, set('/a'));
     expect(replies(asks(talk, 1, 2, get))).toEqual([]);
     expect(replies(asks(talk, 2, 1, get))).toEqual(['client 2: 1 at 1.2 null']);
@@ -72,7 +72,7 @@ describe('the commit processor', () => {
     ]);
   });
 
-  it('releases what a session has behind a write up to its next write', () => {
+  it('releases what a session has after a write up to its next write', () => {
     const talk = serving();
     for (const [cxid, operation] of [set('/a'), get, get, set('/b'), get].entries())
       asks(talk, 1, cxid + 1, operation);
@@ -124,7 +124,7 @@ describe('the commit processor', () => {
     expect(before).toBe(1);
   });
 
-  it('goes on for the others when a client has gone', () => {
+  it('continues for the others when a client has gone', () => {
     const talk = asks(asks(serving(), 1, 1, set('/a')), 2, 1, set('/b'));
     talk.tell({ kind: 'closed', connection: 201, peer: 101, reason: 'reset' });
     applies(talk, recordOf(makeZxid(1, 3), 1, { type: 'set', session: 'gone', path: '/a', value: '' }));
@@ -133,7 +133,7 @@ describe('the commit processor', () => {
 });
 
 describe('a leader’s own clients', () => {
-  it('are answered when a quorum has committed, and read behind their own writes', () => {
+  it('are answered when a quorum has committed, and read after their own writes', () => {
     const talk = clientConnects(establishedLeader(ensemble(3)), 1);
     clientSays(talk, 1, { type: 'connectRequest', lastZxidSeen: 0 }).settles();
     acks(talk, 1, makeZxid(1, 1)).settles();

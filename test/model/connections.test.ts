@@ -144,7 +144,7 @@ describe('the workers', () => {
 });
 
 describe('the listener', () => {
-  it('handles one connection after the other: a silent dialler blocks those behind it, for syncLimit ticks', () => {
+  it('handles one connection after the other: a silent dialler blocks those after it, for syncLimit ticks', () => {
     const talk = accepts(accepts(new Talk(config, 1), 7, 2), 8, 3);
     expect(reads(talk, 8, 3, handshakeOf(3)).said('connectionEstablished')).toEqual([]);
     reads(talk, 8, 3, vote(3));

@@ -198,7 +198,7 @@ describe('waitForEpochAck', () => {
     expect(droppedBy(acksEpoch(talk, 2, makeZxid(5, 9), 5), 2)).toBe(false);
   });
 
-  it('lets the threads of learners go on while the leader stores its epoch; it serves when that is done', () => {
+  it('lets the threads of learners continue while the leader stores its epoch; it serves when that is done', () => {
     const talk = acksEpoch(proposing(), 1);
     expect([handlerOf(talk, 1)?.step, leaderOf(talk).step]).toEqual(['newLeaderAck', 'storingCurrentEpoch']);
     says(talk, 1, { type: 'ack', zxid: makeZxid(6, 0) });
@@ -240,7 +240,7 @@ describe('waitForNewLeaderAck', () => {
     expect(talk.waitsMs).toMatchObject({ leaderLoop: 1_000 });
   });
 
-  it('does not count an ACK of another epoch, and yet its thread goes on (ZOOKEEPER-4685)', () => {
+  it('does not count an ACK of another epoch, and yet its thread continues (ZOOKEEPER-4685)', () => {
     const talk = says(synchronising(), 1, { type: 'ack', zxid: makeZxid(4, 1) });
     expect(talk.said('badState')).toMatchObject([
       { what: 'newLeaderAckOfOtherEpoch', peer: 1, zxid: makeZxid(4, 1), expected: makeZxid(6, 0) },

@@ -21,7 +21,7 @@ import {
 const three = ensemble(3);
 const set = { type: 'set', path: '/x', value: '1' } as const;
 
-/** So many half ticks go by; between them the learners named answer their pings. */
+/** This many half ticks go by; between them the learners named answer their pings. */
 function halfTicks(talk: Talk, count: number, alive: readonly number[] = []): Talk {
   for (let half = 0; half < count && leaderOf(talk).step === 'broadcast'; half++) {
     talk.nowMs += 1_000;
@@ -56,7 +56,7 @@ describe('each half tick', () => {
     expect(queuedFor(talk, 2)).toEqual([]);
   });
 
-  it('the tick goes on every second time only; the first check is one tick after the beginning', () => {
+  it('the tick continues every second time only; the first check is one tick after the beginning', () => {
     const talk = hangsUp(establishedLeader(three), 1);
     expect([leaderOf(talk.fires('leaderLoop')).tick, hasStepped(talk)]).toEqual([0, false]);
     expect(hasStepped(talk.fires('leaderLoop'))).toBe(true);

@@ -62,7 +62,7 @@ describe('a follower that loses its leader', () => {
   });
 
   it.each(['3.8.0', '3.8.5'] as const)(
-    'of %s looks at once, with what is in the file; the rest is written behind its back (ZOOKEEPER-4712)',
+    'of %s looks at once, with what is in the file; the rest is written in the background (ZOOKEEPER-4712)',
     (release) => {
       const talk = leaderHangsUp(busyFollower(release));
       expect([isLooking(talk), votes(talk), historyOf(talk)]).toEqual([true, '1.2', ['1.1', '1.2']]);

@@ -55,7 +55,7 @@ describe('a server alone', () => {
     expect(readTree(talk.self.database.tree, '/x')).toBe('1');
   });
 
-  it('answers reads and syncs behind the writes of their session', () => {
+  it('answers reads and syncs after the writes of their session', () => {
     const talk = withSession();
     const operations: readonly Operation[] = [
       { type: 'set', path: '/x', value: '1' },

@@ -84,7 +84,7 @@ describe('syncFollower', () => {
     expect(writesAllTo(talk, 4)).toEqual(['trunc 3.8', 'newLeader 4.0']);
   });
 
-  it('sends a snapshot as it is when it is written, and NEWLEADER behind all that was queued till then', () => {
+  it('sends a snapshot as it is when it is written, and NEWLEADER after all that was queued till then', () => {
     const talk = comes(establishedLeader(withHistory), 4, 0);
     expect(talk.said('syncDecided')).toMatchObject([{ mode: 'SNAP', lastProcessedZxid: makeZxid(4, 0) }]);
     submits(talk, 1, set).takes('prep');
@@ -120,7 +120,7 @@ describe('syncFollower', () => {
     expect(queuedFor(talk, 4)).toEqual(['diff 4.0', 'proposal 4.1', 'commit 4.1', 'newLeader 4.0']);
   });
 
-  it('sends what is committed and not yet applied behind a snapshot, which does not have it', () => {
+  it('sends what is committed and not yet applied after a snapshot, which does not have it', () => {
     const talk = commits(submits(establishedLeader(withHistory), 1, set).takes('prep'));
     comes(talk, 4, makeZxid(3, 9));
     expect(queuedFor(talk, 4)).toEqual(['snap 4.0', 'proposal 4.1', 'commit 4.1']);

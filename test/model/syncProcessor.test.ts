@@ -25,7 +25,7 @@ import {
 } from './roles.ts';
 import { asks, at, type ObservedFault, startsClient, startsInTurn, Story, writes } from './worlds.ts';
 
-/** A follower that is handed so many proposals, from `1.first` on. */
+/** A follower that is handed this many proposals, from `1.first` on. */
 const handed = (talk: Talk, first: number, last: number): Talk => {
   for (const record of txns(1, first, last)) leaderSays(talk, proposalOf(record));
   return talk;
@@ -83,13 +83,13 @@ describe('a batch', () => {
 });
 
 describe('files', () => {
-  it('begin with the first record of a life, and go on over elections', () => {
+  it('begin with the first record of a life, and continue over elections', () => {
     const talk = handed(follower(), 1, 2).settles();
     leaderHangsUp(talk);
     expect([filesOf(talk), talk.self.syncProcessor.opensFile]).toEqual([['1.1'], false]);
   });
 
-  it('are rolled, and a snapshot begun, behind the record that makes them longer than half of snapCount and a random rest', () => {
+  it('are rolled, and a snapshot begun, after the record that makes them longer than half of snapCount and a random rest', () => {
     const talk = handed(follower({ snapCount: 4 }), 1, 3).settles(); // 4 / 2 + 0.
     expect([filesOf(talk), talk.self.syncProcessor.opensFile]).toEqual([['1.1'], true]);
     expect(talk.said('snapshotTaken')).toMatchObject([{ reason: 'snapCount', zxid: 0 }]); // Nothing is applied yet.
@@ -137,7 +137,7 @@ describe('files', () => {
 const kill = (process: number): Fault => ({ kind: 'kill', process });
 const powerOff = (process: number): Fault => ({ kind: 'powerOff', process, unsynced: 'lost' });
 
-/** 3 leads, a client of it writes one value; 1 crashes so long after it has put its transaction into its buffer. */
+/** 3 leads, a client of it writes one value; 1 crashes this long after it has put its transaction into its buffer. */
 function crash(fault: Fault, laterMs: number, syncMs = 20): DiskContents<ZabStored> {
   const crashes: ObservedFault = { fault, when: 'appended', by: 1, nth: 2, laterMs };
   const story = new Story(
@@ -266,7 +266,7 @@ describe('a disk that fails', () => {
     ]);
   });
 
-  it('leaves a gap before the next record where it takes away the first behind one', () => {
+  it('leaves a gap before the next record where it takes away the first after one', () => {
     const talk = follower();
     talk.self.syncProcessor = { ...talk.self.syncProcessor, followsGap: true };
     handed(talk, 1, 1).takes('sync');

@@ -91,7 +91,7 @@ describe('the first packet', () => {
     ]);
   });
 
-  it('SNAP may carry a zxid that is no transaction', () => {
+  it('SNAP may carry a zxid that is not a transaction', () => {
     const talk = leaderSays(awaitingSync(fresh()), snapOf([], makeZxid(1, 0)));
     expect([votedZxid(talk.self), historyOf(talk)]).toEqual([makeZxid(1, 0), []]);
   });
@@ -117,7 +117,7 @@ describe('TRUNC', () => {
   const truncated = (zxid: Zxid, changes: Parameters<typeof withLog>[0] = {}): Talk =>
     leaderSays(awaitingSync(withLog(changes), { epoch: 3 }), { type: 'trunc', zxid });
 
-  it('cuts the log behind the zxid, and builds memory again from what is left', () => {
+  it('cuts the log after the zxid, and builds memory again from what is left', () => {
     const talk = truncated(makeZxid(2, 2));
     expect(talk.said('truncated')).toMatchObject([{ removed: [makeZxid(2, 3), makeZxid(2, 4)] }]);
     expect([talk.diskWork, learnerOf(talk).stage.kind]).toEqual([['truncate 2'], 'truncating']);
@@ -181,7 +181,7 @@ describe('TRUNC', () => {
     expect(truncated(makeZxid(2, 2)).diskDone({ failed: true }).did('exit')).toMatchObject([{ code: 13 }]);
   });
 
-  it('to a zxid that is no transaction cuts all beyond it; with trunc-keeps-next the first of those stays', () => {
+  it('to a zxid that is not a transaction cuts all beyond it; with trunc-keeps-next the first of those stays', () => {
     expect(logOf(truncated(makeZxid(2, 0)))).toEqual([]);
     expect(logOf(truncated(makeZxid(2, 0), { variants: ['trunc-keeps-next'] }))).toEqual(['2.1']);
   });
@@ -214,7 +214,7 @@ describe('history', () => {
     expect([notLogged.length, committed.length, historyOf(talk), talk.diskWork]).toEqual([2, 2, [], []]);
   });
 
-  it('behind a snapshot or a TRUNC is applied at once, and counts as committed since 3.9.4', () => {
+  it('after a snapshot or a TRUNC is applied at once, and counts as committed since 3.9.4', () => {
     const snapped = (release: Release): Talk =>
       leaderSays(
         awaitingSync(fresh(release)),
@@ -265,7 +265,7 @@ describe('history', () => {
     ]);
   });
 
-  it('may begin anywhere, and go on in another epoch', () => {
+  it('may begin anywhere, and continue in another epoch', () => {
     const talk = leaderSays(inDiff(fresh()), proposalOf(txn(1, 7)), proposalOf(txn(2, 1)));
     expect(talk.said('badState')).toEqual([]);
   });

@@ -121,7 +121,7 @@ describe.each(seeds)('seed %s: the leader', (seed) => {
     between(after(story, 3, 'steppedDown', 5_100), 0, TICK + 5);
   });
 
-  it('goes on without a follower that falls silent: the connection ends S after its last packet', () => {
+  it('continues without a follower that falls silent: the connection ends S after its last packet', () => {
     const story = three([at(5_300, { kind: 'pause', process: 1 })], seed).until(24_000);
     between(
       after(story, 3, 'learnerDropped', 5_300, ({ reason }) => reason === 'readTimeout'),

@@ -1,4 +1,4 @@
-/** Each variant of the election breaks a property, and each property is broken by a variant: no rule without a reason, no property without teeth. */
+/** Each variant of the election breaks a property, and each property is violated by a variant: no rule without a reason, no property without teeth. */
 import { describe, expect, it } from 'vitest';
 import { type EnsembleServer, makeZxid, properties, type VariantName, variants } from '../../model/index.ts';
 import type { Latency } from '../../sim/index.ts';

@@ -33,7 +33,7 @@ import {
 import { freezeBelow } from '../support/deepFreeze.ts';
 import { packetText } from './packets.ts';
 
-/** A fault, and when it happens: at so many milliseconds, or so long after an observation. */
+/** A fault, and when it happens: at this many milliseconds, or this long after an observation. */
 export type ObservedFault = { readonly fault: Fault } & (
   | { readonly atMs: number }
   | {

@@ -115,7 +115,7 @@ describe('the register', () => {
       expect(held(runOf({ seed, faults }))).toMatchObject({ always: true, eventually: true });
   });
 
-  it('keeps what it acknowledged under random faults, and goes on when they are over', () => {
+  it('keeps what it acknowledged under random faults, and continues when they are over', () => {
     const target = fc.constantFrom<number | string>(1, 2, 3, 'the primary', 'a backup');
     const fault: fc.Arbitrary<Fault> = fc.oneof(
       fc.record({
@@ -223,7 +223,7 @@ describe('a flaw is seen by the properties', () => {
     expect(seeds.map((seed) => isBroken('always', { seed, faults }))).not.toContain(true);
   });
 
-  it('a link slower than every time-out: writes do not go on; a quiet run: no primary was ever seen to fail', () => {
+  it('a link slower than every time-out: writes do not continue; a quiet run: no primary was ever seen to fail', () => {
     const latency = { kind: 'constant', us: 5 * S } as const;
     const faults: readonly Timed[] = [[1 * S, { kind: 'delay', from: 1, to: 2, ways: 'both', latency }]];
     expect(isBroken('eventually', { seed: 's', faults })).toBe(true);

@@ -54,7 +54,7 @@ const someoneTakesOver: Property<Server> = property<{ acknowledgedView: number }
 const RECOVERY_US = 2_000_000;
 
 const writesGoOn: Property<Server> = property<{ owedUs: number }, Server>({
-  name: 'writes go on',
+  name: 'writes continue',
   // Two seconds after a fault that leaves all servers up and linked, if no other follows, a write has been acknowledged.
   mood: 'eventually',
   watches: ['acknowledged', 'fault'],

@@ -27,7 +27,7 @@ const RETRY_US = 50_000;
 
 /**
  * @param ring - The members, in the order in which the token goes round. The first begins with it.
- * @param flaw - A bug to plant: `keepsACopy` passes the token on and goes on as if it still had it.
+ * @param flaw - A bug to plant: `keepsACopy` passes the token on and continues as if it still had it.
  */
 export function tokenRing(
   ring: readonly ProcessId[],

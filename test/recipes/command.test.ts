@@ -46,7 +46,7 @@ describe('zablab run PROGRAM', () => {
 
   it.each([
     ['fails.mjs', 'line 3:9: Error: two holders'],
-    ['endless.mjs', 'still waits at'],
+    ['endless.mjs', 'is still waiting at'],
   ])('%s: exit code 1', async (file, text) => {
     const { code, out } = await run(file);
     expect(out).toContain(text);

@@ -58,7 +58,7 @@ describe('two holders of a lock', () => {
       await Promise.all(['a', 'b'].map(worker));
     };
 
-  it('happen if one stands still longer than its session', async () => {
+  it('happen if one is paused longer than its session', async () => {
     const main = printing(new AtMostOne('the lock'), new Fenced(), []);
     const { end } = await playProgram(null, main, story);
     expect(String(end.type === 'failed' && end.error)).toMatch(

@@ -45,7 +45,7 @@ describe('a bug that is open in every release', () => {
     }
   });
 
-  it('ZOOKEEPER-5094 needs a TRUNC with transactions behind it, so another bug comes first', () => {
+  it('ZOOKEEPER-5094 needs a TRUNC with transactions after it, so another bug comes first', () => {
     const brokenWith = (variants: string): readonly string[] =>
       played(applySettings(storyOf('trunc-interrupted-5094'), [`variants=${variants}`])).properties.flatMap(
         ({ name, mood, held }) => (mood === 'always' && !held ? [name] : []),

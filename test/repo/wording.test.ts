@@ -16,3 +16,12 @@ it('names the place, the phrase and the words to write instead', () => {
     `${at}: "Whoever" → the user, the client, the server that …: Whoever runs it is told so.`,
   ]);
 });
+
+it.each([
+  ['It is sent behind the snapshot.', 'It lags behind the leader.'],
+  ['Two of four are no quorum.', 'There is no quorum, and 3 is no longer the leader.'],
+  ['So many rows are kept.', 'It has so many rows that it is cut.'],
+  ['The session goes on.', 'The state goes on the wire.'],
+])('reports "%s", but not "%s"', (reported, fine) => {
+  expect([reported, fine].map((text) => phrasesIn('a.md', text).length)).toEqual([1, 0]);
+});

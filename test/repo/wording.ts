@@ -27,15 +27,35 @@ const rules: readonly Rule[] = [
   { phrase: /\bc(?:ame|omes?) about\b/i, instead: 'happened, was reached' },
   { phrase: /\bfor ever\b/i, instead: 'forever, without end' },
   { phrase: /\ba (?:fault|request|server|line|message|run) more\b/i, instead: 'another …' },
+  {
+    // A server may lag behind another, and a request may wait behind one or behind a cut.
+    phrase:
+      /(?<!\b(?:is|are|lags?|stays?|waits?|waited|quorum|bugs?) )\bbehind (?!(?:a|the) (?:cut|same interface)\b)(?:an?|the|its?|them|their|th[eo]se|that|this|all|each|every|one|some|what|which|how|so|\d)\b/i,
+    instead: 'after',
+  },
+  { phrase: /\b(?:right|just|directly|long) behind\b/i, instead: 'right after' },
+  { phrase: /\bdials all\b/i, instead: 'redials' },
+  { phrase: /\b(?:stands?|stood|standing) still\b/i, instead: 'is paused, stalls' },
+  {
+    phrase:
+      /(?<=\w )(?<!\bthere )(?:is|are|was|were) no (?!(?:longer|more|less|better|worse|lower|higher|later)\b)\w+/i,
+    instead: 'is not a …',
+  },
+  { phrase: /\basked and (?:was|were) answered\b/i, instead: 'requests and replies' },
+  { phrase: /\b(?:happenings|(?:a|one|each|every|the) happening)\b/i, instead: 'event' },
+  { phrase: /\bso (?:many|much|long|often)\b(?!(?: \w+)? (?:that|as)\b)/i, instead: 'this many, this long' },
+  { phrase: /\b(?:go|goes|going|gone|went) on\b(?! the wire)/i, instead: 'continues, resumes' },
+  { phrase: /\bbroken propert(?:y|ies)\b/i, instead: 'violated property' },
 ];
 
 /** Lines that need such a word: names of files, messages and properties, and the glossary itself. */
 const exceptions: readonly RegExp[] = [
   /that-the-model-mends\.md/,
   /'told[./]/,
+  /'\/next', 'go on'/,
   /a write reaches everybody/,
   /command: { nobody: 'understands' }/,
-  /^\| .* \| (?:tells|unless told|whoever|[a-z]*body|anew|mend,|dials all)/,
+  /^\| .* \| (?:tells|unless told|whoever|[a-z]*body|anew|mend,|dials all|goes on|so many|is no|broken)/,
 ];
 
 /** @returns A line for each phrase found in the text of `file`: place, phrase, and what to write instead. */
@@ -58,7 +78,9 @@ export function writtenFiles(paths: readonly string[]): readonly string[] {
   return stdout
     .split('\n')
     .filter(
-      (name) => /\.(?:tsx?|mjs|css|md)$/.test(name) && !/^(?:test\/repo\/wording\.|CHANGELOG)/.test(name),
+      (name) =>
+        /\.(?:tsx?|mjs|css|md)$/.test(name) &&
+        !/^(?:test\/repo\/wording\.|test\/compat\/|CHANGELOG)/.test(name),
     );
 }
 

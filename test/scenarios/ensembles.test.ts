@@ -165,7 +165,7 @@ describe('settings', () => {
 describe('clients', () => {
   const write = { at: '1s', write: { path: '/x', value: '1', through: 1, client: 3 } } as const;
 
-  it('are as many as the steps name, numbered behind the servers, and there from the beginning', () => {
+  it('are as many as the steps name, numbered after the servers, and there from the beginning', () => {
     const { run } = resolveScenario(
       story({ servers: [2, 5, 1] }, { steps: [{ at: '0s', start: 'all' }, write] }),
     );

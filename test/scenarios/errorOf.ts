@@ -20,7 +20,7 @@ steps:
   - { at: 0s, start: all, apart: 1s }
 `;
 
-/** @returns The good story with one more line behind its steps. */
+/** @returns The good story with one more line after its steps. */
 export const withLine = (line: string): string => `${good}${line}\n`;
 
 /** @returns The good story with another ensemble. */

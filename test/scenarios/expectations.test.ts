@@ -220,7 +220,7 @@ describe('what a run is expected to break', () => {
     .properties.filter(({ mood, held }) => mood !== 'sometimes' && !held)
     .map(({ name }) => name);
 
-  it('is no fault of the run, whether the story says so or an expectation', () => {
+  it('is not a fault of the run, whether the story says so or an expectation', () => {
     expect(broken).toContain('leadership uniqueness');
     expect(runScenario(resolveScenario(split)).isOk).toBe(false);
     expect(runScenario(resolveScenario({ ...split, breaks: broken })).isOk).toBe(true);

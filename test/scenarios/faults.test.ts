@@ -192,7 +192,7 @@ describe('a fault that lasts for a while', () => {
     ]);
   });
 
-  it('gives the story time to see its end, and does not end behind that of the run', () => {
+  it('gives the story time to see its end, and does not end after that of the run', () => {
     const long = story({ at: '1s', pause: 1, for: '10s' });
     expect(resolveScenario(long).run.untilUs).toBe(16_000_000);
     for (const short of [{ ...long, until: '5s' }, applySettings(long, ['until=5s'])]) {

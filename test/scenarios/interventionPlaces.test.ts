@@ -38,7 +38,7 @@ const stories = ['fresh-five', 'one-write', 'old-leader-truncated', 'flapping-li
 );
 const recorded = new Map(stories.map((story) => [story, rowsOf(story)]));
 const rowsWithout = (story: Scenario): readonly TraceRow[] => recorded.get(story) ?? [];
-/** An expectation is no event: nothing comes directly behind it. */
+/** An expectation is not an event: nothing comes directly after it. */
 const eventRows = (story: Scenario): readonly TraceRow[] =>
   rowsWithout(story).filter(({ kind }) => kind !== 'expect');
 
@@ -66,7 +66,7 @@ const anyAction = fc.constantFrom(
 const at = <Value>(values: readonly Value[], part: number): Value =>
   values[Math.floor(part * values.length)] as Value;
 
-/** The moment directly behind the event of a row, in a run without interventions. */
+/** The moment directly after the event of a row, in a run without interventions. */
 const behind = (rows: readonly TraceRow[], row: TraceRow): string => {
   const events = eventsOfInstant((index) => rows[index], row.i);
   return writeIntervention({ ...momentAt(row.t, events), kill: 1 }).split(' ')[0] ?? '';
@@ -90,7 +90,7 @@ const isFault = (row: TraceRow, kind: string): boolean =>
   row.kind === 'fault' && (row.data as { readonly kind: string }).kind === kind;
 const isLetGo = (row: TraceRow): boolean => isFault(row, 'release');
 
-/** The first row that is new is a fault behind the event of `row`; between the two there are only steps that the story had for that instant. */
+/** The first row that is new is a fault after the event of `row`; between the two there are only steps that the story had for that instant. */
 function expectDirectlyAfter(row: TraceRow, before: readonly TraceRow[], after: readonly TraceRow[]): void {
   const first = after.findIndex((one, index) => JSON.stringify(one) !== JSON.stringify(before[index]));
   expect(first).toBeGreaterThan(row.i);
@@ -141,7 +141,7 @@ describe('an intervention', () => {
     );
   });
 
-  it('comes directly behind an event of a run that has interventions, even in their instant', () => {
+  it('comes directly after an event of a run that has interventions, even in their instant', () => {
     fc.assert(
       fc.property(
         anyStory,
@@ -219,7 +219,7 @@ describe('the end of a story with interventions', () => {
   const untilOf = (scenario: Scenario, ...texts: readonly string[]) =>
     resolveScenario(withInterventions(scenario, texts)).run.untilUs / 1_000_000;
 
-  it('leaves syncLimit ticks and five seconds behind the last of them', () => {
+  it('leaves syncLimit ticks and five seconds after the last of them', () => {
     expect(untilOf(story)).toBe(25);
     expect(untilOf(story, '30s kill 1')).toBe(38);
     expect(untilOf(story, '10s kill 1', '30s kill 1 for 4s', '20s kill 2')).toBe(42);

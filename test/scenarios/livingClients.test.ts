@@ -57,7 +57,7 @@ describe('a client', () => {
     expect(rows.find(({ kind }) => kind === 'clientAhead')?.node).toBe(2);
   });
 
-  it('waits until the ensemble serves again, and goes on with what it has not sent', () => {
+  it('waits until the ensemble serves again, and continues with what it has not sent', () => {
     const rows = rowsOf([
       start,
       { at: '2s', write: { path: '/x', value: '1', count: 2_000 } },

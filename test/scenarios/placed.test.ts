@@ -41,7 +41,7 @@ function crowdedInstant(rows: readonly TraceRow[]): { readonly us: number; reado
   return { us: found[0], events: found[1].size };
 }
 
-describe('a step behind so many events of its instant', () => {
+describe('a step after a number of events of its instant', () => {
   it('resolves to the moment of the kernel; behind none it is the step as ever', () => {
     expect(momentsOf({ at: '1s', behind: 2, kill: 1 }, { at: '1s', behind: 0, pause: 2 })).toEqual([
       { kind: 'at', us: 1_000_000, after: 2 },
@@ -65,7 +65,7 @@ describe('a step behind so many events of its instant', () => {
     ]);
   });
 
-  it('happens there: as many events of the instant come before it, and the others behind it', () => {
+  it('happens there: as many events of the instant come before it, and the others after it', () => {
     const before = rowsOf(story());
     const { us, events } = crowdedInstant(before);
     for (let behind = 0; behind <= events; behind++) {

@@ -113,7 +113,7 @@ describe('a setting changes a story for one run', () => {
     expect(startUs(7, 'servers=7')).toEqual([6_000_000]);
   });
 
-  it('servers=4 keeps the first four of a list, with their disks, and adds fresh ones behind it', () => {
+  it('servers=4 keeps the first four of a list, with their disks, and adds fresh ones after it', () => {
     const listed = readStory(good.replace('servers: 5', 'servers: [{ id: 2, zxid: "3.7" }, 4, 6]')).scenario;
     const ids = (count: number) =>
       resolveScenario(applySettings(listed, [`servers=${count}`])).run.ensemble.servers.map(({ id }) => id);

@@ -70,7 +70,7 @@ describe('a story as the text of a file', () => {
         '!t',
         '中文',
       ),
-      // Control characters are refused wherever they come from; the replacement character is what bytes become that are no text.
+      // Control characters are refused wherever they come from; the replacement character is what bytes become that are not text.
       fc.string({ maxLength: 40, unit: 'grapheme' }).filter((text) => !/[\p{Cc}\uFFFD\p{Cs}]/u.test(text)),
     );
     fc.assert(

@@ -7,7 +7,7 @@ import { typed } from './typed.ts';
 const event = (state: string): string =>
   `\nWATCHER::\n\nWatchedEvent state:${state} type:None path:null zxid: -1\n`;
 
-it('goes on with another server when its own is killed, in the same session', async () => {
+it('continues with another server when its own is killed, in the same session', async () => {
   const { text, code } = await typed(['create -e /mine', 'kill 1', 'ls /', 'getEphemerals', 'status']);
   expect(text).toBe(
     [
@@ -27,7 +27,7 @@ it('has no answer while there is no quorum, and its session outlives the outage'
   expect(code).toBe(1);
 });
 
-it('loses its session only when it is expired: pings go on while time passes', async () => {
+it('loses its session only when it is expired: pings continue while time passes', async () => {
   const { text } = await typed([
     'create -e /mine',
     'tick 90s',
@@ -64,7 +64,7 @@ it('reads old data from a server that is cut off, until that server notices', as
   );
 });
 
-it('goes on with new servers after a reset', async () => {
+it('continues with new servers after a reset', async () => {
   const { text, code } = await typed(['create /a', 'reset', 'ls /', 'config']);
   expect(text).toMatch(/ok reset\n\[zookeeper\]\nserver\.1=localhost:2888:3888:participant\n/);
   expect(code).toBe(0);

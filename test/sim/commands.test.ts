@@ -46,7 +46,7 @@ describe('a command', () => {
     expect([texts(1, 'command'), texts(2, 'command')]).toEqual([[], ['command 0 x']]);
   });
 
-  it('is read behind the boot by a process that starts in the same instant', () => {
+  it('is read after the boot by a process that starts in the same instant', () => {
     const { heard } = play(
       { 1: {} },
       {
@@ -105,7 +105,7 @@ describe('a command', () => {
   it('is folded by the kernel, whatever the protocol folds itself', () => {
     const cast = { 1: {} };
     const fold = () => {
-      throw new Error('a command is no message');
+      throw new Error('a command is not a message');
     };
     const actor = { ...puppets(cast), fold };
     expect(play(cast, { actor, faults: [[5 * MS, ask(1, 'x')]] }).texts(1)).toEqual(['boot', 'command 0 x']);

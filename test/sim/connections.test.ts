@@ -256,7 +256,7 @@ describe('closing', () => {
     expect(rowsOf('send')).toHaveLength(1);
   });
 
-  it('answers what the peer still sends with a reset, which comes behind the close', () => {
+  it('answers what the peer still sends with a reset, which comes after the close', () => {
     const { texts, rowsOf } = play({
       1: { boot: dial(2), at: { [10 * MS]: close(2) } },
       2: { boot: listen, at: { 10_200: send(1, 'unread') } },

@@ -1,4 +1,4 @@
-/** What chance decides, by meaning: kept, given, forked; and steps that happen behind the events behind which they had happened. */
+/** What chance decides, by meaning: kept, given, forked; and steps that happen after the events after which they had happened. */
 import { describe, expect, it } from 'vitest';
 import {
   type Anchor,
@@ -136,7 +136,7 @@ describe('what is kept', () => {
     expect([0, 1]).toContain(values.get('unsynced 1 #1'));
   });
 
-  it('has the event behind which each fault happened, and how long behind', () => {
+  it('has the event after which each fault happened, and how long after', () => {
     const kept = finished(runOf([[20_000, { kind: 'pause', process: 2 }]]));
     const { behind, behindUs, after } = anchorsOf(kept)[2] as Anchor;
     expect(behind).toMatch(/^delivered 2→1 connected port #1$/u);

@@ -70,7 +70,7 @@ describe('the first difference of two recordings', () => {
     };
     const b = beginRegister({ ...story, actor: mutated });
     const found = firstDifference(Recording.of(a, UNTIL_US), Recording.of(b, UNTIL_US));
-    // States are no part of the digest: the difference shows with the first event that it changes.
+    // States are not part of the digest: the difference shows with the first event that it changes.
     expect(found).not.toBeNull();
     expect(found?.states.flatMap(({ fields }) => fields.map(({ path }) => path))).toContain('view');
   });

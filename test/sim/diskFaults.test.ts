@@ -72,7 +72,7 @@ describe('a failing disk', () => {
     expect(nextLife(at, [], 'powerOff').log).toEqual(['a']);
   });
 
-  it('has no effect of what failed: not visible, not durable; nor has what was appended behind it unawares', () => {
+  it('has no effect of what failed: not visible, not durable; nor has what was appended after it unawares', () => {
     const at = { 1_000: append('a'), 2_000: append('b', 'c'), 2_500: append('d'), 3_000: sync };
     const fails: Timed = [1_500, onDisk({ kind: 'fail', operations: ['append'], times: 1 })];
     expect(answers(at, fails)).toEqual([
@@ -119,7 +119,7 @@ describe('a failing disk', () => {
     ]);
   });
 
-  it('lets go on what was asked for before', () => {
+  it('completes what was asked for before', () => {
     expect(answers({ 1_000: sync }, [1_500, onDisk({ kind: 'fail', operations: ['sync'] })])).toEqual([
       '2000 disk sync 1',
     ]);

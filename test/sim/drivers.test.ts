@@ -85,7 +85,7 @@ describe.each(all)('the drivers agree: %s', (_name, story) => {
     }
   });
 
-  it('forked at random points, and only the fork goes on, or only the original, or both in turns', () => {
+  it('forked at random points, and only the fork continues, or only the original, or both in turns', () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 12 }),

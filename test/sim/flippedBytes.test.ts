@@ -33,7 +33,7 @@ describe('a flipped byte', () => {
     expect(nextLife(at, flips({ record: 1 })).log).toHaveLength(3);
   });
 
-  it('is not seen by a process that goes on', () => {
+  it('is not seen by a process that continues', () => {
     const without = play({ 1: { at } }, { disk });
     const flipped = play({ 1: { at } }, { disk, faults: flips({ record: 0 }, { cell: 'c' }) });
     expect(flipped.heard(1)).toEqual(without.heard(1));

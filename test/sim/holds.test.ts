@@ -32,7 +32,7 @@ const heardBy2 = (cast: Cast, faults: readonly Timed[], options: PlayOptions = {
   play(cast, { ...options, faults }).heard(2, 'message', 'closed');
 
 describe('a message that is held', () => {
-  it('waits, and what is sent behind it, until it is released: then both arrive in order, one latency later', () => {
+  it('waits, and what is sent after it, until it is released: then both arrive in order, one latency later', () => {
     const cast = dials({ [10 * MS]: send(2, 'a', 'b'), [20 * MS]: send(2, 'c'), 50_500: send(2, 'd') });
     expect(heardBy2(cast, [[9 * MS, hold()]])).toEqual([]);
     expect(
@@ -211,7 +211,7 @@ describe('a message that is held, and another fault', () => {
     expect(heard(2, 'message')).toEqual([]);
   });
 
-  it('its sender is killed: it waits, and the reset behind it', () => {
+  it('its sender is killed: it waits, and the reset after it', () => {
     const killed: Timed = [20 * MS, { kind: 'kill', process: 1 }];
     expect(heardBy2(cast, [[9 * MS, hold()], killed])).toEqual([]);
     expect(heardBy2(cast, [[9 * MS, hold()], killed, [30 * MS, release()]])).toEqual([

@@ -5,7 +5,7 @@ import { type Cast, dial, listen, play, send, stage, type Timed } from '../suppo
 
 const MS = 1_000;
 
-/** Whom each of so many processes sees after these faults, by number. */
+/** Whom each of this many processes sees after these faults, by number. */
 function seen(count: number, ...faults: readonly Fault[]): Readonly<Record<number, readonly number[]>> {
   const ids = Array.from({ length: count }, (_, n) => n + 1);
   const cast: Cast = Object.fromEntries(ids.map((id) => [id, {}]));
@@ -116,7 +116,7 @@ describe('a flapping link', () => {
     expect(changes(900 * MS, [10 * MS, flap(1)])).toEqual(both('10 down', '13 up'));
   });
 
-  it('goes on without end, until it is healed', () => {
+  it('continues without end, until it is healed', () => {
     expect(changes(100 * MS, [10 * MS, flap()])).toHaveLength(2 * 23);
     expect(changes(900 * MS, [10 * MS, flap()], [15 * MS, { kind: 'heal', between: 'all' }])).toEqual(
       both('10 down', '13 up'),
@@ -139,7 +139,7 @@ describe('a flapping link', () => {
     ).toHaveLength(10);
   });
 
-  it('goes on in one direction when another fault takes the other', () => {
+  it('continues in one direction when another fault takes the other', () => {
     expect(
       changes(900 * MS, [10 * MS, flap(2)], [14 * MS, { kind: 'cut', from: 1, to: 2, ways: 'one' }]),
     ).toEqual([...both('10 down', '13 up'), '14 down 1→2', '18 down 2→1', '21 up 2→1']);

@@ -157,7 +157,7 @@ describe('a cut of the way back', () => {
     expect(heard(1, 'closed')).toEqual(['51000 closed 2 timeout']); // no acknowledgement since it was held first, at 11 ms
   });
 
-  it('is noticed also behind a paused receiver: its machine acknowledges, in vain', () => {
+  it('is noticed also with a paused receiver: its machine acknowledges, in vain', () => {
     const { heard } = play(talk, { network, faults: [backIsCut, [6 * MS, { kind: 'pause', process: 2 }]] });
     expect(heard(1, 'closed')).toEqual(['51000 closed 2 timeout']);
   });
@@ -213,7 +213,7 @@ describe('the end of a process', () => {
     expect(texts(1, 'closed')).toEqual(['closed 2 reset']);
   });
 
-  it('exited: as if it had been killed, and what it asked for behind the exit is not done', () => {
+  it('exited: as if it had been killed, and what it asked for after the exit is not done', () => {
     const leaves: Act = (out, self) => {
       out.send(linkOf(self, 2), 'last words');
       out.exit(3);
@@ -254,7 +254,7 @@ describe('the end of a process', () => {
     ]);
   });
 
-  it('powered off behind a cut: what waited in its send buffers is lost, and so is what was under way behind that', () => {
+  it('powered off behind a cut: what waited in its send buffers is lost, and so is what was under way after that', () => {
     const { texts } = play(dials({ [10 * MS]: send(2, 'held'), 11_500: send(2, 'under way') }), {
       faults: [
         [5 * MS, { kind: 'cut', from: 1, to: 2, ways: 'one' }],
@@ -360,7 +360,7 @@ describe('a paused process', () => {
     expect(world.isUp(2)).toBe(true);
   });
 
-  it('paused again while it catches up, goes on where it was', () => {
+  it('paused again while it catches up, continues where it was', () => {
     const { heard } = play(
       dials({ [10 * MS]: send(2, 1, 2, 3, 4) }),
       paused(
@@ -377,7 +377,7 @@ describe('a paused process', () => {
     ]);
   });
 
-  it('closes while it catches up: what is behind that is not read', () => {
+  it('closes while it catches up: what is after that is not read', () => {
     const closesAtTwo: Act = (out, self, input) => {
       if (input.kind === 'message' && input.message === 2) out.close(linkOf(self, 1));
     };

@@ -28,7 +28,7 @@ describe('a stream', () => {
     },
   );
 
-  it('copied goes on with the same numbers, and neither copy moves the other', () => {
+  it('copied continues with the same numbers, and neither copy moves the other', () => {
     const original = deriveStream('s', 'x', {});
     for (let n = 0; n < 100; n++) drawFraction(original);
     const first = copyStream(original, {});

@@ -65,19 +65,19 @@ describe('a step of a plan happens', () => {
     ]);
   });
 
-  it('so long after the step before it', () => {
+  it('a given time after the step before it', () => {
     expect(
       momentsOf({ 1: {} }, { kind: 'at', us: 7 * MS }, { kind: 'then', us: 2 * MS }, { kind: 'then', us: 0 }),
     ).toEqual([7 * MS, 9 * MS, 9 * MS]);
   });
 
-  it('again and again, and the step behind it after the last time', () => {
+  it('again and again, and the step after it after the last time', () => {
     expect(
       momentsOf({ 1: {} }, { kind: 'every', us: 5 * MS, fromUs: 2 * MS, times: 3 }, { kind: 'then', us: 1 }),
     ).toEqual([2_000, 7_000, 12_000, 12_001]);
   });
 
-  it('so long after the nth observation that fits', () => {
+  it('a given time after the nth observation that fits', () => {
     expect(momentsOf(talker, { kind: 'when', observed: 'said', us: 0 })).toEqual([10 * MS]);
     expect(momentsOf(talker, { kind: 'when', observed: 'said', us: 500, nth: 2 })).toEqual([15_500]);
     expect(momentsOf(talker, { kind: 'when', observed: 'said', us: 0, nth: 2, by: 1 })).toEqual([20 * MS]);
@@ -87,7 +87,7 @@ describe('a step of a plan happens', () => {
     expect(momentsOf(talker, { kind: 'when', observed: 'said', us: 0, nth: 5 })).toEqual([]);
   });
 
-  it('so long after something that the kernel did', () => {
+  it('a given time after something that the kernel did', () => {
     const run = begin(
       { 1: {} },
       {
@@ -111,7 +111,7 @@ describe('a step of a plan happens', () => {
     ).toEqual([0, 7 * MS]);
   });
 
-  it('before the events of its instant, or behind as many of them as it says', () => {
+  it('before the events of its instant, or after as many of them as it says', () => {
     const cast: Cast = { 1: { at: { [5 * MS]: (out) => [out.setTimer('a', 0), out.setTimer('b', 0)] } } };
     const orderWith = (after?: number): readonly string[] => {
       const moment: Moment = { kind: 'at', us: 5 * MS, ...(after === undefined ? {} : { after }) };
@@ -169,7 +169,7 @@ it('a fork taken within an instant knows how many of its events have passed', ()
   expect(new Set(digests)).toEqual(new Set([run.world.digest()]));
 });
 
-it('an expectation is judged at its moment, has a row, and is no event', () => {
+it('an expectation is judged at its moment, has a row, and is not an event', () => {
   const steps: Plan<Expected> = ['time 5000', 'time 1'].map((of) => ({
     moment: { kind: 'at', us: 5 * MS },
     action: { do: 'expect', expectation: { of } },

@@ -201,7 +201,7 @@ function sortedKeys(value: unknown): unknown {
   return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-it('forgets what no one will read again, and goes on', () => {
+it('forgets what no one will read again, and continues', () => {
   const before = SharedLog.from(Array.from({ length: 300 }, (_, n) => n));
   before.forget(200);
   const after = before.append(300);

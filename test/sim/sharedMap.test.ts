@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digestOf, equalValues, SharedMap } from '../../sim/index.ts';
 
-/** Four keys with one hash: two words that collide, each followed by two that collide behind them. */
+/** Four keys with one hash: two words that collide, each followed by two that collide after them. */
 const SAME_HASH = ['gckxakdtrw', 'gckxauckxa', 'ydtrwkdtrw', 'ydtrwuckxa'] as const;
 
 /** Few keys, so that they meet again; some share a hash, some look like indices of a list. */

@@ -208,7 +208,7 @@ describe('a clock', () => {
     expect(alone({ 1_000: set(10_000) }, [clock(3_000, { jumpUs: -9_000_000 })])).toEqual([11_000]);
   });
 
-  it('goes on through the death of its process', () => {
+  it('continues through the death of its process', () => {
     const { clocks } = play(
       { 1: {} },
       {

@@ -1,7 +1,7 @@
 /**
  * Freezes what a handler must not edit: everything below the first level of a state. The first level stays open,
  * because handlers assign to it, and so does `contacts`, which each copy of a server has for itself. Instances of classes, such as `SharedLog`, are exempt: their versions share storage
- * that grows behind every version's own end.
+ * that grows beyond every version's own end.
  */
 export function freezeBelow(state: object): void {
   for (const [field, value] of Object.entries(state)) if (field !== 'contacts') deepFreeze(value);

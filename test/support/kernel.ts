@@ -1,4 +1,4 @@
-/** What a test of the kernel sees of a world that its users do not: the one file that looks behind the exported type. */
+/** What a test of the kernel sees of a world that its users do not: the one file that looks inside the exported type. */
 import type { Vocabulary, World } from '../../sim/index.ts';
 
 interface Kernel {

@@ -1,4 +1,4 @@
-/** The state of the page behind the `#`. */
+/** The state of the page after the `#`. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {

@@ -35,8 +35,10 @@ describe('a step', () => {
 
   it('where something broke says what', () => {
     const row = broken.summary.breach?.row ?? -1;
-    expect(announcementAt(shownAt(broken, row), english)).toContain('Broken here: nothing answered is lost.');
-    expect(announcementAt(shownAt(broken, row - 1), english)).not.toContain('Broken');
+    expect(announcementAt(shownAt(broken, row), english)).toContain(
+      'Violated here: nothing answered is lost.',
+    );
+    expect(announcementAt(shownAt(broken, row - 1), english)).not.toContain('Violated');
   });
 });
 

@@ -166,14 +166,14 @@ describe('where one looks when something is done or taken back', () => {
   });
 });
 
-/** Directly behind the event at a row, as the page writes it if there is no other intervention at that instant. */
+/** Directly after the event at a row, as the page writes it if there is no other intervention at that instant. */
 function textAfter({ columns }: Replay, i: number, words: string): string {
   const { us, events } = instantAfter(columns, i);
   const { at, behind } = momentAt(us, events);
   return `${at}${behind === undefined ? '' : `/${behind}`} ${words}`;
 }
 
-describe('what is done directly behind an event', () => {
+describe('what is done directly after an event', () => {
   const story = replayOfStory('fresh-five');
 
   it('comes next, and all rows before it are those of the old run', () => {
@@ -192,7 +192,7 @@ describe('what is done directly behind an event', () => {
     );
   });
 
-  it('at the end lets the run go on, and anywhere else makes a branch', () => {
+  it('at the end lets the run continue, and anywhere else makes a branch', () => {
     expect(continuationAt(story, [], story.lastRow)).toEqual({ happened: [], continues: true });
     expect(continuationAt(story, [], 300)).toEqual({ happened: [], continues: false });
     const text = textAfter(story, story.lastRow, 'kill 3');
@@ -200,7 +200,7 @@ describe('what is done directly behind an event', () => {
     expect(longer.summary.endedAtUs).toBeGreaterThan(story.summary.endedAtUs);
   });
 
-  it('goes on with a branch where the cursor stands at what was done last in it', () => {
+  it('continues with a branch where the cursor stands at what was done last in it', () => {
     const killed = textAfter(story, 300, 'kill 1');
     const texts = [killed, textAfter(replayOfStory('fresh-five', {}, [killed]), 500, 'kill 2')];
     const done = replayOfStory('fresh-five', {}, texts);
@@ -221,7 +221,7 @@ describe('what is done directly behind an event', () => {
   });
 });
 
-/** Rows of expectations belong to the last event, and stay behind what is done there. */
+/** Rows of expectations belong to the last event, and stay after what is done there. */
 function expectationsAt({ columns }: Replay, i: number): number {
   let count = 0;
   for (let row = lastRowOfEvent(columns, i); kindAt(columns, row) === 'expect'; row--) count++;

@@ -66,7 +66,7 @@ describe('something that is done', () => {
     expect(run.store.stateAfter(300).servers[2]?.isUp).toBe(true);
   });
 
-  it('at the end goes on with the branch that is shown', async () => {
+  it('at the end continues with the branch that is shown', async () => {
     const { run } = labAt([], 0);
     const { address, wishes, act } = labAt([], run.lastRow);
     await act.interveneHere('kill 3');

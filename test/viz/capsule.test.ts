@@ -1,4 +1,4 @@
-/** What the page shows of a failure behind `#run=`, and what it says of it. */
+/** What the page shows of a failure in `#run=`, and what it says of it. */
 import { describe, expect, it } from 'vitest';
 import {
   ASSERTION,
@@ -49,7 +49,7 @@ describe('a link to a failure', () => {
     expect(breach?.sentence).toEqual(propertySentence('quorum behind a decision'));
   });
 
-  it('has its breach among the key moments, behind what broke it, and a step stops there both ways', () => {
+  it('has its breach among the key moments, after its cause, and a step stops there both ways', () => {
     const { steps, keys, summary } = replay;
     const row = summary.breach?.row ?? -1;
     const broken = keys.findIndex((line) => momentOf(line).kind === 'broken');
@@ -80,7 +80,7 @@ describe('a link to a failure', () => {
     const values = explained.values === null ? '?' : english.tell(explained.values);
     const said = english.tell(propertySentence('quorum behind a decision')).replace(/\.$/, '');
     expect(breachTexts(summary, explained, english)).toEqual({
-      title: 'Broken: quorum behind a decision',
+      title: 'Violated: quorum behind a decision',
       sentence: `${said} (${values}).`,
       when: 'At 0.2189 s, event 128',
       provenance: `Found by zablab ${recorded.zablab}. This is the recorded run. Shown up to 7.0601 s.`,
@@ -95,7 +95,7 @@ describe('a link to a failure', () => {
 
   it('is listed among the key moments by its name alone', () => {
     const line = replay.keys.find((key) => momentOf(key).kind === 'broken');
-    expect(line === undefined ? '' : momentText(line, english)).toBe('Broken: quorum behind a decision');
+    expect(line === undefined ? '' : momentText(line, english)).toBe('Violated: quorum behind a decision');
   });
 
   it('shows the same after any row, however one got there', () => {
@@ -107,7 +107,7 @@ describe('a link to a failure', () => {
     expect(JSON.stringify(store.stateAfter(row))).toBe(forwards);
   });
 
-  it('ends not long behind its breach: a minute of random faults follows in the story', () => {
+  it('ends not long after its breach: a minute of random faults follows in the story', () => {
     expect(replay.summary.isCutShort).toBe(true);
     expect(replay.summary.events).toBe(2 * recorded.events + 1_000);
     const neverJudged = replay.summary.endings.filter(({ id }) => id === 'line.neverJudged');
@@ -137,8 +137,8 @@ describe('a link to a failure', () => {
       fidelity: { kind: 'byMeaning' },
     });
     const texts = breachTexts(summary, null, english);
-    expect(texts?.title).toBe('Not broken here: quorum behind a decision');
-    expect(texts?.when).toBe('It broke at 0.2189 s in the recorded run');
+    expect(texts?.title).toBe('Not violated here: quorum behind a decision');
+    expect(texts?.when).toBe('It was violated at 0.2189 s in the recorded run');
   });
 
   it('shows the violation of a property that only a test of the user knows', () => {
@@ -147,8 +147,8 @@ describe('a link to a failure', () => {
     const { summary } = replayOfLink(capsuleToLink(capsuleOfOwn(story, failure, 100)));
     expect(summary.capsule?.fidelity).toEqual({ kind: 'recorded' });
     const texts = breachTexts(summary, null, english);
-    expect(texts?.title).toBe('Broken: my own');
-    expect(texts?.when).toBe('It broke at 0.2189 s in the recorded run');
+    expect(texts?.title).toBe('Violated: my own');
+    expect(texts?.when).toBe('It was violated at 0.2189 s in the recorded run');
   });
 
   it('takes changes, and shows whether it still breaks', () => {
@@ -208,7 +208,7 @@ describe('a built-in story that breaks a property as expected', () => {
     const line = keys.find((key) => momentOf(key).kind === 'broken');
     expect(line === undefined ? '' : tell(line, 'en')).toContain('nothing answered is lost');
     expect(breachTexts(summary, null, english)).toMatchObject({
-      title: 'Broken, as this story expects: nothing answered is lost',
+      title: 'Violated, as this story expects: nothing answered is lost',
       provenance: '',
     });
   });

@@ -84,7 +84,7 @@ describe('the painter', () => {
   /** Where most is on its way. */
   const busiest = busiestRow(busy);
 
-  it('writes nothing where nothing has changed, and only what moves where only time has gone on', () => {
+  it('writes nothing where nothing has changed, and only what moves where only time has advanced', () => {
     const { svg, draw, move } = easel(busy);
     draw(busiest);
     expect(svg.querySelectorAll('.message').length).toBeGreaterThanOrEqual(60);
@@ -159,7 +159,7 @@ describe('the picture', () => {
     );
   });
 
-  it('knows when each timer is due: then it fires, unless its process stands still', () => {
+  it('knows when each timer is due: then it fires, unless its process is paused', () => {
     const { store, columns, lastRow } = troubles;
     const fired = Array.from({ length: lastRow }, (_, k) => k + 1).filter(
       (i) => kindAt(columns, i) === 'timerFire',

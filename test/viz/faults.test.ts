@@ -31,7 +31,7 @@ const story: Scenario = storyNamed('fresh-five') as Scenario;
 const quiet = replayOfStory('fresh-five');
 const atEnd = quiet.store.stateAfter(quiet.lastRow);
 
-/** The state right behind something that was done at the end of a story. */
+/** The state right after something that was done at the end of a story. */
 function stateAfter(...words: readonly string[]): ClusterState {
   const texts = words.map((one) => `20s ${one}`);
   const { summary, columns, store } = replayOfStory('fresh-five', {}, texts);
@@ -102,7 +102,7 @@ describe('a server', () => {
     expect(reasonOf(down, 'pause')).toBe('server 3 is not running');
   });
 
-  it('that is paused can go on', () => {
+  it('that is paused can resume', () => {
     const actions = processActions(factsOf(stateAfter('pause 2')), 2, 'lost');
     expect(actions.at(-1)).toEqual({ name: 'resume', words: 'resume 2', reason: null });
   });

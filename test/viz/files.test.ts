@@ -65,7 +65,7 @@ describe('the command line of a run', () => {
       ),
       maxLength: 20,
     });
-    // No argument can hold a NUL, and what is no character does not come through a pipe.
+    // No argument can hold a NUL, and what is not a character does not come through a pipe.
     const argument = text.map((one) => one.replaceAll(/\0|\p{Surrogate}/gu, ''));
     const words = fc.array(argument, { minLength: 1, maxLength: 40 });
     fc.assert(
@@ -222,7 +222,7 @@ describe('a file that is opened', () => {
     expect(sent).toBe('title: 领导者');
   });
 
-  it('links have no number of a file, and numbers are no links', () => {
+  it('links have no number of a file, and numbers are not links', () => {
     expect(isMemoryLink(memoryLink(12))).toBe(true);
     expect(isMemoryLink(storyToLink(story))).toBe(false);
     expect(storyToLink(story).length).toBeLessThan(LINK_CHARACTERS_MAX);

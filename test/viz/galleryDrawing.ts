@@ -72,7 +72,7 @@ export type Moment = (replay: Replay) => Cursor;
 
 /**
  * @param node - Whose line; null: anybody's.
- * @param laterUs - How long behind it: messages need time to leave their sender.
+ * @param laterUs - How long after it: messages need time to leave their sender.
  * @returns The first line of that kind among those that tell the story.
  */
 export const lineOf =

@@ -148,7 +148,7 @@ describe('a long list', () => {
     ]);
   });
 
-  it('goes on behind an open child', () => {
+  it('continues after an open child', () => {
     const all = linesIn(['/', '/jobs', '/zookeeper'], 0, 10_000).lines.map(({ key }) => key);
     expect(all).toHaveLength(1 + 2 + CHILDREN + 2);
     expect(linesIn(['/', '/jobs', '/gone', '/jobs/x', '/zookeeper'], 0, 10_000).lines).toHaveLength(

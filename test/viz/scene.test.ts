@@ -83,7 +83,7 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
     );
   });
 
-  it('never moves a message back while time goes on', () => {
+  it('never moves a message back while time advances', () => {
     const before = new Map<string, number>();
     for (let ms = 0; ms <= pace.lengthMs; ms += pace.lengthMs / 150) {
       for (const { key, progress } of sceneAt(stage, pace.cursorAt(ms)).messages) {
@@ -109,7 +109,7 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
     }
   });
 
-  it('has finite numbers, and of each server a sign that is no colour', () => {
+  it('has finite numbers, and of each server a sign that is not a colour', () => {
     const stride = Math.max(1, Math.floor(lastRow / 40));
     for (let i = 0; i <= lastRow; i += stride) {
       const scene = sceneAt(stage, { i, us: columns.times[i] ?? 0 });

@@ -70,7 +70,7 @@ describe.each(runs)('the diagram of %s', (_name, replay) => {
     );
   });
 
-  it('has each arrow between two lifelines, never back in time, and nothing that is no number', () => {
+  it('has each arrow between two lifelines, never back in time, and nothing that is not a number', () => {
     fc.assert(
       fc.property(outlooks(lastRow), (outlook) => {
         const { isVertical } = outlook;

@@ -19,7 +19,7 @@ import { oneIn } from '../support/amount.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun } from './replays.ts';
 
-/** To read a whole log takes long: it is done after every so many events, and at the end. */
+/** To read a whole log takes long: it is done after every this many events, and at the end. */
 const LOGS_EVERY = 16;
 
 /** What the page shows of a server, and what is so. */

@@ -137,7 +137,7 @@ describe('messages that wait', () => {
       .filter((flight) => flight.end !== null && isMeant(flight))
       .toSorted((a, b) => (b.end?.atUs ?? 0) - b.sentUs - ((a.end?.atUs ?? 0) - a.sentUs))[0];
 
-  it('stand still at a cut and before a process that is paused, and go on when that is over', () => {
+  it('wait at a cut and before a process that is paused, and continue when that is over', () => {
     const [paused = 0] = rowsTold('line.paused');
     const { node } = rowAt(store, paused);
     const waiting = longest(

@@ -62,7 +62,7 @@ describe.each(names)('%s', (name) => {
           outside: row.outside.map(({ from, vote, round, state }) => [from, vote.leader, round, state]),
           isFinalizing: row.waitsFor?.for === 'better',
         };
-        // An observer's own view of the best vote is no ballot.
+        // An observer's own view of the best vote is not a ballot.
         const cast = row.isObserver ? { ...actual, leader: null } : actual;
         expect(shown, `server ${row.id} after row ${trace.length - 1}`).toEqual(cast);
       }

@@ -93,7 +93,7 @@ describe('why did 3 win?', () => {
     expect(waitedUs).toBeGreaterThanOrEqual(200_000);
   });
 
-  it('and how each of its voters compared last: nothing but comparisons that were no tie', () => {
+  it('and how each of its voters compared last: nothing but comparisons that were not a tie', () => {
     expect(election.comparisons.map(({ voter }) => voter)).toEqual(election.voters);
     for (const { voter, row } of election.comparisons) {
       const compared = known(rowAt(fresh.store, row ?? -1));
@@ -119,7 +119,7 @@ describe('why did 3 win?', () => {
   });
 });
 
-/** What decided in the comparisons of a server with others that were no tie, between two rows. */
+/** What decided in the comparisons of a server with others that were not a tie, between two rows. */
 function comparisonsBetween(first: number, end: number, server: number): readonly string[] {
   const found: string[] = [];
   for (let i = first + 1; i < end; i++) {

@@ -40,7 +40,7 @@ export const aboutInEnglish = {
   ],
   settings: 'Settings',
   verbosity: 'Screen reader announcements',
-  verbosities: { off: 'only broken properties', key: 'key moments', every: 'every step' },
+  verbosities: { off: 'only violated properties', key: 'key moments', every: 'every step' },
   singleKeys: 'Single-key shortcuts',
   summarize: 'Announce the current state',
   keyboard: 'Keyboard',

@@ -1,5 +1,5 @@
 /**
- * The state of the page behind the `#`, as people can read it: `#story=fresh-five&seed=7&start.4=0.5s&do=3s kill 3&at=318&lang=zh-CN`. Nothing else
+ * The state of the page after the `#`, as people can read it: `#story=fresh-five&seed=7&start.4=0.5s&do=3s kill 3&at=318&lang=zh-CN`. Nothing else
  * remembers anything. Whatever is wrong in it is left out; what is run is checked by the worker.
  */
 import { type Language, languageOf } from '../../scenarios/language/language.ts';
@@ -163,11 +163,11 @@ function branchIn(text: string): BranchText {
 const branchText = ({ name, interventions }: BranchText): string =>
   `${escaped(name ?? '')}: ${interventions.map(escaped).join('; ')}`;
 
-/** What parts a branch stands behind a backslash where it parts nothing. */
+/** A separator that is meant literally is escaped with a backslash. */
 const escaped = (text: string): string => text.replaceAll(/[\\:;]/g, String.raw`\$&`);
 const plainOf = (text: string): string => text.replaceAll(/\\(.)/gsu, '$1');
 
-/** @returns The parts between separators that stand behind no backslash, these as they were. */
+/** @returns The parts between unescaped separators, with their escapes kept. */
 function parted(text: string, separator: ':' | ';'): readonly string[] {
   const parts = [''];
   for (const [token] of text.matchAll(/\\.|[^]/gsu)) {

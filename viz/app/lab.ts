@@ -105,16 +105,16 @@ export interface Act {
   /** Runs the story with other settings, as a form has them; the form shows what is wrong with them. */
   vary(changes: Pick<RunRequest, 'seed' | 'settings'>): void;
   /**
-   * One more intervention, as `writeIntervention` writes it. The end of the run goes on with it, as does what was done last in a branch; anywhere else in
+   * One more intervention, as `writeIntervention` writes it. The end of the run continues with it, as does what was done last in a branch; anywhere else in
    * the past it makes a branch. The cursor goes to what was done; where that holds a message, the one that row `held` has sent, it stays with that.
    */
   intervene(intervention: string, options?: { readonly held: number }): void;
   /**
-   * An intervention without its moment (`kill 3`): directly behind the event at the cursor. A run that plays goes on playing; `plays`: it
+   * An intervention without its moment (`kill 3`): directly after the event at the cursor. A run that plays continues playing; `plays`: it
    * begins to, so that what was asked for can be seen.
    */
   interveneHere(words: string, options?: { readonly plays: boolean }): Promise<void>;
-  /** How many events of that instant have happened, for the moment of an intervention that comes behind an event of this run. */
+  /** How many events of that instant have happened, for the moment of an intervention that comes after an event of this run. */
   behind(instant: Instant): Promise<number>;
   undo(): void;
   redo(): void;

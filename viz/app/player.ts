@@ -10,7 +10,7 @@ export interface PlayedRun {
 }
 
 export class Player {
-  /** Null while it stands still. */
+  /** Null while it is paused. */
   direction: Direction | null = null;
   speed = 1;
   private readonly show: (cursor: Cursor) => void;

@@ -60,7 +60,7 @@ export type FromWorker =
   | { readonly type: 'progress'; readonly id: number; readonly share: number; readonly events: number }
   | { readonly type: 'ran'; readonly id: number; readonly run: RanRun }
   | { readonly type: 'window'; readonly id: number; readonly window: TraceWindow }
-  /** How it came to the breach of the last run: found behind its back, for it takes another run. */
+  /** How it came to the breach of the last run: found in the background, for it takes another run. */
   | { readonly type: 'explained'; readonly id: number; readonly explained: Explained }
   | { readonly type: 'whatIf'; readonly id: number; readonly whatIf: WhatIf }
   | ({ readonly type: 'refused'; readonly id: number } & Refusal)
@@ -69,7 +69,7 @@ export type FromWorker =
 
 /** What the page asks beside runs: what goes there, and what comes back. */
 interface Queries {
-  /** The number behind the slash of an intervention that comes directly behind so many events of an instant. */
+  /** The number after the slash of an intervention that comes directly after this many events of an instant. */
   readonly interventionPlace: {
     readonly asked: { readonly request: RunRequest; readonly us: number; readonly events: number };
     readonly answer: number;
@@ -179,7 +179,7 @@ export interface RunSummary {
   readonly properties: readonly PropertyOutcome[];
   /** Results, as the summary of the command line lists them. */
   readonly endings: readonly Line[];
-  /** It would have gone on: it became too long, or the model objected to itself. */
+  /** It would have continued: it became too long, or the model objected to itself. */
   readonly isCutShort: boolean;
   /** What broke; null if nothing did. Of a capsule: its property alone. */
   readonly breach: Breach | null;
@@ -233,7 +233,7 @@ export interface CapsuleFacts {
   readonly starts: readonly Start[];
 }
 
-/** The run that was recorded, event by event; one in which so much of what was recorded came up again; or one that was asked to be another. */
+/** The run that was recorded, event by event; one in which this much of what was recorded came up again; or one that was asked to be another. */
 export type Fidelity =
   | { readonly kind: 'recorded' }
   | { readonly kind: 'byMeaning'; readonly percent: number }

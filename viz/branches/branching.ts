@@ -47,7 +47,7 @@ export interface BranchContext {
   readonly stop: () => void;
   readonly change: (fields: Partial<Address>) => void;
   readonly runWith: (fields: Partial<Address>, options: RunOptions) => void;
-  /** The number behind the slash, found by the worker. */
+  /** The number after the slash, found by the worker. */
   readonly count: (instant: Instant) => Promise<number>;
 }
 
@@ -139,7 +139,7 @@ function intervene(context: BranchContext, text: string, held: number | null): v
     if (row < 0) return lastRow;
     const end = lastRowOfEvent(columns, row);
     if (held === null) return end;
-    // All that came behind it has moved by its rows, and one more says that the message is held.
+    // All that came after it has moved by its rows, and one more says that the message is held.
     context.change({ selection: { kind: 'message', send: held + end - row + 1 } });
     return at.i + end - row + 2;
   };

@@ -5,7 +5,7 @@ import { lastRowOfEvent } from '../trace/instants.ts';
 export interface Overview {
   /** Those that have happened by then. */
   readonly happened: readonly string[];
-  /** At the end of the run, or directly behind what was done last in this branch: nothing that anybody decided would be lost. */
+  /** At the end of the run, or directly after what was done last in this branch: nothing that anybody decided would be lost. */
   readonly continues: boolean;
 }
 

@@ -3,7 +3,7 @@ import { moment } from '../../scenarios/language/format.ts';
 import { BRANCHES_MAX, INTERVENTIONS_MAX, nameIn } from '../app/address.ts';
 import { type Plan, shownIn, type Undoing, type Undone, withBranch, withInterventions } from './plan.ts';
 
-/** @returns The plan in which the shown branch goes on with one more; null where it has too many. */
+/** @returns The plan in which the shown branch continues with one more; null where it has too many. */
 export const extended = (plan: Plan, intervention: string): Plan | null =>
   shownIn(plan).interventions.length >= INTERVENTIONS_MAX
     ? null
@@ -11,7 +11,7 @@ export const extended = (plan: Plan, intervention: string): Plan | null =>
 
 /**
  * @param kept - What the new branch has in common with the shown one.
- * @returns The plan with one more branch behind the shown one, and that shown; or the one that did the same already. Null: there are too many.
+ * @returns The plan with one more branch after the shown one, and that shown; or the one that did the same already. Null: there are too many.
  */
 export function forked(plan: Plan, kept: readonly string[], intervention: string, name: string): Plan | null {
   const interventions = [...kept, intervention];

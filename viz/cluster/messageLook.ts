@@ -20,7 +20,7 @@ export interface MessageLook {
   readonly senderState: ServerState | null;
 }
 
-/** Signs that are no letters: paths in a box from −1 to 1. */
+/** Signs that are not letters: paths in a box from −1 to 1. */
 export const signPaths: Readonly<Record<string, string>> = {
   plus: 'M0,-0.75V0.75M-0.75,0H0.75',
   scissors:

@@ -20,7 +20,7 @@ export interface MessageMark extends Point, MessageLook {
   /** Its name, and in a second line of those that move with it; nothing where its sign says all. */
   readonly text: readonly string[];
   readonly textSide: 'above' | 'below' | 'left' | 'right';
-  /** A short piece of its way behind it: direction without motion. */
+  /** A short trail: direction without motion. */
   readonly tail: string;
   /** Where nothing flies, its whole way. */
   readonly way: { readonly path: string; readonly arrowHead: string } | null;
@@ -53,7 +53,7 @@ export type Future = (message: InFlight) => Flight;
 export const onTheWay = ({ network }: ClusterState, future: Future, i: number): readonly Flight[] =>
   network.inFlight.map(future).filter((flight) => !hasEnded(flight, i));
 
-/** @returns Pings and handshakes first, behind all others; else as they were sent. */
+/** @returns Pings and handshakes first, below all others; else as they were sent. */
 export function messageMarks(
   state: ClusterState,
   future: Future,
@@ -104,7 +104,7 @@ interface Place {
 
 /**
  * @param queue - What is on its way on one lane, as it was sent.
- * @returns One behind the other, as far as there is room: the rest has not left its sender's hand yet. Those that move as one have one text. Of those
+ * @returns One after the other, as far as there is room: the rest has not left its sender's hand yet. Those that move as one have one text. Of those
  * that a cut has stopped, the first.
  */
 function queued(queue: readonly Flight[], { state, us, held, options }: Moment): readonly Place[] {

@@ -24,7 +24,7 @@ export function paintMessages(tails: Layer, layer: Layer, messages: readonly Mes
   paintLooks(groups.filter(hasNewLook));
 }
 
-/** Behind each a piece of its way; where nothing flies, the whole of it as an arrow. */
+/** Each has a short trail; where nothing flies, the whole of it as an arrow. */
 function paintWays(tails: Layer, messages: readonly MessageMark[]): void {
   const paths = tails
     .selectAll<SVGPathElement, MessageMark>('path')

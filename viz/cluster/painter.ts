@@ -62,7 +62,7 @@ export function pictureIn(svg: SVGSVGElement): Picture {
   };
 }
 
-/** Everything at once: for pictures that stand still. */
+/** Everything at once: for pictures that do not move. */
 export function drawWhole(picture: Picture, scene: Scene, words: MarkWords): void {
   picture.draw(scene, words);
   picture.move(scene);

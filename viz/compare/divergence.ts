@@ -46,7 +46,7 @@ function firstOtherTime(one: Columns, other: Columns): number {
   }
 }
 
-/** The judgement of a story is no event: runs that were changed have none. */
+/** The judgement of a story is not an event: runs that were changed have none. */
 function nextEvent(columns: Columns, from: number): number {
   let i = from;
   while (i < columns.length && kindAt(columns, i) === 'expect') i++;

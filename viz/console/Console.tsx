@@ -1,4 +1,4 @@
-/** A console with the words of `zablab shell`. Each command acts at the cursor, and the run goes on until it is quiet again. */
+/** A console with the words of `zablab shell`. Each command acts at the cursor, and the run continues until it is quiet again. */
 import { effect, untracked, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';

@@ -1,4 +1,4 @@
-/** The data of a znode as text: bytes that are no text are shown as hexadecimal digits. */
+/** The data of a znode as text: bytes that are not text are shown as hexadecimal digits. */
 import type { Bytes } from '../../model/tree/znode.ts';
 
 /** Control characters, except those that lay out a text. */

@@ -4,7 +4,7 @@ import type { Zxid } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
 
 export interface InspectionAsked {
-  /** Of the run that is shown: the worker may have gone on to another one. */
+  /** Of the run that is shown: the worker may have moved on to another one. */
   readonly digest: string;
   readonly row: number;
   /** Keys of the nodes whose children are listed. */

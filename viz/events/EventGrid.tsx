@@ -142,7 +142,7 @@ interface EventRowProps {
   readonly place: number;
   readonly topPx: number;
   readonly heightPx: number;
-  /** The last listed row that is not behind the cursor. */
+  /** The last listed row that is not after the cursor. */
   readonly isHere: boolean;
   readonly isActive: boolean;
 }

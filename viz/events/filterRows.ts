@@ -83,7 +83,7 @@ function wordTest(words: readonly string[], { ofKind, ofRow, here }: Texts, colu
   };
 }
 
-/** @returns The place of the last listed row that is not behind `row`; −1: all are. */
+/** @returns The place of the last listed row that is not after `row`; −1: all are. */
 export function placeIn(rows: Int32Array, row: number): number {
   let low = -1;
   let high = rows.length - 1;

@@ -10,7 +10,7 @@ export interface ListBox {
   readonly heightPx: number;
 }
 
-/** Browsers draw nothing behind some tens of millions of pixels. */
+/** Browsers draw nothing beyond some tens of millions of pixels. */
 const HEIGHT_PX_MAX = 8_000_000;
 /** Drawn above and below what is seen. */
 const SPARE_ROWS = 4;

@@ -64,7 +64,7 @@ export const exercises: readonly Exercise[] = [
     story: 'one-write',
     title: { en: 'Survive three crashes without losing data', 'zh-CN': '三台崩溃，什么也不丢' },
     task: {
-      en: 'A client has saved /x = 1 on three servers. Crash each of them at least once. At the end, a leader must be able to give /x back.',
+      en: 'A client has saved /x = 1 on three servers. Crash each of them at least once. At the end, a leader must still have /x.',
       'zh-CN': '一个客户端在三台服务器上保存了 /x = 1。让每台至少崩溃一次。最后必须有一个领导者，能交还 /x。',
     },
     changesMax: 6,

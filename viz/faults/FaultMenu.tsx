@@ -113,7 +113,7 @@ interface TargetProps {
   readonly subject: Selection;
 }
 
-/** So many messages are listed; in the picture there may be more. */
+/** This many messages are listed; in the picture there may be more. */
 const MESSAGES_MAX = 30;
 
 function Target({ lab, at, subject }: TargetProps): JSX.Element {

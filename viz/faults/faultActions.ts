@@ -54,7 +54,7 @@ export type Unsynced = 'lost' | 'prefix' | 'torn';
 
 export type ProcessAction = 'kill' | 'powerOff' | 'restart' | 'start' | 'pause' | 'resume';
 
-/** Starting and restarting have one place, as have pausing and going on: so a button that was pressed is still there. */
+/** Starting and restarting have one place, as have pausing and resuming: so a button that was pressed is still there. */
 export function processActions(
   facts: WorldFacts,
   server: ProcessId,

@@ -8,13 +8,13 @@ const BARE = /^[\w@%+:,./-][\w@%+=:,./-]*$/;
 export const shellWord = (word: string): string =>
   BARE.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
-/** What begins with a dash would be taken for an option: so each value stands behind an equals sign there. */
+/** What begins with a dash would be taken for an option: so each value stands after an equals sign there. */
 const option = (name: string, value: string): readonly string[] =>
   value.startsWith('-') ? [`${name}=${value}`] : [name, value];
 
 /**
  * @param file - Name of the story file with all changes in it, if it is not a built-in story.
- * @returns The words behind `npx`.
+ * @returns The words after `npx`.
  */
 export function commandWords(request: RunRequest, file: string): readonly string[] {
   const { source, seed, settings, interventions } = request;

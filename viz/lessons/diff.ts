@@ -10,7 +10,7 @@ export const diffLesson: Lesson = {
     {
       at: { line: 'killed', by: 1 },
       says: {
-        en: '1 crashes. 2 and 3 are a quorum and go on: a client writes three more times.',
+        en: '1 crashes. 2 and 3 are a quorum and continue: a client writes three more times.',
         'zh-CN': '1 崩溃。2 和 3 是法定人数，继续工作：客户端又写入三次。',
       },
       next: {
@@ -30,7 +30,7 @@ export const diffLesson: Lesson = {
     {
       at: { line: 'learnerActive', by: 1 },
       says: {
-        en: 'The three writes. 1 says which zxid it has last, and the leader sends what comes after it. ZooKeeper calls this a DIFF.',
+        en: 'The three writes. 1 reports its last zxid, and the leader sends what comes after it. ZooKeeper calls this a DIFF.',
         'zh-CN': '那三次写入。1 说明自己最后的 zxid，领导者发送其后的内容。ZooKeeper 称之为 DIFF。',
       },
       seen: ['3 sends 1 a DIFF of 3 transactions', '1 is up to date with 3'],

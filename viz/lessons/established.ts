@@ -10,7 +10,7 @@ export const establishedLesson: Lesson = {
     {
       at: { line: 'elected', by: 3 },
       says: {
-        en: '3 has the votes of a quorum: it is elected. Just now the network cuts it off from 1 and 2.',
+        en: '3 has the votes of a quorum: it is elected. At that moment the network cuts it off from 1 and 2.',
         'zh-CN': '3 得到了法定人数的选票：它当选了。就在这时，网络把它与 1 和 2 隔开。',
       },
       next: {
@@ -26,7 +26,7 @@ export const establishedLesson: Lesson = {
     {
       at: { line: 'steppedDown', by: 3 },
       says: {
-        en: 'No. Votes are not enough: a quorum must also confirm that it has the data of 3. That never came, so 3 gives up after 10 s.',
+        en: 'No. Votes are not enough: a quorum must also confirm that it has 3’s data. That never happened, so 3 gives up after 10 s.',
         'zh-CN':
           '不能。光有选票还不够：还要有法定人数确认已有 3 的数据。确认一直没来，所以 10 秒后 3 放弃了。',
       },

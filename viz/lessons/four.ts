@@ -23,7 +23,7 @@ export const fourLesson: Lesson = {
     {
       at: { line: 'leaderActive', by: 3 },
       says: {
-        en: 'One has failed, and three are still a quorum: they elect a leader and go on.',
+        en: 'One has failed, and three are still a quorum: they elect a leader and continue.',
         'zh-CN': '坏了一台，剩下的三台仍是法定人数：它们选出领导者，继续工作。',
       },
       next: { press: { en: 'Crash a second server', 'zh-CN': '再让一台崩溃' } },
@@ -32,7 +32,7 @@ export const fourLesson: Lesson = {
     {
       at: { line: 'started', by: 4 },
       says: {
-        en: 'Two of four are no quorum, so no server has led since. A fourth server enlarges the quorum but tolerates no extra failure: use three, five or seven.',
+        en: 'Two of four are not a quorum, so no server has led since. A fourth server enlarges the quorum but tolerates no extra failure: use three, five or seven.',
         'zh-CN':
           '四台中的两台不是法定人数，所以一直没有领导者。第四台多要一票，却不能多承受一次故障：请用三台、五台或七台。',
       },

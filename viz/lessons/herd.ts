@@ -33,7 +33,7 @@ export const herdLesson: Lesson = {
         en: 'All four wake up, and three wait again. Then they stand in line: each watches only the one before it, and a release wakes one.',
         'zh-CN': '四个都醒来，三个又要继续等。随后它们排成队：各自只监视前面的一个，每次释放只唤醒一个。',
       },
-      seen: ['NODEEXISTS', 'The watch of bob fires: /line/1 was deleted'],
+      seen: ['NODEEXISTS', "bob's watch fires: /line/1 was deleted"],
     },
   ],
 };

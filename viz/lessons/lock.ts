@@ -12,11 +12,11 @@ export const lockLesson: Lesson = {
       says: {
         en: 'alice has a lock: an ephemeral znode. Now her program stops for 10 s, as in a long garbage collection. Her session ends after 4 s of silence.',
         'zh-CN':
-          'alice 持有一把锁：一个临时 znode。现在她的程序停顿 10 秒，就像一次漫长的垃圾回收。沉默 4 秒后，她的会话就会结束。',
+          'alice 持有一把锁：一个临时节点。现在她的程序停顿 10 秒，就像一次漫长的垃圾回收。沉默 4 秒后，她的会话就会结束。',
       },
       next: {
         asks: {
-          en: 'Will she still have the lock when she goes on?',
+          en: 'Will she still have the lock when she resumes?',
           'zh-CN': '她继续运行时还持有这把锁吗？',
         },
         choices: [
@@ -44,7 +44,7 @@ export const lockLesson: Lesson = {
         ],
         right: 1,
       },
-      seen: ['ends the session of alice', 'Server 2 answers bob: create /lock'],
+      seen: ["ends alice's session", 'Server 2 answers bob: create /lock'],
     },
     {
       at: 'end',

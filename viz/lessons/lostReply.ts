@@ -29,7 +29,7 @@ export const lostReplyLesson: Lesson = {
     {
       at: 'end',
       says: {
-        en: 'Two: the first request was done. She waits behind herself until her session ends. With an id of her own in the name, she would have found her first place.',
+        en: 'Two: the first request succeeded. She waits behind herself until her session ends. With an id of her own in the name, she would have found her first place.',
         'zh-CN':
           '两个：第一次请求已经完成。她排在自己后面，直到会话结束。名称中若有她自己的标识，她就能找到第一个位置。',
       },

@@ -10,7 +10,7 @@ export const newestLesson: Lesson = {
     {
       at: { line: 'started', by: 2 },
       says: {
-        en: 'After a power cut, 1, 2 and 3 start again; 4 and 5 stay down. 1 has one write more than 2 and 3: its last zxid is 3.9, theirs is 3.8.',
+        en: 'After a power cut, 1, 2 and 3 start again; 4 and 5 stay down. 1 has one more write than 2 and 3: its last zxid is 3.9, theirs is 3.8.',
         'zh-CN':
           '断电之后，1、2、3 重新启动，4 和 5 没有启动。1 比 2 和 3 多一次写入：它最后的 zxid 是 3.9，它们的是 3.8。',
       },

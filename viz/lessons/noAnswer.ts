@@ -26,7 +26,7 @@ export const noAnswerLesson: Lesson = {
     {
       at: { line: 'learnerActive', by: 2 },
       says: {
-        en: '1 has the newest data, so it leads, and 2 gets the write from it. The client had no answer, and its write was done all the same: it has to read before it tries again.',
+        en: '1 has the newest data, so it leads, and 2 gets the write from it. The client got no answer, but its write succeeded: it has to read before it tries again.',
         'zh-CN':
           '1 的数据最新，所以由它领导，2 从它那里得到这次写入。客户端没有得到应答，写入却已完成：再次尝试之前，它应当先读取。',
       },

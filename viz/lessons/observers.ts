@@ -29,7 +29,7 @@ export const observersLesson: Lesson = {
     {
       at: 'end',
       says: {
-        en: 'Only 1, 2 and 3 vote, and 2 alone is no quorum: it has to stop leading. Observers make reads cheaper, not the ensemble safer.',
+        en: 'Only 1, 2 and 3 vote, and 2 alone is not a quorum: it has to stop leading. Observers make reads cheaper, not the ensemble safer.',
         'zh-CN':
           '只有 1、2、3 能投票，2 自己不是法定人数，只好停止领导。观察者让读取更便宜，却不能让集群更安全。',
       },

@@ -11,7 +11,7 @@ export const sessionLesson: Lesson = {
       at: { line: 'killed', by: 1 },
       says: {
         en: 'alice is connected to 1 and holds a lock: /lock, an ephemeral znode, which exists as long as her session. Now 1 crashes.',
-        'zh-CN': 'alice 连接到 1，并持有一把锁：临时 znode /lock，它与她的会话同在。现在 1 崩溃了。',
+        'zh-CN': 'alice 连接到 1，并持有一把锁：临时节点 /lock，它与她的会话同在。现在 1 崩溃了。',
       },
       next: {
         asks: { en: 'What becomes of the lock?', 'zh-CN': '这把锁会怎样？' },
@@ -30,7 +30,7 @@ export const sessionLesson: Lesson = {
         'zh-CN':
           'alice 连接到另一台服务器，继续同一个会话，所以锁仍在。连接断开不会删除任何东西，会话结束才会。',
       },
-      seen: ['alice loses its connection to server 1; its session goes on', 'alice is connected to server'],
+      seen: ['alice loses its connection to server 1; its session continues', 'alice is connected to server'],
     },
   ],
 };

@@ -10,7 +10,7 @@ export const snapLesson: Lesson = {
     {
       at: { line: 'leaderActive', by: 3 },
       says: {
-        en: '3 leads. Its last zxid is 1.700, and it keeps the last 500 writes in memory. 1 has been away for long: its last zxid is 1.3.',
+        en: '3 leads. Its last zxid is 1.700, and it keeps the last 500 writes in memory. 1 has been down for a long time: its last zxid is 1.3.',
         'zh-CN':
           '3 在领导。它最后的 zxid 是 1.700，内存中保留最近 500 次写入。1 离开了很久：它最后的 zxid 是 1.3。',
       },

@@ -29,7 +29,7 @@ export const staleLesson: Lesson = {
     {
       at: { line: 'requestAnswered', by: 5 },
       says: {
-        en: '"old". A server answers reads from its own data and asks no other server. That is fast, and sometimes a little old.',
+        en: '"old". A server answers reads from its own data and asks no other server. That is fast, but the data may be stale.',
         'zh-CN': '“old”。服务器用自己的数据应答读取，不询问别的服务器。这样很快，但有时稍旧。',
       },
       next: {

@@ -32,7 +32,7 @@ export const watchLesson: Lesson = {
         'zh-CN':
           '一个：“/config 有新数据”。监视说明的是与你上次读到的有所不同，而不是发生过的一切。所以每次收到事件后都要重新读取。',
       },
-      seen: ['delete /config', 'The watch of bob fires: /config has new data'],
+      seen: ['delete /config', "bob's watch fires: /config has new data"],
     },
   ],
 };

@@ -6,7 +6,7 @@ export const lessonsInEnglish = {
   done: 'done',
   step: (p: { step: number; steps: number }) => `${p.step} of ${p.steps}`,
   leave: 'Leave',
-  goOn: 'Go on',
+  goOn: 'Continue',
   skip: 'Skip',
   back: 'Back to the lesson',
   /** `server`: the answer, if it is one. */

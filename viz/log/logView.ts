@@ -90,7 +90,7 @@ export type CellState = (typeof cellStates)[number];
 
 export interface Cell {
   readonly state: CellState;
-  /** It was sent in a DIFF, or behind a TRUNC. */
+  /** It was sent in a DIFF, or after a TRUNC. */
   readonly isByDiff: boolean;
   /** The server has it in a snapshot, and not in its log. */
   readonly isInSnapshot: boolean;
@@ -180,7 +180,7 @@ function marksOf({ facts }: ServerView, acked: Zxid | null, committed: ZxidRange
       logged: lastLogged === 0 ? null : lastLogged,
       committed: lastCommitted,
       processed: at(applied, processed),
-      // That of NEWLEADER is no transaction's.
+      // That of NEWLEADER is not a transaction's.
       acked: acked === null || counterOf(acked) === 0 ? null : at(has, acked),
     },
   };
@@ -358,7 +358,7 @@ function stateOf(server: ServerView, zxid: Zxid, isCommitted: boolean, isInLog: 
   return cut === undefined ? 'absent' : 'lost';
 }
 
-/** A snapshot that was there before the run has no history behind it but its last transaction: it stands for all before. */
+/** A snapshot that was there before the run has no history before it but its last transaction: it stands for all before. */
 function isCovered({ facts }: ServerView, zxid: Zxid): boolean {
   const { inSnapshot, snapshot } = facts.log;
   const first = firstOf(inSnapshot);

@@ -12,7 +12,7 @@ import { brokenRows, outageSpans, sectionsOf } from './minimapScene.ts';
 interface TextLane {
   readonly name: string;
   readonly entries: readonly TextEntry[];
-  /** So many are not listed. */
+  /** This many are not listed. */
   readonly more: number;
 }
 

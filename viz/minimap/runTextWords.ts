@@ -6,7 +6,7 @@ const until = (to: string | null): string => (to === null ? 'until the end' : `u
 
 export const runTextInEnglish = {
   summary: (p: { leaders: number; outages: number; epochs: number; troubles: number; violations: number }) =>
-    `${count(p.leaders, 'election')} won, ${count(p.outages, 'outage')}, ${count(p.epochs, 'epoch')}, ${count(p.troubles, 'fault')}, ${count(p.violations, 'broken property', 'broken properties')}.`,
+    `${count(p.leaders, 'election')} won, ${count(p.outages, 'outage')}, ${count(p.epochs, 'epoch')}, ${count(p.troubles, 'fault')}, ${count(p.violations, 'violated property', 'violated properties')}.`,
   leaders: 'Leaders',
   led: (p: {
     server: number;
@@ -37,7 +37,7 @@ export const runTextInEnglish = {
   } satisfies Record<TroubleKind, string>,
   trouble: (p: { what: string; servers: readonly number[]; from: string; to: string | null }) =>
     `${p.what}: ${p.servers.join(' → ')}, from ${p.from} ${until(p.to)}`,
-  violations: 'Broken properties',
+  violations: 'Violated properties',
   violation: (p: { at: string }) => `At ${p.at}`,
   more: (p: { count: number }) => `… and ${p.count} more`,
   signs: 'Legend',
@@ -45,7 +45,7 @@ export const runTextInEnglish = {
     leading: 'leads, established',
     elected: 'elected, not established',
     overlap: 'two leaders at once',
-    broken: 'broken property',
+    broken: 'violated property',
     outage: 'outage: no write could succeed',
   },
 };

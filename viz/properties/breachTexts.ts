@@ -1,4 +1,4 @@
-/** Texts about a broken property, and about the origin of a recorded failure. */
+/** Texts about a violated property, and about the origin of a recorded failure. */
 import type { Line } from '../../scenarios/index.ts';
 import { moment } from '../../scenarios/language/format.ts';
 import { propertyLabel } from '../app/propertyLabel.ts';

@@ -58,7 +58,7 @@ export interface At {
   readonly i: number;
   /** It is the last row. */
   readonly isOver: boolean;
-  /** The run would have gone on. */
+  /** The run would have continued. */
   readonly isCutShort: boolean;
 }
 

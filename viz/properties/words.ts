@@ -4,13 +4,13 @@ export const propertiesInEnglish = {
   wholeRun: 'Whole run',
   standings: {
     holds: 'holds',
-    broken: 'broken',
+    broken: 'violated',
     pending: 'not due yet',
     reached: 'reached',
     notReached: 'not reached',
   },
   groups: {
-    broken: 'Broken',
+    broken: 'Violated',
     always: 'Always',
     eventually: 'Eventually',
     reached: 'Situations that a run may reach',
@@ -22,7 +22,7 @@ export const propertiesInEnglish = {
   },
   summary: (p: { held: number; broken: number; reached: number; places: number }) =>
     `${p.held} of ${p.held + p.broken} properties hold in this run. It reaches ${p.reached} of ${p.places} situations.`,
-  jumpToBreach: 'Go to where it broke',
+  jumpToBreach: 'Go to the violation',
   jumpTo: (p: { time: string }) => `Go to ${p.time}`,
   stepBack: 'Previous step',
   explaining: 'Looking for the cause …',
@@ -33,8 +33,8 @@ export const propertiesInEnglish = {
   // The card about what broke, and where a failure comes from.
   goToBreach: 'Go there',
   chain: (p: { count: number }) => (p.count === 1 ? 'Cause, in 1 step' : `Cause, in ${p.count} steps`),
-  holds: (p: { property: string }) => `Not broken here: ${p.property}`,
-  brokeAt: (p: { time: string }) => `It broke at ${p.time} in the recorded run`,
+  holds: (p: { property: string }) => `Not violated here: ${p.property}`,
+  brokeAt: (p: { time: string }) => `It was violated at ${p.time} in the recorded run`,
   recorded: (p: { zablab: string }) => `Found by zablab ${p.zablab}. This is the recorded run.`,
   byMeaning: (p: { zablab: string; percent: number }) =>
     `Found by zablab ${p.zablab}. This version runs it differently, so its random decisions were replayed; ${p.percent} % of them still apply. This run cannot be changed.`,

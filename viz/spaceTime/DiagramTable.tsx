@@ -66,7 +66,7 @@ function Table({ lab, shown, view }: Place & { readonly view: View }): JSX.Eleme
   );
 }
 
-/** So many marks, those around the cursor. */
+/** This many marks, those around the cursor. */
 function around(marks: readonly EventMark[], { i }: Shown, most: number): readonly EventMark[] {
   const at = marks.findLastIndex(({ row }) => row <= i);
   const first = Math.max(0, Math.min(at - Math.floor(most / 2), marks.length - most));

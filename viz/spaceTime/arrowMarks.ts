@@ -49,7 +49,7 @@ export interface ArrowMark extends Arrow {
 
 /** Messages that are on their way for longer than this are looked for on every page that they cross. */
 const LONG_ROWS = 200;
-/** Of those that cross a whole page so many are drawn. */
+/** Of those that cross a whole page this many are drawn. */
 const CROSSING_MAX = 24;
 
 interface Journeys {

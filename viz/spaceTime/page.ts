@@ -12,7 +12,7 @@ export interface Page {
 export type Scale = 'shortened' | 'order' | 'real';
 export const scales: readonly Scale[] = ['shortened', 'order', 'real'];
 
-/** So many process events are on a page. */
+/** This many process events are on a page. */
 export const zooms: readonly number[] = [15, 30, 60, 120, 250, 500, 1_000];
 
 /**

@@ -24,7 +24,7 @@ import { type Page, pageAround, type Scale, type TimeAxis, timeAxis } from './pa
 export interface ViewOptions {
   /** A row of the page. */
   readonly row: number;
-  /** So many process events are on a page. */
+  /** This many process events are on a page. */
   readonly zoom: number;
   readonly scale: Scale;
   readonly quiet: Quiet;

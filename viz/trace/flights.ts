@@ -31,7 +31,7 @@ export function flightOf(message: InFlight, columns: Columns, stops: Stops): Fli
 /** How soon a message comes to its stop. */
 const TO_THE_STOP_US = 2_000;
 
-/** @returns How much of its way the message has behind it at `us`, from 0 to 1. */
+/** @returns How much of its way the message has covered at `us`, from 0 to 1. */
 export function progressOf({ sentUs, stop, end }: Flight, us: number): number {
   const elapsedUs = Math.max(0, us - sentUs);
   if (stop === null)

@@ -20,7 +20,7 @@ export function lastRowOfEvent({ events, length }: Columns, i: number): number {
   return last;
 }
 
-/** A place directly behind an event. */
+/** A place directly after an event. */
 export interface Instant {
   readonly us: number;
   /** Events of that instant that have happened, those of the story and of interventions included. */
@@ -36,7 +36,7 @@ export function hasOutsideRow({ times, events, nodes, length }: Columns, instant
   return false;
 }
 
-/** @returns The place directly behind the event at a row. */
+/** @returns The place directly after the event at a row. */
 export function instantAfter({ times, events }: Columns, i: number): Instant {
   const us = times[i] ?? 0;
   const before = firstRowAt(times, us) - 1;

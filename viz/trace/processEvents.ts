@@ -77,7 +77,7 @@ export function eventIndexAt({ count, firsts }: ProcessEvents, i: number): numbe
   return low - 1;
 }
 
-/** @returns The row that stands for a process event: the heaviest, and of equals the one that is no message. */
+/** @returns The row that stands for a process event: the heaviest, and of equals the one that is not a message. */
 export function mainRowOf(columns: Columns, { firsts, lasts }: ProcessEvents, eventIndex: number): number {
   const first = firsts[eventIndex] ?? 0;
   let main = first;

@@ -7,7 +7,7 @@ import type { Replay } from './replay.ts';
 
 const LENGTH_MS = 15_000;
 const REST_MS = { least: 450, most: 1_600 } as const;
-/** The last events before a chief moment are seen, each so long. */
+/** The last events before a chief moment are seen, each this long. */
 const BEFORE = { rows: 10, restMs: 25 } as const;
 /** A partition cuts one link after another, and several servers start at once: they are one moment. */
 const APART_US = 20_000;

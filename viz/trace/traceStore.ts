@@ -8,7 +8,7 @@ import type { Rows } from './rows.ts';
 import type { LastLines, TraceWindow } from './window.ts';
 import { linesAfter } from './window.ts';
 
-/** So many windows are kept; those that were looked at longest ago are forgotten, and can be had again: never that of the cursor. */
+/** This many windows are kept; those that were looked at longest ago are forgotten, and can be had again: never that of the cursor. */
 const WINDOWS_MAX = 48;
 
 interface Kept {

@@ -13,7 +13,7 @@ export class TrailBuilder {
   private spacing = SPACING_MIN;
   private readonly places: string[] = [];
 
-  /** @param digest - After so many events. */
+  /** @param digest - After this many events. */
   note(events: number, digest: () => string): void {
     if (events === 0 || events % this.spacing !== 0) return;
     if (this.places.length === PLACES_MAX) {
@@ -35,7 +35,7 @@ export class TrailBuilder {
 export interface Divergence {
   /** Up to here they are the same, as far as can be seen. */
   readonly from: number;
-  /** Here they are not; null: they part behind all places that both have. */
+  /** Here they are not; null: they diverge after all places that both have. */
   readonly to: number | null;
 }
 

@@ -11,7 +11,7 @@ export interface TraceWindow {
   readonly number: number;
   /** First row. */
   readonly first: number;
-  /** Row behind its last one. */
+  /** Row after its last one. */
   readonly end: number;
   /** What each row says. */
   readonly data: readonly unknown[];

@@ -30,7 +30,7 @@ export function narratedCauses(columns: Columns, i: number, most = 4): readonly 
 function before(columns: Columns, at: number): number {
   const event = columns.events[at];
   const node = nodeAt(columns, at);
-  if (isOutsideAt(columns, at)) return causeAt(columns, at); // Steps of the story are no reasons of each other.
+  if (isOutsideAt(columns, at)) return causeAt(columns, at); // Steps of the story are not reasons of each other.
   for (let row = at - 1; row >= 0 && columns.events[row] === event; row--)
     if (nodeAt(columns, row) === node && isNarrated(columns, row)) return row;
   return causeAt(columns, at);

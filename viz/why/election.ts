@@ -13,7 +13,7 @@ export interface Election {
   readonly voters: readonly ProcessId[];
   /** Where it first counted a quorum for itself in that round; null: it never did, or it joined those who followed it already. */
   readonly quorumRow: number | null;
-  /** Of each voter the last comparison with another candidate that was no tie; null: there was none. */
+  /** Of each voter the last comparison with another candidate that was not a tie; null: there was none. */
   readonly comparisons: readonly { readonly voter: ProcessId; readonly row: number | null }[];
 }
 

@@ -81,7 +81,7 @@ function syncOf({ store }: Replay, i: number): SyncBounds | null {
   return kind === 'syncDecided' ? data : null;
 }
 
-/** @returns The first key line behind row `i`; of one server, if one is given. */
+/** @returns The first key line after row `i`; of one server, if one is given. */
 function nextKey({ keys }: Replay, i: number, server: ProcessId | null): Line | null {
   let at = firstAfter(keys, i);
   while (server !== null && at < keys.length && keys[at]?.node !== server) at++;

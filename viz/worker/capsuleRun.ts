@@ -17,14 +17,14 @@ import { executing } from './execute.ts';
 import { type About, type ExecutedRun, type Progress, EVENTS_MAX as RUN_EVENTS_MAX } from './executeWith.ts';
 
 const GRACE_US = 1_000_000;
-/** Random stories go on for a minute behind what they are kept for: then all of that would lie at one end of the scrubber. */
+/** Random stories continue for a minute after what they are kept for: then all of that would lie at one end of the scrubber. */
 const GRACE_EVENTS = 1_000;
 /** A run that was asked to be another may break late or never; but a storm of messages would fill the browser. */
 const EVENTS_MAX = 100_000;
 
 /**
  * @param change - What is changed in its story; then what was decided in it counts no more.
- * @throws ScenarioError where this is no such link, or a change does not fit.
+ * @throws ScenarioError where this is not such a link, or a change does not fit.
  */
 export function* executingCapsule(
   link: string,

@@ -39,7 +39,7 @@ export interface About {
   readonly begin: () => ZabRun;
   /** Virtual microseconds; it may last longer than its story. */
   readonly untilUs: number;
-  /** A run that has not ended after so many events is ended. */
+  /** A run that has not ended after this many events is ended. */
   readonly eventsMax: number;
 }
 

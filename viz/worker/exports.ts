@@ -16,7 +16,7 @@ const TRACE_CHARACTERS_MAX = 100_000_000;
 const ROWS_AT_ONCE = 4_096;
 
 /**
- * One JSON object a line, as `--trace` writes it: first what ran and how it ended, then one row a line. The run is executed once more, and its
+ * One JSON object per line, as `--trace` writes it: first what ran and how it ended, then one row a line. The run is executed once more, and its
  * rows are forgotten as soon as they are written.
  */
 export function traceFile(

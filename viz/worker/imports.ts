@@ -24,9 +24,9 @@ export function rememberCapsule(capsule: Capsule): string {
   return link;
 }
 
-/** @throws ScenarioError where this is no such link. */
+/** @throws ScenarioError where this is not such a link. */
 export const storyInLink = (link: string): Scenario => stories.get(link) ?? storyFromLink(link);
 
-/** @throws ScenarioError where this is no such link. */
+/** @throws ScenarioError where this is not such a link. */
 export const capsuleInLink = (link: string): Capsule =>
   capsules.get(link) ?? capsuleFromLink(link, REPLAY_EVENTS_MAX);

@@ -5,7 +5,7 @@ import type { Columns } from '../trace/columns.ts';
 import { firstRowAt } from '../trace/instants.ts';
 
 /**
- * @param story - With the interventions, which `withInterventions` put behind its own steps in the order in which they happen.
+ * @param story - With the interventions, which `withInterventions` put after its own steps in the order in which they happen.
  * @param interventions - As they were asked for.
  * @returns Of each of these its first row, −1 where the run did not come so far.
  */
@@ -37,7 +37,7 @@ function placeOf(text: string): Place {
   return { us: 'at' in step ? micros(step.at) : 0, behind: ('behind' in step && step.behind) || 0 };
 }
 
-/** @returns The first row of the event before which so many of its instant happen. */
+/** @returns The first row of the event before which this many of its instant happen. */
 function rowOfEvent({ times, events, length }: Columns, us: number, before: number): number {
   const first = firstRowAt(times, us);
   const wanted = (events[first] ?? 0) + before;

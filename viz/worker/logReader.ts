@@ -28,7 +28,7 @@ interface Logged {
   readonly record: { readonly zxid: Zxid };
 }
 
-/** A log that was read, for the next reading to go on from. */
+/** A log that was read, for the next reading to continue from. */
 interface Read {
   readonly log: SharedLog<object>;
   readonly zxids: ZxidRanges;

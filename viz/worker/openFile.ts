@@ -64,7 +64,7 @@ function textOf(bytes: Uint8Array, otherwise: ScenarioError): string {
   }
 }
 
-/** A page sees no path. What is no name of a story is left out. */
+/** A page sees no path. What is not a name of a story is left out. */
 function named(scenario: Scenario, file: string): Scenario {
   const name = file.replace(/\.[^.]*$/, '');
   return scenario.name === undefined && /^[a-z][a-z0-9-]{0,63}$/.test(name)

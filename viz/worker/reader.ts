@@ -20,13 +20,13 @@ import { rowAt } from '../trace/rows.ts';
 import { noLines, type LastLines, linesAfter, type TraceWindow } from '../trace/window.ts';
 import { FactReader } from './factReader.ts';
 
-/** A window ends with the event in which it comes to so many rows. */
+/** A window ends with the event in which it comes to this many rows. */
 export const WINDOW_ROWS = 2_048;
 
 /** Where a run ends for those who look at it. */
 export interface Limits {
   readonly untilUs: number;
-  /** A run that has not ended after so many events is ended. */
+  /** A run that has not ended after this many events is ended. */
   readonly eventsMax: number;
   /** The model may object to itself: then the run ends there. */
   readonly mayObject: boolean;
@@ -39,7 +39,7 @@ export interface Listener {
   row(row: TraceRow, line: Line | null, state: ClusterState): void;
   /** From this row on this server leads with the votes of a quorum; null: no server does. */
   leader(row: number, leader: ProcessId | null): void;
-  /** So many events have happened; the digest of all of them. */
+  /** This many events have happened; the digest of all of them. */
   event(events: number, digest: () => string): void;
 }
 

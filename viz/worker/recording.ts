@@ -16,7 +16,7 @@ import { FlightLog } from './flightLog.ts';
 import { type Limits, type Listener, noListener, type Reader } from './reader.ts';
 import { RunAtRow } from './runAtRow.ts';
 
-/** So many windows are kept as they were read; others are read again. */
+/** This many windows are kept as they were read; others are read again. */
 const WINDOWS_KEPT = 64;
 
 interface WindowStart {

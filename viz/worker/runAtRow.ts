@@ -11,7 +11,7 @@ interface Start {
 
 export class RunAtRow {
   private readonly untilUs: number;
-  /** The last answer, which the next one goes on from, and the row that its last event began with. */
+  /** The last answer, which the next one continues from, and the row that its last event began with. */
   private last: { readonly run: ZabRun; eventRow: number } | null = null;
 
   constructor(untilUs: number) {
@@ -35,7 +35,7 @@ export class RunAtRow {
         if (run.world.rowCount > rowCount) at.eventRow = rowCount;
       }
     } catch (error) {
-      // The model objects to itself here: the run ends with this row, and nothing can go on from it.
+      // The model objects to itself here: the run ends with this row, and nothing can continue from it.
       if (!(error instanceof AssertionError)) throw error;
       this.last = null;
     }

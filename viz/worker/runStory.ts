@@ -96,7 +96,7 @@ function authored(source: Exclude<Source, { readonly kind: 'capsule' }>): Scenar
   throw new ScenarioError([], { id: 'error.unknownWord', params });
 }
 
-/** @returns The number after the slash of an intervention that comes directly after so many events of an instant. */
+/** @returns The number after the slash of an intervention that comes directly after this many events of an instant. */
 export function interventionPlace(request: RunRequest, us: number, events: number): number {
   const { interventions, ...others } = request;
   const story = changed(storyOfSource(request.source), { ...others, interventions: [] });

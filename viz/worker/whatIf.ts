@@ -13,10 +13,10 @@ import { AssertionError, type ProcessId } from '../../sim/index.ts';
 import type { Outcome, RunRequest, WhatIf } from '../app/protocol.ts';
 import { changed, storyOfSource } from './runStory.ts';
 
-/** So many starts are moved. */
+/** This many starts are moved. */
 const STARTS_MAX = 6;
 const SEEDS = 8;
-/** A run without an established leader after so many events is abandoned. */
+/** A run without an established leader after this many events is abandoned. */
 const EVENTS_MAX = 20_000;
 const EVENTS_AT_ONCE = 256;
 const LATER_US = 1_000_000;

@@ -5,7 +5,7 @@ export const shellCommandsInChinese: Readonly<Record<CommandName, string>> = {
   addWatch: '监视一个 znode 及其下的一切，直到 removewatches。-m PERSISTENT：只监视该 znode 和子节点的名称。',
   addauth: '为本会话添加身份，例如 addauth digest user:password。znode 可以只对它开放。',
   client: '换成另一个客户端，它有自己的会话；client 1 换回来。',
-  close: '结束会话：其临时 znode 随之删除。',
+  close: '结束会话：其临时节点随之删除。',
   config: '输出集群的成员。-c：供客户端连接的地址。',
   connect: '结束会话并建立新会话；可以指定服务器。',
   create:
@@ -17,7 +17,7 @@ export const shellCommandsInChinese: Readonly<Record<CommandName, string>> = {
   get: '输出 znode 的数据。-s：以及 stat；-w：并在下次变化时通知；-b、-x：以 base64、十六进制显示。',
   getAcl: '输出谁可以对 znode 做什么：c 创建子节点，d 删除子节点，r 读，w 写，a 设置此列表。',
   getAllChildrenNumber: '统计路径之下的所有 znode。',
-  getEphemerals: '列出本会话的临时 znode。',
+  getEphemerals: '列出本会话的临时节点。',
   help: '列出命令，或解释其中一条：help create。',
   history: '输出最近的命令及其编号。',
   listquota: '输出路径的配额和用量。',

@@ -6,6 +6,8 @@ const terms: readonly (readonly [chinese: string, english: string])[] = [
   ['快照', 'snapshot'],
   ['会话', 'session'],
   ['观察者', 'observer'],
+  ['监视', 'watch'],
+  ['临时节点', 'ephemeral znode'],
 ];
 
 /** @returns A function for the texts of one output, in their order: 法定人数 becomes 法定人数（quorum）, once. */

@@ -10,7 +10,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** @returns Null where the text is no address: `zk1:2181`, `zk1`, `[::1]:2181`. */
+/** @returns Null where the text is not an address: `zk1:2181`, `zk1`, `[::1]:2181`. */
 export function readAddress(text: string): Address | null {
   const [, bracketed, plain, digits] =
     /^(?:\[([0-9a-f:.]+)\]|([^\s:/[\]]+))(?::(\d{1,5}))?$/i.exec(text) ?? [];

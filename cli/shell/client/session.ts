@@ -1,5 +1,5 @@
 /**
- * A client's session: it keeps a connection to one of the servers, and goes on with the next one when that is lost.
+ * A client's session: it keeps a connection to one of the servers, and continues with the next one when that is lost.
  *
  * Source: `ClientCnxn`.
  */
@@ -268,7 +268,7 @@ export class Session {
     this.connection = null;
   }
 
-  /** The first connection is no news: the caller waits for it. */
+  /** The first connection is not news: the caller waits for it. */
   private announce(state: 'SyncConnected' | 'Disconnected' | 'Expired' | 'AuthFailed'): void {
     if (this.isAnnounced || state !== 'SyncConnected') this.options.onEvent({ state, type: 'None' });
     this.isAnnounced = true;

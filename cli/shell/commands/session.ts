@@ -4,7 +4,7 @@ import { ownVersion } from '../../context.ts';
 import type { Command } from '../command.ts';
 import { CommandError } from '../errorLine.ts';
 
-/** `history` prints so many lines before its own. */
+/** `history` prints this many lines before its own. */
 const SHOWN = 10;
 
 export const sessionCommands: readonly Command[] = [

@@ -195,7 +195,7 @@ async function deleteAll(path: string, batch: number, zooKeeper: ZooKeeper): Pro
   const found = [path];
   for (const parent of found) {
     const { names } = await zooKeeper.getChildren(parent);
-    // One by one: a call takes only so many arguments.
+    // One by one: a call takes a limited number of arguments.
     for (const name of names) found.push(below(parent, name));
   }
   found.reverse();

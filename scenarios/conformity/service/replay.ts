@@ -41,7 +41,7 @@ export function differencesOf({ steps }: Sequence): readonly StepDifference[] {
   return differences;
 }
 
-/** A connection that was cut while other clients went on. */
+/** A connection that was cut while other clients continued. */
 interface Cut {
   readonly client: string;
   /** The client's last step on it, and the step at which it has a new one. */

@@ -73,8 +73,8 @@ export type AuthoredExpectation = {
   | { readonly session: Readonly<Record<string, AuthoredSessionState>> }
   /** Properties that are sometimes true, and were by then. */
   | { readonly reached: readonly string[] }
-  /** Properties that are broken by then: that is no fault of the run. */
+  /** Properties that are violated by then: that is not a fault of the run. */
   | { readonly breaks: readonly string[] }
-  /** Properties that are not broken by then. */
+  /** Properties that are not violated by then. */
   | { readonly holds: readonly string[] }
 );

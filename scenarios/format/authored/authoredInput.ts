@@ -3,7 +3,7 @@
 interface Placed {
   /** Virtual microseconds. */
   readonly t: number;
-  /** So many events of that instant were before it. */
+  /** This many events of that instant were before it. */
   readonly behind?: number;
 }
 
@@ -14,7 +14,7 @@ export type AuthoredInput = Placed &
     | { readonly connection: number; readonly server: number; readonly expire: string }
     /** An intervention without its time. */
     | { readonly do: string }
-    /** So many microseconds passed at once. */
+    /** This many microseconds passed at once. */
     | { readonly tick: number }
     /** Microseconds since 1970. */
     | { readonly clocks: number }

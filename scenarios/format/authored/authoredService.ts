@@ -60,7 +60,7 @@ export type AuthoredService =
   | { readonly closeSession: By }
   /** The client's process dies: it closes nothing. */
   | { readonly killClient: By }
-  /** The client's process stands still, as in a long garbage collection; `for`: until it goes on. */
+  /** The client's process is paused, as in a long garbage collection; `for`: until it resumes. */
   | { readonly pauseClient: By; readonly for?: Time };
 
 export type AuthoredSessionState = 'connected' | 'disconnected' | 'expired' | 'closed';

@@ -14,7 +14,7 @@ type Pair = readonly [AuthoredTarget, AuthoredTarget];
 
 /** When a step happens: exactly one of these forms. */
 type AuthoredMoment =
-  /** With `behind`: behind so many events of the same instant, other steps among them; without it, before all that is no step. */
+  /** With `behind`: after this many events of the same instant, other steps among them; without it, before all that is not a step. */
   | { readonly at: Time; readonly behind?: number }
   /** This long after the step before. */
   | { readonly then: Time }
@@ -111,7 +111,7 @@ export type AuthoredFault =
   | { readonly bridge: AuthoredTarget; readonly among?: AuthoredTargets; readonly for?: Time }
   /** Each sees its two neighbours only. */
   | { readonly ring: readonly AuthoredTarget[] | 'all'; readonly for?: Time }
-  /** Each sees a majority, and each another one. */
+  /** Each sees a different majority. */
   | { readonly majoritiesRing: readonly AuthoredTarget[] | 'all'; readonly for?: Time }
   /** The link goes down, up, down, up … */
   | { readonly flap: Pair; readonly down: Time; readonly up: Time; readonly for?: Time }
@@ -123,7 +123,7 @@ export type AuthoredFault =
       readonly ways?: 'both' | 'one';
       readonly for?: Time;
     }
-  /** Holds one message, and what is sent behind it, under a name; `letGo` lets it flow. */
+  /** Holds one message, and what is sent after it, under a name; `letGo` lets it flow. */
   | {
       readonly hold: Pair;
       readonly message?: AuthoredMessage;

@@ -56,7 +56,7 @@ export interface Scenario {
   /** 1 to 64 characters; by default `"1"`. */
   readonly seed?: string;
   readonly steps: readonly AuthoredStep[];
-  /** What chance decides, where that matters: `1→3 PROPOSAL #2: 40ms`. All else is drawn as ever. */
+  /** Fixed values for random decisions: `1→3 PROPOSAL #2: 40ms`. All else is drawn as ever. */
   readonly decisions?: readonly string[];
   /** What clients and tests did in a run of `zablab serve --record`, in that order. */
   readonly recorded?: readonly AuthoredInput[];
@@ -67,7 +67,7 @@ export interface Scenario {
   readonly bugs?: BugMode;
   /** What must be true at the end. */
   readonly expect?: readonly AuthoredExpectation[];
-  /** Properties that this story is expected to break. */
+  /** Properties that this story is expected to violate. */
   readonly breaks?: readonly string[];
   /** The end; by default five seconds after the last step with a time of its own. */
   readonly until?: Time;

@@ -4,7 +4,7 @@ import type { AuthoredInitialDisk, AuthoredServer } from '../authored/authoredEn
 import { type Path, ScenarioError } from '../scenarioError.ts';
 import { readZxid, readZxidRange, type ZxidRange } from '../text/zxidText.ts';
 
-/** More transactions than that are no story; `zxid` alone implies as many as one likes. */
+/** More transactions than that are not a story; `zxid` alone implies as many as one likes. */
 const LOG_TRANSACTIONS_MAX = 100_000;
 
 const DISK_KEYS = ['zxid', 'log', 'currentEpoch', 'acceptedEpoch'] as const;

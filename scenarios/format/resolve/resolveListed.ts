@@ -18,7 +18,7 @@ import { type Cast, memberOf, requireServer, type ZooCfgReader } from './servers
 import type { ResolvedZooCfg } from './zooCfgEnsemble.ts';
 import { merged } from '../../../sim/data/merged.ts';
 
-/** Where a story says nothing, it goes on for so long after its last step. */
+/** Where a story says nothing, it continues for this long after its last step. */
 const UNTIL_AFTER_LAST_STEP_US = 5_000_000;
 
 /** A story whose servers are listed, as in built-in stories: no text has to be read. */

@@ -88,7 +88,7 @@ export function withoutThen(moment: Moment, previous: Moment | null): Moment {
 
 /**
  * @param moment - No `then`.
- * @returns The moment so much later. Another instant has events of its own: only of the same one is it known behind how many.
+ * @returns The moment this much later. Another instant has events of its own: a position is known only within the same instant.
  */
 export function later(moment: Moment, us: number): Moment {
   if (us === 0) return moment;

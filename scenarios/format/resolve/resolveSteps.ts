@@ -34,7 +34,7 @@ export interface UnfoldedStep {
 }
 
 /**
- * @returns The steps in their order, behind them what ends those that last for a while; and the latest of their known times.
+ * @returns The steps in their order, after them what ends those that last for a while; and the latest of their known times.
  * @throws ScenarioError at the first step that cannot be taken.
  */
 export function resolveSteps(

@@ -3,7 +3,7 @@ import { micros } from '../text/latencyText.ts';
 import type { Time } from '../authored/scenario.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 
-/** @throws ScenarioError when it is no whole number of milliseconds. */
+/** @throws ScenarioError when it is not a whole number of milliseconds. */
 export function millisOf(time: Time, path: Path): number {
   const us = micros(time);
   if (us % 1_000 !== 0)

@@ -33,7 +33,7 @@ export function readOccurrence(text: string): AuthoredWhen | null {
   };
 }
 
-/** @returns The id behind the last field, and the fields without it: not where the field is a text, which may end like that. */
+/** @returns The id after the last field, and the fields without it: not where the field is a text, which may end like that. */
 function lastBy(event: string, fields = ''): { readonly fields: string; readonly by: string } | null {
   const {
     before = '',

@@ -14,7 +14,7 @@ export const eventTexts: Readonly<Record<EventKind, string>> = {
   leaderUnconfirmed: 'A quorum follows a leader, but this server may not join it yet (`checkLeader`).',
   finalizeWaitStart: 'A server has the votes of a quorum and waits for better ones before it decides.',
   finalizeWaitRenewed: 'A message that is no better restarts the last wait.',
-  finalizeWaitBroken: 'A better vote ends the last wait. The election goes on.',
+  finalizeWaitBroken: 'A better vote ends the last wait. The election continues.',
   finalizeWaitExpired: 'No better vote has arrived. The server decides.',
   backOff:
     'A server has received nothing for a while. It sends its vote again, or connects again, and then waits longer.',

@@ -52,7 +52,7 @@ export function faultInPhase(context: DisturbanceContext): readonly AuthoredStep
 }
 
 /**
- * Histories that differ: one server logs alone, the others go on without it, and it comes back while they
+ * Histories that differ: one server logs alone, the others continue without it, and it comes back while they
  * write. One of them may be away meanwhile, and comes back behind.
  */
 export function fork(context: DisturbanceContext): readonly AuthoredStep[] {

@@ -188,7 +188,7 @@ export function shortSessions(context: DisturbanceContext): readonly AuthoredSte
   });
 }
 
-/** @returns Decisions by which the threads that apply and log stand still now and then, while the rest of their server goes on. */
+/** @returns Decisions by which the threads that apply and log stall now and then, while the rest of their server continues. */
 export function drawStalls({ choices, ids }: DisturbanceContext): readonly string[] {
   const places = Array.from(
     { length: choices.pick([0, 4, 12]) },

@@ -42,7 +42,7 @@ export const storyErrorsInEnglish = {
     `found ${count(p.zooCfg, 'zoo.cfg', 'zoo.cfg files')} and ${p.myid} in "myid": each server needs one of each`,
 
   // The steps
-  'error.zooCfgNeedsId': () => 'a start with a zoo.cfg of its own names a server by its id',
+  'error.zooCfgNeedsId': () => 'a start with its own zoo.cfg must name the server by its id',
   'error.listsStranger': (p: { server: number }) =>
     `this zoo.cfg lists server ${p.server}, and the ensemble has no such server: add its text to ensemble.zooCfg`,
   'error.noZooCfgOf': (p: { server: number }) => `the ensemble has no zoo.cfg of server ${p.server}`,

@@ -18,7 +18,7 @@ export const measure = (measured: Measure): string =>
     ? 'more than half of the weight needed'
     : `${measured.needed} of ${measured.total}${measured.unit === 'groups' ? ' groups' : ''} needed`;
 
-/** Behind the names of the servers that are a quorum: `(3 of 5, a quorum)`. */
+/** After the names of the servers that are a quorum: `(3 of 5, a quorum)`. */
 export function asQuorum(counted: Counted): string {
   if (isByWeight(counted)) return '(a quorum by weight)';
   if (counted.unit === 'groups') return `(a quorum; ${measure(counted)})`;
@@ -26,7 +26,7 @@ export function asQuorum(counted: Counted): string {
   return isTooFew(counted) ? `(${share}, which a variant accepts as a quorum)` : `(${share}, a quorum)`;
 }
 
-/** Behind the names of the servers counted so far: `(3 of 5, a quorum)`, `(2 of 5; 3 needed)`. */
+/** After the names of the servers counted so far: `(3 of 5, a quorum)`, `(2 of 5; 3 needed)`. */
 export const soFar = (counted: Counted): string => {
   if (counted.unit === 'groups') return `(${measure(counted)})`;
   return isTooFew(counted)

@@ -33,7 +33,7 @@ export function requestText(request: ServiceRequest): string {
     case 'getAllChildrenNumber':
       return `count all below ${request.path}`;
     case 'addWatch':
-      return `watch ${request.path}${request.mode === 1 ? ' and all below it' : ''}`;
+      return `watch ${request.path}${request.mode === 1 ? ' and everything below it' : ''}`;
     case 'checkWatches':
       return `check the watches at ${request.path}`;
     case 'removeWatches':
@@ -109,7 +109,7 @@ type Holder = Client | null;
 const subject = (client: Client): string => (typeof client === 'number' ? `Client ${client}` : client);
 
 const ofClient = (client: Holder, session: string): string =>
-  client === null ? `session ${session}` : `the session of ${clientText(client)}`;
+  client === null ? `session ${session}` : `${clientText(client)}'s session`;
 
 export const requestsInEnglish = {
   /** In a table. */
@@ -123,13 +123,13 @@ export const requestsInEnglish = {
   'told.requestLost': (p: { client: Client; server: number; request: ServiceRequest; isWrite: boolean }) =>
     `${subject(p.client)} gets no answer from server ${p.server}: ${requestText(p.request)}${p.isWrite ? '; it may or may not have been applied' : ''}`,
   'told.watchFired': (p: { client: Client; event: WatchEvent; isLate: boolean }) =>
-    `The watch of ${clientText(p.client)} fires: ${p.event.path} ${happened[p.event.type]}${p.isLate ? ', since the client was last connected' : ''}`,
+    `${subject(p.client)}'s watch fires: ${p.event.path} ${happened[p.event.type]}${p.isLate ? ', since the client was last connected' : ''}`,
   'told.sessionConnected': (p: { client: Client; server: number; timeoutMs: number; isAgain: boolean }) =>
     p.isAgain
-      ? `${subject(p.client)} is connected to server ${p.server}: its session goes on`
+      ? `${subject(p.client)} is connected to server ${p.server}: its session continues`
       : `${subject(p.client)} opens a session through server ${p.server}: it ends if the leader hears nothing for ${duration(p.timeoutMs * 1_000)}`,
   'told.sessionDisconnected': (p: { client: Client; server: number; hasEnded: boolean }) =>
-    `${subject(p.client)} loses its connection to server ${p.server}; ${p.hasEnded ? 'it does not know yet that its session has ended' : 'its session goes on'}`,
+    `${subject(p.client)} loses its connection to server ${p.server}; ${p.hasEnded ? 'it does not know yet that its session has ended' : 'its session continues'}`,
   'told.sessionEnded': (p: { client: Client; server: number; state: 'expired' | 'closed' }) =>
     p.state === 'closed'
       ? `${subject(p.client)} has closed its session`

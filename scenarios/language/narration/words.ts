@@ -59,7 +59,7 @@ export const others = (servers: readonly number[], server: number): readonly num
 export const ascending = (servers: readonly number[]): readonly number[] =>
   [...servers].sort((a, b) => a - b);
 
-/** So many servers with neighbouring ids are written as a range. */
+/** This many servers with neighbouring ids are written as a range. */
 const RANGE_MIN = 4;
 
 /** @returns The first and the last of servers with neighbouring ids; null if they are few, or not neighbours. */

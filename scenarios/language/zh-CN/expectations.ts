@@ -40,7 +40,7 @@ function node({ path, exists, data, version, children }: NodeClaim): string {
 
 const who = (server: Whose): string => servers([server]);
 
-/** Behind a subject: a number takes a space before Chinese characters. */
+/** After a subject: a number takes a space before Chinese characters. */
 const after = (subject: string): string => (/[\da-z]$/.test(subject) ? `${subject} ` : subject);
 
 const modes: Readonly<Record<string, string>> = {

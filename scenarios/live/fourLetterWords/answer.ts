@@ -1,5 +1,5 @@
 /** What a server prints about itself when a client sends four letters instead of a request. Source: `org.apache.zookeeper.server.command`. */
-import type { AskedServer } from './serverInfo.ts';
+import type { ServerInfo } from './serverInfo.ts';
 import { dump } from './dump.ts';
 import { mntr } from './monitor.ts';
 import { conf, dirs, envi } from './settings.ts';
@@ -10,7 +10,7 @@ import type { FourLetterWord } from './words.ts';
 /** `ZooTrace.DEFAULT_TRACE`: what a server logs in detail. */
 const TRACE_MASK = '306';
 
-export function answerWord(word: FourLetterWord, asked: AskedServer): string {
+export function answerWord(word: FourLetterWord, asked: ServerInfo): string {
   const isServing = asked.mode !== 'looking';
   switch (word) {
     case 'ruok':
@@ -30,7 +30,7 @@ export function answerWord(word: FourLetterWord, asked: AskedServer): string {
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';
 
 const answers: Readonly<
-  Record<Exclude<FourLetterWord, 'ruok' | 'gtmk' | 'stmk' | 'envi' | 'isro'>, (asked: AskedServer) => string>
+  Record<Exclude<FourLetterWord, 'ruok' | 'gtmk' | 'stmk' | 'envi' | 'isro'>, (asked: ServerInfo) => string>
 > = {
   srvr,
   stat,

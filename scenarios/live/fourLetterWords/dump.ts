@@ -1,8 +1,8 @@
 /** `dump`: sessions, ephemerals and connections. Source: `DumpCommand`, `SessionTrackerImpl.dumpSessions`, `ExpiryQueue.dump`. */
 import { type Server, znodesOf } from '../../../model/index.ts';
-import type { AskedServer } from './serverInfo.ts';
+import type { ServerInfo } from './serverInfo.ts';
 
-export function dump(asked: AskedServer): string {
+export function dump(asked: ServerInfo): string {
   const { state, port, traffic } = asked;
   const connections = port.connections.map(({ id, address }) => {
     const session = traffic.of(id)?.session ?? '0x0';
@@ -21,7 +21,7 @@ export function dump(asked: AskedServer): string {
 }
 
 /** Only a leader, or a server alone, knows when sessions expire. */
-function sessionsOf({ state, port }: AskedServer): string {
+function sessionsOf({ state, port }: ServerInfo): string {
   const { service, database, clockUs, elapsedUs } = state;
   const { tracker } = service;
   if (tracker === null) {

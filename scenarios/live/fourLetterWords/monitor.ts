@@ -1,6 +1,6 @@
 /** `mntr`. Source: `MonitorCommand`, `ServerMetrics`, `Leader.registerMetrics`. */
 import { type Server, znodesOf } from '../../../model/index.ts';
-import type { AskedServer } from './serverInfo.ts';
+import type { ServerInfo } from './serverInfo.ts';
 import { averageOf, nodeCountOf } from './status.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
@@ -8,7 +8,7 @@ import { minorOf } from './words.ts';
 type Values = Readonly<Record<string, string | number>>;
 
 /** The gauges. Of the counters of newer releases it has those that a simulated server can count. */
-export function mntr(asked: AskedServer): string {
+export function mntr(asked: ServerInfo): string {
   const { state, mode } = asked;
   const isNew = minorOf(state.release.name) >= 6;
   const values: Values = {
@@ -36,7 +36,7 @@ function peerState({ role }: Readonly<Server>): Values {
   return phase === null ? {} : { peer_state: phase };
 }
 
-function gaugesOf(asked: AskedServer): Values {
+function gaugesOf(asked: ServerInfo): Values {
   const { state, traffic, port } = asked;
   const { received, sent } = traffic.total(state.id);
   const { nodes, ephemerals } = znodesOf(state.database.tree);

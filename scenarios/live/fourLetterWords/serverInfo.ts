@@ -20,7 +20,7 @@ export interface ServerPort {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-export interface AskedServer {
+export interface ServerInfo {
   readonly state: Readonly<Server>;
   /** `leader`, `follower`, `observer`, `standalone` or `read-only`; `looking`: it serves no clients. */
   readonly mode: string;

@@ -1,13 +1,13 @@
 /** `conf`, `envi` and `dirs`. Source: `ConfCommand`, `QuorumZooKeeperServer.dumpConf`, `EnviCommand`, `DirsCommand`. */
 import { CONFIG_PATH, portsOf, type Server, withMembership, znodesOf } from '../../../model/index.ts';
-import type { AskedServer } from './serverInfo.ts';
+import type { ServerInfo } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
 
 /** The disks are simulated: the directory does not exist. */
 const DIRECTORY = '/simulated/version-2';
 
-export function conf({ state, port }: AskedServer): string {
+export function conf({ state, port }: ServerInfo): string {
   const { config, release, id } = state;
   const { tickTime, isStandalone } = config;
   const minor = minorOf(release.name);
@@ -45,7 +45,7 @@ function ofMember({ id, config, role, release, database }: Readonly<Server>): st
   return `${settings}membership: \n${members}`;
 }
 
-export const envi = ({ state, port }: AskedServer): string =>
+export const envi = ({ state, port }: ServerInfo): string =>
   `Environment:\n${linesOf({ 'zookeeper.version': versionOf(state.release.name), ...port.environment })}`;
 
 export const dirs = (): string => 'datadir_size: 0\nlogdir_size: 0\n';

@@ -1,30 +1,30 @@
 /** `srvr`, `stat` and `cons`. Source: `StatCommand`, `ConsCommand`, `ServerStats.toString`, `ServerCnxn.dumpConnectionInfo`. */
 import { type ServiceRequest, zxidAsHex, znodesOf } from '../../../model/index.ts';
-import type { AskedServer, OpenConnection } from './serverInfo.ts';
+import type { ServerInfo, OpenConnection } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
 
-export function srvr(asked: AskedServer): string {
+export function srvr(asked: ServerInfo): string {
   return `${header(asked)}${counts(asked)}`;
 }
 
-export function stat(asked: AskedServer): string {
+export function stat(asked: ServerInfo): string {
   const clients = asked.port.connections.map((connection) => `${clientText(asked, connection, false)}\n`);
   return `${header(asked)}Clients:\n${clients.join('')}\n${counts(asked)}`;
 }
 
-export const cons = (asked: AskedServer): string =>
+export const cons = (asked: ServerInfo): string =>
   `${asked.port.connections.map((connection) => `${clientText(asked, connection, true)}\n`).join('')}\n`;
 
-const header = ({ state, mode }: AskedServer): string =>
+const header = ({ state, mode }: ServerInfo): string =>
   `Zookeeper version: ${versionOf(state.release.name)}\n${
     mode === 'read-only' ? 'READ-ONLY mode; serving only read-only clients\n' : ''
   }`;
 
 /** The average is a whole number until 3.5. Nothing takes a millisecond of virtual time. */
-export const averageOf = ({ state }: AskedServer): string => (minorOf(state.release.name) < 6 ? '0' : '0.0');
+export const averageOf = ({ state }: ServerInfo): string => (minorOf(state.release.name) < 6 ? '0' : '0.0');
 
-function counts(asked: AskedServer): string {
+function counts(asked: ServerInfo): string {
   const { state, mode, traffic, port } = asked;
   const { received, sent } = traffic.total(state.id);
   const hasProposals = mode === 'leader' && minorOf(state.release.name) >= 5;
@@ -43,10 +43,10 @@ function counts(asked: AskedServer): string {
 }
 
 /** The root counts twice, as in ZooKeeper. */
-export const nodeCountOf = ({ state }: AskedServer): number => znodesOf(state.database.tree).nodes.size + 1;
+export const nodeCountOf = ({ state }: ServerInfo): number => znodesOf(state.database.tree).nodes.size + 1;
 
 function clientText(
-  { traffic }: AskedServer,
+  { traffic }: ServerInfo,
   { id, address, sinceMs }: OpenConnection,
   full: boolean,
 ): string {

@@ -1,25 +1,25 @@
 /** `wchs`, `wchc` and `wchp`: watches on data. Those on children are in no word. Source: `WatchCommand`, `WatchManager`. */
-import type { AskedServer } from './serverInfo.ts';
+import type { ServerInfo } from './serverInfo.ts';
 
 interface Watch {
   readonly path: string;
   readonly session: string;
 }
 
-export function wchs(asked: AskedServer): string {
+export function wchs(asked: ServerInfo): string {
   const watches = watchesOf(asked);
   const { byConnection, byPath } = asked.state.service.watches.data;
   const counts = `${byConnection.size} connections watching ${byPath.size} paths`;
   return `${counts}\nTotal watches:${watches.length}\n`;
 }
 
-export const wchc = (asked: AskedServer): string =>
+export const wchc = (asked: ServerInfo): string =>
   groupsOf(watchesOf(asked).map(({ path, session }) => [session, path]));
 
-export const wchp = (asked: AskedServer): string =>
+export const wchp = (asked: ServerInfo): string =>
   groupsOf(watchesOf(asked).map(({ path, session }) => [path, session]));
 
-function watchesOf({ state }: AskedServer): readonly Watch[] {
+function watchesOf({ state }: ServerInfo): readonly Watch[] {
   const sessions = new Map(state.clients.map(({ connection, session }) => [String(connection), session]));
   return [...state.service.watches.data.byPath].flatMap(([path, watchers]) =>
     watchers.keys().map((connection) => ({ path, session: sessions.get(connection) ?? '0x0' })),

@@ -91,7 +91,7 @@ export const jobMaster: Trial = async (clients, choices) => {
   await all(clients, (zk, name) => {
     let turn: Turn | undefined;
     return doAsMaster(zk, '/master', name, async (term) => {
-      if (zk.state !== 'CONNECTED') throw new Error('a master goes on without a connection');
+      if (zk.state !== 'CONNECTED') throw new Error('a master continues without a connection');
       turn ??= turns.begin(term, 'alone');
       await zk.sleep(200);
       if (turns.isOvertaken(turn)) await requireExpired(zk);

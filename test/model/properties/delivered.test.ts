@@ -48,7 +48,7 @@ function begun(property: Property<ZabProcess>): Watch {
   return watch;
 }
 
-/** 2 follows a new leader 3 of epoch 2, which goes on from a and b; 1 comes back with the same. Nothing is wrong. */
+/** 2 follows a new leader 3 of epoch 2, which continues from a and b; 1 comes back with the same. Nothing is wrong. */
 function goesOn(watch: Watch): readonly unknown[] {
   return [
     watch.delivers(1, b),
@@ -165,7 +165,7 @@ describe('a breach', () => {
     expect(watch.delivers(2, a)).toMatchObject({ values: { server: 2, zxid: a.zxid, last: b.zxid } });
   });
 
-  it('of global primary order: an older epoch behind a newer one', () => {
+  it('of global primary order: an older epoch after a newer one', () => {
     const watch = begun(globalPrimaryOrder);
     expect(watch.delivers(1, next)).toBe(null);
     expect(watch.delivers(1, b)).toEqual({

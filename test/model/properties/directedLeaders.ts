@@ -90,7 +90,7 @@ export const directedLeaders: readonly Directed[] = [
     ]),
   },
   {
-    // 3 is deposed and does not notice; it goes on taking writes.
+    // 3 is deposed and does not notice; it continues taking writes.
     variant: 'no-step-down',
     kills: ['a write is answered'],
     story: story(
@@ -101,7 +101,7 @@ export const directedLeaders: readonly Directed[] = [
     ),
   },
   {
-    // 3 can no longer write its log, 1 is down, and 2 alone is no quorum.
+    // 3 can no longer write its log, 1 is down, and 2 alone is not a quorum.
     variant: 'ZOOKEEPER-2247',
     kills: ['a write is answered'],
     story: story(

@@ -129,7 +129,7 @@ export const directedRecovery: readonly Directed[] = [
     ),
   },
   {
-    // 3 logs 1.4 alone. 2, which has restarted from a snapshot at 1.3, sends it a SNAP: 1.4 stays in its log, and 3.1 is logged behind. Then 3 leads
+    // 3 logs 1.4 alone. 2, which has restarted from a snapshot at 1.3, sends it a SNAP: 1.4 stays in its log, and 3.1 is logged after. Then 3 leads
     // 4, which has 1.3.
     variant: 'snap-keeps-log',
     kills: ['agreement', 'prefix consistency', 'total order'],
@@ -150,7 +150,7 @@ export const directedRecovery: readonly Directed[] = [
     ]),
   },
   {
-    // 3 comes back with 1.4, which it logged alone; 2 has committed 2.1 behind 1.3.
+    // 3 comes back with 1.4, which it logged alone; 2 has committed 2.1 after 1.3.
     variant: 'ZOOKEEPER-1154',
     kills: ['prefix consistency', 'agreement', 'total order'],
     story: story(3, 0, [
@@ -164,7 +164,7 @@ export const directedRecovery: readonly Directed[] = [
     ]),
   },
   {
-    // NEWLEADER never reaches 1 behind its SNAP. It keeps in memory what it has not on disk, and goes on from there.
+    // NEWLEADER never reaches 1 after its SNAP. It keeps in memory what it has not on disk, and continues from there.
     variant: 'ZOOKEEPER-3642',
     kills: ['restart equals memory', 'history before NEWLEADER'],
     story: story(3, 0, [
@@ -228,7 +228,7 @@ export const directedRecovery: readonly Directed[] = [
     ]),
   },
   {
-    // 1 applies 1.4, for others have it, and then cannot log it. It goes on behind 1.4.
+    // 1 applies 1.4, for others have it, and then cannot log it. It continues after 1.4.
     variant: 'ZOOKEEPER-4882',
     kills: ['restart equals memory'],
     story: story(3, 0, [

@@ -65,7 +65,7 @@ const exhibited: readonly Searched[] = [
 
 const directed = [...directedLeaders, ...directedRecovery, ...directedSessions];
 
-/** Beyond so many stories a variant counts as one that breaks nothing. */
+/** Beyond this many stories a variant counts as one that breaks nothing. */
 const STORIES_MAX = 60;
 
 const withVariant = (story: PlayedStory, variant: VariantName, release?: Release): PlayedStory => ({

@@ -24,7 +24,7 @@ export interface PlayedStory {
   readonly syncUsMax: number;
 }
 
-/** A moment at so many milliseconds. */
+/** A moment at this many milliseconds. */
 export const at = (ms: number): Moment => ({ kind: 'at', us: Math.floor(ms * 1_000) });
 
 /** Clients are processes 101, 102 … */

@@ -1,5 +1,5 @@
 /**
- * Short random stories: writes, crashes, power failures, partitions, pauses; some of them just behind an observation, where the windows of bugs are.
+ * Short random stories: writes, crashes, power failures, partitions, pauses; some of them just after an observation, where the windows of bugs are.
  * All drawn from one number. At the end everything heals, so that something is owed.
  */
 import type { EnsembleConfig, ZabObservation } from '../../../model/index.ts';
@@ -20,7 +20,7 @@ function drawFrom(seed: number): Draw {
   };
 }
 
-/** Behind these a crash, a cut or a pause may find a window. */
+/** After these a crash, a cut or a pause may find a window. */
 export const WINDOWS: readonly ZabObservation['kind'][] = [
   'leaderStarts',
   'epochProposed',

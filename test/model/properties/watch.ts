@@ -43,7 +43,7 @@ const logOf = (records: readonly LogRecord[]) =>
     ),
   );
 
-/** What a verb finds, and the observation behind it. */
+/** What a verb finds, and the observation after it. */
 type Verdict = Finding | null;
 
 export class Watch {

@@ -67,7 +67,7 @@ const historyOf = (log: readonly Transaction[]): readonly DataTree[] =>
   );
 
 /**
- * Serialises as a real server does: parents first, each znode as it is when its turn comes, while transactions go on.
+ * Serialises as a real server does: parents first, each znode as it is when its turn comes, while transactions continue.
  *
  * @param pauses - How many are applied before each znode is read.
  */
@@ -93,7 +93,7 @@ const contents = ({ nodes, ...rest }: DataTree): unknown => {
 };
 
 describe('a replay', () => {
-  it('over any snapshot that was written while transactions went on gives the tree that they gave', () => {
+  it('over any snapshot that was written while transactions continued gives the tree that they gave', () => {
     fc.assert(
       fc.property(
         written,

@@ -141,7 +141,7 @@ describe('requests', () => {
     for (const request of requests) expect(readBack(request)).toEqual(request);
   });
 
-  it('reports bytes that are no request, and nothing else', () => {
+  it('reports bytes that are not a request, and nothing else', () => {
     const types = Object.keys(opcodes) as (keyof typeof opcodes)[];
     fc.assert(
       fc.property(fc.constantFrom(...types), fc.uint8Array({ maxLength: 60 }), (type, bytes) => {

@@ -57,7 +57,7 @@ const serverLines: readonly Example[] = [
     { text: '[::1:2888:3888' },
   ),
   example(
-    'nothing behind a bracket',
+    'nothing after a bracket',
     oneOfThree('server.4=[::1]:'),
     'zooCfg.bracketWithoutPort',
     'zooCfg:9:10',
@@ -148,13 +148,13 @@ const members: readonly Example[] = [
     value: 'two',
   }),
   example(
-    'a blank behind a weight',
+    'a blank after a weight',
     oneOfThree('group.1=1:2:3', 'weight.1=2 '),
     'zooCfg.notANumber',
     'zooCfg:10:10',
     { key: 'weight.1', value: '2 ' },
   ),
-  example('a version that is no number', oneOfThree('version=next'), 'zooCfg.notANumber', 'zooCfg:9:9', {
+  example('a version that is not a number', oneOfThree('version=next'), 'zooCfg.notANumber', 'zooCfg:9:9', {
     key: 'version',
     value: 'next',
   }),

@@ -40,20 +40,20 @@ const texts: readonly (readonly [
   ],
   ['blanks before a key, and form feeds', ' \t\fa\f=\f1', [['a', '1']]],
   [
-    'blanks behind a value, which count',
+    'blanks after a value, which count',
     'a=1 \t\nb=2',
     [
       ['a', '1 \t'],
       ['b', '2'],
     ],
   ],
-  ['comments, but not behind a value', '# a=1\n  ! b=2\nc=3 # d\n', [['c', '3 # d']]],
-  ['a comment that cannot go on', '# a \\\nb=1', [['b', '1']]],
-  ['lines that go on, without the blanks before the rest', 'a=1,\\\n   2,\\\r\n\t3', [['a', '1,2,3']]],
-  ['a key that goes on', 'da\\\n  taDir=/x', [['dataDir', '/x']]],
-  ['what looks like a comment in a line that goes on', 'a=1\\\n#2', [['a', '1#2']]],
+  ['comments, but not after a value', '# a=1\n  ! b=2\nc=3 # d\n', [['c', '3 # d']]],
+  ['a comment that cannot continue', '# a \\\nb=1', [['b', '1']]],
+  ['lines that continue, without the blanks before the rest', 'a=1,\\\n   2,\\\r\n\t3', [['a', '1,2,3']]],
+  ['a key that continues', 'da\\\n  taDir=/x', [['dataDir', '/x']]],
+  ['what looks like a comment in a line that continues', 'a=1\\\n#2', [['a', '1#2']]],
   [
-    'a blank line that ends one that goes on',
+    'a blank line that ends one that continues',
     'a=1\\\n\nb=2',
     [
       ['a', '1'],
@@ -71,7 +71,7 @@ const texts: readonly (readonly [
   ],
   ['escapes', 'a\\ b\\=\\:=\\t\\n\\r\\f\\u0041\\"\\q', [['a b=:', '\t\n\r\fA"q']]],
   ['an escaped comment', '\\#a=1', [['#a', '1']]],
-  ['capital U, which is no escape', 'a=\\U0041', [['a', 'U0041']]],
+  ['capital U, which is not an escape', 'a=\\U0041', [['a', 'U0041']]],
   [
     'three kinds of line ends',
     'a=1\rb=2\r\nc=3\n\n\r\n',
@@ -165,7 +165,7 @@ const escaped = (text: string): string =>
     })
     .join('');
 
-/** Breaks a line after so many characters, but never in an escape. */
+/** Breaks a line after this many characters, but never in an escape. */
 function fold(line: string, after: number): string {
   const [head = ''] = new RegExp(`^(?:\\\\u.{4}|\\\\.|[^\\\\]){0,${after}}`).exec(line) ?? [];
   const rest = line.slice(head.length);

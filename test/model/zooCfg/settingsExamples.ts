@@ -46,7 +46,7 @@ const badValues: readonly Example[] = [
     { key: 'weightless' },
   ),
   example(
-    'a time-out of the election port that is no number',
+    'a time-out of the election port that is not a number',
     oneOfThree('cnxTimeout=5s'),
     'zooCfg.cnxTimeoutNotANumber',
     'zooCfg:9:12',

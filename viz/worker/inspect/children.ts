@@ -9,7 +9,7 @@ interface Kept {
   readonly keys: readonly string[];
 }
 
-/** So many lists are kept. */
+/** This many lists are kept. */
 const KEPT_MAX = 16;
 const kept = new Map<string, Kept>();
 

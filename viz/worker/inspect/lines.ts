@@ -89,7 +89,7 @@ function lineOf(
   };
 }
 
-/** So much of the data fits a cell. */
+/** This much of the data fits a cell. */
 const CELL_MAX = 40;
 
 const cellOf = (node: Node, reference: Node | null): NodeCell => ({

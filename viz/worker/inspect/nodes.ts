@@ -1,5 +1,5 @@
 /**
- * The nodes of a server's tree by key: its znodes, and the values of clients without sessions, which are no znodes. Both are listed below the
+ * The nodes of a server's tree by key: its znodes, and the values of clients without sessions, which are not znodes. Both are listed below the
  * root.
  */
 import { type Tree, znodesOf, type Zxid } from '../../../model/index.ts';
@@ -49,7 +49,7 @@ const noChildren = { size: 0 } as Znode['children'];
 const equalHashes = (a: readonly [number, number], b: readonly [number, number]): boolean =>
   a[0] === b[0] && a[1] === b[1];
 
-/** So much of the data is sent to the page. */
+/** This much of the data is sent to the page. */
 const DATA_MAX = 4_000;
 
 export function fieldsOf(node: Node): NodeFields {

@@ -5,7 +5,7 @@ import { asQuorum, names } from './phrases.ts';
 import type { electionInEnglish } from '../election.ts';
 import { isOwnVote, isSameLeader, ms, type Seen, type Tally, zxid } from '../words.ts';
 
-/** With the space that a number takes behind a Chinese character. */
+/** With the space that a number takes after a Chinese character. */
 const votesFor = (server: number, vote: Pick<Vote, 'leader'>): string =>
   isSameLeader(server, vote) ? '自己' : ` ${vote.leader}`;
 

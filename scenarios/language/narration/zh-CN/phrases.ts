@@ -24,14 +24,14 @@ export function measure(measured: Measure): string {
 
 const share = ({ voters, total }: Counted): string => `${total} 台中的 ${voters.length} 台`;
 
-/** Behind the names of the servers that are a quorum: `（5 台中的 3 台，达到法定人数）`. */
+/** After the names of the servers that are a quorum: `（5 台中的 3 台，达到法定人数）`. */
 export function asQuorum(counted: Counted): string {
   if (isByWeight(counted)) return '（按权重达到法定人数）';
   if (counted.unit === 'groups') return `（达到法定人数：${measure(counted)}）`;
   return `（${share(counted)}，${isTooFew(counted) ? '被变体当作法定人数' : '达到法定人数'}）`;
 }
 
-/** Behind the names of the servers counted so far. */
+/** After the names of the servers counted so far. */
 export function soFar(counted: Counted): string {
   if (counted.unit === 'groups') return `（${measure(counted)}）`;
   return isTooFew(counted) ? `（${share(counted)}，需 ${counted.needed} 台）` : asQuorum(counted);

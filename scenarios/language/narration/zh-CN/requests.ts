@@ -98,7 +98,7 @@ function found(reply: Reply): string {
 /** A digit or a letter takes a space before Chinese characters. */
 const after = (subject: string): string => `${subject} `;
 
-/** So does one behind them. */
+/** So does one after them. */
 const amid = (text: string): string => (/^[a-z]/.test(text) ? ` ${text}` : text);
 
 const happened: Readonly<Record<WatchEvent['type'], string>> = {

@@ -1,4 +1,4 @@
-/** The checks of the properties in `catalogue.ts`, in its order. Each has a variant that breaks it (see the tests). */
+/** The checks of the properties in `catalogue.ts`, in its order. Written by `npm run properties`. */
 import type { Property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader, historyBeforeServing } from './acknowledgements.ts';
@@ -7,17 +7,46 @@ import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
 import { contiguity } from './contiguity.ts';
 import { currentAnswers } from './currentAnswers.ts';
-import { equalTrees } from './equalTrees.ts';
 import { epochsNeverDecrease } from './epochs.ts';
+import { equalTrees } from './equalTrees.ts';
 import { eventFirst } from './eventFirst.ts';
 import { historyConsistency } from './historyConsistency.ts';
 import { honestTally } from './honestTally.ts';
 import { integrity } from './integrity.ts';
 import { leaderCompleteness } from './leaderCompleteness.ts';
+import { leaderCountsItself } from './leaderCountsItself.ts';
 import { leaderEstablished } from './leaderEstablished.ts';
 import { leadershipUniqueness } from './leadershipUniqueness.ts';
-import * as election from './milestones.ts';
-import * as history from './milestonesOfHistory.ts';
+import {
+  challengeLost,
+  counterRolledOver,
+  electedInVain,
+  finalizeWaitBroken,
+  finalizeWaitRenewed,
+  joinedRunningEnsemble,
+  roundAdopted,
+  steppedDown,
+  twoEstablished,
+  twoLeading,
+  voteChanged,
+} from './milestones.ts';
+import {
+  deliveredBeforeSynced,
+  epochRefused,
+  fastForwarded,
+  joinedUnderLoad,
+  learnerAhead,
+  newLeaderAckMistaken,
+  observerSynced,
+  proposalLost,
+  proposalSurvives,
+  slowFollowerDropped,
+  snapshotByCount,
+  syncedByDiff,
+  syncedBySnap,
+  syncedFromDisk,
+  truncated,
+} from './milestonesOfHistory.ts';
 import { newEpochIsLater } from './newEpoch.ts';
 import { nothingAnsweredIsLost } from './nothingAnsweredIsLost.ts';
 import { oneBackedLeader } from './oneBackedLeader.ts';
@@ -27,7 +56,6 @@ import { prefixConsistency } from './prefixConsistency.ts';
 import { primaryIntegrity } from './primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
-import { leaderCountsItself } from './leaderCountsItself.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
 import { totalOrder } from './totalOrder.ts';
@@ -35,8 +63,7 @@ import { truncationDurability } from './truncationDurability.ts';
 import { writeAnswered } from './writeAnswered.ts';
 import { writeReachesAll } from './writeReachesAll.ts';
 
-/** Of the Zab paper. */
-const ofThePaper: readonly Property<ZabProcess>[] = [
+export const properties: readonly Property<ZabProcess>[] = [
   leadershipUniqueness,
   integrity,
   agreement,
@@ -45,10 +72,6 @@ const ofThePaper: readonly Property<ZabProcess>[] = [
   localPrimaryOrder,
   globalPrimaryOrder,
   primaryIntegrity,
-];
-
-/** Of recovery: what is committed stays. */
-const ofRecovery: readonly Property<ZabProcess>[] = [
   nothingAnsweredIsLost,
   leaderCompleteness,
   truncationDurability,
@@ -63,19 +86,11 @@ const ofRecovery: readonly Property<ZabProcess>[] = [
   historyBeforeNewLeader,
   historyBeforeServing,
   noBadState,
-];
-
-/** Of the election. */
-const ofElection: readonly Property<ZabProcess>[] = [
   oneBackedLeader,
   honestTally,
   quorumBehindDecision,
   orderOfVotes,
   leaderCountsItself,
-];
-
-/** Of znodes, sessions and watches. */
-const ofService: readonly Property<ZabProcess>[] = [
   equalTrees,
   noOrphans,
   leaderExpires,
@@ -83,44 +98,33 @@ const ofService: readonly Property<ZabProcess>[] = [
   noOlderState,
   eventFirst,
   currentAnswers,
-];
-
-const ofLiveness: readonly Property<ZabProcess>[] = [leaderEstablished, writeAnswered, writeReachesAll];
-
-const places: readonly Property<ZabProcess>[] = [
-  election.voteChanged,
-  election.roundAdopted,
-  election.finalizeWaitRenewed,
-  election.finalizeWaitBroken,
-  election.joinedRunningEnsemble,
-  election.challengeLost,
-  election.electedInVain,
-  election.steppedDown,
-  election.counterRolledOver,
-  election.twoLeading,
-  election.twoEstablished,
-  history.epochRefused,
-  history.learnerAhead,
-  history.syncedByDiff,
-  history.syncedFromDisk,
-  history.syncedBySnap,
-  history.truncated,
-  history.joinedUnderLoad,
-  history.observerSynced,
-  history.newLeaderAckMistaken,
-  history.fastForwarded,
-  history.deliveredBeforeSynced,
-  history.snapshotByCount,
-  history.slowFollowerDropped,
-  history.proposalSurvives,
-  history.proposalLost,
-];
-
-export const properties: readonly Property<ZabProcess>[] = [
-  ...ofThePaper,
-  ...ofRecovery,
-  ...ofElection,
-  ...ofService,
-  ...ofLiveness,
-  ...places,
+  leaderEstablished,
+  writeAnswered,
+  writeReachesAll,
+  voteChanged,
+  roundAdopted,
+  finalizeWaitRenewed,
+  finalizeWaitBroken,
+  joinedRunningEnsemble,
+  challengeLost,
+  electedInVain,
+  steppedDown,
+  counterRolledOver,
+  twoLeading,
+  twoEstablished,
+  epochRefused,
+  learnerAhead,
+  syncedByDiff,
+  syncedFromDisk,
+  syncedBySnap,
+  truncated,
+  joinedUnderLoad,
+  observerSynced,
+  newLeaderAckMistaken,
+  fastForwarded,
+  deliveredBeforeSynced,
+  snapshotByCount,
+  slowFollowerDropped,
+  proposalSurvives,
+  proposalLost,
 ];

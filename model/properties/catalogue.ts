@@ -1,11 +1,10 @@
 /**
  * The properties: what must always be true, what must come true in the end, and what happens only sometimes. The checks
- * are in the files beside this one; names and sentences are here and nowhere else in English, titles in `titles.ts`.
+ * are in the files beside this one; `npm run properties` derives `all.ts` and `titles.ts` from them and from this table.
  *
  * A name stands in stories, capsules and links, so it never changes. People read the title, and may write it in stories.
  */
 import type { Mood } from '../../sim/index.ts';
-import { propertyTitle } from './titles.ts';
 
 export interface PropertyText {
   readonly mood: Mood;
@@ -73,6 +72,7 @@ const texts = {
   },
   'one payload a zxid': {
     mood: 'always',
+    title: 'one transaction per zxid',
     sentence: 'No two different transactions are proposed with the same zxid.',
   },
   'log matching': {
@@ -86,6 +86,7 @@ const texts = {
   },
   'restart equals memory': {
     mood: 'always',
+    title: 'restart preserves acknowledged state',
     sentence:
       'After a restart, a server would find a prefix of the committed transactions, then its own log, and everything that it has acknowledged.',
   },
@@ -95,15 +96,18 @@ const texts = {
   },
   'new epoch is later': {
     mood: 'always',
+    title: 'a new epoch is higher',
     sentence:
       'A leader proposes an epoch above every epoch that it, or a server that had connected to it, has accepted.',
   },
   'acknowledged is synced': {
     mood: 'always',
+    title: 'proposals are synced before their ACK',
     sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
   },
   'history before NEWLEADER': {
     mood: 'always',
+    title: 'history is synced before the ACK of NEWLEADER',
     sentence:
       "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
   },
@@ -113,16 +117,19 @@ const texts = {
   },
   'no bad state': {
     mood: 'always',
+    title: 'no protocol violation',
     sentence: 'No server receives a message that is impossible if all servers follow the protocol.',
   },
 
   // Election
   'one backed leader': {
     mood: 'always',
+    title: 'one elected leader per round',
     sentence: 'No two servers lead in the same round, each with the votes of a quorum.',
   },
   'honest tally': {
     mood: 'always',
+    title: 'counted votes were cast',
     sentence:
       'Each vote that decides an election was really cast by its voter; a voter that was looking too cast it in the same round.',
   },
@@ -132,6 +139,7 @@ const texts = {
   },
   'order of votes': {
     mood: 'always',
+    title: 'vote order is consistent',
     sentence: 'No vote is both better and worse than another.',
   },
   'a leader counts itself': {
@@ -185,6 +193,7 @@ const texts = {
   },
   'a write reaches everybody': {
     mood: 'eventually',
+    title: 'a write reaches every server',
     sentence:
       'Once faults have ended, each server applies every committed transaction in time, unless it has accepted a later epoch than its leader has.',
   },
@@ -197,10 +206,12 @@ const texts = {
   },
   'finalize wait renewed': {
     mood: 'sometimes',
+    title: 'last wait restarted',
     sentence: 'A message that changes nothing makes a server wait again before it decides.',
   },
   'finalize wait broken': {
     mood: 'sometimes',
+    title: 'last wait interrupted',
     sentence: 'A better vote arrives just before a server decides.',
   },
   'joined a running ensemble': {
@@ -209,11 +220,13 @@ const texts = {
   },
   'challenge lost': {
     mood: 'sometimes',
+    title: 'connection left to the higher id',
     sentence:
       'A server drops a connection that it opened, because the server with the higher id connects instead.',
   },
   'elected in vain': {
     mood: 'sometimes',
+    title: 'elected but not established',
     sentence: 'A server is elected, and gives up before it is established as leader.',
   },
   'stepped down': {
@@ -222,14 +235,17 @@ const texts = {
   },
   'counter rolled over': {
     mood: 'sometimes',
+    title: 'zxid counter used up',
     sentence: 'A leader has used every zxid of its epoch and steps down, so that a new epoch begins.',
   },
   'two are LEADING': {
     mood: 'sometimes',
+    title: 'two servers are LEADING',
     sentence: 'A server becomes LEADING while another still is.',
   },
   'two are established': {
     mood: 'sometimes',
+    title: 'two leaders are established',
     sentence:
       'A leader is established while the leader of an older epoch does not know yet that it was replaced.',
   },
@@ -241,6 +257,7 @@ const texts = {
   },
   'learner ahead': {
     mood: 'sometimes',
+    title: 'server ahead of its leader',
     sentence: 'A leader drops a server whose history is newer than its own.',
   },
   'synchronised by DIFF': { mood: 'sometimes', sentence: 'A learner gets the transactions that it lacks.' },
@@ -260,6 +277,7 @@ const texts = {
   'observer up to date': { mood: 'sometimes', sentence: 'An observer is synchronised and serves clients.' },
   'ACK of NEWLEADER mistaken': {
     mood: 'sometimes',
+    title: 'late NEWLEADER ACK not counted',
     sentence:
       'A leader takes the ACK of a proposal for the ACK of NEWLEADER, and does not count it (ZOOKEEPER-4685).',
   },
@@ -269,10 +287,12 @@ const texts = {
   },
   'delivered before synced': {
     mood: 'sometimes',
+    title: 'applied before synced',
     sentence: 'A server applies a transaction that is on the disks of others but not yet on its own.',
   },
   'snapshot by count': {
     mood: 'sometimes',
+    title: 'snapshot after snapCount transactions',
     sentence: 'A server has logged enough transactions to take a snapshot and start a new log file.',
   },
   'slow follower dropped': {
@@ -293,9 +313,4 @@ const texts = {
 export type PropertyName = keyof typeof texts;
 
 /** In the order in which they are shown. */
-export const propertyCatalogue: Readonly<Record<string, PropertyText>> = Object.fromEntries(
-  Object.entries<PropertyText>(texts).map(([name, text]) => {
-    const title = propertyTitle(name);
-    return [name, title === name ? text : { ...text, title }];
-  }),
-);
+export const propertyCatalogue: Readonly<Record<string, PropertyText>> = texts;

@@ -1,4 +1,4 @@
-/** What people call a property whose name says too little. Apart from the sentences, so that the page can show titles without them. */
+/** The titles in `catalogue.ts`, so that the page can load them without the sentences. Written by `npm run properties`. */
 const titles: Readonly<Record<string, string>> = {
   'one payload a zxid': 'one transaction per zxid',
   'restart equals memory': 'restart preserves acknowledged state',

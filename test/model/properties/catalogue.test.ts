@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest';
 import { properties, propertyCatalogue, propertyTitle } from '../../../model/index.ts';
 
-it('each property of the catalogue has a check of its mood, in the same order', () => {
+it('each property of the catalogue has a check of its mood, in the same order (`npm run properties`)', () => {
   expect(properties.map(({ name, mood }) => [name, mood])).toEqual(
     Object.entries(propertyCatalogue).map(([name, { mood }]) => [name, mood]),
+  );
+});
+
+it('the titles are those of the catalogue (`npm run properties`)', () => {
+  expect(Object.keys(propertyCatalogue).map(propertyTitle)).toEqual(
+    Object.entries(propertyCatalogue).map(([name, { title = name }]) => title),
   );
 });
 

@@ -5,8 +5,9 @@
 import fc from 'fast-check';
 import type { AuthoredFault, AuthoredStep } from '../format/authored/authoredStep.ts';
 import { anyMoment } from './anyMoment.ts';
+import type { FaultVerb } from '../format/words/faults.ts';
 
-/** All kinds of faults, mildest first. */
+/** The kinds of faults that are drawn, mildest first. */
 export const faultWords = [
   'reset',
   'dropPackets',
@@ -25,7 +26,7 @@ export const faultWords = [
   'powerOff',
   'slowDisk',
   'failDisk',
-] as const;
+] as const satisfies readonly FaultVerb[];
 
 export type FaultWord = (typeof faultWords)[number];
 

@@ -36,7 +36,10 @@ function isDiskTrouble(fault: DiskFault): boolean {
       return false;
     case 'slow':
       return fault.latency !== null;
-    default:
+    case 'fail':
+    case 'fill':
+    case 'flip':
+    case 'wipe':
       return true;
   }
 }
@@ -57,7 +60,21 @@ function isLinkTrouble(fault: Fault): boolean {
       return fault.lossPpm > 0;
     case 'delay':
       return fault.latency !== null;
-    default:
+    case 'heal':
+    case 'release':
+    case 'settle':
+      return false;
+    // These have rows of their own when they take effect.
+    case 'start':
+    case 'kill':
+    case 'powerOff':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'clock':
+    case 'command':
+    case 'disk':
+    case 'hold':
       return false;
   }
 }

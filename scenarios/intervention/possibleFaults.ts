@@ -2,6 +2,7 @@
 import type { MessageOf } from '../language/catalogue.ts';
 import type { interventionReasonsInEnglish } from '../language/mistakes/interventionReasons.ts';
 import { type InterventionName, interventionVerbs } from './verbs.ts';
+import type { FaultTaking } from '../format/words/faults.ts';
 
 /** Why a fault is not possible, as a message. */
 type Reason = MessageOf<typeof interventionReasonsInEnglish>;
@@ -38,13 +39,18 @@ export interface PossibleFault {
 
 type Judge<Subject> = (subject: Subject) => Reason | null;
 
+/** A judge for each of `Verb`, and for any other verbs. */
+type Judges<Verb extends InterventionName, Subject> = Readonly<
+  Record<Verb, Judge<Subject>> & Partial<Record<InterventionName, Judge<Subject>>>
+>;
+
 const always = (): null => null;
 
 /** A server that is down answers no client. */
 const whileRunning: Judge<ServerFacts> = ({ id, isUp }) => unless(isUp, 'impossible.notRunning', id);
 
 /** Faults of one server, and requests of a client to it. */
-const ofServer: Partial<Readonly<Record<InterventionName, Judge<ServerFacts>>>> = {
+const ofServer: Judges<FaultTaking<'servers' | 'ids'>, ServerFacts> = {
   kill: ({ id, isUp }) => unless(isUp, 'impossible.notRunning', id),
   powerOff: ({ id, isUp, hasPower = isUp }) => unless(hasPower, 'impossible.noPower', id),
   restart: ({ id, isUp }) => unless(isUp, 'impossible.notRunning', id),
@@ -83,7 +89,7 @@ interface LinkFacts {
   readonly back: boolean;
 }
 
-const ofLink: Partial<Readonly<Record<InterventionName, Judge<LinkFacts>>>> = {
+const ofLink: Judges<FaultTaking<'pair' | 'pairOrAll'>, LinkFacts> = {
   cut: ({ from, to, there, back }) => (there && back ? { id: 'impossible.cut', params: { from, to } } : null),
   heal: ({ from, to, there, back }) =>
     there || back ? null : { id: 'impossible.notCut', params: { from, to } },
@@ -100,7 +106,7 @@ const atLeast =
   ({ servers }) =>
     servers.length < count ? { id: 'impossible.tooFew', params: {} } : null;
 
-const ofAll: Partial<Readonly<Record<InterventionName, Judge<WorldFacts>>>> = {
+const ofAll: Judges<FaultTaking<'server' | 'members' | 'sides' | 'pairOrAll' | 'name'>, WorldFacts> = {
   settle: always,
   closeSession: always,
   killClient: always,

@@ -30,12 +30,13 @@ import {
   word,
   znodeWithData,
 } from './parts.ts';
+import { faultCatalogue, type FaultGroup, isFaultVerb } from '../format/words/faults.ts';
 
 /** A `multi` has a list of changes, for which there are no words. */
 export type InterventionName = Exclude<(typeof verbs)[number], 'expect' | 'multi'>;
 
 /** The subject of a verb, for menus. */
-export type InterventionGroup = 'process' | 'link' | 'message' | 'disk' | 'client';
+export type InterventionGroup = FaultGroup | 'client';
 
 /** An optional part, which follows the required words in any order. */
 interface Option {
@@ -74,7 +75,6 @@ const places = [
 ];
 
 interface Entry {
-  readonly group: InterventionGroup;
   readonly isObject?: boolean;
   readonly needs: readonly Part[];
   readonly options?: readonly Option[];
@@ -82,7 +82,6 @@ interface Entry {
 
 /** Requests of clients are an object below the verb. */
 const asked = (verb: InterventionName, needs: readonly Part[], ...options: readonly Option[]): Entry => ({
-  group: 'client',
   needs: [server('through'), ...needs].map((part) => within(verb, part)),
   options: [key('client', integer('client')), ...options].map((option) => ({
     ...option,
@@ -92,7 +91,6 @@ const asked = (verb: InterventionName, needs: readonly Part[], ...options: reado
 
 /** What a client does with znodes, watches and its session. It needs no word: without any, client 1 does it. */
 const done = (verb: InterventionName, needs: readonly Part[], ...options: readonly Option[]): Entry => ({
-  group: 'client',
   isObject: true,
   needs: needs.map((part) => within(verb, part)),
   options: [...options, key('by', clientName)].map((option) => ({
@@ -109,63 +107,56 @@ const version = key('version', integer('version'));
 const session = key('session', word('session', 'own|kept', 'word'));
 
 const table: Readonly<Record<InterventionName, Entry>> = {
-  kill: { group: 'process', needs: [servers('kill')] },
+  kill: { needs: [servers('kill')] },
   powerOff: {
-    group: 'process',
     needs: [servers('powerOff')],
     options: [bare(oneOf('unsynced', ['lost', 'prefix', 'torn']))],
   },
-  restart: { group: 'process', needs: [servers('restart')], options: commandLine },
+  restart: { needs: [servers('restart')], options: commandLine },
   start: {
-    group: 'process',
     needs: [servers('start')],
     options: [key('apart', time('apart')), ...commandLine],
   },
-  pause: { group: 'process', needs: [servers('pause')] },
-  resume: { group: 'process', needs: [servers('resume')] },
+  pause: { needs: [servers('pause')] },
+  resume: { needs: [servers('resume')] },
   clock: {
-    group: 'process',
     needs: [servers('clock')],
     options: [key('rate', decimal('rate')), key('jump', time('jump'))],
   },
-  newAddress: { group: 'process', needs: [servers('newAddress')] },
-  settle: { group: 'process', needs: [servers('settle')] },
-  cut: { group: 'link', needs: [link('cut')] },
-  heal: { group: 'link', needs: [pairOrAll('heal')] },
-  partition: { group: 'link', needs: [sides('partition')] },
-  delay: { group: 'link', needs: [link('delay'), latency('latency')] },
+  newAddress: { needs: [servers('newAddress')] },
+  settle: { needs: [servers('settle')] },
+  cut: { needs: [link('cut')] },
+  heal: { needs: [pairOrAll('heal')] },
+  partition: { needs: [sides('partition')] },
+  delay: { needs: [link('delay'), latency('latency')] },
   flap: {
-    group: 'link',
     needs: [pair('flap')],
     options: [key('down', time('down')), key('up', time('up'))],
   },
-  bridge: { group: 'link', needs: [server('bridge')], options: [key('among', servers('among'))] },
-  ring: { group: 'link', needs: [servers('ring')] },
-  majoritiesRing: { group: 'link', needs: [servers('majoritiesRing')] },
-  reset: { group: 'link', needs: [pair('reset')] },
-  forget: { group: 'link', needs: [pair('forget')] },
-  dropPackets: { group: 'link', needs: [link('dropPackets'), decimal('percent')] },
+  bridge: { needs: [server('bridge')], options: [key('among', servers('among'))] },
+  ring: { needs: [servers('ring')] },
+  majoritiesRing: { needs: [servers('majoritiesRing')] },
+  reset: { needs: [pair('reset')] },
+  forget: { needs: [pair('forget')] },
+  dropPackets: { needs: [link('dropPackets'), decimal('percent')] },
   hold: {
-    group: 'message',
     needs: [direction('hold')],
     options: [bare(messageType), bare(messageFields), bare(nth), key('as', name('as'))],
   },
-  letGo: { group: 'message', needs: [name('letGo')] },
+  letGo: { needs: [name('letGo')] },
   slowDisk: {
-    group: 'disk',
     needs: [servers('slowDisk'), latency('latency')],
     options: [key('operations', operations)],
   },
   failDisk: {
-    group: 'disk',
     needs: [servers('failDisk')],
     options: [key('operations', operations), key('failures', integer('failures'))],
   },
-  repairDisk: { group: 'disk', needs: [servers('repairDisk')] },
-  fillDisk: { group: 'disk', needs: [servers('fillDisk')] },
-  freeDisk: { group: 'disk', needs: [servers('freeDisk')] },
-  flipByte: { group: 'disk', needs: [servers('flipByte')], options: places },
-  loseDisk: { group: 'disk', needs: [servers('loseDisk')] },
+  repairDisk: { needs: [servers('repairDisk')] },
+  fillDisk: { needs: [servers('fillDisk')] },
+  freeDisk: { needs: [servers('freeDisk')] },
+  flipByte: { needs: [servers('flipByte')], options: places },
+  loseDisk: { needs: [servers('loseDisk')] },
   write: asked(
     'write',
     [assignment],
@@ -201,11 +192,11 @@ const FOR: Option = key('for', time('for'));
 
 /** In the order of menus and help. */
 export const interventionVerbs: readonly InterventionVerb[] = Object.entries(table).map(
-  ([verb, { group, needs, options: own = [], isObject = false }]) => {
+  ([verb, { needs, options: own = [], isObject = false }]) => {
     const options = passingFaults.includes(verb as InterventionName) ? [...own, FOR] : own;
     return {
       verb: verb as InterventionName,
-      group,
+      group: isFaultVerb(verb) ? faultCatalogue[verb].group : 'client',
       isObject,
       needs,
       options,

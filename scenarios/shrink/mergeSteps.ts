@@ -9,6 +9,7 @@ import { knownUs } from './moments.ts';
 import { actionIn, changed, momentIn, stepOf, verbOf, withSteps } from './parts.ts';
 import type { Search } from './search.ts';
 import type { ObservedRun } from './observedRun.ts';
+import { endsOf, takes } from '../format/words/faults.ts';
 
 export function mergeSteps(search: Search): void {
   mergeStarts(search);
@@ -62,8 +63,6 @@ function mergeSimilar(search: Search): void {
     }
 }
 
-const WITH_LISTS = ['start', 'kill', 'powerOff', 'restart', 'pause', 'resume', 'slowDisk', 'loseDisk'];
-
 function mergedSimilar(one: AuthoredStep, other: AuthoredStep): AuthoredStep | null {
   const verb = verbOf(one);
   if (verbOf(other) !== verb) return null;
@@ -72,7 +71,7 @@ function mergedSimilar(one: AuthoredStep, other: AuthoredStep): AuthoredStep | n
     const count = (one.write.count ?? 1) + (other.write.count ?? 1);
     return { ...one, write: { ...one.write, count } };
   }
-  if (!WITH_LISTS.includes(verb)) return null;
+  if (!takes(verb, 'servers', 'ids')) return null;
   const { [verb]: ones, ...how } = actionIn(one);
   const { [verb]: others, ...otherHow } = actionIn(other);
   if (JSON.stringify(how) !== JSON.stringify(otherHow)) return null;
@@ -92,33 +91,13 @@ function mergeEnds(search: Search): void {
   }
 }
 
-/** Verbs, and the verbs that undo them. */
-const ENDS: Readonly<Record<string, readonly string[]>> = {
-  kill: ['start', 'restart'],
-  powerOff: ['start', 'restart'],
-  restart: [],
-  pause: ['resume'],
-  cut: ['heal'],
-  partition: ['heal'],
-  bridge: ['heal'],
-  ring: ['heal'],
-  majoritiesRing: ['heal'],
-  flap: ['heal'],
-  hold: ['letGo'],
-  slowDisk: ['repairDisk', 'slowDisk'],
-  failDisk: ['repairDisk'],
-  fillDisk: ['freeDisk'],
-  delay: ['delay'],
-  dropPackets: ['dropPackets'],
-};
-
 function mergedEnd(story: Scenario, witness: ObservedRun, begin: number, end: number): Scenario | null {
   const fault = story.steps[begin] as AuthoredStep;
   const undo = story.steps[end] as AuthoredStep;
   const beginUs = witness.steps[begin]?.[0]?.atUs;
   const endUs = witness.steps[end]?.[0]?.atUs;
   if (beginUs === undefined || endUs === undefined || endUs <= beginUs) return null;
-  if (ENDS[verbOf(fault)]?.includes(verbOf(undo)) !== true || 'for' in fault) return null;
+  if (!endsOf(verbOf(fault)).some((verb) => verb === verbOf(undo)) || 'for' in fault) return null;
   const lasting = changed(fault, { for: duration(endUs - beginUs) });
   return withSteps(story, story.steps.with(begin, lasting).toSpliced(end, 1));
 }
@@ -135,7 +114,7 @@ function endsAlone(search: Search): void {
     if (us === null || !('for' in step) || step.for === undefined) continue;
     const at = { at: duration(us + micros(step.for)) };
     const action = actionIn(step);
-    for (const verb of ENDS[verbOf(step)] ?? []) {
+    for (const verb of endsOf(verbOf(step))) {
       const object = verb === 'heal' ? 'all' : action[verbOf(step)];
       search.take(withSteps(story, story.steps.with(index, stepOf(at, { [verb]: object }))));
     }

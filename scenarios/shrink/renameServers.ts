@@ -6,6 +6,7 @@ import { messageFields } from '../format/words/messages.ts';
 import { readOccurrence } from '../format/text/occurrence.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf, verbOf } from './parts.ts';
 import { occurrenceText } from './occurrenceText.ts';
+import { takes } from '../format/words/faults.ts';
 
 /** @returns The new id of the server; null if it is removed. */
 export type Renaming = (server: number) => number | null;
@@ -51,6 +52,13 @@ function renamedAction(step: AuthoredStep, rename: Renaming): Fields | null {
   const action = actionIn(step);
   const verb = verbOf(step);
   const object = action[verb];
+  if (takes(verb, 'pair', 'pairOrAll')) {
+    if (object === 'all') return action;
+    const pair = renamedList(object as readonly unknown[], rename);
+    if (pair.length < 2) return null;
+    const message = renamedMessage(action['message'], rename);
+    return message === null ? null : changed(action, { [verb]: pair, message });
+  }
   switch (verb) {
     case 'expect':
     case 'letGo':
@@ -68,20 +76,6 @@ function renamedAction(step: AuthoredStep, rename: Renaming): Fields | null {
       const sides = (object as readonly unknown[][]).map((side) => renamedList(side, rename));
       const left = sides.filter((side) => side.length > 0);
       return left.length < 2 ? null : { ...action, [verb]: left };
-    }
-    case 'cut':
-    case 'flap':
-    case 'delay':
-    case 'hold':
-    case 'reset':
-    case 'forget':
-    case 'dropPackets':
-    case 'heal': {
-      if (object === 'all') return action;
-      const pair = renamedList(object as readonly unknown[], rename);
-      if (pair.length < 2) return null;
-      const message = renamedMessage(action['message'], rename);
-      return message === null ? null : changed(action, { [verb]: pair, message });
     }
     default: {
       const among = action['among'];

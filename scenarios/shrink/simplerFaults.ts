@@ -8,6 +8,7 @@ import { duration } from '../language/format.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf, type Verb, verbOf } from './parts.ts';
 import { roundedSpans, smaller } from './roundNumbers.ts';
 import type { ObservedFault } from './observedRun.ts';
+import { type FaultVerb, isFaultVerb, takes } from '../format/words/faults.ts';
 
 /**
  * @param happened - The faults that the step caused.
@@ -56,63 +57,66 @@ function* withIds(action: Fields, verb: Verb, happened: readonly ObservedFault[]
     yield { ...action, [verb]: { ...object, through: about } };
 }
 
-function* plainerVerb(
+/** Simpler faults to try in the place of one. `object` is what follows its verb. */
+type Replacements = (object: unknown, action: Fields, servers: readonly number[]) => readonly Fields[];
+
+const lasting = (fault: Fields, action: Fields): Fields => changed(fault, { for: action['for'] });
+const none: Replacements = () => [];
+const byKill: Replacements = (object) => [{ kill: object }];
+const byRestart: Replacements = (object, action) =>
+  action['for'] === undefined ? [] : [{ restart: object }];
+const byCut: Replacements = (object, action) => [lasting({ cut: object }, action)];
+const byAnyCut: Replacements = (_object, action, servers) =>
+  cutInstead(servers).map((fault) => lasting(fault, action));
+
+const replacements: Readonly<Record<FaultVerb, Replacements>> = {
+  kill: byRestart,
+  powerOff: (object, action, servers) => [
+    lasting({ kill: object }, action),
+    ...byRestart(object, action, servers),
+    changed(action, { unsynced: undefined }),
+    changed(action, { unsynced: 'prefix' }),
+  ],
+  restart: (object) => [{ kill: object }, { kill: object, for: '1s' }, { kill: object, for: '100ms' }],
+  cut: (_object, action) => (action['ways'] === 'one' ? [changed(action, { ways: undefined })] : []),
+  heal: (object) => (object === 'all' ? [] : [{ heal: 'all' }]),
+  settle: (_object, _action, servers) => [
+    { heal: 'all' },
+    ...servers.map((id) => ({ start: id })),
+    ...servers.map((id) => ({ resume: id })),
+  ],
+  partition: byAnyCut,
+  bridge: byAnyCut,
+  ring: byAnyCut,
+  majoritiesRing: byAnyCut,
+  flap: byCut,
+  hold: byCut,
+  delay: byCut,
+  dropPackets: byCut,
+  forget: byCut,
+  failDisk: byKill,
+  fillDisk: byKill,
+  flipByte: byKill,
+  loseDisk: byKill,
+  start: none,
+  pause: none,
+  resume: none,
+  clock: none,
+  newAddress: none,
+  reset: none,
+  letGo: none,
+  slowDisk: none,
+  repairDisk: none,
+  freeDisk: none,
+};
+
+function plainerVerb(
   step: AuthoredStep,
   action: Fields,
   servers: readonly number[],
 ): Iterable<readonly Fields[]> {
   const verb = verbOf(step);
-  const { [verb]: object, for: time } = action;
-  const lasting = (fault: Fields): Fields => changed(fault, { for: time });
-  switch (verb) {
-    case 'kill':
-      if (time !== undefined) yield [{ restart: object }];
-      return;
-    case 'powerOff':
-      yield [lasting({ kill: object })];
-      if (time !== undefined) yield [{ restart: object }];
-      yield [changed(action, { unsynced: undefined })];
-      yield [changed(action, { unsynced: 'prefix' })];
-      return;
-    case 'restart':
-      yield [{ kill: object }];
-      yield [{ kill: object, for: '1s' }];
-      yield [{ kill: object, for: '100ms' }];
-      return;
-    case 'pause':
-      return;
-    case 'flap':
-      yield [lasting({ cut: object })];
-      return;
-    case 'partition':
-    case 'bridge':
-    case 'ring':
-    case 'majoritiesRing':
-      yield* cutInstead(servers).map((fault) => [lasting(fault)]);
-      return;
-    case 'cut':
-      if (action['ways'] === 'one') yield [changed(action, { ways: undefined })];
-      return;
-    case 'heal':
-      if (object !== 'all') yield [{ heal: 'all' }];
-      return;
-    case 'failDisk':
-    case 'fillDisk':
-    case 'flipByte':
-    case 'loseDisk':
-      yield [{ kill: object }];
-      return;
-    case 'hold':
-    case 'delay':
-    case 'dropPackets':
-    case 'forget':
-      yield [lasting({ cut: object })];
-      return;
-    case 'settle':
-      yield* settled(servers);
-      return;
-    default:
-  }
+  return isFaultVerb(verb) ? replacements[verb](action[verb], action, servers).map((fault) => [fault]) : [];
 }
 
 /** A cut of one link, or of one server. */
@@ -124,17 +128,11 @@ function cutInstead(servers: readonly number[]): readonly Fields[] {
   return [...links, ...alone];
 }
 
-const settled = (servers: readonly number[]): readonly (readonly Fields[])[] => [
-  [{ heal: 'all' }],
-  ...servers.map((id) => [{ start: id }]),
-  ...servers.map((id) => [{ resume: id }]),
-];
-
 /** Fewer of the named servers. */
 function* fewerTargets(action: Fields, verb: Verb, servers: readonly number[]): Iterable<Fields> {
   const object = action[verb];
   const listed = object === 'all' && verb !== 'heal' ? servers : object;
-  const isPair = ['cut', 'heal', 'flap', 'delay', 'hold', 'reset', 'forget', 'dropPackets'].includes(verb);
+  const isPair = takes(verb, 'pair', 'pairOrAll');
   if (Array.isArray(listed) && verb === 'partition') {
     const sides = listed as readonly (readonly unknown[])[];
     // All servers on one of two sides, none on both.

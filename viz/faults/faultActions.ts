@@ -7,6 +7,7 @@ import {
 import type { InterventionName } from '../../scenarios/intervention/verbs.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
+import type { FaultIn, FaultTaking } from '../../scenarios/format/words/faults.ts';
 
 export type Reason = NonNullable<ReturnType<typeof possibleFaults>[number]['reason']>;
 
@@ -52,7 +53,8 @@ const serverAction = <Name extends string>(
 
 export type Unsynced = 'lost' | 'prefix' | 'torn';
 
-export type ProcessAction = 'kill' | 'powerOff' | 'restart' | 'start' | 'pause' | 'resume';
+/** Clock and address have controls of their own; `settle` is only typed in the console. */
+export type ProcessAction = Exclude<FaultIn<'process'>, 'clock' | 'newAddress' | 'settle'>;
 
 /** Starting and restarting have one place, as have pausing and resuming: so a button that was pressed is still there. */
 export function processActions(
@@ -71,14 +73,8 @@ export function processActions(
   return actions.map((action) => serverAction<ProcessAction>(facts, server, action));
 }
 
-export type DiskAction =
-  | 'slowDisk'
-  | 'normalDisk'
-  | 'failDisk'
-  | 'repairDisk'
-  | 'fillDisk'
-  | 'freeDisk'
-  | 'loseDisk';
+/** `flipByte` is only typed in the console. */
+export type DiskAction = Exclude<FaultIn<'disk'>, 'flipByte'> | 'normalDisk';
 
 /** @param latency - Of each operation of a slow disk: `50ms`. */
 export function diskActions(
@@ -101,15 +97,11 @@ export function diskActions(
 /** Which way a link is meant. */
 export type Ways = 'both' | 'there' | 'back';
 
+/** `hold` is in the menu of a message; `flap` is only typed in the console. */
 export type LinkAction =
-  | 'cut'
-  | 'heal'
-  | 'delay'
+  | Exclude<FaultTaking<'pair' | 'pairOrAll'>, 'flap' | 'hold'>
   | 'normalDelay'
-  | 'dropPackets'
-  | 'dropNone'
-  | 'reset'
-  | 'forget';
+  | 'dropNone';
 
 /** Enough to be seen, and not enough to stop a connection. */
 const DROPPED_PERCENT = 20;

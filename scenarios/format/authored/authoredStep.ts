@@ -167,6 +167,11 @@ export type AuthoredFault =
   /** An empty disk in its place; only of a server that is down. */
   | { readonly loseDisk: AuthoredTargets };
 
+/** The faults that have one of these verbs. */
+export type FaultStep<Verb extends string> = Verb extends unknown
+  ? Extract<AuthoredFault, Readonly<Record<Verb, unknown>>>
+  : never;
+
 /** What a step does: exactly one verb. */
 export type AuthoredAction =
   | AuthoredFault

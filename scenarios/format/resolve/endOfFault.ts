@@ -1,5 +1,6 @@
 /** What ends a fault that lasts `for` a while. */
-import type { Fault, Target } from '../../../sim/index.ts';
+import type { Fault, FaultKind, Target } from '../../../sim/index.ts';
+import type { PassingKind } from '../words/faults.ts';
 
 /**
  * @param name - Of this step: the fault and its end are about the same server, even if another one leads by then.
@@ -38,7 +39,7 @@ function endOf(fault: Fault): Fault {
       return { kind: 'disk', process, disk: { kind: disk.kind === 'fill' ? 'free' : 'repair' } };
     }
     default:
-      throw new TypeError('the shape of a step says which faults pass');
+      throw new TypeError(`${fault.kind satisfies Exclude<FaultKind, PassingKind>} has no end`);
   }
 }
 
@@ -46,19 +47,10 @@ function endOf(fault: Fault): Fault {
 function withNamedWords(fault: Fault, name: string): Fault {
   const named = (target: Target, place = 1): Target =>
     typeof target === 'string' ? `${target}/${name}.${place}` : target;
-  switch (fault.kind) {
-    case 'kill':
-    case 'powerOff':
-    case 'pause':
-    case 'disk':
-      return { ...fault, process: named(fault.process) };
-    case 'cut':
-    case 'delay':
-    case 'loss':
-      return { ...fault, from: named(fault.from), to: named(fault.to, 2) };
-    case 'flap':
-      return { ...fault, between: [named(fault.between[0]), named(fault.between[1], 2)] };
-    default:
-      return fault;
-  }
+  if (fault.kind === 'hold') return fault; // It ends by its name.
+  if ('process' in fault) return { ...fault, process: named(fault.process) };
+  if ('from' in fault) return { ...fault, from: named(fault.from), to: named(fault.to, 2) };
+  if ('between' in fault && fault.between !== 'all')
+    return { ...fault, between: [named(fault.between[0]), named(fault.between[1], 2)] };
+  return fault;
 }

@@ -1,32 +1,16 @@
 /** What a step does to disks, in the words of the kernel. */
 import type { DiskFault, Fault, Target } from '../../../sim/index.ts';
-import type { AuthoredFault, AuthoredTargets } from '../authored/authoredStep.ts';
+import type { AuthoredFault, AuthoredTargets, FaultStep } from '../authored/authoredStep.ts';
 import { toLatency } from '../text/latencyText.ts';
 import type { Path } from '../scenarioError.ts';
 import type { Cast } from './servers.ts';
 import { targetsOf } from './targets.ts';
 import { diskOperations } from '../words/vocabulary.ts';
+import { type FaultIn, faultsIn } from '../words/faults.ts';
 
-const diskVerbs = [
-  'slowDisk',
-  'failDisk',
-  'repairDisk',
-  'fillDisk',
-  'freeDisk',
-  'flipByte',
-  'loseDisk',
-] as const;
+const diskVerbs = faultsIn('disk');
 
-type VerbOf<Step> = Step extends unknown ? Extract<keyof Step, (typeof diskVerbs)[number]> : never;
-
-/** Steps whose verb is one of these. */
-export type DiskVerb = AuthoredFault extends infer Step
-  ? Step extends unknown
-    ? [VerbOf<Step>] extends [never]
-      ? never
-      : Step
-    : never
-  : never;
+export type DiskVerb = FaultStep<FaultIn<'disk'>>;
 
 export const isDiskVerb = (step: AuthoredFault): step is DiskVerb => diskVerbs.some((verb) => verb in step);
 

@@ -1,39 +1,17 @@
 /** What a step does to links, connections and messages, in the words of the kernel. */
 import type { Fault } from '../../../sim/index.ts';
-import type { AuthoredFault, AuthoredTarget } from '../authored/authoredStep.ts';
+import type { AuthoredFault, AuthoredTarget, FaultStep } from '../authored/authoredStep.ts';
 import { whereOf } from '../shape/fields.ts';
 import { micros, toLatency } from '../text/latencyText.ts';
 import { messageFields } from '../words/messages.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 import type { Cast } from './servers.ts';
 import { pairOf, targetOf, targetsOf } from './targets.ts';
+import { type FaultIn, faultsIn } from '../words/faults.ts';
 
-const linkVerbs = [
-  'cut',
-  'partition',
-  'bridge',
-  'ring',
-  'majoritiesRing',
-  'flap',
-  'heal',
-  'delay',
-  'hold',
-  'letGo',
-  'reset',
-  'forget',
-  'dropPackets',
-] as const;
+const linkVerbs = faultsIn('link', 'message');
 
-type VerbOf<Step> = Step extends unknown ? Extract<keyof Step, (typeof linkVerbs)[number]> : never;
-
-/** Steps whose verb is one of these. */
-export type LinkVerb = AuthoredFault extends infer Step
-  ? Step extends unknown
-    ? [VerbOf<Step>] extends [never]
-      ? never
-      : Step
-    : never
-  : never;
+export type LinkVerb = FaultStep<FaultIn<'link' | 'message'>>;
 
 export const isLinkVerb = (step: AuthoredFault): step is LinkVerb => linkVerbs.some((verb) => verb in step);
 

@@ -1,5 +1,6 @@
 /** What an editor shows beside each key of a story, by place. */
-export const descriptions: Readonly<Record<string, string>> = {
+import type { FaultVerb } from '../words/faults.ts';
+export const descriptions: Readonly<Record<string, string> & Record<`step.${FaultVerb}`, string>> = {
   zablab: 'Version of this format.',
   name: 'Lower-case letters, digits and hyphens. A file without one is called by its file name.',
   title: 'One text, or one in each language: { en: …, zh-CN: … }.',

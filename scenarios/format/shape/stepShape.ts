@@ -29,6 +29,7 @@ import {
   verbs,
   ZOO_CFG_MAX,
 } from '../words/vocabulary.ts';
+import { type FaultArgument, faultCatalogue, faultVerbs } from '../words/faults.ts';
 
 /** No instant of a run has more. */
 const EVENTS_OF_INSTANT_MAX = 1_000_000;
@@ -75,71 +76,58 @@ const momentShapes = {
   for: timeAboveZero,
 } as const;
 
-const processShapes = {
-  start: either(serverId, word('word', ['all']), serverIds),
+const argumentShapes: Readonly<Record<FaultArgument, Shape>> = {
+  servers: targets,
+  ids: either(serverId, word('word', ['all']), serverIds),
+  members: allOrSome,
+  server: target,
+  pair,
+  pairOrAll: either(word('word', ['all']), pair),
+  sides: listOf(listOf(target, 1), 1, SERVER_ID_MAX),
+  name: { kind: 'name' },
+};
+
+const faultShapes = Object.fromEntries(
+  faultVerbs.map((verb) => [verb, argumentShapes[faultCatalogue[verb].takes]]),
+);
+
+const processOptions = {
   apart: time,
   release: word('release', releases),
   startup: time,
   listening: time,
   zooCfg: either(text(ZOO_CFG_MAX, 0), serverId),
   members: serverIds,
-  kill: targets,
-  powerOff: targets,
   unsynced: word('word', ['lost', 'prefix', 'torn']),
-  restart: targets,
-  pause: targets,
-  resume: targets,
-  clock: targets,
-  newAddress: targets,
-  settle: allOrSome,
   rate: { kind: 'number', min: 0.001, max: 1_000 },
   jump: anyTime,
 } as const;
 
-const linkShapes = {
-  cut: pair,
-  partition: listOf(listOf(target, 1), 1, SERVER_ID_MAX),
-  bridge: target,
+const linkOptions = {
   among: allOrSome,
-  ring: allOrSome,
-  majoritiesRing: allOrSome,
-  flap: pair,
   down: timeAboveZero,
   up: timeAboveZero,
-  heal: either(word('word', ['all']), pair),
-  delay: pair,
   latency: latencyOr('normal'),
   ways,
-  hold: pair,
   message,
   nth: integer(1, 1_000_000),
   as: { kind: 'name' },
-  letGo: { kind: 'name' },
-  reset: pair,
-  forget: pair,
-  dropPackets: pair,
   percent: { kind: 'number', min: 0, max: 90 },
 } as const;
 
-const diskShapes = {
-  slowDisk: targets,
-  failDisk: targets,
+const diskOptions = {
   operations: listOf(word('word', diskOperations), 1, diskOperations.length),
   failures: integer(1, 1_000_000),
-  repairDisk: targets,
-  fillDisk: targets,
-  freeDisk: targets,
-  flipByte: targets,
   of: diskPlace,
-  loseDisk: targets,
 } as const;
 
 export const stepShape = record(
   {
     ...momentShapes,
-    ...processShapes,
-    ...linkShapes,
-    ...diskShapes,
+    ...faultShapes,
+    ...processOptions,
+    ...linkOptions,
+    ...diskOptions,
     ...requestShapes,
     ...serviceShapes,
     expect: expectationShape,

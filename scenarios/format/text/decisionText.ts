@@ -17,6 +17,7 @@ import { wordProblem } from '../words/wordProblem.ts';
 import { messageTypes } from '../words/messages.ts';
 import { type Cast, clientProcess } from '../resolve/servers.ts';
 import { clip, readTimeFrom } from './time.ts';
+import { faultCatalogue } from '../words/faults.ts';
 
 /** A line that has been read: the value, and the meaning in parts; servers and clients are still numbers of the story. */
 export interface DecisionLine {
@@ -53,29 +54,8 @@ export const channels: readonly string[] = [
 
 /** The faults that may have words for targets. */
 const targeting: readonly FaultKind[] = [
-  'kill',
-  'powerOff',
-  'restart',
-  'start',
+  ...new Set(Object.values(faultCatalogue).flatMap(({ takes, kind }) => (takes === 'name' ? [] : [kind]))),
   'command',
-  'disk',
-  'pause',
-  'resume',
-  'cut',
-  'partition',
-  'bridge',
-  'ring',
-  'majoritiesRing',
-  'flap',
-  'heal',
-  'delay',
-  'hold',
-  'reset',
-  'forget',
-  'loss',
-  'move',
-  'clock',
-  'settle',
 ];
 
 const PARTY = String.raw`(client )?(0|[1-9]\d{0,2})`;

@@ -4,6 +4,7 @@ import type { ServerState } from '../../../model/index.ts';
 import type { DiskOperationKind } from '../../../sim/index.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
 import { syncMode, syncRule } from './eventWords.ts';
+import { commonFaults, endsOf, faultVerbs } from './faults.ts';
 
 export const FORMAT_VERSION = 1;
 
@@ -58,59 +59,15 @@ export const serviceVerbs = [
 
 /** The order in which they are listed if the user wrote none of them. */
 export const verbs = [
-  'start',
-  'kill',
-  'powerOff',
-  'restart',
-  'pause',
-  'resume',
-  'cut',
-  'partition',
-  'heal',
-  'delay',
-  'reset',
-  'clock',
+  ...commonFaults,
   'expect',
   ...requests,
   ...serviceVerbs,
-  'bridge',
-  'ring',
-  'majoritiesRing',
-  'flap',
-  'hold',
-  'letGo',
-  'slowDisk',
-  'failDisk',
-  'repairDisk',
-  'fillDisk',
-  'freeDisk',
-  'flipByte',
-  'loseDisk',
-  'settle',
-  'forget',
-  'dropPackets',
-  'newAddress',
+  ...faultVerbs.filter((verb) => !commonFaults.includes(verb)),
 ] as const;
 
 /** What can be undone after a while. */
-export const passingFaults: readonly (typeof verbs)[number][] = [
-  'kill',
-  'powerOff',
-  'pause',
-  'pauseClient',
-  'cut',
-  'partition',
-  'bridge',
-  'ring',
-  'majoritiesRing',
-  'flap',
-  'delay',
-  'dropPackets',
-  'hold',
-  'slowDisk',
-  'failDisk',
-  'fillDisk',
-];
+export const passingFaults = verbs.filter((verb) => verb === 'pauseClient' || endsOf(verb).length > 0);
 
 export const expectationKeys = [
   'leader',

@@ -167,8 +167,10 @@ export type AuthoredFault =
   /** An empty disk in its place; only of a server that is down. */
   | { readonly loseDisk: AuthoredTargets };
 
+type KeysOf<Union> = Union extends unknown ? keyof Union : never;
+
 /** The faults that have one of these verbs. */
-export type FaultStep<Verb extends string> = Verb extends unknown
+export type FaultStep<Verb extends KeysOf<AuthoredFault>> = Verb extends unknown
   ? Extract<AuthoredFault, Readonly<Record<Verb, unknown>>>
   : never;
 

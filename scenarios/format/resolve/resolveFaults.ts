@@ -1,9 +1,10 @@
 /** What a step does to the world, in the words of the kernel: one fault for each server that it names. */
 import { releaseMeant } from '../../../model/index.ts';
 import type { Fault, Plain, Target } from '../../../sim/index.ts';
-import type { AuthoredFault, AuthoredTargets } from '../authored/authoredStep.ts';
-import { type DiskVerb, diskFaultsOf, isDiskVerb } from './resolveDiskFaults.ts';
-import { isLinkVerb, type LinkVerb, linkFaultOf } from './resolveLinkFaults.ts';
+import type { AuthoredFault, AuthoredTargets, FaultStep } from '../authored/authoredStep.ts';
+import type { FaultIn } from '../words/faults.ts';
+import { diskFaultsOf, isDiskVerb } from './resolveDiskFaults.ts';
+import { isLinkVerb, linkFaultOf } from './resolveLinkFaults.ts';
 import { listeningMsOf } from './resolveEnsemble.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 import { type Cast, membersNamed } from './servers.ts';
@@ -21,7 +22,7 @@ export function faultsOf(step: AuthoredFault, cast: Cast, path: Path): readonly 
   return processFaultsOf(step, cast, path);
 }
 
-type ProcessVerb = Exclude<AuthoredFault, LinkVerb | DiskVerb>;
+type ProcessVerb = FaultStep<FaultIn<'process'>>;
 
 function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fault[] {
   const each = (

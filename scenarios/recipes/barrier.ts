@@ -2,11 +2,13 @@
 import { deleteOnce, ensure, type RecipeClient, settle, watchUntil } from './client.ts';
 import { ownName } from './name.ts';
 
+/** Makes `passBarrier` wait. */
 export const closeBarrier = (zk: RecipeClient, path: string): Promise<void> => ensure(zk, path);
 
+/** Lets all waiting clients pass. */
 export const openBarrier = (zk: RecipeClient, path: string): Promise<unknown> => deleteOnce(zk, path);
 
-/** @returns Once the barrier is open. */
+/** Resolves once the barrier is open. */
 export async function passBarrier(zk: RecipeClient, path: string): Promise<void> {
   // A server that is cut off may not know yet that the barrier is closed.
   await settle(zk, path);
@@ -15,7 +17,7 @@ export async function passBarrier(zk: RecipeClient, path: string): Promise<void>
 
 const READY = 'ready';
 
-/** @returns Once `size` clients have entered. A barrier can be used once. */
+/** Resolves once `size` clients have entered. A barrier can be used once. */
 export async function enterTogether(
   zk: RecipeClient,
   barrier: string,
@@ -32,7 +34,7 @@ export async function enterTogether(
   if (isComplete === 'new') await ensure(zk, `${barrier}/${READY}`);
 }
 
-/** @returns Once all have left. Who dies has left, too. */
+/** Resolves once all have left. Who dies has left, too. */
 export async function leaveTogether(zk: RecipeClient, barrier: string, id: string): Promise<void> {
   await deleteOnce(zk, `${barrier}/member-${id}`);
   await watchUntil(zk, async () =>

@@ -67,7 +67,7 @@ export async function watchUntil<Found>(zk: RecipeClient, look: () => Promise<Fo
   }
 }
 
-/** Creates a lasting znode, if it does not exist. */
+/** Creates a persistent znode, if it does not exist. */
 export async function ensure(zk: RecipeClient, path: string, data = ''): Promise<void> {
   try {
     await again(zk, () => zk.create(path, data));

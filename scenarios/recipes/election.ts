@@ -9,7 +9,7 @@ export interface Leadership {
   readonly resign: () => Promise<boolean>;
 }
 
-/** @returns Once this client leads. @param id - No other candidate may have it. */
+/** Resolves once this client leads. @param id - No other candidate may have it. */
 export async function becomeLeader(zk: RecipeClient, folder: string, id: string): Promise<Leadership> {
   const { token, end } = await waitInLine(zk, folder, id);
   return { term: token, resign: end };

@@ -12,7 +12,12 @@ export interface Lock {
   readonly release: () => Promise<boolean>;
 }
 
-/** @param folder - A znode that exists. @param id - No other client may have it. */
+/**
+ * Waits for a lock that clients get in the order in which they asked.
+ *
+ * @param folder - A znode that exists.
+ * @param id - No other client may have it.
+ */
 export async function acquireLock(zk: RecipeClient, folder: string, id: string): Promise<Lock> {
   const { token, end } = await waitInLine(zk, folder, id);
   return { token, release: end };

@@ -8,7 +8,7 @@ export interface Name {
   readonly giveUp: () => Promise<boolean>;
 }
 
-/** @returns Once no other client has the name. All that wait are woken each time: the herd. */
+/** Resolves once no other client has the name. All that wait are woken each time: the herd. */
 export async function ownName(zk: RecipeClient, path: string, data = ''): Promise<Name> {
   for (;;) {
     try {

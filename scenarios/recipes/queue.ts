@@ -6,6 +6,8 @@ const ITEM = 'item-';
 const PRIORITY_DIGITS = 3;
 
 /**
+ * Adds an item to a queue.
+ *
  * @param id - No other client may have it.
  * @param priority - 0 to 999: smaller ones are taken first, equal ones in the order in which they came.
  */

@@ -12,6 +12,7 @@ export async function acquireReadLock(zk: RecipeClient, folder: string, id: stri
   return { token, release: end };
 }
 
+/** A writer waits for all readers and writers before it. */
 export async function acquireWriteLock(zk: RecipeClient, folder: string, id: string): Promise<Lock> {
   const { token, end } = await waitInLine(zk, folder, `${id}-write`);
   return { token, release: end };

@@ -8,7 +8,7 @@ export interface SynchronousQueue {
   take(): Promise<string>;
 }
 
-/** @returns Once all members have joined. */
+/** Resolves once all members have joined. */
 export async function joinQueue(
   zk: RecipeClient,
   folder: string,

@@ -21,7 +21,7 @@ const verdicts: Readonly<Record<HistoryVerdict, string>> = {
   holds: 'holds',
   broken: 'violated',
   unknown: 'unknown: too many possible orders to try them all',
-  none: 'not checked: the history has no operations that it applies to',
+  none: 'not checked: no operation that it applies to',
 };
 
 export const historyInEnglish = {

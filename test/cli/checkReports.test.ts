@@ -43,7 +43,7 @@ describe('zablab check of programs and capsules', () => {
       expect.stringMatching(/^✓ \.\/order\.zsim +violated again at .*: no protocol violation$/),
       expect.stringMatching(/^✗ \.\/throws\.mjs +seed 1: failed at .*, line 3:9: Error: /),
       expect.stringMatching(
-        /^✗ \.\/varies\.mjs +seed 1: two runs differ .* no seed decides, such as crypto$/,
+        /^✗ \.\/varies\.mjs +seed 1: two runs differ .* unseeded source of randomness, such as crypto$/,
       ),
     ]);
     expect(answer.out).toMatch(/stories, 3 programs, 1 capsule: \d+ passed, 3 failed, /);

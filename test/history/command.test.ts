@@ -46,7 +46,7 @@ describe('zablab check-history', () => {
   it.each(['stale.edn', 'stale.log'])('%s: exit code 1, and the operations that show it', async (file) => {
     const { code, out } = await check(file);
     expect(code).toBe(1);
-    expect(out).toMatch(/linearizable reads +broken/);
+    expect(out).toMatch(/linearizable reads +violated/);
     expect(out).toContain('line 1: client 0, write register "1"');
     expect((await check(file, '--reads', 'stale')).code).toBe(0);
   });
@@ -84,5 +84,5 @@ describe('zablab check-history', () => {
 it('no order explains a value that was never written', async () => {
   const { code, out } = await check('invented.ndjson');
   expect(code).toBe(1);
-  expect(out).toMatch(/sequential consistency +broken/);
+  expect(out).toMatch(/sequential consistency +violated/);
 });

@@ -101,5 +101,5 @@ it('zablab fuzz --profile clients finds what a bug breaks', async () => {
 
 it('two-holders says that the fenced transaction is refused', async () => {
   const { out } = await run('two-holders');
-  expect(out.replace(/\s+/g, ' ')).toContain('refuses alice-writes: do 2 things at once: NONODE');
+  expect(out.replace(/\s+/g, ' ')).toContain('refuses alice-writes: run a multi of 2 operations: NONODE');
 });

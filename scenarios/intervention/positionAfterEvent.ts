@@ -42,7 +42,10 @@ export function positionAfterEvent(
   return events - own;
 }
 
-/** @deprecated Use `positionAfterEvent`. */
+/**
+ * @deprecated Use `positionAfterEvent`.
+ * @alias
+ */
 export const behindEvent: typeof positionAfterEvent = positionAfterEvent;
 
 const isMarked = (fault: unknown): boolean =>

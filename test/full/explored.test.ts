@@ -44,7 +44,11 @@ it.each([
         (await zablab(['explore', story, '--until', until, '--bound', bound, '--set', set, '--json'], here))
           .out,
       ) as unknown;
-    expect(await explored(setting)).toMatchObject({ length, shortest: true, capsule: expect.any(String) });
+    expect(await explored(setting)).toMatchObject({
+      length,
+      shortest: true,
+      capsule: expect.any(String) as string,
+    });
     expect(await explored('release=3.9.5')).toMatchObject({ complete: true, states });
   },
 );

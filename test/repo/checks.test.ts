@@ -53,7 +53,7 @@ const innocent: Readonly<Record<string, string>> = {
     "worker.postMessage('start');\n",
   'viz/worker/firstRun.ts': 'export const firstRun = 4;\n',
   'viz/worker/worker.ts':
-    "import { four } from '../../scenarios/index.ts';\n\nself.onmessage = () => {\n  self.postMessage(four);\n};\n",
+    "import { four } from '../../scenarios/index.ts';\nimport { firstRun } from './firstRun.ts';\n\nself.onmessage = () => {\n  self.postMessage(four + firstRun);\n};\n",
   'test/four.test.ts':
     "import { expect, it } from 'vitest';\nimport { four } from '../model/index.ts';\n\n" +
     "it('is four', () => {\n  expect(four).toBe(4);\n});\n",

@@ -15,7 +15,7 @@ export interface Trial {
   readonly cpuMs: number;
   /** What was violated first; null: nothing yet. */
   readonly property: string | null;
-  /** All that the run violates if it goes on. */
+  /** All that the run violates if it continues. */
   readonly violated: readonly string[];
 }
 

@@ -58,7 +58,13 @@ function summaryOf(ledger: Ledger): string {
 
 function bugRow({ name, difficulty, never }: Exhibit, ledger: Ledger): readonly string[] {
   if (never !== undefined)
-    return [name, difficulty, ...searches.map(() => '–'), `nothing; never reaches \`${never}\``, '–'];
+    return [
+      name,
+      difficulty,
+      ...searches.map(() => '–'),
+      `nothing; never reaches \`${propertyTitle(never)}\``,
+      '–',
+    ];
   const first = mostFrequent(
     searches.flatMap((way) => ledger.trialsOf(name, way)).flatMap(({ property }) => property ?? []),
   );

@@ -11,7 +11,7 @@ import { type Exhibit, runsMax } from './exhibits.ts';
 import type { ShortStory, Trial, Way } from './ledger.ts';
 import { NoveltySearch } from './noveltySearch.ts';
 
-/** A storm of messages is no failure, and would take minutes. */
+/** A storm of messages is not a failure, and would take minutes. */
 const EVENTS_MAX = 200_000;
 const PLAYING = { eventsMax: EVENTS_MAX, isIncomparable: true } as const;
 const WARM_UP_RUNS = 400;
@@ -82,7 +82,7 @@ function violatedByBug({ needs }: Exhibit, { played, resolved: { run } }: FuzzCa
   return violatedIn(run).find((name) => !ofOther.includes(name)) ?? null;
 }
 
-/** The run goes on after its first violation: others may follow from it. */
+/** The run continues after its first violation: others may follow from it. */
 const violatedIn = (run: FuzzCase['resolved']['run']): readonly string[] =>
   playStory({ run }, { property: 'none of them', eventsMax: EVENTS_MAX })
     .run.verdicts()

@@ -17,7 +17,7 @@ const WARM_UP_EVENTS = 150_000;
 
 const WINDOWS = [20, 20, 20, 20, 20];
 
-/** @returns Nanoseconds per event of so many, of new runs in each round. */
+/** @returns Nanoseconds per event of this many, of new runs in each round. */
 function fromTheirBeginning(servers: number, events: number): readonly number[] {
   const values: number[] = [];
   for (let round = 0; round <= ROUNDS; round++) {

@@ -11,7 +11,7 @@ const BROADCAST_EVENTS = 1_000_000;
 const MEGABYTE = 1_000_000;
 
 function bytesPerEvent(processes: number, withTrace: boolean): number[] {
-  keptByOne(processes, withTrace); // Compiled code and its feedback are no part of the run.
+  keptByOne(processes, withTrace); // Compiled code and its feedback are not part of the run.
   return Array.from({ length: ROUNDS }, () => keptByOne(processes, withTrace));
 }
 

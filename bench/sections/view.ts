@@ -62,7 +62,7 @@ async function firstLoad({ served, browser }: Bench): Promise<readonly Row[]> {
   return [row('JavaScript of the first load, page and worker', 'kB gzipped', [kilobytes], atMost(180))];
 }
 
-/** Five servers that do nothing but hold together make this many events in so many virtual seconds. */
+/** Five servers that do nothing but hold together make this many events in this many virtual seconds. */
 const HUNDRED_THOUSAND = '#story=fresh-five&until=7700s';
 const MILLION = '#story=fresh-five&until=77000s';
 

@@ -125,7 +125,7 @@ const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const applied = (tree: DataTree, zxid: number, body: TransactionBody): DataTree =>
   applyTransaction(tree, { zxid, timeMs: zxid, session: '0x1', cxid: 0, body }).tree;
 
-/** @returns A tree whose znode `/a` has so many children. */
+/** @returns A tree whose znode `/a` has this many children. */
 function wideTree(children: number): DataTree {
   const made = (path: string, parentCreations: number): TransactionBody => ({
     type: 'create2',

@@ -37,7 +37,7 @@ export function connectedClients(): ZabRun {
   return run;
 }
 
-/** Each client asks for so many things, one after the other; the run goes on until all are answered. */
+/** Each client asks for this many things, one after the other; the run continues until all are answered. */
 export function askAll(run: ZabRun, each: number): void {
   for (let client = 1; client <= CLIENTS; client++) {
     const requests = Array.from({ length: each }, (_, index) => requestOf(client * each + index));

@@ -28,7 +28,7 @@ export const creation = (path: string): CreateRequest => ({
 /** Below a few parents, none of which has more than a thousand children. */
 export const pathOf = (znode: number): string => `/${Math.floor(znode / BATCH)}/${znode % BATCH}`;
 
-/** @returns Requests that create so many znodes, and their parents. */
+/** @returns Requests that create this many znodes, and their parents. */
 export const creations = (znodes: number): readonly ServiceRequest[] =>
   Array.from({ length: Math.ceil(znodes / BATCH) }, (_, batch): ServiceRequest => {
     const first = batch * BATCH;
@@ -83,7 +83,7 @@ export function servingRun({ servers, late = [] }: Serving): EnsembleRun {
 /** Requests under way at once. */
 const WINDOW = 20;
 
-/** The client asks for all of it, and the run goes on until it has the last answer. */
+/** The client asks for all of it, and the run continues until it has the last answer. */
 export function ask(run: EnsembleRun, requests: readonly ServiceRequest[]): void {
   for (let first = 0; first < requests.length; first += WINDOW)
     askAtOnce(run, requests.slice(first, first + WINDOW));

@@ -16,7 +16,7 @@ import { environment } from './environment.ts';
 import { afterResets } from './story.ts';
 import type { Recorder } from './recorder.ts';
 
-/** A server that is paused answers nothing: its clients can send so much until they must wait. */
+/** A server that is paused answers nothing: its clients can send this much before they must wait. */
 const UNANSWERED_BYTES_MAX = 4_194_304;
 /** A started server joins its ensemble within this time, or does not because there is no quorum. */
 const JOIN_US = 3_000_000;
@@ -194,7 +194,7 @@ export class EnsembleServer {
     ensemble.awaitService();
     ensemble.give({ kind: 'clocks', us: startedAt * 1_000 });
     this.offsetUs = ensemble.nowUs - realUs();
-    // Its first election is no news.
+    // Its first election is not news.
     ensemble.takeNews();
     return ensemble;
   }

@@ -25,7 +25,7 @@ export class Recorder {
 
   /**
    * @param path - A file that is there is replaced by `keep`.
-   * @param onStop - Called once if the recording cannot go on. The ensemble goes on.
+   * @param onStop - Called once if the recording cannot continue. The ensemble continues.
    * @throws The error of the system where the file cannot be written.
    */
   constructor(path: string, onStop: (why: RecordingStop) => void) {

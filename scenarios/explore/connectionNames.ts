@@ -2,7 +2,7 @@
 import type { Connection } from '../../sim/network/connectionState.ts';
 import type { NameOf } from './stateHash.ts';
 
-/** Smaller keys are no connections: a process, or nothing. */
+/** Smaller keys are not connections: a process, or nothing. */
 const CONNECTION_MIN = 65_536;
 const CLOSED = -2;
 

@@ -8,7 +8,7 @@ import { duration } from '../language/format.ts';
 import type { TimedPath } from './replayPath.ts';
 import type { Cast } from './moves.ts';
 
-/** How long the story goes on after its last step: the violation happens in that step. */
+/** How long the story continues after its last step: the violation happens in that step. */
 const REST_US = 1_000;
 
 export function storyOfPath(

@@ -1,6 +1,6 @@
 /**
- * Times for steps of which only the order is known. Every demand is a difference: one step comes at least so many microseconds after another
- * one, or, below zero, at most so many before it.
+ * Times for steps of which only the order is known. Every demand is a difference: one step comes at least this many microseconds after another
+ * one, or, below zero, at most this many before it.
  */
 interface Demand {
   readonly from: number;

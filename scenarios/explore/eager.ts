@@ -14,7 +14,7 @@ const SENDING: readonly string[] = ['sender', 'sendWorker', 'toLearner'];
  * Beside these:
  * - A process boots before anything reaches it.
  * - What reaches a client: it has one thread and one socket.
- * - The completion of a write to disk that no thread waits for: only the sync behind it counts.
+ * - The completion of a write to disk that no thread waits for: only the sync after it counts.
  */
 export function isEager({ kind, process, name }: PendingEvent, firstClient: number, budget: number): boolean {
   if (process >= firstClient || kind === EVENT.boot) return true;

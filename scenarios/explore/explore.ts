@@ -9,7 +9,7 @@ import { clientProcess } from '../format/resolve/servers.ts';
 import { beginRun } from '../run.ts';
 import { VERSION } from '../version.ts';
 import { type Bound, budgetOf } from './bound.ts';
-import { checked } from './checked.ts';
+import { checked } from './checkedProperties.ts';
 import { storyOfPath } from './counterexample.ts';
 import type { ZabBranch } from './hashes.ts';
 import type { Cast } from './moves.ts';
@@ -50,7 +50,7 @@ export class Exploration {
     });
   }
 
-  /** @returns The same for the same search: a saved one goes on only from its own beginning. */
+  /** @returns The same for the same search: a saved one continues only from its own beginning. */
   get identity(): string {
     return digestOf({
       version: VERSION,

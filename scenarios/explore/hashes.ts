@@ -208,7 +208,7 @@ export function partOfProcess(
   words.word(process.listening.length);
   for (const { channel, key, isHeld } of process.channels)
     if (isHeld) words.add(wordsOf(channel, nameOf(key), -1));
-  // How long each has left: the time itself is no part of the state.
+  // How long each has left: the time itself is not part of the state.
   for (const { isCancelled, timer, key, dueUs } of process.timers)
     if (!isCancelled) words.add(wordsOf(timer, nameOf(key), dueUs - nowUs));
   return { of: process, state, disk, words };

@@ -11,7 +11,7 @@ import { isEager } from './eager.ts';
 import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
 import { type SavedStates, States } from './states.ts';
-import { LOOKS_AT_ALL } from './checked.ts';
+import { LOOKS_AT_ALL } from './checkedProperties.ts';
 import { Words } from './stateHash.ts';
 import { Symmetry } from './symmetry.ts';
 
@@ -19,7 +19,7 @@ import { Symmetry } from './symmetry.ts';
 export const TIME_PASSES = 0x7fff;
 const OUTSIDE = 0x8000;
 
-/** @returns Its place in the list of what can happen from outside, or null if it is no such move. */
+/** @returns Its place in the list of what can happen from outside, or null if it is another move. */
 export const outsidePlace = (move: number): number | null => (move >= OUTSIDE ? move - OUTSIDE : null);
 
 /** An event that need not be tried here: another order of the same events has been. */
@@ -148,7 +148,7 @@ export class Search {
     this.begin();
   }
 
-  /** @returns All that is needed to go on later, in another process. */
+  /** @returns All that is needed to continue later, in another process. */
   save(): SavedSearch {
     const nodes = [...this.level.slice(this.place), ...this.next];
     const waiting = nodes.map(({ world: _world, ...node }) => node);
@@ -163,7 +163,7 @@ export class Search {
     };
   }
 
-  /** Goes on where a search with the same beginning and bound was saved. */
+  /** Continues where a search with the same beginning and bound was saved. */
   resume({ states, slept, waiting, transitions, isByLevel, isSymmetric }: SavedSearch): void {
     if (!isSymmetric) this.symmetry = null;
     this.states = States.from(states);

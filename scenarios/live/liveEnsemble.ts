@@ -1,5 +1,5 @@
 /**
- * An ensemble that serves programs outside while it runs. Its time goes on when the caller says so; between two calls nothing happens.
+ * An ensemble that serves programs outside while it runs. Its time advances when the caller says so; between two calls nothing happens.
  * The same calls at the same times give the same run.
  */
 import {
@@ -148,7 +148,7 @@ export class LiveEnsemble {
       .sort((a, b) => b.currentEpoch - a.currentEpoch)[0];
   }
 
-  /** Lets time pass until every server that runs serves clients, or so long has passed. @returns Whether they do. */
+  /** Lets time pass until every server that runs serves clients, or `withinUs` has passed. @returns Whether they do. */
   awaitService(withinUs = ELECTION_US): boolean {
     const { world } = this.run;
     const endUs = world.nowUs + withinUs;

@@ -88,7 +88,7 @@ interface Taking {
   take(event: PendingEvent, atUs: number): boolean;
 }
 
-/** A connection without answers is given up after 15 minutes: no search waits so long. */
+/** A connection without answers is given up after 15 minutes: no search waits that long. */
 export function isDead(world: AnyWorld, event: PendingEvent): boolean {
   if (event.kind === EVENT.giveUp || event.kind === EVENT.probe) return true;
   if (event.kind === EVENT.closed) return !isEndOpen(world, event.key, event.process);

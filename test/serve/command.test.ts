@@ -111,7 +111,12 @@ it('reports news as JSON, and ends on quit over HTTP', async () => {
   const { out, err, ended } = served({ control: '0', json: true });
   await expect.poll(() => out.length).toBe(1);
   const post = async (body: string) =>
-    (await fetch(`http://127.0.0.1:${JSON.parse(out[0] ?? '').control}`, { method: 'POST', body })).text();
+    (
+      await fetch(`http://127.0.0.1:${(JSON.parse(out[0] ?? '') as { control: number }).control}`, {
+        method: 'POST',
+        body,
+      })
+    ).text();
   await post('kill 3');
   expect([await post('quit'), await ended]).toEqual(['ok quit\n', 0]);
   expect(JSON.parse(err[0] ?? '')).toEqual({ kind: 'leader', server: null });

@@ -114,7 +114,7 @@ describe('three servers', () => {
     expect(await client(1).open(before.session, before.password)).toBe(0);
   });
 
-  it('close a connection whose bytes are no request, and serve the others', async () => {
+  it('close a connection whose bytes are not a request, and serve the others', async () => {
     const [good, bad] = [client(1), client(1)];
     await good.open();
     bad.send(new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0]));

@@ -1,4 +1,4 @@
-/** What a search checks in every state. What must come true some day needs time, and in a search time stands still. */
+/** What a search checks in every state. What must come true some day needs time, and in a search time does not pass. */
 import { properties, type ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 

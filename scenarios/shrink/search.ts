@@ -2,7 +2,7 @@
  * The search for a simpler story. It runs each candidate, and accepts it if it breaks the same property and
  * is easier to read.
  */
-import type { ZabProcess } from '../../model/index.ts';
+import { properties as builtIn, type ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { endEarly } from '../format/resolve/endEarly.ts';
 import { micros } from '../format/text/latencyText.ts';
@@ -65,7 +65,7 @@ export class Search {
   static begin(story: Scenario, property: string, options: SearchOptions): Search | null {
     const found = removeContradictions(story);
     if (found === null) return null;
-    const { failure } = playStory(found.resolved, { property, parts: partsOf(options) });
+    const { failure } = playStory(found.resolved, { property, parts: partsOf(property, options) });
     return failure?.property === property ? new Search(found.story, failure, options) : null;
   }
 
@@ -79,7 +79,7 @@ export class Search {
       this.story,
       this.property,
       micros(this.story.until ?? '0s'),
-      partsOf(this.options),
+      partsOf(this.property, this.options),
     );
     return this.seen;
   }
@@ -134,7 +134,7 @@ export class Search {
     const untilUs = Math.max(breachUs, run.untilUs - 5_000_000);
     const eventsMax = event * patience * EVENTS_TIMES + EVENTS_MORE;
     const { property } = this;
-    const parts = partsOf(this.options);
+    const parts = partsOf(this.property, this.options);
     const { failure } = playStory({ run: { ...run, untilUs } }, { property, eventsMax, parts });
     return failure?.property === property ? failure : null;
   }
@@ -147,7 +147,12 @@ export class Search {
   }
 }
 
-const partsOf = ({ properties }: SearchOptions): RunParts => (properties.length === 0 ? {} : { properties });
+/** Candidates run without a digest and with this property alone, which saves a third of the time. An assertion may be in any property. */
+function partsOf(property: string, options: SearchOptions): RunParts {
+  const wanted = [...builtIn, ...options.properties].filter(({ name }) => name === property);
+  if (wanted.length === 0) return { properties: options.properties };
+  return { properties: wanted, isUnchecked: true, skipsOutages: true, isIncomparable: true };
+}
 
 /** The story without steps after the breach; it ends right after the breach. */
 const endedBy = (story: Scenario, { atUs }: Failure): Scenario => ({

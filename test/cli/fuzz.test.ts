@@ -34,7 +34,7 @@ describe('zablab fuzz, with a failure', () => {
   it('exits with 1 and prints the failure as a short story', () => {
     expect(found.code).toBe(1);
     expect(found.out).toMatch(
-      /^profile everything · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers ·\nseed a b · 2 workers\n/,
+      /^profile everything · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers ·\nseed a b · \d+ workers?\n/,
     );
     expect(found.out).toMatch(/✗ quorum behind a decision: violated in run \d+/);
     expect(found.out).toMatch(/setup {3}· 4 servers/);

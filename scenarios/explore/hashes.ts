@@ -6,7 +6,7 @@ import { EVENT, type PendingEvent } from '../../sim/kernel/event.ts';
 import type { Process } from '../../sim/kernel/process.ts';
 import type { Connection } from '../../sim/network/connectionState.ts';
 import { namesAmong } from './connectionNames.ts';
-import { hash, type Hashed, hashText, type NameOf, NOTHING, Words } from './stateHash.ts';
+import { hash, type Hashed, hashText, isCurrent, type NameOf, NOTHING, Words } from './stateHash.ts';
 
 export type ZabBranch = Branch<ZabProcess, ZabVocabulary>;
 
@@ -37,11 +37,11 @@ export class Hashes {
   /** The hash of the whole state: two signed words. */
   readonly a: number;
   readonly b: number;
-  private readonly processes: (ProcessPart | undefined)[] = [];
+  private readonly processes: (ProcessPart | undefined)[];
   private readonly monitors: MonitorsPart;
   private readonly pending: EventPart[] = [];
   private readonly open: readonly Connection[];
-  private readonly nameOf: NameOf;
+  readonly nameOf: NameOf;
   private readonly nowUs: number;
 
   /**
@@ -56,6 +56,7 @@ export class Hashes {
     const nameOf = hasSameNames ? parent.nameOf : namesAmong(open);
     this.nameOf = nameOf;
     this.open = open;
+    this.processes = parent?.processes.slice() ?? [];
     this.nowUs = world.nowUs;
     const total = new Words();
     total.word(budget);
@@ -81,7 +82,7 @@ export class Hashes {
       let part = before?.processes[id];
       if (process !== undefined && (part?.of !== process || !isAsBefore))
         part = partOfProcess(process, this.nowUs, nameOf, part);
-      this.processes.push(part);
+      this.processes[id] = part;
       if (part !== undefined) total.add(part.words);
     }
   }
@@ -119,17 +120,25 @@ export interface NextEvent {
 }
 
 /** @returns The events that can come next, in an order that depends on the state alone. */
-export function nextEvents(branch: ZabBranch): readonly NextEvent[] {
-  const places = branch.enabled();
-  if (places.length === 0) return [];
-  const nameOf = namesAmong(branch.kernel.network.openConnections());
-  const next = places.map((place) => ({
-    place,
-    process: (branch.queue.events[place] as PendingEvent).process,
-    channel: channelOf(branch.queue.events[place] as PendingEvent, nameOf),
-  }));
-  return next.sort((a, b) => a.process - b.process || a.channel - b.channel);
+export function nextEvents(
+  branch: ZabBranch,
+  nameOf = namesAmong(branch.kernel.network.openConnections()),
+): readonly NextEvent[] {
+  const next: NextEvent[] = [];
+  for (const place of branch.enabled()) {
+    const event = branch.queue.events[place] as PendingEvent;
+    const one = { place, process: event.process, channel: channelOf(event, nameOf) };
+    // Sorted by insertion: they are few.
+    let hole = next.length;
+    for (; hole > 0 && isBefore(one, next[hole - 1] as NextEvent); hole--)
+      next[hole] = next[hole - 1] as NextEvent;
+    next[hole] = one;
+  }
+  return next;
 }
+
+const isBefore = (a: NextEvent, b: NextEvent): boolean =>
+  a.process === b.process ? a.channel < b.channel : a.process < b.process;
 
 function channelOf({ process, kind, key, name }: PendingEvent, nameOf: NameOf): number {
   const words = new Words();
@@ -167,12 +176,14 @@ function partOfMonitors(
 ): MonitorsPart {
   if (before !== undefined && monitors.knowsTheSame(before.of) && (before.nameOf ?? nameOf) === nameOf)
     return before;
-  const parts: Hashed[] = [];
+  const parts = before?.parts.slice() ?? Array.from({ length: monitors.partCount }, () => NOTHING);
   const words = new Words();
   let named: NameOf | null = null;
-  for (let index = 0; index < monitors.partCount; index++) {
-    const part = hash(monitors.knownAt(index), nameOf, before?.parts[index] ?? NOTHING);
-    parts.push(part);
+  for (let index = 0; index < parts.length; index++) {
+    const known = monitors.knownAt(index);
+    if (!isCurrent(parts[index] as Hashed, known, nameOf))
+      parts[index] = hash(known, nameOf, parts[index] as Hashed);
+    const part = parts[index] as Hashed;
     words.fold(part);
     named ??= part.nameOf;
   }

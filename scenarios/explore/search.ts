@@ -251,7 +251,7 @@ export class Search {
     const world = node.world ?? this.worldOf(node);
     const expanded = { index: node.index, depth: node.depth, world };
     const { branch } = world;
-    const events = nextEvents(branch);
+    const events = nextEvents(branch, this.symmetry === null ? world.hashes.nameOf : undefined);
     const usesSleep = this.options.isUnreduced !== true && this.symmetry === null;
     const tried: Sleeper[] = [...node.sleep];
     for (const [move, { place, channel }] of events.entries()) {

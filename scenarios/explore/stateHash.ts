@@ -90,8 +90,9 @@ const hashed = (
   nameOf: NameOf | null = null,
 ): Hashed => ({ of, a, b, parts, keys, nameOf });
 
-const isCurrent = (known: Hashed, value: unknown, nameOf: NameOf): boolean =>
-  known.of === value && (known.nameOf === null || known.nameOf === nameOf);
+/** With `===`, V8 calls a function for each comparison here, because the values are of all types. */
+export const isCurrent = (known: Hashed, value: unknown, nameOf: NameOf): boolean =>
+  Object.is(known.of, value) && (known.nameOf === null || known.nameOf === nameOf);
 
 /** The hash of null, which is also used when there is no earlier hash. */
 export const NOTHING = hashed(null, 0x428a2f98, 0x71374491);
@@ -129,13 +130,13 @@ function hashNumber(of: number, counted = of, nameOf: NameOf | null = null): Has
 
 function hashList(of: object, list: readonly unknown[], nameOf: NameOf, before: Hashed): Hashed {
   const known = before.keys === NONE ? before.parts : NONE;
-  const parts: Hashed[] = [];
+  const parts = known.slice(0, list.length); // An empty list would get room for seventeen.
   let named: NameOf | null = null;
   let a = list.length ^ 0x0c4f5a3b;
   let b = list.length ^ 0x3d20adea;
   for (let index = 0; index < list.length; index++) {
     const part = hash(list[index], nameOf, index < known.length ? (known[index] as Hashed) : NOTHING);
-    parts.push(part);
+    parts[index] = part;
     named ??= part.nameOf;
     a = mixA(a, part.a);
     b = mixB(b, part.b);
@@ -154,8 +155,8 @@ function hashRecord(record: Fields, nameOf: NameOf, before: Hashed): Hashed {
   let named: NameOf | null = null;
   let index = 0;
   for (const name in record) {
-    const key = known[index];
-    if (key?.name !== name) return hashRecord(record, nameOf, withoutValues(record));
+    const key = index < known.length ? (known[index] as Key) : null;
+    if (key === null || key.name !== name) return hashRecord(record, nameOf, withoutValues(record));
     let part = parts[index] as Hashed;
     if (key.rule !== 'none' && !isCurrent(part, record[name], nameOf)) {
       const old = part;

@@ -50,9 +50,13 @@ export function firstEnabled(
   { events }: PendingList,
   fits: (event: PendingEvent) => boolean,
 ): number {
-  const urgent = events.findIndex(isUrgent);
-  if (urgent >= 0) return fits(events[urgent] as PendingEvent) ? urgent : -1;
-  return events.findIndex((event, place) => fits(event) && isEnabled(world, events, place));
+  let first = -1;
+  for (let place = 0; place < events.length; place++) {
+    const event = events[place] as PendingEvent;
+    if (isUrgent(event)) return fits(event) ? place : -1;
+    if (first < 0 && fits(event) && isEnabled(world, events, place)) first = place;
+  }
+  return first;
 }
 
 /** A process boots before anything reaches it, and is asked when the outside world asks. */
@@ -61,7 +65,9 @@ const isUrgent = ({ kind }: PendingEvent): boolean => kind === EVENT.boot || kin
 function isEnabled(world: AnyWorld, events: readonly PendingEvent[], place: number): boolean {
   const event = events[place] as PendingEvent;
   if (isTimed(event) || (isItem(event) && isReaderBlocked(world, event))) return false;
-  return channelPlace(events, place) === 0;
+  for (let index = place - 1; index >= 0; index--)
+    if (isSameChannel(events[index] as PendingEvent, event)) return false;
+  return true;
 }
 
 function isReaderBlocked(world: AnyWorld, { process, name, key }: PendingEvent): boolean {

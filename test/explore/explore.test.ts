@@ -80,7 +80,19 @@ describe('a search through every order', () => {
   });
 
   it('forces the order of what was under way with a constant latency when the story ended', () => {
-    const story = { ...rejoin('3.8.0'), network: { latency: '1ms' }, until: '2.0015s' };
+    const story: Scenario = {
+      zablab: 1,
+      ensemble: { servers: 3, release: '3.8.5' },
+      network: { latency: '1ms' },
+      disk: { sync: '1ms' },
+      steps: [
+        { at: '0s', start: 'all' },
+        { at: '1s', kill: 1 },
+        { at: '1.5s', write: { through: 3, path: '/x', value: '1', session: 'kept' } },
+        { at: '2s', start: 1 },
+      ],
+      until: '2.001s',
+    };
     const found = explored(story, { writes: 1 }).counterexample() as Scenario;
     expect(playStory(resolveScenario(found)).failure?.property).toBe('no bad state');
   });

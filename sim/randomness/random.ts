@@ -2,10 +2,11 @@
  * Random numbers: one stream per purpose and process, derived from the run's one seed by name (`network/1→3`, `disk/2`), so that
  * drawing more from one never shifts another.
  *
- * `seedrandom`'s alea seeds each stream. Its four words of state are then stepped here, bit for bit as seedrandom steps them (a test
- * compares the two): a generator object could neither be forked with the world nor copied in less than microseconds.
+ * Each is Baagøe's Alea, bit for bit as the package seedrandom has it (a test compares the two). Tuned: the package's generators cannot be
+ * forked with a world, and making them took a fourteenth of a short run.
  */
-import alea from 'seedrandom/lib/alea.js';
+
+const TWO_TO_32 = 4_294_967_296;
 
 /** The state of one alea generator. */
 export interface Stream {
@@ -17,10 +18,36 @@ export interface Stream {
   s2: number;
 }
 
+/** @returns The state of Alea's hash after a text. */
+function mashed(before: number, text: string): number {
+  let state = before;
+  for (let index = 0; index < text.length; index++) {
+    const scaled = 0.02519603282416938 * (state + text.charCodeAt(index));
+    const product = Math.floor(scaled) * (scaled - Math.floor(scaled));
+    state = Math.floor(product) + (product - Math.floor(product)) * TWO_TO_32;
+  }
+  return state;
+}
+
+const BLANK_0 = mashed(0xefc8249d, ' ');
+const BLANK_1 = mashed(BLANK_0, ' ');
+const BLANK_2 = mashed(BLANK_1, ' ');
+
+const fractionOf = (blank: number, hash: number): number => (((blank | 0) - (hash | 0)) >>> 0) / TWO_TO_32;
+
 /** @returns The stream called `name` of the run with this seed. */
 export function deriveStream(seed: string, name: string, owner: object): Stream {
-  const { c, s0, s1, s2 } = alea(`${seed}/${name}`, { state: true }).state();
-  return { owner, c, s0, s1, s2 };
+  const text = `${seed}/${name}`;
+  const first = mashed(BLANK_2, text);
+  const second = mashed(first, text);
+  const third = mashed(second, text);
+  return {
+    owner,
+    c: 1,
+    s0: fractionOf(BLANK_0, first),
+    s1: fractionOf(BLANK_1, second),
+    s2: fractionOf(BLANK_2, third),
+  };
 }
 
 export const copyStream = (stream: Stream, owner: object): Stream => ({
@@ -31,19 +58,22 @@ export const copyStream = (stream: Stream, owner: object): Stream => ({
   s2: stream.s2,
 });
 
-/** @returns The next number of [0, 1), a multiple of 2^-32. Source: Baagøe's Alea, as in seedrandom. */
-export function drawFraction(stream: Stream): number {
-  const t = 2_091_639 * stream.s0 + stream.c * 2.3283064365386963e-10;
+/**
+ * @returns The next integer of [0, bound); `bound` is an integer of 1 … 2^32.
+ */
+export function drawBelow(stream: Stream, bound: number): number {
+  const t = 2_091_639 * stream.s0 + stream.c / TWO_TO_32;
   const carry = t | 0;
+  const fraction = t - carry;
   stream.s0 = stream.s1;
   stream.s1 = stream.s2;
   stream.c = carry;
-  stream.s2 = t - carry;
-  return stream.s2;
+  stream.s2 = fraction;
+  return (fraction * bound) >>> 0;
 }
 
 /** @returns The next unsigned 32-bit number. */
-export const drawUint32 = (stream: Stream): number => (drawFraction(stream) * 4_294_967_296) >>> 0;
+export const drawUint32 = (stream: Stream): number => drawBelow(stream, TWO_TO_32);
 
-/** @returns The next integer of [0, bound); `bound` is an integer of 1 … 2^32. */
-export const drawBelow = (stream: Stream, bound: number): number => (drawFraction(stream) * bound) >>> 0;
+/** @returns The next number of [0, 1), a multiple of 2^-32. */
+export const drawFraction = (stream: Stream): number => drawUint32(stream) / TWO_TO_32;

@@ -23,7 +23,7 @@ import { EventQueue, type PendingEvents } from './kernel/queue.ts';
 import { RunDigest } from './replay/runDigest.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
 import { underWayUntilUs } from './faults/settle.ts';
-import { settingOf, type WorldOptions, type WorldSetting } from './kernel/worldSetting.ts';
+import { renewScratch, settingOf, type WorldOptions, type WorldSetting } from './kernel/worldSetting.ts';
 import type { SharedLog } from './data/sharedLog.ts';
 import { Streams } from './randomness/streams.ts';
 import { permuteOrder } from './kernel/tieOrder.ts';
@@ -34,6 +34,9 @@ import { unboxed } from './data/unboxed.ts';
 
 /** Most events show nothing. Emptying a list and filling it again would allocate room for seventeen each time. */
 const NOTHING_SEEN: readonly SeenObservation[] = [];
+
+/** Fewer than fit between two collections of the young generation. */
+const RENEWAL_STEPS = 4_096;
 
 export class World<State, V extends Vocabulary> implements ProcessStates<State> {
   /** @internal */
@@ -62,6 +65,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   /** Index: process id. @internal */
   readonly processes: (Process | undefined)[];
   private readonly history: RunDigest;
+  private stepsToRenewal = RENEWAL_STEPS;
   private nextOrder = 1;
   private outsideRow = -1;
 
@@ -139,10 +143,10 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
    */
   step(untilUs = Number.POSITIVE_INFINITY): boolean {
     this.forgetSeen();
+    if (--this.stepsToRenewal === 0) this.renew();
     for (;;) {
-      const next = this.queue.peek();
-      if (next === undefined || next.atUs > untilUs) return false;
-      this.queue.removeFirst();
+      const next = this.queue.pop(untilUs);
+      if (next === undefined) return false;
       this.nowUs = next.atUs;
       if (dispatch(this, next)) return true;
     }
@@ -249,6 +253,13 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   }
 
   // What follows serves the kernel's own files: transport, effects, faults. `@internal` keeps it out of the exported type.
+
+  /** Tuned: V8 notes each reference from an old object to a new one. So what each event writes to is replaced before it gets old. */
+  private renew(): void {
+    this.stepsToRenewal = RENEWAL_STEPS;
+    this.queue.renew?.();
+    renewScratch(this.setting);
+  }
 
   private forgetSeen(): void {
     if (this.seen !== NOTHING_SEEN) this.seen = NOTHING_SEEN;

@@ -58,8 +58,11 @@ export class PendingList implements PendingEvents {
     return this.soonest(() => true);
   }
 
-  removeFirst(): void {
-    this.remove(this.peek() as PendingEvent);
+  pop(untilUs = Number.POSITIVE_INFINITY): PendingEvent | undefined {
+    const event = this.peek();
+    if (event === undefined || event.atUs > untilUs) return undefined;
+    this.remove(event);
+    return event;
   }
 
   inOrder(): readonly PendingEvent[] {

@@ -25,7 +25,7 @@ export function callHandler(world: AnyWorld, process: Process, event: PendingEve
   world.currentRow = fillInput(world, process, event);
   actor.handle(process.state, input.asInput(), outbox);
   process.nextTicket = outbox.ticket;
-  if (outbox.count > 0) applyEffects(world, process, outbox);
+  applyEffects(world, process, outbox);
 }
 
 /** Of a process whose clock a fault has changed, or that has asked for random numbers. */

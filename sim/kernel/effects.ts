@@ -3,7 +3,7 @@
  *
  * Tuned: the common effects stand in the first switch, all others in a function of their own, so that V8 optimizes the first one well.
  */
-import type { ConnectionId, Observation, ProcessId } from '../actor.ts';
+import type { ConnectionId, ProcessId } from '../actor.ts';
 import { assert, assertNever } from '../assert.ts';
 import { block, clear, post, resume } from './channels.ts';
 import { newConnection } from '../network/connectionState.ts';
@@ -15,106 +15,91 @@ import { keepAlive } from '../network/keepAlive.ts';
 import { drawLatency, isConstant } from '../network/latency.ts';
 import { isAddressKnown, resolve } from '../network/names.ts';
 import { endLife } from './life.ts';
-import { EFFECT, type EffectKind, type EffectOutbox } from './outbox.ts';
+import type { Effect, EffectKind, EffectOutbox } from './outbox.ts';
 import type { Process } from './process.ts';
 import { drawBelow, drawUint32 } from '../randomness/random.ts';
 import { cancelTimer, setTimer } from './timers.ts';
 import type { AnyWorld } from './anyWorld.ts';
 import { unboxed } from '../data/unboxed.ts';
 
-export function applyEffects(world: AnyWorld, process: Process, outbox: EffectOutbox): void {
-  for (let index = 0; index < outbox.count; index++) {
-    const kind = outbox.kinds[index] as EffectKind;
-    const first = unboxed(outbox.firsts[index] as number);
-    const payload = outbox.payloads[index];
-    if (kind === EFFECT.send) {
-      send(world, process, first, payload);
-      continue;
-    }
-    const second = unboxed(outbox.seconds[index] as number);
-    const name = outbox.names[index] as string;
+export function applyEffects(world: AnyWorld, process: Process, { start, end }: EffectOutbox): void {
+  for (let effect = start; effect !== end; effect = effect.next) {
+    const { kind, payload } = effect;
     switch (kind) {
-      case EFFECT.observe: {
-        const observation = payload as Observation;
-        world.addSeenRowOf(process, observation.kind, world.currentRow, observation);
+      case 'send':
+        send(world, process, unboxed(effect.first), payload);
         break;
-      }
-      case EFFECT.post:
-        post(world, process, name, second, payload);
+      case 'observe':
+        world.addSeenRowOf(process, effect.name, world.currentRow, payload);
         break;
-      case EFFECT.setTimer:
-        setTimer(world, process, name, second, first);
+      case 'post':
+        post(world, process, effect.name, unboxed(effect.second), payload);
         break;
-      case EFFECT.exit:
-        world.addSeenRowOf(process, 'exit', world.currentRow, { code: first });
-        endLife(world, process, 'reset');
-        giveBackNames(world, outbox, index + 1);
-        return; // A dead process asks for nothing more.
+      case 'setTimer':
+        setTimer(world, process, effect.name, unboxed(effect.second), unboxed(effect.first));
+        break;
+      case 'exit':
+        return exit(world, process, effect, end);
       default:
-        applyOtherEffect(world, process, kind, first, second, name, payload);
+        applyOtherEffect(world, process, kind, effect);
     }
   }
 }
 
-/** Dials that are not made have taken a place in the table each. */
-function giveBackNames(world: AnyWorld, outbox: EffectOutbox, first: number): void {
-  for (let index = first; index < outbox.count; index++) {
-    if (outbox.kinds[index] === EFFECT.open)
-      world.network.giveBackConnectionId(outbox.firsts[index] as number);
-  }
+/** The later effects do not happen. The dials among them have taken a place in the table each. */
+function exit(world: AnyWorld, process: Process, { first: code, next }: Effect, end: Effect): void {
+  world.addSeenRowOf(process, 'exit', world.currentRow, { code });
+  endLife(world, process, 'reset');
+  for (let effect = next; effect !== end; effect = effect.next)
+    if (effect.kind === 'open') world.network.giveBackConnectionId(effect.first);
 }
 
-type OtherEffect = Exclude<EffectKind, (typeof EFFECT)['send' | 'observe' | 'post' | 'setTimer' | 'exit']>;
+type OtherEffect = Exclude<EffectKind, 'send' | 'observe' | 'post' | 'setTimer' | 'exit'>;
 
-function applyOtherEffect(
-  world: AnyWorld,
-  process: Process,
-  kind: OtherEffect,
-  first: number,
-  second: number,
-  name: string,
-  payload: unknown,
-): void {
+function applyOtherEffect(world: AnyWorld, process: Process, kind: OtherEffect, effect: Effect): void {
+  const { name, payload } = effect;
+  const first = unboxed(effect.first);
+  const second = unboxed(effect.second);
   switch (kind) {
-    case EFFECT.cancelTimer:
+    case 'cancelTimer':
       return cancelTimer(world, process, name, second);
-    case EFFECT.datagram:
+    case 'datagram':
       return sendDatagram(world, process, first, payload);
-    case EFFECT.open:
+    case 'open':
       return open(world, process, first, payload as ProcessId, name, second);
-    case EFFECT.close:
+    case 'close':
       return close(world, process, first);
-    case EFFECT.keepAlive:
+    case 'keepAlive':
       return keepAlive(world, process, first);
-    case EFFECT.resolve:
+    case 'resolve':
       return resolve(world, process, first);
-    case EFFECT.listen:
+    case 'listen':
       if (!process.listening.includes(name)) process.listening = [...process.listening, name];
       return;
-    case EFFECT.unlisten:
+    case 'unlisten':
       process.listening = process.listening.filter((port) => port !== name);
       return;
-    case EFFECT.append:
+    case 'append':
       return changeDisk(world, process, 'append', second, name, 0, payload);
-    case EFFECT.truncate:
+    case 'truncate':
       return changeDisk(world, process, 'truncate', second, name, first, undefined);
-    case EFFECT.write:
+    case 'write':
       return changeDisk(world, process, 'write', second, name, 0, payload);
-    case EFFECT.save:
+    case 'save':
       return changeDisk(world, process, 'save', second, name, 0, payload);
-    case EFFECT.saveUnsynced:
+    case 'saveUnsynced':
       return changeDisk(world, process, 'save', second, name, 0, payload, true);
-    case EFFECT.remove:
+    case 'remove':
       return changeDisk(world, process, 'remove', second, name, 0, undefined);
-    case EFFECT.sync:
+    case 'sync':
       return sync(world, process, second);
-    case EFFECT.block:
+    case 'block':
       return block(world, process, name, second);
-    case EFFECT.resume:
+    case 'resume':
       return resume(world, process, name, second);
-    case EFFECT.clear:
+    case 'clear':
       return clear(world, process, name, second);
-    case EFFECT.draw:
+    case 'draw':
       return draw(world, process, first);
     default:
       return assertNever(kind);

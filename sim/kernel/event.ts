@@ -56,3 +56,6 @@ export interface PendingEvent {
   /** Index of the trace row that caused it, or −1. */
   readonly cause: number;
 }
+
+export const precedes = (one: PendingEvent, other: PendingEvent): boolean =>
+  one.atUs < other.atUs || (one.atUs === other.atUs && one.order < other.order);

@@ -1,40 +1,24 @@
 /**
  * The outbox: what one handler asked for, in the order it asked.
  *
- * Tuned: effects are columns of plain arrays, used again for each call. An array of effect objects takes twice as long (see
- * docs/decisions/0001).
+ * Tuned: effects are records in a linked list, which is used again for each call: asking allocates nothing, and checks no bounds.
  */
 import type { ConnectionId, Observation, Outbox, ProcessId, Vocabulary } from '../actor.ts';
 import type { Ticket } from '../disk/operation.ts';
 
-export const EFFECT = {
-  send: 0,
-  datagram: 1,
-  open: 2,
-  close: 3,
-  listen: 4,
-  unlisten: 5,
-  setTimer: 6,
-  cancelTimer: 7,
-  append: 8,
-  truncate: 9,
-  write: 10,
-  save: 11,
-  remove: 12,
-  sync: 13,
-  post: 14,
-  block: 15,
-  resume: 16,
-  clear: 17,
-  draw: 18,
-  observe: 19,
-  exit: 20,
-  keepAlive: 21,
-  resolve: 22,
-  saveUnsynced: 23,
-} as const;
+export type EffectKind = Exclude<keyof Outbox<Vocabulary>, 'hold' | 'release'>;
 
-export type EffectKind = (typeof EFFECT)[keyof typeof EFFECT];
+/** Fields that its kind does not use may be left from an earlier effect. */
+export class Effect {
+  kind: EffectKind = 'sync';
+  /** Connection, process, delay, length, ticket, count or code. */
+  first = 0;
+  /** Key, time-out or ticket. */
+  second = 0;
+  name = '';
+  payload: unknown = null;
+  next: Effect = this;
+}
 
 /** What the outbox must know to name new connections and disk operations before the kernel makes them. */
 export interface Names {
@@ -42,20 +26,15 @@ export interface Names {
 }
 
 export class EffectOutbox implements Outbox<Vocabulary> {
-  count = 0;
-  readonly kinds: EffectKind[] = [];
-  /** Connection, process, delay, length, ticket, count or code. */
-  readonly firsts: number[] = [];
-  /** Key, time-out or ticket. */
-  readonly seconds: number[] = [];
-  readonly names: string[] = [];
-  readonly payloads: unknown[] = [];
+  readonly start = new Effect();
+  /** The first record that is not in use. The last one of the list is its own `next`. */
+  end = this.start;
   private naming: Names | null = null;
   private nextTicket = 1;
 
   /** Empties it for the next handler. */
   begin(naming: Names, nextTicket: number): void {
-    this.count = 0;
+    this.end = this.start;
     this.naming = naming;
     this.nextTicket = nextTicket;
   }
@@ -65,64 +44,62 @@ export class EffectOutbox implements Outbox<Vocabulary> {
     return this.nextTicket;
   }
 
-  private add(kind: EffectKind, first: number, second: number, name: string, payload: unknown): void {
-    const index = this.count++;
-    this.kinds[index] = kind;
-    this.firsts[index] = first;
-    this.seconds[index] = second;
-    this.names[index] = name;
-    this.payloads[index] = payload;
+  private take(kind: EffectKind, payload: unknown): Effect {
+    const effect = this.end;
+    if (effect.next === effect) effect.next = new Effect();
+    this.end = effect.next;
+    effect.kind = kind;
+    effect.payload = payload;
+    return effect;
   }
 
-  /** Of the commonest effects, which have no second number and no name: those columns keep what they had. */
-  private addShort(kind: EffectKind, first: number, payload: unknown): void {
-    if (this.count === this.kinds.length) return this.add(kind, first, 0, '', payload);
-    const index = this.count++;
-    this.kinds[index] = kind;
-    this.firsts[index] = first;
-    this.payloads[index] = payload;
+  private add(kind: EffectKind, first: number, second: number, name: string, payload: unknown): void {
+    const effect = this.take(kind, payload);
+    effect.first = first;
+    effect.second = second;
+    effect.name = name;
   }
 
   send(connection: ConnectionId, message: unknown): void {
-    this.addShort(EFFECT.send, connection, message);
+    this.take('send', message).first = connection;
   }
 
   datagram(to: ProcessId, message: unknown): void {
-    this.add(EFFECT.datagram, to, 0, '', message);
+    this.add('datagram', to, 0, '', message);
   }
 
   open(to: ProcessId, port: string, timeoutUs: number): ConnectionId {
     const connection = (this.naming as Names).takeConnectionId();
-    this.add(EFFECT.open, connection, timeoutUs, port, to);
+    this.add('open', connection, timeoutUs, port, to);
     return connection;
   }
 
   close(connection: ConnectionId): void {
-    this.add(EFFECT.close, connection, 0, '', null);
+    this.add('close', connection, 0, '', null);
   }
 
   keepAlive(connection: ConnectionId): void {
-    this.add(EFFECT.keepAlive, connection, 0, '', null);
+    this.add('keepAlive', connection, 0, '', null);
   }
 
   resolve(peer: ProcessId): void {
-    this.add(EFFECT.resolve, peer, 0, '', null);
+    this.add('resolve', peer, 0, '', null);
   }
 
   listen(port: string): void {
-    this.add(EFFECT.listen, 0, 0, port, null);
+    this.add('listen', 0, 0, port, null);
   }
 
   unlisten(port: string): void {
-    this.add(EFFECT.unlisten, 0, 0, port, null);
+    this.add('unlisten', 0, 0, port, null);
   }
 
   setTimer(timer: string, delayUs: number, key = 0): void {
-    this.add(EFFECT.setTimer, delayUs, key, timer, null);
+    this.add('setTimer', delayUs, key, timer, null);
   }
 
   cancelTimer(timer: string, key = 0): void {
-    this.add(EFFECT.cancelTimer, 0, key, timer, null);
+    this.add('cancelTimer', 0, key, timer, null);
   }
 
   private addDiskOperation(kind: EffectKind, length: number, name: string, value: unknown): Ticket {
@@ -132,43 +109,43 @@ export class EffectOutbox implements Outbox<Vocabulary> {
   }
 
   append(record: unknown): Ticket {
-    return this.addDiskOperation(EFFECT.append, 0, '', record);
+    return this.addDiskOperation('append', 0, '', record);
   }
 
   truncate(length: number): Ticket {
-    return this.addDiskOperation(EFFECT.truncate, length, '', null);
+    return this.addDiskOperation('truncate', length, '', null);
   }
 
   write(cell: string, value: unknown): Ticket {
-    return this.addDiskOperation(EFFECT.write, 0, cell, value);
+    return this.addDiskOperation('write', 0, cell, value);
   }
 
   save(file: string, value: unknown): Ticket {
-    return this.addDiskOperation(EFFECT.save, 0, file, value);
+    return this.addDiskOperation('save', 0, file, value);
   }
 
   saveUnsynced(file: string, value: unknown): Ticket {
-    return this.addDiskOperation(EFFECT.saveUnsynced, 0, file, value);
+    return this.addDiskOperation('saveUnsynced', 0, file, value);
   }
 
   remove(file: string): Ticket {
-    return this.addDiskOperation(EFFECT.remove, 0, file, null);
+    return this.addDiskOperation('remove', 0, file, null);
   }
 
   sync(): Ticket {
-    return this.addDiskOperation(EFFECT.sync, 0, '', null);
+    return this.addDiskOperation('sync', 0, '', null);
   }
 
   post(channel: string, item: unknown, key = 0): void {
-    this.add(EFFECT.post, 0, key, channel, item);
+    this.add('post', 0, key, channel, item);
   }
 
   block(channel: string, key = 0): void {
-    this.add(EFFECT.block, 0, key, channel, null);
+    this.add('block', 0, key, channel, null);
   }
 
   resume(channel: string, key = 0): void {
-    this.add(EFFECT.resume, 0, key, channel, null);
+    this.add('resume', 0, key, channel, null);
   }
 
   /** @deprecated Use `block`. */
@@ -182,18 +159,18 @@ export class EffectOutbox implements Outbox<Vocabulary> {
   }
 
   clear(channel: string, key = 0): void {
-    this.add(EFFECT.clear, 0, key, channel, null);
+    this.add('clear', 0, key, channel, null);
   }
 
   draw(count: number): void {
-    this.add(EFFECT.draw, count, 0, '', null);
+    this.add('draw', count, 0, '', null);
   }
 
   observe(observation: Observation): void {
-    this.addShort(EFFECT.observe, 0, observation);
+    this.take('observe', observation).name = observation.kind;
   }
 
   exit(code: number): void {
-    this.add(EFFECT.exit, code, 0, '', null);
+    this.add('exit', code, 0, '', null);
   }
 }

@@ -1,180 +1,155 @@
 /**
- * Pending events in the order of (time, order): a binary heap.
+ * Pending events in the order of (time, order).
  *
- * Tuned: half of the kernel's time is spent here (see docs/decisions/0001). The heap holds numbers only, the time of each entry and its slot
- * in the table of events, so that comparing entries reads no event. Taking an event leaves the root empty, because most events cause another
- * one: that one starts at the root and sinks to its place, instead of the last entry sinking first and the new one rising after it. The arrays
- * are plain ones, because copying small typed arrays for a fork is slow.
- *
- * An event that comes before all others, as most hand-overs between threads do, waits in front of the heap and never enters it.
+ * Tuned: messages, hand-overs and disk operations are mostly due within milliseconds. They wait in a timing wheel, a ring of buckets with a
+ * short sorted list in each, where adding and taking cost the same however many wait. Later events, mostly time-outs, wait in a heap. The lists
+ * are linked by indices in plain arrays, which a fork copies quickly (docs/decisions/0001).
  */
-import type { PendingEvent } from './event.ts';
+import { type PendingEvent, precedes } from './event.ts';
+import { addToHeap, removeFirstOfHeap } from './eventHeap.ts';
 
 /** Without the private fields: a search that chooses the order has a queue of its own (`choices/pendingList.ts`). */
-export type PendingEvents = Pick<EventQueue, 'length' | 'peek' | 'removeFirst' | 'push' | 'inOrder'> & {
+export type PendingEvents = Pick<EventQueue, 'length' | 'peek' | 'pop' | 'push' | 'inOrder'> & {
   fork(): PendingEvents;
+  renew?(): void;
 };
 
-export class EventQueue {
-  private readonly times: number[];
-  /** A permutation: the slots in use in heap order, after them the free ones. */
-  private readonly slots: number[];
-  private readonly events: PendingEvent[];
-  /** Entries of the heap, the empty root included. */
-  private size: number;
-  private isRootTaken: boolean;
-  /** Comes before all entries of the heap. */
-  private front: PendingEvent | null;
+/** A bucket stands for two to this power of microseconds. */
+const BUCKET_BITS = 4;
+const BUCKETS = 256;
+/** One bucket less than a turn, so that no bucket holds events of two turns. */
+const REACH_US = (BUCKETS - 1) << BUCKET_BITS;
+/** An event whose place is further down the list of its bucket goes to the heap. Fifty processes can send thousands of messages at once. */
+const SEARCHED_MAX = 16;
+const NONE = -1;
+const EMPTY_BUCKETS = Array.from({ length: BUCKETS }, () => NONE);
+const NONE_FILLED = Array.from({ length: BUCKETS / 32 }, () => 0);
 
-  constructor(
-    times: number[] = [],
-    slots: number[] = [],
-    events: PendingEvent[] = [],
-    size = 0,
-    isRootTaken = false,
-    front: PendingEvent | null = null,
-  ) {
-    this.times = times;
-    this.slots = slots;
-    this.events = events;
-    this.size = size;
-    this.isRootTaken = isRootTaken;
-    this.front = front;
+const bucketOf = (us: number): number => (us >> BUCKET_BITS) & (BUCKETS - 1);
+
+export class EventQueue {
+  /** The events of the wheel. Index: slot. */
+  private events: PendingEvent[];
+  /** Index: slot. The next slot of its bucket, and after the last one the first; of a free slot, the next free one. */
+  private readonly nextSlots: number[];
+  /** Index: bucket. */
+  private readonly lastSlots: number[];
+  /** One bit for each bucket that has events. */
+  private readonly filled: number[];
+  private freeSlot: number;
+  private wheelLength: number;
+  /** No event of the wheel is due before. */
+  private fromUs: number;
+  private readonly heap: PendingEvent[];
+
+  constructor(original?: EventQueue) {
+    this.events = original?.events.slice() ?? [];
+    this.nextSlots = original?.nextSlots.slice() ?? [];
+    this.lastSlots = (original?.lastSlots ?? EMPTY_BUCKETS).slice();
+    this.filled = (original?.filled ?? NONE_FILLED).slice();
+    this.freeSlot = original?.freeSlot ?? NONE;
+    this.wheelLength = original?.wheelLength ?? 0;
+    this.fromUs = original?.fromUs ?? 0;
+    this.heap = original?.heap.slice() ?? [];
   }
 
   get length(): number {
-    return this.size - Number(this.isRootTaken) + Number(this.front !== null);
+    return this.wheelLength + this.heap.length;
   }
 
   /** Events are immutable, so both queues may hold the same ones. */
   fork(): EventQueue {
-    const { times, slots, events, size, isRootTaken, front } = this;
-    return new EventQueue(times.slice(), slots.slice(), events.slice(), size, isRootTaken, front);
+    return new EventQueue(this);
+  }
+
+  push(event: PendingEvent): void {
+    const aheadUs = event.atUs - this.fromUs;
+    if (aheadUs < 0 || aheadUs >= REACH_US) return addToHeap(this.heap, event);
+    if (this.freeSlot === NONE) this.addSlot(event);
+    const { events, nextSlots, lastSlots, freeSlot: slot } = this;
+    const nextFree = nextSlots[slot] as number;
+    const bucket = bucketOf(event.atUs);
+    let before = lastSlots[bucket] as number;
+    if (before === NONE) {
+      nextSlots[slot] = slot;
+      lastSlots[bucket] = slot;
+      (this.filled[bucket >> 5] as number) |= 1 << bucket;
+    } else {
+      let after = nextSlots[before] as number;
+      if (precedes(events[before] as PendingEvent, event)) lastSlots[bucket] = slot;
+      else
+        for (let searched = 0; precedes(events[after] as PendingEvent, event); searched++) {
+          if (searched === SEARCHED_MAX) return addToHeap(this.heap, event);
+          before = after;
+          after = nextSlots[after] as number;
+        }
+      nextSlots[before] = slot;
+      nextSlots[slot] = after;
+    }
+    events[slot] = event;
+    this.freeSlot = nextFree;
+    this.wheelLength++;
+  }
+
+  /** Changes nothing but the age of a list: see `World.renew`. */
+  renew(): void {
+    this.events = this.events.slice();
   }
 
   /** @returns The next event without removing it. */
   peek(): PendingEvent | undefined {
-    if (this.front !== null) return this.front;
-    if (this.isRootTaken) this.closeRoot();
-    return this.size === 0 ? undefined : this.events[this.slots[0] as number];
+    const late = this.heap.at(0);
+    if (this.wheelLength === 0) return late;
+    const last = this.lastSlots[this.firstBucket()] as number;
+    const event = this.events[this.nextSlots[last] as number] as PendingEvent;
+    return late !== undefined && precedes(late, event) ? late : event;
   }
 
-  /** Removes the next event; undefined if the queue is empty. */
-  pop(): PendingEvent | undefined {
-    const next = this.peek();
-    if (next !== undefined) this.removeFirst();
-    return next;
-  }
-
-  /** Removes what `peek` has just returned. */
-  removeFirst(): void {
-    if (this.front === null) this.isRootTaken = true;
-    else this.front = null;
-  }
-
-  push(event: PendingEvent): void {
-    const { front } = this;
-    if (front === null) {
-      if (this.isBeforeHeap(event)) this.front = event;
-      else this.add(event);
-    } else if (precedes(event, front)) {
-      this.front = event;
-      this.add(front);
-    } else this.add(event);
-  }
-
-  private isBeforeHeap(event: PendingEvent): boolean {
-    if (!this.isRootTaken) return this.size === 0 || this.isBefore(event, 0);
-    return (this.size < 2 || this.isBefore(event, 1)) && (this.size < 3 || this.isBefore(event, 2));
-  }
-
-  private isBefore({ atUs, order }: PendingEvent, index: number): boolean {
-    const us = this.times[index] as number;
-    return atUs < us || (atUs === us && order < this.orderIn(this.slots[index] as number));
-  }
-
-  /** Adds an event to the heap. */
-  private add(event: PendingEvent): void {
-    if (this.isRootTaken) {
-      this.isRootTaken = false;
-      const slot = this.slots[0] as number;
-      this.events[slot] = event;
-      this.sink(event.atUs, event.order, slot);
-    } else this.rise(event);
+  /** Removes the next event. @returns Undefined if none is due until `untilUs`. */
+  pop(untilUs = Number.POSITIVE_INFINITY): PendingEvent | undefined {
+    if (this.wheelLength === 0) return this.popHeap(untilUs);
+    const { nextSlots, lastSlots, heap } = this;
+    const bucket = this.firstBucket();
+    const last = lastSlots[bucket] as number;
+    const slot = nextSlots[last] as number;
+    const event = this.events[slot] as PendingEvent;
+    if (heap.length > 0 && precedes(heap[0] as PendingEvent, event)) return this.popHeap(untilUs);
+    if (event.atUs > untilUs) return undefined;
+    if (slot === last) {
+      lastSlots[bucket] = NONE;
+      (this.filled[bucket >> 5] as number) ^= 1 << bucket;
+    } else nextSlots[last] = nextSlots[slot] as number;
+    nextSlots[slot] = this.freeSlot;
+    this.freeSlot = slot;
+    this.wheelLength--;
+    this.fromUs = event.atUs;
+    return event;
   }
 
   /** @returns All pending events, soonest first: to show, not to run. */
   inOrder(): readonly PendingEvent[] {
-    const first = this.isRootTaken ? 1 : 0;
-    const pending = this.slots.slice(first, this.size).map((slot) => this.events[slot] as PendingEvent);
-    if (this.front !== null) pending.push(this.front);
-    return pending.sort((a, b) => a.atUs - b.atUs || a.order - b.order);
+    const rest = this.fork();
+    return Array.from({ length: this.length }, () => rest.pop() as PendingEvent);
   }
 
-  /** Nothing was pushed since the root was taken: the last entry fills its place. */
-  private closeRoot(): void {
-    this.isRootTaken = false;
-    const last = --this.size;
-    const free = this.slots[0] as number;
-    if (last > 0) {
-      const slot = this.slots[last] as number;
-      this.sink(this.times[last] as number, this.orderIn(slot), slot);
+  private popHeap(untilUs: number): PendingEvent | undefined {
+    const event = this.heap.at(0);
+    if (event === undefined || event.atUs > untilUs) return undefined;
+    removeFirstOfHeap(this.heap);
+    if (event.atUs > this.fromUs) this.fromUs = event.atUs;
+    return event;
+  }
+
+  /** The wheel is not empty. A shift counts modulo 32. */
+  private firstBucket(): number {
+    for (let bucket = bucketOf(this.fromUs); ; bucket = ((bucket | 31) + 1) & (BUCKETS - 1)) {
+      const bits = (this.filled[bucket >> 5] as number) >> bucket;
+      if (bits !== 0) return bucket + 31 - Math.clz32(bits ^ (bits - 1));
     }
-    this.slots[last] = free;
   }
 
-  /** Adds an entry at the end and lets it rise to its place. */
-  private rise(event: PendingEvent): void {
-    const { times, slots } = this;
-    const { atUs, order } = event;
-    let hole = this.size++;
-    if (hole === slots.length) {
-      times.push(atUs);
-      slots.push(hole);
-      this.events.push(event);
-    }
-    const slot = slots[hole] as number;
-    this.events[slot] = event;
-    while (hole > 0) {
-      const parent = (hole - 1) >> 1;
-      const parentUs = times[parent] as number;
-      if (parentUs < atUs || (parentUs === atUs && this.orderIn(slots[parent] as number) < order)) break;
-      times[hole] = parentUs;
-      slots[hole] = slots[parent] as number;
-      hole = parent;
-    }
-    times[hole] = atUs;
-    slots[hole] = slot;
-  }
-
-  /** Puts an entry into the empty root and lets it sink to its place. */
-  private sink(atUs: number, order: number, slot: number): void {
-    const { times, slots, size } = this;
-    let hole = 0;
-    for (let child = 1; child < size; child = 2 * hole + 1) {
-      if (child + 1 < size) child += this.soonerOf(child);
-      const childUs = times[child] as number;
-      if (atUs < childUs || (atUs === childUs && order < this.orderIn(slots[child] as number))) break;
-      times[hole] = childUs;
-      slots[hole] = slots[child] as number;
-      hole = child;
-    }
-    times[hole] = atUs;
-    slots[hole] = slot;
-  }
-
-  /** @returns 1 if the right sibling of `left` comes first, else 0: a number, because a branch here is mispredicted half of the time. */
-  private soonerOf(left: number): number {
-    const leftUs = this.times[left] as number;
-    const rightUs = this.times[left + 1] as number;
-    if (leftUs !== rightUs) return Number(rightUs < leftUs);
-    return Number(this.orderIn(this.slots[left + 1] as number) < this.orderIn(this.slots[left] as number));
-  }
-
-  private orderIn(slot: number): number {
-    return (this.events[slot] as PendingEvent).order;
+  private addSlot(event: PendingEvent): void {
+    this.freeSlot = this.events.push(event) - 1;
+    this.nextSlots.push(NONE);
   }
 }
-
-const precedes = (one: PendingEvent, other: PendingEvent): boolean =>
-  one.atUs < other.atUs || (one.atUs === other.atUs && one.order < other.order);

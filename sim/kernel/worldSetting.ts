@@ -43,8 +43,8 @@ export interface WorldSetting {
   /** Null where ties keep the order in which they were asked for. */
   readonly tieKey: number | null;
   /** Scratch of the handler call under way. */
-  readonly input: ReusedInput;
-  readonly outbox: EffectOutbox;
+  input: ReusedInput;
+  outbox: EffectOutbox;
 }
 
 const defaultDisk: DiskProfile = {
@@ -58,6 +58,11 @@ const defaultDisk: DiskProfile = {
 const isProcessId = (id: ProcessId): boolean => Number.isInteger(id) && id >= 0 && id <= 4_095;
 
 const ONE_MICROSECOND: Latency = { kind: 'constant', us: 1 };
+
+export function renewScratch(setting: WorldSetting): void {
+  setting.input = new ReusedInput();
+  setting.outbox = new EffectOutbox();
+}
 
 export function settingOf(actor: AnyActor, options: WorldOptions): WorldSetting {
   const { seed, processes, disk, handOver = ONE_MICROSECOND, permuteTies = false } = options;

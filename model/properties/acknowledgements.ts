@@ -7,6 +7,7 @@ import { asServer, lastLoggedZxid, type ZabProcess } from '../server.ts';
 import type { Zxid } from '../zxid.ts';
 import { treeOf } from './sequences.ts';
 import { stepsOf } from '../synchronization/newLeader.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** Source: `SyncRequestProcessor.flush` passes on what it has synced; on a leader to `AckRequestProcessor`, on a follower to `SendAckRequestProcessor`. */
 export const acknowledgedIsSynced = property<null, ZabProcess>({
@@ -27,8 +28,8 @@ export const acknowledgedIsSynced = property<null, ZabProcess>({
 });
 
 interface Ghost {
-  /** The last transaction that each learner must have before it answers NEWLEADER, and who asks it to. Index: sid. */
-  owed: readonly (Owed | undefined)[];
+  /** The last transaction that each learner must have before it answers NEWLEADER, and who asks it to. */
+  readonly owed: ByProcess<Owed>;
 }
 
 interface Owed {
@@ -48,7 +49,7 @@ export const historyBeforeNewLeader = property<Ghost, ZabProcess>({
   mood: 'always',
   watches: ['syncDecided', 'newLeaderAccepted'],
   init: () => ({ owed: [] }),
-  copy: ({ owed }) => ({ owed }),
+  copy: ({ owed }) => ({ owed: owed.slice() }),
   observe(ghost, { process, row, data }, states) {
     const observation = data as Extract<
       ZabObservation,
@@ -72,7 +73,7 @@ export const historyBeforeServing = property<Ghost, ZabProcess>({
   mood: 'always',
   watches: ['syncDecided', 'learnerActive'],
   init: () => ({ owed: [] }),
-  copy: ({ owed }) => ({ owed }),
+  copy: ({ owed }) => ({ owed: owed.slice() }),
   observe(ghost, { process, row, data }, states) {
     const observation = data as Extract<ZabObservation, { readonly kind: 'syncDecided' | 'learnerActive' }>;
     if (observation.kind === 'syncDecided') {
@@ -96,10 +97,7 @@ function noteOwed(
   row: number,
   states: ProcessStates<ZabProcess>,
 ): void {
-  const owed = ghost.owed.slice();
-  while (owed.length <= learner) owed.push(undefined);
-  owed[learner] = { leader, zxid: treeOf(leader, states)?.history.last()?.zxid ?? 0, row };
-  ghost.owed = owed;
+  setFor(ghost.owed, learner, { leader, zxid: treeOf(leader, states)?.history.last()?.zxid ?? 0, row });
 }
 
 function lacking(

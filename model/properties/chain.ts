@@ -39,7 +39,7 @@ export function linkedAll(chain: Chain, { history }: History, row: number): Chai
   return longer;
 }
 
-const isSameHash = ([a, b]: HashWords, [x, y]: HashWords): boolean => a === x && b === y;
+const isSameHash = (a: HashWords, b: HashWords): boolean => a[0] === b[0] && a[1] === b[1];
 
 export const isSameRecord = (a: LogRecord, b: LogRecord): boolean =>
   a === b || (a.zxid === b.zxid && a.hash === b.hash && a.hash2 === b.hash2);

@@ -1,8 +1,9 @@
 /** In which order a client sees what happens. */
-import { type ProcessId, property } from '../../sim/index.ts';
+import { property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
 
@@ -11,13 +12,8 @@ interface LastAnswer {
   readonly row: number;
 }
 
-/** The last answer that each client got. Index: process. Edited in place, and copied with its ghost. */
-export type LastAnswers = (LastAnswer | undefined)[];
-
-export function setLastAnswer(answers: LastAnswers, client: ProcessId, last: LastAnswer | undefined): void {
-  while (answers.length <= client) answers.push(undefined);
-  answers[client] = last;
-}
+/** The last answer that each client got. */
+export type LastAnswers = ByProcess<LastAnswer>;
 
 /** Source: `ZooKeeperServer.processConnectRequest` refuses a client that has seen a higher zxid. */
 export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProcess>({
@@ -30,14 +26,14 @@ export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProce
     if (kind === 'sessionChanged') {
       const { state } = data as Of<'sessionChanged'>;
       // What one session has seen does not bind the next.
-      if (state === 'expired' || state === 'closed') setLastAnswer(answers, process, undefined);
+      if (state === 'expired' || state === 'closed') setFor(answers, process, undefined);
       return null;
     }
     const last = answers[process];
     const { zxid } = (data as Of<'requestAnswered'>).reply;
     if (zxid <= 0) return null; // Answers to `auth` have none.
     if (last === undefined || zxid >= last.zxid) {
-      setLastAnswer(answers, process, { zxid, row });
+      setFor(answers, process, { zxid, row });
       return null;
     }
     return { rows: [last.row, row], values: { client: process, before: last.zxid, zxid } };

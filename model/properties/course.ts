@@ -9,7 +9,7 @@ export interface Course {
   readonly sequences: Sequences;
   readonly proposals: Proposals;
   readonly committed: Committed;
-  /** What the observation under way adds to a server's sequence, if anything. */
+  /** What the observation under way adds to a server's sequence, unless another server has delivered the same. */
   delivered: Delivered | null;
   /** What it shows to be lost, if anything. */
   lost: Lost | null;

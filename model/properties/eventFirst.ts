@@ -3,7 +3,8 @@ import { type ProcessId, property, type SeenObservation } from '../../sim/index.
 import type { ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { WatchEvent } from '../watches/watches.ts';
-import { type LastAnswers, setLastAnswer } from './clientOrder.ts';
+import { setFor } from './byProcess.ts';
+import type { LastAnswers } from './clientOrder.ts';
 
 type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
 
@@ -67,7 +68,7 @@ const endedBy: Readonly<Record<WatchEvent['type'], readonly Found['about'][]>> =
 function onAnswered(ghost: Ghost, { process: client, data, row }: SeenObservation): Watched | undefined {
   const answered = data as Of<'requestAnswered'>;
   const { zxid } = answered.reply;
-  if (zxid > 0) setLastAnswer(ghost.answers, client, { zxid, row });
+  if (zxid > 0) setFor(ghost.answers, client, { zxid, row });
   const found = foundIn(answered);
   if (found === null) return undefined;
   const { about, path, state } = found;
@@ -93,7 +94,7 @@ export const eventFirst = property<Ghost, ZabProcess>({
     const { kind, process: client, data, row } = seen;
     if (kind === 'sessionChanged') {
       const { state } = data as Of<'sessionChanged'>;
-      setLastAnswer(ghost.answers, client, undefined);
+      setFor(ghost.answers, client, undefined);
       if (state === 'expired' || state === 'closed')
         ghost.watched = ghost.watched.filter((watch) => watch.client !== client);
       return null;

@@ -13,6 +13,7 @@ import {
   linked,
   rebased,
 } from './chain.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** The history of one leader's epoch: what it had when it proposed the epoch, then what it proposed. A list, the newest first. */
 interface EpochHistory {
@@ -31,8 +32,7 @@ interface Place {
 
 interface Ghost {
   newest: EpochHistory | undefined;
-  /** Index: sid. */
-  places: readonly (Place | undefined)[];
+  readonly places: ByProcess<Place>;
 }
 
 /**
@@ -56,7 +56,7 @@ export const historyConsistency = property<Ghost, ZabProcess>({
     'powerOff',
   ],
   init: () => ({ newest: undefined, places: [] }),
-  copy: ({ newest, places }) => ({ newest, places }),
+  copy: ({ newest, places }) => ({ newest, places: places.slice() }),
   observe(ghost, { kind, process, row, data }, states) {
     const observation = data as ZabObservation;
     switch (observation.kind) {
@@ -71,7 +71,8 @@ export const historyConsistency = property<Ghost, ZabProcess>({
       case 'appended':
         return append(ghost, process, observation.record, row);
       default:
-        if (kind !== 'appended' && ghost.places[process] !== undefined) setPlace(ghost, process, undefined);
+        if (kind !== 'appended' && ghost.places[process] !== undefined)
+          setFor(ghost.places, process, undefined);
         return null;
     }
   },
@@ -145,7 +146,7 @@ function accept(
       };
     logged++;
   }
-  setPlace(ghost, server, { leader, epoch, logged });
+  setFor(ghost.places, server, { leader, epoch, logged });
   return null;
 }
 
@@ -174,18 +175,11 @@ function append(ghost: Ghost, server: number, record: LogRecord, row: number): F
   const known = chain?.at(logged);
   if (chain === undefined) return null;
   if (known !== undefined && isSameRecord(known.record, record)) {
-    setPlace(ghost, server, { leader, epoch, logged: logged + 1 });
+    setFor(ghost.places, server, { leader, epoch, logged: logged + 1 });
     return null;
   }
   const index = indexInChain(chain, record);
   if (index >= 0 && index < logged) return null; // Logged again, as some releases do.
   const expected = known?.record.zxid;
   return { rows: [row], values: { server, leader, epoch, where: 'log', zxid: record.zxid, expected } };
-}
-
-function setPlace(ghost: Ghost, server: number, place: Place | undefined): void {
-  const places = ghost.places.slice();
-  while (places.length <= server) places.push(undefined);
-  places[server] = place;
-  ghost.places = places;
 }

@@ -3,6 +3,7 @@ import type { StateChanged } from '../electionObservation.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { isSameVote, type Vote } from '../vote.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** One vote that a server really proposed or decided, linked to the one before. It survives the server's crashes. */
 interface Cast {
@@ -12,8 +13,7 @@ interface Cast {
 }
 
 interface Ghost {
-  /** Index: sid. */
-  casts: readonly (Cast | undefined)[];
+  readonly casts: ByProcess<Cast>;
 }
 
 /** Observers are exempt: a looking voter answers them with its last decision and its present round, and they may well count that. */
@@ -22,7 +22,7 @@ export const honestTally = property<Ghost, ZabProcess>({
   mood: 'always',
   watches: ['roundStart', 'voteCompared', 'voteChanged', 'stateChanged', 'leaderActive', 'learnerActive'],
   init: () => ({ casts: [] }),
-  copy: ({ casts }) => ({ casts }),
+  copy: ({ casts }) => ({ casts: casts.slice() }),
   observe(ghost, { process, row, data }, states) {
     const observation = data as ZabObservation;
     switch (observation.kind) {
@@ -61,10 +61,7 @@ function noteCast(ghost: Ghost, sid: number, vote: Vote | null, round: number): 
   const before = ghost.casts[sid];
   if (vote === null || (before !== undefined && before.round === round && isSameVote(before.vote, vote)))
     return;
-  const casts = ghost.casts.slice();
-  while (casts.length <= sid) casts.push(undefined);
-  casts[sid] = { vote, round, before };
-  ghost.casts = casts;
+  setFor(ghost.casts, sid, { vote, round, before });
 }
 
 /** Among servers that have decided only the leader counts: rounds may be those of different elections. */

@@ -10,6 +10,7 @@ import { isNext } from './contiguity.ts';
 import { type Course, course } from './course.ts';
 import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** What is known of one disk. */
 interface OnDisk {
@@ -24,8 +25,7 @@ interface OnDisk {
 }
 
 interface Ghost {
-  /** Index: sid. */
-  disks: readonly (OnDisk | undefined)[];
+  readonly disks: ByProcess<OnDisk>;
 }
 
 const UNKNOWN: OnDisk = { checked: 0, snapshot: -1, last: undefined, acked: 0, ackedRow: -1 };
@@ -52,7 +52,7 @@ export const restartEqualsMemory = property<Ghost, ZabProcess, Course>({
     'diskFault',
   ],
   init: () => ({ disks: [] }),
-  copy: ({ disks }) => ({ disks }),
+  copy: ({ disks }) => ({ disks: disks.slice() }),
   knows: course,
   observe(ghost, seen, states, known) {
     const { kind, process, row } = seen;
@@ -66,7 +66,7 @@ export const restartEqualsMemory = property<Ghost, ZabProcess, Course>({
       case 'snapshotTaken': {
         const { snapshot, last } = snapshotOf(process, states);
         const { checked, acked, ackedRow } = diskOf(ghost, process);
-        setDisk(ghost, process, { checked, snapshot, last, acked, ackedRow });
+        setFor(ghost.disks, process, { checked, snapshot, last, acked, ackedRow });
         return null;
       }
       case 'truncated':
@@ -95,22 +95,15 @@ function noteAck(
   const disk = diskOf(ghost, server);
   if (acked <= disk.acked) return;
   const { checked, snapshot, last } = disk;
-  setDisk(ghost, server, { checked, snapshot, last, acked, ackedRow });
+  setFor(ghost.disks, server, { checked, snapshot, last, acked, ackedRow });
 }
 
 const diskOf = (ghost: Ghost, server: number): OnDisk => ghost.disks[server] ?? UNKNOWN;
 
-function setDisk(ghost: Ghost, server: number, disk: OnDisk | undefined): void {
-  const disks = ghost.disks.slice();
-  while (disks.length <= server) disks.push(undefined);
-  disks[server] = disk;
-  ghost.disks = disks;
-}
-
 /** A disk that has lost what was synced owes nothing now; other properties show whether that does harm. */
 function noteDamage(ghost: Ghost, server: number, { kind }: DiskFault): void {
-  if (kind === 'wipe') setDisk(ghost, server, undefined);
-  if (kind === 'flip') setDisk(ghost, server, { ...diskOf(ghost, server), acked: 0 });
+  if (kind === 'wipe') setFor(ghost.disks, server, undefined);
+  if (kind === 'flip') setFor(ghost.disks, server, { ...diskOf(ghost, server), acked: 0 });
 }
 
 /** @returns What a boot would begin with. */
@@ -129,7 +122,7 @@ function noteCut(ghost: Ghost, server: number, { kind, zxid }: Cut, states: Proc
   const { snapshot, last } = snapshotOf(server, states);
   const logged = Math.max(log?.last()?.record.zxid ?? 0, last?.zxid ?? 0);
   const left = kind === 'truncated' ? logged : (treeOf(server, states)?.history.last()?.zxid ?? 0);
-  setDisk(ghost, server, {
+  setFor(ghost.disks, server, {
     checked: Math.min(checked, log?.length ?? checked),
     snapshot,
     last,
@@ -157,7 +150,7 @@ function lookAtLog(
   }
   const { snapshot, last, acked, ackedRow } = disk;
   if (disk.checked !== log.length)
-    setDisk(ghost, server, { checked: log.length, snapshot, last, acked, ackedRow });
+    setFor(ghost.disks, server, { checked: log.length, snapshot, last, acked, ackedRow });
   return null;
 }
 
@@ -201,7 +194,7 @@ function lookAtRestart(
   const { acked, ackedRow } = diskOf(ghost, server);
   const checked = states.diskOf(server).durable.log.length;
   const { snapshot, last } = snapshotOf(server, states);
-  setDisk(ghost, server, { checked, snapshot, last, acked, ackedRow });
+  setFor(ghost.disks, server, { checked, snapshot, last, acked, ackedRow });
   const found = history.last()?.zxid ?? 0;
   if (found < acked) return { rows: [ackedRow, row], values: { server, acked, found } };
   if (known === undefined) return null; // What was there before the run is the story's affair.

@@ -13,6 +13,7 @@ import type { Tree } from '../database/tree.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { areComparable, type Chain, emptyChain, isSameRecord, linked } from './chain.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** The observations that `follow` needs. */
 export const SERVING = [
@@ -28,8 +29,8 @@ export const SERVING = [
 
 export interface Sequences {
   longest: Chain;
-  /** Of the servers that serve. Index: sid. */
-  places: readonly (Place | undefined)[];
+  /** Of the servers that serve. */
+  readonly places: ByProcess<Place>;
 }
 
 /** How far one server is. */
@@ -57,9 +58,12 @@ export interface Delivered {
 
 export const noSequences = (): Sequences => ({ longest: emptyChain(), places: [] });
 
-export const copySequences = ({ longest, places }: Sequences): Sequences => ({ longest, places });
+export const copySequences = ({ longest, places }: Sequences): Sequences => ({
+  longest,
+  places: places.slice(),
+});
 
-/** Takes note of one observation. @returns What it adds to a server's sequence, or null. */
+/** Takes note of one observation. @returns What is new about a server's sequence, or null. */
 export function follow(
   ghost: Sequences,
   { kind, process, row, data }: SeenObservation,
@@ -76,7 +80,7 @@ export function follow(
     case 'exit':
     case 'kill':
     case 'powerOff':
-      if (ghost.places[process] !== undefined) setPlace(ghost, process, undefined);
+      if (ghost.places[process] !== undefined) setFor(ghost.places, process, undefined);
       return null;
     default:
       return null;
@@ -104,7 +108,7 @@ function begin(
   const records: LogRecord[] = [];
   for (let index = known; index < length; index++) records.push(history.at(index) as LogRecord);
   if (agrees) for (const record of records) ghost.longest = linked(ghost.longest, record, row);
-  setPlace(ghost, server, { length, last: history.last(), agrees });
+  setFor(ghost.places, server, { length, last: history.last(), agrees });
   return {
     server,
     row,
@@ -125,8 +129,10 @@ function deliver(
   states: ProcessStates<ZabProcess>,
 ): Delivered | null {
   const place = ghost.places[server];
-  const isAlone = asServer(states.stateOf(server))?.role.kind === 'standalone';
-  if (place === undefined) return isAlone ? begin(ghost, server, row, states) : null;
+  if (place === undefined) {
+    const isAlone = asServer(states.stateOf(server))?.role.kind === 'standalone';
+    return isAlone ? begin(ghost, server, row, states) : null;
+  }
   if (at < place.length) return null; // It was in the tree when the server began to serve, in this same event.
   if (at > place.length) return begin(ghost, server, row, states);
   const { last } = place;
@@ -135,14 +141,8 @@ function deliver(
   const agrees = place.agrees && (known === undefined || isSameRecord(known.record, record));
   if (!isLate) {
     if (agrees && known === undefined) ghost.longest = linked(ghost.longest, record, row);
-    setPlace(ghost, server, { length: at + 1, last: record, agrees });
+    setFor(ghost.places, server, { length: at + 1, last: record, agrees });
   }
+  if (agrees && known !== undefined) return null; // The same record after the same history has been judged.
   return { server, row, begins: false, at, before: last, records: [record], agrees, isLate };
-}
-
-function setPlace(ghost: Sequences, server: number, place: Place | undefined): void {
-  const places = ghost.places.slice();
-  while (places.length <= server) places.push(undefined);
-  places[server] = place;
-  ghost.places = places;
 }

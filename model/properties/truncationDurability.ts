@@ -6,6 +6,7 @@ import { type Chain, commonLength, countUpTo, linksUpTo } from './chain.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
 import { treeOf } from './sequences.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** What a quorum's acknowledgements committed, and whose they were. */
 interface Commit {
@@ -14,8 +15,8 @@ interface Commit {
 }
 
 interface Ghost {
-  /** How many committed transactions each server has delivered, or begun to serve with, and still has. Index: sid. */
-  has: readonly number[];
+  /** How many committed transactions each server has delivered, or begun to serve with, and still has. */
+  readonly has: ByProcess<number>;
   /** In the order of their zxids. */
   commits: SharedLog<Commit>;
 }
@@ -39,7 +40,7 @@ export const truncationDurability = property<Ghost, ZabProcess, Course>({
     'databaseReplaced',
   ],
   init: () => ({ has: [], commits: SharedLog.empty<Commit>() }),
-  copy: ({ has, commits }) => ({ has, commits }),
+  copy: ({ has, commits }) => ({ has: has.slice(), commits }),
   knows: course,
   observe(ghost, seen, states, { committed: { committed } }) {
     const { process, row } = seen;
@@ -51,12 +52,12 @@ export const truncationDurability = property<Ghost, ZabProcess, Course>({
       case 'delivered': {
         const { at, record } = observation;
         const link = committed.at(at);
-        if (link?.record.hash === record.hash) ghost.has = withCount(ghost.has, process, at + 1);
+        if (link?.record.hash === record.hash) setFor(ghost.has, process, at + 1);
         return null;
       }
       case 'leaderActive':
       case 'learnerActive':
-        ghost.has = withCount(ghost.has, process, commonWith(committed, process, states));
+        setFor(ghost.has, process, commonWith(committed, process, states));
         return null;
       case 'recovered':
       case 'stateChanged':
@@ -79,13 +80,6 @@ export const truncationDurability = property<Ghost, ZabProcess, Course>({
   },
 });
 
-function withCount(counts: readonly number[], server: number, count: number): readonly number[] {
-  const changed = counts.slice();
-  while (changed.length <= server) changed.push(0);
-  changed[server] = count;
-  return changed;
-}
-
 function noteCommit(
   ghost: Ghost,
   { zxid, voters }: Extract<ZabObservation, { readonly kind: 'committed' }>,
@@ -104,7 +98,7 @@ function commonWith(committed: Chain, server: number, states: ProcessStates<ZabP
 /** What a boot replays, or a role that ends leaves behind, may be less than what was there; more of it is not known to be committed. */
 function keepOnly(ghost: Ghost, committed: Chain, server: number, states: ProcessStates<ZabProcess>): void {
   const had = ghost.has[server] ?? 0;
-  if (had > 0) ghost.has = withCount(ghost.has, server, Math.min(had, commonWith(committed, server, states)));
+  if (had > 0) setFor(ghost.has, server, Math.min(had, commonWith(committed, server, states)));
 }
 
 /** What was logged twice may go once: only what lies after the last record that is left is gone. */

@@ -13,7 +13,7 @@ interface Asked {
 }
 
 interface Ghost {
-  asked: readonly Asked[];
+  asked: Asked[];
   /** Since when nothing disturbs, and how long an answer may take from then on, in microseconds. */
   sinceUs: number;
   boundUs: number;
@@ -32,7 +32,7 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail>({
   mood: 'eventually',
   watches: [...DISTURBING, 'powerOff', 'clientAsks', 'clientAnswered', 'clientFails'],
   init: () => ({ asked: [], sinceUs: 0, boundUs: 0 }),
-  copy: ({ asked, sinceUs, boundUs }) => ({ asked, sinceUs, boundUs }),
+  copy: ({ asked, sinceUs, boundUs }) => ({ asked: asked.slice(), sinceUs, boundUs }),
   knows: quietTail,
   observe(ghost, seen, states, quiet) {
     if (isDisturbance(seen)) {
@@ -98,19 +98,12 @@ function ask(
   const index = ghost.asked.findIndex((asked) => asked.client === client);
   const known = ghost.asked[index];
   const writes = known?.server === server ? known.writes : Backlog.empty<typeof write>();
-  setAsked(ghost, index, {
+  ghost.asked[index < 0 ? ghost.asked.length : index] = {
     client,
     server,
     writes: writes.push(write),
     isOwed: isOwedNow,
-  });
-}
-
-function setAsked(ghost: Ghost, index: number, changed: Asked): void {
-  const asked = ghost.asked.slice();
-  if (index < 0) asked.push(changed);
-  else asked[index] = changed;
-  ghost.asked = asked;
+  };
 }
 
 /** Answers come in the order of the requests. */
@@ -122,5 +115,5 @@ function answer(ghost: Ghost, client: ProcessId, cxid: number): void {
   let { writes } = asked;
   for (let first = writes.first(); first !== undefined && first.cxid <= cxid; first = writes.first())
     writes = writes.rest();
-  setAsked(ghost, index, { client, server, writes, isOwed: isStillOwed });
+  ghost.asked[index] = { client, server, writes, isOwed: isStillOwed };
 }

@@ -126,9 +126,13 @@ const isOfFile = ({ kind }: UnsyncedOperation<unknown>): boolean => kind === 'sa
 
 /** @returns The disk at this time: the operating system has written back what is old enough. */
 export function writtenBack<Stored>(disk: Disk<Stored>, nowUs: number): Disk<Stored> {
-  const isOld = ({ atUs }: UnsyncedOperation<Stored>): boolean => atUs + WRITE_BACK_US <= nowUs;
   const oldest = disk.unsynced.first();
-  if (oldest === undefined || !isOld(oldest)) return disk;
+  const untilUs = nowUs - WRITE_BACK_US;
+  return oldest === undefined || oldest.atUs > untilUs ? disk : writeBack(disk, untilUs);
+}
+
+function writeBack<Stored>(disk: Disk<Stored>, untilUs: number): Disk<Stored> {
+  const isOld = ({ atUs }: UnsyncedOperation<Stored>): boolean => atUs <= untilUs;
   const operations = disk.unsynced.toJSON();
   const left = operations.filter((operation) => !isOld(operation));
   return {

@@ -17,11 +17,20 @@ interface Learnt {
   readonly known: unknown;
 }
 
-/** The properties that watch one kind of observation. All others can ignore it. */
-interface Watchers {
-  /** Indices of what is known, and of properties. */
-  readonly knowledge: readonly number[];
-  readonly properties: readonly number[];
+/** A list of those that watch one kind of observation. Tuned: following a link takes a tenth of the instructions of reading an array. */
+interface Watcher<Who> {
+  readonly who: Who;
+  /** In `Watched.properties` or `Watched.knowledge`. */
+  readonly index: number;
+  /** Index of what a property knows, −1 if it knows nothing but its ghost. */
+  readonly knows: number;
+  readonly next: Watcher<Who> | null;
+}
+
+/** Who watches one kind of observation. All others can ignore it. */
+interface Watchers<State> {
+  readonly knowledge: Watcher<Knowledge<unknown, State>> | null;
+  readonly properties: Watcher<Property<State>> | null;
   /** Places in `Watched.timed` of those whose deadline may have moved. */
   readonly timed: readonly number[];
 }
@@ -30,11 +39,9 @@ interface Watchers {
 interface Watched<State> {
   readonly properties: readonly Property<State>[];
   readonly knowledge: readonly Knowledge<unknown, State>[];
-  /** Of each property: index of what it knows, −1 if it knows nothing but its ghost. */
-  readonly knows: readonly number[];
   /** Indices of the `eventually` ones. */
   readonly timed: readonly number[];
-  readonly byKind: ReadonlyMap<string, Watchers>;
+  readonly byKind: ReadonlyMap<string, Watchers<State>>;
 }
 
 export class Monitors<State> {
@@ -87,10 +94,20 @@ export class Monitors<State> {
     const watchers = this.watched.byKind.get(seen.kind);
     if (watchers === undefined) return;
     if (this.isShared) this.copyLists();
-    const { knowledge, properties } = watchers;
-    for (let n = 0; n < knowledge.length; n++) this.learn(knowledge[n] as number, seen, states, owner);
-    for (let n = 0; n < properties.length; n++)
-      this.observe(properties[n] as number, seen, states, owner, event);
+    for (let one = watchers.knowledge; one !== null; one = one.next) {
+      const learnt = this.learnt[one.index] as Learnt;
+      one.who.note(learnt.owner === owner ? learnt.known : this.ownKnown(one, owner), seen, states);
+    }
+    for (let one = watchers.properties; one !== null; one = one.next) {
+      const monitor = this.monitors[one.index] as Monitor;
+      if (monitor.found !== null) continue;
+      const ghost = monitor.owner === owner ? monitor.ghost : this.ownGhost(one, owner);
+      const known = one.knows < 0 ? null : (this.learnt[one.knows] as Learnt).known;
+      const finding = one.who.observe(ghost, seen, states, known);
+      if (finding === null) continue;
+      this.monitors[one.index] = { owner, ghost, found: { finding, event, atUs: seen.atUs } };
+      if (one.who.mood !== 'sometimes') this.breachCount++;
+    }
     if (watchers.timed.length > 0) this.updateDeadlines(watchers.timed);
   }
 
@@ -146,33 +163,16 @@ export class Monitors<State> {
     this.isShared = false;
   }
 
-  private learn(index: number, seen: SeenObservation, states: ProcessStates<State>, owner: object): void {
-    const knowledge = this.watched.knowledge[index] as Knowledge<unknown, State>;
-    let learnt = this.learnt[index] as Learnt;
-    if (learnt.owner !== owner) {
-      learnt = { owner, known: knowledge.copy(learnt.known) };
-      this.learnt[index] = learnt;
-    }
-    knowledge.note(learnt.known, seen, states);
+  private ownKnown({ who, index }: Watcher<Knowledge<unknown, State>>, owner: object): unknown {
+    const known = who.copy((this.learnt[index] as Learnt).known);
+    this.learnt[index] = { owner, known };
+    return known;
   }
 
-  private observe(
-    index: number,
-    seen: SeenObservation,
-    states: ProcessStates<State>,
-    owner: object,
-    event: number,
-  ): void {
-    const monitor = this.monitors[index] as Monitor;
-    if (monitor.found !== null) return;
-    const property = this.watched.properties[index] as Property<State>;
-    const knows = this.watched.knows[index] as number;
-    const isOwn = monitor.owner === owner;
-    const ghost = isOwn ? monitor.ghost : property.copy(monitor.ghost);
-    const finding = property.observe(ghost, seen, states, knows < 0 ? null : this.learnt[knows]?.known);
-    const found = finding === null ? null : { finding, event, atUs: seen.atUs };
-    if (found !== null && property.mood !== 'sometimes') this.breachCount++;
-    if (!isOwn || found !== null) this.monitors[index] = { owner, ghost, found };
+  private ownGhost({ who, index }: Watcher<Property<State>>, owner: object): unknown {
+    const ghost = who.copy((this.monitors[index] as Monitor).ghost);
+    this.monitors[index] = { owner, ghost, found: null };
+    return ghost;
   }
 
   private updateDeadlines(places: readonly number[]): void {
@@ -191,17 +191,17 @@ export class Monitors<State> {
 }
 
 /** By the last property of a list. Thousands of runs have equal lists, and working one out takes a fifth of a short run. */
-const known = new WeakMap<object, unknown>();
+const workedOut = new WeakMap<object, unknown>();
 
 function watchedBy<State>(properties: readonly Property<State>[]): Watched<State> {
   const last = properties.at(-1) ?? properties;
-  const before = known.get(last) as Watched<State> | undefined;
+  const before = workedOut.get(last) as Watched<State> | undefined;
   const isSame =
     before?.properties.length === properties.length &&
     before.properties.every((property, index) => property === properties[index]);
   if (isSame) return before;
   const watched = lookThrough([...properties]);
-  known.set(last, watched);
+  workedOut.set(last, watched);
   return watched;
 }
 
@@ -209,23 +209,27 @@ function lookThrough<State>(properties: readonly Property<State>[]): Watched<Sta
   const knowledge = [...new Set(properties.flatMap(({ knows }) => (knows === null ? [] : [knows])))];
   const kinds = new Set([...properties, ...knowledge].flatMap(({ watches }) => watches));
   const timed = indicesWhere(properties, ({ mood }) => mood === 'eventually');
-  const byKind = new Map<string, Watchers>();
-  for (const kind of kinds) {
-    const watching = indicesWhere(properties, ({ watches }) => watches.includes(kind));
+  const byKind = new Map<string, Watchers<State>>();
+  const knows = properties.map((one) => (one.knows === null ? -1 : knowledge.indexOf(one.knows)));
+  for (const kind of kinds)
     byKind.set(kind, {
-      knowledge: indicesWhere(knowledge, ({ watches }) => watches.includes(kind)),
-      properties: watching,
-      timed: indicesWhere(timed, (index) => watching.includes(index)),
+      knowledge: watchersOf(kind, knowledge),
+      properties: watchersOf(kind, properties, knows),
+      timed: indicesWhere(timed, (index) => properties[index]?.watches.includes(kind) === true),
     });
-  }
-  return {
-    properties,
-    knowledge,
-    knows: properties.map(({ knows }) => (knows === null ? -1 : knowledge.indexOf(knows))),
-    timed,
-    byKind,
-  };
+  return { properties, knowledge, timed, byKind };
 }
+
+const watchersOf = <Who extends { readonly watches: readonly string[] }>(
+  kind: string,
+  all: readonly Who[],
+  knows: readonly number[] = [],
+): Watcher<Who> | null =>
+  all.reduceRight<Watcher<Who> | null>(
+    (next, who, index) =>
+      who.watches.includes(kind) ? { who, index, knows: knows[index] ?? -1, next } : next,
+    null,
+  );
 
 const indicesWhere = <T>(list: readonly T[], fits: (element: T) => boolean): readonly number[] =>
   [...list.keys()].filter((index) => fits(list[index] as T));

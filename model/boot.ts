@@ -22,7 +22,7 @@ import type { ZabStored } from './message.ts';
 import type { BootRefusal } from './observation.ts';
 import { CLIENT_PORT, ELECTION_PORT } from './ports.ts';
 import { startServing } from './processors/serving.ts';
-import { setSyncProcessor } from './processors/syncProcessorState.ts';
+import { editSyncProcessor } from './processors/syncProcessorState.ts';
 import { rulesOf } from './release.ts';
 import { processTimeUs, type Server, serverState, votedZxid } from './server.ts';
 import { nextFollowsGap } from './synchronization/syncWithLeader.ts';
@@ -125,10 +125,9 @@ function readDisk(
     return refuse('logGap', out);
   if (isFresh) self.database = emptyDatabase();
   else self.database = restored(self.snapshots, self.log, self);
-  setSyncProcessor(self, {
-    followsGap: nextFollowsGap(self),
-    soundLength: self.log.length,
-  });
+  const writer = editSyncProcessor(self);
+  writer.followsGap = nextFollowsGap(self);
+  writer.soundLength = self.log.length;
   const zxid = self.database.lastProcessedZxid;
   const epochOfLog = epochOf(zxid);
   self.currentEpoch = epochCell(disk, 'currentEpoch') ?? epochOfLog;

@@ -246,7 +246,6 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     minSessionTimeout: config.minSessionTimeout ?? null,
     maxSessionTimeout: config.maxSessionTimeout ?? null,
     isNewEnsemble: config.servers.every(hasNoData),
-    ...flagsOf(config),
     counterMax: config.counterMax ?? 4_294_967_294,
     isStandalone: config.standalone ?? false,
     extendedTypes: config.extendedTypesEnabled ?? config.service !== undefined,
@@ -255,6 +254,7 @@ export function configurationOf(config: EnsembleConfig): Configuration {
       config.bugs === 'as-released' ? [...config.variants, ...openBugs] : config.variants,
     ),
     rules: config.rules ?? null,
+    ...flagsOf(config),
   };
 }
 

@@ -7,7 +7,7 @@
 import { assert } from '../sim/index.ts';
 import { fromSnapshot, refusedInReplay, replayed, restored } from './database/database.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
-import { setSyncProcessor } from './processors/syncProcessorState.ts';
+import { editSyncProcessor } from './processors/syncProcessorState.ts';
 import { takeRandom } from './random.ts';
 import {
   emptyPipeline,
@@ -53,7 +53,7 @@ export function leaveRole(self: Server, out: ZabOutbox): void {
   const { waitingCount, batch, flushing, isBroken } = self.syncProcessor;
   const isIdle = waitingCount === 0 && batch.length === 0 && flushing === null;
   if (isIdle || isBroken) return onDrained(self, out);
-  setSyncProcessor(self, { isEnding: true });
+  editSyncProcessor(self).isEnding = true;
   out.post('sync', { type: 'endOfLog' });
 }
 

@@ -343,3 +343,6 @@ export const lastLoggedZxid = (server: Readonly<Server>): Zxid => server.log.las
 /** @returns The process as a server, or null: it is down, or a client. */
 export const asServer = (process: Readonly<ZabProcess> | null): Readonly<Server> | null =>
   process?.kind === 'server' ? process : null;
+
+/** A new copy of a record, which no fork shares yet. */
+export type Editable<T> = { -readonly [Field in keyof T]: T[Field] };

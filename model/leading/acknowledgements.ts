@@ -14,7 +14,7 @@ import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { counterOf, epochOf, type Zxid } from '../zxid.ts';
 import type { Outstanding, Proposals } from './leaderRole.ts';
-import { leaderRole, setLeader, setProposals } from './leaderState.ts';
+import { leaderRole, setLeader, editProposals } from './leaderState.ts';
 import { queueItem } from './packetsToLearner.ts';
 
 /** How long the leader's main thread waits. */
@@ -138,7 +138,7 @@ export function processAck(self: Server, sid: number, zxid: Zxid, out: ZabOutbox
   const acks = [...proposal.acks, sid];
   const changed = outstanding.slice();
   changed[index] = { record: proposal.record, acks };
-  setProposals(self, { outstanding: changed });
+  editProposals(self).outstanding = changed;
   const needed = neededForQuorum(self.config.quorum);
   out.observe({ kind: 'ackCounted', learner: sid, zxid, voters: acks, needed });
   if (index > 0 && !isOn(self.config, 'commit-out-of-order')) return; // Strictly in order.
@@ -152,29 +152,22 @@ function observeUnknown({ outstanding }: Proposals, peer: number, zxid: Zxid, ou
 
 /** From here on every later leader has the transaction, whatever happens. */
 function commit(self: Server, index: number, voters: readonly number[], out: ZabOutbox): void {
-  const { proposals, handlers } = leaderRole(self);
-  const { record } = proposals.outstanding[index] as Outstanding;
+  const proposals = editProposals(self);
+  const { outstanding, pendingSyncs } = proposals;
+  const { record } = outstanding[index] as Outstanding;
   const { zxid } = record;
-  const outstanding =
-    index === 0 ? proposals.outstanding.slice(1) : proposals.outstanding.toSpliced(index, 1);
-  const { pendingSyncs } = proposals;
-  const stillPending =
-    pendingSyncs.length === 0 ? pendingSyncs : pendingSyncs.filter((sync) => sync.zxid !== zxid);
-  setProposals(self, {
-    lastCommitted: zxid,
-    outstanding,
-    toBeApplied: proposals.toBeApplied.push(record),
-    pendingSyncs: stillPending,
-  });
+  proposals.lastCommitted = zxid;
+  proposals.outstanding = index === 0 ? outstanding.slice(1) : outstanding.toSpliced(index, 1);
+  proposals.toBeApplied = proposals.toBeApplied.push(record);
+  if (pendingSyncs.length > 0) proposals.pendingSyncs = pendingSyncs.filter((sync) => sync.zxid !== zxid);
   out.observe({ kind: 'committed', zxid, record, voters });
   const toFollowers: ZabItem = { type: 'packet', packet: { type: 'commit', zxid } };
   const toObservers: ZabItem = { type: 'packet', packet: { type: 'inform', record } };
-  for (const handler of handlers) {
+  for (const handler of leaderRole(self).handlers) {
     if (!handler.isForwarding) continue;
     queueItem(handler, handler.learnerType === 'observer' ? toObservers : toFollowers, out);
   }
   out.post('commit', { type: 'committed', record });
-  if (stillPending === pendingSyncs) return;
   for (const sync of pendingSyncs)
     if (sync.zxid === zxid)
       out.post('toLearner', { type: 'packet', packet: { type: 'sync' } }, sync.connection);

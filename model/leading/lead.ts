@@ -22,7 +22,7 @@ import {
   quorumWaitUs,
 } from './acknowledgements.ts';
 import { type LeaderRole, noProposals } from './leaderRole.ts';
-import { leaderRole, setLeader, setProposals } from './leaderState.ts';
+import { leaderRole, setLeader, editProposals } from './leaderState.ts';
 import { acceptLearners, establish, resumeAt } from './packetsFromLearner.ts';
 import { stepDown } from './stepDown.ts';
 
@@ -89,7 +89,9 @@ function onEpochPromised(self: Server, out: ZabOutbox): void {
   const { stateSummary } = leaderRole(self);
   const hzxid = isOn(self.config, 'epoch-not-in-zxid') ? stateSummary.zxid : makeZxid(epoch, 0);
   setLeader(self, { step: 'epochAck' });
-  setProposals(self, { hzxid, lastProposed: hzxid });
+  const proposals = editProposals(self);
+  proposals.hzxid = hzxid;
+  proposals.lastProposed = hzxid;
   if (isOn(self.config, 'bump-zxid-before-quorum')) self.database = withLastProcessed(self.database, hzxid);
   armQuorumWait(self, out);
   const isFormed = joinEpochAck(self, self.id, stateSummary, out);

@@ -14,7 +14,7 @@ import { makeZxid } from '../zxid.ts';
 import { counts, isQuorumOf, QUORUM_WAIT } from './acknowledgements.ts';
 import { answersUntilTick, heardUs, unacknowledgedSinceUs } from './contacts.ts';
 import type { LeaderRole, LearnerHandler } from './leaderRole.ts';
-import { dropLearner, leaderRole, setLeader, setProposals } from './leaderState.ts';
+import { dropLearner, leaderRole, setLeader, editProposals } from './leaderState.ts';
 import { queueItem } from './packetsToLearner.ts';
 import { stepDown } from './stepDown.ts';
 
@@ -25,7 +25,7 @@ export function startUp(self: Server, out: ZabOutbox): void {
   const unseenUs = untilSeenUs(self, role);
   out.cancelTimer(QUORUM_WAIT);
   setLeader(self, { step: 'broadcast', servesFromUs: self.elapsedUs + unseenUs });
-  setProposals(self, { lastCommitted: zxid });
+  editProposals(self).lastCommitted = zxid;
   const { history } = self.database.tree;
   out.observe({
     kind: 'leaderActive',

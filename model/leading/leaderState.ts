@@ -2,11 +2,12 @@
  * Reads and changes what a leader knows.
  *
  * Each record is copied by one function with one literal. Copies made in different ways have different hidden classes in V8, and the searches
- * that every message makes (`findHandler`) would become slower by a quarter.
+ * that every message makes (`findHandler`) would become slower by a quarter. Rules that run for each packet assign to the copy: a
+ * record of changes has another shape at each call, which V8 reads slowly.
  */
 import { assert, type ConnectionId } from '../../sim/index.ts';
 import type { LearnerDroppedReason } from '../observation.ts';
-import type { Server } from '../server.ts';
+import type { Editable, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { LeaderRole, LearnerHandler, Proposals } from './leaderRole.ts';
 import { withChanges } from '../withChanges.ts';
@@ -20,44 +21,41 @@ export function leaderRole(self: Server): LeaderRole {
   return self.role;
 }
 
-export function setLeader(self: Server, changes: Partial<LeaderRole>): void {
+/** Gives the leader a copy of its role. @returns The copy, to assign to at once. */
+function editLeader(self: Server): Editable<LeaderRole> {
   const before = leaderRole(self);
-  self.role = withChanges<LeaderRole>(
-    {
-      kind: 'leading',
-      leadingVoteSet: before.leadingVoteSet,
-      step: before.step,
-      ticket: before.ticket,
-      epoch: before.epoch,
-      connecting: before.connecting,
-      electing: before.electing,
-      newLeaderAcks: before.newLeaderAcks,
-      isElectionFinished: before.isElectionFinished,
-      isQuorumFormed: before.isQuorumFormed,
-      quorumWaitEndsUs: before.quorumWaitEndsUs,
-      servesFromUs: before.servesFromUs,
-      stateSummary: before.stateSummary,
-      tick: before.tick,
-      tickSkip: before.tickSkip,
-      handlers: before.handlers,
-      proposals: before.proposals,
-    },
-    changes,
-  );
+  self.role = {
+    kind: 'leading',
+    leadingVoteSet: before.leadingVoteSet,
+    step: before.step,
+    ticket: before.ticket,
+    epoch: before.epoch,
+    connecting: before.connecting,
+    electing: before.electing,
+    newLeaderAcks: before.newLeaderAcks,
+    isElectionFinished: before.isElectionFinished,
+    isQuorumFormed: before.isQuorumFormed,
+    quorumWaitEndsUs: before.quorumWaitEndsUs,
+    servesFromUs: before.servesFromUs,
+    stateSummary: before.stateSummary,
+    tick: before.tick,
+    tickSkip: before.tickSkip,
+    handlers: before.handlers,
+    proposals: before.proposals,
+  };
+  return self.role;
 }
 
-export function setProposals(self: Server, changes: Partial<Proposals>): void {
-  const before = leaderRole(self).proposals;
-  const {
-    hzxid = before.hzxid,
-    lastProposed = before.lastProposed,
-    lastCommitted = before.lastCommitted,
-    outstanding = before.outstanding,
-    toBeApplied = before.toBeApplied,
-    pendingSyncs = before.pendingSyncs,
-  } = changes;
-  const proposals = { hzxid, lastProposed, lastCommitted, outstanding, toBeApplied, pendingSyncs };
-  setLeader(self, { proposals });
+export function setLeader(self: Server, changes: Partial<LeaderRole>): void {
+  withChanges(editLeader(self), changes);
+}
+
+/** As `editLeader`, of its proposals. */
+export function editProposals(self: Server): Editable<Proposals> {
+  const role = editLeader(self);
+  const { hzxid, lastProposed, lastCommitted, outstanding, toBeApplied, pendingSyncs } = role.proposals;
+  role.proposals = { hzxid, lastProposed, lastCommitted, outstanding, toBeApplied, pendingSyncs };
+  return role.proposals;
 }
 
 /** Counts an index: V8 does not inline the longer code of `for … of`, and each message that arrives searches here. */

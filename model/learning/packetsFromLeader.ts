@@ -8,7 +8,7 @@ import type { PacketOf, QuorumPacket, ZabMessage } from '../message.ts';
 import type { LeaderLostReason } from '../observation.ts';
 import { commitPending } from '../processors/commitProcessor.ts';
 import { forgetUnsound, logRequest, passToSyncProcessor } from '../processors/syncProcessor.ts';
-import { setSyncProcessor } from '../processors/syncProcessorState.ts';
+import { editSyncProcessor } from '../processors/syncProcessorState.ts';
 import type { Server } from '../server.ts';
 import { onRevalidated } from '../sessions/port.ts';
 import { isSnapshotStep, onNewLeaderStepDone } from '../synchronization/newLeader.ts';
@@ -110,7 +110,7 @@ function onDiskFailed(self: Server, stage: LearnerStage, out: ZabOutbox): void {
   if (stage.kind === 'truncating') {
     if (self.release.exitsWithNothingToCut) return out.exit(13);
     self.log = stage.uncut;
-    setSyncProcessor(self, { soundLength: self.log.length });
+    editSyncProcessor(self).soundLength = self.log.length;
     return loseLeader(self, 'internalError', out);
   }
   if (stage.kind === 'synchronizing' && isSnapshotStep(self, stage)) return out.exit(10);

@@ -10,7 +10,7 @@ import { maxCommittedLog, refusesGap } from '../database/committedLog.ts';
 import { applied } from '../database/database.ts';
 import { type LogRecord, recordOf } from '../database/record.ts';
 import { readTree } from '../database/tree.ts';
-import { setProposals } from '../leading/leaderState.ts';
+import { editProposals } from '../leading/leaderState.ts';
 import { learnerRole, observeBad, setBroadcasting } from '../learning/learnerState.ts';
 import type { Request } from '../message.ts';
 import type { Server } from '../server.ts';
@@ -19,7 +19,7 @@ import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { Zxid } from '../zxid.ts';
 import { operationClass } from './operationClass.ts';
-import { setSyncProcessor } from './syncProcessorState.ts';
+import { editSyncProcessor } from './syncProcessorState.ts';
 
 /** A request of a client here. */
 export function onQueued(self: Server, request: Request, out: ZabOutbox): void {
@@ -60,9 +60,9 @@ export function onCommitted(self: Server, record: LogRecord, out: ZabOutbox): vo
   if (self.role.kind === 'leading') {
     const { toBeApplied } = self.role.proposals;
     const isOldest = toBeApplied.first()?.zxid === record.zxid;
-    setProposals(self, {
-      toBeApplied: isOldest ? toBeApplied.rest() : toBeApplied.filter(({ zxid }) => zxid !== record.zxid),
-    });
+    editProposals(self).toBeApplied = isOldest
+      ? toBeApplied.rest()
+      : toBeApplied.filter(({ zxid }) => zxid !== record.zxid);
   }
   const { txn } = record;
   const isLate = isOn(self.config, 'answer-before-event');
@@ -91,7 +91,7 @@ function answerWriter(self: Server, record: LogRecord, out: ZabOutbox): void {
 function dieOfGap(self: Server, { zxid }: LogRecord, out: ZabOutbox): void {
   const expected = maxCommittedLog(self.database.committedLog) + 1;
   out.observe({ kind: 'badState', class: 'state', what: 'committedLogGap', peer: self.id, zxid, expected });
-  setSyncProcessor(self, { isBroken: true });
+  editSyncProcessor(self).isBroken = true;
 }
 
 /** The leader has answered the oldest sync of this server. */

@@ -6,7 +6,7 @@
  */
 import { assert, AssertionError, type ConnectionId } from '../../sim/index.ts';
 import { type LogRecord, recordOf, type Txn } from '../database/record.ts';
-import { findHandler, leaderRole, setProposals } from '../leading/leaderState.ts';
+import { findHandler, leaderRole, editProposals } from '../leading/leaderState.ts';
 import { queueItem } from '../leading/packetsToLearner.ts';
 import { stepDown } from '../leading/stepDown.ts';
 import type { Request, ZabItem } from '../message.ts';
@@ -66,7 +66,7 @@ function onRead(self: Server, request: Request, connection: ConnectionId, out: Z
   if (proposals.outstanding.length === 0)
     return out.post('toLearner', { type: 'packet', packet: { type: 'sync' } }, connection);
   const waiting = { zxid: proposals.lastProposed, connection };
-  setProposals(self, { pendingSyncs: [...proposals.pendingSyncs, waiting] });
+  editProposals(self).pendingSyncs = [...proposals.pendingSyncs, waiting];
 }
 
 /** @returns What a write changes. */
@@ -96,13 +96,11 @@ function txnOf(
 
 function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
   const role = leaderRole(self);
-  const { zxid } = record;
-  const { proposals } = role;
-  const outstanding = proposals.outstanding.toSpliced(proposals.outstanding.length, 0, {
-    record,
-    acks: NONE,
-  });
-  setProposals(self, { hzxid: zxid, lastProposed: zxid, outstanding });
+  const proposals = editProposals(self);
+  const { outstanding } = proposals;
+  proposals.hzxid = record.zxid;
+  proposals.lastProposed = record.zxid;
+  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks: NONE });
   out.observe({ kind: 'proposed', record, epoch: role.epoch });
   const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
   for (const handler of role.handlers)

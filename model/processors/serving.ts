@@ -8,7 +8,7 @@ import { emptyPipeline, type Server } from '../server.ts';
 import { takeOverSessions } from '../sessions/serviceState.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { setSyncProcessor } from './syncProcessorState.ts';
+import { editSyncProcessor } from './syncProcessorState.ts';
 
 /** @param epoch - What the server says of itself in votes from now on (ZOOKEEPER-1732). */
 export function startServing(self: Server, epoch: number, out: ZabOutbox): void {
@@ -22,11 +22,10 @@ export function startServing(self: Server, epoch: number, out: ZabOutbox): void 
   self.pipeline = emptyPipeline;
   if (isOn(self.config, 'commit-queue-survives')) out.resume('commit');
   const { snapCount } = self.config;
-  setSyncProcessor(self, {
-    randRoll: takeRandom(self, Math.max(1, Math.floor(snapCount / 2)), out),
-    isEnding: false,
-    isBroken: false,
-  });
+  const writer = editSyncProcessor(self);
+  writer.randRoll = takeRandom(self, Math.max(1, Math.floor(snapCount / 2)), out);
+  writer.isEnding = false;
+  writer.isBroken = false;
   if (self.role.kind === 'leading' || self.role.kind === 'standalone') takeOverSessions(self, out);
   out.observe({ kind: 'phaseChanged', phase: 'broadcast' });
 }

@@ -17,7 +17,7 @@ import type { Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { isServing } from './serving.ts';
-import { setSyncProcessor } from './syncProcessorState.ts';
+import { editSyncProcessor } from './syncProcessorState.ts';
 
 /** @returns The pending proposals of a follower with one more, which is on its way to the log. Source: `FollowerZooKeeperServer.logRequest`. */
 export function logRequest(
@@ -32,7 +32,7 @@ export function logRequest(
 
 /** Puts a record into the queue of the thread. */
 export function passToSyncProcessor(self: Server, record: LogRecord, out: ZabOutbox): void {
-  setSyncProcessor(self, { waitingCount: self.syncProcessor.waitingCount + 1 });
+  editSyncProcessor(self).waitingCount++;
   out.post('sync', { type: 'toLog', record, connection: acknowledgedOn(self) });
 }
 
@@ -42,15 +42,14 @@ const acknowledgedOn = ({ role }: Server): ConnectionId =>
 
 /** The thread takes the next record of its queue. */
 export function onToLog(self: Server, item: ToLog, out: ZabOutbox): void {
-  const { syncProcessor } = self;
-  const { waitingCount, isBroken } = syncProcessor;
-  const batch = isBroken ? syncProcessor.batch : syncProcessor.batch.push(item);
-  setSyncProcessor(self, { waitingCount: waitingCount - 1, batch });
-  if (isBroken) return; // The thread has died; what is handed to it is never written.
+  const writer = editSyncProcessor(self);
+  writer.waitingCount--;
+  if (writer.isBroken) return; // The thread has died; what is handed to it is never written.
+  writer.batch = writer.batch.push(item);
   const { record } = item;
   out.observe({ kind: 'appended', zxid: record.zxid, record });
   if (isOn(self.config, 'ack-before-sync')) acknowledge(self, item, out);
-  if (waitingCount === 1 || batch.length >= self.release.batchMax) flush(self, out);
+  if (writer.waitingCount === 0 || writer.batch.length >= self.release.batchMax) flush(self, out);
 }
 
 /** Writes the batch to the file and syncs it. The thread is blocked meanwhile; what is handed to it waits. */
@@ -63,22 +62,23 @@ function flush(self: Server, out: ZabOutbox): void {
   }
   const ticket = self.config.forceSync ? out.sync() : written;
   out.block('sync');
-  setSyncProcessor(self, {
-    batch: Backlog.empty<ToLog>(),
-    flushing: { ticket, records: batch },
-  });
+  const writer = editSyncProcessor(self);
+  writer.batch = Backlog.empty<ToLog>();
+  writer.flushing = { ticket, records: batch };
 }
 
 /** Writes one record to the file. */
 export function appendToLog(self: Server, record: LogRecord, out: ZabOutbox): Ticket {
-  const { syncProcessor } = self;
-  const { opensFile, followsGap } = syncProcessor;
+  const { opensFile, followsGap } = self.syncProcessor;
   const before = self.log.last();
   const isAgain = before !== undefined && record.zxid <= before.record.zxid;
   const repeats = isAgain || (!opensFile && before?.repeats === true);
   const stored: StoredRecord = { type: 'stored', record, opensFile, followsGap, repeats };
   self.log = self.log.append(stored);
-  setSyncProcessor(self, { logCount: syncProcessor.logCount + 1, opensFile: false, followsGap: false });
+  const writer = editSyncProcessor(self);
+  writer.logCount++;
+  writer.opensFile = false;
+  writer.followsGap = false;
   return out.append(stored);
 }
 
@@ -87,22 +87,23 @@ const isLong = ({ config, syncProcessor }: Server): boolean =>
 
 /** The file has become long: the next record opens another, and a snapshot is begun. */
 function roll(self: Server, out: ZabOutbox): void {
-  const randRoll = takeRandom(self, Math.max(1, Math.floor(self.config.snapCount / 2)), out);
-  const isBusy = self.syncProcessor.snapshotting !== null; // "Too busy to snap, skipping".
-  const snapshotting = isBusy ? self.syncProcessor.snapshotting : saveSnapshot(self, 'snapCount', out);
-  setSyncProcessor(self, { randRoll, snapshotting, logCount: 0, opensFile: true });
+  const writer = editSyncProcessor(self);
+  writer.randRoll = takeRandom(self, Math.max(1, Math.floor(self.config.snapCount / 2)), out);
+  writer.snapshotting ??= saveSnapshot(self, 'snapCount', out); // Or "Too busy to snap, skipping".
+  writer.logCount = 0;
+  writer.opensFile = true;
 }
 
 /** The batch is durable: each record passes to the next processor, in order. */
 export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
   const { flushing } = self.syncProcessor;
   assert(flushing !== null, 'a flush that completes was begun');
-  setSyncProcessor(self, { flushing: null });
+  editSyncProcessor(self).flushing = null;
   if (failed && self.release.exitsWithoutLog) return out.exit(11);
   out.resume('sync');
   if (failed) breakDown(self, out);
   else {
-    setSyncProcessor(self, { soundLength: self.log.length });
+    editSyncProcessor(self).soundLength = self.log.length;
     const items = flushing.records.toJSON();
     out.observe({ kind: 'logSynced', zxid: items.at(-1)?.record.zxid ?? 0, count: items.length });
     if (!isOn(self.config, 'ack-before-sync')) for (const item of items) acknowledge(self, item, out);
@@ -116,7 +117,9 @@ export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
  */
 function breakDown(self: Server, out: ZabOutbox): void {
   forgetUnsound(self, out);
-  setSyncProcessor(self, { isBroken: true, batch: Backlog.empty<ToLog>() });
+  const writer = editSyncProcessor(self);
+  writer.isBroken = true;
+  writer.batch = Backlog.empty<ToLog>();
 }
 
 /** What was appended and may not be there is no part of the log. */
@@ -124,7 +127,7 @@ export function forgetUnsound(self: Server, out: ZabOutbox): void {
   const { soundLength } = self.syncProcessor;
   if (self.log.length <= soundLength) return;
   for (let at = soundLength; at < self.log.length; at++)
-    if (self.log.at(at)?.followsGap === true) setSyncProcessor(self, { followsGap: true });
+    if (self.log.at(at)?.followsGap === true) editSyncProcessor(self).followsGap = true;
   self.log = self.log.truncate(soundLength);
   out.truncate(soundLength);
 }
@@ -162,13 +165,13 @@ export function onEndOfLog(self: Server, out: ZabOutbox): void {
 function endIfDrained(self: Server, out: ZabOutbox): void {
   const { isEnding, flushing, waitingCount, batch } = self.syncProcessor;
   if (!isEnding || flushing !== null || waitingCount > 0 || batch.length > 0) return;
-  setSyncProcessor(self, { isEnding: false });
+  editSyncProcessor(self).isEnding = false;
   onDrained(self, out);
 }
 
 /** A snapshot that cannot be written ends the process. */
 export function onSnapshotWritten(self: Server, failed: boolean, out: ZabOutbox): void {
-  setSyncProcessor(self, { snapshotting: null });
+  editSyncProcessor(self).snapshotting = null;
   if (failed) return out.exit(10);
-  if (isServing(self)) setSyncProcessor(self, { snapshotting: saveRest(self, out) });
+  if (isServing(self)) editSyncProcessor(self).snapshotting = saveRest(self, out);
 }

@@ -16,7 +16,7 @@ import {
 } from '../learning/learnerState.ts';
 import { wake } from '../message.ts';
 import { appendToLog, logRequest } from '../processors/syncProcessor.ts';
-import { setSyncProcessor } from '../processors/syncProcessorState.ts';
+import { editSyncProcessor } from '../processors/syncProcessorState.ts';
 import { takeRandom } from '../random.ts';
 import { type NewLeaderStep, rulesOf } from '../release.ts';
 import type { Server } from '../server.ts';
@@ -42,7 +42,7 @@ export function beginNewLeader(self: Server, stage: Synchronizing, out: ZabOutbo
 export function onNewLeaderStepDone(self: Server, stage: Synchronizing, out: ZabOutbox): void {
   const step = stepsOf(self)[stage.newLeaderStep];
   if (step === 'epoch') self.currentEpoch = stage.epoch;
-  if (step === 'logAll' || step === 'logCommitted') setSyncProcessor(self, { soundLength: self.log.length });
+  if (step === 'logAll' || step === 'logCommitted') editSyncProcessor(self).soundLength = self.log.length;
   if (step === 'logLater' && stage.notLogged.length > 0 && learnerRole(self).kind === 'following') {
     const ticket = logNext(self, stage, out);
     setLearner(self, { ticket });
@@ -111,7 +111,7 @@ function takeStep(self: Server, step: NewLeaderStep, out: ZabOutbox): number | n
       out.write('currentEpoch', stage.epoch);
       return out.sync();
     case 'startPipeline':
-      setSyncProcessor(self, { isBroken: false });
+      editSyncProcessor(self).isBroken = false;
       return null;
     case 'logLater':
       return logLater(self, stage, out);

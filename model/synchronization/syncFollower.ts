@@ -7,7 +7,7 @@ import { maxCommittedLog, minCommittedLog } from '../database/committedLog.ts';
 import { applied, type Database, newestSnapshot } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { LearnerHandler, Outstanding } from '../leading/leaderRole.ts';
-import { handlerWith, leaderRole, setProposals } from '../leading/leaderState.ts';
+import { handlerWith, leaderRole, editProposals } from '../leading/leaderState.ts';
 import { queuePacket } from '../leading/packetsToLearner.ts';
 import type { Server } from '../server.ts';
 import { snapshotBytes } from '../sizes.ts';
@@ -134,7 +134,7 @@ function withdrawAcks(self: Server, { sid }: LearnerHandler, seen: Zxid): void {
       ? { record: proposal.record, acks: proposal.acks.filter((other) => other !== sid) }
       : proposal,
   );
-  setProposals(self, { outstanding });
+  editProposals(self).outstanding = outstanding;
 }
 
 function observeDecision(

@@ -26,7 +26,7 @@ import {
 import { loseLeader } from '../learning/loseLeader.ts';
 import type { PacketOf, QuorumPacket } from '../message.ts';
 import type { SyncMode } from '../observation.ts';
-import { setSyncProcessor } from '../processors/syncProcessorState.ts';
+import { editSyncProcessor } from '../processors/syncProcessorState.ts';
 import type { Server } from '../server.ts';
 import { trustsEmptySnapshot } from '../database/snapshots.ts';
 import { isOn } from '../variants.ts';
@@ -82,7 +82,7 @@ function receiveSnapshot(self: Server, { zxid, tree }: PacketOf<'snap'>, out: Za
   const before = self.database;
   self.isUntrusted = false;
   self.database = { tree, lastProcessedZxid: zxid, committedLog: committedLogOf() };
-  setSyncProcessor(self, { followsGap: nextFollowsGap(self) });
+  editSyncProcessor(self).followsGap = nextFollowsGap(self);
   observeReplaced(self, 'SNAP', before, out);
 }
 
@@ -113,7 +113,9 @@ function truncate(self: Server, epoch: number, zxid: Zxid, out: ZabOutbox): void
   self.log = uncut.truncate(kept);
   const ticket = out.truncate(kept);
   if (!isOn(self.config, 'ZOOKEEPER-1549')) removeNewerSnapshots(self, zxid, out);
-  setSyncProcessor(self, { opensFile: true, soundLength: kept });
+  const writer = editSyncProcessor(self);
+  writer.opensFile = true;
+  writer.soundLength = kept;
   setLearner(self, { stage: { kind: 'truncating', epoch, zxid, uncut }, ticket });
 }
 
@@ -139,7 +141,7 @@ export function onTruncated(
 ): void {
   const before = self.database;
   self.database = withLastProcessed(restored(self.snapshots, self.log, self), zxid);
-  setSyncProcessor(self, { followsGap: nextFollowsGap(self) });
+  editSyncProcessor(self).followsGap = nextFollowsGap(self);
   observeReplaced(self, 'TRUNC', before, out);
   setStage(self, begin(self, epoch, 'TRUNC'));
 }

@@ -9,7 +9,7 @@ import { LEADER_READ, learnerRole, setStage } from '../learning/learnerState.ts'
 import { commitPending } from '../processors/commitProcessor.ts';
 import { startServing } from '../processors/serving.ts';
 import { logRequest, passToSyncProcessor } from '../processors/syncProcessor.ts';
-import { setSyncProcessor } from '../processors/syncProcessorState.ts';
+import { editSyncProcessor } from '../processors/syncProcessorState.ts';
 import type { Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
@@ -33,7 +33,7 @@ export function onUpToDate(self: Server, stage: Synchronizing, out: ZabOutbox): 
     out.setTimer(LEADER_READ, self.config.syncLimit * self.config.tickTime * 1_000);
   const { isBroken } = self.syncProcessor;
   startServing(self, epoch, out);
-  if (startsPipelineEarly(self)) setSyncProcessor(self, { isBroken });
+  if (startsPipelineEarly(self)) editSyncProcessor(self).isBroken = isBroken;
   if (learnerRole(self).kind === 'observing') return activateObserver(self, stage, out);
   activateFollower(self, stage, out);
 }

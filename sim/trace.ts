@@ -4,6 +4,9 @@
  *
  * Rows are numbered over the whole run, whether or not anybody keeps them: a trace of a window, made by executing it again, has
  * the numbers of the full one.
+ *
+ * Tuned: the collector visits each reference that a trace keeps, again and again. So kinds are kept as numbers, and data that a row has in
+ * common with its cause, as a message that is sent and delivered, is kept once.
  */
 import type { ProcessId } from './actor.ts';
 
@@ -33,22 +36,28 @@ export interface TraceRow {
   readonly data: unknown;
 }
 
-const CHUNK_ROWS = 4_096;
-/** Integer columns of a row: node, peer, cause, prevLocal, event. */
-const COLUMNS = 5;
+/** Rows of a chunk, and values of a list: two to this power. */
+const BITS = 12;
+const SIZE = 1 << BITS;
+/** Integer columns of a row: node and peer, kind, cause, prevLocal, event, data. */
+const COLUMNS = 6;
 
 interface Chunk {
   readonly times: Float64Array;
   readonly columns: Int32Array;
-  readonly kinds: string[];
-  readonly data: unknown[];
 }
 
 export class Trace {
   /** Index of the first row kept. */
   readonly firstRow: number;
   private count = 0;
+  private chunk = NO_CHUNK;
   private readonly chunks: Chunk[] = [];
+  private readonly kinds = ['send', 'deliver'];
+  private readonly kindNumbers = new Map<string, number>();
+  private valueCount = 0;
+  private values: unknown[] = [];
+  private readonly valueLists: unknown[][] = [];
 
   /** @param firstRow - Number of the first row that will be added: the rows of the run so far. */
   constructor(firstRow = 0) {
@@ -70,43 +79,70 @@ export class Trace {
     event: number,
     data: unknown,
   ): void {
-    const offset = this.count % CHUNK_ROWS;
-    if (offset === 0) this.chunks.push(newChunk());
-    const chunk = this.chunks[this.chunks.length - 1] as Chunk;
+    const offset = this.count++ & (SIZE - 1);
+    if (offset === 0) this.addChunk();
+    const { times, columns } = this.chunk;
     const base = offset * COLUMNS;
-    const { columns } = chunk;
-    chunk.times[offset] = t;
-    columns[base] = node;
-    columns[base + 1] = peer;
+    times[offset] = t;
+    columns[base] = node | (peer << 16);
+    columns[base + 1] = kind === 'send' ? 0 : kind === 'deliver' ? 1 : this.numberOfKind(kind);
     columns[base + 2] = cause;
     columns[base + 3] = prevLocal;
     columns[base + 4] = event;
-    chunk.kinds[offset] = kind;
-    chunk.data[offset] = data;
-    this.count++;
+    const back = this.firstRow + this.count - 1 - cause;
+    if (kind === 'deliver' && back > 0 && back <= offset) {
+      const sent = columns[base - back * COLUMNS + 5] as number;
+      columns[base + 5] = sent;
+      if (this.valueAt(sent) === data) return;
+    }
+    const index = this.valueCount++;
+    columns[base + 5] = index;
+    if ((index & (SIZE - 1)) === 0) this.addValues();
+    this.values[index & (SIZE - 1)] = data;
+  }
+
+  private valueAt(index: number): unknown {
+    return (this.valueLists[index >> BITS] as unknown[])[index & (SIZE - 1)];
+  }
+
+  private addValues(): void {
+    this.values = BLANK.slice();
+    this.valueLists.push(this.values);
+  }
+
+  private addChunk(): void {
+    this.chunk = newChunk(SIZE);
+    this.chunks.push(this.chunk);
+  }
+
+  private numberOfKind(kind: string): number {
+    const known = this.kindNumbers.get(kind);
+    if (known !== undefined) return known;
+    this.kindNumbers.set(kind, this.kinds.length);
+    return this.kinds.push(kind) - 1;
   }
 
   /** @returns The row with this index in the run, or undefined if it is not kept. */
   row(i: number): TraceRow | undefined {
     const position = i - this.firstRow;
     if (position < 0 || position >= this.count) return undefined;
-    const chunk = this.chunks[Math.floor(position / CHUNK_ROWS)] as Chunk;
-    const offset = position % CHUNK_ROWS;
+    const chunk = this.chunks[position >> BITS] as Chunk;
+    const offset = position & (SIZE - 1);
     const base = offset * COLUMNS;
     const { columns } = chunk;
     const cause = columns[base + 2] as number;
-    const kind = chunk.kinds[offset] as string;
+    const kind = this.kinds[columns[base + 1] as number] as string;
     return {
       i,
       t: chunk.times[offset] as number,
-      node: columns[base] as number,
+      node: (columns[base] as number) & 0xffff,
       kind,
-      peer: columns[base + 1] as number,
+      peer: (columns[base] as number) >> 16,
       cause,
       prevLocal: columns[base + 3] as number,
       event: columns[base + 4] as number,
       msg: messageOf(kind, i, cause),
-      data: chunk.data[offset],
+      data: this.valueAt(columns[base + 5] as number),
     };
   }
 
@@ -121,11 +157,11 @@ function messageOf(kind: string, i: number, cause: number): number {
 }
 
 /** Lists that grow row by row are copied a dozen times. */
-const BLANK: readonly string[] = Array.from({ length: CHUNK_ROWS }, () => '');
+const BLANK: readonly unknown[] = Array.from({ length: SIZE }, () => null);
 
-const newChunk = (): Chunk => ({
-  times: new Float64Array(CHUNK_ROWS),
-  columns: new Int32Array(CHUNK_ROWS * COLUMNS),
-  kinds: BLANK.slice(),
-  data: BLANK.slice(),
+const newChunk = (rows: number): Chunk => ({
+  times: new Float64Array(rows),
+  columns: new Int32Array(rows * COLUMNS),
 });
+
+const NO_CHUNK = newChunk(0);

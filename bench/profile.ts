@@ -3,12 +3,13 @@
  * profile, which the developer tools of Chromium open.
  */
 import { writeFileSync } from 'node:fs';
-import { type Profiler, Session } from 'node:inspector/promises';
+import { Session } from 'node:inspector/promises';
 import pc from 'picocolors';
+import { sharesOf } from './shares.ts';
 import { sections } from './sections.ts';
 
 /** Parts below this share are left out. */
-const SHARE_MIN = 0.005;
+const SHARE_MIN = 0.001;
 
 const [name] = process.argv.slice(2);
 const section = sections.find((one) => one.name === name);
@@ -32,28 +33,3 @@ console.log(pc.bold(section.title));
 for (const [part, share] of sharesOf(profile))
   if (share >= SHARE_MIN) console.log(`${(100 * share).toFixed(1).padStart(6)} %  ${part}`);
 console.log(`\n${file} has the whole profile.`);
-
-/** @returns The largest first. Time in a function counts for the file that it stands in, without what it calls. */
-function sharesOf({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile): readonly [string, number][] {
-  const parts = new Map(nodes.map(({ id, callFrame }) => [id, partOf(callFrame)]));
-  const times = new Map<string, number>();
-  let total = 0;
-  for (const [index, node] of samples.entries()) {
-    const part = parts.get(node) ?? 'other';
-    const time = timeDeltas[index] ?? 0;
-    if (part === '(idle)') continue;
-    times.set(part, (times.get(part) ?? 0) + time);
-    total += time;
-  }
-  return [...times]
-    .map(([part, time]): [string, number] => [part, time / total])
-    .toSorted(([, one], [, other]) => other - one);
-}
-
-/** @returns A folder; of the properties each file, because each is judged at every event. */
-function partOf({ functionName, url }: { readonly functionName: string; readonly url: string }): string {
-  const [, path] = /\/dist\/(.+)\.js$/.exec(url) ?? [];
-  if (path === undefined) return functionName.startsWith('(') ? functionName : 'Node.js';
-  if (path.startsWith('model/properties/') || path.startsWith('sim/replay/')) return path;
-  return path.split('/').slice(0, -1).join('/');
-}

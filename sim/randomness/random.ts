@@ -74,6 +74,3 @@ export function drawBelow(stream: Stream, bound: number): number {
 
 /** @returns The next unsigned 32-bit number. */
 export const drawUint32 = (stream: Stream): number => drawBelow(stream, TWO_TO_32);
-
-/** @returns The next number of [0, 1), a multiple of 2^-32. */
-export const drawFraction = (stream: Stream): number => drawUint32(stream) / TWO_TO_32;

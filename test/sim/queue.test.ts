@@ -15,34 +15,61 @@ const event = (atUs: number, order: number): PendingEvent => ({
   payload: null,
   cause: -1,
 });
-const times = fc.array(fc.tuple(fc.nat(20), fc.boolean()), { maxLength: 200 });
+const byTime = (a, b) => a.atUs - b.atUs || a.order - b.order;
 
-it('events leave the queue by time and then by order, whatever is pushed and popped when; a fork has its own', () => {
-  fc.assert(
-    fc.property(times, (steps) => {
-      const queue = new EventQueue();
-      let model: PendingEvent[] = [];
-      const seen: (readonly (PendingEvent | undefined)[])[] = [];
-      const forks: (readonly [EventQueue, readonly PendingEvent[]])[] = [];
-      for (const [order, [atUs, isPop]] of steps.entries()) {
-        if (isPop) {
-          seen.push([queue.peek(), queue.pop(), model[0]]);
-          model = model.slice(1);
-        } else {
-          const pushed = event(atUs, order);
-          queue.push(pushed);
-          model = [...model, pushed].sort((a, b) => a.atUs - b.atUs || a.order - b.order);
+/** In one bucket, anywhere in the wheel, around its end, far beyond it, and in the past. */
+const delay = fc.oneof(
+  fc.nat(20),
+  fc.nat(4_000),
+  fc.integer({ min: 4_070, max: 4_110 }),
+  fc.nat(100_000),
+  fc.integer({ min: -40, max: 0 }),
+);
+const steps = fc.array(fc.tuple(delay, fc.boolean()), { maxLength: 200, size: 'max' });
+
+it.each([100_000, 2 ** 31 - 5_000, 2 ** 32 - 5_000, 3_600_000_000_000])(
+  'from %i µs on, events leave the queue by time and then by order; a fork has its own',
+  (startUs) => {
+    fc.assert(
+      fc.property(steps, (drawn) => {
+        const queue = new EventQueue();
+        let model = [];
+        let nowUs = startUs;
+        const forks = [];
+        const seen = [];
+        const expected = [];
+        for (const [index, [delayUs, isPop]] of drawn.entries()) {
+          const atUs = nowUs + delayUs;
+          if (isPop) {
+            const due = model[0]?.atUs <= atUs ? model[0] : undefined;
+            seen.push(queue.peek(), queue.pop(atUs));
+            expected.push(model[0], due);
+            model = model.filter((one) => one !== due);
+            nowUs = due?.atUs ?? nowUs;
+          } else {
+            const pushed = event(atUs, (index * 77) % 211);
+            queue.push(pushed);
+            model = [...model, pushed].sort(byTime);
+          }
+          if (index % 50 === 0) forks.push([queue.fork(), model]);
+          seen.push(queue.length);
+          expected.push(model.length);
         }
-        if (order % 50 === 0) forks.push([queue.fork(), model]);
-        expect(queue.length).toBe(model.length);
-      }
-      for (const [peeked, popped, expected] of seen) expect([peeked, popped]).toEqual([expected, expected]);
-      for (const [fork, expected] of [...forks, [queue, model] as const]) {
-        expect(fork.inOrder()).toEqual(expected);
-        expect(expected.map(() => fork.pop())).toEqual(expected);
-        expect(fork.pop()).toBeUndefined();
-      }
-    }),
-    { numRuns: 100 },
-  );
+        expect(seen).toEqual(expected);
+        for (const [fork, left] of [...forks, [queue, model]]) {
+          expect(fork.inOrder()).toEqual(left);
+          expect(left.map(() => fork.pop())).toEqual(left);
+          expect(fork.pop()).toBeUndefined();
+        }
+      }),
+      { numRuns: 60 },
+    );
+  },
+);
+
+it('hundreds of events within a few microseconds keep their order', () => {
+  const events = Array.from({ length: 500 }, (_, index) => event(100 + (index % 7), (index * 77) % 503));
+  const queue = new EventQueue();
+  for (const one of events) queue.push(one);
+  expect(events.map(() => queue.pop())).toEqual(events.toSorted(byTime));
 });

@@ -3,13 +3,7 @@ import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import { drawLatency, longestUs } from '../../sim/network/latency.ts';
 import { EXPONENTIAL_MILLI } from '../../sim/network/latencyTable.ts';
-import {
-  copyStream,
-  deriveStream,
-  drawBelow,
-  drawFraction,
-  drawUint32,
-} from '../../sim/randomness/random.ts';
+import { copyStream, deriveStream, drawBelow, drawUint32 } from '../../sim/randomness/random.ts';
 import { type Fault, type Latency, Trace, type Unsynced } from '../../sim/index.ts';
 import { beginRegister, type Timed as TimedFault } from '../protocols/registerRun.ts';
 import { type Act, type Cast, play, type PlayOptions, type Timed } from '../support/puppets.ts';
@@ -21,21 +15,31 @@ describe('a stream', () => {
       const times = Array.from({ length: 10_000 }, (_, n) => n);
       const ours = deriveStream(seed, 'network/1→3', {});
       const theirs = seedrandom.alea(`${seed}/network/1→3`);
-      expect(times.map(() => drawFraction(ours))).toEqual(times.map(() => theirs()));
+      expect(times.map(() => drawUint32(ours) / 2 ** 32)).toEqual(times.map(() => theirs()));
       const integers = deriveStream(seed, 'int', {});
       const theirIntegers = seedrandom.alea(`${seed}/int`);
       expect(times.map(() => drawUint32(integers))).toEqual(times.map(() => theirIntegers.int32() >>> 0));
     },
   );
 
+  it('begins in the state of seedrandom’s alea, whatever its seed', () => {
+    fc.assert(
+      fc.property(fc.string({ unit: 'binary', maxLength: 64, size: 'max' }), (seed) => {
+        const state = seedrandom.alea(`${seed}/disk/1`, { state: true }).state();
+        expect(deriveStream(seed, 'disk/1', {})).toMatchObject(state);
+      }),
+      { numRuns: 1_000 },
+    );
+  });
+
   it('copied continues with the same numbers, and neither copy moves the other', () => {
     const original = deriveStream('s', 'x', {});
-    for (let n = 0; n < 100; n++) drawFraction(original);
+    for (let n = 0; n < 100; n++) drawUint32(original);
     const first = copyStream(original, {});
     const second = copyStream(original, {});
-    const numbers = Array.from({ length: 10 }, () => drawFraction(first));
-    expect(Array.from({ length: 10 }, () => drawFraction(second))).toEqual(numbers);
-    expect(Array.from({ length: 10 }, () => drawFraction(original))).toEqual(numbers);
+    const numbers = Array.from({ length: 10 }, () => drawUint32(first));
+    expect(Array.from({ length: 10 }, () => drawUint32(second))).toEqual(numbers);
+    expect(Array.from({ length: 10 }, () => drawUint32(original))).toEqual(numbers);
   });
 
   it('draws integers below any bound, all of them', () => {

@@ -27,7 +27,8 @@ export default defineConfig({
         poolWorker: here('search/poolWorker.ts'),
         programHooks: here('programs/programHooks.ts'),
       },
-      output: { entryFileNames: '[name].js', chunkFileNames: '[name].[hash].js' },
+      // V8 takes a `const` of a module for a constant, and reads a `var` each time.
+      output: { topLevelVar: false, entryFileNames: '[name].js', chunkFileNames: '[name].[hash].js' },
     },
   },
 });

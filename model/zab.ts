@@ -80,10 +80,8 @@ export function zab(config: EnsembleConfig): Actor<ZabProcess, ZabVocabulary> {
     copy: (process) => (process.kind === 'server' ? copyServer(process) : copyClient(process)),
     handle(self, input, out) {
       if (self.kind === 'client') return handleAsClient(self, input, out);
-      self.clockUs = input.clockUs;
-      self.elapsedUs = input.elapsedUs;
-      if (input.drawn.length > 0) self.randomWord = input.drawn.at(-1) as number;
       if (input.kind !== 'boot') return handle(self, input, out);
+      noteInput(self, input);
       const member = members.get(self.id);
       assert(member !== undefined, 'every server is a server of the ensemble');
       const own = (input.argument as StartArgument | null)?.zooCfg ?? member.zooCfg;
@@ -97,7 +95,15 @@ export function zab(config: EnsembleConfig): Actor<ZabProcess, ZabVocabulary> {
 
 type LaterInput = Exclude<Input<ZabVocabulary>, { readonly kind: 'boot' }>;
 
+/** What comes with every input. */
+function noteInput(self: Server, { clockUs, elapsedUs, drawn }: Input<ZabVocabulary>): void {
+  self.clockUs = clockUs;
+  self.elapsedUs = elapsedUs;
+  if (drawn.length > 0) self.randomWord = drawn.at(-1) as number;
+}
+
 function handle(self: Server, input: LaterInput, out: ZabOutbox): void {
+  noteInput(self, input);
   switch (input.kind) {
     case 'post':
       return onHandOver(self, input, out);

@@ -52,7 +52,7 @@ export class EarlyEnd {
     const states = run.world.states();
     const appliedBefore = this.applied;
     this.applied = appliedByLeader(states);
-    if (!isWhole(this.servers, states) || !agree(this.servers, states, appliedBefore)) {
+    if (!agree(this.servers, states, appliedBefore) || !isWhole(this.servers, states)) {
       this.agreedUs = null;
       return null;
     }

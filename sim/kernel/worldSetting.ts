@@ -59,6 +59,7 @@ const isProcessId = (id: ProcessId): boolean => Number.isInteger(id) && id >= 0 
 
 const ONE_MICROSECOND: Latency = { kind: 'constant', us: 1 };
 
+/** Between two events only. */
 export function renewScratch(setting: WorldSetting): void {
   setting.input = new ReusedInput();
   setting.outbox = new EffectOutbox();

@@ -3,11 +3,15 @@
  *
  * Each lane's step is a bijection, of the lane for a given word and of the word for a given lane. So two runs that differ in one word
  * only have different digests with certainty, not just with high probability; runs that differ in more collide with probability 2^-64.
+ *
+ * Tuned: an event takes about ten steps. The step is one short function, so that V8 can inline all of them.
  */
 import { isPlainRecord, presentKeys, writesJson } from '../data/plain.ts';
 
 /** Tags keep values of different types apart: 1 and "1", [] and {}. */
 const TAG = { null: 1, false: 2, true: 3, number: 4, text: 5, list: 6, record: 7 } as const;
+
+const { imul } = Math;
 
 export class Digest {
   private laneA: number;
@@ -24,8 +28,14 @@ export class Digest {
 
   /** Folds one 32-bit word. */
   word(word: number): void {
-    this.laneA = foldA(this.laneA, word);
-    this.laneB = foldB(this.laneB, word);
+    this.step(word, word);
+  }
+
+  private step(wordA: number, wordB: number): void {
+    const a = imul(this.laneA ^ wordA, 0x9e3779b1);
+    const b = imul(this.laneB ^ wordB, 0x85ebca77);
+    this.laneA = a ^ 0x6a09e667 ^ (a >>> 15);
+    this.laneB = b ^ 0x3c6ef372 ^ (b >>> 13);
   }
 
   /**
@@ -33,15 +43,14 @@ export class Digest {
    * changes the sum with certainty, so the step keeps its promise.
    */
   event(who: number, atUs: number, key: number): void {
-    let sumA = who + Math.imul(atUs, 0x9e3779b1) + Math.imul(key, 0x27d4eb2f);
-    let sumB = who + Math.imul(atUs, 0x85ebca6b) + Math.imul(key, 0xcc9e2d51);
+    let sumA = who + imul(atUs, 0x9e3779b1) + imul(key, 0x27d4eb2f);
+    let sumB = who + imul(atUs, 0x85ebca6b) + imul(key, 0xcc9e2d51);
     if (atUs >= 4_294_967_296) {
       const high = (atUs / 4_294_967_296) | 0;
-      sumA += Math.imul(high, 0xc2b2ae3d);
-      sumB += Math.imul(high, 0x165667b1);
+      sumA += imul(high, 0xc2b2ae3d);
+      sumB += imul(high, 0x165667b1);
     }
-    this.laneA = foldA(this.laneA, sumA);
-    this.laneB = foldB(this.laneB, sumB);
+    this.step(sumA, sumB);
   }
 
   /** Folds an integer of at most 53 bits, two words. */
@@ -53,16 +62,11 @@ export class Digest {
   /** Folds the length, then two characters a word. */
   text(value: string): void {
     const { length } = value;
-    let a = foldA(this.laneA, length);
-    let b = foldB(this.laneB, length);
-    for (let index = 0; index < length; index += 2) {
-      const second = index + 1 < length ? value.charCodeAt(index + 1) : 0;
-      const word = value.charCodeAt(index) | (second << 16);
-      a = foldA(a, word);
-      b = foldB(b, word);
-    }
-    this.laneA = a;
-    this.laneB = b;
+    this.word(length);
+    let index = 1;
+    for (; index < length; index += 2)
+      this.word(value.charCodeAt(index - 1) | (value.charCodeAt(index) << 16));
+    if (index === length) this.word(value.charCodeAt(index - 1));
   }
 
   /**
@@ -119,16 +123,6 @@ export class Digest {
   }
 }
 
-function foldA(lane: number, word: number): number {
-  const product = Math.imul(lane ^ word, 0x9e3779b1);
-  return product ^ 0x6a09e667 ^ (product >>> 15);
-}
-
-function foldB(lane: number, word: number): number {
-  const product = Math.imul(lane ^ word, 0x85ebca77);
-  return product ^ 0x3c6ef372 ^ (product >>> 13);
-}
-
 /** By code units. Tuned: records have few keys, mostly sorted; `Array.sort` allocates, and takes longer than the digest of the record. */
 function sortKeys(keys: string[]): void {
   for (let end = 1; end < keys.length; end++) {
@@ -146,4 +140,6 @@ export function digestOf(value: unknown): string {
   return digest.toString();
 }
 
-const hex = (lane: number): string => (lane >>> 0).toString(16).padStart(8, '0');
+/** In two halves: V8 writes small integers several times as fast. */
+const hex = (lane: number): string => half(lane >>> 16) + half(lane & 0xffff);
+const half = (bits: number): string => bits.toString(16).padStart(4, '0');

@@ -1,7 +1,7 @@
 /** The events of a run, counted and digested as they happen. */
 import { assert } from '../assert.ts';
 import { Digest } from './digest.ts';
-import { EVENT, type EventKind, type PendingEvent } from '../kernel/event.ts';
+import { EVENT, type PendingEvent } from '../kernel/event.ts';
 import { HASH_BLOCK_EVENTS } from './hashTree.ts';
 import { SharedLog } from '../data/sharedLog.ts';
 
@@ -11,13 +11,10 @@ interface Folding {
 }
 
 /** Faults and commands come from outside, and what became of a disk operation from the kernel. */
-const isOfProtocol = (kind: EventKind): boolean =>
-  kind !== EVENT.fault && kind !== EVENT.command && kind !== EVENT.disk;
+const NOT_OF_PROTOCOL = (1 << EVENT.fault) | (1 << EVENT.command) | (1 << EVENT.disk);
 
-function foldPayload({ kind, payload }: PendingEvent, folding: Folding, digest: Digest): void {
-  if (folding.fold === undefined || !isOfProtocol(kind)) digest.value(payload);
-  else folding.fold(payload, digest);
-}
+/** Tuned: V8 does not take an imported number for a constant, and would divide by it. */
+const BLOCK_EVENTS = HASH_BLOCK_EVENTS;
 
 export class RunDigest {
   /** Events so far. */
@@ -59,13 +56,16 @@ export class RunDigest {
    */
   add(event: PendingEvent, atUs: number, folding: Folding): void {
     const { rolling } = this;
-    const { name } = event;
+    const { kind, name, payload } = event;
     this.eventCount++;
     if (rolling === null) return;
-    rolling.event(event.kind | (event.process << 8) | (event.peer << 20), atUs, event.key);
+    rolling.event(kind | (event.process << 8) | (event.peer << 20), atUs, event.key);
     if (name !== '') rolling.text(name);
-    if (event.payload !== null) foldPayload(event, folding, rolling);
-    if (this.eventCount % HASH_BLOCK_EVENTS === 0) this.blocks = this.blocks.append(rolling.toString());
+    if (payload !== null) {
+      if (folding.fold === undefined || ((1 << kind) & NOT_OF_PROTOCOL) !== 0) rolling.value(payload);
+      else folding.fold(payload, rolling);
+    }
+    if (this.eventCount % BLOCK_EVENTS === 0) this.blocks = this.blocks.append(rolling.toString());
   }
 
   /** Folds what became of the last event, where its payload does not tell. */
@@ -73,7 +73,7 @@ export class RunDigest {
     const { rolling } = this;
     if (rolling === null) return;
     for (const word of words) rolling.word(word);
-    if (this.eventCount % HASH_BLOCK_EVENTS !== 0) return;
+    if (this.eventCount % BLOCK_EVENTS !== 0) return;
     this.blocks = this.blocks.truncate(this.blocks.length - 1).append(rolling.toString());
   }
 

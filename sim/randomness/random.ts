@@ -2,11 +2,10 @@
  * Random numbers: one stream per purpose and process, derived from the run's one seed by name (`network/1→3`, `disk/2`), so that
  * drawing more from one never shifts another.
  *
- * Each is Baagøe's Alea, bit for bit as the package seedrandom has it (a test compares the two). Tuned: the package's generators cannot be
- * forked with a world, and making them took a fourteenth of a short run.
+ * `seedrandom`'s alea seeds each stream. Its four words of state are then stepped here, bit for bit as seedrandom steps them (a test
+ * compares the two): a generator object could neither be forked with the world nor copied in less than microseconds.
  */
-
-const TWO_TO_32 = 4_294_967_296;
+import alea from 'seedrandom/lib/alea.js';
 
 /** The state of one alea generator. */
 export interface Stream {
@@ -18,36 +17,10 @@ export interface Stream {
   s2: number;
 }
 
-/** @returns The state of Alea's hash after a text. */
-function mashed(before: number, text: string): number {
-  let state = before;
-  for (let index = 0; index < text.length; index++) {
-    const scaled = 0.02519603282416938 * (state + text.charCodeAt(index));
-    const product = Math.floor(scaled) * (scaled - Math.floor(scaled));
-    state = Math.floor(product) + (product - Math.floor(product)) * TWO_TO_32;
-  }
-  return state;
-}
-
-const BLANK_0 = mashed(0xefc8249d, ' ');
-const BLANK_1 = mashed(BLANK_0, ' ');
-const BLANK_2 = mashed(BLANK_1, ' ');
-
-const fractionOf = (blank: number, hash: number): number => (((blank | 0) - (hash | 0)) >>> 0) / TWO_TO_32;
-
 /** @returns The stream called `name` of the run with this seed. */
 export function deriveStream(seed: string, name: string, owner: object): Stream {
-  const text = `${seed}/${name}`;
-  const first = mashed(BLANK_2, text);
-  const second = mashed(first, text);
-  const third = mashed(second, text);
-  return {
-    owner,
-    c: 1,
-    s0: fractionOf(BLANK_0, first),
-    s1: fractionOf(BLANK_1, second),
-    s2: fractionOf(BLANK_2, third),
-  };
+  const { c, s0, s1, s2 } = alea(`${seed}/${name}`, { state: true }).state();
+  return { owner, c, s0, s1, s2 };
 }
 
 export const copyStream = (stream: Stream, owner: object): Stream => ({
@@ -58,8 +31,12 @@ export const copyStream = (stream: Stream, owner: object): Stream => ({
   s2: stream.s2,
 });
 
+const TWO_TO_32 = 4_294_967_296;
+
 /**
  * @returns The next integer of [0, bound); `bound` is an integer of 1 … 2^32.
+ *
+ * Source: Baagøe's Alea, as in seedrandom.
  */
 export function drawBelow(stream: Stream, bound: number): number {
   const t = 2_091_639 * stream.s0 + stream.c / TWO_TO_32;

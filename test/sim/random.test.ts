@@ -22,16 +22,6 @@ describe('a stream', () => {
     },
   );
 
-  it('begins in the state of seedrandom’s alea, whatever its seed', () => {
-    fc.assert(
-      fc.property(fc.string({ unit: 'binary', maxLength: 64, size: 'max' }), (seed) => {
-        const state = seedrandom.alea(`${seed}/disk/1`, { state: true }).state();
-        expect(deriveStream(seed, 'disk/1', {})).toMatchObject(state);
-      }),
-      { numRuns: 1_000 },
-    );
-  });
-
   it('copied continues with the same numbers, and neither copy moves the other', () => {
     const original = deriveStream('s', 'x', {});
     for (let n = 0; n < 100; n++) drawUint32(original);

@@ -1,5 +1,5 @@
 /**
- * Tuned: rules change a field or two of a role with each packet. A spread of records of many shapes is ten times slower than a copy by a
+ * Tuned: rules change a field or two of a record at a time. A spread of records of many shapes is ten times slower than a copy by a
  * literal, and so is asking the changes for each field that they may have.
  *
  * @param copy - A new record, which nothing else refers to.

@@ -5,6 +5,8 @@
  * is settled by ownership: each record names the token of the world that may change it in place, any other world copies it first,
  * and a fork gives both worlds new tokens. So a driver that never forks copies nothing, one that forks every thousand events is a
  * recorder, and one that forks before each event has the state before and after; all three execute the same code.
+ *
+ * Tuned: V8 notes each reference from an old object to a new one. So `renew` replaces what each event writes to, before it gets old.
  */
 import type { Actor, ProcessId, ProcessStates, Vocabulary } from './actor.ts';
 import { assert } from './assert.ts';
@@ -254,7 +256,6 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   // What follows serves the kernel's own files: transport, effects, faults. `@internal` keeps it out of the exported type.
 
-  /** Tuned: V8 notes each reference from an old object to a new one. So what each event writes to is replaced before it gets old. */
   private renew(): void {
     this.stepsToRenewal = RENEWAL_STEPS;
     this.queue.renew?.();

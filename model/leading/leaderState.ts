@@ -2,7 +2,7 @@
  * Reads and changes what a leader knows.
  *
  * Each record is copied by one function with one literal. Copies made in different ways have different hidden classes in V8, and the searches
- * that every message makes (`findHandler`) would become slower by a quarter. Rules that run for each packet assign to the copy: a
+ * that every message makes (`findHandler`) would become slower by a quarter. Rules that change the proposals assign to the copy: a
  * record of changes has another shape at each call, which V8 reads slowly.
  */
 import { assert, type ConnectionId } from '../../sim/index.ts';
@@ -21,7 +21,7 @@ export function leaderRole(self: Server): LeaderRole {
   return self.role;
 }
 
-/** Gives the leader a copy of its role. @returns The copy, to assign to at once. */
+/** Gives the leader a copy of its role. @returns The copy, which is the leader's until the next call. */
 function editLeader(self: Server): Editable<LeaderRole> {
   const before = leaderRole(self);
   self.role = {

@@ -1,6 +1,10 @@
 import type { Editable, Server, SyncProcessor } from '../server.ts';
 
-/** Gives the server a copy of the state of its log writer. @returns The copy, to assign to at once: see `leading/leaderState.ts`. */
+/**
+ * Gives the server a copy of the state of its log writer, to assign to. Tuned: see `leading/leaderState.ts`.
+ *
+ * @returns The copy, which is the server's until the next call.
+ */
 export function editSyncProcessor(self: Server): Editable<SyncProcessor> {
   const before = self.syncProcessor;
   self.syncProcessor = {

@@ -52,12 +52,12 @@ export const truncationDurability = property<Ghost, ZabProcess, Course>({
       case 'delivered': {
         const { at, record } = observation;
         const link = committed.at(at);
-        if (link?.record.hash === record.hash) setFor(ghost.has, process, at + 1);
+        if (link?.record.hash === record.hash) setCount(ghost, process, at + 1);
         return null;
       }
       case 'leaderActive':
       case 'learnerActive':
-        setFor(ghost.has, process, commonWith(committed, process, states));
+        setCount(ghost, process, commonWith(committed, process, states));
         return null;
       case 'recovered':
       case 'stateChanged':
@@ -80,6 +80,11 @@ export const truncationDurability = property<Ghost, ZabProcess, Course>({
   },
 });
 
+/** None is always written as undefined: `zablab explore` must see equal ghosts as one state. */
+function setCount({ has }: Ghost, server: number, count: number): void {
+  setFor(has, server, count === 0 ? undefined : count);
+}
+
 function noteCommit(
   ghost: Ghost,
   { zxid, voters }: Extract<ZabObservation, { readonly kind: 'committed' }>,
@@ -98,7 +103,7 @@ function commonWith(committed: Chain, server: number, states: ProcessStates<ZabP
 /** What a boot replays, or a role that ends leaves behind, may be less than what was there; more of it is not known to be committed. */
 function keepOnly(ghost: Ghost, committed: Chain, server: number, states: ProcessStates<ZabProcess>): void {
   const had = ghost.has[server] ?? 0;
-  if (had > 0) setFor(ghost.has, server, Math.min(had, commonWith(committed, server, states)));
+  if (had > 0) setCount(ghost, server, Math.min(had, commonWith(committed, server, states)));
 }
 
 /** What was logged twice may go once: only what lies after the last record that is left is gone. */

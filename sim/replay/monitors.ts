@@ -1,4 +1,8 @@
-/** The properties at work in one run, and what they know together. */
+/**
+ * The properties at work in one run, and what they know together.
+ *
+ * Tuned: each kind of observation has a linked list of its watchers. Following a link checks no bounds.
+ */
 import type { ProcessStates } from '../actor.ts';
 import type { Knowledge, Property, PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
@@ -17,7 +21,7 @@ interface Learnt {
   readonly known: unknown;
 }
 
-/** A list of those that watch one kind of observation. Tuned: following a link takes a tenth of the instructions of reading an array. */
+/** A list of those that watch one kind of observation. */
 interface Watcher<Who> {
   readonly who: Who;
   /** In `Watched.properties` or `Watched.knowledge`. */

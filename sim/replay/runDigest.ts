@@ -1,4 +1,8 @@
-/** The events of a run, counted and digested as they happen. */
+/**
+ * The events of a run, counted and digested as they happen.
+ *
+ * Tuned: what each event is compared with are constants of this file. V8 reads an imported value each time.
+ */
 import { assert } from '../assert.ts';
 import { Digest } from './digest.ts';
 import { EVENT, type PendingEvent } from '../kernel/event.ts';
@@ -13,7 +17,6 @@ interface Folding {
 /** Faults and commands come from outside, and what became of a disk operation from the kernel. */
 const NOT_OF_PROTOCOL = (1 << EVENT.fault) | (1 << EVENT.command) | (1 << EVENT.disk);
 
-/** Tuned: V8 does not take an imported number for a constant, and would divide by it. */
 const BLOCK_EVENTS = HASH_BLOCK_EVENTS;
 
 export class RunDigest {

@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest';
 import { sharesOf } from '../../bench/shares.ts';
 
-const node = (id, path, functionName, children = []) => ({
+const node = (id: number, path: string, functionName: string, children: number[] = []) => ({
   id,
-  callFrame: { functionName, url: path && `file:///zablab/dist/${path}.js` },
+  callFrame: {
+    functionName,
+    url: path && `file:///zablab/dist/${path}.js`,
+    scriptId: '',
+    lineNumber: 0,
+    columnNumber: 0,
+  },
   children,
 });
 
@@ -19,7 +25,7 @@ it('a profile counts helpers for their callers, and leaves out the bare loop', (
     node(8, '', '(garbage collector)'),
   ];
   const profile = { nodes, samples: [2, 3, 4, 5, 6, 7, 8], timeDeltas: [1, 1, 3, 2, 2, 50, 1] };
-  expect(sharesOf(profile)).toEqual([
+  expect(sharesOf({ ...profile, startTime: 0, endTime: 60 })).toEqual([
     ['property: integrity', 0.4],
     ['kernel', 0.3],
     ['copying', 0.2],

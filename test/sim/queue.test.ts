@@ -15,7 +15,7 @@ const event = (atUs: number, order: number): PendingEvent => ({
   payload: null,
   cause: -1,
 });
-const byTime = (a, b) => a.atUs - b.atUs || a.order - b.order;
+const byTime = (a: PendingEvent, b: PendingEvent) => a.atUs - b.atUs || a.order - b.order;
 
 /** In one bucket, anywhere in the wheel, around its end, far beyond it, and in the past. */
 const delay = fc.oneof(
@@ -33,15 +33,15 @@ it.each([100_000, 2 ** 31 - 5_000, 2 ** 32 - 5_000, 3_600_000_000_000])(
     fc.assert(
       fc.property(steps, (drawn) => {
         const queue = new EventQueue();
-        let model = [];
+        let model: PendingEvent[] = [];
         let nowUs = startUs;
-        const forks = [];
+        const forks: (readonly [EventQueue, PendingEvent[]])[] = [];
         const seen = [];
         const expected = [];
         for (const [index, [delayUs, isPop]] of drawn.entries()) {
           const atUs = nowUs + delayUs;
           if (isPop) {
-            const due = model[0]?.atUs <= atUs ? model[0] : undefined;
+            const due = model.find((one) => one.atUs <= atUs);
             seen.push(queue.peek(), queue.pop(atUs));
             expected.push(model[0], due);
             model = model.filter((one) => one !== due);
@@ -56,7 +56,7 @@ it.each([100_000, 2 ** 31 - 5_000, 2 ** 32 - 5_000, 3_600_000_000_000])(
           expected.push(model.length);
         }
         expect(seen).toEqual(expected);
-        for (const [fork, left] of [...forks, [queue, model]]) {
+        for (const [fork, left] of [...forks, [queue, model] as const]) {
           expect(fork.inOrder()).toEqual(left);
           expect(left.map(() => fork.pop())).toEqual(left);
           expect(fork.pop()).toBeUndefined();

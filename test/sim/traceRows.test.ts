@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { Trace } from '../../sim/index.ts';
+import { Trace, type TraceRow } from '../../sim/index.ts';
 
 it('a trace returns each row as it was added, whether or not it shares its data with its cause', () => {
   const firstRow = 700;
-  const rows = [];
+  const rows: Omit<TraceRow, 'i' | 'msg'>[] = [];
   for (let index = 0; index < 10_000; index++) {
     const back = 1 + ((index * 7) % 50);
     const i = firstRow + index;
     rows.push({
       t: index * 1e8,
       node: index % 4_096,
-      kind: ['send', 'deliver', `kind ${index % 400}`][index % 3],
+      kind: ['send', 'deliver'][index % 3] ?? `kind ${index % 400}`,
       peer: 4_095 - (index % 4_096),
       cause: i - back,
       prevLocal: i - 1,
@@ -19,6 +19,7 @@ it('a trace returns each row as it was added, whether or not it shares its data 
     });
   }
   const trace = new Trace(firstRow);
-  for (const row of rows) trace.add(...Object.values(row));
+  for (const { t, node, kind, peer, cause, prevLocal, event, data } of rows)
+    trace.add(t, node, kind, peer, cause, prevLocal, event, data);
   expect([...trace.rows()].map(({ i: _i, msg: _msg, ...row }) => row)).toEqual(rows);
 });

@@ -10,15 +10,15 @@ import { passingLatency, passingWorld } from './workloads/passing.ts';
 import { yardstick } from './yardstick.ts';
 
 /**
- * How many events of a bare heap loop take as long as one of each, as this program printed it on an AMD EPYC. Write new
+ * How many events of a bare heap loop take as long as one of each, as this program printed it on an Intel Xeon. Write new
  * values here when a change is meant to move them.
  */
 const RECORDED = {
-  kernel: 2.5,
-  broadcast: 17,
-  idle: 79,
-  leaderReplaced: 8_400,
-  randomRuns: 175_000,
+  kernel: 1.9,
+  broadcast: 8.9,
+  idle: 42,
+  leaderReplaced: 3_800,
+  randomRuns: 98_000,
 };
 
 type Name = keyof typeof RECORDED;

@@ -72,7 +72,7 @@ const isSameTree = (a: Tree, b: Tree): boolean =>
     isSameHash(a.historyHash, b.historyHash) &&
     isSameHash(a.hash, b.hash));
 
-const isSameHash = (a: HashWords, b: HashWords): boolean => a[0] === b[0] && a[1] === b[1];
+export const isSameHash = (a: HashWords, b: HashWords): boolean => a[0] === b[0] && a[1] === b[1];
 
 /** As `applyToTree`, but the result is not shared with other servers. */
 export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs): Tree {

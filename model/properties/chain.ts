@@ -4,7 +4,7 @@
  */
 import { SharedLog } from '../../sim/index.ts';
 import type { HashWords, LogRecord } from '../database/record.ts';
-import { extended, type Tree } from '../database/tree.ts';
+import { extended, isSameHash, type Tree } from '../database/tree.ts';
 import type { Zxid } from '../zxid.ts';
 
 /** One transaction. Versions of a chain share storage. */
@@ -38,8 +38,6 @@ export function linkedAll(chain: Chain, { history }: History, row: number): Chai
     longer = linked(longer, history.at(index) as LogRecord, row);
   return longer;
 }
-
-const isSameHash = (a: HashWords, b: HashWords): boolean => a[0] === b[0] && a[1] === b[1];
 
 export const isSameRecord = (a: LogRecord, b: LogRecord): boolean =>
   a === b || (a.zxid === b.zxid && a.hash === b.hash && a.hash2 === b.hash2);

@@ -5,6 +5,7 @@ import type { QuorumGroup, QuorumSystem } from './quorum.ts';
 import type { Release, ReleaseRules } from './release.ts';
 import { openBugs, type Variants, variantsNamed } from './variants.ts';
 import { epochOf, isZxid, type Zxid } from './zxid.ts';
+import { mapped } from '../sim/data/mapped.ts';
 
 /** Plain data: an ensemble, as a story or a test describes it. Settings keep the names and units of `zoo.cfg`. */
 export interface EnsembleConfig extends Partial<Flags> {
@@ -272,13 +273,14 @@ export function quorumSystemOf(servers: readonly EnsembleServer[]): QuorumSystem
   if (!isHierarchical) return { kind: 'majority', voters };
   const participants = servers.filter(({ role }) => role === 'participant');
   const groupNumbers = [...new Set(participants.map(({ group }) => group ?? 1))].sort((a, b) => a - b);
-  const groups = groupNumbers.map(
+  const groups = mapped(
+    groupNumbers,
     (number): QuorumGroup => ({
       group: number,
-      members: participants
-        .filter(({ group }) => (group ?? 1) === number)
-        .map(({ id, weight }) => ({ sid: id, weight: weight ?? 1 }))
-        .sort((a, b) => a.sid - b.sid),
+      members: mapped(
+        participants.filter(({ group }) => (group ?? 1) === number),
+        ({ id, weight }) => ({ sid: id, weight: weight ?? 1 }),
+      ).sort((a, b) => a.sid - b.sid),
     }),
   );
   return { kind: 'hierarchical', voters, groups };
@@ -294,7 +296,7 @@ export const hasNoData = ({ disk = {} }: EnsembleServer): boolean =>
   (disk.zxid ?? 0) === 0 && (disk.currentEpoch ?? 0) === 0 && disk.log === undefined;
 
 const idsOf = (servers: readonly EnsembleServer[], role: LearnerType): readonly number[] =>
-  servers
-    .filter((server) => server.role === role)
-    .map(({ id }) => id)
-    .sort((a, b) => a - b);
+  mapped(
+    servers.filter((server) => server.role === role),
+    ({ id }) => id,
+  ).sort((a, b) => a - b);

@@ -51,7 +51,7 @@ export function countTowardsQuorum(system: QuorumSystem, servers: readonly numbe
     case 'majority':
       return countVoters(system.voters, servers);
     case 'hierarchical':
-      return system.groups.filter((group) => isGroupWon(group, servers)).length;
+      return countGroups(system.groups, servers);
     default:
       return assertNever(system);
   }
@@ -77,6 +77,9 @@ function countVoters(voters: readonly number[], servers: readonly number[]): num
   for (let index = 0; index < servers.length; index++) if (voters.includes(servers[index] as number)) count++;
   return count;
 }
+
+const countGroups = (groups: readonly QuorumGroup[], servers: readonly number[]): number =>
+  groups.filter((group) => isGroupWon(group, servers)).length;
 
 function isGroupWon(group: QuorumGroup, servers: readonly number[]): boolean {
   let weight = 0;

@@ -15,6 +15,7 @@ import type {
 import { clientProcess } from './format/resolve/servers.ts';
 import type { foundInstead } from './foundInstead.ts';
 import { outagesOf, outagesProperty } from './outages/outages.ts';
+import { mapped } from '../sim/data/mapped.ts';
 
 /** A run of the protocol under a story. */
 export type ZabRun = Run<ZabProcess, ZabVocabulary, Expectation>;
@@ -110,7 +111,7 @@ export function createWorld(run: RunDescription, parts: RunParts = {}): World<Za
 
 /** The servers, and after them the clients. */
 function processesOf({ ensemble }: RunDescription): readonly ProcessId[] {
-  const servers = ensemble.servers.map(({ id }) => id);
+  const servers = mapped(ensemble.servers, ({ id }) => id);
   const clients = Array.from({ length: ensemble.clients ?? 0 }, (_, index) =>
     clientProcess({ servers }, index + 1),
   );

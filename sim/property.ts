@@ -29,7 +29,8 @@ export interface Knowledge<Known, State> {
   init(): Known;
   /** Copies the first level, as `Actor.copy` does. */
   copy(known: Known): Known;
-  note(known: Known, seen: SeenObservation, states: ProcessStates<State>): void;
+  /** @param event - Number of the event, which a run always passes. All observations of one event come with the same states. */
+  note(known: Known, seen: SeenObservation, states: ProcessStates<State>, event?: number): void;
 }
 
 export interface PropertyDefinition<Ghost, State, Known = null> {

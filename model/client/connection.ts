@@ -7,6 +7,7 @@ import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { withoutWatcher } from '../watches/watches.ts';
 import { setService } from '../sessions/serviceState.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 
 export function onClientAccepted(self: Server, connection: ConnectionId, client: number): void {
   self.clients = [...self.clients, { connection, client, session: null, holder: null }];
@@ -24,7 +25,7 @@ export function changeClient(
   { connection }: ClientConnection,
   changes: Partial<Pick<ClientConnection, 'session' | 'holder'>>,
 ): void {
-  self.clients = self.clients.map((other) =>
+  self.clients = mapped(self.clients, (other) =>
     other.connection === connection ? { ...other, ...changes } : other,
   );
 }

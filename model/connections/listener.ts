@@ -13,6 +13,7 @@ import { dialBack } from './dial.ts';
 import { isDialling } from './dialInTurn.ts';
 import { addToRecvQueue } from './recvQueue.ts';
 import { finishWorkers, onConnectionClosed, startWorkers } from './workers.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 
 export function onAccepted(self: Server, connection: ConnectionId, peer: number, out: ZabOutbox): void {
   self.accepted = [...self.accepted, { connection, peer, unread: [], isClosed: false }];
@@ -34,7 +35,7 @@ export function onUnread(self: Server, connection: ConnectionId, message: ZabMes
 
 /** The peer's end closed before we handled it; what it sent before is still read. */
 export function onAcceptedClosed(self: Server, connection: ConnectionId, out: ZabOutbox): void {
-  self.accepted = self.accepted.map((accepted) =>
+  self.accepted = mapped(self.accepted, (accepted) =>
     accepted.connection === connection ? { ...accepted, isClosed: true } : accepted,
   );
   if (self.accepted[0]?.connection === connection) handleAccepted(self, out);

@@ -6,7 +6,7 @@
  */
 import type { SharedLog } from '../../sim/index.ts';
 import type { ReleaseRules } from '../release.ts';
-import type { Zxid } from '../zxid.ts';
+import { type Zxid, zxidAsHex } from '../zxid.ts';
 import {
   addCommitted,
   type CommittedLog,
@@ -47,7 +47,7 @@ export interface Snapshot {
 }
 
 /** @returns Name of the file that a snapshot is written to. */
-export const snapshotFile = (zxid: Zxid): string => `snapshot.${zxid.toString(16)}`;
+export const snapshotFile = (zxid: Zxid): string => `snapshot.${zxidAsHex(zxid).replace('0x', '')}`;
 
 export const emptyDatabase = (): Database => ({
   tree: emptyTree(),

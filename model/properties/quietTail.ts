@@ -8,7 +8,8 @@ import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Targe
 import type { Configuration } from '../configuration.ts';
 import { containsQuorum, isVoter } from '../quorum.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
-import { areFar, slowedBy } from './slowServers.ts';
+import { bearableUs, slowedBy } from './slowServers.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 
 /** What disturbs: faults, links that flap, processes that end themselves; and starts, for whom to count on is known once they have read their disks. */
 export const DISTURBING = ['fault', 'linkCut', 'linkHeal', 'exit', 'recovered'] as const;
@@ -24,15 +25,20 @@ export interface QuietTail {
   calm: readonly ProcessId[] | null;
   /** How long they may take until a leader is established, in microseconds. */
   boundUs: number;
+  /** Number of the event of the last disturbance. */
+  event: number;
 }
 
 /** With each disturbance the quiet begins again. */
 export const quietTail: Knowledge<QuietTail, ZabProcess> = {
   watches: DISTURBING,
-  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0 }),
-  copy: ({ sinceUs, slow, held, calm, boundUs }) => ({ sinceUs, slow, held, calm, boundUs }),
-  note(tail, seen, states) {
+  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0, event: -1 }),
+  copy: ({ sinceUs, slow, held, calm, boundUs, event }) => ({ sinceUs, slow, held, calm, boundUs, event }),
+  note(tail, seen, states, event) {
     if (!isDisturbance(seen)) return;
+    // A partition has a row for each link. All rows of an event are seen after it, so the first is enough.
+    if (event === tail.event && seen.kind !== 'fault') return;
+    tail.event = event ?? -1;
     if (seen.kind === 'fault') {
       const fault = seen.data as Fault;
       noteSlowness(tail, fault, states);
@@ -40,7 +46,7 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
     }
     tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
     const calm = calmServers(tail, states);
-    tail.calm = calm === null ? null : calm.map(({ id }) => id);
+    tail.calm = calm === null ? null : mapped(calm, ({ id }) => id);
     tail.boundUs = (calm ?? []).reduce((us, { config }) => Math.max(us, recoveryBoundMs(config) * 1_000), 0);
   },
 };
@@ -113,13 +119,16 @@ function calmServers({ slow, held }: QuietTail, states: ProcessStates<ZabProcess
 
 /** A server whose `zoo.cfg` has a wrong address for another is as good as cut off from it. */
 function areAllNear(group: Group, states: ProcessStates<ZabProcess>): boolean {
-  for (const { id: from, config } of group)
-    for (const { id: to } of group) {
-      if (from === to) continue;
-      if (!states.isLinked(from, to) || areFar(from, to, states)) return false;
-      if (config.misaddressed.includes(to) || config.wrongQuorumPorts.includes(to)) return false;
-    }
-  return true;
+  return group.every((server) => {
+    const { id: from, config } = server;
+    const limitUs = bearableUs(server);
+    const isNear = (to: ProcessId): boolean =>
+      states.isLinked(from, to) &&
+      states.latencyBoundUs(from, to) <= limitUs &&
+      !config.misaddressed.includes(to) &&
+      !config.wrongQuorumPorts.includes(to);
+    return group.every(({ id }) => id === from || isNear(id));
+  });
 }
 
 /**
@@ -147,7 +156,10 @@ function takeReachable(left: Readonly<Server>[], states: ProcessStates<ZabProces
  * counts.
  */
 function hasQuorum(servers: Group): boolean {
-  const trusted = servers.filter(({ isUntrusted }) => !isUntrusted).map(({ id }) => id);
+  const trusted = mapped(
+    servers.filter(({ isUntrusted }) => !isUntrusted),
+    ({ id }) => id,
+  );
   return servers.every(({ config }) => containsQuorum(config.quorum, trusted));
 }
 

@@ -37,12 +37,8 @@ const hinders = (disk: DiskFault): boolean =>
 const idsOf = (target: Target, states: ProcessStates<ZabProcess>): readonly ProcessId[] =>
   typeof target === 'number' ? [target] : (resolveTarget(target, states) ?? []);
 
-/** @returns Whether messages take long between two servers that run, compared with their time-outs. */
-export const areFar = (from: ProcessId, to: ProcessId, states: ProcessStates<ZabProcess>): boolean =>
-  states.latencyBoundUs(from, to) > bearableUs(asServer(states.stateOf(from)));
-
-/** Of a server that is down nothing is known: what slows its link is too slow for it. */
-function bearableUs(server: Readonly<Server> | null): number {
+/** @returns The longest delay that is short compared with the time-outs of a server; 0 if it is down, for then they are unknown. */
+export function bearableUs(server: Readonly<Server> | null): number {
   if (server === null) return 0;
   const { cnxTimeout, tickTime, syncLimit } = server.config;
   return (Math.min(cnxTimeout, tickTime * syncLimit) * 1_000) / PART_OF_TIMEOUT;

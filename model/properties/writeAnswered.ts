@@ -2,6 +2,7 @@ import { Backlog, type ProcessId, type ProcessStates, property } from '../../sim
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 
 /** Writes of one client that are not answered yet, oldest first. */
 interface Asked {
@@ -38,7 +39,7 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail>({
     if (isDisturbance(seen)) {
       ghost.sinceUs = quiet.sinceUs;
       ghost.boundUs = 2 * quiet.boundUs;
-      ghost.asked = ghost.asked.map(({ client, server, writes }) => ({
+      ghost.asked = mapped(ghost.asked, ({ client, server, writes }) => ({
         client,
         server,
         writes,

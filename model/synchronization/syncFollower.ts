@@ -15,6 +15,7 @@ import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { epochOf, makeZxid, type Zxid } from '../zxid.ts';
 import { chooseSync, type SyncContext, type SyncDecision } from './chooseSync.ts';
+import { mapped } from '../../sim/data/mapped.ts';
 
 /** @returns The handler, forwarding from now on. */
 export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutbox): LearnerHandler {
@@ -129,7 +130,7 @@ function withdrawAcks(self: Server, { sid }: LearnerHandler, seen: Zxid): void {
   const { proposals } = leaderRole(self);
   const speaksAgain = ({ record, acks }: Outstanding): boolean => record.zxid > seen && acks.includes(sid);
   if (!proposals.outstanding.some(speaksAgain)) return;
-  const outstanding = proposals.outstanding.map((proposal) =>
+  const outstanding = mapped(proposals.outstanding, (proposal) =>
     speaksAgain(proposal)
       ? { record: proposal.record, acks: proposal.acks.filter((other) => other !== sid) }
       : proposal,

@@ -6,6 +6,7 @@
 import type { ProcessStates } from '../actor.ts';
 import type { Knowledge, Property, PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
+import { mapped } from '../data/mapped.ts';
 
 /** One property. */
 interface Monitor {
@@ -72,9 +73,9 @@ export class Monitors<State> {
     const watched = watchedBy(properties);
     const begun = new Monitors<State>(
       watched,
-      properties.map((property) => ({ owner, ghost: property.init(), found: null })),
-      watched.knowledge.map((knowledge) => ({ owner, known: knowledge.init() })),
-      watched.timed.map(() => Number.POSITIVE_INFINITY),
+      mapped(properties, (property) => ({ owner, ghost: property.init(), found: null })),
+      mapped(watched.knowledge, (knowledge) => ({ owner, known: knowledge.init() })),
+      mapped(watched.timed, () => Number.POSITIVE_INFINITY),
     );
     begun.updateDeadlines([...watched.timed.keys()]); // Something may be owed before anything is observed.
     return begun;
@@ -100,7 +101,7 @@ export class Monitors<State> {
     if (this.isShared) this.copyLists();
     for (let one = watchers.knowledge; one !== null; one = one.next) {
       const learnt = this.learnt[one.index] as Learnt;
-      one.who.note(learnt.owner === owner ? learnt.known : this.ownKnown(one, owner), seen, states);
+      one.who.note(learnt.owner === owner ? learnt.known : this.ownKnown(one, owner), seen, states, event);
     }
     for (let one = watchers.properties; one !== null; one = one.next) {
       const monitor = this.monitors[one.index] as Monitor;

@@ -17,6 +17,7 @@ import { propertyNamed } from '../words/propertyNames.ts';
 import { type Cast, memberOf, requireServer, type ZooCfgReader } from './servers.ts';
 import type { ResolvedZooCfg } from './zooCfgEnsemble.ts';
 import { merged } from '../../../sim/data/merged.ts';
+import { mapped } from '../../../sim/data/mapped.ts';
 
 /** Where a story says nothing, it continues for this long after its last step. */
 const UNTIL_AFTER_LAST_STEP_US = 5_000_000;
@@ -61,7 +62,7 @@ export function resolveAmong(
   { decide, readRecorded, readZooCfg }: Readers,
 ): ResolvedScenario {
   const cast: Cast = {
-    servers: ensemble.servers.map(({ id }) => id),
+    servers: mapped(ensemble.servers, ({ id }) => id),
     members: ensemble.servers.map(memberOf),
     readZooCfg,
     ...clientsOf(scenario),
@@ -92,7 +93,7 @@ export function resolveAmong(
     disk: resolveDisk(scenario.disk ?? {}),
     handOver: toLatency(scenario.handOver ?? '1us'),
     seed: scenario.seed ?? '1',
-    steps: all.map(({ step }) => step),
+    steps: mapped(all, ({ step }) => step),
     ...(decisions.length === 0 ? {} : { decisions }),
     ...(recorded === undefined ? {} : { inputs: readRecorded(recorded, cast) }),
     breaks: [...new Set(scenario.breaks?.map(propertyNamed))],

@@ -1,0 +1,29 @@
+/** The quiet tail in whole runs, where one event has several observations. */
+import { expect, it } from 'vitest';
+import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
+import { beginRun, resolveScenario } from '../../../scenarios/index.ts';
+import { property } from '../../../sim/index.ts';
+import type { ZabProcess } from '../../../model/index.ts';
+
+it('follows each change of a flapping link, also of two in the same instant', () => {
+  const found: string[] = [];
+  const spy = property<null, ZabProcess, QuietTail>({
+    name: 'spy',
+    mood: 'sometimes',
+    watches: ['linkCut', 'linkHeal'],
+    init: () => null,
+    copy: () => null,
+    knows: quietTail,
+    observe(_ghost, _seen, _states, { sinceUs, calm }) {
+      found.push(`${sinceUs} ${calm?.join() ?? 'none'}`);
+      return null;
+    },
+  });
+  const story = resolveScenario({ zablab: 1, ensemble: { servers: 3 }, steps: [{ at: '0s', start: 'all' }] });
+  const run = beginRun(story, { properties: [spy] });
+  run.advance(1_000_000);
+  for (const other of [2, 3])
+    run.inject({ kind: 'flap', between: [1, other], downUs: 10, upUs: 10, times: 1 });
+  run.advance(1_000_015);
+  expect([...new Set(found)]).toEqual(['1000000 none', '1000000 2,3', '1000010 none', '1000010 1,2,3']);
+});

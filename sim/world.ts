@@ -33,6 +33,7 @@ import { isOutside } from './outside.ts';
 import type { Trace } from './trace.ts';
 import { dispatch } from './kernel/dispatch.ts';
 import { unboxed } from './data/unboxed.ts';
+import { merged } from './data/merged.ts';
 
 /** Most events show nothing. Emptying a list and filling it again would allocate room for seventeen each time. */
 const NOTHING_SEEN: readonly SeenObservation[] = [];
@@ -94,7 +95,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     const token = {};
     const processes = createProcesses(setting.ids, actor, token);
     const network = Network.create(
-      { ...defaultNetwork, ...options.network },
+      merged(defaultNetwork, options.network ?? {}),
       seed,
       processes.length - 1,
       token,

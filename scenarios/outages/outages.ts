@@ -151,8 +151,9 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
       if (fault.kind !== 'forget') return null;
       noteForgotten(watch, fault, states);
     }
-    noteOutage(watch, seen, states);
-    noteRivals(watch, seen.atUs, states);
+    const running = states.ids.map((id) => runningAt(states, id)).filter((server) => server !== null);
+    noteOutage(watch, seen, running, states);
+    noteRivals(watch, seen.atUs, running);
     return null;
   },
 });
@@ -214,10 +215,13 @@ function noteForgotten(
   watch.forgotten = [...watch.forgotten, ...connections];
 }
 
-function noteOutage(watch: Watch, seen: SeenObservation, states: ZabStates): void {
+/** The servers that have started up and are not paused. */
+type Running = readonly Readonly<Server>[];
+
+function noteOutage(watch: Watch, seen: SeenObservation, running: Running, states: ZabStates): void {
   const before = watch.leader;
-  watch.leader = writableLeader(states, watch.forgotten);
-  const hasQuorum = watch.leader !== null || canElect(states);
+  watch.leader = writableLeader(running, states, watch.forgotten);
+  const hasQuorum = watch.leader !== null || canElect(running, states);
   if (watch.open === null) {
     if (watch.leader !== null) return;
     const sinceUs = hasQuorum ? null : seen.atUs;
@@ -259,10 +263,13 @@ function ended({ sinceUs, ...open }: OpenOutage, atUs: number): Outage {
 }
 
 /** @returns The leader, or single server, that can commit a write now; null if none can. */
-function writableLeader(states: ZabStates, forgotten: readonly ConnectionId[]): ProcessId | null {
-  for (const id of states.ids) {
-    const server = runningAt(states, id);
-    if (server === null) continue;
+function writableLeader(
+  running: Running,
+  states: ZabStates,
+  forgotten: readonly ConnectionId[],
+): ProcessId | null {
+  for (const server of running) {
+    const { id } = server;
     if (server.role.kind === 'standalone') return id;
     if (server.role.kind !== 'leading' || server.role.step !== 'broadcast') continue;
     if (isQuorumOf(server, supportersOf(server, states, forgotten))) return id;
@@ -287,12 +294,11 @@ function supportersOf(
 }
 
 /** Whether some server runs and reaches a quorum. */
-function canElect(states: ZabStates): boolean {
-  const running = states.ids.filter((id) => runningAt(states, id) !== null);
-  return running.some((id) => {
-    const server = runningAt(states, id);
-    const reached = running.filter((other) => other === id || areLinked(id, other, states));
-    return server !== null && isQuorumOf(server, reached);
+function canElect(running: Running, states: ZabStates): boolean {
+  return running.some((server) => {
+    const reached: ProcessId[] = [];
+    for (const { id } of running) if (id === server.id || areLinked(server.id, id, states)) reached.push(id);
+    return isQuorumOf(server, reached);
   });
 }
 
@@ -332,14 +338,13 @@ function causeOf(
   return { kind: 'quorumLost', leader, missing };
 }
 
-function noteRivals(watch: Watch, atUs: number, states: ZabStates): void {
-  const leaders = states.ids.filter((id) => {
-    const server = runningAt(states, id);
-    return server?.role.kind === 'leading' && isServing(server);
-  });
+function noteRivals(watch: Watch, atUs: number, running: Running): void {
+  const leaders = running
+    .filter((server) => server.role.kind === 'leading' && isServing(server))
+    .map(({ id }) => id);
   const last = watch.rivals.at(-1);
   const open = last?.untilUs === null ? last : null;
-  if (open?.leaders.join() === leaders.join() || (open === null && leaders.length < 2)) return;
+  if (open === null ? leaders.length < 2 : open.leaders.join() === leaders.join()) return;
   const past = open === null ? watch.rivals : [...watch.rivals.slice(0, -1), { ...open, untilUs: atUs }];
   watch.rivals = leaders.length < 2 ? past : [...past, { fromUs: atUs, untilUs: null, leaders }];
 }

@@ -6,7 +6,6 @@ import type { Ticket, UnsyncedOperation } from './operation.ts';
 import { Backlog } from '../data/backlog.ts';
 import { withFailureReported, type DiskCondition, HEALTHY } from './diskCondition.ts';
 import { SharedLog } from '../data/sharedLog.ts';
-import { merged } from '../data/merged.ts';
 
 /** What a process finds on its disk when it boots. */
 export interface DiskContents<Stored> {
@@ -53,8 +52,10 @@ export const emptyContents = <Stored>(): DiskContents<Stored> => ({
   unreadableFiles: NONE,
 });
 
-export function emptyDisk<Stored>(): Disk<Stored> {
-  const contents = emptyContents<Stored>();
+export const emptyDisk = <Stored>(): Disk<Stored> => diskWith(emptyContents<Stored>());
+
+/** @returns A healthy disk on which all of this is durable. */
+export function diskWith<Stored>(contents: DiskContents<Stored>): Disk<Stored> {
   return {
     contents,
     durable: contents,
@@ -162,7 +163,7 @@ export function losePower<Stored>(disk: Disk<Stored>, reached: number, tears: bo
   const isTorn = tears && survivors.at(-1)?.kind === 'append';
   if (isTorn) survivors.pop();
   const survived = survivors.reduce(applyOperation, disk.durable);
-  const contents = merged(survived, { torn: survived.torn || isTorn });
+  const contents = Object.assign(emptyContents<Stored>(), survived, { torn: survived.torn || isTorn });
   return {
     disk: {
       contents,
@@ -267,10 +268,10 @@ export function markName(marked: readonly string[], name: string, isMarked: bool
   return [...marked, name].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** Tuned: a literal with a spread and a computed name is slow, and most cells are written many times. */
+/** Tuned: a literal with a spread and a computed name is slow. Only `__proto__` needs one: it cannot be assigned. */
 function withEntry<T>(record: Readonly<Record<string, T>>, name: string, value: T): Record<string, T> {
-  if (!Object.hasOwn(record, name)) return { ...record, [name]: value };
-  const copy = { ...record };
+  if (name === '__proto__' || Object.hasOwn(record, '__proto__')) return { ...record, [name]: value };
+  const copy: Record<string, T> = Object.assign({}, record);
   copy[name] = value;
   return copy;
 }

@@ -26,20 +26,22 @@ function diskAfter({ disk, state }: Process, fault: DiskFault): Disk<unknown> {
     case 'wipe':
       return state === null ? emptyDisk() : disk;
     case 'slow':
-      return inCondition(disk, { ...condition, slow: slowed(condition, fault.operations, fault.latency) });
+      return inCondition(disk, { slow: slowed(condition, fault.operations, fault.latency) });
     case 'fail':
-      return inCondition(disk, { ...condition, failing: failing(condition, fault.operations, fault.times) });
+      return inCondition(disk, { failing: withFailures(condition, fault.operations, fault.times) });
     case 'repair':
-      return inCondition(disk, { ...condition, failing: {} });
+      return inCondition(disk, { failing: {} });
     case 'fill':
-      return inCondition(disk, { ...condition, isFull: true });
+      return inCondition(disk, { isFull: true });
     case 'free':
-      return inCondition(disk, { ...condition, isFull: false });
+      return inCondition(disk, { isFull: false });
   }
 }
 
 /** @returns The same disk if that is its condition already. */
-function inCondition<Stored>(disk: Disk<Stored>, condition: DiskCondition): Disk<Stored> {
+function inCondition<Stored>(disk: Disk<Stored>, changes: Partial<DiskCondition>): Disk<Stored> {
+  const { slow, failing, isFull, isLogBroken } = disk.condition;
+  const condition = Object.assign({ slow, failing, isFull, isLogBroken }, changes);
   if (equalValues(condition, disk.condition)) return disk;
   return withCondition(disk, equalValues(condition, HEALTHY) ? HEALTHY : condition);
 }
@@ -55,7 +57,7 @@ function slowed(
   return Object.fromEntries([...others, ...changed]);
 }
 
-function failing(
+function withFailures(
   condition: DiskCondition,
   operations: readonly DiskOperationKind[],
   times: number | undefined,

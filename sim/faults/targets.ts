@@ -7,22 +7,13 @@ import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { unboxed } from '../data/unboxed.ts';
 import { merged } from '../data/merged.ts';
 
-/** The fields of faults that hold targets, or lists of them, in the order in which they are resolved. */
-const FIELDS = [
-  'process',
-  'about',
-  'from',
-  'to',
-  'between',
-  'sides',
-  'through',
-  'among',
-  'processes',
-  'apart',
-] as const;
+/** The fields of faults that hold targets, or lists of them, in the order in which they are resolved. No fault has fields of both lists. */
+const OF_PROCESS = ['process', 'about'] as const;
+const OF_LINKS = ['from', 'to', 'between', 'sides', 'through', 'among', 'processes', 'apart'] as const;
 
+type Field = (typeof OF_PROCESS | typeof OF_LINKS)[number];
 type Targets = Target | readonly Targets[];
-type Fields = Pick<Fault, 'kind'> & { readonly [Field in (typeof FIELDS)[number]]?: Targets };
+type Fields = Pick<Fault, 'kind'> & Partial<Record<Field, Targets>>;
 
 /**
  * @returns The fault with numbers in the place of its words; a word that fits no process stays. Where several processes fit, one is drawn.
@@ -30,11 +21,12 @@ type Fields = Pick<Fault, 'kind'> & { readonly [Field in (typeof FIELDS)[number]
  */
 export function resolveTargets(world: AnyWorld, fault: Fault): Fault {
   let fields: Fields = fault;
-  for (const field of FIELDS) {
+  for (const field of fields.process === undefined ? OF_LINKS : OF_PROCESS) {
     const targets = fields[field];
     if (targets === undefined || !hasWord(targets) || (field === 'between' && targets === 'all')) continue;
     const taken = field === 'among' ? new Set(numbersIn([targets, fields.through ?? []])) : null;
-    fields = merged(fields, { [field]: resolve(world, fault.kind, targets, taken) });
+    if (fields === fault) fields = merged(fault, {});
+    fields[field] = resolve(world, fault.kind, targets, taken);
   }
   return fields as Fault;
 }
@@ -55,8 +47,9 @@ const numbersIn = (targets: Targets): readonly ProcessId[] => {
 function resolve(world: AnyWorld, kind: FaultKind, targets: Targets, taken: Set<ProcessId> | null): Targets {
   if (typeof targets === 'number') return targets;
   if (typeof targets !== 'string') return targets.map((target) => resolve(world, kind, target, taken));
-  const [word = '', name] = targets.split('/');
-  if (name === undefined) return resolveWord(world, kind, word, taken) ?? word;
+  const slash = targets.indexOf('/');
+  if (slash < 0) return resolveWord(world, kind, targets, taken) ?? targets;
+  const word = targets.slice(0, slash);
   const known = world.namedTargets[targets];
   if (known !== undefined) return known ?? word;
   const found = resolveWord(world, kind, word, taken);

@@ -2,7 +2,7 @@
 import type { AnyActor, InitialDiskContents, ProcessId } from '../actor.ts';
 import { Backlog } from '../data/backlog.ts';
 import { type Clock, trueClock } from './clock.ts';
-import { type Disk, emptyDisk } from '../disk/disk.ts';
+import { type Disk, diskWith, emptyContents } from '../disk/disk.ts';
 import type { PendingEvent } from './event.ts';
 
 /**
@@ -163,10 +163,7 @@ function createProcess(id: ProcessId, actor: AnyActor, owner: object): Process {
 }
 
 function firstDisk<Stored>(initial: InitialDiskContents<Stored> | undefined): Disk<Stored> {
-  const disk = emptyDisk<Stored>();
-  if (initial === undefined) return disk;
-  const contents = { ...disk.contents, ...initial };
-  return { ...disk, contents, durable: contents };
+  return diskWith(Object.assign(emptyContents<Stored>(), initial));
 }
 
 /** One explicit literal: a spread in a chain of copies is ten times slower on today's engines. */

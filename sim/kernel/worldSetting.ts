@@ -7,6 +7,7 @@ import { assertPossible, type Latency } from '../network/latency.ts';
 import type { NetworkProfile } from '../network/network.ts';
 import { EffectOutbox } from './outbox.ts';
 import { tieKeyOf } from './tieOrder.ts';
+import { merged } from '../data/merged.ts';
 
 /** How long each disk operation takes. */
 export interface DiskProfile {
@@ -69,7 +70,7 @@ export function settingOf(actor: AnyActor, options: WorldOptions): WorldSetting 
   const { seed, processes, disk, handOver = ONE_MICROSECOND, permuteTies = false } = options;
   assert(processes.every(isProcessId), 'the number of a process is an integer of 0 to 4,095');
   assert(new Set(processes).size === processes.length, 'no two processes have one number');
-  const latencies = { ...defaultDisk, ...disk };
+  const latencies = merged(defaultDisk, disk ?? {});
   for (const latency of [latencies.append, latencies.write, latencies.save, latencies.sync, handOver])
     assertPossible(latency);
   return {

@@ -5,6 +5,7 @@ import type { Connection } from './connectionState.ts';
 import { EVENT } from '../kernel/event.ts';
 import { probeLater } from './keepAlive.ts';
 import { loseSegments, sendSegment } from './sendSegments.ts';
+import { mapped } from '../data/mapped.ts';
 
 export function forgetConnection(world: AnyWorld, connection: Connection): void {
   if (connection.isForgotten) return;
@@ -14,13 +15,10 @@ export function forgetConnection(world: AnyWorld, connection: Connection): void 
 
 /** @returns The connections between two processes with an end still open, oldest first, which this world may change in place. */
 export const connectionsBetween = (world: AnyWorld, a: ProcessId, b: ProcessId): readonly Connection[] =>
-  world.network
-    .openConnections()
-    .filter(
-      ({ initiator, acceptor }) => (initiator === a && acceptor === b) || (initiator === b && acceptor === a),
-    )
-    .map(({ id }) => world.network.ownConnection(id, world.token))
-    .filter((connection) => connection !== undefined);
+  mapped(
+    world.network.openBetween(a, b),
+    ({ id }) => world.network.ownConnection(id, world.token) as Connection,
+  );
 
 /** A connection that was forgotten ends: both ends read a reset. */
 export function resetForgotten(world: AnyWorld, connection: Connection): void {

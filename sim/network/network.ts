@@ -232,7 +232,7 @@ export class Network {
 
   /** @returns All connections with an end still open, oldest first. */
   openConnections(): readonly Connection[] {
-    // Sorted by insertion: mostly they are few, and each cut link and each state of a search asks for them.
+    // Sorted by insertion: mostly they are few, and each state of a search asks for them.
     const open: Connection[] = [];
     for (const connection of this.connections) {
       if (connection === undefined) continue;
@@ -242,6 +242,15 @@ export class Network {
       open[hole] = connection;
     }
     return open;
+  }
+
+  /** @returns Those of `openConnections` that are between two processes. */
+  openBetween(a: ProcessId, b: ProcessId): readonly Connection[] {
+    const between = this.connections.filter(
+      (one): one is Connection =>
+        (one?.initiator === a && one.acceptor === b) || (one?.initiator === b && one.acceptor === a),
+    );
+    return between.length < 2 ? between : between.sort((one, other) => one.id - other.id);
   }
 
   /** @returns All links that exist, by sender, then receiver. */

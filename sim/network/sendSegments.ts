@@ -146,11 +146,7 @@ export const heldFor = (connection: Connection, process: ProcessId): Backlog<Pen
  */
 export function releaseHeldSegments(world: AnyWorld, from: ProcessId, to: ProcessId): void {
   if (isUnreachable(world, from, to)) return;
-  for (const connection of world.network.openConnections()) {
-    const isPair =
-      (connection.initiator === from && connection.acceptor === to) ||
-      (connection.acceptor === from && connection.initiator === to);
-    if (!isPair) continue;
+  for (const connection of world.network.openBetween(from, to)) {
     acknowledge(world, connection, from);
     const held = heldFor(connection, to);
     if (held.length > 0 && held !== LOST_SEGMENTS) drainLater(world, connection, from, to);

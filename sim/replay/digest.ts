@@ -6,7 +6,7 @@
  *
  * Tuned: an event takes about ten steps. The step is one short function, so that V8 can inline all of them.
  */
-import { isPlainRecord, presentKeys, writesJson } from '../data/plain.ts';
+import { isPlainRecord, writesJson } from '../data/plain.ts';
 
 /** Tags keep values of different types apart: 1 and "1", [] and {}. */
 const TAG = { null: 1, false: 2, true: 3, number: 4, text: 5, list: 6, record: 7 } as const;
@@ -43,8 +43,8 @@ export class Digest {
    * changes the sum with certainty, so the step keeps its promise.
    */
   event(who: number, atUs: number, key: number): void {
-    let sumA = who + imul(atUs, 0x9e3779b1) + imul(key, 0x27d4eb2f);
-    let sumB = who + imul(atUs, 0x85ebca6b) + imul(key, 0xcc9e2d51);
+    let sumA = (((who + imul(atUs, 0x9e3779b1)) | 0) + imul(key, 0x27d4eb2f)) | 0;
+    let sumB = (((who + imul(atUs, 0x85ebca6b)) | 0) + imul(key, 0xcc9e2d51)) | 0;
     if (atUs >= 4_294_967_296) {
       const high = (atUs / 4_294_967_296) | 0;
       sumA += imul(high, 0xc2b2ae3d);
@@ -103,13 +103,14 @@ export class Digest {
       return;
     }
     if (!isPlainRecord(value)) throw new TypeError('only plain values have a digest');
-    const keys = presentKeys(value);
-    sortKeys(keys);
+    const keys = Object.keys(value);
+    const values = Object.values(value);
+    const count = sortFields(keys, values);
     this.word(TAG.record);
-    this.word(keys.length);
-    for (const key of keys) {
-      this.text(key);
-      this.value(value[key]);
+    this.word(count);
+    for (let index = 0; index < count; index++) {
+      this.text(keys[index] as string);
+      this.value(values[index]);
     }
   }
 
@@ -123,14 +124,27 @@ export class Digest {
   }
 }
 
-/** By code units. Tuned: records have few keys, mostly sorted; `Array.sort` allocates, and takes longer than the digest of the record. */
-function sortKeys(keys: string[]): void {
-  for (let end = 1; end < keys.length; end++) {
-    const key = keys[end] as string;
-    let hole = end;
-    for (; hole > 0 && (keys[hole - 1] as string) > key; hole--) keys[hole] = keys[hole - 1] as string;
+/**
+ * Sorts fields by the code units of their keys, and drops those whose value is undefined. Tuned: records have few keys; `Array.sort`
+ * allocates, and takes longer than the digest of the record.
+ *
+ * @returns How many are left, at the beginning of both lists.
+ */
+function sortFields(keys: string[], values: unknown[]): number {
+  let count = 0;
+  for (let index = 0; index < keys.length; index++) {
+    const key = keys[index] as string;
+    const value = values[index];
+    if (value === undefined) continue;
+    let hole = count++;
+    for (; hole > 0 && (keys[hole - 1] as string) > key; hole--) {
+      keys[hole] = keys[hole - 1] as string;
+      values[hole] = values[hole - 1];
+    }
     keys[hole] = key;
+    values[hole] = value;
   }
+  return count;
 }
 
 /** @returns The digest of one plain value: of a state, to compare two. */

@@ -318,3 +318,11 @@ describe('a disk', () => {
     );
   });
 });
+
+it('a cell may be called __proto__', () => {
+  const writes: Act = (out) => {
+    out.write('__proto__', 1);
+    out.write('other', 2);
+  };
+  expect(JSON.stringify(nextLife({ 1: writes }, 5 * MS, 'kill').cells)).toBe('{"__proto__":1,"other":2}');
+});

@@ -28,6 +28,7 @@ export function priorities(context: DisturbanceContext): readonly AuthoredStep[]
       operations: ['sync'],
     }),
   );
+  if (ids.length === 1) return disks;
   const changes = Array.from({ length: choices.between(0, CHANGES_MAX) }, (): AuthoredStep => {
     const [from = 1, to = 2] = choices.shuffled(ids);
     return when(drawMoment(context), { delay: [from, to], latency: choices.pick(SPEEDS), ways: 'one' });

@@ -13,6 +13,7 @@ import {
   seedOfCase,
   type Swarm,
 } from '../../scenarios/index.ts';
+import { searchNames } from '../../scenarios/fuzz/searchName.ts';
 
 interface Drawn {
   readonly swarm: Swarm;
@@ -35,6 +36,14 @@ const of = (profile: ProfileName): readonly Drawn[] => drawn[profile] ?? [];
 describe.each(profileNames)('stories of %s', (profile) => {
   it('are valid, also after writing and reading them', () => {
     for (const { story } of of(profile)) checkScenario(JSON.parse(JSON.stringify(story)));
+  });
+
+  it.each(searchNames)('are valid with the search %s and each number of servers', (search) => {
+    for (let index = 0; index < 45; index++) {
+      const seed = seedOfCase(search, index);
+      const story = drawStory(drawSwarm({ profile, search, servers: 1 + (index % 9) }, seed), seed);
+      expect(() => resolveScenario(story), seed).not.toThrow();
+    }
   });
 
   it('depend only on their seed', () => {

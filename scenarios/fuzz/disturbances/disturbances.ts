@@ -179,6 +179,23 @@ export const disturbancesOfPhases: readonly DisturbanceName[] = ['faultInPhase',
 /** @returns The disturbances of this profile. */
 export const disturbancesOf = (profile: ProfileName): readonly DisturbanceName[] => ofProfile[profile];
 
-/** @returns The steps of one disturbance. */
+const needingTwoServers: readonly DisturbanceName[] = [
+  'isolateLeader',
+  'privateWrites',
+  'cut',
+  'cutOneWay',
+  'flap',
+  'reset',
+  'delay',
+  'hold',
+  'forget',
+  'dropPackets',
+  'swizzle',
+  'fork',
+];
+
+/** @returns The steps of one disturbance. If it needs two servers and there is only one, that server restarts. */
 export const disturb = (name: DisturbanceName, context: DisturbanceContext): readonly AuthoredStep[] =>
-  disturbances[name](context);
+  context.ids.length === 1 && needingTwoServers.includes(name)
+    ? restart(context)
+    : disturbances[name](context);

@@ -34,9 +34,12 @@ export function faultInPhase(context: DisturbanceContext): readonly AuthoredStep
   const event = choices.pick(choices.chance(65) ? OF_LEARNERS : OF_LEADERS);
   const nth = choices.pick(['', '', '2nd ', '3rd ']);
   const downMs = choices.pick([1, 100, 600, 1_500]);
-  const faults: readonly (readonly AuthoredStep[])[] = [
+  const ofServer: readonly (readonly AuthoredStep[])[] = [
     [step({ powerOff: server, unsynced: 'lost' }), thenAfter(downMs, { start: server })],
     [step({ kill: server }), thenAfter(downMs, { start: server })],
+  ];
+  if (ids.length === 1) return choices.pick(ofServer);
+  const withOthers: typeof ofServer = [
     [
       step({ kill: others(ids, [server]) }),
       thenAfter(downMs, { start: choices.shuffled(others(ids, [server])) }),
@@ -44,7 +47,7 @@ export function faultInPhase(context: DisturbanceContext): readonly AuthoredStep
     [step({ partition: [[server], others(ids, [server])] }), thenAfter(downMs, { heal: 'all' })],
     [step({ reset: [server, choices.pick(others(ids, [server]))] })],
   ];
-  return choices.pick(faults);
+  return choices.pick([...ofServer, ...withOthers]);
 
   function step(fault: AuthoredFault): AuthoredStep {
     return { after: `${nth}${event} by ${server}`, wait: choices.pick(WAITS), ...fault };

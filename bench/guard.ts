@@ -1,5 +1,5 @@
 /**
- * `npm run bench:guard`: a few seconds of the benchmark, compared with recorded values. CI prints the table. It fails for no timing: machines
+ * `npm run bench:guard`: a short part of the benchmark, compared with recorded values. CI prints the table. It fails for no timing: machines
  * and neighbours differ, so a row that is much slower is a reason to run `npm run bench`, and no proof.
  */
 import pc from 'picocolors';
@@ -14,11 +14,11 @@ import { yardstick } from './yardstick.ts';
  * values here when a change is meant to move them.
  */
 const RECORDED = {
-  kernel: 1.9,
-  broadcast: 8.9,
-  idle: 42,
-  leaderReplaced: 3_800,
-  randomRuns: 98_000,
+  kernel: 2.6,
+  broadcast: 10.9,
+  idle: 57,
+  leaderReplaced: 2_900,
+  randomRuns: 82_000,
 };
 
 type Name = keyof typeof RECORDED;
@@ -33,9 +33,9 @@ const TITLES: Readonly<Record<Name, string>> = {
 
 /** From this multiple of the recorded value on a row is marked. Rounds on a busy machine differ by a fifth. */
 const SLOW = 1.5;
-/** Rounds that only warm up, beside the first. */
-const COLD_ROUNDS = 2;
-const ROUNDS = 8;
+/** Rounds that only warm up, beside the first. Until then the compiler's threads add to the CPU time of each row. */
+const COLD_ROUNDS = 8;
+const ROUNDS = 17;
 const PENDING = 100;
 const WIDTH = 10;
 
@@ -64,9 +64,9 @@ function leaderReplaced(): Subject {
     while (leadingProcess(fork) === null) fork.step();
   };
   return {
-    count: 50,
+    count: 200,
     prepare: () => () => {
-      for (let crash = 0; crash < 50; crash++) replace();
+      for (let crash = 0; crash < 200; crash++) replace();
     },
   };
 }

@@ -111,6 +111,7 @@ export function fold(value: ZabMessage | ZabItem | ZabStored, digest: Digest): v
       digest.word(TAG.clientReply);
       digest.word(value.cxid);
       digest.integer(value.zxid);
+      if (value.error !== undefined) digest.text(value.error);
       return value.value === null ? digest.word(0) : digest.text(value.value);
     case 'submitted':
       digest.word(TAG.submitted);

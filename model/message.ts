@@ -13,6 +13,7 @@ import type { Request as ServiceRequest, WriteRequest } from './requests/request
 import type { SessionMessage, Touch } from './sessions/messages.ts';
 import type { ServerState, Vote } from './vote.ts';
 import type { Zxid } from './zxid.ts';
+import type { ErrorCode } from './requests/errorCode.ts';
 
 export type ZabMessage = Handshake | Notification | QuorumPacket | ClientMessage;
 
@@ -87,6 +88,8 @@ export type ClientMessage =
       readonly cxid: number;
       /** The server's last processed zxid. */
       readonly zxid: Zxid;
+      /** Why the request was refused, if it was. */
+      readonly error?: ErrorCode;
       /** What a read found; null where there is nothing, and for all else. */
       readonly value: string | null;
     };

@@ -12,6 +12,7 @@ import type { QuorumSystem } from './quorum.ts';
 import type { Release } from './release.ts';
 import type { SessionObservation } from './sessions/observation.ts';
 import type { Zxid } from './zxid.ts';
+import type { ErrorCode } from './requests/errorCode.ts';
 
 export type ZabObservation =
   | ElectionObservation
@@ -320,5 +321,7 @@ export type ClientObservation =
       readonly operation: Operation;
       readonly zxid: Zxid;
       readonly value: string | null;
+      /** Why the request was refused, if it was. */
+      readonly error?: ErrorCode;
     }
   | { readonly kind: 'clientFails'; readonly server: number; readonly reason: 'refused' | 'connectionLoss' };

@@ -1,4 +1,5 @@
 /** Texts as bytes. Source: `BinaryOutputArchive.stringToByteBuffer`, `BinaryInputArchive.readString`. */
+import type { Bytes } from '../tree/znode.ts';
 
 /** Calls `put` with each byte. Java encodes each UTF-16 unit by itself, so a surrogate becomes three bytes. */
 export function eachByte(text: string, put: (byte: number) => void): void {
@@ -51,3 +52,17 @@ function codePointAt(bytes: Uint8Array, index: number, length: number): number {
   for (let offset = 1; offset < length; offset++) code = (code << 6) | ((bytes[index + offset] ?? 0) & 0x3f);
   return code;
 }
+
+const NOT_ASCII = /[\u0080-\uffff]/;
+
+/** @returns A text as the data of a znode: UTF-8, with `?` for half of a surrogate pair. Source: `String.getBytes`. */
+export function bytesOf(text: string): Bytes {
+  if (!NOT_ASCII.test(text)) return text;
+  return encodeURIComponent(text.replace(/\p{Cs}/gu, '?')).replace(/%(..)/g, (_, hex: string) =>
+    String.fromCharCode(Number.parseInt(hex, 16)),
+  );
+}
+
+/** @returns The data of a znode, read as UTF-8. */
+export const textOf = (data: Bytes): string =>
+  NOT_ASCII.test(data) ? textOfBytes(Uint8Array.from(data, (byte) => byte.charCodeAt(0))) : data;

@@ -24,6 +24,7 @@ import {
   type ZabStates,
 } from './serverFacts.ts';
 import { JOIN_US, startTimes } from './startTimes.ts';
+import { textOf } from '../model/wire/utf8.ts';
 
 /** What can be looked at when an expectation is judged. */
 export interface Instant {
@@ -151,7 +152,7 @@ function isNodeMet(
   if (node === undefined) return server !== null && !exists;
   return (
     exists &&
-    (data === null || (node.data ?? '') === data) &&
+    (data === null || textOf(node.data ?? '') === data) &&
     (version === null || node.version === version) &&
     (children === null || node.children.keys().join('\n') === children.toSorted(byText).join('\n'))
   );

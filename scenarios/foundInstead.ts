@@ -129,7 +129,7 @@ function nodeFound({ at, path }: ExpectationOf<'node'>, states: ZabStates): Expe
     const running = serverAt(states, server);
     if (running === null) return modesOf([server], states);
     const node = znodesOf(running.database.tree).nodes.get(path);
-    const found = { data: node?.data ?? null, version: node?.version ?? null };
+    const found = { data: readTree(running.database.tree, path), version: node?.version ?? null };
     const children = node?.children.keys() ?? null;
     return {
       id: 'expect.node',

@@ -6,13 +6,17 @@
  * Source: `NIOServerCnxn`, `ZooKeeperServer.processConnectRequest`, `processPacket`; `FollowerRequestProcessor`, `ObserverRequestProcessor`.
  */
 import { assertNever } from '../../sim/index.ts';
-import type { ClientMessage, Request } from '../message.ts';
+import type { ClientMessage, Operation, Request } from '../message.ts';
 import { servesClients } from '../processors/serving.ts';
 import type { ClientConnection, Server } from '../server.ts';
 import { onAskReadOnly } from '../sessions/askReadOnly.ts';
 import { onAsk, onOpenSession } from '../sessions/port.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { changeClient, dropClient, submit, takeSessionId } from './connection.ts';
+import { readTree, znodesOf } from '../database/tree.ts';
+import { isAllowed, permissions } from '../requests/accessControl.ts';
+import type { ErrorCode } from '../requests/errorCode.ts';
+import { settingsOf } from '../sessions/serviceState.ts';
 
 export function onClientMessage(
   self: Server,
@@ -67,13 +71,24 @@ function onConnectRequest(
 export function reply(
   self: Server,
   { session, cxid, operation }: Request,
-  value: string | null,
   out: ZabOutbox,
 ): void {
   const client = self.clients.find((other) => other.session === session);
   if (client === undefined) return;
   const { connection } = client;
   if (operation.type === 'createSession') return out.send(connection, { type: 'connectResponse', session });
-  out.send(connection, { type: 'clientReply', cxid, zxid: self.database.lastProcessedZxid, value });
+  const { tree, lastProcessedZxid: zxid } = self.database;
+  const error = errorOf(self, operation);
+  if (error !== 'OK') return out.send(connection, { type: 'clientReply', cxid, zxid, value: null, error });
+  const value = operation.type === 'get' ? readTree(tree, operation.path) : null;
+  out.send(connection, { type: 'clientReply', cxid, zxid, value });
   if (operation.type === 'closeSession') dropClient(self, client, out);
+}
+
+/** A write is answered right after it is applied. Reading a missing znode is not an error. */
+function errorOf(self: Server, operation: Operation): ErrorCode {
+  const { tree } = self.database;
+  if (operation.type === 'set') return tree.service?.result.error ?? 'OK';
+  const znode = operation.type === 'get' ? znodesOf(tree).nodes.get(operation.path) : undefined;
+  return znode === undefined || isAllowed(znode.acl, permissions.read, [], settingsOf(self)) ? 'OK' : 'NOAUTH';
 }

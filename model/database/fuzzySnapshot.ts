@@ -10,10 +10,16 @@ import type { Znode } from '../tree/znode.ts';
 import type { Snapshot } from './database.ts';
 import { type Tree, withZnodes, znodesOf } from './tree.ts';
 
-/** @returns Whether transactions have changed znodes since the snapshot was begun, and none of its own has been taken back. */
+/**
+ * @returns Whether transactions have changed znodes since the snapshot was begun, and none of its own has been taken back. `write` steps alone
+ * make no snapshot fuzzy: the second disk operation would change the timing of stored runs.
+ */
 export function isOutdated({ tree, isFuzzy }: Snapshot, now: Tree): boolean {
   if (isFuzzy === true || znodesOf(now) === znodesOf(tree)) return false;
-  return now.history.at(tree.history.length - 1) === tree.history.last();
+  if (now.history.at(tree.history.length - 1) !== tree.history.last()) return false;
+  for (let index = now.history.length - 1; index >= tree.history.length; index--)
+    if (now.history.at(index)?.txn.type === 'service') return true;
+  return false;
 }
 
 /**

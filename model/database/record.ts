@@ -11,8 +11,19 @@ import type { Zxid } from '../zxid.ts';
 export type Txn =
   | { readonly type: 'createSession'; readonly session: string }
   | { readonly type: 'closeSession'; readonly session: string }
-  | { readonly type: 'set'; readonly session: string; readonly path: string; readonly value: string }
+  | WriteTxn
   | ServiceTxn;
+
+/** A `write`. Its hash covers what the client asked for, and not what the leader added. */
+export interface WriteTxn {
+  readonly type: 'set';
+  readonly session: string;
+  readonly path: string;
+  readonly value: string;
+  /** As in a `ServiceTxn`. Transactions that are on disk before the run have neither. */
+  readonly timeMs?: number;
+  readonly body?: TransactionBody;
+}
 
 /** What a request for znodes comes to. */
 export interface ServiceTxn {

@@ -1,5 +1,5 @@
 /**
- * The replicated state machine: sessions and values by path, and, once a client has asked for one, the data tree of znodes. What surrounds it
+ * The replicated state machine: the data tree, and the transactions of which it is made. What surrounds it
  * knows only `emptyTree`, `applyToTree`, `readTree` and `znodesOf`.
  *
  * Source: `DataTree.processTxn`, `ZKDatabase`.
@@ -9,14 +9,15 @@ import { type Application as Applied, applyTransaction, type ReplayBugs } from '
 import { type DataTree, emptyTree as emptyDataTree } from '../tree/dataTree.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { type HashWords, hashText, type LogRecord } from './record.ts';
+import { applyCreateOrSet, creation } from '../requests/createOrSet.ts';
+import { bytesOf, textOf } from '../wire/utf8.ts';
 
 export interface Tree {
-  readonly nodes: SharedMap<Node>;
-  /** Open sessions, with the zxid that opened each. */
+  /** Open sessions of `write` and `read` steps, which own nothing and never expire, with the zxid that opened each. */
   readonly sessions: SharedMap<Zxid>;
   /** The data tree, with what the last transaction on it came to; null before the first. */
   readonly service: Applied | null;
-  /** 64 bits over nodes and sessions, whatever the order they were made in. */
+  /** What the digest takes of znodes and sessions. Of a `write` it takes path, value and zxid, as stored digests require. */
   readonly hash: HashWords;
   /**
    * The transactions of which the tree is made, oldest first. A real tree forgets them; properties ask what a server has delivered, and
@@ -27,14 +28,7 @@ export interface Tree {
   readonly historyHash: HashWords;
 }
 
-export interface Node {
-  readonly value: string;
-  /** The transaction that wrote it last. */
-  readonly mzxid: Zxid;
-}
-
 export const emptyTree = (): Tree => ({
-  nodes: SharedMap.empty<Node>(),
   sessions: SharedMap.empty<Zxid>(),
   service: null,
   hash: [0, 0],
@@ -70,7 +64,8 @@ const isSameTree = (a: Tree, b: Tree): boolean =>
   a === b ||
   (a.history.length === b.history.length &&
     isSameHash(a.historyHash, b.historyHash) &&
-    isSameHash(a.hash, b.hash));
+    isSameHash(a.hash, b.hash) &&
+    isSameHash(znodesOf(a).hash, znodesOf(b).hash));
 
 export const isSameHash = (a: HashWords, b: HashWords): boolean => a[0] === b[0] && a[1] === b[1];
 
@@ -81,7 +76,7 @@ export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs
   const isNew = last === undefined || zxid > last.zxid;
   const history = isNew ? tree.history.append(record) : tree.history;
   const historyHash = isNew ? extended(tree.historyHash, record) : tree.historyHash;
-  let { nodes, sessions, hash, service } = tree;
+  let { sessions, hash, service } = tree;
   switch (txn.type) {
     case 'createSession':
       if (sessions.get(txn.session) === undefined) hash = toggled(hash, txn.session, '', zxid);
@@ -96,10 +91,15 @@ export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs
       break;
     }
     case 'set': {
-      const before = nodes.get(txn.path);
-      if (before !== undefined) hash = toggled(hash, txn.path, before.value, before.mzxid);
-      hash = toggled(hash, txn.path, txn.value, zxid);
-      nodes = nodes.replace(txn.path, { value: txn.value, mzxid: zxid });
+      const { session, path, value, timeMs = 0 } = txn;
+      const data = bytesOf(value);
+      const body = txn.body ?? creation(path, data, -1);
+      const before = znodesOf(tree);
+      service = applyCreateOrSet(before, { zxid, timeMs, session, cxid: record.cxid, body }, path, data);
+      if (body.type === 'error') break;
+      const old = service.result.type === 'create' ? undefined : before.nodes.get(path);
+      if (old !== undefined && old.data !== null) hash = toggled(hash, path, textOf(old.data), old.mzxid);
+      hash = toggled(hash, path, value, zxid);
       break;
     }
     case 'service': {
@@ -112,7 +112,7 @@ export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs
       break;
     }
   }
-  return { nodes, sessions, service, hash, history, historyHash };
+  return { sessions, service, hash, history, historyHash };
 }
 
 const noZnodes: DataTree = emptyDataTree();
@@ -131,8 +131,11 @@ export function withZnodes(tree: Tree, znodes: DataTree): Tree {
   };
 }
 
-/** @returns The value at a path, or null. */
-export const readTree = (tree: Tree, path: string): string | null => tree.nodes.get(path)?.value ?? null;
+/** @returns The data of a znode as text; null if there is no such znode, or it has no data. */
+export function readTree(tree: Tree, path: string): string | null {
+  const data = znodesOf(tree).nodes.get(path)?.data ?? null;
+  return data === null ? null : textOf(data);
+}
 
 /** Puts an entry into the hash, or takes it out again: the two are the same operation. */
 function toggled(words: HashWords, key: string, value: string, zxid: Zxid): HashWords {

@@ -9,7 +9,6 @@ import { reply } from '../client/port.ts';
 import { maxCommittedLog, refusesGap } from '../database/committedLog.ts';
 import { applied } from '../database/database.ts';
 import { type LogRecord, recordOf } from '../database/record.ts';
-import { readTree } from '../database/tree.ts';
 import { editProposals } from '../leading/leaderState.ts';
 import { learnerRole, observeBad, setBroadcasting } from '../learning/learnerState.ts';
 import type { Request } from '../message.ts';
@@ -64,11 +63,10 @@ export function onCommitted(self: Server, record: LogRecord, out: ZabOutbox): vo
       ? toBeApplied.rest()
       : toBeApplied.filter(({ zxid }) => zxid !== record.zxid);
   }
-  const { txn } = record;
   const isLate = isOn(self.config, 'answer-before-event');
-  if (txn.type === 'service' && !isLate) onServiceApplied(self, record, txn, out);
+  if (!isLate) onServiceApplied(self, record, out);
   answerWriter(self, record, out);
-  if (txn.type === 'service' && isLate) onServiceApplied(self, record, txn, out);
+  if (isLate) onServiceApplied(self, record, out);
 }
 
 /** The same record on every server, unless a variant says otherwise. */
@@ -140,5 +138,5 @@ function readyWith(self: Server, waiting: Backlog<Request>, request: Request): r
 function execute(self: Server, request: Request, out: ZabOutbox): void {
   const { operation } = request;
   if (operation.type === 'service') return answerService(self, request, operation, out);
-  reply(self, request, operation.type === 'get' ? readTree(self.database.tree, operation.path) : null, out);
+  reply(self, request, out);
 }

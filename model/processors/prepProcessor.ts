@@ -12,7 +12,7 @@ import { stepDown } from '../leading/stepDown.ts';
 import type { Request, ZabItem } from '../message.ts';
 import { isWrite, type WriteRequest } from '../requests/request.ts';
 import type { Server } from '../server.ts';
-import { checkedRead, preparedTxn } from '../sessions/leaderSessions.ts';
+import { checkedRead, preparedTxn, preparedWrite } from '../sessions/leaderSessions.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../zxid.ts';
@@ -82,7 +82,7 @@ function txnOf(
     case 'closeSession':
       return { type: operation.type, session };
     case 'set':
-      return { type: 'set', session, path: operation.path, value: operation.value };
+      return preparedWrite(self, session, operation.path, operation.value, zxid);
     case 'service': {
       const { request, ids, refused } = operation;
       assert(isWrite(request), 'reads make no transaction');

@@ -14,7 +14,7 @@ import { type Answer, answer, answerToWrite, refusal } from '../requests/reply.t
 import { isRead, isWrite } from '../requests/request.ts';
 import type { ClientConnection, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { fire } from '../watches/watches.ts';
+import { fire, noWatches } from '../watches/watches.ts';
 import { closeLocally } from './localSessions.ts';
 import { finishOpening, sendAnswer } from './port.ts';
 import { hexOf } from '../tree/hashWords.ts';
@@ -22,22 +22,28 @@ import { elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts'
 import { forget, track } from './sessionTracker.ts';
 import { draftOf } from '../tree/dataTree.ts';
 import { isOn } from '../variants.ts';
+import type { Application } from '../tree/applyTransaction.ts';
 
 /** Clients hear of a change before any of them can read it, and before its author has the answer. */
-export function onServiceApplied(self: Server, record: LogRecord, txn: ServiceTxn, out: ZabOutbox): void {
+export function onServiceApplied(self: Server, record: LogRecord, out: ZabOutbox): void {
+  const { zxid, txn } = record;
   const application = self.database.tree.service;
-  if (application === null) return;
+  if (application === null || (txn.type !== 'service' && txn.type !== 'set')) return;
+  if (txn.type === 'service')
+    out.observe({ kind: 'treeChanged', zxid, session: txn.session, hash: hexOf(application.tree.hash) });
+  const { outstanding, watches } = self.service;
+  if (outstanding.records.length > 0) setService(self, { outstanding: withoutApplied(outstanding, zxid) });
+  if (watches !== noWatches) fireWatches(self, application, out);
+  if (txn.type === 'service') noteSession(self, record, txn, out);
+}
+
+function fireWatches(self: Server, application: Application, out: ZabOutbox): void {
   const { service, clients } = self;
-  const settings = settingsOf(self);
   const idsOf = (name: string) =>
     clients.find(({ connection }) => String(connection) === name)?.holder?.ids ?? [];
-  const { watches, deliveries } = fire(service.watches, application, { settings, idsOf });
-  const { hash } = application.tree;
-  out.observe({ kind: 'treeChanged', zxid: record.zxid, session: txn.session, hash: hexOf(hash) });
-  const outstanding = withoutApplied(service.outstanding, record.zxid);
-  setService(self, { watches, outstanding });
+  const { watches, deliveries } = fire(service.watches, application, { settings: settingsOf(self), idsOf });
+  setService(self, { watches });
   for (const { connection, event } of deliveries) out.send(Number(connection), { type: 'watchEvent', event });
-  noteSession(self, record, txn, out);
 }
 
 function noteSession(self: Server, { cxid }: LogRecord, { session, body }: ServiceTxn, out: ZabOutbox): void {

@@ -3,7 +3,7 @@
  *
  * Source: `PrepRequestProcessor.pRequest`, `SessionTrackerImpl.run`, `ZooKeeperServer.expire`.
  */
-import type { ServiceTxn } from '../database/record.ts';
+import type { ServiceTxn, WriteTxn } from '../database/record.ts';
 import { znodesOf } from '../database/tree.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import type { Check } from '../requests/check.ts';
@@ -19,6 +19,8 @@ import { isLocal, isOwnSession, keepsSessions } from './localSessions.ts';
 import type { Touch } from './messages.ts';
 import { armExpiry, elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
 import { claim, expireSessions, forget, markClosing, touch, track, withOwner } from './sessionTracker.ts';
+import { checkCreateOrSet } from '../requests/createOrSet.ts';
+import { bytesOf } from '../wire/utf8.ts';
 
 /** A write, with who asks for it. */
 export interface SubmittedService {
@@ -54,6 +56,20 @@ export function preparedTxn(
   const { body } = transaction;
   const isUnlisted = body.type === 'closeSession' && isOn(self.config, 'ZOOKEEPER-3145');
   return { type: 'service', session, timeMs, body: isUnlisted ? { ...body, paths: [] } : body };
+}
+
+/** The same for a `write` step. Its session is not tracked, and has no identity. */
+export function preparedWrite(self: Server, session: SessionId, path: string, value: string, zxid: Zxid): WriteTxn {
+  const tree = znodesOf(self.database.tree);
+  const { outstanding } = self.service;
+  const settings = settingsOf(self);
+  const check = { tree, outstanding, settings, session, ids: [], refused: null, refusedEphemeral: null, zxid };
+  const outcome = checkCreateOrSet(check, path, bytesOf(value));
+  const timeMs = Math.floor(self.clockUs / 1_000);
+  if (typeof outcome === 'string')
+    return { type: 'set', session, path, value, timeMs, body: { type: 'error', error: outcome } };
+  setService(self, { outstanding: outcome.outstanding });
+  return { type: 'set', session, path, value, timeMs, body: outcome.body };
 }
 
 /** A session is tracked from its creation on, before that is committed; from its end on nothing more is taken from it. */

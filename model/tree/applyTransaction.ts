@@ -128,10 +128,11 @@ class Applying {
 
   private create(body: CreationBody): Result {
     const { draft, zxid } = this;
-    const { type, path, data, acl, parentCreations } = body;
+    const { type, path, data, acl } = body;
     const parentPath = parentOf(path);
     const parent = znodeAt(draft, parentPath);
     if (parent === undefined) return { type, path, error: 'NONODE' };
+    const parentCreations = body.parentCreations === -1 ? parent.creations + 1 : body.parentCreations;
     // A later transaction may be in the snapshot already: the count never falls, or a sequence number would be given out twice.
     const isNews = parentCreations > parent.creations;
     const counted = isNews ? changedZnode(parent, { creations: parentCreations, pzxid: zxid }) : parent;

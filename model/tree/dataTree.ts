@@ -39,6 +39,9 @@ export function draftOf(tree: DataTree, lastZxid = tree.lastZxid): DraftTree {
 
 const everyone = (perms: number): readonly Acl[] => [{ perms, scheme: 'world', id: 'anyone' }];
 
+/** Source: `Ids.OPEN_ACL_UNSAFE`. */
+export const OPEN_ACL = everyone(31);
+
 /** @returns A tree without a root. */
 export const blankTree = (): DraftTree => ({
   nodes: SharedMap.empty(),
@@ -54,7 +57,7 @@ export const blankTree = (): DraftTree => ({
 /** What a new server starts with. Source: the constructor of `DataTree`, `addConfigNode`. */
 export function emptyTree(): DataTree {
   const draft = blankTree();
-  const put = (path: string, children: readonly string[], acl = everyone(31), aversion = 0): void => {
+  const put = (path: string, children: readonly string[], acl = OPEN_ACL, aversion = 0): void => {
     const names = children.reduce((all, name) => all.set(name, true), SharedMap.empty<true>());
     putZnode(draft, path, { ...newZnode(path, '', acl, PERSISTENT, 0, 0), children: names, aversion });
   };
@@ -129,6 +132,10 @@ export const znodeAt = (tree: DataTree, path: string): Znode | undefined =>
 
 /** @returns The path up to the last slash: empty for `/a`. */
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+
+/** @returns `/a` and `/a/b` for `/a/b`. */
+export const pathsDownTo = (path: string): readonly string[] =>
+  path === '' ? [] : [...pathsDownTo(parentOf(path)), path];
 
 export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 

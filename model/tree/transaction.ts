@@ -21,7 +21,7 @@ interface Creation {
   readonly path: string;
   readonly data: Bytes | null;
   readonly acl: readonly Acl[];
-  /** `creations` of the parent afterwards, as the leader counted. */
+  /** `creations` of the parent afterwards, as the leader counted; −1: one more than before. */
   readonly parentCreations: number;
 }
 

@@ -15,10 +15,7 @@ export function NodeDetails({ lab, shown, inspection }: NodeDetailsProps): JSX.E
   const own = lab.words.value.rooms.data;
   const { picked } = inspection;
   if (picked === null) return null;
-  const isValue = picked.key.startsWith('=');
-  const heading = isValue
-    ? own.valueDetails({ path: picked.key.slice(1) })
-    : own.details({ path: picked.key });
+  const heading = own.details({ path: picked.key });
   const fields = nodeTexts(
     inspection,
     own,

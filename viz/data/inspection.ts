@@ -52,10 +52,7 @@ export interface TransactionRange {
   readonly last: Zxid;
 }
 
-/**
- * A node of any server's tree. Its key is its path. The values that clients without sessions write have no znode; the key of such a value
- * begins with `=`.
- */
+/** A znode of any server's tree. Its key is its path. */
 export interface NodeLine {
   readonly key: string;
   readonly name: string;
@@ -87,13 +84,9 @@ export interface PickedNode {
 export interface NodeFields {
   /** The beginning of its data; `stat.dataLength` is that of all. */
   readonly data: Bytes | null;
-  readonly mzxid: Zxid;
-  /** Null of a value without a znode. */
-  readonly znode: {
-    readonly stat: Stat;
-    readonly acl: readonly Acl[];
-    readonly lifetime: Lifetime;
-  } | null;
+  readonly stat: Stat;
+  readonly acl: readonly Acl[];
+  readonly lifetime: Lifetime;
 }
 
 export interface SessionFacts {

@@ -38,13 +38,11 @@ export function nodeTexts(
 type Texts = Readonly<Partial<Record<FieldText['name'], string>>>;
 
 function textsOf(
-  { data, mzxid, znode }: NodeFields,
+  { data, stat, acl, lifetime }: NodeFields,
   words: DataWords,
   nameOf: (session: string) => string | null,
 ): Texts {
   const text = data === null || data === '' ? words.noData : dataText(data);
-  if (znode === null) return { data: text, kind: words.value, written: zxidAsPair(mzxid) };
-  const { stat, acl, lifetime } = znode;
   const at = (zxid: number, ms: number): string =>
     zxid === 0 ? words.fromTheStart : words.zxidAt({ zxid: zxidAsPair(zxid), time: moment(ms * 1_000) });
   const isCut = (data?.length ?? 0) < stat.dataLength;

@@ -37,7 +37,6 @@ export const dataInEnglish = {
 
   // One znode.
   details: (p: { path: string }) => `Znode ${p.path}`,
-  valueDetails: (p: { path: string }) => `Value ${p.path}`,
   onServers: (p: { servers: readonly number[] }) => servers(p.servers),
   fields: {
     data: 'Data',
@@ -65,7 +64,6 @@ export const dataInEnglish = {
   notThere: 'no such znode',
   noData: 'none',
   cutData: (p: { text: string; bytes: number }) => `${p.text}… (${p.bytes} bytes)`,
-  value: 'a value without a znode, written by a client that only writes and reads values',
   fromTheStart: 'exists from the start',
   zxidAt: (p: { zxid: string; time: string }) => `${p.zxid}, at ${p.time}`,
   lifetimes: {

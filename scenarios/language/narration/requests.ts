@@ -3,6 +3,7 @@ import type { Reply, ServiceRequest, WatchEvent } from '../../../model/index.ts'
 import { clientText } from '../expectations.ts';
 import { duration } from '../format.ts';
 import { zxid } from './words.ts';
+import { textOf } from '../../../model/wire/utf8.ts';
 
 /** What a client asks for, as its user would say it. */
 export function requestText(request: ServiceRequest): string {
@@ -16,7 +17,7 @@ export function requestText(request: ServiceRequest): string {
     case 'deleteContainer':
       return `delete ${request.path}`;
     case 'setData':
-      return `set ${request.path}${request.data === null ? '' : ` = ${JSON.stringify(request.data)}`}`;
+      return `set ${request.path}${request.data === null ? '' : ` = ${JSON.stringify(textOf(request.data))}`}`;
     case 'setACL':
       return `set the access list of ${request.path}`;
     case 'check':
@@ -76,7 +77,7 @@ function replyText({ body }: Reply): string {
     case 'created':
       return `${body.path}`;
     case 'data':
-      return `${body.data === null ? 'no data' : JSON.stringify(body.data)}, version ${body.stat.version}`;
+      return `${body.data === null ? 'no data' : JSON.stringify(textOf(body.data))}, version ${body.stat.version}`;
     case 'children':
       return `${body.children.length === 0 ? 'none' : body.children.join(', ')}`;
     case 'stat':

@@ -28,7 +28,6 @@ export const dataInChinese: DataWords = {
   tags: { persistent: '', ephemeral: '临时', container: '容器', ttl: 'TTL' },
 
   details: ({ path }) => `Znode ${path}`,
-  valueDetails: ({ path }) => `值 ${path}`,
   onServers: (p) => servers(p.servers),
   fields: {
     data: '数据',
@@ -55,7 +54,6 @@ export const dataInChinese: DataWords = {
   notThere: '没有这个 znode',
   noData: '无',
   cutData: ({ text, bytes }) => `${text}…（共 ${bytes} 字节）`,
-  value: '没有 znode 的值，由只读写值的客户端写入',
   fromTheStart: '一开始就存在',
   zxidAt: ({ zxid, time }) => `${zxid}，${time}`,
   lifetimes: {

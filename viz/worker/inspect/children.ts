@@ -1,7 +1,7 @@
-/** The children of a node by key, in the order of their names as `ls` prints them; below the root, values come last. */
-import { type Tree, znodesOf } from '../../../model/index.ts';
+/** The children of a node by key, in the order of their names as `ls` prints them. */
+import type { Tree } from '../../../model/index.ts';
 import { treeDifferenceOf } from './treeDifference.ts';
-import { nodeAt, VALUE } from './nodes.ts';
+import { nodeAt } from './nodes.ts';
 
 /** Sorting 100,000 names takes half a second, so the last list of a node is kept, and what has changed since is put into it. */
 interface Kept {
@@ -30,21 +30,14 @@ function keysSince(last: Kept, tree: Tree, key: string): readonly string[] {
   return withKeys(last.keys, own, (child) => nodeAt(tree, child) !== null);
 }
 
-function isSameList(a: Tree, b: Tree, key: string): boolean {
-  const childrenIn = (tree: Tree) => znodesOf(tree).nodes.get(key)?.children;
-  return childrenIn(a) === childrenIn(b) && (key !== '/' || a.nodes === b.nodes);
-}
+const isSameList = (a: Tree, b: Tree, key: string): boolean => nodeAt(a, key)?.children === nodeAt(b, key)?.children;
 
 function listed(tree: Tree, key: string): readonly string[] {
-  const node = nodeAt(tree, key);
-  if (node === null || node.kind === 'value') return [];
   const prefix = key === '/' ? '/' : `${key}/`;
-  const znodes = node.znode.children.keys().map((name) => prefix + name);
-  return key === '/' ? [...znodes, ...tree.nodes.keys().map((path) => VALUE + path)] : znodes;
+  return (nodeAt(tree, key)?.children.keys() ?? []).map((name) => prefix + name);
 }
 
-export const parentKey = (key: string): string =>
-  key.startsWith(VALUE) ? '/' : key.slice(0, Math.max(1, key.lastIndexOf('/')));
+export const parentKey = (key: string): string => key.slice(0, Math.max(1, key.lastIndexOf('/')));
 
 /**
  * @param keys - In order, as the result is.
@@ -65,7 +58,7 @@ export function withKeys(
   return result;
 }
 
-/** @returns Where a key is, or would be. The sign before values comes after the slash. */
+/** @returns Where a key is, or would be. */
 export function placeOf(keys: readonly string[], key: string): number {
   let low = 0;
   let high = keys.length;

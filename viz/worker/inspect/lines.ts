@@ -3,7 +3,9 @@ import type { Tree } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { InspectionAsked, NodeCell, NodeLine } from '../../data/inspection.ts';
 import { childKeys, childrenOnlyIn, parentKey, placeOf, withKeys } from './children.ts';
-import { childCount, dataOf, isSameNode, nameOf, type Node, nodeAt } from './nodes.ts';
+import { nameOf } from '../../../model/tree/dataTree.ts';
+import type { Znode } from '../../../model/tree/znode.ts';
+import { isSameNode, nodeAt } from './nodes.ts';
 
 /** The tree of one server; null: it is down. */
 export interface ServerTree {
@@ -71,19 +73,14 @@ function lineOf(
   const reference = nodeAt(newest, key);
   const nodes = servers.map(({ tree }) => (tree === null ? null : nodeAt(tree, key)));
   const shown = reference ?? nodes.find((node) => node !== null) ?? null;
-  const children = Math.max(
-    ...[newest, ...servers.flatMap(({ tree }) => tree ?? [])].map((tree) => {
-      const node = nodeAt(tree, key);
-      return node === null ? 0 : childCount(tree, node, key);
-    }),
-  );
+  const children = Math.max(...[reference, ...nodes].map((node) => node?.children.size ?? 0));
   return {
     key,
-    name: nameOf(key),
+    name: key === '/' ? key : nameOf(key),
     level,
     children,
     isOpen: isOpen && children > 0,
-    lifetime: shown?.kind === 'znode' ? shown.znode.lifetime.type : 'persistent',
+    lifetime: shown?.lifetime.type ?? 'persistent',
     cells: nodes.map((node) => (node === null ? null : cellOf(node, reference))),
     differsBelow: servers.filter(({ changed }) => hasBelow(changed, key)).map(({ id }) => id),
   };
@@ -92,9 +89,9 @@ function lineOf(
 /** This much of the data fits a cell. */
 const CELL_MAX = 40;
 
-const cellOf = (node: Node, reference: Node | null): NodeCell => ({
-  data: dataOf(node)?.slice(0, CELL_MAX) ?? null,
-  version: node.kind === 'znode' ? node.znode.version : 0,
+const cellOf = (node: Znode, reference: Znode | null): NodeCell => ({
+  data: node.data?.slice(0, CELL_MAX) ?? null,
+  version: node.version,
   isDifferent: reference === null || !isSameNode(node, reference),
 });
 

@@ -59,7 +59,7 @@ function restOf(
 }
 
 function changedBy(txn: LogRecord['txn']): readonly string[] {
-  if (txn.type === 'set') return [`=${txn.path}`];
+  if (txn.type === 'set') return txn.body === undefined ? [txn.path] : pathsOf(txn.body);
   return txn.type === 'service' ? pathsOf(txn.body) : [];
 }
 

@@ -5,6 +5,7 @@ import { clientText } from '../../zh-CN/expectations.ts';
 import { duration } from '../../format.ts';
 import type { requestsInEnglish } from '../requests.ts';
 import { zxid } from '../words.ts';
+import { textOf } from '../../../../model/wire/utf8.ts';
 
 export function requestText(request: ServiceRequest): string {
   switch (request.type) {
@@ -17,7 +18,7 @@ export function requestText(request: ServiceRequest): string {
     case 'deleteContainer':
       return `删除 ${request.path}`;
     case 'setData':
-      return `写入 ${request.path}${request.data === null ? '' : ` = ${JSON.stringify(request.data)}`}`;
+      return `写入 ${request.path}${request.data === null ? '' : ` = ${JSON.stringify(textOf(request.data))}`}`;
     case 'setACL':
       return `设置 ${request.path} 的访问列表`;
     case 'check':
@@ -76,7 +77,7 @@ function replyText({ body }: Reply): string {
     case 'created':
       return `${body.path}`;
     case 'data':
-      return `${body.data === null ? '无数据' : JSON.stringify(body.data)}，版本 ${body.stat.version}`;
+      return `${body.data === null ? '无数据' : JSON.stringify(textOf(body.data))}，版本 ${body.stat.version}`;
     case 'children':
       return `${body.children.length === 0 ? '无' : body.children.join('、')}`;
     case 'stat':

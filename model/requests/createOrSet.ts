@@ -1,0 +1,60 @@
+/**
+ * The `write` of stories: one transaction that sets a znode, or creates it with its missing parents. ZooKeeper has no such request. It is
+ * checked and applied as the `setData` or the `create`s that it stands for (`docs/decisions/0012-one-namespace.md`).
+ */
+import { type Application, applyTransaction } from '../tree/applyTransaction.ts';
+import { type DataTree, OPEN_ACL, parentOf, pathsDownTo } from '../tree/dataTree.ts';
+import type { Transaction, TransactionBody } from '../tree/transaction.ts';
+import type { Bytes } from '../tree/znode.ts';
+import type { Check, Outcome } from './check.ts';
+import { checkPart } from './checkWrite.ts';
+import { pendingZnode } from './outstanding.ts';
+
+export function checkCreateOrSet(check: Check, path: string, data: Bytes): Outcome {
+  return pendingZnode(check.tree, check.outstanding, path) === null
+    ? checkCreateWithParents(check, path, data)
+    : checkPart(check, { type: 'setData', path, data, version: -1 });
+}
+
+/** Parents have no data. */
+function checkCreateWithParents(check: Check, path: string, data: Bytes | null): Outcome {
+  const request = { type: 'create', path, data, acl: OPEN_ACL, flags: 0 } as const;
+  const alone = checkPart(check, request);
+  if (alone !== 'NONODE') return alone;
+  const parents = checkCreateWithParents(check, parentOf(path), null);
+  if (typeof parents === 'string') return parents;
+  const child = checkPart({ ...check, outstanding: parents.outstanding }, request);
+  if (typeof child === 'string') return child;
+  const before = parents.body.type === 'multi' ? parents.body.bodies : [parents.body];
+  return { body: { type: 'multi', bodies: [...before, child.body] }, outstanding: child.outstanding };
+}
+
+/**
+ * Afterwards the znode has the data, even in a tree that differs from the one that the leader checked: one from a fuzzy snapshot, or of a
+ * server that has lost a transaction.
+ */
+export function applyCreateOrSet(
+  tree: DataTree,
+  transaction: Transaction,
+  path: string,
+  data: Bytes,
+): Application {
+  const { body } = transaction;
+  const applied = applyTransaction(tree, transaction);
+  const { error } = applied.result.results?.at(-1) ?? applied.result;
+  if (error === 'OK' || body.type === 'error') return applied;
+  const bodies: TransactionBody[] = [
+    ...pathsDownTo(path).map((missing) => creation(missing, null, 0)),
+    { type: 'setData', path, data, version: body.type === 'setData' ? body.version : 0 },
+  ];
+  return applyTransaction(applied.tree, { ...transaction, body: { type: 'multi', bodies } });
+}
+
+export const creation = (path: string, data: Bytes | null, parentCreations: number): TransactionBody => ({
+  type: 'create',
+  path,
+  data,
+  acl: OPEN_ACL,
+  parentCreations,
+  isEphemeral: false,
+});

@@ -13,6 +13,9 @@ import type {
 } from '../model/index.ts';
 import { type ProcessId, type Property, property, type SeenObservation, SharedMap } from '../sim/index.ts';
 import type { AuthoredSessionState } from './format/authored/authoredService.ts';
+import { EXPIRING, type Expiries, expiriesAfter, noExpiries } from '../model/outcomes/expiries.ts';
+import { REPLYING, writtenPaths } from '../model/outcomes/replies.ts';
+import { type RequestEvent, type Requests, requests } from '../model/outcomes/requests.ts';
 
 /** A leader that a quorum has accepted. */
 export interface ElectionEntry {
@@ -60,6 +63,7 @@ export interface Chronicle {
   writes: SharedMap<WriteCount>;
   /** Of each client that has had a session, the last one. */
   sessions: readonly SessionEntry[];
+  expiries: Expiries;
 }
 
 const NAME = 'chronicle';
@@ -70,25 +74,31 @@ const begin = (): Chronicle => ({
   exits: [],
   writes: SharedMap.empty<WriteCount>(),
   sessions: [],
+  expiries: noExpiries,
 });
 
-export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabProcess>({
+export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabProcess, Requests>({
   name: NAME,
   mood: 'sometimes',
-  watches: [
-    'leaderActive',
-    'syncDecided',
-    'bootRefused',
-    'exit',
-    'command',
-    'clientAnswered',
-    'sessionChanged',
-    'sessionExpired',
-  ],
+  watches: ['syncDecided', 'bootRefused', 'exit', 'command', 'sessionChanged', ...REPLYING, ...EXPIRING],
   init: begin,
-  copy: ({ elections, syncs, exits, writes, sessions }) => ({ elections, syncs, exits, writes, sessions }),
-  observe(chronicle, seen) {
+  copy: ({ elections, syncs, exits, writes, sessions, expiries }) => ({
+    elections,
+    syncs,
+    exits,
+    writes,
+    sessions,
+    expiries,
+  }),
+  knows: requests,
+  observe(chronicle, seen, _states, { latest, row }) {
     note(chronicle, seen);
+    if (row === seen.row) for (const event of latest) noteRequest(chronicle, event);
+    chronicle.expiries = expiriesAfter(chronicle.expiries, seen);
+    for (const { session } of chronicle.expiries.ended)
+      chronicle.sessions = chronicle.sessions.map((entry) =>
+        entry.session === session ? { ...entry, state: 'expired' } : entry,
+      );
     return null;
   },
 });
@@ -103,25 +113,28 @@ export const isVerdict = ({ name }: { readonly name: string }): boolean => name 
 function note(chronicle: Chronicle, { kind, process, atUs, data }: SeenObservation): void {
   if (kind === 'command') return noteCommand(chronicle, (data as Asked).command);
   if (kind === 'exit') return noteExit(chronicle, { server: process, atUs, refusal: null });
-  // What is watched and no command is an observation of the model.
-  const seen = data as ZabObservation;
-  if (seen.kind === 'leaderActive') {
-    const { epoch, tookMs } = seen;
+  if (kind === 'leaderActive') {
+    const { epoch, tookMs } = data as Of<typeof kind>;
     chronicle.elections = [...chronicle.elections, { epoch, leader: process, atUs, tookMs }];
-  } else if (seen.kind === 'syncDecided') {
-    const { learner, mode, rule } = seen;
+  } else if (kind === 'syncDecided') {
+    const { learner, mode, rule } = data as Of<typeof kind>;
     chronicle.syncs = [...chronicle.syncs, { learner, leader: process, mode, rule }];
-  } else if (seen.kind === 'bootRefused')
-    noteExit(chronicle, { server: process, atUs, refusal: seen.reason });
-  else if (seen.kind === 'clientAnswered' && seen.operation.type === 'set')
-    count(chronicle, seen.operation.path, 'answered');
-  else if (seen.kind === 'sessionChanged') {
-    const others = chronicle.sessions.filter(({ client }) => client !== process);
-    chronicle.sessions = [...others, { client: process, session: seen.session, state: seen.state }];
-  } else if (seen.kind === 'sessionExpired')
-    chronicle.sessions = chronicle.sessions.map((entry) =>
-      entry.session === seen.session ? { ...entry, state: 'expired' } : entry,
-    );
+  } else if (kind === 'bootRefused')
+    noteExit(chronicle, { server: process, atUs, refusal: (data as Of<typeof kind>).reason });
+}
+
+type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
+
+function noteRequest(chronicle: Chronicle, event: RequestEvent): void {
+  if (event.kind === 'asked' || event.kind === 'answered')
+    for (const path of writtenPaths(event.pending.request)) count(chronicle, path, event.kind);
+  if (event.kind !== 'session') return;
+  const { client, session } = event.caller;
+  const before = chronicle.sessions.find((entry) => entry.client === client);
+  // Its client may not know yet.
+  if (before?.session === session && before.state === 'expired') return;
+  const others = chronicle.sessions.filter((entry) => entry !== before);
+  chronicle.sessions = [...others, { client, session, state: event.state }];
 }
 
 /** Who refuses to start says so, and exits in the same instant. */
@@ -136,7 +149,7 @@ interface Asked {
   readonly command: ClientCommand;
 }
 
-/** A write counts from the moment at which its client gets the command: the client may never find a server. */
+/** A `write` counts from its command on, and not from its row `clientAsks`: the client may never find a server. */
 function noteCommand(chronicle: Chronicle, command: ClientCommand): void {
   if (command.do !== 'write') return;
   for (let index = 0; index < command.count; index++) count(chronicle, writtenPath(command, index), 'asked');

@@ -33,7 +33,7 @@ export interface Knowledge<Known, State> {
   note(known: Known, seen: SeenObservation, states: ProcessStates<State>, event?: number): void;
 }
 
-export interface PropertyDefinition<Ghost, State, Known = null> {
+export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
   readonly name: string;
   readonly mood: Mood;
   /** Kinds of observations, the kernel's (`start`, `kill`, `fault` …) or the protocol's. */
@@ -43,12 +43,15 @@ export interface PropertyDefinition<Ghost, State, Known = null> {
   copy(ghost: Ghost): Ghost;
   /** What it shares with other properties, if anything: read only. */
   readonly knows?: Knowledge<Known, State>;
+  /** A second thing that it shares. */
+  readonly alsoKnows?: Knowledge<Also, State>;
   /** Takes note of one observation. @returns What it found, or null. */
   observe(
     ghost: Ghost,
     seen: SeenObservation,
     states: ProcessStates<State>,
     known: Readonly<Known>,
+    also: Readonly<Also>,
   ): Finding | null;
   /** Of `eventually`: the virtual time by which something owed must have come true; Infinity while nothing is owed. */
   deadlineUs?(ghost: Ghost): number;
@@ -62,18 +65,20 @@ export interface Property<State> {
   init(): unknown;
   copy(ghost: unknown): unknown;
   readonly knows: Knowledge<unknown, State> | null;
+  readonly alsoKnows?: Knowledge<unknown, State> | null;
   observe(
     ghost: unknown,
     seen: SeenObservation,
     states: ProcessStates<State>,
     known: unknown,
+    also?: unknown,
   ): Finding | null;
   deadlineUs(ghost: unknown): number;
 }
 
 /** Hides the type of the ghost, so that properties of different ghosts fit in one list. */
-export const property = <Ghost, State, Known = null>(
-  definition: PropertyDefinition<Ghost, State, Known>,
+export const property = <Ghost, State, Known = null, Also = null>(
+  definition: PropertyDefinition<Ghost, State, Known, Also>,
 ): Property<State> => Object.assign(blankProperty(), definition);
 
 /** Tuned: with their fields in one order, V8 sees one shape where all properties are called. */
@@ -85,6 +90,7 @@ const blankProperty = () => ({
   copy: null as unknown,
   observe: null as unknown,
   knows: null,
+  alsoKnows: null,
   deadlineUs: () => Number.POSITIVE_INFINITY,
 });
 

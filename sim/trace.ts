@@ -9,6 +9,7 @@
  * common with its cause, as a message that is sent and delivered, is kept once.
  */
 import type { ProcessId } from './actor.ts';
+import type { SeenObservation } from './kernel/seenObservation.ts';
 
 /** The format of rows and of the file that `--trace` writes. */
 export const TRACE_VERSION = 1;
@@ -165,3 +166,12 @@ const newChunk = (rows: number): Chunk => ({
 });
 
 const NO_CHUNK = newChunk(0);
+
+/** @returns A row as properties see it. */
+export const seenIn = ({ kind, node, t, i, data }: TraceRow): SeenObservation => ({
+  kind,
+  process: node,
+  atUs: t,
+  row: i,
+  data,
+});

@@ -68,11 +68,7 @@ function onConnectRequest(
 }
 
 /** Answers a client, if it is still connected. */
-export function reply(
-  self: Server,
-  { session, cxid, operation }: Request,
-  out: ZabOutbox,
-): void {
+export function reply(self: Server, { session, cxid, operation }: Request, out: ZabOutbox): void {
   const client = self.clients.find((other) => other.session === session);
   if (client === undefined) return;
   const { connection } = client;
@@ -90,5 +86,7 @@ function errorOf(self: Server, operation: Operation): ErrorCode {
   const { tree } = self.database;
   if (operation.type === 'set') return tree.service?.result.error ?? 'OK';
   const znode = operation.type === 'get' ? znodesOf(tree).nodes.get(operation.path) : undefined;
-  return znode === undefined || isAllowed(znode.acl, permissions.read, [], settingsOf(self)) ? 'OK' : 'NOAUTH';
+  return znode === undefined || isAllowed(znode.acl, permissions.read, [], settingsOf(self))
+    ? 'OK'
+    : 'NOAUTH';
 }

@@ -4,7 +4,6 @@
  */
 import { assert, Backlog, type ConnectionId, type InputOf, SharedMap } from '../../sim/index.ts';
 import { CLIENT_PORT } from '../ports.ts';
-import type { Request } from '../requests/request.ts';
 import type { SessionMessage } from '../sessions/messages.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
 import type { RelayCommand } from './relayMessages.ts';
@@ -19,7 +18,7 @@ interface Line {
   /** Requests that came before the session was open; null once it is. */
   readonly early: Backlog<Asked> | null;
   /** Sent and not answered, oldest first. */
-  readonly unanswered: Backlog<Request>;
+  readonly unanswered: Backlog<Asked>;
 }
 
 export interface Relay {
@@ -43,7 +42,7 @@ export function onRelayCommand(
   if (message !== 'close' && message.type === 'openSession') {
     const opened = out.open(server, CLIENT_PORT, CONNECT_TIMEOUT_US);
     const early = Backlog.empty<Asked>();
-    const line = { socket, server, opening: message, early, unanswered: Backlog.empty<Request>() };
+    const line = { socket, server, opening: message, early, unanswered: early };
     return {
       connections: relay.connections.set(String(socket), opened),
       lines: relay.lines.set(String(opened), line),
@@ -63,7 +62,7 @@ export function onRelayCommand(
 
 function ask(line: Line, connection: ConnectionId, message: Asked, out: ZabOutbox): Line {
   out.send(connection, message);
-  return withUnanswered(line, line.unanswered.push(message.request));
+  return withUnanswered(line, line.unanswered.push(message));
 }
 
 /** A server reads no requests while it opens a session. Source: `NIOServerCnxn.disableRecv`. */
@@ -88,11 +87,14 @@ export function onRelayInput(relay: Relay, input: RelayInput, out: ZabOutbox): R
       return withLine(relay, connection, { ...line, opening: null });
     case 'message': {
       const message = input.message as SessionMessage;
-      const request = message.type === 'answer' ? (unanswered.first() ?? null) : null;
-      out.observe({ kind: 'relayed', socket, server, request, message });
+      const asked = message.type === 'answer' ? askedFor(unanswered, message.xid) : undefined;
+      out.observe({ kind: 'relayed', socket, server, request: asked?.request ?? null, message });
       if (message.type === 'sessionOpened' && message.session !== null)
         return withLine(relay, connection, askEarly(line, connection, out));
-      return request === null ? relay : withLine(relay, connection, withUnanswered(line, unanswered.rest()));
+      if (asked === undefined) return relay;
+      const rest =
+        asked === unanswered.first() ? unanswered.rest() : unanswered.filter((one) => one !== asked);
+      return withLine(relay, connection, withUnanswered(line, rest));
     }
     case 'refused':
     case 'closed':
@@ -101,13 +103,19 @@ export function onRelayInput(relay: Relay, input: RelayInput, out: ZabOutbox): R
   }
 }
 
+/** The reply to `auth` overtakes those that wait for a commit. */
+function askedFor(unanswered: Backlog<Asked>, xid: number): Asked | undefined {
+  const first = unanswered.first();
+  return first?.xid === xid ? first : unanswered.toJSON().find((asked) => asked.xid === xid);
+}
+
 function lineOf({ lines }: Relay, connection: ConnectionId): Line {
   const line = lines.get(String(connection));
   assert(line !== undefined, 'a relay knows its connections');
   return line;
 }
 
-const withUnanswered = ({ socket, server, opening, early }: Line, unanswered: Backlog<Request>): Line => ({
+const withUnanswered = ({ socket, server, opening, early }: Line, unanswered: Backlog<Asked>): Line => ({
   socket,
   server,
   opening,

@@ -1,41 +1,36 @@
 /** In which order a client sees what happens. */
 import { property } from '../../sim/index.ts';
+import { OF_SESSIONS, type Requests, requests } from '../outcomes/requests.ts';
 import type { ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 
-type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
-
-interface LastAnswer {
-  readonly zxid: Zxid;
-  readonly row: number;
-}
-
-/** The last answer that each client got. */
-export type LastAnswers = ByProcess<LastAnswer>;
+/** The last reply that each client got. */
+type LastAnswers = ByProcess<{ readonly zxid: Zxid; readonly row: number }>;
 
 /** Source: `ZooKeeperServer.processConnectRequest` refuses a client that has seen a higher zxid. */
-export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProcess>({
+export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProcess, Requests>({
   name: 'no client sees an older state',
   mood: 'always',
-  watches: ['requestAnswered', 'sessionChanged'],
+  watches: OF_SESSIONS,
   init: () => ({ answers: [] }),
   copy: ({ answers }) => ({ answers: answers.slice() }),
-  observe({ answers }, { kind, process, data, row }) {
-    if (kind === 'sessionChanged') {
-      const { state } = data as Of<'sessionChanged'>;
+  knows: requests,
+  observe({ answers }, { row }, _states, { latest }) {
+    for (const event of latest) {
+      const { client, claimedZxid } = event.caller;
+      const last = answers[client];
       // What one session has seen does not bind the next.
-      if (state === 'expired' || state === 'closed') setFor(answers, process, undefined);
-      return null;
+      if (event.kind === 'session' && !event.isKnown) setFor(answers, client, undefined);
+      if (event.kind !== 'answered') continue;
+      const { zxid } = event.answered.reply;
+      if (zxid <= 0) continue; // Replies to `auth` have none.
+      // A client outside may not have read its last replies, or may share its session with another process.
+      const before = Math.min(last?.zxid ?? 0, claimedZxid ?? Number.POSITIVE_INFINITY);
+      if (last !== undefined && zxid < before)
+        return { rows: [last.row, row], values: { client, before, zxid } };
+      setFor(answers, client, { zxid, row });
     }
-    const last = answers[process];
-    const { zxid } = (data as Of<'requestAnswered'>).reply;
-    if (zxid <= 0) return null; // Answers to `auth` have none.
-    if (last === undefined || zxid >= last.zxid) {
-      setFor(answers, process, { zxid, row });
-      return null;
-    }
-    return { rows: [last.row, row], values: { client: process, before: last.zxid, zxid } };
+    return null;
   },
 });

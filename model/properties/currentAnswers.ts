@@ -1,27 +1,20 @@
-import { type Fault, type ProcessStates, property } from '../../sim/index.ts';
-import type { AskCommand } from '../client/command.ts';
+import { type ProcessStates, property } from '../../sim/index.ts';
+import { type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
 import { counterOf, epochOf, type Zxid } from '../zxid.ts';
 
 interface Ghost {
   /** Syncs without an answer, oldest first, with what was committed when each was asked for. */
-  syncs: readonly { readonly client: unknown; readonly zxid: Zxid }[];
+  syncs: readonly { readonly caller: number; readonly zxid: Zxid }[];
 }
 
-type Ended = Extract<SessionObservation, { readonly kind: 'requestAnswered' | 'requestLost' }>;
-
-function noteSyncs(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>): void {
-  if (fault.kind !== 'command') return;
-  for (const { type } of (fault.command as Partial<AskCommand>).requests ?? []) {
-    if (type !== 'sync') continue;
-    let zxid = 0;
-    for (const id of states.ids) {
-      const role = asServer(states.stateOf(id))?.role;
-      if (role?.kind === 'leading') zxid = Math.max(zxid, role.proposals.lastCommitted);
-    }
-    ghost.syncs = [...ghost.syncs, { client: fault.process, zxid }];
+function lastCommitted(states: ProcessStates<ZabProcess>): Zxid {
+  let zxid = 0;
+  for (const id of states.ids) {
+    const role = asServer(states.stateOf(id))?.role;
+    if (role?.kind === 'leading') zxid = Math.max(zxid, role.proposals.lastCommitted);
   }
+  return zxid;
 }
 
 /**
@@ -30,27 +23,32 @@ function noteSyncs(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>
  *
  * Source: `FinalRequestProcessor.processRequest`, `Leader.processSync`.
  */
-export const currentAnswers = property<Ghost, ZabProcess>({
+export const currentAnswers = property<Ghost, ZabProcess, Requests>({
   name: 'answers are current',
   mood: 'always',
-  watches: ['fault', 'requestAnswered', 'requestLost'],
+  watches: requests.watches,
   init: () => ({ syncs: [] }),
   copy: ({ syncs }) => ({ syncs }),
-  observe(ghost, { kind, process: client, data, row }, states) {
-    if (kind === 'fault') {
-      noteSyncs(ghost, data as Fault, states);
-      return null;
+  knows: requests,
+  observe(ghost, { row }, states, { latest }) {
+    for (const event of latest) {
+      if (event.kind === 'session' || event.kind === 'notified') continue;
+      const { id, client } = event.caller;
+      const isSync = event.pending.request.type === 'sync';
+      if (event.kind === 'asked') {
+        if (isSync) ghost.syncs = [...ghost.syncs, { caller: id, zxid: lastCommitted(states) }];
+        continue;
+      }
+      const sync = isSync ? ghost.syncs.find(({ caller }) => caller === id) : undefined;
+      if (sync !== undefined) ghost.syncs = ghost.syncs.filter((one) => one !== sync);
+      if (event.kind !== 'answered' || event.answered.reply.error !== 'OK') continue;
+      const { zxid, body } = event.answered.reply;
+      const shown = body?.type === 'data' || body?.type === 'stat' ? body.stat.mzxid : zxid;
+      const expected = sync !== undefined && epochOf(sync.zxid) === epochOf(zxid) ? sync.zxid : shown;
+      // `/zookeeper/config` has the mzxid 1.0, also on a follower that is still at 0.
+      if (zxid < expected && counterOf(expected) > 0)
+        return { rows: [row], values: { client, zxid, expected } };
     }
-    const ended = data as Ended;
-    const sync = ended.request.type === 'sync' ? ghost.syncs.find((one) => one.client === client) : undefined;
-    if (sync !== undefined) ghost.syncs = ghost.syncs.filter((one) => one !== sync);
-    if (ended.kind === 'requestLost' || ended.reply.error !== 'OK') return null;
-    const { zxid, body } = ended.reply;
-    const shown = body?.type === 'data' || body?.type === 'stat' ? body.stat.mzxid : zxid;
-    const expected = sync !== undefined && epochOf(sync.zxid) === epochOf(zxid) ? sync.zxid : shown;
-    // `/zookeeper/config` has the mzxid 1.0, also on a follower that is still at 0.
-    return zxid < expected && counterOf(expected) > 0
-      ? { rows: [row], values: { client, zxid, expected } }
-      : null;
+    return null;
   },
 });

@@ -1,12 +1,11 @@
 /** The event of a watch comes before any answer that shows the change. */
-import { type ProcessId, property, type SeenObservation } from '../../sim/index.ts';
+import { type Finding, property, SharedMap } from '../../sim/index.ts';
+import type { Answered, ClientRequest } from '../outcomes/replies.ts';
+import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
 import type { ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
 import type { WatchEvent } from '../watches/watches.ts';
-import { setFor } from './byProcess.ts';
-import type { LastAnswers } from './clientOrder.ts';
-
-type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
+import type { Zxid } from '../zxid.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 
 /** What an answer says of the data or the children at a path. */
 interface Found {
@@ -16,20 +15,27 @@ interface Found {
   readonly state: string | number;
 }
 
-/** A one-shot watch that has not fired, and what its client saw when it set the watch. */
-interface Watched extends Found {
-  readonly client: ProcessId;
-  readonly row: number;
+/** One-shot watches that have not fired, by `about` and path, with what the client saw when it set them. */
+type Watched = SharedMap<{ readonly state: Found['state']; readonly row: number }>;
+
+interface Watching {
+  /** Its newest connection. */
+  readonly caller: number;
+  /** The last reply on that connection. */
+  readonly last: { readonly zxid: Zxid; readonly row: number } | null;
+  readonly watched: Watched;
+  /** Of a client outside: the watches of its last connection. Not every library sets them again. */
+  readonly former: Watched;
 }
 
 interface Ghost {
-  readonly answers: LastAnswers;
-  watched: readonly Watched[];
+  readonly clients: ByProcess<Watching>;
 }
 
+const NONE: Watched = SharedMap.empty();
 const ABSENT = 'absent';
 
-function foundIn({ request, reply }: Of<'requestAnswered'>): Found | null {
+function foundIn({ request, reply }: Answered): Found | null {
   const { body, error } = reply;
   switch (request.type) {
     case 'getData':
@@ -54,7 +60,7 @@ function foundIn({ request, reply }: Of<'requestAnswered'>): Found | null {
 }
 
 /** Only `exists` can watch what is not there. */
-const setsWatch = ({ request }: Of<'requestAnswered'>, { state }: Found): boolean =>
+const setsWatch = ({ request }: Answered, { state }: Found): boolean =>
   'watch' in request && request.watch && (state !== ABSENT || request.type === 'exists');
 
 const endedBy: Readonly<Record<WatchEvent['type'], readonly Found['about'][]>> = {
@@ -64,51 +70,95 @@ const endedBy: Readonly<Record<WatchEvent['type'], readonly Found['about'][]>> =
   NodeDeleted: ['data', 'children'],
 };
 
-/** Notes an answer, and returns the watch that should have fired before it. */
-function onAnswered(ghost: Ghost, { process: client, data, row }: SeenObservation): Watched | undefined {
-  const answered = data as Of<'requestAnswered'>;
+const without = (watched: Watched, path: string, abouts = endedBy.NodeDeleted): Watched =>
+  abouts.reduce((left, about) => left.delete(about + path), watched);
+
+function watchedAfter({ watched, former }: Watching, request: ClientRequest): Watched {
+  if (request.type === 'removeWatches') return without(watched, request.path);
+  if (request.type !== 'setWatches' && request.type !== 'setWatches2') return watched;
+  const { data, exist, child } = request;
+  const keys = [
+    ...[...data, ...exist].map((path) => `data${path}`),
+    ...child.map((path) => `children${path}`),
+  ];
+  return keys.reduce((all, key) => {
+    const watch = former.get(key);
+    return watch === undefined ? all : all.replace(key, watch);
+  }, watched);
+}
+
+function onAnswered(
+  { clients }: Ghost,
+  client: number,
+  before: Watching,
+  answered: Answered,
+  row: number,
+): Finding | null {
   const { zxid } = answered.reply;
-  if (zxid > 0) setFor(ghost.answers, client, { zxid, row });
   const found = foundIn(answered);
-  if (found === null) return undefined;
-  const { about, path, state } = found;
-  const known = ghost.watched.find(
-    (watch) => watch.client === client && watch.about === about && watch.path === path,
-  );
-  if (known === undefined && setsWatch(answered, found))
-    ghost.watched = [...ghost.watched, { client, row, ...found }];
-  return known?.state === state ? undefined : known;
+  let watched = watchedAfter(before, answered.request);
+  if (found !== null) {
+    const { about, path, state } = found;
+    const known = watched.size === 0 ? undefined : watched.get(about + path);
+    if (known !== undefined && known.state !== state)
+      return { rows: [known.row, row], values: { client, path } };
+    if (known === undefined && setsWatch(answered, found))
+      watched = watched.replace(about + path, { state, row });
+  }
+  const { caller, last, former } = before;
+  setFor(clients, client, { caller, last: zxid > 0 ? { zxid, row } : last, watched, former });
+  return null;
+}
+
+function onNotified(
+  { clients }: Ghost,
+  client: number,
+  before: Watching,
+  { zxid, type, path }: WatchEvent,
+  row: number,
+): Finding | null {
+  const { caller, last } = before;
+  const watched = without(before.watched, path, endedBy[type]);
+  setFor(clients, client, { caller, last, watched, former: without(before.former, path, endedBy[type]) });
+  if (last === null || zxid <= 0 || zxid > last.zxid) return null;
+  return { rows: [last.row, row], values: { client, answered: last.zxid, zxid } };
+}
+
+function onEvent(ghost: Ghost, event: RequestEvent, row: number): Finding | null {
+  const { clients } = ghost;
+  const { id: caller, client, claimedZxid } = event.caller;
+  const before = clients[client];
+  if (event.kind === 'session' && event.state === 'connected') {
+    const kept = event.isKnown ? (before?.watched ?? NONE) : NONE;
+    const [watched, former] = claimedZxid === null ? [kept, NONE] : [NONE, kept];
+    setFor(clients, client, { caller, last: null, watched, former });
+  } else if (event.kind === 'asked' && event.pending.request.type === 'setACL') {
+    // A watch ends without an event while its client may not read the znode.
+    const { path } = event.pending.request;
+    for (const [other, one] of clients.entries())
+      if (one !== undefined) clients[other] = { ...one, watched: without(one.watched, path) };
+  }
+  if (before?.caller !== caller) return null;
+  if (event.kind === 'answered') return onAnswered(ghost, client, before, event.answered, row);
+  return event.kind === 'notified' ? onNotified(ghost, client, before, event.event, row) : null;
 }
 
 /**
  * A client sets its watches again when it connects again, and then gets the events that it missed, so they are remembered until the session ends.
  * Events of releases before 3.9.0, and those that were missed, name no transaction.
  */
-export const eventFirst = property<Ghost, ZabProcess>({
+export const eventFirst = property<Ghost, ZabProcess, Requests>({
   name: 'an event comes before the data',
   mood: 'always',
-  watches: ['requestAnswered', 'watchFired', 'sessionChanged'],
-  init: () => ({ answers: [], watched: [] }),
-  copy: ({ answers, watched }) => ({ answers: answers.slice(), watched }),
-  observe(ghost, seen) {
-    const { kind, process: client, data, row } = seen;
-    if (kind === 'sessionChanged') {
-      const { state } = data as Of<'sessionChanged'>;
-      setFor(ghost.answers, client, undefined);
-      if (state === 'expired' || state === 'closed')
-        ghost.watched = ghost.watched.filter((watch) => watch.client !== client);
-      return null;
+  watches: [...OF_SESSIONS, 'command'],
+  init: () => ({ clients: [] }),
+  copy: ({ clients }) => ({ clients: clients.slice() }),
+  knows: requests,
+  observe(ghost, { row }, _states, { latest }) {
+    for (const event of latest) {
+      const finding = onEvent(ghost, event, row);
+      if (finding !== null) return finding;
     }
-    if (kind === 'requestAnswered') {
-      const missed = onAnswered(ghost, seen);
-      return missed === undefined ? null : { rows: [missed.row, row], values: { client, path: missed.path } };
-    }
-    const { zxid, type, path } = (data as Of<'watchFired'>).event;
-    ghost.watched = ghost.watched.filter(
-      (watch) => watch.client !== client || watch.path !== path || !endedBy[type].includes(watch.about),
-    );
-    const last = ghost.answers[client];
-    if (last === undefined || zxid <= 0 || zxid > last.zxid) return null;
-    return { rows: [last.row, row], values: { client, answered: last.zxid, zxid } };
+    return null;
   },
 });

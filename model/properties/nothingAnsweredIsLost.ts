@@ -1,10 +1,11 @@
-import { type ProcessStates, property } from '../../sim/index.ts';
+import { type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { beginsWith, firstDifference, linksUpTo } from './chain.ts';
 import { type CommittedBefore, committedBefore, lackedOf } from './committedBefore.ts';
 import { type Course, course } from './course.ts';
-import { SERVING, type Sequences, treeOf } from './sequences.ts';
+import { type Sequences, treeOf } from './sequences.ts';
+import { type Answered, answeredIn, REPLYING } from '../outcomes/replies.ts';
 
 interface Ghost {
   /** What was answered before the run; null until a server starts. */
@@ -28,7 +29,7 @@ interface Ghost {
 export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
   name: 'nothing answered is lost',
   mood: 'always',
-  watches: [...SERVING, 'clientAnswered'],
+  watches: ['start', 'leaderActive', 'phaseChanged', ...REPLYING],
   init: () => ({ before: null, promised: 0, row: -1, epoch: -1, leader: 0, leaderRow: -1 }),
   copy: ({ before, promised, row, epoch, leader, leaderRow }) => ({
     before,
@@ -42,9 +43,10 @@ export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
   observe(ghost, seen, states, { sequences }) {
     if (seen.kind === 'start' && ghost.before === null && asServer(states.stateOf(seen.process)) !== null)
       ghost.before = committedBefore(seen.process, states);
-    if (seen.kind === 'clientAnswered') return answered(ghost, sequences, seen.row, seen.data as Answered);
-    if (seen.kind !== 'leaderActive') return null;
-    const { epoch } = seen.data as Extract<ZabObservation, { readonly kind: 'leaderActive' }>;
+    const reply = answeredIn(seen);
+    if (reply !== null) return answered(ghost, sequences, seen.row, reply);
+    const epoch = epochBegunIn(seen, states);
+    if (epoch === null) return null;
     if (epoch < ghost.epoch) return null; // Established late, with a history that its successor has.
     ghost.epoch = epoch;
     ghost.leader = seen.process;
@@ -53,10 +55,18 @@ export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
   },
 });
 
-type Answered = Extract<ZabObservation, { readonly kind: 'clientAnswered' }>;
+/** @returns The epoch of a leader that is established in a row, or 0 for a standalone server that begins to serve. */
+function epochBegunIn(
+  { kind, process, data }: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+): number | null {
+  if (kind === 'leaderActive') return (data as Extract<ZabObservation, { readonly kind: typeof kind }>).epoch;
+  return kind === 'phaseChanged' && asServer(states.stateOf(process))?.role.kind === 'standalone' ? 0 : null;
+}
 
 /** Whether the server that answered is still there, or serves another history, does not matter: the client has its answer. */
-function answered(ghost: Ghost, { longest, places }: Sequences, row: number, { server, zxid }: Answered) {
+function answered(ghost: Ghost, { longest, places }: Sequences, row: number, { server, reply }: Answered) {
+  const { zxid } = reply;
   const place = places[server];
   if (place !== undefined && !place.agrees)
     return { rows: [ghost.leaderRow, row], values: { server, zxid, leader: ghost.leader } };

@@ -1,20 +1,16 @@
-import { Backlog, type ProcessId, type ProcessStates, property } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
+import { type ProcessStates, property } from '../../sim/index.ts';
+import { type ClientRequest, takesZxid } from '../outcomes/replies.ts';
+import { type Caller, type Pending, type Queue, type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
-import { mapped } from '../../sim/data/mapped.ts';
-
-/** Writes of one client that are not answered yet, oldest first. */
-interface Asked {
-  readonly client: ProcessId;
-  readonly server: ProcessId;
-  readonly writes: Backlog<{ readonly cxid: number; readonly atUs: number }>;
-  /** Whether the two can reach each other, and the server is one that is left to itself. */
-  readonly isOwed: boolean;
-}
 
 interface Ghost {
-  asked: Asked[];
+  /** When the oldest write that is owed a reply was sent. */
+  oldestUs: number;
+  /** Callers that cannot reach their server, or whose server is not one that is left to itself. */
+  excused: readonly number[];
+  /** Callers whose server has lost power while they waited for it. */
+  stranded: readonly number[];
   /** Since when nothing disturbs, and how long an answer may take from then on, in microseconds. */
   sinceUs: number;
   boundUs: number;
@@ -28,93 +24,78 @@ interface Ghost {
  * Source: a proposal that is not acknowledged for syncLimit ticks costs a learner its connection (`LearnerHandler.ping`), and a leader without
  * a quorum of learners steps down (`Leader.lead`).
  */
-export const writeAnswered = property<Ghost, ZabProcess, QuietTail>({
+export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
   name: 'a write is answered',
   mood: 'eventually',
-  watches: [...DISTURBING, 'powerOff', 'clientAsks', 'clientAnswered', 'clientFails'],
-  init: () => ({ asked: [], sinceUs: 0, boundUs: 0 }),
-  copy: ({ asked, sinceUs, boundUs }) => ({ asked: asked.slice(), sinceUs, boundUs }),
+  watches: [...DISTURBING, ...requests.watches],
+  init: () => ({ oldestUs: Number.POSITIVE_INFINITY, excused: [], stranded: [], sinceUs: 0, boundUs: 0 }),
+  copy: ({ oldestUs, excused, stranded, sinceUs, boundUs }) => ({
+    oldestUs,
+    excused,
+    stranded,
+    sinceUs,
+    boundUs,
+  }),
   knows: quietTail,
-  observe(ghost, seen, states, quiet) {
+  alsoKnows: requests,
+  observe(ghost, seen, states, quiet, { queues, latest }) {
+    let hasChanged = seen.kind === 'powerOff';
+    if (hasChanged)
+      for (const { caller, waiting } of queues)
+        if (caller.server === seen.process && waiting.length > 0)
+          ghost.stranded = including(ghost.stranded, caller.id);
     if (isDisturbance(seen)) {
       ghost.sinceUs = quiet.sinceUs;
       ghost.boundUs = 2 * quiet.boundUs;
-      ghost.asked = mapped(ghost.asked, ({ client, server, writes }) => ({
-        client,
-        server,
-        writes,
-        isOwed: isOwed(quiet, { client, server }, states),
-      }));
-      return null;
-    }
-    const { kind, process: client, atUs, data } = seen;
-    switch (kind) {
-      case 'clientAsks': {
-        const { operation, server, cxid } = data as Extract<ZabObservation, { readonly kind: 'clientAsks' }>;
-        if (operation.type === 'set')
-          ask(ghost, client, server, { cxid, atUs }, isOwed(quiet, { client, server }, states));
-        return null;
+      ghost.excused = queues.flatMap(({ caller }) => (isOwed(quiet, caller, states) ? [] : caller.id));
+      hasChanged = true;
+    } else if (seen.kind !== 'fault')
+      for (const event of latest) {
+        const { kind, caller } = event;
+        if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
+        if (kind === 'asked' || kind === 'session')
+          ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
+        hasChanged ||= kind === 'session' || (kind !== 'notified' && isAwaited(event.pending.request));
       }
-      case 'clientAnswered':
-        answer(ghost, client, (data as Extract<ZabObservation, { readonly kind: 'clientAnswered' }>).cxid);
-        return null;
-      case 'clientFails':
-        ghost.asked = ghost.asked.filter((asked) => asked.client !== client);
-        return null;
-      case 'powerOff':
-        ghost.asked = ghost.asked.filter(({ server }) => server !== seen.process);
-        return null;
-      default:
-        return null;
-    }
+    if (hasChanged) ghost.oldestUs = oldestOwedUs(ghost, queues);
+    return null;
   },
-  deadlineUs(ghost) {
-    let deadlineUs = Number.POSITIVE_INFINITY;
-    for (const { writes, isOwed } of ghost.asked) {
-      const oldest = writes.first();
-      if (!isOwed || oldest === undefined) continue;
-      deadlineUs = Math.min(deadlineUs, Math.max(oldest.atUs, ghost.sinceUs) + ghost.boundUs);
-    }
-    return deadlineUs;
-  },
+  deadlineUs: ({ oldestUs, sinceUs, boundUs }) => Math.max(oldestUs, sinceUs) + boundUs,
 });
+
+function oldestOwedUs({ excused, stranded }: Ghost, queues: readonly Queue[]): number {
+  let oldestUs = Number.POSITIVE_INFINITY;
+  for (const queue of queues) {
+    const sentUs = oldestWriteUs(queue);
+    const { id } = queue.caller;
+    if (sentUs < oldestUs && !excused.includes(id) && !stranded.includes(id)) oldestUs = sentUs;
+  }
+  return oldestUs;
+}
+
+/** Some releases never answer a `check` outside a multi. */
+const isAwaited = (request: ClientRequest): boolean =>
+  takesZxid(request) && request.type !== 'check' && request.type !== 'closeSession';
+
+const including = (ids: readonly number[], id: number) => (ids.includes(id) ? ids : [...ids, id]);
+const excluding = (ids: readonly number[], id: number) =>
+  ids.includes(id) ? ids.filter((other) => other !== id) : ids;
+
+/** @returns When the oldest write without a reply was sent. */
+function oldestWriteUs({ caller: { connectedUs }, waiting }: Queue): number {
+  for (let index = 0; connectedUs !== null && index < waiting.length; index++) {
+    const { request, atUs } = waiting.at(index) as Pending;
+    if (isAwaited(request)) return Math.max(atUs, connectedUs);
+  }
+  return Number.POSITIVE_INFINITY;
+}
 
 function isOwed(
   { calm }: Readonly<QuietTail>,
-  { client, server }: Pick<Asked, 'client' | 'server'>,
+  { process: client, server }: Caller,
   states: ProcessStates<ZabProcess>,
 ): boolean {
   if (calm === null || !calm.includes(server) || states.isPaused(client)) return false;
   if (states.stateOf(client) === null || asServer(states.stateOf(server)) === null) return false;
   return states.isLinked(client, server) && states.isLinked(server, client);
-}
-
-function ask(
-  ghost: Ghost,
-  client: ProcessId,
-  server: ProcessId,
-  write: { readonly cxid: number; readonly atUs: number },
-  isOwedNow: boolean,
-): void {
-  const index = ghost.asked.findIndex((asked) => asked.client === client);
-  const known = ghost.asked[index];
-  const writes = known?.server === server ? known.writes : Backlog.empty<typeof write>();
-  ghost.asked[index < 0 ? ghost.asked.length : index] = {
-    client,
-    server,
-    writes: writes.push(write),
-    isOwed: isOwedNow,
-  };
-}
-
-/** Answers come in the order of the requests. */
-function answer(ghost: Ghost, client: ProcessId, cxid: number): void {
-  const index = ghost.asked.findIndex((asked) => asked.client === client);
-  const asked = ghost.asked[index];
-  if (asked === undefined) return;
-  const { server, isOwed: isStillOwed } = asked;
-  let { writes } = asked;
-  for (let first = writes.first(); first !== undefined && first.cxid <= cxid; first = writes.first())
-    writes = writes.rest();
-  ghost.asked[index] = { client, server, writes, isOwed: isStillOwed };
 }

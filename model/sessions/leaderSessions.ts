@@ -59,11 +59,26 @@ export function preparedTxn(
 }
 
 /** The same for a `write` step. Its session is not tracked, and has no identity. */
-export function preparedWrite(self: Server, session: SessionId, path: string, value: string, zxid: Zxid): WriteTxn {
+export function preparedWrite(
+  self: Server,
+  session: SessionId,
+  path: string,
+  value: string,
+  zxid: Zxid,
+): WriteTxn {
   const tree = znodesOf(self.database.tree);
   const { outstanding } = self.service;
   const settings = settingsOf(self);
-  const check = { tree, outstanding, settings, session, ids: [], refused: null, refusedEphemeral: null, zxid };
+  const check = {
+    tree,
+    outstanding,
+    settings,
+    session,
+    ids: [],
+    refused: null,
+    refusedEphemeral: null,
+    zxid,
+  };
   const outcome = checkCreateOrSet(check, path, bytesOf(value));
   const timeMs = Math.floor(self.clockUs / 1_000);
   if (typeof outcome === 'string')

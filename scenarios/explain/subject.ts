@@ -5,6 +5,7 @@
  */
 import type { ZabObservation } from '../../model/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
+import { answeredIn, isHousekeeping } from '../../model/outcomes/replies.ts';
 
 export interface About {
   /** Rows that mention the transactions, ascending. */
@@ -44,7 +45,7 @@ export function rowsAbout(
   isPast: Uint8Array,
 ): About {
   const zxids = KEYS.map((key) => values[key]).filter(
-    (value): value is number => typeof value === 'number' && value >= ZXID_MIN,
+    (value): value is number => typeof value === 'number' && (value >= ZXID_MIN || value === values['zxid']),
   );
   const about: number[] = [];
   const removals: number[] = [];
@@ -61,7 +62,7 @@ export function rowsAbout(
   return { about, removals: removals.slice(-1), syncs: syncs.slice(-1).filter((sync) => sync > first) };
 }
 
-/** The first zxid of epoch 1. Smaller values are counts, ids or epochs. */
+/** The first zxid of epoch 1. Smaller values are counts, ids or epochs, except for the `zxid` of a standalone server. */
 const ZXID_MIN = 4_294_967_296;
 
 type Of<Kind extends ZabObservation['kind']> = Extract<ZabObservation, { readonly kind: Kind }>;
@@ -83,13 +84,16 @@ function concerns(
     case 'proposed':
     case 'committed':
       return (data as Of<'proposed' | 'committed'>).record.zxid === zxid;
-    case 'clientAnswered':
-      return isAboutAnswers(property) && (data as Of<'clientAnswered'>).zxid === zxid;
     case 'acked':
       return (ABOUT_COMMITS.has(property) || parties.includes(node)) && (data as Of<'acked'>).zxid === zxid;
     default:
-      return false;
+      return isAboutAnswers(property) && isReplyAt({ kind, data }, zxid);
   }
+}
+
+function isReplyAt(row: Pick<TraceRow, 'kind' | 'data'>, zxid: number): boolean {
+  const answered = answeredIn(row);
+  return answered?.reply.zxid === zxid && !isHousekeeping(answered.request);
 }
 
 const synchronises = ({ kind, data }: TraceRow, server: unknown): boolean =>

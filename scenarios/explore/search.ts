@@ -10,7 +10,7 @@ import type { PendingEvent } from '../../sim/kernel/event.ts';
 import { isEager } from './eager.ts';
 import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
-import { type SavedStates, States } from './states.ts';
+import { rehashed, type SavedStates, States } from './states.ts';
 import { LOOKS_AT_ALL } from './checkedProperties.ts';
 import { Words } from './stateHash.ts';
 import { Symmetry } from './symmetry.ts';
@@ -42,6 +42,11 @@ interface Node {
   readonly only: readonly number[] | null;
   /** Of the whole search: see `done`. */
   share: number;
+}
+
+interface Position {
+  readonly branch: ZabBranch;
+  readonly budget: number;
 }
 
 /** A node while it is expanded. */
@@ -166,7 +171,7 @@ export class Search {
   /** Continues where a search with the same beginning and bound was saved. */
   resume({ states, slept, waiting, transitions, isByLevel, isSymmetric }: SavedSearch): void {
     if (!isSymmetric) this.symmetry = null;
-    this.states = States.from(states);
+    this.states = States.from(this.withCurrentHashes(states));
     this.slept = [...slept];
     this.transitions = transitions;
     this.isByLevel = isByLevel;
@@ -179,24 +184,35 @@ export class Search {
     this.done = 1 - waiting.reduce((sum, { share }) => sum + share, 0);
   }
 
+  /** Hashes depend on the fields of the model. Those of a search that another version saved are computed again, from its moves. */
+  private withCurrentHashes(saved: SavedStates): SavedStates {
+    const keyAt = ({ branch, budget }: Position) => this.keyOf(branch, budget, new Hashes(branch, budget));
+    return rehashed(saved, this.start, (position, move) => this.after(position, move), keyAt);
+  }
+
+  private get start(): Position {
+    return { branch: this.root, budget: this.options.budget };
+  }
+
   /** Takes all steps from the beginning to this state again. */
   private worldOf({ index, budget }: Node): Expanded['world'] {
-    let branch = this.root;
-    let left = this.options.budget;
-    for (const move of this.states.pathTo(index)) {
-      const next = branch.fork();
-      const outside = outsidePlace(move);
-      if (outside !== null) {
-        const chosen = outsideMoves(branch.world.states(), left, this.options.cast)[outside];
-        assert(chosen !== undefined, 'a move that a search made is possible');
-        left = chosen.budget;
-        next.inject(chosen.fault);
-      } else if (move === TIME_PASSES) next.passTime();
-      else next.take(nextEvents(branch)[move]?.place ?? 0);
-      settle(next, this.firstClient, left);
-      branch = next;
-    }
+    const { branch } = this.states.pathTo(index).reduce((at, move) => this.after(at, move), this.start);
     return { branch, hashes: new Hashes(branch, budget) };
+  }
+
+  private after({ branch, budget }: Position, move: number): Position {
+    const next = branch.fork();
+    const outside = outsidePlace(move);
+    let left = budget;
+    if (outside !== null) {
+      const chosen = outsideMoves(branch.world.states(), budget, this.options.cast)[outside];
+      assert(chosen !== undefined, 'a move that a search made is possible');
+      left = chosen.budget;
+      next.inject(chosen.fault);
+    } else if (move === TIME_PASSES) next.passTime();
+    else next.take(nextEvents(branch)[move]?.place ?? 0);
+    settle(next, this.firstClient, left);
+    return { branch: next, budget: left };
   }
 
   /** About how many states there will be; null while too little is done to tell. */

@@ -43,6 +43,7 @@ const LEFT_OUT: readonly string[] = [
   'delivered',
   'lost',
   'committedBefore',
+  'latest',
 ];
 
 function keyOf(name: string): Key {

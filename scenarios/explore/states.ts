@@ -98,3 +98,25 @@ export class States {
       this.table[this.placeOf(this.hashA[index] as number, this.hashB[index] as number)] = index;
   }
 }
+
+/** @returns The same states with the hashes that `keyOf` gives. If that of the first state is unchanged, all are. */
+export function rehashed<Position>(
+  saved: SavedStates,
+  start: Position,
+  after: (position: Position, move: number) => Position,
+  keyOf: (position: Position) => { readonly a: number; readonly b: number },
+): SavedStates {
+  const { parents, moves } = saved;
+  if (parents.length === 0 || keyOf(start).a === saved.hashA[0]) return saved;
+  const children = Array.from(parents, (): number[] => []);
+  parents.forEach((parent, index) => children[parent]?.push(index));
+  const [hashA, hashB] = [saved.hashA.slice(), saved.hashB.slice()];
+  const waiting = [{ index: 0, position: start }];
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    const { index, position } = next;
+    ({ a: hashA[index], b: hashB[index] } = keyOf(position));
+    for (const child of children[index] ?? [])
+      waiting.push({ index: child, position: after(position, moves[child] as number) });
+  }
+  return { hashA, hashB, parents, moves };
+}

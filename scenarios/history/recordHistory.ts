@@ -1,13 +1,5 @@
 /** Makes the history of a run's clients from its trace. */
-import {
-  type ClientObservation,
-  type PartRequest,
-  type PartResult,
-  type Reply,
-  type ServiceRequest,
-  type SessionObservation,
-  zxidAsHex,
-} from '../../model/index.ts';
+import { type PartRequest, type PartResult, type Reply, zxidAsHex } from '../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
 import { clientLabel } from '../narration/processes.ts';
@@ -19,30 +11,21 @@ import {
   type WrittenOperation,
   type WrittenPart,
 } from './historyFile.ts';
-import { clientProcess } from '../format/resolve/servers.ts';
-
-type Of<Kind, All> = Extract<All, { readonly kind: Kind }>;
-
-/** Ids of processes have 12 bits. */
-const requestKey = (client: ProcessId, xid: number): number => xid * 4_096 + client;
+import type { Answered as Replied, ClientRequest } from '../../model/outcomes/replies.ts';
+import { type Caller, noteRequests, type Pending, requests } from '../../model/outcomes/requests.ts';
+import { textOf, bytesOf } from '../../model/wire/utf8.ts';
+import { seenIn } from '../../sim/trace.ts';
 
 export class HistoryRecorder {
   private readonly scenario: ResolvedScenario;
-  private readonly firstClient: ProcessId;
   private readonly header: WrittenHeader;
   private readonly operations: WrittenOperation[] = [];
-  /** When each unanswered request was sent, by `requestKey`. */
-  private readonly sentAt = new Map<number, number>();
-  private readonly labels = new Map<ProcessId, Asked['client']>();
-  private readonly sessions = new Map<ProcessId, string>();
+  private readonly requests = requests.init();
   /** Sessions of `write` and `read`. */
   private readonly valueSessions = new Map<ProcessId, string>();
-  /** Values that clients write and read with `write` and `read`, unanswered. */
-  private readonly values = new Map<string, WrittenOperation>();
 
   constructor(scenario: ResolvedScenario) {
     this.scenario = scenario;
-    this.firstClient = clientProcess({ servers: scenario.run.ensemble.servers.map(({ id }) => id) }, 1);
     const { tickTime, syncLimit } = scenario.run.ensemble;
     this.header = {
       history: HISTORY_VERSION,
@@ -52,101 +35,54 @@ export class HistoryRecorder {
     };
   }
 
-  add({ node, kind, t, data }: TraceRow): void {
-    if (node < this.firstClient) return;
-    switch (kind) {
-      case 'send': {
-        const message = data as { readonly type: string; readonly xid: number };
-        if (message.type === 'ask') this.sentAt.set(requestKey(node, message.xid), t);
-        return;
-      }
-      case 'deliver': {
-        const message = data as { readonly type: string; readonly session: string };
-        if (message.type === 'connectResponse') this.valueSessions.set(node, message.session);
-        return;
-      }
-      case 'sessionChanged': {
-        const { session } = data as Of<'sessionChanged', SessionObservation>;
-        if (session !== null) this.sessions.set(node, session);
-        return;
-      }
-      case 'requestAnswered':
-      case 'requestLost':
-        return this.addRequest(node, t, data as Of<typeof kind, SessionObservation>);
-      case 'clientAsks':
-      case 'clientAnswered':
-      case 'clientFails':
-        return this.addValue(node, t, data as ClientObservation);
+  add(row: TraceRow): void {
+    if (row.kind === 'deliver') {
+      const message = row.data as { readonly type: string; readonly session: string };
+      if (message.type === 'connectResponse') this.valueSessions.set(row.node, message.session);
     }
+    noteRequests(this.requests, seenIn(row));
+    for (const event of this.requests.latest)
+      if (event.kind === 'answered' || event.kind === 'lost')
+        this.operations.push(
+          ...this.written(event.caller, event.pending, 'answered' in event ? event.answered : null, row.t),
+        );
   }
 
-  /** @returns The file: what still waits for a reply comes last. */
+  /** @returns The file. */
   finish(): string {
-    const lines = [this.header, ...this.operations, ...this.values.values()];
-    return `${lines.map((line) => JSON.stringify(line)).join('\n')}\n`;
+    return `${[this.header, ...this.all()].map((line) => JSON.stringify(line)).join('\n')}\n`;
   }
 
   /** @returns The same, to be checked. */
   history(): History {
-    return historyFrom([...this.operations, ...this.values.values()], this.header.staleMs);
+    return historyFrom(this.all(), this.header.staleMs);
   }
 
-  private write(operation: WrittenOperation): void {
-    this.operations.push(operation);
+  /** What still waits for a reply comes last. */
+  private all(): readonly WrittenOperation[] {
+    const waiting = this.requests.queues.flatMap(({ caller, waiting: pending }) =>
+      pending.toJSON().flatMap((one) => this.written(caller, one, null, 0)),
+    );
+    return [...this.operations, ...waiting];
   }
 
-  private asked(node: ProcessId, session: string | undefined, fromUs: number): Asked {
-    let client = this.labels.get(node);
-    if (client === undefined) {
-      client = clientLabel(this.scenario, node);
-      this.labels.set(node, client);
-    }
-    const from = fromUs / 1_000;
-    return session === undefined ? { client, from } : { client, session, from };
-  }
-
-  private addRequest(
-    node: ProcessId,
-    t: number,
-    observed: Of<'requestAnswered' | 'requestLost', SessionObservation>,
-  ): void {
-    const sentAt = this.sentAt.get(requestKey(node, observed.xid));
-    this.sentAt.delete(requestKey(node, observed.xid));
+  private written(
+    caller: Caller,
+    { request, atUs }: Pending,
+    answered: Replied | null,
+    toUs: number,
+  ): readonly WrittenOperation[] {
     // A request that was never sent did nothing.
-    if (sentAt === undefined || observed.xid === 0) return;
-    const reply = observed.kind === 'requestAnswered' ? observed.reply : null;
-    const asked = this.asked(node, this.sessions.get(node), sentAt);
-    const operation = writtenOperation(asked, observed.request, reply, t / 1_000);
-    if (operation !== null) this.write(operation);
-  }
-
-  private addValue(node: ProcessId, t: number, observed: ClientObservation): void {
-    if (observed.kind === 'clientFails') {
-      for (const [place, operation] of this.values)
-        if (place.startsWith(`${node} `)) {
-          this.write(operation);
-          this.values.delete(place);
-        }
-      return;
-    }
-    const place = `${node} ${observed.cxid}`;
-    const { operation } = observed;
-    if (observed.kind === 'clientAsks') {
-      const written = writtenValue(operation);
-      if (written === null) return;
-      this.values.set(place, { ...this.asked(node, this.valueSessions.get(node), t), ...written });
-      return;
-    }
-    const asked = this.values.get(place);
-    this.values.delete(place);
-    if (asked === undefined) return;
-    const { zxid, value } = observed;
-    this.write({
-      ...asked,
-      to: t / 1_000,
-      ...(zxid > 0 && { zxid: zxidAsHex(zxid) }),
-      ...(operation.type === 'get' && { value }),
-    });
+    if (caller.connectedUs === null) return [];
+    const client = clientLabel(this.scenario, caller.client);
+    const session = caller.session ?? this.valueSessions.get(caller.process);
+    const from = Math.max(atUs, caller.connectedUs) / 1_000;
+    const asked = session === undefined ? { client, from } : { client, session, from };
+    const operation = writtenOperation(asked, request, answered?.reply ?? null, toUs / 1_000);
+    if (operation === null) return [];
+    return [
+      request.type === 'get' && answered !== null ? { ...operation, value: answered.value } : operation,
+    ];
   }
 }
 
@@ -157,7 +93,7 @@ export class HistoryRecorder {
  */
 export function writtenOperation(
   asked: Asked,
-  request: ServiceRequest,
+  request: ClientRequest,
   reply: Reply | null,
   to: number,
 ): WrittenOperation | null {
@@ -176,17 +112,10 @@ export function writtenOperation(
 type Asked = Pick<WrittenOperation, 'client' | 'session' | 'from'>;
 type Answered = Asked & { to: number; result?: string; zxid?: string };
 
-function writtenValue(operation: Of<'clientAsks', ClientObservation>['operation']): WrittenPart | null {
-  switch (operation.type) {
-    case 'set':
-      return { op: 'write', path: operation.path, value: operation.value };
-    case 'get':
-      return { op: 'read', path: operation.path };
-    case 'sync':
-      return { op: 'sync' };
-    default:
-      return null;
-  }
+/** Data that is not UTF-8 keeps one character for each byte. */
+function shown(data: string | null): string | null {
+  const text = data === null ? null : textOf(data);
+  return text === null || bytesOf(text) === data ? text : data;
 }
 
 /** A multi that failed says so only in its parts. */
@@ -201,7 +130,7 @@ const isOfServer = (path: string): boolean => path === '/zookeeper' || path.star
 
 /** @returns Null for requests that say nothing about the data of znodes. */
 function writtenRequest(
-  request: ServiceRequest,
+  request: ClientRequest,
   reply: Reply | null,
 ): (WrittenPart & Pick<WrittenOperation, 'parts'>) | null {
   const body = reply?.body ?? null;
@@ -224,7 +153,7 @@ function writtenRequest(
     }
     case 'getData':
       return body?.type === 'data'
-        ? { op: 'get', path: request.path, value: body.data, version: body.stat.version }
+        ? { op: 'get', path: request.path, value: shown(body.data), version: body.stat.version }
         : { op: 'get', path: request.path };
     case 'exists': {
       const { path } = request;
@@ -236,7 +165,11 @@ function writtenRequest(
     case 'getChildren2':
       return { op: 'children', path: request.path };
     case 'sync':
-      return { op: 'sync', path: request.path };
+      return 'path' in request ? { op: 'sync', path: request.path } : { op: 'sync' };
+    case 'set':
+      return { op: 'write', path: request.path, value: request.value };
+    case 'get':
+      return { op: 'read', path: request.path };
     default:
       return null;
   }
@@ -262,7 +195,7 @@ function writtenPart(
       return {
         op: 'set',
         path: request.path,
-        value: request.data,
+        value: shown(request.data),
         ...condition(request.version),
         ...(version !== null && { version }),
       };
@@ -272,7 +205,7 @@ function writtenPart(
       return {
         op: 'create',
         path: path ?? request.path,
-        value: data,
+        value: shown(data),
         ...(flags !== 0 && flags !== 2 && { vanishes: true }),
         ...(isSequential && reply === null && { sequential: true }),
       };

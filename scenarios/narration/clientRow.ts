@@ -23,7 +23,18 @@ export function narrateClient(
       return [weight, { id: 'line.clientAsks', params: { client, server, operation } }];
     }
     case 'clientAnswered': {
-      const { cxid, operation, zxid, value } = observation;
+      const { cxid, operation, zxid, value, error } = observation;
+      if (error !== undefined && 'path' in operation) {
+        const params = {
+          client,
+          server,
+          path: operation.path,
+          isWrite: operation.type === 'set',
+          error,
+          zxid,
+        };
+        return ['key', { id: 'line.clientRefused', params }];
+      }
       const count = burstEndingWith(asking, process, cxid);
       if (count !== null)
         return ['key', { id: 'line.clientWroteMany', params: { client, server, count, zxid } }];

@@ -3,16 +3,19 @@
  * What must be remembered between rows is small and can be copied, so a narration can be forked together with its run.
  */
 import { quorumSystemOf, type ZabObservation } from '../../model/index.ts';
-import type { TraceRow } from '../../sim/index.ts';
+import { SharedMap, type TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
 import { nothingAsked } from './asking.ts';
 import { awaitedIn, isAwaited } from './awaited.ts';
 import { narrateKernelRow } from './kernelRow.ts';
 import type { Line } from './line.ts';
 import { isObservation, type Narration } from './narration.ts';
-import { noteRow } from './noteRow.ts';
+import { noteOutcomes, noteRow } from './noteRow.ts';
 import { isOpening, openingOf } from './opening.ts';
 import { narrateObservation } from './observationRow.ts';
+import { narrateOutcome } from './sessionRow.ts';
+import { noExpiries } from '../../model/outcomes/expiries.ts';
+import { requests } from '../../model/outcomes/requests.ts';
 
 /** @returns A narration that has read no row yet. */
 export function beginNarration(scenario: ResolvedScenario): Narration {
@@ -24,32 +27,17 @@ export function beginNarration(scenario: ResolvedScenario): Narration {
     proposed: [],
     committed: [],
     asking: nothingAsked,
-    holders: [],
+    requests: requests.init(),
+    expiries: noExpiries,
+    expired: SharedMap.empty(),
     opening: openingOf(scenario),
     awaited: awaitedIn(scenario.run),
   };
 }
 
-export const copyNarration = ({
-  scenario,
-  quorum,
-  notes,
-  committed,
-  asking,
-  holders,
-  opening,
-  proposed,
-  awaited,
-}: Narration): Narration => ({
-  scenario,
-  quorum,
-  notes,
-  committed,
-  asking,
-  holders,
-  opening,
-  proposed,
-  awaited,
+export const copyNarration = (narration: Narration): Narration => ({
+  ...narration,
+  requests: requests.copy(narration.requests),
 });
 
 /**
@@ -58,9 +46,12 @@ export const copyNarration = ({
  * @returns The line for it; null for the many rows that have none.
  */
 export function narrate(narration: Narration, row: TraceRow): Line | null {
-  const notes = isObservation(row)
-    ? narrateObservation(narration, row.node, row.t, row.data as ZabObservation)
-    : narrateKernelRow(narration, row);
+  noteOutcomes(narration, row);
+  const notes =
+    narrateOutcome(narration, row) ??
+    (isObservation(row)
+      ? narrateObservation(narration, row.node, row.t, row.data as ZabObservation)
+      : narrateKernelRow(narration, row));
   const isKey = isAwaited(narration.awaited, row);
   const isAside = isOpening(narration.opening, row);
   noteRow(narration, row);

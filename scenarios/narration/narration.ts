@@ -1,6 +1,6 @@
 /** What a narration remembers between rows, mostly about each process. */
 import { type QuorumSystem, neededForQuorum, totalOfQuorum } from '../../model/index.ts';
-import { Backlog, type ProcessId, type TraceRow } from '../../sim/index.ts';
+import { Backlog, type ProcessId, type SharedMap, type TraceRow } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../format/resolve/resolved.ts';
 import type { TellingMessage } from '../language/tellingTypes.ts';
 import type { Measure, Tally } from '../language/narration/words.ts';
@@ -8,6 +8,8 @@ import type { Weight } from './line.ts';
 import type { Asking } from './asking.ts';
 import type { Awaited } from './awaited.ts';
 import type { Opening } from './opening.ts';
+import type { Expiries } from '../../model/outcomes/expiries.ts';
+import type { Requests } from '../../model/outcomes/requests.ts';
 
 /** The line for a row, without its time and place; null: none. */
 export type Narrated = readonly [Weight, TellingMessage] | null;
@@ -54,13 +56,11 @@ export interface Narration {
   /** The last zxid known to be committed, for each epoch. Replaced, never edited. */
   committed: readonly number[];
   asking: Asking;
-  /** Sessions that clients have had, with the client's process. Replaced, never edited. */
-  holders: readonly {
-    readonly session: string;
-    readonly process: ProcessId;
-    /** The leader has ended the session, whether or not the client knows. */
-    readonly hasEnded?: true;
-  }[];
+  /** These two include the row that is being narrated. */
+  readonly requests: Requests;
+  expiries: Expiries;
+  /** Sessions that have expired, whether or not their clients know. */
+  expired: SharedMap<true>;
   opening: Opening;
   awaited: readonly Awaited[];
 }

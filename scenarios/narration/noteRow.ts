@@ -8,6 +8,18 @@ import { isObservation, measureOf, type Narration, noNotes, type ServerNotes, no
 import { afterOpening } from './opening.ts';
 import { startsSoon } from './opening.ts';
 import { startingWith } from './starting.ts';
+import { expiriesAfter } from '../../model/outcomes/expiries.ts';
+import { noteRequests } from '../../model/outcomes/requests.ts';
+import { seenIn } from '../../sim/trace.ts';
+
+/** Before a row is narrated. */
+export function noteOutcomes(narration: Narration, row: TraceRow): void {
+  const seen = seenIn(row);
+  noteRequests(narration.requests, seen);
+  narration.expiries = expiriesAfter(narration.expiries, seen);
+  for (const { session } of narration.expiries.ended)
+    narration.expired = narration.expired.set(session, true);
+}
 
 export function noteRow(narration: Narration, row: TraceRow): void {
   if (row.kind === 'roundStart') noteStart(narration, row.node);
@@ -150,15 +162,6 @@ function noteForAll(narration: Narration, { kind, node, t, data }: TraceRow): vo
     case 'clientFails':
       narration.asking = failed(narration.asking, node);
       return;
-    case 'sessionExpired': {
-      const { session } = data as Extract<ZabObservation, { kind: typeof kind }>;
-      narration.holders = narration.holders.map((holder) =>
-        holder.session === session ? { ...holder, hasEnded: true } : holder,
-      );
-      return;
-    }
-    case 'sessionChanged':
-      return noteHolder(narration, node, data as Extract<ZabObservation, { kind: typeof kind }>);
     case 'newLeaderAccepted':
       return noteAcceptance(narration, node, (data as { leader: number }).leader);
     case 'proposed':
@@ -175,15 +178,6 @@ function noteForAll(narration: Narration, { kind, node, t, data }: TraceRow): vo
 function noteAcceptance(narration: Narration, learner: ProcessId, leader: ProcessId): void {
   const notes = notesOf(narration, leader);
   setNotes(narration, leader, { ...notes, acknowledged: [...notes.acknowledged, learner] });
-}
-
-function noteHolder(
-  narration: Narration,
-  process: ProcessId,
-  { session }: Extract<ZabObservation, { kind: 'sessionChanged' }>,
-): void {
-  const isKnown = session === null || narration.holders.some((holder) => holder.session === session);
-  if (!isKnown) narration.holders = [...narration.holders, { session, process }];
 }
 
 function noteProposed(narration: Narration, epoch: number): void {

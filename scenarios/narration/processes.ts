@@ -24,7 +24,9 @@ export function partyOf(scenario: RunOf, target: Target): Party {
 /** @returns What a client goes by: the name that the story gives it, or its number. */
 export function clientLabel({ run }: RunOf, process: ProcessId): number | string {
   const number = clientNumber({ run }, process);
-  const { clients = 0, clientNames = [] } = run.ensemble;
-  const name = clientNames[number - 1 - (clients - clientNames.length)] ?? number;
+  const { clients = 0, clientNames = [], service } = run.ensemble;
+  // An ensemble that serves programs has one more, which relays their connections.
+  const ofStory = service === undefined ? clients : clients - 1;
+  const name = clientNames[number - 1 - (ofStory - clientNames.length)] ?? number;
   return Number(name) > 0 ? Number(name) : name;
 }

@@ -1,30 +1,43 @@
 /** Lines about znodes, sessions and watches. */
-import { isWriteRequest, type Reply, type SessionObservation } from '../../model/index.ts';
-import { assertNever, type ProcessId } from '../../sim/index.ts';
+import type { Reply, ServiceRequest, SessionObservation } from '../../model/index.ts';
+import { takesZxid } from '../../model/outcomes/replies.ts';
+import type { RequestEvent } from '../../model/outcomes/requests.ts';
+import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { Narrated, Narration } from './narration.ts';
 import { clientLabel } from './processes.ts';
 
-/** @param process - The process that made the observation: a client, or the server that says so. */
-export function narrateSession(
-  { scenario, holders }: Narration,
-  process: ProcessId,
-  observation: SessionObservation,
-): Narrated {
-  const client = clientLabel(scenario, process);
-  switch (observation.kind) {
-    case 'sessionChanged': {
-      const { state, server, session, timeoutMs } = observation;
-      const hasEnded = holders.some((holder) => holder.session === session && holder.hasEnded === true);
-      if (state === 'connected') {
-        const isAgain = holders.some((holder) => holder.session === session);
-        return ['key', { id: 'told.sessionConnected', params: { client, server, timeoutMs, isAgain } }];
-      }
-      if (state === 'disconnected')
-        return ['key', { id: 'told.sessionDisconnected', params: { client, server, hasEnded } }];
-      return ['key', { id: 'told.sessionEnded', params: { client, server, state } }];
-    }
-    case 'requestAnswered': {
-      const { server, request, reply } = observation;
+/** Rows that have a line of their own: those of `write` and `read` steps, and the end of a client. */
+const OF_OTHERS: readonly string[] = ['clientAsks', 'clientAnswered', 'clientFails', 'kill', 'powerOff'];
+
+/** @returns The line for what a client learns in a row, or for the commit that ends a session. */
+export function narrateOutcome(narration: Narration, { kind, node }: TraceRow): Narrated {
+  const expiry = narration.expiries.ended[0];
+  if (expiry !== undefined && expiry.zxid !== null && (kind === 'committed' || kind === 'delivered')) {
+    const { session, zxid } = expiry;
+    return [
+      'key',
+      {
+        id: 'told.expiryCommitted',
+        params: { server: node, client: holderOf(narration, session), session, zxid },
+      },
+    ];
+  }
+  const event = narration.requests.latest.at(-1);
+  return event === undefined || event.caller.client === 0 || OF_OTHERS.includes(kind)
+    ? null
+    : narrateEvent(narration, event);
+}
+
+function narrateEvent(narration: Narration, event: RequestEvent): Narrated {
+  const { scenario } = narration;
+  const client = clientLabel(scenario, event.caller.client);
+  switch (event.kind) {
+    case 'asked':
+      return null;
+    case 'answered': {
+      const { server, reply } = event.answered;
+      const request = event.answered.request as ServiceRequest;
+      if (request.type === 'ping') return null;
       return [
         'key',
         {
@@ -33,84 +46,80 @@ export function narrateSession(
         },
       ];
     }
-    case 'requestLost': {
-      const { server, request } = observation;
-      const isWrite = isWriteRequest(request);
-      return ['key', { id: 'told.requestLost', params: { client, server, request, isWrite } }];
-    }
-    case 'watchFired':
+    case 'lost': {
+      const request = event.pending.request as ServiceRequest;
       return [
         'key',
         {
-          id: 'told.watchFired',
-          params: { client, event: observation.event, isLate: isLate(scenario, observation) },
+          id: 'told.requestLost',
+          params: { client, server: event.caller.server, request, isWrite: takesZxid(request) },
         },
       ];
-    case 'relayed':
-      return narrateRelayed(observation);
-    case 'relayClosed': {
-      const { socket, server } = observation;
-      return ['key', { id: 'told.sessionDisconnected', params: { client: socket, server, hasEnded: false } }];
     }
-    case 'sessionExpired': {
-      const { session, timeoutMs, silentMs, isLocal = false } = observation;
-      const holder = holders.find((known) => known.session === session);
-      const params = {
-        server: process,
-        client: holder === undefined ? null : clientLabel(scenario, holder.process),
-        session,
-        timeoutMs,
-        silentMs,
-        isLocal,
-      };
-      return ['key', { id: 'told.sessionExpired', params }];
+    case 'notified': {
+      // The client hears of a change that it has missed. Before 3.9.0 such an event looks like any other.
+      const isLate = event.event.zxid < 0 && scenario.run.ensemble.release.startsWith('3.9.');
+      return ['key', { id: 'told.watchFired', params: { client, event: event.event, isLate } }];
     }
-    case 'treeChanged':
-      return null; // For properties and for stories that wait for it; the row before says what was applied.
-    case 'clientAhead': {
-      const { lastZxidSeen: seen, zxid } = observation;
-      const turned = clientLabel(scenario, observation.client);
-      return ['key', { id: 'told.clientAhead', params: { client: turned, server: process, seen, zxid } }];
-    }
-    default:
-      return assertNever(observation);
+    case 'session':
+      return narrateState(narration, client, event);
   }
 }
 
-/** @returns Whether a client hears of a change that it has missed. Before 3.9.0 such an event looks like any other. */
-const isLate = (
-  { run }: Narration['scenario'],
-  { event }: Extract<SessionObservation, { readonly kind: 'watchFired' }>,
-): boolean => event.zxid < 0 && run.ensemble.release.startsWith('3.9.');
+function narrateState(
+  { expired, requests }: Narration,
+  client: number | string,
+  {
+    caller: { server, session },
+    state,
+    timeoutMs,
+    isKnown,
+  }: Extract<RequestEvent, { readonly kind: 'session' }>,
+): Narrated {
+  if (state === 'connected')
+    return ['key', { id: 'told.sessionConnected', params: { client, server, timeoutMs, isAgain: isKnown } }];
+  if (state !== 'disconnected')
+    return ['key', { id: 'told.sessionEnded', params: { client, server, state } }];
+  const hasEnded = expired.get(session ?? '') === true;
+  const writes = requests.latest.filter(
+    (one) => one.kind === 'lost' && takesZxid(one.pending.request),
+  ).length;
+  return [
+    'key',
+    { id: 'told.sessionDisconnected', params: { client, server, hasEnded, ...(writes > 0 && { writes }) } },
+  ];
+}
 
-/** A program outside goes by the number of its connection. */
-function narrateRelayed({
-  socket: client,
-  server,
-  request,
-  message,
-}: Extract<SessionObservation, { readonly kind: 'relayed' }>): Narrated {
-  switch (message.type) {
-    case 'sessionOpened': {
-      const { session, timeoutMs } = message;
-      if (session === null)
-        return ['key', { id: 'told.sessionEnded', params: { client, server, state: 'expired' } }];
-      return ['key', { id: 'told.sessionConnected', params: { client, server, timeoutMs, isAgain: false } }];
-    }
-    case 'watchEvent':
-      return ['key', { id: 'told.watchFired', params: { client, event: message.event, isLate: false } }];
-    case 'answer':
-      if (request === null || request.type === 'ping') return null;
-      return [
-        'key',
-        {
-          id: 'told.requestAnswered',
-          params: { client, server, request, reply: withErrorOfPart(request, message.reply) },
-        },
-      ];
-    default:
-      return null;
+function holderOf({ scenario, requests }: Narration, session: string): number | string | null {
+  const client = requests.clients.get(session);
+  return client === undefined ? null : clientLabel(scenario, client);
+}
+
+/** @returns The line for what a server decides about a session. */
+export function narrateSession(
+  narration: Narration,
+  server: ProcessId,
+  observation: SessionObservation,
+): Narrated {
+  if (observation.kind === 'sessionExpired') {
+    const { session, timeoutMs, silentMs, isLocal = false } = observation;
+    const client = holderOf(narration, session);
+    return [
+      'key',
+      { id: 'told.sessionExpired', params: { server, client, session, timeoutMs, silentMs, isLocal } },
+    ];
   }
+  if (observation.kind !== 'clientAhead') return null;
+  const { client: process, lastZxidSeen: seen, zxid } = observation;
+  const outside = narration.requests.queues.findLast(
+    ({ caller }) =>
+      caller.process === process &&
+      caller.server === server &&
+      caller.claimedZxid === seen &&
+      caller.client > 0,
+  );
+  const client = clientLabel(narration.scenario, outside?.caller.client ?? process);
+  return ['key', { id: 'told.clientAhead', params: { client, server, seen, zxid } }];
 }
 
 /** The reply to a multi that has failed says OK. The first error among its parts is the reason. */

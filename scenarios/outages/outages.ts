@@ -99,6 +99,7 @@ const WATCHES = [
   'fault',
   'proposed',
   'committed',
+  'delivered',
   'start',
   'boot',
   'kill',
@@ -141,7 +142,7 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
     forgotten,
   }),
   observe(watch, seen, states) {
-    if (seen.kind === 'proposed' || seen.kind === 'committed') {
+    if (seen.kind === 'proposed' || seen.kind === 'committed' || seen.kind === 'delivered') {
       noteWrite(watch, seen, states);
       return null;
     }
@@ -177,17 +178,26 @@ export function outagesOf(run: Recorded): Outages {
   return { outages: [...past, last], rivalLeaders: rivals };
 }
 
-/** The leader proposes a transaction, or commits one. */
-function noteWrite(watch: Watch, { kind, process, atUs, row }: SeenObservation, states: ZabStates): void {
+/** The leader proposes a transaction, or commits one. A standalone server commits by delivering. */
+function noteWrite(
+  watch: Watch,
+  { kind, process, atUs, row, data }: SeenObservation,
+  states: ZabStates,
+): void {
   if (process !== watch.leader || (kind === 'proposed' && watch.waiting !== null)) return;
   if (kind === 'proposed') {
     watch.waiting = { sinceUs: atUs, row };
     return;
   }
+  const role = asServer(states.stateOf(process))?.role;
+  if (kind === 'delivered' && role?.kind !== 'standalone') return;
   const wait = longWait(watch, atUs);
   if (wait !== null) watch.past = [...watch.past, ended(wait, atUs)];
-  const role = asServer(states.stateOf(process))?.role;
-  const waitsOn = role?.kind === 'leading' && role.proposals.outstanding.length > 0;
+  const { zxid } = data as { readonly zxid: number };
+  const waitsOn =
+    role?.kind === 'standalone'
+      ? role.hzxid > zxid
+      : role?.kind === 'leading' && role.proposals.outstanding.length > 0;
   watch.waiting = waitsOn ? { sinceUs: atUs, row } : null;
 }
 

@@ -1,5 +1,7 @@
 /** Why clients of a recorded run lost their sessions. */
-import type { RelayCommand, RelayObservation, SessionObservation } from '../../model/index.ts';
+import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
+import { noteRequests, type RequestEvent, requests } from '../../model/outcomes/requests.ts';
+import { seenIn } from '../../sim/trace.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 import { isDisturbance } from '../explain/disturbances.ts';
 import { resolveScenario } from '../format/resolve/resolve.ts';
@@ -7,6 +9,8 @@ import type { Scenario } from '../format/authored/scenario.ts';
 import type { Line } from '../narration/line.ts';
 import { narrateAll } from '../narration/narrate.ts';
 import { beginRun } from '../run.ts';
+import { serverAt, type ZabStates } from '../serverFacts.ts';
+import { isServing, znodesOf } from '../../model/index.ts';
 
 export interface LostSession {
   readonly session: string;
@@ -37,10 +41,10 @@ export type LossReason =
     };
 
 interface Known {
-  server: number;
-  sentUs: number;
-  leftUs: number | null;
-  rows: number[];
+  readonly server: number;
+  readonly sentUs: number;
+  readonly leftUs: number | null;
+  readonly rows: readonly number[];
 }
 
 /** @returns In the order in which they were lost. */
@@ -53,9 +57,13 @@ export function lostSessions(story: Scenario): readonly LostSession[] {
   const rows = [...trace.rows()];
   const recorded = story.recorded ?? [];
   const ticks = recorded.flatMap((input) => ('tick' in input ? [input] : []));
-  const expired = recorded.flatMap((input): readonly LostSession[] =>
-    'expire' in input ? [{ session: input.expire, atUs: input.t, why: { kind: 'expired' }, lines: [] }] : [],
+  // The last attempt counts, and only if the session was closed: a leader without a quorum cannot do that.
+  const attempts = new Map(
+    recorded.flatMap((input) => ('expire' in input ? [[input.expire, input.t] as const] : [])),
   );
+  const expired = [...attempts]
+    .filter(([session]) => !isOpen(session, run.world.states()))
+    .map(([session, atUs]): LostSession => ({ session, atUs, why: { kind: 'expired' }, lines: [] }));
   const losses = lossesIn(rows, (fromUs, untilUs) =>
     ticks.reduce((sum, { t, tick }) => (t >= fromUs && t <= untilUs ? sum + tick : sum), 0),
   );
@@ -70,72 +78,65 @@ export function lostSessions(story: Scenario): readonly LostSession[] {
   return [...expired, ...lost].toSorted((a, b) => a.atUs - b.atUs);
 }
 
+/** @returns Whether the serving server that has applied most has a session. */
+function isOpen(session: string, states: ZabStates): boolean {
+  const [newest] = states.ids
+    .flatMap((id) => serverAt(states, id) ?? [])
+    .filter(isServing)
+    .sort((a, b) => b.database.lastProcessedZxid - a.database.lastProcessedZxid);
+  return newest !== undefined && znodesOf(newest.database.tree).sessions.get(session) !== undefined;
+}
+
 type Loss = Omit<LostSession, 'lines'> & { readonly shown: readonly number[] };
 
 function lossesIn(
   rows: readonly TraceRow[],
   tickedUs: (fromUs: number, untilUs: number) => number,
 ): readonly Loss[] {
-  const clients = new SessionClients();
+  const view = requests.init();
+  const clients = new Map<string, Known>();
   const troubles: TraceRow[] = [];
+  /** What was known of the client when a leader decided, by row. */
+  const decisions = new Map<number, Known | undefined>();
   const losses: Loss[] = [];
+  let expiries = noExpiries;
   for (const row of rows) {
-    clients.note(row);
+    noteRequests(view, seenIn(row));
+    for (const event of view.latest) noteClient(clients, event, row);
     if (isDisturbance(row) && row.kind !== 'clockChange') troubles.push(row);
-    if (row.kind !== 'sessionExpired') continue;
-    const { session, timeoutMs } = row.data as Extract<SessionObservation, { kind: 'sessionExpired' }>;
-    const known = clients.of(session);
-    if (known === undefined) continue;
-    const { server, sentUs, leftUs } = known;
-    const why = ((): LossReason => {
-      if (leftUs !== null) return { kind: 'left', sinceUs: leftUs, timeoutMs };
-      if (row.t - sentUs < timeoutMs * 1_000) return { kind: 'unheard', leader: row.node, server, timeoutMs };
-      return { kind: 'silent', sinceUs: sentUs, timeoutMs, tickedUs: tickedUs(sentUs, row.t) };
-    })();
-    const recent = troubles.filter(({ t }) => t >= row.t - 2_000 * timeoutMs).map(({ i }) => i);
-    const shown = [...new Set([...known.rows, ...recent, row.i])].toSorted((a, b) => a - b);
-    losses.push({ session, atUs: row.t, why, shown });
+    if (row.kind === 'sessionExpired')
+      decisions.set(row.i, clients.get((row.data as { session: string }).session));
+    expiries = expiriesAfter(expiries, seenIn(row));
+    for (const { session, timeoutMs, server: leader, row: decided } of expiries.ended) {
+      const known = decisions.get(decided);
+      if (known === undefined) continue;
+      const { server, sentUs, leftUs } = known;
+      const decidedUs = (rows[decided] as TraceRow).t;
+      const why = ((): LossReason => {
+        if (leftUs !== null) return { kind: 'left', sinceUs: leftUs, timeoutMs };
+        if (decidedUs - sentUs < timeoutMs * 1_000) return { kind: 'unheard', leader, server, timeoutMs };
+        return { kind: 'silent', sinceUs: sentUs, timeoutMs, tickedUs: tickedUs(sentUs, decidedUs) };
+      })();
+      const recent = troubles.filter(({ t }) => t >= decidedUs - 2_000 * timeoutMs).map(({ i }) => i);
+      const shown = [...new Set([...known.rows, ...recent, decided, row.i])].toSorted((a, b) => a - b);
+      losses.push({ session, atUs: row.t, why, shown });
+    }
   }
   return losses;
 }
 
-/** What the clients of sessions did last. */
-class SessionClients {
-  private readonly sessions = new Map<string, Known>();
-  private readonly sessionOf = new Map<number, string>();
-
-  of(session: string): Known | undefined {
-    return this.sessions.get(session);
-  }
-
-  note({ i, t, kind, data }: TraceRow): void {
-    if (kind === 'relayed') {
-      const { socket, server, message } = data as Extract<RelayObservation, { kind: 'relayed' }>;
-      if (message.type !== 'sessionOpened' || message.session === null) return;
-      const { id } = message.session;
-      this.sessionOf.set(socket, id);
-      this.sessions.set(id, { server, sentUs: t, leftUs: null, rows: [i] });
-    } else if (kind === 'relayClosed') {
-      const known = this.ofSocket((data as { readonly socket: number }).socket);
-      known?.rows.push(i);
-    } else if (kind === 'command') this.noteCommand((data as { readonly command: RelayCommand }).command, t);
-  }
-
-  private noteCommand(command: RelayCommand, t: number): void {
-    if (command.do !== 'relay') return;
-    const { socket, message } = command;
-    if (message !== 'close' && message.type === 'openSession' && message.asked.session !== null)
-      this.sessionOf.set(socket, message.asked.session.id);
-    const known = this.ofSocket(socket);
-    if (known === undefined) return;
-    if (message === 'close') known.leftUs = t;
-    else {
-      known.leftUs = null;
-      known.sentUs = t;
-    }
-  }
-
-  private ofSocket(socket: number): Known | undefined {
-    return this.sessions.get(this.sessionOf.get(socket) ?? '');
-  }
+/** Keeps what the client of each session did last. */
+function noteClient(clients: Map<string, Known>, event: RequestEvent, { i, t, kind }: TraceRow): void {
+  const { session, server, claimedZxid } = event.caller;
+  if (session === null || claimedZxid === null) return;
+  const known = clients.get(session);
+  if (event.kind === 'session' && event.state === 'connected')
+    clients.set(session, { server, sentUs: t, leftUs: null, rows: [i] });
+  else if (known === undefined) return;
+  else if (event.kind === 'asked') clients.set(session, { ...known, sentUs: t, leftUs: null });
+  else if (event.kind === 'session')
+    clients.set(
+      session,
+      kind === 'command' ? { ...known, leftUs: t } : { ...known, rows: [...known.rows, i] },
+    );
 }

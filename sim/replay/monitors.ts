@@ -29,6 +29,7 @@ interface Watcher<Who> {
   readonly index: number;
   /** Index of what a property knows, −1 if it knows nothing but its ghost. */
   readonly knows: number;
+  readonly alsoKnows: number;
   readonly next: Watcher<Who> | null;
 }
 
@@ -108,7 +109,8 @@ export class Monitors<State> {
       if (monitor.found !== null) continue;
       const ghost = monitor.owner === owner ? monitor.ghost : this.ownGhost(one, owner);
       const known = one.knows < 0 ? null : (this.learnt[one.knows] as Learnt).known;
-      const finding = one.who.observe(ghost, seen, states, known);
+      const also = one.alsoKnows < 0 ? null : (this.learnt[one.alsoKnows] as Learnt).known;
+      const finding = one.who.observe(ghost, seen, states, known, also);
       if (finding === null) continue;
       this.monitors[one.index] = { owner, ghost, found: { finding, event, atUs: seen.atUs } };
       if (one.who.mood !== 'sometimes') this.breachCount++;
@@ -211,28 +213,39 @@ function watchedBy<State>(properties: readonly Property<State>[]): Watched<State
 }
 
 function lookThrough<State>(properties: readonly Property<State>[]): Watched<State> {
-  const knowledge = [...new Set(properties.flatMap(({ knows }) => (knows === null ? [] : [knows])))];
+  const knowledge = [
+    ...new Set(properties.flatMap(({ knows, alsoKnows }) => [knows ?? [], alsoKnows ?? []].flat())),
+  ];
   const kinds = new Set([...properties, ...knowledge].flatMap(({ watches }) => watches));
   const timed = indicesWhere(properties, ({ mood }) => mood === 'eventually');
   const byKind = new Map<string, Watchers<State>>();
-  const knows = properties.map((one) => (one.knows === null ? -1 : knowledge.indexOf(one.knows)));
   for (const kind of kinds)
     byKind.set(kind, {
       knowledge: watchersOf(kind, knowledge),
-      properties: watchersOf(kind, properties, knows),
+      properties: watchersOf(kind, properties, knowledge),
       timed: indicesWhere(timed, (index) => properties[index]?.watches.includes(kind) === true),
     });
   return { properties, knowledge, timed, byKind };
 }
 
-const watchersOf = <Who extends { readonly watches: readonly string[] }>(
+const watchersOf = <
+  Who extends { readonly watches: readonly string[]; readonly knows?: unknown; readonly alsoKnows?: unknown },
+>(
   kind: string,
   all: readonly Who[],
-  knows: readonly number[] = [],
+  knowledge: readonly unknown[] = [],
 ): Watcher<Who> | null =>
   all.reduceRight<Watcher<Who> | null>(
     (next, who, index) =>
-      who.watches.includes(kind) ? { who, index, knows: knows[index] ?? -1, next } : next,
+      who.watches.includes(kind)
+        ? {
+            who,
+            index,
+            knows: knowledge.indexOf(who.knows),
+            alsoKnows: knowledge.indexOf(who.alsoKnows),
+            next,
+          }
+        : next,
     null,
   );
 

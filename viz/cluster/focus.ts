@@ -2,6 +2,7 @@
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { InFlight } from '../trace/networkState.ts';
 import { type KnownRow, known } from '../trace/rows.ts';
+import { answeredIn } from '../../model/outcomes/replies.ts';
 
 export interface Focus {
   /** 0: the outside world. */
@@ -38,10 +39,10 @@ export function focusOf(traceRow: TraceRow, sentUs: number): Focus {
     case 'syncReceived':
     case 'epochRefused':
       return heardFrom(focus, row.data.leader);
-    case 'clientAnswered':
-      return heardFrom(focus, row.data.server);
-    default:
-      return focus;
+    default: {
+      const answered = answeredIn(row);
+      return answered === null ? focus : heardFrom(focus, answered.server);
+    }
   }
 }
 

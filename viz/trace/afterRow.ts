@@ -19,6 +19,7 @@ import {
 } from './serverView.ts';
 import { timersAfter, timersByRate } from './timerView.ts';
 import { type ZxidRanges, withZxid } from './zxidRanges.ts';
+import { answeredIn, takesZxid } from '../../model/outcomes/replies.ts';
 
 /** @returns The state after `row`; the very same one if the row changes nothing that can be seen. */
 export function afterRow(before: ClusterState, traceRow: TraceRow): ClusterState {
@@ -41,9 +42,10 @@ function withClient(before: ClusterState, row: TraceRow): ClusterState {
 }
 
 function answeredAfter(answered: ZxidRanges, row: KnownRow): ZxidRanges {
-  if (row.kind !== 'clientAnswered') return answered;
-  const { operation, zxid } = row.data;
-  return operation.type === 'get' || operation.type === 'sync' ? answered : withZxid(answered, zxid);
+  const last = answeredIn(row);
+  return last !== null && takesZxid(last.request) && last.reply.zxid > 0
+    ? withZxid(answered, last.reply.zxid)
+    : answered;
 }
 
 function withServerRow(before: ClusterState, row: KnownRow): ClusterState {

@@ -8,7 +8,8 @@ import type {
   Zxid,
 } from '../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
-import { known } from './rows.ts';
+import { type KnownRow, known } from './rows.ts';
+import { answeredIn, isHousekeeping } from '../../model/outcomes/replies.ts';
 
 export type SimpleOperation = Exclude<
   Extract<ClientObservation, { kind: 'clientAsks' }>['operation'],
@@ -126,15 +127,6 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
       const { server, cxid, operation } = row.data;
       return asking(client, server, cxid, operation);
     }
-    case 'clientAnswered': {
-      const { server, cxid, operation, zxid, value } = row.data;
-      return answeredWith(client, cxid, { server, operation, outcome: { kind: 'answered', zxid, value } });
-    }
-    case 'requestAnswered': {
-      const { server, xid, request, reply } = row.data;
-      const operation = { type: 'service', request } as const;
-      return answeredWith(client, xid, { server, operation, outcome: { kind: 'replied', reply } });
-    }
     case 'clientFails': {
       const { server, reason } = row.data;
       const operation = last?.outcome.kind === 'waits' ? last.operation : null;
@@ -146,8 +138,23 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
       return { ...client, waiting: [], last: { server, operation, outcome: { kind: 'connectionLoss' } } };
     }
     default:
-      return client;
+      return afterReply(client, row);
   }
+}
+
+function afterReply(client: ClientView, row: KnownRow): ClientView {
+  const answered = answeredIn(row);
+  if (answered === null || isHousekeeping(answered.request)) return client;
+  const { server, xid, request, reply, value } = answered;
+  const isSimple = row.kind === 'clientAnswered';
+  return answeredWith(client, xid, {
+    server,
+    operation: isSimple ? row.data.operation : { type: 'service', request: request as ServiceRequest },
+    outcome:
+      isSimple && reply.error === 'OK'
+        ? { kind: 'answered', zxid: reply.zxid, value }
+        : { kind: 'replied', reply },
+  });
 }
 
 /** Opening a session, and a request for znodes, have no other row than that of their message. */
@@ -156,13 +163,9 @@ function afterSending(client: ClientView, server: ProcessId, message: ZabMessage
     const { timeoutMs } = message.asked;
     return { ...client, session: { state: 'connecting', timeoutMs } };
   }
-  if (message.type !== 'ask' || isOwn(message.request)) return client;
+  if (message.type !== 'ask' || isHousekeeping(message.request)) return client;
   return asking(client, server, message.xid, { type: 'service', request: message.request });
 }
-
-/** What a client asks by itself. */
-const isOwn = ({ type }: ServiceRequest): boolean =>
-  type === 'ping' || type === 'setWatches' || type === 'setWatches2';
 
 const asking = (client: ClientView, server: ProcessId, number: number, operation: Operation): ClientView => ({
   ...client,

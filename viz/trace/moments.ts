@@ -48,7 +48,10 @@ function kindOf(line: Line): MomentKind {
       return 'commit';
     case 'line.clientAsks':
     case 'line.clientAnswered':
+    case 'line.clientRefused':
     case 'line.clientFails':
+    case 'told.requestAnswered':
+    case 'told.requestLost':
     case 'line.clientWritesMany':
     case 'line.clientWroteMany':
       return 'client';

@@ -85,7 +85,8 @@ export const eventTexts: Readonly<Record<EventKind, string>> = {
   requestLost:
     'A client loses its connection before the reply to a request. `by` is the number of the client.',
   watchFired: 'A client learns that a watch has fired. `by` is the number of the client.',
-  sessionExpired: 'The leader has not heard of a session for longer than its timeout, and ends it.',
+  sessionExpired:
+    'The leader has not heard of a session for longer than its timeout, and decides to end it. It has ended when that is committed.',
   relayed: 'A program outside the simulation hears from a server.',
   relayClosed: 'A server has closed the connection of a program outside the simulation.',
   treeChanged: 'A server has applied a transaction on znodes or sessions.',

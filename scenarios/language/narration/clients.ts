@@ -61,6 +61,15 @@ export const clientsInEnglish = {
     value: string | null;
   }) =>
     `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? ` (server at ${zxid(p.zxid)})` : ''}`,
+  'line.clientRefused': (p: {
+    client: number;
+    server: number;
+    path: string;
+    isWrite: boolean;
+    error: string;
+    zxid: number;
+  }) =>
+    `Server ${p.server} refuses client ${p.client}: ${p.isWrite ? 'write' : 'read'} ${p.path}: ${p.error} (server at ${zxid(p.zxid)})`,
   'line.clientFails': (p: {
     client: number;
     /** Null: no server fits the word in the story. */

@@ -1,7 +1,7 @@
 /** Znodes, sessions and watches: what clients ask for, and the answers. English. */
 import type { Reply, ServiceRequest, WatchEvent } from '../../../model/index.ts';
 import { clientText } from '../expectations.ts';
-import { duration } from '../format.ts';
+import { count, duration } from '../format.ts';
 import { zxid } from './words.ts';
 import { textOf } from '../../../model/wire/utf8.ts';
 
@@ -129,8 +129,8 @@ export const requestsInEnglish = {
     p.isAgain
       ? `${subject(p.client)} is connected to server ${p.server}: its session continues`
       : `${subject(p.client)} opens a session through server ${p.server}: it ends if the leader hears nothing for ${duration(p.timeoutMs * 1_000)}`,
-  'told.sessionDisconnected': (p: { client: Client; server: number; hasEnded: boolean }) =>
-    `${subject(p.client)} loses its connection to server ${p.server}; ${p.hasEnded ? 'it does not know yet that its session has ended' : 'its session continues'}`,
+  'told.sessionDisconnected': (p: { client: Client; server: number; hasEnded: boolean; writes?: number }) =>
+    `${subject(p.client)} loses its connection to server ${p.server}${p.writes === undefined ? '' : `, with ${count(p.writes, 'write')} unanswered`}; ${p.hasEnded ? 'it does not know yet that its session has ended' : 'its session continues'}`,
   'told.sessionEnded': (p: { client: Client; server: number; state: 'expired' | 'closed' }) =>
     p.state === 'closed'
       ? `${subject(p.client)} has closed its session`
@@ -143,7 +143,9 @@ export const requestsInEnglish = {
     silentMs: number;
     isLocal: boolean;
   }) =>
-    `${p.isLocal ? 'Server' : 'Leader'} ${p.server} ends ${ofClient(p.client, p.session)}: it has heard nothing for ${duration(p.silentMs * 1_000)}, and the timeout is ${duration(p.timeoutMs * 1_000)}`,
+    `${p.isLocal ? 'Server' : 'Leader'} ${p.server} ${p.isLocal ? 'ends' : 'decides to end'} ${ofClient(p.client, p.session)}: it has heard nothing for ${duration(p.silentMs * 1_000)}, and the timeout is ${duration(p.timeoutMs * 1_000)}`,
+  'told.expiryCommitted': (p: { server: number; client: Holder; session: string; zxid: number }) =>
+    `Server ${p.server} commits ${zxid(p.zxid)}: ${ofClient(p.client, p.session)} has expired`,
   'told.clientAhead': (p: { client: Client; server: number; seen: number; zxid: number }) =>
     `Server ${p.server} turns ${clientText(p.client)} away: the client has seen ${zxid(p.seen)}, the server is at ${zxid(p.zxid)}`,
 };

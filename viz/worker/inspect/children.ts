@@ -30,7 +30,8 @@ function keysSince(last: Kept, tree: Tree, key: string): readonly string[] {
   return withKeys(last.keys, own, (child) => nodeAt(tree, child) !== null);
 }
 
-const isSameList = (a: Tree, b: Tree, key: string): boolean => nodeAt(a, key)?.children === nodeAt(b, key)?.children;
+const isSameList = (a: Tree, b: Tree, key: string): boolean =>
+  nodeAt(a, key)?.children === nodeAt(b, key)?.children;
 
 function listed(tree: Tree, key: string): readonly string[] {
   const prefix = key === '/' ? '/' : `${key}/`;

@@ -49,6 +49,8 @@ export const clientsInChinese: Translation<typeof clientsInEnglish> = {
   'line.clientAsks': (p) => `客户端 ${p.client} ${request(p.operation, p.server)}`,
   'line.clientAnswered': (p) =>
     `${answer(p.client, p.operation, p.server, p.value)}${isAboutData(p.operation) ? `（服务器在 ${zxid(p.zxid)}）` : ''}`,
+  'line.clientRefused': (p) =>
+    `服务器 ${p.server} 拒绝客户端 ${p.client}：${p.isWrite ? '写入' : '读取'} ${p.path}：${p.error}（服务器在 ${zxid(p.zxid)}）`,
   'line.clientFails': (p) => {
     if (p.server === null) return `客户端 ${p.client} 找不到可以连接的服务器`;
     if (p.reason === 'refused') return `客户端 ${p.client} 无法连接服务器 ${p.server}`;

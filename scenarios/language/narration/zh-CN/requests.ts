@@ -128,13 +128,15 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
       ? `${after(clientText(p.client))}已连接服务器 ${p.server}：会话继续`
       : `${after(clientText(p.client))}通过服务器 ${p.server} 打开会话：若领导者在 ${duration(p.timeoutMs * 1_000)} 内没有收到它的消息，会话即结束`,
   'told.sessionDisconnected': (p) =>
-    `${after(clientText(p.client))}与服务器 ${p.server} 的连接断开；${p.hasEnded ? '它还不知道会话已结束' : '会话继续'}`,
+    `${after(clientText(p.client))}与服务器 ${p.server} 的连接断开${p.writes === undefined ? '' : `，有 ${p.writes} 次写入未得到答复`}；${p.hasEnded ? '它还不知道会话已结束' : '会话继续'}`,
   'told.sessionEnded': (p) =>
     p.state === 'closed'
       ? `${after(clientText(p.client))}已关闭会话`
       : `服务器 ${p.server} 告诉${amid(clientText(p.client))}：它的会话已过期`,
   'told.sessionExpired': (p) =>
-    `${p.isLocal ? '服务器' : '领导者'} ${p.server} 结束${amid(ofClient(p.client, p.session))}：已有 ${duration(p.silentMs * 1_000)} 没有收到消息，超时为 ${duration(p.timeoutMs * 1_000)}`,
+    `${p.isLocal ? '服务器' : '领导者'} ${p.server} ${p.isLocal ? '结束' : '决定结束'}${amid(ofClient(p.client, p.session))}：已有 ${duration(p.silentMs * 1_000)} 没有收到消息，超时为 ${duration(p.timeoutMs * 1_000)}`,
+  'told.expiryCommitted': (p) =>
+    `服务器 ${p.server} 提交 ${zxid(p.zxid)}：${ofClient(p.client, p.session)}${p.client === null ? ' ' : ''}已过期`,
   'told.clientAhead': (p) =>
     `服务器 ${p.server} 让${amid(after(clientText(p.client)))}另找服务器：客户端已看到 ${zxid(p.seen)}，服务器在 ${zxid(p.zxid)}`,
 };

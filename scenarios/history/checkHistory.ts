@@ -10,6 +10,7 @@ import { type Demand, search, type Verdict } from './search.ts';
 import { type Contradiction, checkViews, groupBy } from './views.ts';
 import { smallestWitness } from './witness.ts';
 import { holdsInZxidOrder } from './zxidOrder.ts';
+import { PARENT } from './writeSteps.ts';
 
 export interface HistoryReport {
   /** Whether nothing contradicts what is expected. */
@@ -52,7 +53,7 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
   return {
     isOk: findings.every(({ verdict, isExpected }) => verdict !== 'broken' || !isExpected),
     operations: new Set(operations.map(({ line }) => line)).size,
-    sessions: new Set(operations.map(({ session }) => session)).size,
+    sessions: new Set(operations.filter(({ verb }) => verb !== PARENT).map(({ session }) => session)).size,
     keys: byKey.size,
     findings,
   };

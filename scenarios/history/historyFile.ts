@@ -19,11 +19,13 @@ import {
 import { ScenarioError } from '../format/scenarioError.ts';
 import { readZxid } from '../format/text/zxidText.ts';
 import { type History, type Operation, STALE_MS } from './operation.ts';
+import { amongZnodes, besideZnodes } from './writeSteps.ts';
 
-export const HISTORY_VERSION = 1;
+/** In format 1, `write` and `read` are about values beside the znodes. A file without a header has that format. */
+export const HISTORY_VERSION = 2;
 
 export interface WrittenHeader {
-  readonly history: typeof HISTORY_VERSION;
+  readonly history: number;
   readonly staleMs?: number;
   readonly story?: string;
   readonly seed?: string;
@@ -108,7 +110,7 @@ const operationShape = record(
 
 const headerShape = record(
   {
-    history: integer(HISTORY_VERSION, HISTORY_VERSION),
+    history: integer(1, HISTORY_VERSION),
     staleMs: integer(1),
     story: text(200),
     seed: text(64),
@@ -119,6 +121,7 @@ const headerShape = record(
 /** @throws ScenarioError with its position at the first mistake. */
 export function readOwnHistory(content: string): History {
   let staleMs = STALE_MS;
+  let format = 1;
   const sessions = new SessionNames();
   const operations: Operation[] = [];
   for (const [index, line] of content.split('\n').entries()) {
@@ -129,6 +132,7 @@ export function readOwnHistory(content: string): History {
       if (typeof value === 'object' && value !== null && 'history' in value) {
         checkShape(headerShape, value, []);
         staleMs = (value as WrittenHeader).staleMs ?? STALE_MS;
+        format = (value as WrittenHeader).history;
         continue;
       }
       checkShape(operationShape, withNumbers(value), []);
@@ -139,7 +143,7 @@ export function readOwnHistory(content: string): History {
       throw new ScenarioError(error.path, error.problem, { key: error.atKey, position });
     }
   }
-  return historyOf(operations, staleMs);
+  return historyOf(format === 1 ? besideZnodes(operations) : amongZnodes(operations), staleMs);
 }
 
 /** The path of a sequential create that got no number may end in a slash. It is checked as if it had one. */
@@ -157,7 +161,7 @@ export function historyFrom(written: readonly WrittenOperation[], staleMs = STAL
   const operations: Operation[] = [];
   const sessions = new SessionNames();
   written.forEach((one, index) => operations.push(...operationsOf(one, index + 1, sessions)));
-  return historyOf(operations, staleMs);
+  return historyOf(amongZnodes(operations), staleMs);
 }
 
 /** One string for each session: the checks look it up several times for each operation. */
@@ -240,8 +244,6 @@ function keyOf({ op, path, sequential }: WrittenPart, isLost: boolean): string {
     if (op === 'sync' || op === 'multi') return '';
     throw new ScenarioError([], { id: 'error.missingKey', params: { key: 'path' } });
   }
-  // `write` and `read` are about values beside the znodes.
-  if (op === 'write' || op === 'read') return `value of ${path}`;
   return sequential === true && isLost ? path + SEQUENCE : path;
 }
 

@@ -9,8 +9,7 @@ import type { Scenario } from '../format/authored/scenario.ts';
 import type { Line } from '../narration/line.ts';
 import { narrateAll } from '../narration/narrate.ts';
 import { beginRun } from '../run.ts';
-import { serverAt, type ZabStates } from '../serverFacts.ts';
-import { isServing, znodesOf } from '../../model/index.ts';
+import type { LogRecord } from '../../model/index.ts';
 
 export interface LostSession {
   readonly session: string;
@@ -58,11 +57,12 @@ export function lostSessions(story: Scenario): readonly LostSession[] {
   const recorded = story.recorded ?? [];
   const ticks = recorded.flatMap((input) => ('tick' in input ? [input] : []));
   // The last attempt counts, and only if the session was closed: a leader without a quorum cannot do that.
+  const closed = closedIn(rows);
   const attempts = new Map(
     recorded.flatMap((input) => ('expire' in input ? [[input.expire, input.t] as const] : [])),
   );
   const expired = [...attempts]
-    .filter(([session]) => !isOpen(session, run.world.states()))
+    .filter(([session]) => closed.has(session))
     .map(([session, atUs]): LostSession => ({ session, atUs, why: { kind: 'expired' }, lines: [] }));
   const losses = lossesIn(rows, (fromUs, untilUs) =>
     ticks.reduce((sum, { t, tick }) => (t >= fromUs && t <= untilUs ? sum + tick : sum), 0),
@@ -78,13 +78,18 @@ export function lostSessions(story: Scenario): readonly LostSession[] {
   return [...expired, ...lost].toSorted((a, b) => a.atUs - b.atUs);
 }
 
-/** @returns Whether the serving server that has applied most has a session. */
-function isOpen(session: string, states: ZabStates): boolean {
-  const [newest] = states.ids
-    .flatMap((id) => serverAt(states, id) ?? [])
-    .filter(isServing)
-    .sort((a, b) => b.database.lastProcessedZxid - a.database.lastProcessedZxid);
-  return newest !== undefined && znodesOf(newest.database.tree).sessions.get(session) !== undefined;
+/** @returns The sessions whose end was delivered; for a local one, which has no transaction, answered. */
+function closedIn(rows: readonly TraceRow[]): ReadonlySet<string | null> {
+  const view = requests.init();
+  const closed = new Set<string | null>();
+  for (const row of rows) {
+    noteRequests(view, seenIn(row));
+    for (const event of view.latest)
+      if (event.kind === 'session' && event.state === 'closed') closed.add(event.caller.session);
+    const txn = row.kind === 'delivered' ? (row.data as { readonly record: LogRecord }).record.txn : null;
+    if (txn?.type === 'service' && txn.body.type === 'closeSession') closed.add(txn.session);
+  }
+  return closed;
 }
 
 type Loss = Omit<LostSession, 'lines'> & { readonly shown: readonly number[] };

@@ -10,7 +10,8 @@ import type { Main, Program } from './loadProgram.ts';
 import { OutsideWaits } from './outsideWaits.ts';
 import { type NewsListener, ProgramClient } from './programClient.ts';
 import { surround } from './seededGlobals.ts';
-import { Stage } from './stage.ts';
+import { Host } from '../../scenarios/live/host.ts';
+import type { Wait } from './clientProcess.ts';
 
 export type ProgramEnd =
   | { readonly type: 'finished' }
@@ -69,27 +70,32 @@ export async function playProgram(
   }: PlayOptions = {},
 ): Promise<Played> {
   const { ofServers, pauses } = splitStory(story);
-  const stage = new Stage(ofServers, recorder ?? null, { properties, isIncomparable });
+  const hasDigest = recorder !== undefined || !isIncomparable;
+  const host = new Host(ofServers, { recorder: recorder ?? null, properties, hasDigest });
+  recorder?.keep();
+  const waits: Wait[] = [];
   const seed = String(story.seed ?? 1);
-  const client = new ProgramClient(stage, seed, onNews);
+  const client = new ProgramClient(host, waits, seed, onNews);
   client.pauseAt(pauses);
-  const stopSurrounding = surround(seed, 'run', () => stage.nowUs);
+  const stopSurrounding = surround(seed, 'run', () => host.nowUs);
   const outside = program === null ? null : new OutsideWaits(program.path, notesAwaits);
   try {
-    const end = await follow(main, client, stage, outside);
-    const { nowUs: atUs, digest, failure: broken } = stage;
+    const end = await follow(main, client, host, waits, outside);
+    const { nowUs: atUs, failure: broken } = host.ensemble;
+    const digest = hasDigest ? host.ensemble.summary().digest : '';
     return { end, atUs, digest, history: client.history, broken };
   } finally {
     outside?.stop();
     stopSurrounding();
-    stage.end();
+    host.end();
   }
 }
 
 async function follow(
   main: Main,
   client: ProgramClient,
-  stage: Stage,
+  host: Host,
+  waits: Wait[],
   outside: OutsideWaits | null,
 ): Promise<ProgramEnd | OutsideEnd> {
   const result: { end: ProgramEnd | null } = { end: null };
@@ -110,8 +116,10 @@ async function follow(
       const place = outside?.first ?? null;
       if (place !== null) return { type: 'outside', place, lastAwait: null };
       if (result.end !== null) return result.end;
-      if (!stage.isWaiting) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
-      if (!stage.pass(END_US)) return { type: 'endless' };
+      if (waits.length === 0) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
+      const firstDone = (): number => waits.findIndex(({ isDone }) => isDone());
+      if (!host.runUntil(() => firstDone() >= 0, END_US)) return { type: 'endless' };
+      waits.splice(firstDone(), 1)[0]?.resolve();
     }
   } finally {
     process.off('unhandledRejection', fail);

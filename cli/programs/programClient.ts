@@ -1,10 +1,11 @@
 /** What a program gets: clients of the simulated ensemble, and virtual time. */
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
+import type { Host } from '../../scenarios/live/host.ts';
 import { KeeperError } from '../shell/client/zooKeeper.ts';
 import { ClientHistory } from './clientHistory.ts';
 import type { ClientPause } from './clientPauses.ts';
-import { ProgramZooKeeper, sleepOn } from './programZooKeeper.ts';
-import type { Owner, Stage } from './stage.ts';
+import { ClientProcess, type Wait } from './clientProcess.ts';
+import { ProgramZooKeeper } from './programZooKeeper.ts';
 
 export interface ConnectOptions {
   /** Of the session, in milliseconds; 4,000 by default. */
@@ -31,18 +32,23 @@ export type ProgramNews =
 export type NewsListener = (atUs: number, news: ProgramNews) => void;
 
 export class ProgramClient {
-  private readonly stage: Stage;
+  private readonly host: Host;
   private readonly seed: string;
   private readonly onNews: NewsListener;
   readonly history = new ClientHistory();
-  private readonly own: Owner = { pausedUntilUs: 0 };
-  private readonly clients: { readonly owner: Owner; readonly zk: ProgramZooKeeper }[] = [];
+  private readonly own: ClientProcess;
+  private readonly waits: Wait[];
+  private readonly clients: { readonly owner: ClientProcess; readonly zk: ProgramZooKeeper }[] = [];
 
-  constructor(stage: Stage, seed: string, onNews: NewsListener) {
-    this.stage = stage;
+  constructor(host: Host, waits: Wait[], seed: string, onNews: NewsListener) {
+    this.host = host;
+    this.waits = waits;
+    this.own = new ClientProcess(host, waits);
     this.seed = seed;
     this.onNews = onNews;
-    stage.onNews = (news) => {
+    host.onNews = (news) => {
+      // The client reports the loss of its connection.
+      if (news.kind === 'badPacket') return;
       if (news.kind !== 'expired') return this.tell(news);
       const client = 1 + this.clients.findIndex(({ zk }) => zk.session === news.session);
       if (client > 0) this.tell({ kind: 'expired', client, silentMs: news.silentMs });
@@ -51,11 +57,11 @@ export class ProgramClient {
 
   /** Opens a session. @throws KeeperError if it gets none before its timeout. */
   async connect({ timeout = 4_000, root = '/' }: ConnectOptions = {}): Promise<ProgramZooKeeper> {
-    const owner: Owner = { pausedUntilUs: 0 };
+    const owner = new ClientProcess(this.host, this.waits);
     const client = this.clients.length + 1;
     // As ZooKeeper's own client does, so that not all of them use the same server.
-    const servers = new RandomChoices(this.seed, `servers of client ${client}`).shuffled(this.stage.servers);
-    const zk = new ProgramZooKeeper(this.stage, owner, {
+    const servers = new RandomChoices(this.seed, `servers of client ${client}`).shuffled(this.host.servers);
+    const zk = new ProgramZooKeeper(owner, {
       servers: servers.map(String),
       timeoutMs: timeout,
       root,
@@ -72,11 +78,11 @@ export class ProgramClient {
 
   /** Virtual milliseconds since the run began. */
   now(): number {
-    return this.stage.nowUs / 1_000;
+    return this.host.nowUs / 1_000;
   }
 
   async sleep(ms: number): Promise<void> {
-    await sleepOn(this.stage, this.own, ms);
+    await this.own.sleep(ms);
   }
 
   log(...values: readonly unknown[]): void {
@@ -89,14 +95,14 @@ export class ProgramClient {
       const pause = (): void => {
         const owner = this.clients[client - 1]?.owner;
         if (owner === undefined) return;
-        owner.pausedUntilUs = Math.max(owner.pausedUntilUs, this.stage.nowUs + forUs);
+        owner.pause(forUs);
         this.tell({ kind: 'paused', client, forUs });
       };
-      this.stage.after(Math.max(0, atUs - this.stage.nowUs) / 1_000, pause, { pausedUntilUs: 0 });
+      this.host.after(Math.max(0, atUs - this.host.nowUs) / 1_000, pause);
     }
   }
 
   private tell(news: ProgramNews): void {
-    this.onNews(this.stage.nowUs, news);
+    this.onNews(this.host.nowUs, news);
   }
 }

@@ -4,7 +4,7 @@ import { ArgumentError } from '../errors.ts';
 import type { SessionEvent, SessionOptions } from '../shell/client/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../shell/client/zooKeeper.ts';
 import { bytesOf, textOf } from '../shell/format.ts';
-import type { Owner, Stage } from './stage.ts';
+import type { ClientProcess } from './clientProcess.ts';
 
 /** Everyone may do everything, as `OPEN_ACL_UNSAFE` says. */
 const OPEN_ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }] as const;
@@ -28,19 +28,17 @@ interface SessionSettings {
 }
 
 export class ProgramZooKeeper {
-  private readonly stage: Stage;
-  private readonly owner: Owner;
+  private readonly owner: ClientProcess;
   private readonly inner: ZooKeeper;
   private readonly events: SessionEvent[] = [];
 
-  constructor(stage: Stage, owner: Owner, { onState, onAsk, ...settings }: SessionSettings) {
-    this.stage = stage;
+  constructor(owner: ClientProcess, { onState, onAsk, ...settings }: SessionSettings) {
     this.owner = owner;
     const onEvent = (event: SessionEvent): void => {
       this.events.push(event);
       if (event.type === 'None') onState(event.state);
     };
-    this.inner = new ZooKeeper(stage.surroundingsOf(owner), {
+    this.inner = new ZooKeeper(owner, {
       ...settings,
       onEvent,
       onAsk: (request) => onAsk(this.session, request),
@@ -50,7 +48,7 @@ export class ProgramZooKeeper {
   /** @returns Whether it has a session. */
   async begin(): Promise<boolean> {
     const { session } = this.inner;
-    await this.stage.until(() => session.state !== 'CONNECTING', this.owner);
+    await this.owner.until(() => session.state !== 'CONNECTING');
     return session.state === 'CONNECTED';
   }
 
@@ -115,14 +113,14 @@ export class ProgramZooKeeper {
 
   /** Waits for the next event: of a watch, or of the session (`state` is Disconnected, SyncConnected, Expired or AuthFailed). */
   async nextEvent(): Promise<SessionEvent> {
-    await this.stage.until(() => this.events.length > 0 || !this.inner.session.isAlive, this.owner);
+    await this.owner.until(() => this.events.length > 0 || !this.inner.session.isAlive);
     const event = this.events.shift();
     if (event === undefined) throw new KeeperError('SESSIONEXPIRED', null);
     return event;
   }
 
   async sleep(ms: number): Promise<void> {
-    await sleepOn(this.stage, this.owner, ms);
+    await this.owner.sleep(ms);
   }
 
   async close(): Promise<void> {
@@ -186,16 +184,4 @@ function checkedWatch(watch: boolean): boolean {
 function modeOf({ ephemeral = false, sequential = false }: CreateOptions): Creation['mode'] {
   if (sequential) return ephemeral ? 'ephemeralSequential' : 'sequential';
   return ephemeral ? 'ephemeral' : 'persistent';
-}
-
-export async function sleepOn(stage: Stage, owner: Owner, ms: number): Promise<void> {
-  let isOver = false;
-  stage.after(
-    ms,
-    () => {
-      isOver = true;
-    },
-    owner,
-  );
-  await stage.until(() => isOver, owner);
 }

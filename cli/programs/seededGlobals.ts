@@ -5,9 +5,7 @@
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
-
-/** What the clocks of servers and programs show when a run begins: 2026-01-01. */
-export const BEGINS_MS = 1_767_225_600_000;
+import { BEGINS_MS } from '../../scenarios/live/host.ts';
 
 interface Surroundings {
   /** From 0 to below 1. */

@@ -6,10 +6,10 @@
  *     ensemble.kill(3);
  */
 import { ScenarioError, tellError } from '../../scenarios/index.ts';
+import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
 import { answerVerb } from './answerVerb.ts';
 import { EnsembleServer } from './ensembleServer.ts';
 import { Recorder } from './recorder.ts';
-import { type EnsembleOptions, servingStory } from './story.ts';
 
 export interface ServeOptions extends EnsembleOptions {
   /** The port of the first server; the others get the next ones. By default any that are free. */
@@ -88,13 +88,13 @@ export class Ensemble {
 
   /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
   modeOf(id: number): string {
-    return this.server.modeOf(id);
+    return this.server.host.modeOf(id);
   }
 
   /** Any verb of `zablab serve` except `quit`. @throws Error where the line is wrong. */
   do(line: string): string {
     if (this.server.isClosed) throw new Error('the ensemble is closed');
-    const { isOk, text } = answerVerb(line, this.server);
+    const { isOk, text } = answerVerb(line, this.server.host);
     if (!isOk) throw new Error(text);
     // The port of a server that starts opens before anything else in this process happens.
     this.server.untilOpen().catch((error: Error) => process.emitWarning(error.message));

@@ -3,9 +3,10 @@
  * after a crash the recording contains the input that caused it.
  */
 import { closeSync, fstatSync, ftruncateSync, openSync, writeSync } from 'node:fs';
-import { type Scenario, VERSION } from '../../scenarios/index.ts';
-import type { InputPlace, LiveInput, RunEnd } from '../../scenarios/live/liveInput.ts';
+import type { Scenario } from '../../scenarios/index.ts';
+import type { InputPlace, InputRecorder, LiveInput, RunEnd } from '../../scenarios/live/liveInput.ts';
 import { RECORDED_BYTES_MAX, RECORDED_VERSION } from '../../scenarios/recorded/version.ts';
+import { VERSION } from '../../scenarios/version.ts';
 import { systemCode } from '../errors.ts';
 
 /** Why a recording ends before its run: the code of a system error, such as `ENOSPC`, or its size. */
@@ -14,7 +15,7 @@ export type RecordingStop = string;
 /** The last line, which an end needs, always fits. */
 const END_BYTES = 200;
 
-export class Recorder {
+export class Recorder implements InputRecorder {
   /** What `zablab run` takes. */
   readonly path: string;
   private readonly onStop: (why: RecordingStop) => void;
@@ -44,7 +45,6 @@ export class Recorder {
     for (const line of early) this.append(line, file);
   }
 
-  /** A run begins. One recording may contain several: a `reset` begins another. */
   begin(story: Scenario, startedAtMs: number): void {
     const startedAt = new Date(startedAtMs).toISOString();
     this.write({ recording: RECORDED_VERSION, zablab: VERSION, startedAt, story });

@@ -1,4 +1,5 @@
 /** What comes from outside while an ensemble serves clients. The same inputs at the same places of a run give the same run. */
+import type { Scenario } from '../format/authored/scenario.ts';
 
 export type LiveInput =
   /** A client has sent these. The first ones of a connection open it. */
@@ -35,4 +36,15 @@ export interface RunEnd {
   readonly t: number;
   readonly events: number;
   readonly digest: string;
+}
+
+/** Keeps the inputs of a host, so that its runs can be repeated. */
+export interface InputRecorder {
+  /** The run takes place: until now, nothing was stored. */
+  keep(): void;
+  /** A run begins. One recording may contain several: a `reset` begins another. */
+  begin(story: Scenario, startedAtMs: number): void;
+  add(input: LiveInput, place: InputPlace): void;
+  end(end: RunEnd): void;
+  close(): void;
 }

@@ -1,0 +1,314 @@
+/**
+ * Hosts a live ensemble for `serve`, the shell, programs and `conform`: it advances virtual time, runs the timers of clients, delivers bytes
+ * and records the inputs.
+ *
+ * With a clock, virtual time follows it. Without one, time passes only while a caller waits, so the same calls give the same run.
+ * A transport calls `connect` for each connection, which can be a socket or a client in this process.
+ */
+import type { ZabProcess } from '../../model/index.ts';
+import { OversizeFrame } from '../../model/wire/frames.ts';
+import { MalformedFrame } from '../../model/wire/juteReader.ts';
+import type { Property } from '../../sim/index.ts';
+import type { Scenario } from '../format/authored/scenario.ts';
+import { LiveEnsemble, type News } from './liveEnsemble.ts';
+import type { InputRecorder } from './liveInput.ts';
+import { afterResets } from './servingStory.ts';
+import { type Connection, type Listener, type Surroundings, Waiting } from './surroundings.ts';
+
+/** The date at which a run without a clock begins: 2026-01-01. */
+export const BEGINS_MS = 1_767_225_600_000;
+/** A started server joins its ensemble within this time, or does not because there is no quorum. */
+const JOIN_US = 3_000_000;
+/** While nothing else happens, the clock is read again after this time. */
+const IDLE_MS = 1_000;
+
+export interface Clock {
+  /** Since 1970. */
+  dateMs(): number;
+  /** Since any fixed moment; never decreases. */
+  elapsedUs(): number;
+  /** @param ms - 0: after the input that is ready now. @returns A function that cancels it. */
+  after(ms: number, run: () => void): () => void;
+}
+
+export type HostNews =
+  | News
+  /** The process of a server has ended, or runs again. */
+  | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean }
+  /** A packet has closed its connection; it has a `size` if it was too large. */
+  | { readonly kind: 'badPacket'; readonly server: number; readonly size: OversizeFrame['size'] | null };
+
+export interface HostOptions {
+  readonly clock?: Clock | null;
+  /** Closed by `end`. */
+  readonly recorder?: InputRecorder | null;
+  /** None by default: they remember all that happened, and an ensemble may serve for days. */
+  readonly properties?: readonly Property<ZabProcess>[];
+  /** Computes the digest of a run that is not recorded, too. */
+  readonly hasDigest?: boolean;
+}
+
+interface Timer {
+  us: number;
+  readonly run: () => void;
+}
+
+export class Host implements Surroundings {
+  /** For reading. `reset` replaces it. */
+  ensemble: LiveEnsemble;
+  onNews = (_news: HostNews): void => {};
+  private readonly scenario: Scenario;
+  private readonly options: HostOptions;
+  private readonly clock: Clock | null;
+  private readonly listeners = new Map<number, Listener>();
+  private readonly waiting = new Waiting();
+  private readonly down = new Set<number>();
+  /** Soonest first; those of one instant in the order in which they were set. */
+  private timers: Timer[] = [];
+  private connectionCount = 0;
+  private resetCount = 0;
+  /** Virtual time minus the time of the clock. */
+  private offsetUs = 0;
+  private alarm: { readonly ms: number; readonly cancel: () => void } | null = null;
+  private isEnded = false;
+
+  /** Runs the story until its servers serve clients. @throws ScenarioError about the story. */
+  constructor(scenario: Scenario, options: HostOptions = {}) {
+    this.scenario = scenario;
+    this.options = options;
+    this.clock = options.clock ?? null;
+    this.ensemble = this.begin();
+  }
+
+  get nowUs(): number {
+    return this.ensemble.nowUs;
+  }
+
+  get servers(): readonly number[] {
+    return this.ensemble.servers;
+  }
+
+  get clientCount(): number {
+    return this.listeners.size;
+  }
+
+  /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
+  modeOf(server: number): string {
+    return this.ensemble.modeOf(server);
+  }
+
+  isPaused(server: number): boolean {
+    return this.ensemble.isPaused(server);
+  }
+
+  isUp(server: number): boolean {
+    return this.ensemble.isUp(server);
+  }
+
+  /** Begins to write the recording and to follow the clock. */
+  start(): this {
+    this.options.recorder?.keep();
+    this.settle();
+    return this;
+  }
+
+  end(): void {
+    if (this.isEnded) return;
+    this.isEnded = true;
+    this.alarm?.cancel();
+    this.listeners.clear();
+    this.endRecording();
+    this.options.recorder?.close();
+  }
+
+  /** @param name - The id of a server. */
+  connect(name: string, listener: Listener): Connection & { readonly id: number } {
+    const connection = ++this.connectionCount;
+    const server = Number(name);
+    const isUp = this.isUp(server);
+    if (isUp) this.listeners.set(connection, listener);
+    let cancel = this.after(0, () => (isUp ? listener.opened() : listener.closed('ECONNREFUSED')));
+    const end = (): void => {
+      cancel();
+      if (this.listeners.delete(connection)) this.ensemble.give({ kind: 'closed', connection });
+      this.setAlarm(0);
+    };
+    const send = (bytes: Uint8Array): void => {
+      if (!this.listeners.has(connection)) return;
+      try {
+        this.ensemble.give({ kind: 'bytes', connection, server, bytes });
+        this.setAlarm(0);
+      } catch (error) {
+        if (!(error instanceof MalformedFrame)) throw error;
+        end();
+        cancel = this.after(0, () => listener.closed(''));
+        this.onNews({ kind: 'badPacket', server, size: error instanceof OversizeFrame ? error.size : null });
+      }
+    };
+    return { id: connection, send, end };
+  }
+
+  after(ms: number, run: () => void): () => void {
+    return this.at(this.nowUs + ms * 1_000, run);
+  }
+
+  /** @returns A function that cancels it. */
+  at(us: number, run: () => void): () => void {
+    const timer = { us, run };
+    this.timers.splice(this.timers.findLastIndex((other) => other.us <= us) + 1, 0, timer);
+    this.setAlarm(0);
+    return () => {
+      this.timers = this.timers.filter((other) => other !== timer);
+    };
+  }
+
+  until(isDone: () => boolean): Promise<void> {
+    if (this.clock === null) this.runUntil(isDone, Number.MAX_VALUE);
+    return this.waiting.until(isDone);
+  }
+
+  wake(): void {
+    this.waiting.wake();
+  }
+
+  /** Executes events, deliveries and timers in their order. @returns False if `isDone` is still false and nothing is due until `endUs`. */
+  runUntil(isDone: () => boolean, endUs: number): boolean {
+    while (!isDone()) {
+      if (this.deliver()) continue;
+      const timerUs = this.timers[0]?.us ?? Number.POSITIVE_INFINITY;
+      const nextUs = Math.max(this.nowUs, Math.min(this.ensemble.nextUs, timerUs));
+      if (nextUs > endUs) return false;
+      this.ensemble.advance(nextUs);
+      this.reportNews();
+      if (timerUs <= nextUs) this.timers.shift()?.run();
+    }
+    return true;
+  }
+
+  /** Advances virtual time to the clock. A transport calls it before an input that comes from another process. */
+  catchUp(): void {
+    if (this.clock !== null)
+      this.advance(Math.max(this.nowUs, Math.floor(this.clock.elapsedUs() + this.offsetUs)));
+  }
+
+  /** Makes something happen now: `kill 3`. @throws ScenarioError where it cannot. */
+  intervene(text: string): void {
+    this.atOnce(() => this.ensemble.give({ kind: 'do', text }));
+  }
+
+  /** Lets time pass until the servers that run serve clients. */
+  awaitService(): void {
+    this.atOnce(() => this.ensemble.awaitService(JOIN_US));
+  }
+
+  tick(us: number): void {
+    this.atOnce(() => {
+      this.ensemble.give({ kind: 'tick', us });
+      this.advance(this.nowUs + us);
+    });
+  }
+
+  /** Ends a session, or `all`. Their clients learn it now or when they connect again. @returns How many. */
+  expire(session: string): number {
+    return this.atOnce(() => this.ensemble.expire(session, () => ++this.connectionCount));
+  }
+
+  /** New servers with an empty tree. Clients are disconnected, and their sessions are gone. */
+  reset(): void {
+    this.endRecording();
+    const listeners = [...this.listeners.values()];
+    const beforeUs = this.nowUs;
+    this.listeners.clear();
+    this.resetCount++;
+    this.ensemble = this.begin();
+    for (const timer of this.timers) timer.us += this.nowUs - beforeUs;
+    for (const listener of listeners) listener.closed('');
+    this.settle();
+  }
+
+  private begin(): LiveEnsemble {
+    const { recorder = null, hasDigest = false, properties } = this.options;
+    const scenario = afterResets(this.scenario, this.resetCount);
+    const dateMs = this.clock?.dateMs() ?? BEGINS_MS;
+    recorder?.begin(scenario, dateMs);
+    const ensemble = new LiveEnsemble(
+      scenario,
+      recorder !== null || hasDigest ? (input, place) => recorder?.add(input, place) : null,
+      properties,
+    );
+    ensemble.awaitService();
+    ensemble.give({ kind: 'clocks', us: dateMs * 1_000 });
+    this.offsetUs = ensemble.nowUs - (this.clock?.elapsedUs() ?? 0);
+    // The first election is not news.
+    ensemble.takeNews();
+    return ensemble;
+  }
+
+  /** What is under way ends first, as it does when the recording is replayed. */
+  private endRecording(): void {
+    const { recorder = null } = this.options;
+    if (recorder === null) return;
+    this.catchUp();
+    this.ensemble.settle();
+    recorder.end(this.ensemble.summary());
+  }
+
+  /** The virtual time that an action takes passes without waiting for the clock. */
+  private atOnce<Result>(action: () => Result): Result {
+    this.catchUp();
+    const beforeUs = this.nowUs;
+    try {
+      return action();
+    } finally {
+      this.offsetUs += this.nowUs - beforeUs;
+      this.settle();
+    }
+  }
+
+  private advance(untilUs: number): void {
+    this.runUntil(() => false, untilUs);
+    this.ensemble.advance(untilUs);
+  }
+
+  /** Does what can be done at once, and sets the alarm for what comes next. */
+  private settle(): void {
+    this.catchUp();
+    do this.ensemble.settle();
+    while (this.deliver());
+    this.reportNews();
+    this.wake();
+    if (this.clock === null) return;
+    const nextUs = Math.min(this.ensemble.nextUs, this.timers[0]?.us ?? Number.POSITIVE_INFINITY);
+    const waitMs = (nextUs - this.offsetUs - this.clock.elapsedUs()) / 1_000;
+    this.setAlarm(Math.min(Math.max(waitMs, 1), IDLE_MS));
+  }
+
+  /** Inputs that arrive together share one alarm, and are answered together. */
+  private setAlarm(ms: number): void {
+    if (this.clock === null || this.isEnded || (ms === 0 && this.alarm?.ms === 0)) return;
+    this.alarm?.cancel();
+    this.alarm = { ms, cancel: this.clock.after(ms, () => this.settle()) };
+  }
+
+  /** @returns Whether there was anything. */
+  private deliver(): boolean {
+    const all = this.ensemble.takeHeard();
+    for (const heard of all) {
+      const listener = this.listeners.get(heard.connection);
+      if (heard.kind === 'bytes') listener?.received(heard.bytes);
+      else if (this.listeners.delete(heard.connection)) listener?.closed('');
+    }
+    return all.length > 0;
+  }
+
+  private reportNews(): void {
+    for (const server of this.servers) {
+      const isUp = this.isUp(server);
+      if (isUp !== this.down.has(server)) continue;
+      if (isUp) this.down.delete(server);
+      else this.down.add(server);
+      this.onNews({ kind: 'process', server, isUp });
+    }
+    for (const news of this.ensemble.takeNews()) this.onNews(news);
+  }
+}

@@ -177,6 +177,7 @@ function onAnswer(self: Client, message: ZabMessage, out: ZabOutbox): void {
     operation: oldest.operation,
     zxid,
     value,
+    ...(message.error === undefined ? {} : { error: message.error }),
   });
   if (oldest.operation.type === 'closeSession') {
     if (!hasOwnSession(self)) self.lastZxid = 0;

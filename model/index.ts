@@ -1,4 +1,4 @@
-export { type Bug, bugNamed, bugNames } from './bugs.ts';
+export { type Bug, bugNamed, bugNames } from './bugs/lookup.ts';
 export {
   type BugMode,
   bugModes,
@@ -103,13 +103,13 @@ export {
 } from './nearestRelease.ts';
 export { type FlagName, flagNames, type Flags, flagsOf } from './flags.ts';
 export { DEFAULT_RELEASE, isRelease, type Release, type ReleaseRules, releases } from './release.ts';
-export { fixedIn, fixesAfter, rulesOfFixes } from './releaseFixes.ts';
+export { fixedIn, fixesAfter, rulesOfFixes } from './bugs/fixes.ts';
 export { properties } from './properties/all.ts';
 export { propertyCatalogue, type PropertyName, type PropertyText } from './properties/catalogue.ts';
 export { propertyTitle } from './properties/titles.ts';
 export { recoveryBoundMs } from './properties/quietTail.ts';
 export { resolveTarget, targetNames } from './targets.ts';
-export { type Variant, variants } from './variantCatalogue.ts';
+export { type Variant, variants } from './bugs/texts.ts';
 export { openBugs, type VariantName, variantNames, type Variants } from './variants.ts';
 export {
   type Comparison,

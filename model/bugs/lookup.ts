@@ -4,8 +4,8 @@
  * A bug of an old release is a variant, a switch of its release's rules, or both. Most variants belong to the default release, because no release
  * of the model had the bug, or each has it. Source: the sentences of `variantCatalogue.ts`; the fields of `release.ts`, with their JIRA ids.
  */
-import { DEFAULT_RELEASE, type Release } from './release.ts';
-import { type VariantName, variantNames } from './variants.ts';
+import { DEFAULT_RELEASE, type Release } from '../release.ts';
+import { type VariantName, variantNames } from '../variants.ts';
 
 /** What to switch on for a bug to show. */
 export interface Bug {

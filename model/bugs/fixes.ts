@@ -4,7 +4,7 @@
  *
  * Source: the JIRA ids beside the rules of `release.ts`.
  */
-import { type Release, type ReleaseRules, releases, rulesOf } from './release.ts';
+import { type Release, type ReleaseRules, releases, rulesOf } from '../release.ts';
 
 type Rules = Omit<ReleaseRules, 'name'>;
 

@@ -1,4 +1,4 @@
-export { type Bug, bugNamed, bugNames } from './bugs/lookup.ts';
+export { type Bug, bugNamed, bugNames, bugRecords } from './bugs/lookup.ts';
 export {
   type BugMode,
   bugModes,

@@ -19,6 +19,10 @@ export function scalarProblem(shape: ScalarShape, value: unknown): Mistake | nul
       return typeof value === 'string'
         ? textProblem(value, shape.min, shape.max)
         : wrongType(['text'], value);
+    case 'anyText':
+      return typeof value === 'string' ? null : wrongType(['text'], value);
+    case 'anything':
+      return null;
     case 'name':
       if (typeof value !== 'string') return wrongType(['text'], value);
       return /^[a-z][a-z0-9-]{0,63}$/.test(value)

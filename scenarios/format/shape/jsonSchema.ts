@@ -69,6 +69,10 @@ function schemaOf(shape: Shape, place: string): Schema {
         pattern:
           shape.root === true ? String.raw`^(/|(/[\w.\-+:=@%~]+)+)$` : String.raw`^(/[\w.\-+:=@%~]+)+$`,
       };
+    case 'anyText':
+      return { type: 'string' };
+    case 'anything':
+      return {};
     case 'occurrence':
       return {
         type: 'string',

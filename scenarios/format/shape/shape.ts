@@ -27,6 +27,9 @@ export type Shape =
   | { readonly kind: 'occurrence' }
   /** `1→3 PROPOSAL #2: 40ms`. */
   | { readonly kind: 'decision' }
+  /** Any text, also with control characters; and any value. Only recordings of real servers have these. */
+  | { readonly kind: 'anyText' }
+  | { readonly kind: 'anything' }
   /** Null, where that says something. */
   | { readonly kind: 'nothing' }
   | { readonly kind: 'list'; readonly of: Shape; readonly min: number; readonly max: number }

@@ -25,6 +25,9 @@ export function thingsOf(shape: Shape): readonly Thing[] {
     case 'byServer':
     case 'byClient':
       return ['object'];
+    case 'anything':
+      return ['text', 'integer', 'number', 'boolean', 'nothing', 'list', 'object'];
+    case 'anyText':
     case 'name':
     case 'seed':
     case 'word':

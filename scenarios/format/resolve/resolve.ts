@@ -7,6 +7,7 @@ import { resolveRecorded } from './resolveRecorded.ts';
 import { resolveEnsemble } from './resolveEnsemble.ts';
 import { clientsOf } from './clients.ts';
 import { resolveAmong } from './resolveListed.ts';
+import { oldReleasesOf } from './resolveService.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import type { Cast } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
@@ -39,6 +40,7 @@ export function castOf(scenario: Pick<Scenario, 'ensemble' | 'steps'>): Cast {
     servers: servers.map(({ id }) => id),
     members,
     readZooCfg: zooCfgReader(ensemble, { servers: members }, []),
+    oldReleases: oldReleasesOf(servers, scenario),
     ...clientsOf(scenario),
   };
 }

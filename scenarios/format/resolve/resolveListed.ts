@@ -7,6 +7,7 @@ import { serviceForTests } from '../../live/serviceForTests.ts';
 import { micros, toLatency } from '../text/latencyText.ts';
 import type { GivenDecision, ResolvedScenario, RunDescription } from './resolved.ts';
 import { resolveEnsemble } from './resolveEnsemble.ts';
+import { oldReleasesOf } from './resolveService.ts';
 import { bugModeOf } from './bugMode.ts';
 import { clientsOf } from './clients.ts';
 import { clientStarts, resolveSteps, stepsAtEnd, type UnfoldedStep } from './resolveSteps.ts';
@@ -65,6 +66,7 @@ export function resolveAmong(
     servers: mapped(ensemble.servers, ({ id }) => id),
     members: ensemble.servers.map(memberOf),
     readZooCfg,
+    oldReleases: oldReleasesOf(ensemble.servers, scenario),
     ...clientsOf(scenario),
   };
   const network = resolveNetwork(scenario.network ?? {}, cast);

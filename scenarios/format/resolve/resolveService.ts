@@ -1,7 +1,11 @@
 /** What a client does with znodes, watches and sessions, as a command to its process. */
-import type { ServiceRequest } from '../../../model/index.ts';
+import { type NamedRelease, releaseMeant, type ServiceRequest } from '../../../model/index.ts';
+import { serviceRulesOf } from '../../../model/requests/serviceRules.ts';
+import { bytesOf } from '../../../model/wire/utf8.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../authored/authoredService.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { Scenario } from '../authored/scenario.ts';
 import { ScenarioError, type Path } from '../scenarioError.ts';
 import { micros } from '../text/latencyText.ts';
 import { serviceVerbs } from '../words/vocabulary.ts';
@@ -13,7 +17,7 @@ import { targetOf } from './targets.ts';
 const TIMEOUT_MS = 4_000;
 
 /** @throws ScenarioError when there is no such server or client. */
-export function serviceFault(step: AuthoredService, cast: Cast, path: Path): Fault {
+export function serviceFault(step: AuthoredService & AuthoredStep, cast: Cast, path: Path): Fault {
   const verb = serviceVerbs.find((known) => known in step) ?? 'get';
   const named = clientIn(step) ?? 1;
   const client = numberOf(named, cast);
@@ -29,10 +33,43 @@ export function serviceFault(step: AuthoredService, cast: Cast, path: Path): Fau
     };
   const { through, timeout } = askedIn(step);
   const timeoutMs = timeout === undefined ? TIMEOUT_MS : Math.ceil(micros(timeout) / 1_000);
-  const command = { do: 'ask', requests: requestsOf(step, [...path, verb]), timeoutMs } as const;
+  const requests = requestsOf(step, [...path, verb]).map((request) =>
+    request.type === 'create2' && mayReachOldRelease(step, through, cast)
+      ? { ...request, type: 'create' as const }
+      : request,
+  );
+  const command = { do: 'ask', requests, timeoutMs } as const;
   const about = through === undefined ? {} : { about: targetOf(through, cast, [...path, verb, 'through']) };
   return { kind: 'command', process, command, ...about };
 }
+
+export function oldReleasesOf(
+  servers: readonly { readonly id: number; readonly release?: NamedRelease }[],
+  { ensemble, steps }: Pick<Scenario, 'ensemble' | 'steps'>,
+): Cast['oldReleases'] {
+  const found: Cast['oldReleases'][number][] = [];
+  for (const { id, release = ensemble.release } of servers)
+    if (lacksCreate2(release)) found.push({ servers: id, fromUs: 0 });
+  for (const step of steps)
+    if ('release' in step && lacksCreate2(step.release))
+      found.push({
+        servers: 'start' in step ? step.start : step.restart,
+        fromUs: 'at' in step ? micros(step.at) : 0,
+      });
+  return found;
+}
+
+const lacksCreate2 = (release: NamedRelease | undefined): boolean =>
+  release !== undefined && serviceRulesOf(releaseMeant(release)).unknown.includes('create2');
+
+/** A later downgrade does not count: an intervention changes nothing before it. */
+const mayReachOldRelease = (step: AuthoredStep, through: AuthoredCreate['through'], cast: Cast): boolean =>
+  cast.oldReleases.some(
+    ({ servers, fromUs }) =>
+      (!('at' in step) || micros(step.at) >= fromUs) &&
+      (typeof through !== 'number' ||
+        [servers].flat().some((one) => typeof one !== 'number' || one === through)),
+  );
 
 type Asking = Exclude<
   AuthoredService,
@@ -57,7 +94,7 @@ function changeOf(step: AuthoredPart, path: Path): PartRequest {
   if ('create' in step) return creation(step.create, path);
   if ('set' in step) {
     const { path: znode, data, version = -1 } = step.set;
-    return { type: 'setData', path: znode, data, version };
+    return { type: 'setData', path: znode, data: bytesOf(data), version };
   }
   const [type, { path: znode, version = -1 }] =
     'delete' in step ? (['delete', step.delete] as const) : (['check', step.check] as const);
@@ -98,7 +135,7 @@ function creation(
   const chosen = [ephemeral, container, ttl !== undefined].filter((isChosen) => isChosen);
   if (chosen.length > 1 || (container && sequential))
     throw new ScenarioError(at, { id: 'error.znodeKinds', params: {} });
-  const made = { path, data, acl: everyone };
+  const made = { path, data: bytesOf(data), acl: everyone };
   if (ttl !== undefined)
     return { type: 'createTTL', ...made, flags: sequential ? 6 : 5, ttlMs: Math.ceil(micros(ttl) / 1_000) };
   if (container) return { type: 'createContainer', ...made, flags: 4 };

@@ -2,6 +2,7 @@
 import type { ListedMember, OwnZooCfg } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Mistake } from '../../language/mistakes/mistakes.ts';
+import type { AuthoredTargets } from '../authored/authoredStep.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 
 /** Who plays in a story. */
@@ -20,6 +21,8 @@ export interface Cast {
    * have numbers. So a client that a user adds changes nothing before it comes.
    */
   readonly names: readonly string[];
+  /** Where and from when a release runs that has no `create2`. */
+  readonly oldReleases: readonly { readonly servers: AuthoredTargets; readonly fromUs: number }[];
 }
 
 /**

@@ -5,7 +5,7 @@ import { anyZnode, either, integer, listOf, record, text, timeAboveZero, word, z
 const by = either(integer(1, CLIENTS_MAX), { kind: 'name' });
 const asked = {
   by,
-  through: either(integer(1, SERVER_ID_MAX), word('word', symbolicTargets)),
+  through: either(integer(0, SERVER_ID_MAX), word('word', symbolicTargets)),
   timeout: timeAboveZero,
 };
 const yes = { kind: 'boolean' } as const;
@@ -48,7 +48,7 @@ export const serviceShapes = {
 export const nodeShape = record(
   {
     path: anyZnode,
-    at: either(integer(1, SERVER_ID_MAX), word('word', ['running'])),
+    at: either(integer(0, SERVER_ID_MAX), word('word', ['running'])),
     exists: yes,
     data,
     version,

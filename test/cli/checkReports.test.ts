@@ -29,7 +29,7 @@ const from = stories.length;
 let answer: Answer;
 
 beforeAll(async () => {
-  copyFileSync(resolve('test/compat/golden/files/order.zsim'), join(folder.path, 'order.zsim'));
+  copyFileSync(resolve('test/compat/golden/6ac6e70/files/order.zsim'), join(folder.path, 'order.zsim'));
   answer = await zablab(['check', '.', ...reports], { directory: folder.path, env });
 });
 afterAll(() => folder.remove());

@@ -10,7 +10,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const folder = join(import.meta.dirname, 'golden');
+const folder = join(import.meta.dirname, 'golden', '6ac6e70');
 
 export const goldenText = (name: string): string => readFileSync(join(folder, name), 'utf8');
 export const goldenJson = (name: string): unknown => JSON.parse(goldenText(name));

@@ -1,7 +1,7 @@
-/** Programs for the package of commit 6ac6e70 still compile and run. */
+/** Programs for the package of an earlier commit still compile and run. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Consumer, consumerOf } from '../support/consumer.ts';
-import { goldenJson, goldenText } from './golden.ts';
+import { commits, goldenJson, goldenText } from './golden.ts';
 
 interface Entry {
   /** Names by the `typeof` of their values. */
@@ -16,7 +16,9 @@ interface ExportedType {
   readonly fields: readonly string[];
 }
 
-const entries = Object.entries(goldenJson('exports.json') as Readonly<Record<string, Entry>>);
+const entries = commits.flatMap((commit) =>
+  Object.entries(goldenJson(commit, 'exports.json') as Readonly<Record<string, Entry>>),
+);
 const moduleOf = (entry: string): string => entry.replace('.', 'zablab');
 
 /** Names each type, and each of its fields, once: a line for each, so that the compiler names what is gone. */
@@ -47,7 +49,7 @@ beforeAll(() => {
   project = consumerOf({
     'types.ts': types,
     'values.ts': values,
-    'program.ts': goldenText('program.ts.txt'),
+    'program.ts': goldenText('6ac6e70', 'program.ts.txt'),
   });
 });
 afterAll(() => project.remove());
@@ -70,6 +72,6 @@ describe('the package', () => {
   it('gives that program the results that it gave', () => {
     const { stdout, stderr } = project.run('program.js');
     expect(stderr).toBe('');
-    expect(JSON.parse(stdout)).toEqual(goldenJson('program.json'));
+    expect(JSON.parse(stdout)).toEqual(goldenJson('6ac6e70', 'program.json'));
   });
 });

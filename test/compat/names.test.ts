@@ -1,6 +1,6 @@
-/** Names that stand in the files, commands and programs of users at commit 6ac6e70 still mean something. */
+/** Names that stand in the files, commands and programs of users at an earlier commit still mean something. */
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   type AuthoredStep,
   applySettings,
@@ -16,9 +16,8 @@ import {
   withInterventions,
 } from 'zablab';
 import { anyFaultPlan, faultWords } from 'zablab/fast-check';
-import { answerOf } from '../cli/host.ts';
-import { goldenJson } from './golden.ts';
-import { builtMain } from './program.ts';
+import { answerOf, builtProgram } from '../cli/host.ts';
+import { commits, goldenJson } from './golden.ts';
 
 /** The values that each field of an event or a message may have: one of each kind, or all words. */
 type Fields = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>;
@@ -39,8 +38,6 @@ interface Names {
   readonly events: Fields;
   readonly messages: Fields;
 }
-
-const names = goldenJson('names.json') as Names;
 
 const story: Scenario = {
   zablab: 1,
@@ -74,70 +71,74 @@ const fieldsIn = (table: Fields): readonly (readonly [string, object])[] =>
     ),
   ]);
 
-it('stories', () => {
-  expect(names.stories.filter((name) => storyNamed(name)?.name !== name)).toEqual([]);
-});
+describe.each(commits)('of %s', (commit) => {
+  const names = goldenJson(commit, 'names.json') as Names;
 
-it('releases and variants', () => {
-  const { releases, variants } = names;
-  expect(refusedOf(releases, (release) => resolved({ ensemble: { servers: 3, release } }))).toEqual([]);
-  expect(refusedOf(variants, (one) => resolved({ ensemble: { servers: 3, variants: [one] } }))).toEqual([]);
-});
+  it('stories', () => {
+    expect(names.stories.filter((name) => storyNamed(name)?.name !== name)).toEqual([]);
+  });
 
-it('properties, with their moods', () => {
-  const { properties } = resultDocument(runScenario(resolveScenario(story)), 'en');
-  const now = new Map(properties.map(({ name, mood }) => [name, mood]));
-  for (const [mood, all] of Object.entries(names.properties))
-    expect(all.filter((name) => now.get(name) !== mood)).toEqual([]);
-  const breakable = [...(names.properties['always'] ?? []), ...(names.properties['eventually'] ?? [])];
-  expect(refusedOf(breakable, (name) => resolved({ breaks: [name] }))).toEqual([]);
-});
+  it('releases and variants', () => {
+    const { releases, variants } = names;
+    expect(refusedOf(releases, (release) => resolved({ ensemble: { servers: 3, release } }))).toEqual([]);
+    expect(refusedOf(variants, (one) => resolved({ ensemble: { servers: 3, variants: [one] } }))).toEqual([]);
+  });
 
-it('settings', () => {
-  const settings = Object.entries(names.settings).map((setting) => setting.join('='));
-  expect(refusedOf(settings, (setting) => resolveScenario(applySettings(story, [setting])))).toEqual([]);
-});
+  it('properties, with their moods', () => {
+    const { properties } = resultDocument(runScenario(resolveScenario(story)), 'en');
+    const now = new Map(properties.map(({ name, mood }) => [name, mood]));
+    for (const [mood, all] of Object.entries(names.properties))
+      expect(all.filter((name) => now.get(name) !== mood)).toEqual([]);
+    const breakable = [...(names.properties['always'] ?? []), ...(names.properties['eventually'] ?? [])];
+    expect(refusedOf(breakable, (name) => resolved({ breaks: [name] }))).toEqual([]);
+  });
 
-it('interventions', () => {
-  const hold = '1s hold 1>3 commit as late';
-  const use = (line: string): unknown => resolveScenario(withInterventions(story, [hold, `2s ${line}`]));
-  expect(refusedOf(names.interventions, use)).toEqual([]);
-});
+  it('settings', () => {
+    const settings = Object.entries(names.settings).map((setting) => setting.join('='));
+    expect(refusedOf(settings, (setting) => resolveScenario(applySettings(story, [setting])))).toEqual([]);
+  });
 
-it('events that a step waits for, with their fields', () => {
-  const waitFor = ([event, fields]: readonly [string, object]): unknown =>
-    resolved({ steps: [...story.steps, { when: { event, ...fields }, heal: 'all' }] });
-  expect(refusedOf(fieldsIn(names.events), waitFor)).toEqual([]);
-});
+  it('interventions', () => {
+    const hold = '1s hold 1>3 commit as late';
+    const use = (line: string): unknown => resolveScenario(withInterventions(story, [hold, `2s ${line}`]));
+    expect(refusedOf(names.interventions, use)).toEqual([]);
+  });
 
-it('messages that a step holds, with their fields', () => {
-  const hold = ([type, fields]: readonly [string, object]): unknown =>
-    resolved({
-      steps: [...story.steps, { at: '1s', hold: [1, 2], message: { type, ...fields }, as: 'late' }],
-    });
-  expect(refusedOf(fieldsIn(names.messages), hold)).toEqual([]);
-});
+  it('events that a step waits for, with their fields', () => {
+    const waitFor = ([event, fields]: readonly [string, object]): unknown =>
+      resolved({ steps: [...story.steps, { when: { event, ...fields }, heal: 'all' }] });
+    expect(refusedOf(fieldsIn(names.events), waitFor)).toEqual([]);
+  });
 
-it('profiles, bugs and languages', async () => {
-  const profiles = profileNames.filter((name) => names.profiles.includes(name));
-  expect(profiles).toHaveLength(names.profiles.length);
-  expect(refusedOf(profiles, (profile) => drawSwarm({ profile }, 'x'))).toEqual([]);
-  expect(names.languages.map(languageOf)).toEqual(names.languages);
-  const main = await builtMain();
-  for (const bug of names.bugs) {
-    // What stands behind it is wrong, so nothing runs: but the bug is known.
-    const { err } = await answerOf(main, ['fuzz', '--bug', bug, '--runs', 'none']);
-    expect(err, bug).toContain('--runs');
-  }
-});
+  it('messages that a step holds, with their fields', () => {
+    const hold = ([type, fields]: readonly [string, object]): unknown =>
+      resolved({
+        steps: [...story.steps, { at: '1s', hold: [1, 2], message: { type, ...fields }, as: 'late' }],
+      });
+    expect(refusedOf(fieldsIn(names.messages), hold)).toEqual([]);
+  });
 
-it('kinds of faults that fast-check draws', () => {
-  const kinds = faultWords.filter((word) => names.faultWords.includes(word));
-  expect(kinds).toHaveLength(names.faultWords.length);
-  for (const kind of kinds) {
-    const plans = fc.sample(anyFaultPlan({ kinds: [kind] }), { numRuns: 5, seed: 1 });
-    const steps: readonly AuthoredStep[] = plans.flat();
-    expect(steps.length, kind).toBeGreaterThan(0);
-    expect(steps.filter((step) => !(kind in step))).toEqual([]);
-  }
+  it('profiles, bugs and languages', async () => {
+    const profiles = profileNames.filter((name) => names.profiles.includes(name));
+    expect(profiles).toHaveLength(names.profiles.length);
+    expect(refusedOf(profiles, (profile) => drawSwarm({ profile }, 'x'))).toEqual([]);
+    expect(names.languages.map(languageOf)).toEqual(names.languages);
+    const main = await builtProgram();
+    for (const bug of names.bugs) {
+      // What stands behind it is wrong, so nothing runs: but the bug is known.
+      const { err } = await answerOf(main, ['fuzz', '--bug', bug, '--runs', 'none']);
+      expect(err, bug).toContain('--runs');
+    }
+  });
+
+  it('kinds of faults that fast-check draws', () => {
+    const kinds = faultWords.filter((word) => names.faultWords.includes(word));
+    expect(kinds).toHaveLength(names.faultWords.length);
+    for (const kind of kinds) {
+      const plans = fc.sample(anyFaultPlan({ kinds: [kind] }), { numRuns: 5, seed: 1 });
+      const steps: readonly AuthoredStep[] = plans.flat();
+      expect(steps.length, kind).toBeGreaterThan(0);
+      expect(steps.filter((step) => !(kind in step))).toEqual([]);
+    }
+  });
 });

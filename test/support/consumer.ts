@@ -24,7 +24,7 @@ export function consumerOf(files: Readonly<Record<string, string>>): Consumer {
   const compilerOptions = {
     module: 'nodenext',
     target: 'es2023',
-    lib: ['es2023', 'dom'],
+    lib: ['es2023', 'esnext.disposable', 'dom'],
     strict: true,
     skipLibCheck: false,
     preserveSymlinks: true,

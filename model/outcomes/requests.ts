@@ -13,6 +13,7 @@ import type { ZabProcess } from '../server.ts';
 import type { WatchEvent } from '../watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
 import { type Answered, answeredIn, type ClientRequest, requestOf } from './replies.ts';
+import { withChanges } from '../withChanges.ts';
 
 export interface Pending {
   readonly request: ClientRequest;
@@ -156,11 +157,17 @@ function onCommand(view: Requests, { process, atUs, data }: SeenObservation): re
   if (command.do === 'relay')
     return onRelayCommand(view, queueOf(view, command.socket, process), command, peer, atUs);
   if (command.do !== 'ask') return NOTHING;
-  return command.requests.flatMap((request) => {
-    const queue = queueOf(view, ofZnodes(process), process);
-    const hasNothingToClose = request.type === 'closeSession' && queue.caller.session === null;
-    return hasNothingToClose ? [] : ask(view, queue, request, atUs);
-  });
+  const { caller, waiting: before } = queueOf(view, ofZnodes(process), process);
+  const events: RequestEvent[] = [];
+  let waiting = before;
+  for (const request of command.requests) {
+    if (request.type === 'closeSession' && caller.session === null) continue; // Nothing to close.
+    const pending = { request, atUs };
+    waiting = waiting.push(pending);
+    events.push({ kind: 'asked', caller, pending });
+  }
+  keep(view, { caller, waiting });
+  return events;
 }
 
 function onRelayCommand(
@@ -284,7 +291,11 @@ function placeOf(queues: readonly Queue[], id: number): number {
   return low;
 }
 
-const changed = ({ caller, waiting }: Queue, changes: Partial<Caller>): Queue => ({
-  caller: { ...caller, ...changes },
-  waiting,
-});
+/** One literal for all copies: see `leading/leaderState.ts`. */
+function changed({ caller, waiting }: Queue, changes: Partial<Caller>): Queue {
+  const { id, process, client, server, session, connectedUs, claimedZxid } = caller;
+  return {
+    caller: withChanges<Caller>({ id, process, client, server, session, connectedUs, claimedZxid }, changes),
+    waiting,
+  };
+}

@@ -1,12 +1,20 @@
 import { type ProcessStates, property } from '../../sim/index.ts';
 import { type ClientRequest, takesZxid } from '../outcomes/replies.ts';
-import { type Caller, type Pending, type Queue, type Requests, requests } from '../outcomes/requests.ts';
+import {
+  type Caller,
+  type Pending,
+  type Queue,
+  type RequestEvent,
+  type Requests,
+  requests,
+} from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 
 interface Ghost {
-  /** When the oldest write that is owed a reply was sent. */
+  /** When the oldest write that is owed a reply was sent, and by which caller. */
   oldestUs: number;
+  oldest: number;
   /** Callers that cannot reach their server, or whose server is not one that is left to itself. */
   excused: readonly number[];
   /** Callers whose server has lost power while they waited for it. */
@@ -28,9 +36,17 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
   name: 'a write is answered',
   mood: 'eventually',
   watches: [...DISTURBING, ...requests.watches],
-  init: () => ({ oldestUs: Number.POSITIVE_INFINITY, excused: [], stranded: [], sinceUs: 0, boundUs: 0 }),
-  copy: ({ oldestUs, excused, stranded, sinceUs, boundUs }) => ({
+  init: () => ({
+    oldestUs: Number.POSITIVE_INFINITY,
+    oldest: 0,
+    excused: [],
+    stranded: [],
+    sinceUs: 0,
+    boundUs: 0,
+  }),
+  copy: ({ oldestUs, oldest, excused, stranded, sinceUs, boundUs }) => ({
     oldestUs,
+    oldest,
     excused,
     stranded,
     sinceUs,
@@ -53,24 +69,31 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
       for (const event of latest) {
         const { kind, caller } = event;
         if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
-        if (kind === 'asked' || kind === 'session')
+        if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
           ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
-        hasChanged ||= kind === 'session' || (kind !== 'notified' && isAwaited(event.pending.request));
+        hasChanged ||= changesOldest(ghost, event);
       }
-    if (hasChanged) ghost.oldestUs = oldestOwedUs(ghost, queues);
+    if (hasChanged) findOldest(ghost, queues);
     return null;
   },
   deadlineUs: ({ oldestUs, sinceUs, boundUs }) => Math.max(oldestUs, sinceUs) + boundUs,
 });
 
-function oldestOwedUs({ excused, stranded }: Ghost, queues: readonly Queue[]): number {
-  let oldestUs = Number.POSITIVE_INFINITY;
+function changesOldest({ oldestUs, oldest }: Ghost, event: RequestEvent): boolean {
+  if (event.kind === 'session') return true;
+  if (event.kind === 'notified' || !isAwaited(event.pending.request)) return false;
+  return event.kind === 'asked' ? !Number.isFinite(oldestUs) : event.caller.id === oldest;
+}
+
+function findOldest(ghost: Ghost, queues: readonly Queue[]): void {
+  ghost.oldestUs = Number.POSITIVE_INFINITY;
   for (const queue of queues) {
     const sentUs = oldestWriteUs(queue);
     const { id } = queue.caller;
-    if (sentUs < oldestUs && !excused.includes(id) && !stranded.includes(id)) oldestUs = sentUs;
+    if (sentUs >= ghost.oldestUs || ghost.excused.includes(id) || ghost.stranded.includes(id)) continue;
+    ghost.oldestUs = sentUs;
+    ghost.oldest = id;
   }
-  return oldestUs;
 }
 
 /** Some releases never answer a `check` outside a multi. */

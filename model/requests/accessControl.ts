@@ -5,6 +5,7 @@ import type { ErrorCode } from './errorCode.ts';
 import { isAddressRange, isInRange } from './ipAddress.ts';
 import type { RequestedAcl } from './request.ts';
 import type { ServiceSettings } from './serviceRules.ts';
+import { OPEN_ACL } from '../tree/dataTree.ts';
 
 /** One bit each. CREATE and DELETE are asked of the parent. */
 export const permissions = { read: 1, write: 2, create: 4, delete: 8, admin: 16 } as const;
@@ -16,7 +17,8 @@ export function isAllowed(
   ids: readonly Identity[],
   { skipAcl }: ServiceSettings,
 ): boolean {
-  if (skipAcl || acl.length === 0 || ids.some(({ scheme }) => scheme === 'super')) return true;
+  if (acl === OPEN_ACL || skipAcl || acl.length === 0 || ids.some(({ scheme }) => scheme === 'super'))
+    return true;
   return acl.some(
     (entry) =>
       (entry.perms & wanted) !== 0 && (isEveryone(entry) || ids.some((identity) => matches(identity, entry))),
@@ -37,6 +39,7 @@ export function storedAcl(
   ids: readonly Identity[],
   { rules }: ServiceSettings,
 ): readonly Acl[] | ErrorCode {
+  if (requested === OPEN_ACL) return OPEN_ACL;
   const entries = withoutRepetitions(requested ?? []);
   if (entries === null) return 'MARSHALLINGERROR';
   const stored: Acl[] = [];

@@ -78,7 +78,14 @@ function bodyOf(
     case 'createTTL':
       return { type: request.type, ...creation, ttlMs: request.ttlMs };
     default:
-      return { type: request.type, ...creation, isEphemeral: isEphemeral(request.flags) };
+      return {
+        type: request.type,
+        path,
+        data: request.data,
+        acl,
+        parentCreations,
+        isEphemeral: isEphemeral(request.flags),
+      };
   }
 }
 

@@ -73,10 +73,10 @@ export class HistoryRecorder {
     toUs: number,
   ): readonly WrittenOperation[] {
     // A request that was never sent did nothing.
-    if (caller.connectedUs === null) return [];
+    if (answered === null && caller.connectedUs === null) return [];
     const client = clientLabel(this.scenario, caller.client);
     const session = caller.session ?? this.valueSessions.get(caller.process);
-    const from = Math.max(atUs, caller.connectedUs) / 1_000;
+    const from = Math.max(atUs, caller.connectedUs ?? 0) / 1_000;
     const asked = session === undefined ? { client, from } : { client, session, from };
     const operation = writtenOperation(asked, request, answered?.reply ?? null, toUs / 1_000);
     if (operation === null) return [];

@@ -45,8 +45,10 @@ export class SharedMap<T> {
   }
 
   static empty<T>(): SharedMap<T> {
-    return new SharedMap<T>(undefined, 0);
+    return SharedMap.none as SharedMap<T>;
   }
+
+  private static readonly none = new SharedMap<unknown>(undefined, 0);
 
   /** @returns The value, or undefined where there is no such key. */
   get(key: string): T | undefined {

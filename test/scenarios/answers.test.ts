@@ -96,12 +96,12 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'and fails': /As expected: every running server has a znode \/report with data "by bob again"/,
   },
   'cut-off-master': {
-    'ended her session': /Leader 3 ends alice's session/,
+    'ended her session': /alice's session has expired/,
     'her server still answers her': /As expected: the server of alice still says that she is master/,
     'Seconds too late': /Server 2 answers alice: its session has expired/,
   },
   'dead-client': {
-    'then ends the session': /Leader 3 ends alice's session/,
+    'then ends the session': /alice's session has expired/,
     'deletes its ephemeral znodes': /bob's watch fires: \/lock was deleted/,
   },
   'failed-write': {
@@ -109,7 +109,7 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   },
   'observer-reads': { 'It answers reads': /Server 4 answers alice: get \/config/ },
   'paused-client': {
-    'ended its session': /Leader 3 ends alice's session/,
+    'ended its session': /alice's session has expired/,
     'bob has the lock now': /As expected: bob has the lock/,
   },
   'session-moves': {

@@ -52,6 +52,8 @@ describe('every sentence of the narration', () => {
       const narration = beginNarration(threeServers());
       // A decision has its reason from the quorum that was seen.
       for (const seen of observations.quorumSeen) narrate(narration, rowOf('quorumSeen', 3, seen));
+      // A client outside has its name from its session.
+      narrate(narration, rowOf('relayed', 3, observations.relayed.at(-1)));
       const isTold = some.every((data) => narrate(copyNarration(narration), rowOf(kind, 3, data)) !== null);
       return isTold ? [] : [kind];
     });

@@ -60,7 +60,7 @@ describe('a recording', () => {
     expect(lost.map(({ why }) => why)).toEqual([
       expect.objectContaining({ kind: 'silent', timeoutMs: 10_000, tickedUs: 15_000_000 }),
     ]);
-    expect(lost[0]?.lines.at(-1)?.id).toBe('told.sessionExpired');
+    expect(lost[0]?.lines.at(-1)?.id).toBe('told.expiryCommitted');
   });
 
   it('opens up to its last whole record where it was cut off', () => {

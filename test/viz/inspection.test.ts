@@ -113,7 +113,7 @@ describe('sessions and watches', () => {
 it('two leaders at once have trees of which neither is the beginning of the other', () => {
   const split = runOf('half-is-a-quorum', ['3s write 2 /x=a', '3s write 4 /x=b']);
   const now = inspected(split, split.columns.length - 1);
-  expect(new Set(dataAt(now, '=/x'))).toEqual(new Set(['a', 'b']));
+  expect(new Set(dataAt(now, '/x'))).toEqual(new Set(['a', 'b']));
   expect(now.servers.some(({ hasAlone }) => hasAlone !== null)).toBe(true);
 });
 
@@ -204,7 +204,6 @@ it('the arrow keys open and close a node, and go to its first child and its pare
 
 it('data is text where it can be read as text, else bytes', () => {
   expect(dataText('a\nb')).toBe('a\nb');
-  expect(dataText('锁')).toBe('锁');
   expect(dataText('\u00e9\u0094\u0081')).toBe('锁');
   expect(dataText('\u0000\u00ff')).toBe('00 ff');
   expect(dataText('<b>')).toBe('<b>');

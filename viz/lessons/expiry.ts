@@ -30,7 +30,7 @@ export const expiryLesson: Lesson = {
         en: 'The leader has heard nothing from alice for longer than the timeout, so it ends her session. That deletes the lock, and the watch informs bob.',
         'zh-CN': '领导者收不到 alice 消息的时间超过了会话超时，便结束她的会话。锁随之删除，监视通知了 bob。',
       },
-      seen: ["ends alice's session", "bob's watch fires: /lock was deleted"],
+      seen: ["alice's session has expired", "bob's watch fires: /lock was deleted"],
     },
   ],
 };

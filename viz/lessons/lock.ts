@@ -44,7 +44,7 @@ export const lockLesson: Lesson = {
         ],
         right: 1,
       },
-      seen: ["ends alice's session", 'Server 2 answers bob: create /lock'],
+      seen: ["alice's session has expired", 'Server 2 answers bob: create /lock'],
     },
     {
       at: 'end',

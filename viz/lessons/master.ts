@@ -30,7 +30,7 @@ export const masterLesson: Lesson = {
         'zh-CN':
           '领导者结束了她的会话，bob 成为主节点。她直到现在才得知。在此之前两者都在下命令，因此执行者必须拒绝旧主节点的命令。',
       },
-      seen: ["ends alice's session", 'answers bob: create /master', 'its session has expired'],
+      seen: ["alice's session has expired", 'answers bob: create /master', 'its session has expired'],
     },
   ],
 };

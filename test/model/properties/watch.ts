@@ -50,6 +50,7 @@ export class Watch {
   private readonly property: Property<ZabProcess>;
   private ghost: unknown;
   private known: unknown;
+  private also: unknown;
   private readonly servers = new Map<number, Server>();
   private readonly disks = new Map<number, Disk<unknown>>();
   private row = 0;
@@ -61,6 +62,7 @@ export class Watch {
   constructor(property: Property<ZabProcess>, voters = 3) {
     this.property = property;
     this.ghost = property.init();
+    this.also = property.alsoKnows?.init();
     this.known = property.knows?.init() ?? null;
     const config = configurationOf(ensemble(voters));
     for (const { id } of ensemble(voters).servers) this.servers.set(id, newServer(id, config));
@@ -70,6 +72,7 @@ export class Watch {
   fork(): Watch {
     const fork = new Watch(this.property, this.servers.size);
     fork.ghost = this.property.copy(this.ghost);
+    fork.also = this.property.alsoKnows?.copy(this.also);
     fork.known = this.property.knows?.copy(this.known) ?? null;
     for (const [id, server] of this.servers) fork.servers.set(id, { ...server });
     for (const [id, disk] of this.disks) fork.disks.set(id, disk);
@@ -98,8 +101,10 @@ export class Watch {
     const seen = { kind, process, atUs: this.nowMs * 1_000, row: this.row++, data };
     const { knows, watches } = this.property;
     if (knows?.watches.includes(kind)) knows.note(this.known, seen, this.states());
+    if (this.property.alsoKnows?.watches.includes(kind))
+      this.property.alsoKnows.note(this.also, seen, this.states());
     if (!watches.includes(kind)) return null;
-    return this.property.observe(this.ghost, seen, this.states(), this.known);
+    return this.property.observe(this.ghost, seen, this.states(), this.known, this.also);
   }
 
   // What a server has.

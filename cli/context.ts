@@ -31,3 +31,12 @@ export function ownVersion(): string {
   const { version } = createRequire(import.meta.url)('zablab/package.json') as { readonly version: string };
   return version;
 }
+
+/** Prints the document of `--json`, with the version that made it. */
+export function printJson(document: object, { io }: Context): void {
+  io.stdout.write(`${JSON.stringify({ version: ownVersion(), ...document }, null, 2)}\n`);
+}
+
+/** @returns The context for lines of text. With `--json` they go to standard error. */
+export const forLines = (context: Context, { json }: { readonly json?: boolean }): Context =>
+  json === true ? { ...context, io: { ...context.io, stdout: context.io.stderr } } : context;

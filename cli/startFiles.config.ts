@@ -1,5 +1,6 @@
+import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, type Plugin, type UserConfig } from 'vite';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -16,40 +17,59 @@ const asciiOnly: Plugin = {
   },
 };
 
-/** What is loaded when it is needed is built already. */
-const programApart: Plugin = {
-  name: 'program-apart',
-  enforce: 'pre',
-  resolveDynamicImport: (path) =>
-    typeof path === 'string' ? { id: path.replace(/^.*\/(\w+)\.ts$/, './$1.js'), external: true } : null,
+/** Makes each part the function that `launcher.ts` calls. Parts load each other with `require`; `import()` is left for other modules. */
+const asFunction: Plugin = {
+  name: 'as-function',
+  generateBundle: (_options, bundle) => {
+    for (const file of Object.values(bundle))
+      if (file.type === 'chunk') {
+        const body = file.code.replace(/^#!.*/, '').replaceAll(/\bimport\(/g, 'importModule(');
+        file.code = `(function (exports, require, __filename, importModule) {${body}\n})`;
+      }
+  },
 };
 
-/**
- * `--mode main`: the start of the command, because Node starts CommonJS faster than modules. `--mode serveQuickly`: `zablab serve` in one
- * small file, which `quickCode.ts` loads. Built after the program, which empties the folder.
- */
+const outDir = here('../dist/bin');
+const build = { ssr: true, outDir, emptyOutDir: false, target: 'node20', minify: false };
+const PART = '[name].[hash].part.js';
+
+const parts = (): UserConfig => ({
+  plugins: [asciiOnly, asFunction],
+  // Called only when zablab runs from its sources.
+  define: { 'import.meta.resolve': 'undefined' },
+  // In the bundle, their compiled code is cached too.
+  ssr: { noExternal: ['fflate', 'picocolors', 'seedrandom', 'yaml'] },
+  build: {
+    ...build,
+    license: { fileName: 'licenses.md' },
+    rolldownOptions: {
+      input: here('main.ts'),
+      treeshake: { moduleSideEffects: [{ external: true, sideEffects: false }] },
+      output: {
+        format: 'cjs',
+        strict: true,
+        topLevelVar: false,
+        comments: false,
+        entryFileNames: PART,
+        chunkFileNames: PART,
+      },
+    },
+  },
+});
+
+/** CommonJS, because Node starts it faster than a module. */
+const launcher = (): UserConfig => ({
+  define: {
+    FIRST_PART: JSON.stringify(`./${readdirSync(outDir).find((name) => /^main\..*\.part\.js$/.test(name))}`),
+  },
+  build: {
+    ...build,
+    rolldownOptions: { input: here('launcher.ts'), output: { format: 'cjs', entryFileNames: 'main.cjs' } },
+  },
+});
+
+/** The command: `--mode parts`, then `--mode launcher`. Built after the entries, which empty the folder. */
 export default defineConfig(({ mode }) => ({
   root: here('.'),
-  plugins: [asciiOnly, programApart],
-  ssr: { noExternal: true },
-  build: {
-    ssr: true,
-    outDir: here('../dist/bin'),
-    emptyOutDir: false,
-    target: 'node20',
-    minify: true,
-    rolldownOptions:
-      mode === 'main'
-        ? { input: here('main.ts'), output: { format: 'cjs', entryFileNames: 'main.cjs' } }
-        : {
-            input: here('serve/serveQuickly.ts'),
-            output: {
-              format: 'cjs',
-              entryFileNames: '[name].[hash].cjs',
-              // As Node does with a module that is loaded by `require`.
-              postBanner: '(function (exports, require) {',
-              postFooter: '})',
-            },
-          },
-  },
+  ...(mode === 'parts' ? parts() : launcher()),
 }));

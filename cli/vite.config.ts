@@ -4,8 +4,8 @@ import { defineConfig } from 'vite';
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /**
- * The program in few files. Node takes half a second to load the 700 modules that it is made of, and a tenth of that to load these, so that
- * `zablab serve` is ready when a test needs it.
+ * The entries of the package and of its threads, in few files. Node takes half a second to load the 700 modules that they are made of,
+ * and a tenth of that to load these.
  */
 export default defineConfig({
   root: here('.'),
@@ -20,7 +20,6 @@ export default defineConfig({
       treeshake: { moduleSideEffects: [{ external: true, sideEffects: false }] },
       input: {
         zablab: here('zablab.ts'),
-        serveTexts: here('commands/serveTexts.ts'),
         serve: here('serve/index.ts'),
         vitest: here('invariants/vitest.ts'),
         nodeTest: here('invariants/nodeTest.ts'),

@@ -1,10 +1,11 @@
 /** The command line program: from its arguments to an exit code. */
-import { type Language, languageOf, languages } from '../scenarios/index.ts';
-import { dispatch } from './commands/definitions.ts';
+import { type Language, languageOf, languages, suggest } from '../scenarios/index.ts';
+import { isOption, misplacedOption, parse } from './arguments/parse.ts';
+import { commands } from './commandTable.ts';
 import { type Context, contextOf, ownVersion } from './context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from './errors.ts';
+import { commandFor, type FileKind, fileKinds } from './input/fileKinds.ts';
 import type { Io } from './io.ts';
-import type { PageName } from './language/page.ts';
 import { tell } from './language/message.ts';
 import { oneLine, shellWords } from './output/oneLine.ts';
 
@@ -29,32 +30,49 @@ export const languageFor = (argv: readonly string[], env: Io['env']): Language =
 async function answer(argv: readonly string[], context: Context): Promise<number> {
   const { stdout } = context.io;
   const typed = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : argv.length);
-  const [command, topic] = typed.filter((word) => !word.startsWith('-') && word !== langValue(typed));
   if (typed.includes('--version') || typed.includes('-V')) {
     stdout.write(`zablab ${ownVersion()}\n`);
     return EXIT.ok;
   }
-  if (command === undefined ? typed.every(isPageOption) : command === 'help' || typed.some(asksForPage)) {
-    const name = await pageName(command === 'help' ? topic : command, context);
-    const { pageText } = await import('./output/helpPages.ts');
-    stdout.write(pageText(name, context.language, context.paint(stdout), stdout.columns));
+  const isLanguage = (word: string, at: number): boolean =>
+    /^--lang(?:=|$)/.test(word) || typed[at - 1] === '--lang';
+  const [first, ...rest] = typed.filter((word, at) => !isLanguage(word, at) && !asksForPage(word));
+  if (first !== undefined && isOption(first))
+    throw misplacedOption(
+      first,
+      commands.find(({ name }) => rest.includes(name)),
+      commands,
+    );
+  const name = first === 'help' ? rest.find((word) => !isOption(word)) : first;
+  const command = commands.find((one) => one.name === name);
+  if (command === undefined && name !== undefined && name !== 'help')
+    throw await unknownCommand(name, context);
+  if (command === undefined || first === 'help' || typed.some(asksForPage)) {
+    const { commandPage, mainPage, pageText } = await import('./output/helpPages.ts');
+    stdout.write(pageText(command === undefined ? mainPage(commands) : commandPage(command), context));
     return EXIT.ok;
   }
-  return await dispatch(argv, context);
+  const { words, options } = parse(argv.toSpliced(argv.indexOf(command.name), 1), command, commands);
+  const action = await command.load();
+  return await action(words, options, context);
 }
 
 const asksForPage = (word: string): boolean => word === '--help' || word === '-h';
 
-/** Options with which `zablab` alone still prints its main help page. */
-const isPageOption = (word: string): boolean =>
-  asksForPage(word) || !word.startsWith('-') || word.startsWith('--lang');
-
-async function pageName(command: string | undefined, context: Context): Promise<PageName> {
-  if (command === undefined || command === 'help') return 'root';
-  const { commandNames, unknownCommand } = await import('./commands/typingErrors.ts');
-  const known = commandNames.find((name) => name === command);
-  if (known === undefined || known === 'help') throw unknownCommand(command, context);
-  return known;
+async function unknownCommand(word: string, { io }: Context): Promise<InputError> {
+  const { openInput } = await import('./input/storySource.ts');
+  try {
+    const { kind } = openInput(word, ['story', ...(Object.keys(fileKinds) as FileKind[])], io);
+    if (kind === 'builtIn') return new InputError({ id: 'wrong.commandIsStory', params: { word } });
+    return new InputError({
+      id: 'wrong.command',
+      params: { word, suggestion: commandFor(kind, word), known: [] },
+    });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+  }
+  const known = [...commands.map(({ name }) => name), 'help'];
+  return new InputError({ id: 'wrong.command', params: { word, suggestion: suggest(word, known), known } });
 }
 
 /**

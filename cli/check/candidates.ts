@@ -1,12 +1,15 @@
 /** Lists what `zablab check` checks: built-in stories, the files of a folder, and random runs. */
-import { stories } from '../../scenarios/index.ts';
+import { applySettings, stories } from '../../scenarios/index.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import type { checkCommand } from '../commands/check/declaration.ts';
 import type { Context } from '../context.ts';
 import { InputError } from '../errors.ts';
+import { type Changes, forGeneratedStory, refuseChanges, SERVERS_MAX, settingsOf } from '../input/changes.ts';
 import { type CheckedFile, checkedFilesOf } from '../input/checkedFiles.ts';
+import { STORY_KINDS } from '../input/fileKinds.ts';
 import { fuzzSetting } from '../input/fuzzOptions.ts';
-import { prepareStory } from '../input/prepareRun.ts';
 import { shardOf, WHOLE } from '../input/shard.ts';
-import { readStoryFile } from '../input/storySource.ts';
+import { openInput } from '../input/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../page/link.ts';
 import { type Budget, budgetOf } from './budget.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
@@ -15,12 +18,7 @@ import { programCandidate } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
 
-export interface SelectionOptions {
-  readonly fuzz?: string;
-  readonly seed?: string;
-  readonly shard?: string;
-  readonly page?: string;
-}
+type SelectionOptions = OptionsOf<typeof checkCommand>;
 
 interface Selection {
   readonly candidates: readonly Candidate[];
@@ -36,13 +34,26 @@ export function selection(folder: string | null, options: SelectionOptions, cont
   const programs = files.filter(({ subject }) => subject === 'program').length;
   const { seed = '1' } = options;
   const budget = options.fuzz === undefined ? null : budgetOf(options.fuzz, seed, programs + 1);
+  // With `--fuzz`, the seed is that of the search.
+  const changes = budget === null ? options : { ...options, seed: undefined };
+  requireValid(changes);
+  if (folder !== null && budget === null && files.every(({ subject }) => subject === 'capsule'))
+    refuseChanges(changes, files[0]?.shown ?? folder);
   const all = [
-    ...builtIn(page, context),
-    ...files.map((file) => candidateOf(file, folder ?? '', { budget, page }, context)),
+    ...builtIn(folder === null && budget === null ? changes : {}, page, context),
+    ...files.map((file) => candidateOf(file, folder ?? '', { budget, page, changes }, context)),
   ];
   const candidates = all.filter((_, index) => index % shard.count === shard.index - 1);
   const search = budget === null ? [] : [randomRuns(budget, options, page, context)];
   return { candidates: [...candidates, ...search], files: files.map(({ path }) => path) };
+}
+
+/** A value that no story takes is reported once, not for each file. */
+function requireValid(changes: Changes): void {
+  applySettings(
+    { zablab: 1, ensemble: { servers: SERVERS_MAX }, steps: [{ at: '0s', start: 'all' }], until: '1000h' },
+    settingsOf(changes),
+  );
 }
 
 function filesIn(folder: string, { io }: Context): readonly CheckedFile[] {
@@ -53,40 +64,49 @@ function filesIn(folder: string, { io }: Context): readonly CheckedFile[] {
 }
 
 /** Their digests are pinned by the tests of zablab, so they run only once. */
-const builtIn = (page: string | null, context: Context): readonly Candidate[] =>
+const builtIn = (changes: Changes, page: string | null, context: Context): readonly Candidate[] =>
   stories.map((story) => {
-    const find = () => prepareStory(story, { fallbackName: story.name });
-    return storyCandidate({ shown: story.name, folder: null }, find, { isRepeated: false, page }, context);
+    const find = () => openInput(story.name, STORY_KINDS, context.io);
+    return storyCandidate(
+      { shown: story.name, folder: null },
+      find,
+      { isRepeated: false, page, changes },
+      context,
+    );
   });
 
 function candidateOf(
-  { subject, path, shown }: CheckedFile,
+  file: CheckedFile,
   folder: string,
-  { budget, page }: { readonly budget: Budget | null; readonly page: string | null },
+  {
+    budget,
+    page,
+    changes,
+  }: { readonly changes: Changes; readonly budget: Budget | null; readonly page: string | null },
   context: Context,
 ): Candidate {
-  switch (subject) {
-    case 'story': {
-      const find = () => {
-        const found = readStoryFile(path, shown);
-        return prepareStory(found.scenario, found);
-      };
-      return storyCandidate({ shown, folder }, find, { isRepeated: true, page }, context);
-    }
+  switch (file.subject) {
+    case 'story':
+      return storyCandidate(
+        { shown: file.shown, folder },
+        file.open,
+        { isRepeated: true, page, changes },
+        context,
+      );
     case 'program':
-      return programCandidate({ path, shown }, folder, budget, context);
+      return programCandidate(file, folder, budget, forGeneratedStory(changes), context);
     case 'capsule':
-      return capsuleCandidate(shown, folder, context);
+      return capsuleCandidate(file, folder, context);
   }
 }
 
 function randomRuns(
   { runs, ms, seed }: Budget,
-  { shard }: SelectionOptions,
+  options: SelectionOptions,
   page: string | null,
   context: Context,
 ): Candidate {
   const limit = Number.isFinite(ms) ? { for: `${(ms / 1_000).toFixed(3)}s` } : { runs: String(runs) };
-  const setting = fuzzSetting({ seed, ...limit, ...(shard === undefined ? {} : { shard }) });
+  const setting = fuzzSetting({ ...options, seed, ...limit });
   return searchCandidate(setting, page ?? LOCAL_PAGE, context);
 }

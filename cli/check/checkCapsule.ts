@@ -1,16 +1,21 @@
 /** Repeats a recorded failure. As with `zablab replay`, it is as expected if the same property is violated. */
 import { moment, replayCapsule } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
-import { readCapsuleFile } from '../input/capsuleFile.ts';
+import type { CheckedFile } from '../input/checkedFiles.ts';
+import { capsuleIn } from '../input/storySource.ts';
 import { fullName } from '../output/propertyText.ts';
 import { type Candidate, plain } from './checkResult.ts';
 
-export const capsuleCandidate = (shown: string, folder: string, context: Context): Candidate => ({
+export const capsuleCandidate = (
+  { shown, open }: CheckedFile,
+  folder: string,
+  context: Context,
+): Candidate => ({
   subject: 'capsule',
   shown,
   folder,
   run: async () => {
-    const capsule = readCapsuleFile(shown, context.io);
+    const capsule = capsuleIn(open());
     const { breaks, isExact, fidelity, failure } = replayCapsule(capsule);
     const { digest, seed, events } = capsule;
     const property = fullName(capsule.failure.property, context);

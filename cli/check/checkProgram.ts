@@ -2,8 +2,9 @@
 import { performance } from 'node:perf_hooks';
 import { moment } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
+import { type Changes, wordsOf } from '../input/changes.ts';
+import { programStory } from '../input/programStory.ts';
 import { endText, placeOf } from '../output/programEnd.ts';
-import { drawFaults } from '../programs/drawFaults.ts';
 import type { Program } from '../programs/loadProgram.ts';
 import type { Played, ProgramEnd } from '../programs/playProgram.ts';
 import { playAgain, readProgram } from '../programs/readProgram.ts';
@@ -17,10 +18,12 @@ export function programCandidate(
   program: Program,
   folder: string,
   budget: Budget | null,
+  changes: Changes,
   context: Context,
 ): Candidate {
   const { shown } = program;
-  const play = (seed: string): Promise<Played<ProgramEnd>> => playAgain(program, drawFaults(seed));
+  const play = (seed: string): Promise<Played<ProgramEnd>> =>
+    playAgain(program, programStory({ ...changes, seed }));
   /** @returns Null if the run finished. */
   const failureOf = (seed: string, played: Played<ProgramEnd>): Found | null => {
     if (played.end.type === 'finished') return null;
@@ -31,15 +34,16 @@ export function programCandidate(
         context.text({ id: 'check.seed', params: { seed, text: endText(program, played, context) } }),
       ],
       position: line === undefined || column === undefined ? null : { line, column },
-      command: ['run', shown, '--seed', seed],
+      command: ['run', shown, ...wordsOf({ ...changes, seed })],
     };
   };
   return {
     subject: 'program',
     shown,
     folder,
+    changes: wordsOf(changes),
     run: async (isInterrupted) => {
-      const { seeds } = await readProgram(program);
+      const seeds = changes.seed === undefined ? (await readProgram(program)).seeds : [changes.seed];
       let runs = 0;
       let endedAtUs = 0;
       const digests: string[] = [];
@@ -53,7 +57,7 @@ export function programCandidate(
         summary: context.text({ id: 'check.program', params: { runs, ended: moment(endedAtUs) } }),
         details: context.text({ id: 'check.programOutput', params: { seeds, digests } }),
         endedAtUs,
-        command: ['run', shown],
+        command: ['run', shown, ...wordsOf(changes)],
         ...found,
       });
       for (const seed of seeds) {

@@ -10,6 +10,8 @@ interface About {
   readonly shown: string;
   /** The folder that it is in, as typed; null: it is built in. */
   readonly folder: string | null;
+  /** The options that change it, as typed. */
+  readonly changes?: readonly string[];
 }
 
 /** It ran, and did or did not end as expected. */
@@ -61,5 +63,5 @@ export interface Candidate extends About {
 export const plain = { warnings: [], position: null, link: null, story: null } as const;
 
 /** @returns The command that continues after an internal error, as typed after `zablab`. */
-export const commandOf = ({ subject, shown }: About): readonly string[] =>
-  subject === 'search' ? ['fuzz'] : [subject === 'capsule' ? 'replay' : 'run', shown];
+export const commandOf = ({ subject, shown, changes = [] }: About): readonly string[] =>
+  subject === 'search' ? ['fuzz', ...changes] : [subject === 'capsule' ? 'replay' : 'run', shown, ...changes];

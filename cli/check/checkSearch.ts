@@ -16,6 +16,7 @@ export const searchCandidate = (setting: FuzzSetting, page: string, context: Con
   subject: 'search',
   shown: context.text({ id: 'check.search', params: {} }),
   folder: null,
+  changes: setting.drawOptions,
   run: async (isInterrupted) => {
     const kept = { folder: new FailureFolder(DEFAULT_FOLDER, context.io), page };
     const pool = startPool(setting.workers);

@@ -10,8 +10,10 @@ import {
 } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { StoryFileError } from '../errors.ts';
-import type { PreparedRun } from '../input/prepareRun.ts';
-import { viewTarget } from '../input/viewTarget.ts';
+import { type Changes, settingsOf, wordsOf } from '../input/changes.ts';
+import { type PreparedRun, prepareRun } from '../input/prepareRun.ts';
+import { type Input, storyIn } from '../input/storySource.ts';
+import { pageParameters } from '../input/viewTarget.ts';
 import { fullName } from '../output/propertyText.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../page/link.ts';
 import { runInSlices } from '../runInSlices.ts';
@@ -22,21 +24,24 @@ export interface StoryOptions {
   readonly isRepeated: boolean;
   /** Address of the page for links; null: none. */
   readonly page: string | null;
+  readonly changes: Changes;
 }
 
 /** @param find - Throws an input error if the file is wrong. */
 export function storyCandidate(
   about: Pick<Candidate, 'shown' | 'folder'>,
-  find: () => PreparedRun,
-  { isRepeated, page }: StoryOptions,
+  find: () => Input,
+  { isRepeated, page, changes }: StoryOptions,
   context: Context,
 ): Candidate {
   const { shown } = about;
   return {
     ...about,
     subject: 'story',
+    changes: wordsOf(changes),
     run: async (isInterrupted) => {
-      const prepared = find();
+      const input = find();
+      const prepared = prepareRun(storyIn(input), changes);
       const result = await runOnce(prepared, isInterrupted);
       const again = isRepeated && result !== null ? await runOnce(prepared, isInterrupted) : result;
       if (result === null || again === null) return null;
@@ -58,8 +63,8 @@ export function storyCandidate(
         summary: context.text({ id: 'check.story', params: { events, ended: moment(endedAtUs) } }),
         details: context.text({ id: 'check.output', params: { seed, digest, events } }),
         endedAtUs,
-        command: ['view', shown],
-        link: page === null || failures.length === 0 ? null : linkTo(shown, page, context),
+        command: ['view', shown, ...wordsOf(changes)],
+        link: page === null || failures.length === 0 ? null : linkTo(input, changes, page),
         story: { result, warnedAt: prepared.warnedAt },
       };
     },
@@ -79,9 +84,9 @@ async function runOnce(
 }
 
 /** @returns Null if it would be too long. */
-function linkTo(shown: string, page: string, { io }: Context): string | null {
+function linkTo(input: Input, changes: Changes, page: string): string | null {
   try {
-    const link = pageLink(page, viewTarget(shown, [], [], io));
+    const link = pageLink(page, pageParameters(input, settingsOf(changes), []));
     return link.length > LINK_CHARACTERS_MAX ? null : link;
   } catch (error) {
     if (error instanceof StoryFileError) return null;

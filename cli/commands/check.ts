@@ -3,11 +3,12 @@
  * reports whether each came out as expected.
  */
 import { setImmediate } from 'node:timers/promises';
-import { type SelectionOptions, selection } from '../check/candidates.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { selection } from '../check/candidates.ts';
 import { type Candidate, type CheckResult, commandOf } from '../check/checkResult.ts';
-import { isOnGitHub, type ReportOptions, Reports } from '../check/reports.ts';
+import { isOnGitHub, Reports } from '../check/reports.ts';
 import { summaryText } from '../check/summaryText.ts';
-import { type Context, ownVersion } from '../context.ts';
+import { type Context, printJson } from '../context.ts';
 import { EXIT, inputErrorLine, InternalError, StoryFileError } from '../errors.ts';
 import type { Output } from '../io.ts';
 import { withoutCommands } from '../output/annotations.ts';
@@ -15,17 +16,16 @@ import { checkDocument } from '../output/checkDocument.ts';
 import { oneLine } from '../output/oneLine.ts';
 import type { Paint } from '../output/paint.ts';
 import { padEnd, widthOf, wrap } from '../output/width.ts';
+import type { checkCommand } from './check/declaration.ts';
 
-export interface CheckOptions extends ReportOptions, SelectionOptions {
-  readonly json?: boolean;
-}
+type CheckOptions = OptionsOf<typeof checkCommand>;
 
 /**
  * @param folder - As typed. If undefined, only the built-in stories are run.
  * @returns The exit code.
  */
 export async function check(
-  folder: string | undefined,
+  [folder]: readonly string[],
   options: CheckOptions,
   context: Context,
 ): Promise<number> {
@@ -46,9 +46,8 @@ export async function check(
     printSummary(done, candidates.length, outputs, context);
     if (isWhole) reports.write(done);
     if (options.json === true) {
-      const document = { version: ownVersion(), ...checkDocument(done, context.language) };
-      const json = isWhole ? document : { ...document, ok: false, interrupted: true };
-      io.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
+      const document = checkDocument(done, context.language);
+      printJson(isWhole ? document : { ...document, ok: false, interrupted: true }, context);
     }
     return isWhole ? exitCodeOf(done) : EXIT.interrupted;
   } finally {

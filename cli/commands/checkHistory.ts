@@ -6,27 +6,26 @@ import {
   type HistoryOperation,
   type HistoryReport,
   readHistory,
-  ScenarioError,
 } from '../../scenarios/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../context.ts';
-import { EXIT, InputError, StoryFileError } from '../errors.ts';
-import { readPackedText } from '../input/recordingFile.ts';
+import { EXIT, InputError } from '../errors.ts';
+import { asText, openFile, readWith } from '../input/inputFile.ts';
 import { oneLine } from '../output/oneLine.ts';
 import { table } from '../output/table.ts';
+import { checkHistoryCommand } from './checkHistory/declaration.ts';
 
-export interface CheckHistoryOptions {
-  readonly reads?: string;
-  readonly json?: boolean;
-}
+type CheckHistoryOptions = OptionsOf<typeof checkHistoryCommand>;
 
 const OPERATIONS_SHOWN = 12;
 
 /** @returns The exit code: 1 if a guarantee is violated. */
-export function checkHistoryFile(file: string, options: CheckHistoryOptions, context: Context): number {
+export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, context: Context): number {
   const { reads, json = false } = options;
   if (reads !== undefined && reads !== 'linearizable' && reads !== 'stale')
     throw new InputError({ id: 'wrong.reads', params: { found: reads } });
-  const history = readFile(file, context);
+  const input = openFile(file, checkHistoryCommand.argument.takes, context.io);
+  const history = readWith(input, (bytes) => readHistory(asText(bytes)));
   const report = checkHistory(
     history,
     reads === undefined ? {} : { readsAreLinearizable: reads === 'linearizable' },
@@ -34,15 +33,6 @@ export function checkHistoryFile(file: string, options: CheckHistoryOptions, con
   print(file, report, json, context);
   if (json) context.io.stdout.write(`${JSON.stringify(documentOf(report), null, 2)}\n`);
   return report.isOk ? EXIT.ok : EXIT.broken;
-}
-
-function readFile(file: string, { io }: Context): ReturnType<typeof readHistory> {
-  const text = readPackedText(file, io);
-  try {
-    return readHistory(text);
-  } catch (error) {
-    throw error instanceof ScenarioError ? new StoryFileError(file, error) : error;
-  }
 }
 
 function print(file: string, report: HistoryReport, isJson: boolean, context: Context): void {

@@ -8,22 +8,23 @@ import {
   type ServiceConformity,
   serviceConformityOf,
 } from '../../scenarios/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../errors.ts';
+import { openFile, readWith } from '../input/inputFile.ts';
 import type { CliMessage } from '../language/message.ts';
 import { oneLine } from '../output/oneLine.ts';
 import type { Paint } from '../output/paint.ts';
 import { Progress } from '../output/progress.ts';
 import { readRecordings } from '../input/recordingFile.ts';
 import { wrap } from '../output/width.ts';
+import { conformCommand } from './conform/declaration.ts';
 
-export interface ConformOptions {
-  readonly json?: boolean;
-}
+type ConformOptions = OptionsOf<typeof conformCommand>;
 
 /** @returns The exit code: 0 if everything agrees, 1 if something does not. */
-export function conform(file: string, options: ConformOptions, context: Context): number {
-  const recorded = readRecordings(file, context.io);
+export function conform([file]: Words, options: ConformOptions, context: Context): number {
+  const recorded = readWith(openFile(file, conformCommand.argument.takes, context.io), readRecordings);
   const report = new Report(file, options, context);
   return recorded.type === 'elections'
     ? conformElections(recorded.elections, report)

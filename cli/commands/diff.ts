@@ -1,6 +1,9 @@
 /** `zablab diff`: finds the first event where two runs differ, and compares the states after it. */
+import { comparableRow } from '../../scenarios/comparableRow.ts';
 import { type FieldDifference, fieldDifferences, firstDifference, type TraceRow } from '../../sim/index.ts';
-import type { Context } from '../context.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { type Context, forLines, printJson } from '../context.ts';
+import { wordsOf } from '../input/changes.ts';
 import {
   differenceLines,
   equalLines,
@@ -8,23 +11,30 @@ import {
   rowDifferenceLines,
   sameRowsLines,
 } from '../output/diffOutput.ts';
-import { EXIT } from '../errors.ts';
+import { EXIT, InputError } from '../errors.ts';
 import { type ComparedRun, comparedRun } from '../input/comparedRun.ts';
+import { diffCommand } from './diff/declaration.ts';
 
-export interface DiffOptions {
-  /** Interventions, made in the second run only. */
-  readonly do: readonly string[];
-}
+type DiffOptions = OptionsOf<typeof diffCommand>;
 
 /** @returns The exit code: 0 if the runs are equal, 1 if they differ. */
-export function diff(
-  wordA: string,
-  wordB: string,
-  { do: interventions }: DiffOptions,
-  context: Context,
-): number {
-  const { stdout } = context.io;
-  const [a, b] = [comparedRun(wordA, context), comparedRun(wordB, context, interventions)];
+export function diff([wordA, wordB]: Words, options: DiffOptions, context: Context): number {
+  // With a change, one name is enough: the story is compared with its changed self.
+  if (wordB === undefined && wordsOf(options).length === 0)
+    throw new InputError(diffCommand.argument.missing);
+  const { stdout } = forLines(context, options).io;
+  const [a, b] = [comparedRun(wordA, {}, context), comparedRun(wordB ?? wordA, options, context)];
+  const end = (result: { readonly equal: boolean; readonly difference: object | null }): number => {
+    const runs = [a, b].map(({ story, seed, digest, events, path }) => ({
+      story,
+      seed,
+      digest,
+      events,
+      path,
+    }));
+    if (options.json === true) printJson({ runs, ...result }, context);
+    return result.equal ? EXIT.ok : EXIT.broken;
+  };
   const paint = context.paint(stdout);
   const print = (lines: readonly string[]): void => stdout.write(`${lines.join('\n')}\n`);
   print(headingLines([a, b], context, paint));
@@ -35,7 +45,7 @@ export function diff(
         ? equalLines(a, b, context, paint)
         : differenceLines(a, b, difference, context, paint),
     );
-    return difference === null ? EXIT.ok : EXIT.broken;
+    return end({ equal: difference === null, difference });
   }
   const pair = firstDifferentRow(rowsOf(a), rowsOf(b));
   print(
@@ -44,7 +54,13 @@ export function diff(
       : rowDifferenceLines(pair, fieldsOf(pair), context, paint),
   );
   // The digest also covers payloads, which no row contains.
-  return pair === null && a.digest === b.digest ? EXIT.ok : EXIT.broken;
+  return end({
+    equal: pair === null && a.digest === b.digest,
+    difference: pair && {
+      event: (pair[0] ?? pair[1])?.event,
+      rows: pair.map((row) => (row === null ? [] : [row])),
+    },
+  });
 }
 
 const fieldsOf = ([a, b]: PairOfRows): readonly FieldDifference[] =>
@@ -67,4 +83,4 @@ function firstDifferentRow(a: Iterator<TraceRow>, b: Iterator<TraceRow>): PairOf
   }
 }
 
-const asWritten = (row: TraceRow): unknown => JSON.parse(JSON.stringify(row)) as unknown;
+const asWritten = (row: TraceRow): unknown => JSON.parse(comparableRow(row)) as unknown;

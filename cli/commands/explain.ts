@@ -3,12 +3,15 @@
  * no property is violated, an outage is explained as `zablab diagnose` does it.
  */
 import { basename, extname } from 'node:path';
-import { explainFailure, lostSessions } from '../../scenarios/index.ts';
-import { type BrokenRun, findBrokenRun } from '../input/brokenRun.ts';
-import { recordedWord } from '../input/recordedFile.ts';
-import { findStory } from '../input/storySource.ts';
-import type { Context } from '../context.ts';
+import { explainFailure, type Explanation, lostSessions, tell } from '../../scenarios/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { brokenRunOf } from '../input/brokenRun.ts';
+import { wordsOf } from '../input/changes.ts';
+import { withChanges } from '../input/prepareRun.ts';
+import { openInput, storyIn } from '../input/storySource.ts';
+import { type Context, forLines, printJson } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
+import { printDiagnosis } from '../output/diagnosis.ts';
 import { explanationLines } from '../output/explanationOutput.ts';
 import { lostSessionLines } from '../output/lostSessions.ts';
 import { oneLine } from '../output/oneLine.ts';
@@ -16,22 +19,36 @@ import { fullName } from '../output/propertyText.ts';
 import { findRemedy, hasOutage } from '../output/remedy.ts';
 import { type Block, table } from '../output/table.ts';
 import { wrap } from '../output/width.ts';
-import { diagnose } from './diagnose.ts';
+import { explainCommand } from './explain/declaration.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 
-export function explain(word: string, context: Context): number {
-  const { stdout } = context.io;
-  const lost =
-    recordedWord(word, context.io) === null ? [] : lostSessions(findStory(word, context.io).scenario);
+export function explain([word]: Words, options: OptionsOf<typeof explainCommand>, context: Context): number {
+  const { stdout } = forLines(context, options).io;
+  const original = storyIn(openInput(word, explainCommand.argument.takes, context.io));
+  const found = withChanges(original, options);
+  const chainOf = (lines: Explanation['lines']) =>
+    lines.map((line) => ({ atMs: line.atUs / 1_000, text: tell(line, context.language) }));
+  const lost = found.kind === 'recording' ? lostSessions(found.scenario) : [];
   if (lost.length > 0) {
     const width = Math.min(stdout.columns, COLUMNS_MAX);
     stdout.write(`${lostSessionLines(lost, width, context, context.paint(stdout)).join('\n')}\n`);
+    const sessions = lost.map(({ session, atUs, why, lines }) => ({
+      session,
+      atMs: atUs / 1_000,
+      reason: why.kind,
+      chain: chainOf(lines),
+    }));
+    if (options.json === true) printJson({ lostSessions: sessions }, context);
     return EXIT.ok;
   }
-  const broken = brokenOrNull(word, context);
-  if (broken === null) return diagnose(word, {}, context);
+  const broken = brokenRunOf(found);
+  if (broken === null) {
+    if (!hasOutage(found.scenario)) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
+    printDiagnosis(word, original, options, context);
+    return EXIT.ok;
+  }
   const { story, resolved, failure, begin, path } = broken;
   const explanation = explainFailure(resolved, failure, begin);
   const paint = context.paint(stdout);
@@ -48,7 +65,7 @@ export function explain(word: string, context: Context): number {
     '',
     ...explanationLines(explanation, columns, context, paint),
   ];
-  const remedy = findRemedy(word, [], story, null, context, [failure.property]);
+  const remedy = findRemedy(word, wordsOf(options), story, null, context, [failure.property]);
   const command = remedy?.command ?? null;
   const blocks: readonly Block[] = [
     [context.text({ id: 'run.remedy', params: {} }), remedy === null ? [] : [remedy.text]],
@@ -56,16 +73,13 @@ export function explain(word: string, context: Context): number {
   ];
   const help = remedy === null ? [] : ['', ...table(blocks, columns, paint)];
   stdout.write(`${[...lines, ...help].join('\n')}\n`);
-  return EXIT.ok;
-}
-
-/** @returns Null if no property is violated, but writes were unavailable for longer than an election takes. */
-function brokenOrNull(word: string, context: Context): BrokenRun | null {
-  try {
-    return findBrokenRun(word, context.io);
-  } catch (error) {
-    if (!(error instanceof InputError) || error.problem.id !== 'wrong.nothingBreaks') throw error;
-    if (hasOutage(findStory(word, context.io).scenario)) return null;
-    throw error;
+  if (options.json === true) {
+    const { property: violated, atUs } = failure;
+    const chain = chainOf(explanation.lines);
+    printJson(
+      { ...params, violated, atMs: atUs / 1_000, chain, remedy: remedy && { text: remedy.text, command } },
+      context,
+    );
   }
+  return EXIT.ok;
 }

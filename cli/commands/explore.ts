@@ -2,7 +2,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import {
-  applySettings,
   type Bound,
   boundNames,
   capsuleOf,
@@ -10,28 +9,21 @@ import {
   Exploration,
   type Scenario,
   ScenarioError,
-  type Setting,
   writeCapsule,
 } from '../../scenarios/index.ts';
 import { readTimeFrom } from '../../scenarios/format/text/time.ts';
-import { type Context, ownVersion } from '../context.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { type Context, printJson } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
-import { findStory } from '../input/storySource.ts';
+import { withChanges } from '../input/prepareRun.ts';
+import { openInput, storyIn } from '../input/storySource.ts';
 import { exploredLines, type Explored } from '../output/exploreOutput.ts';
 import { Progress } from '../output/progress.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../search/failureFolder.ts';
 import { SearchFile } from '../search/savedSearch.ts';
+import { exploreCommand } from './explore/declaration.ts';
 
-export interface ExploreOptions {
-  readonly bound?: string;
-  readonly until?: string;
-  readonly within?: string;
-  readonly set: readonly string[];
-  readonly states?: string;
-  readonly save?: string;
-  readonly out?: string;
-  readonly json?: boolean;
-}
+type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
 const DEFAULT_BOUND = 'writes=1';
 const STATES = 1_000_000;
@@ -42,18 +34,12 @@ const WAITING_MAX = 50_000;
 const SLICE_MS = 100;
 
 /** @returns 0 if the search was complete, 1 if a property was violated, 3 if there is more to search. */
-export async function explore(word: string, options: ExploreOptions, context: Context): Promise<number> {
+export async function explore([word]: Words, options: ExploreOptions, context: Context): Promise<number> {
   const { io } = context;
   const bound = boundOf(options.bound ?? DEFAULT_BOUND);
   const statesMax = statesOf(options.states);
-  const { scenario, fallbackName } = findStory(word, io);
-  const settings: readonly Setting[] = [
-    ...options.set,
-    ...(options.until === undefined
-      ? []
-      : [{ option: '--until', key: 'until', value: options.until } as const]),
-  ];
-  const story = applySettings(scenario, settings);
+  const found = storyIn(openInput(word, exploreCommand.argument.takes, io));
+  const { scenario: story, fallbackName } = withChanges(found, options);
   const folder = new FailureFolder(options.out ?? DEFAULT_FOLDER, io);
   const saved = options.save === undefined ? null : new SearchFile(options.save, io);
   // While the search goes deeper, all worlds are kept. V8 would conclude that later ones live long too, which halves the speed.
@@ -81,8 +67,7 @@ export async function explore(word: string, options: ExploreOptions, context: Co
     isShortest: search.isByLevel,
     file: keepFound(exploration, name, folder),
   };
-  if (options.json === true)
-    io.stdout.write(`${JSON.stringify({ version: ownVersion(), ...documentOf(explored) }, null, 2)}\n`);
+  if (options.json === true) printJson(documentOf(explored), context);
   else io.stdout.write(`${exploredLines(explored, context).join('\n')}\n`);
   if (explored.found !== null) return EXIT.broken;
   if (isInterrupted) return EXIT.interrupted;

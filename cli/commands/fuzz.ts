@@ -1,12 +1,15 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
+import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { writeSteps } from '../../scenarios/index.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { openFile } from '../input/inputFile.ts';
 import { type Campaign, campaign, type CampaignResult } from '../search/campaign.ts';
-import { type Context, ownVersion } from '../context.ts';
+import { type Context, printJson } from '../context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../search/failureFolder.ts';
 import { fuzzDocument } from '../output/fuzzDocument.ts';
-import { type FuzzCommand, type FuzzSetting, fuzzSetting } from '../input/fuzzOptions.ts';
+import { type FuzzSetting, fuzzSetting } from '../input/fuzzOptions.ts';
 import { FuzzProgress } from '../search/fuzzProgress.ts';
 import {
   failureLines,
@@ -22,12 +25,17 @@ import { fullName } from '../output/propertyText.ts';
 import { shownAddress } from '../queue/connection.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../search/resultsFile.ts';
 import { shortenFailures } from '../search/shortenFailures.ts';
+import type { fuzzCommand } from './fuzz/declaration.ts';
+
+type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 
 /** @returns The exit code: 0 if nothing broke, 1 if something did. */
-export async function fuzz(typed: FuzzCommand, context: Context): Promise<number> {
+export async function fuzz(_words: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
+  if (typed.profile === 'clients')
+    return await (await import('./fuzzClients.ts')).fuzzClients(typed, context);
   const { io, language } = context;
   const setting = fuzzSetting(typed);
   const kept = {
@@ -71,10 +79,7 @@ export async function fuzz(typed: FuzzCommand, context: Context): Promise<number
       const command = shellWords(['zablab', 'report', results.shown]);
       print(['', context.text({ id: 'fuzz.results', params: { path: results.shown, command } })]);
     }
-    if (typed.json === true) {
-      const document = { version: ownVersion(), ...fuzzDocument(setting, whole, reports, language) };
-      io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-    }
+    if (typed.json === true) printJson(fuzzDocument(setting, whole, reports, language), context);
     if (done.fault !== null) throw faultOf(done.fault, setting);
     const failed = reports.find(({ fault }) => fault !== null);
     if (failed !== undefined)
@@ -103,6 +108,7 @@ async function openPool(
 ): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
   if (typed === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--results' } });
   const shown = typed ?? (queue === undefined ? null : DEFAULT_RESULTS);
+  if (shown !== null && isFile(resolve(io.directory, shown))) openFile(shown, ['results'], io);
   const results = shown === null ? null : new ResultsFile(resolve(io.directory, shown), shown, setting);
   let pool: WorkerPool;
   if (queue === undefined) pool = startPool(setting.workers);
@@ -112,6 +118,8 @@ async function openPool(
   }
   return { pool: results === null ? pool : results.around(pool), results };
 }
+
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 async function run(
   setting: Campaign,

@@ -1,9 +1,11 @@
 /** `zablab fuzz --profile clients`: recipes and random requests under faults, with all that zablab can check. */
 import { performance } from 'node:perf_hooks';
 import type { Scenario } from '../../scenarios/index.ts';
-import { type Context, contextOf, ownVersion } from '../context.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, forLines, printJson } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
-import { type FuzzCommand, type FuzzSetting, fuzzSetting } from '../input/fuzzOptions.ts';
+import { type FuzzSetting, fuzzSetting } from '../input/fuzzOptions.ts';
+import { recorderOf } from '../input/liveStory.ts';
 import { shellWords } from '../output/oneLine.ts';
 import { newsLine } from '../output/programNews.ts';
 import { fullName } from '../output/propertyText.ts';
@@ -11,7 +13,7 @@ import { type ClientsFailure, playClients, programOf, storyOf } from '../program
 import { reportFailure } from '../programs/reportFailure.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../search/failureFolder.ts';
 import { startPool, type WorkerPool } from '../search/pool.ts';
-import { recorderFor } from './program.ts';
+import type { fuzzCommand } from './fuzz/declaration.ts';
 import { FuzzProgress } from '../search/fuzzProgress.ts';
 
 /** The profile is not one of `profileNames`: its runs are programs, not stories. */
@@ -33,10 +35,10 @@ interface Summary {
 }
 
 /** @returns The exit code: 1 if something broke. */
-export async function fuzzClients(typed: FuzzCommand, context: Context): Promise<number> {
+export async function fuzzClients(typed: OptionsOf<typeof fuzzCommand>, context: Context): Promise<number> {
   const { io } = context;
   const { profile: _profile, ...others } = typed;
-  for (const option of ['queue', 'results'] as const)
+  for (const option of ['queue', 'results', 'search'] as const)
     if (typed[option] !== undefined)
       throw new InputError({
         id: 'wrong.together',
@@ -52,9 +54,7 @@ export async function fuzzClients(typed: FuzzCommand, context: Context): Promise
   try {
     const summary = await search(setting, pool, () => isInterrupted, context);
     const found = [...summary.found.values()].toSorted((a, b) => a.index - b.index);
-    // Standard output has the document and nothing else.
-    const printing =
-      typed.json === true ? contextOf({ ...io, stdout: io.stderr }, context.language) : context;
+    const printing = forLines(context, typed);
     for (const one of found) await report(one, setting, folder, printing);
     const { runs, requests } = summary;
     printing.io.stdout.write(
@@ -66,15 +66,7 @@ export async function fuzzClients(typed: FuzzCommand, context: Context): Promise
         ...failure,
         runs: times,
       }));
-      const document = {
-        version: ownVersion(),
-        profile: CLIENTS,
-        seed: setting.seed,
-        runs,
-        requests,
-        failures,
-      };
-      io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+      printJson({ profile: CLIENTS, seed: setting.seed, runs, requests, failures }, context);
     }
     if (isInterrupted) return EXIT.interrupted;
     return found.length === 0 ? EXIT.ok : EXIT.broken;
@@ -144,7 +136,7 @@ async function report(
         JSON.stringify((await playClients(program, other)).failure) === JSON.stringify(failure),
       record: (story: Scenario) =>
         playClients(program, story, {
-          recorder: recorderFor(file, context),
+          recorder: recorderOf(file, context),
           onNews: (atUs, news) => stdout.write(`${newsLine(atUs, news, context)}\n`),
         }),
       commands: () => [[again, 'program.whole']],

@@ -1,13 +1,19 @@
 /** `zablab list`: prints the built-in stories. */
 import { stories, textIn } from '../../scenarios/index.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../errors.ts';
 import { padEnd, widthOf, wrap } from '../output/width.ts';
+import type { listCommand } from './list/declaration.ts';
 
 /** If titles would get fewer columns than this, they are printed below the names. */
 const TITLE_COLUMNS_MIN = 24;
 
-export function list(options: { readonly json?: boolean }, context: Context): number {
+export function list(
+  _words: readonly string[],
+  options: OptionsOf<typeof listCommand>,
+  context: Context,
+): number {
   const { io, language } = context;
   const listed = stories.map(({ name, title }) => ({ name, title: textIn(title, language) }));
   if (options.json === true) {

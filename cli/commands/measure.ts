@@ -16,11 +16,12 @@ import {
   type Situation,
   situations,
 } from '../../scenarios/index.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
-import { findDiagnosed } from '../input/diagnosedStory.ts';
+import { numberOf, settingsOf } from '../input/changes.ts';
 import { AtomicFile, isSameFile } from '../input/files.ts';
-import { numberOf } from '../input/fuzzOptions.ts';
+import { openInput, storyIn } from '../input/storySource.ts';
 import {
   measureLines,
   type Measurement,
@@ -30,39 +31,29 @@ import {
 } from '../output/measureOutput.ts';
 import { measuredPicture } from '../output/measuredPicture.ts';
 import { Progress } from '../output/progress.ts';
-import { writerOf } from './diagnose.ts';
+import { storyWriter } from '../search/failureFolder.ts';
+import { measureCommand } from './measure/declaration.ts';
 
-export interface MeasureOptions {
-  readonly set: readonly string[];
-  readonly servers?: string;
-  readonly release?: string;
-  readonly runs?: string;
-  readonly seed?: string;
-  readonly max: readonly string[];
-  readonly maxRounds?: string;
-  readonly picture?: string;
-  readonly out?: string;
-  readonly json?: boolean;
-}
+type MeasureOptions = OptionsOf<typeof measureCommand>;
 
 const RUNS = 50;
 const RUNS_MAX = 10_000;
 
-/** @param file - A `zoo.cfg` or a story; null: three servers with default settings. @returns 1 if an outage was too long. */
+/** @param file - A `zoo.cfg` or a story; by default three servers with default settings. @returns 1 if an outage was too long. */
 export async function measure(
-  file: string | null,
+  [file]: readonly string[],
   options: MeasureOptions,
   context: Context,
 ): Promise<number> {
   const runs = runsOf(options.runs);
-  const limits = options.max.map(limitOf);
-  const found = file === null ? null : findDiagnosed(file, context.io);
-  const { base, changed } = ensemblesOf(found?.story ?? null, options);
-  const write =
-    options.out === undefined ? null : writerOf(options.out, { path: found?.path ?? null }, context);
+  const limits = (options.max ?? []).map(limitOf);
+  const found =
+    file === undefined ? null : storyIn(openInput(file, measureCommand.argument.takes, context.io));
+  const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
+  const write = options.out === undefined ? null : storyWriter(options.out, found?.path ?? null, context.io);
   const ensembles = [
     { change: null, base },
-    ...(changed === null ? [] : [{ change: options.set.join(', '), base: changed }]),
+    ...(changed === null ? [] : [{ change: (options.set ?? []).join(', '), base: changed }]),
   ];
   const roundsMax = numberOf('--max-rounds', options.maxRounds, 0, RUNS_MAX) ?? NO_LIMIT;
   const picture =
@@ -160,7 +151,7 @@ const storyOf = (base: MeasuredEnsemble): Scenario => ({
 /** @returns The ensemble as it is, and with the settings to compare it with. @throws ScenarioError about an option. */
 function ensemblesOf(
   story: Scenario | null,
-  { set, servers, release, seed }: MeasureOptions,
+  { set = [], ...changes }: MeasureOptions,
 ): { readonly base: MeasuredEnsemble; readonly changed: MeasuredEnsemble | null } {
   const { ensemble, network, disk, handOver, bugs } = story ?? ({ ensemble: { servers: 3 } } as Scenario);
   const plain = storyOf({
@@ -170,11 +161,7 @@ function ensemblesOf(
     ...(handOver === undefined ? {} : { handOver }),
     ...(bugs === undefined ? {} : { bugs }),
   });
-  const base = applySettings(plain, [
-    ...(servers === undefined ? [] : [{ option: '--servers', key: 'servers', value: servers } as const]),
-    ...(release === undefined ? [] : [{ option: '--release', key: 'release', value: release } as const]),
-    ...(seed === undefined ? [] : [{ option: '--seed', key: 'seed', value: seed } as const]),
-  ]);
+  const base = applySettings(plain, settingsOf(changes));
   return { base, changed: set.length === 0 ? null : applySettings(base, set) };
 }
 

@@ -1,77 +1,83 @@
 /** `zablab run PROGRAM`: runs a program that uses clients, once or many times with faults. */
-import { existsSync } from 'node:fs';
-import { basename, extname, resolve } from 'node:path';
+import { basename, extname } from 'node:path';
 import type { Scenario } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, forLines, printJson } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
+import { forGeneratedStory, numberOf, wordsOf } from '../input/changes.ts';
 import { writeText } from '../input/files.ts';
-import { numberOf } from '../input/fuzzOptions.ts';
+import { recorderOf } from '../input/liveStory.ts';
+import { programStory } from '../input/programStory.ts';
 import { findStory } from '../input/storySource.ts';
-import { writeError } from '../input/writeError.ts';
 import { shellWords } from '../output/oneLine.ts';
 import { endText } from '../output/programEnd.ts';
 import { newsLine } from '../output/programNews.ts';
 import { Progress } from '../output/progress.ts';
-import { drawFaults } from '../programs/drawFaults.ts';
 import type { Program } from '../programs/loadProgram.ts';
 import type { Played, ProgramEnd } from '../programs/playProgram.ts';
 import { errorText, playAgain } from '../programs/readProgram.ts';
 import { reportFailure } from '../programs/reportFailure.ts';
-import { Recorder } from '../serve/recorder.ts';
+import type { runCommand } from './run/declaration.ts';
 
-export interface ProgramOptions {
-  readonly seed?: string;
-  readonly servers?: string;
-  /** What happens to servers and clients, instead of random faults. */
-  readonly story?: string;
-  readonly fuzz?: string;
-  readonly record?: string;
-  readonly history?: string;
-}
+type ProgramOptions = OptionsOf<typeof runCommand>;
 
 const RUNS_MAX = 1_000_000;
-const SERVERS_MAX = 99;
 
 /** @returns The exit code: 1 if the program fails. */
-export async function runProgram(shown: string, options: ProgramOptions, context: Context): Promise<number> {
-  const program = { shown, path: resolve(context.io.directory, shown) };
-  if (!existsSync(program.path)) throw new InputError({ id: 'wrong.noFile', params: { path: shown } });
-  const storyOf = stories(options, context);
-  const { fuzz, seed } = options;
-  if (fuzz === undefined) return await runOnce(program, storyOf(seed), options, context);
-  if (options.history !== undefined)
+export async function runProgram(program: Program, typed: ProgramOptions, context: Context): Promise<number> {
+  const other = (['until', 'do', 'trace', 'detail'] as const).find((name) => typed[name] !== undefined);
+  if (other !== undefined)
+    throw new InputError({ id: 'wrong.programOption', params: { option: `--${other}` } });
+  const options = forGeneratedStory(typed);
+  const runs = numberOf('--fuzz', options.fuzz, 1, RUNS_MAX);
+  if (runs !== null && options.history !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: '--fuzz', other: '--history' } });
-  const runs = numberOf('--fuzz', fuzz, 1, RUNS_MAX) ?? 1;
-  return await search(program, { storyOf, runs, options }, context);
+  const story = options.story === undefined ? undefined : findStory(options.story, context.io).scenario;
+  const storyOf = (seed: string | undefined): Scenario => programStory({ ...options, seed }, story);
+  const lines = forLines(context, options);
+  const { console: own } = globalThis;
+  // What the program logs must not get into the document.
+  if (options.json === true) globalThis.console = new own.Console(process.stderr);
+  const outcome = await (runs === null
+    ? runOnce(program, storyOf(options.seed), options, lines)
+    : search(program, { storyOf, runs, options }, lines)
+  ).finally(() => {
+    globalThis.console = own;
+  });
+  if (options.json === true) printJson({ program: program.shown, ...outcome }, context);
+  return outcome.interrupted === true ? EXIT.interrupted : outcome.ok ? EXIT.ok : EXIT.broken;
 }
 
-/** @returns The story for a seed. A story of the user keeps its own where none is given. */
-function stories(
-  { story, servers }: ProgramOptions,
-  { io }: Context,
-): (seed: string | undefined) => Scenario {
-  const count = numberOf('--servers', servers, 1, SERVERS_MAX) ?? undefined;
-  if (story === undefined) return (seed = '1') => drawFaults(seed, count);
-  if (count !== undefined)
-    throw new InputError({ id: 'wrong.together', params: { one: '--story', other: '--servers' } });
-  const { scenario } = findStory(story, io);
-  return (seed) => ({ ...scenario, until: '1000h', ...(seed === undefined ? {} : { seed }) });
+/** The document of `--json`. */
+interface Outcome {
+  readonly ok: boolean;
+  readonly interrupted?: true;
+  readonly [field: string]: unknown;
 }
+
+const outcomeOf = ({ seed = '1' }: Scenario, { end, digest, atUs }: Played<ProgramEnd>): Outcome => ({
+  ok: end.type === 'finished',
+  seed,
+  digest,
+  end: end.type,
+  endedAtMs: atUs / 1_000,
+  error: end.type === 'failed' ? errorText(end.error) : null,
+});
 
 async function runOnce(
   program: Program,
   story: Scenario,
   { record, history }: Pick<ProgramOptions, 'record' | 'history'>,
   context: Context,
-): Promise<number> {
+): Promise<Outcome> {
   const { stdout } = context.io;
   const played = await playAgain(program, story, {
-    ...(record !== undefined && { recorder: recorderFor(record, context) }),
+    ...(record !== undefined && { recorder: recorderOf(record, context) }),
     onNews: (atUs, news) => stdout.write(`${newsLine(atUs, news, context)}\n`),
   });
   if (history !== undefined) writeText(history, '--history', played.history.text(), context.io);
   stdout.write(`${endText(program, played, context)}\n`);
-  return played.end.type === 'finished' ? EXIT.ok : EXIT.broken;
+  return outcomeOf(story, played);
 }
 
 interface Search {
@@ -85,7 +91,7 @@ async function search(
   program: Program,
   { storyOf, runs, options }: Search,
   context: Context,
-): Promise<number> {
+): Promise<Outcome> {
   const { io } = context;
   const progress = new Progress(io.stderr, false);
   let isInterrupted = false;
@@ -94,7 +100,7 @@ async function search(
   });
   try {
     for (let run = 1; run <= runs; run++) {
-      if (isInterrupted) return EXIT.interrupted;
+      if (isInterrupted) return { ok: false, runs: run - 1, interrupted: true };
       progress.show(context.text({ id: 'program.progress', params: { done: run - 1, runs } }));
       const seed = `${options.seed ?? '1'}/${run}`;
       const story = storyOf(seed);
@@ -117,11 +123,11 @@ async function search(
         },
         context,
       );
-      return EXIT.broken;
+      return { ...outcomeOf(story, played), runs: run, recording: file, command: shellWords(whole) };
     }
     progress.clear();
     io.stdout.write(`${context.text({ id: 'program.survived', params: { runs } })}\n`);
-    return EXIT.ok;
+    return { ok: true, runs };
   } finally {
     progress.clear();
     stopListening();
@@ -133,16 +139,7 @@ const failureText = ({ end }: Played<ProgramEnd>): string =>
   end.type === 'failed' ? errorText(end.error) : end.type;
 
 /** The options that determine a run with its seed, as typed. */
-const surroundingsOf = ({ servers, story }: ProgramOptions): readonly string[] => [
-  ...(servers === undefined ? [] : ['--servers', servers]),
+const surroundingsOf = ({ story, ...changes }: ProgramOptions): readonly string[] => [
+  ...wordsOf({ ...changes, seed: undefined }),
   ...(story === undefined ? [] : ['--story', story]),
 ];
-
-export function recorderFor(shown: string, { io }: Context): Recorder {
-  if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--record' } });
-  try {
-    return new Recorder(resolve(io.directory, shown), () => {});
-  } catch (error) {
-    throw writeError(error, { option: '--record', path: shown });
-  }
-}

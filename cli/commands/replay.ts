@@ -1,4 +1,5 @@
 /** `zablab replay`: runs a recorded failure again. */
+import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
 import {
   type Capsule,
@@ -9,30 +10,30 @@ import {
   type Replay,
   replayCapsule,
 } from '../../scenarios/index.ts';
-import { readCapsuleFile } from '../input/capsuleFile.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../context.ts';
-import { EXIT, InputError, inputErrorLine, InternalError } from '../errors.ts';
-import { isExistingPath } from '../input/files.ts';
+import { EXIT, inputErrorLine, InternalError } from '../errors.ts';
+import { openFile, wrongKind } from '../input/inputFile.ts';
 import { oneLine } from '../output/oneLine.ts';
 import type { Paint } from '../output/paint.ts';
 import { fullName } from '../output/propertyText.ts';
-import { isStoryWord } from '../input/storySource.ts';
+import { capsuleIn, isKnownInput } from '../input/storySource.ts';
 import { table } from '../output/table.ts';
 import { unbroken, wrap } from '../output/width.ts';
+import { replayCommand } from './replay/declaration.ts';
 
-export interface ReplayOptions {
-  readonly json?: boolean;
-}
+type ReplayOptions = OptionsOf<typeof replayCommand>;
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 
 /** @returns The exit code: 0 if the same property breaks, 1 if it does not. */
-export function replay(word: string, options: ReplayOptions, context: Context): number {
+export function replay([word]: Words, options: ReplayOptions, context: Context): number {
   const { io } = context;
-  if (!isExistingPath(resolve(io.directory, word)) && isStoryWord(word, io))
-    throw new InputError({ id: 'wrong.storyReplayed', params: { word } });
-  const capsule = readCapsuleFile(word, io);
+  const { takes } = replayCommand.argument;
+  if (!existsSync(resolve(io.directory, word)) && isKnownInput(word, io))
+    throw wrongKind(word, 'story', takes);
+  const capsule = capsuleIn(openFile(word, takes, io));
   try {
     const replayed = replayCapsule(capsule);
     const output = options.json === true ? io.stderr : io.stdout;

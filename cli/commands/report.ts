@@ -1,29 +1,28 @@
 /** `zablab report`: merges results of campaigns into one HTML file. */
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Context } from '../context.ts';
-import { EXIT, InputError, systemCode } from '../errors.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, printJson } from '../context.ts';
+import { EXIT, InputError } from '../errors.ts';
 import { AtomicFile, isSameFile } from '../input/files.ts';
+import { asText, openFile, readWith } from '../input/inputFile.ts';
 import { campaignReport } from '../output/campaignReport.ts';
 import { mergeResults } from '../search/mergedResults.ts';
 import { readResults } from '../search/resultsFile.ts';
+import { reportCommand } from './report/declaration.ts';
 
-export interface ReportCommandOptions {
-  readonly out?: string;
-}
+type ReportCommandOptions = OptionsOf<typeof reportCommand>;
 
 const DEFAULT_OUT = 'zablab-report.html';
 
 /** @param files - As typed; at least one. @returns 0, whatever was found. */
 export function report(
   files: readonly string[],
-  { out = DEFAULT_OUT }: ReportCommandOptions,
+  { out = DEFAULT_OUT, json }: ReportCommandOptions,
   context: Context,
 ): number {
   const { io } = context;
   if (out === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
-  if (files.length === 0) throw new InputError({ id: 'wrong.resultsForgotten', params: {} });
-  const texts = files.map((shown) => textOf(resolve(io.directory, shown), shown));
+  const texts = files.map((shown) => textOf(shown, context));
   const target = resolve(io.directory, out);
   if (files.some((shown) => isSameFile(resolve(io.directory, shown), target)))
     throw new InputError({ id: 'wrong.outOverInput', params: { path: out } });
@@ -34,7 +33,8 @@ export function report(
     file.finish();
     const { runs, found } = results;
     const params = { runs, found: found.length, path: out };
-    io.stdout.write(`${context.text({ id: 'report.written', params })}\n`);
+    if (json === true) printJson({ file: out, runs, failures: found }, context);
+    else io.stdout.write(`${context.text({ id: 'report.written', params })}\n`);
     return EXIT.ok;
   } finally {
     file.abandon();
@@ -42,16 +42,8 @@ export function report(
 }
 
 /** @throws InputError if it contains no results. */
-function textOf(path: string, shown: string): string {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch (error) {
-    const code = systemCode(error);
-    if (code === null) throw error;
-    if (code === 'ENOENT') throw new InputError({ id: 'wrong.noFile', params: { path: shown } });
-    throw new InputError({ id: 'wrong.unreadable', params: { path: shown, code } });
-  }
+function textOf(shown: string, { io }: Context): string {
+  const text = readWith(openFile(shown, reportCommand.argument.takes, io), asText);
   if (readResults(text).length === 0)
     throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
   return text;

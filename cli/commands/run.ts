@@ -6,18 +6,17 @@ import {
   resultDocument,
   resultOf,
   type RunResult,
-  ScenarioError,
-  type Setting,
   tellWarning,
   withOpenBugs,
 } from '../../scenarios/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../context.ts';
+import { wordsOf } from '../input/changes.ts';
+import { openInput, storyIn } from '../input/storySource.ts';
 import { runInSlices } from '../runInSlices.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../errors.ts';
-import { isCapsuleWord } from '../input/capsuleFile.ts';
 import { isSameFile } from '../input/files.ts';
-import { readRecordedFile, recordedWord } from '../input/recordedFile.ts';
 import { oneLine } from '../output/oneLine.ts';
 import { Progress } from '../output/progress.ts';
 import { prepareRun, type PreparedRun } from '../input/prepareRun.ts';
@@ -25,25 +24,21 @@ import { findRemedy } from '../output/remedy.ts';
 import { RunOutput } from '../output/runOutput.ts';
 import { HistoryFile } from '../output/historyFile.ts';
 import { TraceFile } from '../output/traceFile.ts';
+import { runCommand } from './run/declaration.ts';
 
-export interface RunOptions {
-  readonly seed?: string;
-  readonly servers?: string;
-  readonly until?: string;
-  readonly bugs?: string;
-  readonly set: readonly string[];
-  /** Interventions. */
-  readonly do: readonly string[];
-  readonly json?: boolean;
-  readonly trace?: string;
-  readonly history?: string;
-  readonly detail?: boolean;
-}
+type RunOptions = OptionsOf<typeof runCommand>;
 
 /** @returns The exit code. */
-export async function run(word: string, options: RunOptions, context: Context): Promise<number> {
+export async function run([word]: Words, options: RunOptions, context: Context): Promise<number> {
   const { io, language } = context;
-  const prepared = prepareRun(word, settingsOf(options), io, options.do);
+  const input = openInput(word, runCommand.argument.takes, io);
+  if (input.kind === 'program')
+    return await (await import('./program.ts')).runProgram(input, options, context);
+  const other = (['fuzz', 'record', 'story'] as const).find((name) => options[name] !== undefined);
+  if (other !== undefined)
+    throw new InputError({ id: 'wrong.fuzzStory', params: { option: `--${other}`, word } });
+  const found = storyIn(input);
+  const prepared = prepareRun(found, options);
   let interrupted = false;
   // Listening starts before the trace file is made: otherwise an interruption would leave a partial file.
   const stopListening = io.onInterrupt(() => {
@@ -61,13 +56,12 @@ export async function run(word: string, options: RunOptions, context: Context): 
       word,
       prepared,
       options,
-      { trace, history, isInterrupted: () => interrupted },
+      { trace, history, isCapsule: input.kind === 'capsule', isInterrupted: () => interrupted },
       context,
     );
     if (result === null) return EXIT.interrupted;
-    const isChanged = options.do.length + settingsOf(options).length > 0;
-    const recorded = isChanged ? null : recordedWord(word, io);
-    if (recorded !== null) warnOfDifference(readRecordedFile(recorded), result, context);
+    if (found.recorded !== undefined && wordsOf(options).length === 0)
+      warnOfDifference(found.recorded, result, context);
     return result.isOk ? EXIT.ok : EXIT.broken;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
@@ -76,7 +70,7 @@ export async function run(word: string, options: RunOptions, context: Context): 
       word,
       '--seed',
       prepared.resolved.run.seed,
-      ...otherSettings(options),
+      ...wordsOf({ ...options, seed: undefined }),
     ]);
   } finally {
     stopListening();
@@ -91,41 +85,6 @@ function warnOfDifference({ end, zablab }: RecordedPart, { digest }: RunResult, 
   if (end === null || end.digest === digest) return;
   const params = { zablab, own: ownVersion(), digest: end.digest };
   context.io.stderr.write(`${context.text({ id: 'serve.otherRun', params })}\n`);
-}
-
-/**
- * Messages grow with the square of the ensemble: 99 servers take seconds, the 255 that ZooKeeper allows
- * minutes. A story file may have more than 99.
- */
-const SERVERS_MAX = 99;
-
-/**
- * The options that change the story. `--servers` comes first, because `--set start.7=1s` may name a server it
- * adds.
- */
-function settingsOf({ seed, servers, until, bugs, set }: RunOptions): readonly Setting[] {
-  if (servers !== undefined && /^\d{1,15}$/.test(servers) && Number(servers) > SERVERS_MAX) {
-    const params = { found: Number(servers), min: 1, max: SERVERS_MAX };
-    throw new ScenarioError(['--servers'], { id: 'error.outOfRange', params });
-  }
-  return [
-    ...(servers === undefined ? [] : [{ option: '--servers', key: 'servers', value: servers } as const]),
-    ...(seed === undefined ? [] : [{ option: '--seed', key: 'seed', value: seed } as const]),
-    ...(until === undefined ? [] : [{ option: '--until', key: 'until', value: until } as const]),
-    ...(bugs === undefined ? [] : [{ option: '--bugs', key: 'bugs', value: bugs } as const]),
-    ...set,
-  ];
-}
-
-/** The options that change the story, except the seed, as typed. */
-function otherSettings({ servers, until, bugs, set, do: interventions }: RunOptions): readonly string[] {
-  return [
-    ...(servers === undefined ? [] : ['--servers', servers]),
-    ...(until === undefined ? [] : ['--until', until]),
-    ...(bugs === undefined ? [] : ['--bugs', bugs]),
-    ...set.flatMap((setting) => ['--set', setting]),
-    ...interventions.flatMap((intervention) => ['--do', intervention]),
-  ];
 }
 
 /** Before the run, so that a path that cannot be written is found out at once. */
@@ -149,6 +108,7 @@ function openTrace(
 interface Watching {
   readonly trace: TraceFile | null;
   readonly history: HistoryFile | null;
+  readonly isCapsule: boolean;
   readonly isInterrupted: () => boolean;
 }
 
@@ -157,7 +117,7 @@ async function execute(
   word: string,
   { scenario, resolved, begin, accepts, warnedAt }: PreparedRun,
   options: RunOptions,
-  { trace, history, isInterrupted }: Watching,
+  { trace, history, isCapsule, isInterrupted }: Watching,
   context: Context,
 ): Promise<RunResult | null> {
   const { io, language } = context;
@@ -165,7 +125,7 @@ async function execute(
   const about = {
     word,
     scenario: resolved,
-    settings: otherSettings(options),
+    settings: wordsOf({ ...options, seed: undefined }),
     seed: options.seed === undefined ? [] : ['--seed', options.seed],
     accepts,
     isDetailed: options.detail === true,
@@ -194,7 +154,7 @@ async function execute(
   });
   progress.clear();
   const whole = resultOf(resolved, running);
-  const result = isOver && !isCapsuleWord(word) ? withOpenBugs(resolved, whole) : whole;
+  const result = isOver && !isCapsule ? withOpenBugs(resolved, whole) : whole;
   if (isOver)
     trace?.finish({ digest: result.digest, events: result.events, endedAtMs: result.endedAtUs / 1_000 });
   if (isOver) history?.finish();

@@ -1,25 +1,21 @@
 /** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
 import type { Readable } from 'node:stream';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
-import { suggest } from '../../scenarios/index.ts';
+import { Host } from '../../scenarios/live/host.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { liveOptions } from '../arguments/sharedOptions.ts';
 import type { Context } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
+import { liveStory, recorderOf } from '../input/liveStory.ts';
+import { realClock } from '../serve/realClock.ts';
 import { Network, readAddress } from '../shell/client/network.ts';
 import type { Place, Target } from '../shell/clients.ts';
 import { CommandLine } from '../shell/commandLine.ts';
 import { runScript } from '../shell/script.ts';
-import { Simulation } from '../shell/simulation.ts';
 import { prompt } from '../shell/terminal.ts';
-import { recorderOf, storyOf } from './serve.ts';
+import type { shellCommand } from './shell/declaration.ts';
 
-export interface ShellOptions {
-  readonly connect?: string;
-  readonly servers?: string;
-  readonly story?: string;
-  readonly release?: string;
-  readonly seed?: string;
-  readonly record?: string;
-}
+export type ShellOptions = OptionsOf<typeof shellCommand>;
 
 /** As zkCli asks for. */
 const TIMEOUT_MS = 30_000;
@@ -32,18 +28,6 @@ export async function shell(
   input: Readable & { readonly isTTY?: boolean } = process.stdin,
 ): Promise<number> {
   const [first] = words;
-  if (first?.startsWith('-') === true) {
-    const suggestion = suggest(first, [
-      '--connect',
-      '--servers',
-      '--story',
-      '--release',
-      '--seed',
-      '--record',
-    ]);
-    const params = { option: first, suggestion, help: 'zablab shell --help' };
-    throw new InputError({ id: 'wrong.option', params });
-  }
   const isForPerson = first === undefined && input.isTTY === true && context.io.stdout.isTTY;
   const { place, target } = await placeOf(options, context, isForPerson);
   let print = (text: string): void => context.io.stdout.write(text);
@@ -91,17 +75,15 @@ async function placeOf(
 ): Promise<{ readonly place: Place; readonly target: Target }> {
   const { connect } = options;
   if (connect !== undefined) {
-    for (const option of ['servers', 'story', 'release', 'seed', 'record'] as const) {
-      if (options[option] !== undefined)
-        throw new InputError({ id: 'shell.either', params: { option: `--${option}` } });
-    }
+    const option = Object.keys(liveOptions).find((key) => key in options);
+    if (option !== undefined) throw new InputError({ id: 'shell.either', params: { option: `--${option}` } });
     const target = realTarget(connect);
     if (target === null) throw new InputError({ id: 'shell.address', params: { found: connect } });
     return { place: { surroundings: new Network(), simulation: null, targetOf: realTarget }, target };
   }
-  const story = await storyOf(options, context);
+  const story = await liveStory(options.story, options, context);
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
-  const simulation = new Simulation(story, isForPerson ? 'realTime' : 'instant', recorder);
+  const simulation = new Host(story, { clock: isForPerson ? realClock : null, recorder }).start();
   const servers = simulation.servers.map(String);
   /** The one that is named comes first; the others follow when it is lost. */
   const targetOf = (text: string): Target | null => {

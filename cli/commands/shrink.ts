@@ -1,9 +1,13 @@
 /** `zablab shrink`: makes a failing story as short as possible. */
 import { basename, dirname, extname, resolve } from 'node:path';
 import { capsuleOf, type Scenario, type Shrunk, writeCapsule, writeStory } from '../../scenarios/index.ts';
-import { type BrokenRun, findBrokenRun } from '../input/brokenRun.ts';
-import type { Context } from '../context.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { type BrokenRun, brokenRunOf } from '../input/brokenRun.ts';
+import { type Context, forLines, printJson } from '../context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../errors.ts';
+import { wordsOf } from '../input/changes.ts';
+import { withChanges } from '../input/prepareRun.ts';
+import { openInput, storyIn } from '../input/storySource.ts';
 import { FailureFolder, requireWritable, writeWhole } from '../search/failureFolder.ts';
 import { isSameFile } from '../input/files.ts';
 import { commandLines, stepsOf } from '../output/fuzzOutput.ts';
@@ -13,10 +17,9 @@ import { fullName } from '../output/propertyText.ts';
 import { Progress } from '../output/progress.ts';
 import { startShrinking, waitForShrinking } from '../search/shrinking.ts';
 import { clipped, wrap } from '../output/width.ts';
+import { shrinkCommand } from './shrink/declaration.ts';
 
-export interface ShrinkOptions {
-  readonly out?: string;
-}
+type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -25,9 +28,12 @@ const KNOWN = /\.(?:zsim|ya?ml|json)$/i;
 /** Limit of executions. It is higher than in a campaign, because only one story is shrunk. */
 const ATTEMPTS_MAX = 20_000;
 
-export async function shrink(word: string, options: ShrinkOptions, context: Context): Promise<number> {
+export async function shrink([word]: Words, options: ShrinkOptions, context: Context): Promise<number> {
   const { io, language } = context;
-  const broken = findBrokenRun(word, io);
+  const broken = brokenRunOf(
+    withChanges(storyIn(openInput(word, shrinkCommand.argument.takes, io)), options),
+  );
+  if (broken === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
   const { property, own } = broken.failure;
   if (own === true) throw new InputError({ id: 'wrong.ownShrunk', params: { path: word, property } });
   const story = broken.shrinkable();
@@ -49,11 +55,14 @@ export async function shrink(word: string, options: ShrinkOptions, context: Cont
       },
     });
     progress.clear();
-    if (shrunk !== null) printShrunk(broken, shrunk, keep(shrunk.story), interrupted, context);
-    return interrupted || shrunk === null ? EXIT.interrupted : EXIT.ok;
+    if (shrunk === null) return EXIT.interrupted;
+    const file = keep(shrunk.story);
+    printShrunk(broken, shrunk, file, interrupted, forLines(context, options));
+    if (options.json === true) printJson({ property, file, ...shrunk, interrupted }, context);
+    return interrupted ? EXIT.interrupted : EXIT.ok;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
-    throw new InternalError(error, ['shrink', word]);
+    throw new InternalError(error, ['shrink', word, ...wordsOf(options)]);
   } finally {
     stopListening();
     await pool.stop();

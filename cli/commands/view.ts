@@ -1,27 +1,20 @@
 /** `zablab view`: opens a story, a file or a recorded run in the page. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Setting } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, printJson } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
+import { numberOf, settingsOf } from '../input/changes.ts';
+import { openInput } from '../input/storySource.ts';
 import { exportPage } from '../page/exportPage.ts';
 import { pageLink, pageAddress, type PageParameters } from '../page/link.ts';
 import { builtPage, servePage } from '../page/servePage.ts';
-import { viewTarget } from '../input/viewTarget.ts';
+import { pageParameters } from '../input/viewTarget.ts';
 import { oneLine } from '../output/oneLine.ts';
+import { DEFAULT_STORY } from './defaultStory.ts';
+import { viewCommand } from './view/declaration.ts';
 
-export interface ViewOptions {
-  readonly seed?: string;
-  readonly set: readonly string[];
-  /** Interventions. */
-  readonly do: readonly string[];
-  readonly port?: string;
-  readonly page?: string;
-  readonly open?: boolean;
-  /** Write this file instead of serving the page. */
-  readonly export?: string;
-  readonly lang?: string;
-}
+export type ViewOptions = OptionsOf<typeof viewCommand>;
 
 const PORT_MAX = 65_535;
 
@@ -50,7 +43,7 @@ const defaultHost = (): ViewHost => ({
 
 /** @returns The exit code: 0 also after Ctrl-C, the normal way to stop the server. */
 export async function view(
-  word: string,
+  [word = DEFAULT_STORY]: readonly string[],
   options: ViewOptions,
   context: Context,
   host = defaultHost(),
@@ -63,11 +56,12 @@ export async function view(
   const shown = viewParameters(word, options, context);
   if (page !== null) {
     const link = pageLink(page, shown);
-    io.stdout.write(`${link}\n`);
+    if (options.json === true) printJson({ link }, context);
+    else io.stdout.write(`${link}\n`);
     if (options.open === true) await openLink(link, host, context);
     return EXIT.ok;
   }
-  await serve(shown, { port, opensBrowser: options.open === true }, host, context);
+  await serve(shown, port, options, host, context);
   return EXIT.ok;
 }
 
@@ -84,7 +78,9 @@ async function exported(
       throw new InputError({ id: 'wrong.together', params: { one: '--export', other: `--${other}` } });
   const bytes = exportPage(host.folder, file, io.directory, viewParameters(word, options, context));
   const kilobytes = Math.ceil(bytes / 1_000);
-  io.stdout.write(`${context.text({ id: 'view.exported', params: { file: oneLine(file), kilobytes } })}\n`);
+  if (options.json === true) printJson({ file, bytes }, context);
+  else
+    io.stdout.write(`${context.text({ id: 'view.exported', params: { file: oneLine(file), kilobytes } })}\n`);
   if (options.open === true) await openLink(pathToFileURL(resolve(io.directory, file)).href, host, context);
   return EXIT.ok;
 }
@@ -92,7 +88,8 @@ async function exported(
 /** Serves the page until interrupted. */
 async function serve(
   shown: PageParameters,
-  { port, opensBrowser }: { readonly port: number | null; readonly opensBrowser: boolean },
+  port: number | null,
+  options: ViewOptions,
   host: ViewHost,
   context: Context,
 ): Promise<void> {
@@ -106,8 +103,9 @@ async function serve(
     try {
       const link = pageLink(served.address, shown);
       const hint = context.text({ id: 'view.serving', params: {} });
-      stdout.write(`${link}\n${context.paint(stdout).dim(hint)}\n`);
-      if (opensBrowser) await openLink(link, host, context);
+      if (options.json === true) printJson({ link }, context);
+      else stdout.write(`${link}\n${context.paint(stdout).dim(hint)}\n`);
+      if (options.open === true) await openLink(link, host, context);
       await interruption;
       // Ends the line in which the terminal has printed `^C`.
       if (stdout.isTTY) stdout.write('\n');
@@ -123,27 +121,19 @@ function portOf({ port, page }: ViewOptions): number | null {
   if (port === undefined) return null;
   if (page !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: '--port', other: '--page' } });
-  const number = /^\d{1,5}$/.test(port) ? Number(port) : -1;
-  if (number < 0 || number > PORT_MAX)
-    throw new InputError({
-      id: 'wrong.number',
-      params: { option: '--port', word: port, min: 0, max: PORT_MAX },
-    });
-  return number;
+  return numberOf('--port', port, 0, PORT_MAX);
 }
 
-function viewParameters(
-  word: string,
-  { seed, set, do: interventions, lang }: ViewOptions,
-  { io, language }: Context,
-): PageParameters {
-  const settings: readonly Setting[] = [
-    ...(seed === undefined ? [] : [{ option: '--seed', key: 'seed', value: seed } as const]),
-    ...set,
-  ];
+function viewParameters(word: string, options: ViewOptions, { io, language }: Context): PageParameters {
+  const shown = pageParameters(
+    openInput(word, viewCommand.argument.takes, io),
+    settingsOf(options),
+    options.do ?? [],
+  );
   // Without `--lang` the page uses the language of the browser.
-  const spoken: PageParameters = lang === undefined ? [] : [['lang', language]];
-  return [...viewTarget(word, settings, interventions, io), ...spoken];
+  return options.lang === undefined
+    ? shown
+    : [...shown.filter(([key]) => key !== 'lang'), ['lang', language]];
 }
 
 /** A browser that cannot be opened is not a failure, because the link has been printed. */

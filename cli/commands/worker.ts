@@ -1,24 +1,28 @@
 /** `zablab worker`: runs what `zablab fuzz --queue` distributes, until it is stopped. */
+import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../context.ts';
 import { EXIT, InputError } from '../errors.ts';
-import { numberOf, WORKERS_MAX } from '../input/fuzzOptions.ts';
+import { numberOf } from '../input/changes.ts';
+import { WORKERS_MAX } from '../input/fuzzOptions.ts';
 import { connect, shownAddress } from '../queue/connection.ts';
 import { loadPackages } from '../queue/packages.ts';
 import { type JobData, queueName } from '../queue/queuePool.ts';
 import { newStop } from '../search/fuzzTask.ts';
 import { defaultWorkers, startPool } from '../search/pool.ts';
+import type { workerCommand } from './worker/declaration.ts';
 
-export interface WorkerCommandOptions {
-  readonly queue?: string;
-  readonly workers?: string;
-}
+type WorkerCommandOptions = OptionsOf<typeof workerCommand>;
 
 /** A worker that has not renewed the lock of its chunk for this long is dead, and another one takes the chunk. */
 const LOCK_MS = 10_000;
 const LOOK_FOR_DEAD_MS = 5_000;
 
 /** @returns The exit code, after an interruption. @throws InputError about Redis. */
-export async function worker({ queue, workers }: WorkerCommandOptions, context: Context): Promise<number> {
+export async function worker(
+  _words: readonly string[],
+  { queue, workers }: WorkerCommandOptions,
+  context: Context,
+): Promise<number> {
   if (queue === undefined) throw new InputError({ id: 'wrong.queueForgotten', params: {} });
   const { io } = context;
   const shown = shownAddress(queue);

@@ -1,7 +1,6 @@
 /**
  * Finds the failing run that a capsule, a story file or a built-in story describes, and what breaks in it.
  */
-import { resolve } from 'node:path';
 import {
   beginReplay,
   beginRun,
@@ -17,10 +16,7 @@ import {
   type Scenario,
   type ZabRun,
 } from '../../scenarios/index.ts';
-import { isCapsuleWord, readCapsuleFile } from './capsuleFile.ts';
-import { InputError } from '../errors.ts';
-import type { Io } from '../io.ts';
-import { findStory } from './storySource.ts';
+import type { FoundStory } from './storySource.ts';
 
 export interface BrokenRun {
   readonly story: Scenario;
@@ -37,20 +33,16 @@ export interface BrokenRun {
   readonly path: string | null;
 }
 
-/** @throws An input error if the file is wrong, or if nothing breaks. */
-export function findBrokenRun(word: string, io: Io): BrokenRun {
-  const found = isCapsuleWord(word) ? ofCapsule(word, io) : ofStory(word, io);
-  if (found === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-  return found;
-}
+/** @returns Null if no property is violated. */
+export const brokenRunOf = (found: FoundStory): BrokenRun | null =>
+  found.capsule === undefined ? ofStory(found) : ofCapsule(found.capsule, found);
 
 /** If the code has changed since, a capsule may fail only with its recorded decisions. */
-function ofCapsule(word: string, io: Io): BrokenRun | null {
-  const capsule = readCapsuleFile(word, io);
+function ofCapsule(capsule: Capsule, { fallbackName, path }: FoundStory): BrokenRun | null {
   const { story } = capsule;
   const { failure, isExact } = replayCapsule(capsule);
   if (failure === null) return null;
-  const resolved = resolveScenario(story, word);
+  const resolved = resolveScenario(story, fallbackName);
   const begin = isExact ? () => beginRun(resolved) : () => beginReplay(capsule);
   return {
     story,
@@ -58,7 +50,7 @@ function ofCapsule(word: string, io: Io): BrokenRun | null {
     resolved,
     failure,
     begin,
-    path: resolve(io.directory, word),
+    path,
   };
 }
 
@@ -81,8 +73,7 @@ const subjectOf = (line: string): string => line.slice(0, line.lastIndexOf(':'))
 const breaks = (story: Scenario, property: string): boolean =>
   playStory(resolveScenario(story), { property }).failure?.property === property;
 
-function ofStory(word: string, io: Io): BrokenRun | null {
-  const { scenario: story, fallbackName, path } = findStory(word, io);
+function ofStory({ scenario: story, fallbackName, path }: FoundStory): BrokenRun | null {
   const resolved = resolveScenario(story, fallbackName);
   // The property that the story names comes first; others that break before it do not matter.
   const failure = firstOf(resolved, breachesOf(resolved.run)) ?? playStory(resolved).failure;

@@ -1,14 +1,19 @@
 /** Finds what `zablab check` checks in a folder: stories, client programs and capsules. */
-import { type Dirent, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { InputError, systemCode } from '../errors.ts';
+import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { checkCommand } from '../commands/check/declaration.ts';
+import { systemCode } from '../errors.ts';
 import type { Io } from '../io.ts';
+import { type FileKind, kindByName } from './fileKinds.ts';
+import { type InputFile, openFile, readError } from './inputFile.ts';
 
 export interface CheckedFile {
   readonly subject: 'story' | 'program' | 'capsule';
-  readonly path: string;
   /** For messages: the folder as typed, and the path below it. */
   readonly shown: string;
+  readonly path: string;
+  /** @throws InputError if it cannot be read, or is of a kind that is not checked. */
+  readonly open: () => InputFile;
 }
 
 const PROGRAM = /\.m?[jt]s$/i;
@@ -29,30 +34,39 @@ const isSkipped = (name: string): boolean => name.startsWith('.') || name === 'n
  */
 export function checkedFilesOf(word: string, io: Io): readonly CheckedFile[] {
   const path = resolve(io.directory, word);
-  try {
-    if (!statSync(path).isDirectory()) return [{ subject: subjectOf(word) ?? 'story', path, shown: word }];
-  } catch (error) {
-    throw folderError(error, word);
-  }
-  return filesBelow(path, word.replace(/[/\\]+$/, ''));
+  const isFolder = existsSync(path) && statSync(path).isDirectory();
+  return isFolder ? filesBelow(word.replace(/[/\\]+$/, ''), io) : [checkedFile(word, io)];
 }
 
-function filesBelow(folder: string, shown: string): readonly CheckedFile[] {
-  return entriesOf(folder, shown).flatMap((entry): readonly CheckedFile[] => {
+const { takes } = checkCommand.argument;
+
+const subjectOf = (kind?: FileKind): CheckedFile['subject'] =>
+  kind === 'program' || kind === 'capsule' ? kind : 'story';
+
+function checkedFile(shown: string, io: Io): CheckedFile {
+  const file = openFile(shown, takes, io);
+  return { subject: subjectOf(file.kind), shown, path: file.path, open: () => file };
+}
+
+/** The name of a file decides whether it is checked, and its content how. */
+function filesBelow(folder: string, io: Io): readonly CheckedFile[] {
+  return entriesOf(resolve(io.directory, `${folder}/`), folder).flatMap((entry): readonly CheckedFile[] => {
     const { name } = entry;
-    const below = { path: join(folder, name), shown: shown === '' ? `/${name}` : `${shown}/${name}` };
+    const shown = `${folder}/${name}`;
+    const path = resolve(io.directory, shown);
+    if (isSkipped(name)) return [];
     // Links to folders are not followed, because they may lead back here.
-    if (entry.isDirectory()) return isSkipped(name) ? [] : filesBelow(below.path, below.shown);
-    const subject = name.startsWith('.') ? null : subjectOf(name);
-    if (subject === null || !isFileOrGone(below.path)) return [];
-    return subject === 'program' && !isProgram(below.path) ? [] : [{ subject, ...below }];
+    if (entry.isDirectory()) return filesBelow(shown, io);
+    const kind = kindByName(name, takes);
+    if (kind === undefined || !isFileOrGone(path)) return [];
+    if (kind === 'program' && (!PROGRAM.test(name) || NO_PROGRAM.test(name) || !isProgram(path))) return [];
+    try {
+      return [checkedFile(shown, io)];
+    } catch {
+      // The error is reported in its turn, and the other files are still checked.
+      return [{ subject: subjectOf(kind), shown, path, open: () => openFile(shown, takes, io) }];
+    }
   });
-}
-
-function subjectOf(name: string): CheckedFile['subject'] | null {
-  if (/\.(?:ya?ml|json)$/i.test(name)) return 'story';
-  if (/\.zsim$/i.test(name)) return 'capsule';
-  return PROGRAM.test(name) && !NO_PROGRAM.test(name) ? 'program' : null;
 }
 
 function isProgram(path: string): boolean {
@@ -70,17 +84,9 @@ function entriesOf(folder: string, shown: string): readonly Dirent[] {
     const entries = readdirSync(folder, { withFileTypes: true });
     return entries.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
   } catch (error) {
-    throw folderError(error, shown);
+    throw readError(error, shown);
   }
 }
 
 /** Reading a pipe could block. A broken link is kept, so that reading it reports the error. */
 const isFileOrGone = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() ?? true;
-
-function folderError(error: unknown, path: string): unknown {
-  const code = systemCode(error);
-  if (code === null) return error;
-  if (code === 'ENOENT' || code === 'ENOTDIR')
-    return new InputError({ id: 'wrong.noFile', params: { path } });
-  return new InputError({ id: 'wrong.unreadable', params: { path, code } });
-}

@@ -2,24 +2,26 @@
  * One of the two runs that `zablab diff` compares: executed, or read from a trace that cannot be executed
  * again.
  */
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { comparableRow } from '../../scenarios/comparableRow.ts';
 import {
   checkScenario,
   type Expectation,
   type ResolvedScenario,
   ScenarioError,
-  stories,
   type ZabRun,
 } from '../../scenarios/index.ts';
 import type { ZabProcess, ZabVocabulary } from '../../model/index.ts';
 import { Recording, type TraceRow } from '../../sim/index.ts';
+import { diffCommand } from '../commands/diff/declaration.ts';
 import { type Context, ownVersion } from '../context.ts';
 import { InputError } from '../errors.ts';
 import type { CliMessage } from '../language/message.ts';
-import { type FoundHeader, looksLikeTrace, readTrace } from './readTrace.ts';
+import { type Changes, refuseChanges, wordsOf } from './changes.ts';
+import type { InputFile } from './inputFile.ts';
+import { type FoundHeader, readTrace } from './readTrace.ts';
 import { shellWords } from '../output/oneLine.ts';
 import { prepareRun, type PreparedRun, prepareStory } from './prepareRun.ts';
+import { isKnownInput, openInput, storyIn } from './storySource.ts';
 
 interface About {
   readonly story: string;
@@ -49,29 +51,20 @@ const SEED_CHARACTERS_MAX = 64;
 
 export type ComparedRun = ExecutedRun | RecordedRun;
 
-/**
- * @param interventions - Faults and requests in addition to the story.
- * @throws An input error if the story, the file or an intervention is wrong.
- */
-export function comparedRun(
-  word: string,
-  context: Context,
-  interventions: readonly string[] = [],
-): ComparedRun {
-  const path = resolve(context.io.directory, word);
-  const isOurs = stories.some(({ name }) => name === word);
-  const recorded = (): ComparedRun => {
-    if (interventions.length > 0) throw new InputError({ id: 'wrong.doInTrace', params: { path: word } });
-    return recordedRun(path, word);
-  };
-  if (!isOurs && word !== '' && existsSync(path) && looksLikeTrace(path, word)) return recorded();
+/** @throws An input error if the story, the file or a change is wrong. */
+export function comparedRun(word: string, changes: Changes, context: Context): ComparedRun {
   const { story, seed } = splitSeed(word, context);
-  if (seed === null && /\.(ndjson|jsonl)$/i.test(word)) return recorded();
   if (seed !== null && (seed.length < 1 || seed.length > SEED_CHARACTERS_MAX))
     throw new InputError({ id: 'wrong.seed', params: { word, found: seed.length } });
-  const settings = seed === null ? [] : [{ option: word, key: 'seed', value: seed } as const];
-  const side = executed(prepareRun(story, settings, context.io, interventions), null);
-  const words = interventions.flatMap((one) => ['--do', one]);
+  const input = openInput(story, diffCommand.argument.takes, context.io);
+  const all = { seed: seed ?? undefined, ...changes };
+  if (input.kind === 'trace') {
+    refuseChanges(all, story);
+    return recordedRun(input);
+  }
+  const side = executed(prepareRun(storyIn(input), all), null);
+  // The seed is printed anyway.
+  const words = wordsOf({ ...changes, seed: undefined });
   return words.length === 0 ? side : { ...side, story: `${side.story} ${shellWords(words)}` };
 }
 
@@ -80,11 +73,9 @@ export function comparedRun(
  * used.
  */
 function splitSeed(word: string, { io }: Context): { readonly story: string; readonly seed: string | null } {
-  const isKnown = (story: string): boolean =>
-    stories.some(({ name }) => name === story) || (story !== '' && existsSync(resolve(io.directory, story)));
-  if (isKnown(word)) return { story: word, seed: null };
+  if (isKnownInput(word, io)) return { story: word, seed: null };
   for (let at = word.indexOf('@'); at >= 0; at = word.indexOf('@', at + 1))
-    if (isKnown(word.slice(0, at))) return { story: word.slice(0, at), seed: word.slice(at + 1) };
+    if (isKnownInput(word.slice(0, at), io)) return { story: word.slice(0, at), seed: word.slice(at + 1) };
   const at = word.indexOf('@');
   return at < 0 ? { story: word, seed: null } : { story: word.slice(0, at), seed: word.slice(at + 1) };
 }
@@ -106,14 +97,15 @@ function executed({ resolved, begin }: PreparedRun, path: string | null): Execut
 }
 
 /** Executes a recorded run again if that gives the same rows: only an executed run has states to compare. */
-function recordedRun(path: string, shown: string): ComparedRun {
-  const header = readTrace(path, shown, () => {});
+function recordedRun(file: InputFile): ComparedRun {
+  const { shown } = file;
+  const header = readTrace(file, () => {});
   const { version, story, seed, digest, events } = header;
   const own = ownVersion();
   const again = version === own ? executeAgain(header, shown) : null;
-  if (again !== null && again.digest === digest && hasTheseRows(path, shown, again)) return again;
+  if (again !== null && again.digest === digest && hasTheseRows(file, again)) return again;
   const rows: TraceRow[] = [];
-  readTrace(path, shown, (row) => rows.push(row));
+  readTrace(file, (row) => rows.push(row));
   const why: CliMessage =
     version === own
       ? { id: 'diff.notAsWritten', params: { path: shown, isStory: again !== null } }
@@ -121,12 +113,12 @@ function recordedRun(path: string, shown: string): ComparedRun {
   return { kind: 'read', story, seed, digest, events, path: shown, rows, why };
 }
 
-function hasTheseRows(path: string, shown: string, side: ExecutedRun): boolean {
+function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
   const expected = side.rows()[Symbol.iterator]();
   let areEqual = true;
-  readTrace(path, shown, (row) => {
+  readTrace(file, (row) => {
     const next = expected.next();
-    areEqual &&= next.done !== true && JSON.stringify(next.value) === JSON.stringify(row);
+    areEqual &&= next.done !== true && comparableRow(next.value) === comparableRow(row);
   });
   return areEqual && expected.next().done === true;
 }

@@ -10,6 +10,8 @@ import {
   releases,
 } from '../../model/index.ts';
 import {
+  drawStory,
+  drawSwarm,
   type FuzzOptions,
   type ProfileName,
   profileNames,
@@ -21,29 +23,13 @@ import {
 } from '../../scenarios/index.ts';
 import { InputError } from '../errors.ts';
 import { defaultWorkers } from '../search/pool.ts';
+import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from './changes.ts';
 import { partOf, shardOf, WHOLE } from './shard.ts';
 
-/** The options as commander returns them: text, as typed. */
-export interface FuzzCommand {
-  readonly profile?: string;
-  readonly servers?: string;
-  readonly runs?: string;
-  readonly for?: string;
-  readonly only?: string;
-  readonly shard?: string;
-  readonly queue?: string;
-  readonly results?: string;
-  readonly seed?: string;
-  readonly workers?: string;
-  readonly bug?: string;
-  readonly release?: string;
-  readonly bugs?: string;
-  readonly full?: boolean;
-  readonly search?: string;
-  readonly out?: string;
-  readonly page?: string;
-  readonly json?: boolean;
-}
+/** The options that determine a campaign, as typed. */
+type CampaignOptions = Changes & {
+  readonly [Key in 'profile' | 'runs' | 'for' | 'only' | 'shard' | 'workers' | 'bug' | 'search']?: string;
+} & { readonly full?: boolean };
 
 export interface FuzzSetting {
   readonly options: FuzzOptions;
@@ -71,16 +57,20 @@ const SEED_CHARACTERS_MAX = 53;
 const DEFAULT_PROFILE: ProfileName = 'everything';
 
 /** @throws InputError about the first wrong option. */
-export function fuzzSetting(typed: FuzzCommand): FuzzSetting {
-  const profile = profileOf(typed.profile);
+export function fuzzSetting(options: CampaignOptions): FuzzSetting {
+  const typed = forGeneratedStory(options);
+  const { set: settings = [] } = typed;
   const bug = typed.bug === undefined ? null : bugOf(typed.bug);
+  const profile = profileOf(typed.profile ?? bug?.profile);
   const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
   const seed = seedOf(typed.seed);
   const { first, runs, forMs } = runLimitsOf(typed);
+  requireForEveryRun(settings, bug);
   return {
     options: {
       profile,
+      ...(settings.length === 0 ? {} : { settings }),
       ...(servers === null ? {} : { servers }),
       ...(release === undefined ? {} : { release }),
       ...(typed.bugs === undefined ? {} : { bugs: bugModeOf(typed.bugs) }),
@@ -150,7 +140,7 @@ function seedOf(word = '1'): string {
   throw new InputError({ id: 'wrong.campaignSeed', params: { found, max: SEED_CHARACTERS_MAX } });
 }
 
-function runLimitsOf(typed: FuzzCommand): Pick<FuzzSetting, 'first' | 'runs' | 'forMs'> {
+function runLimitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'first' | 'runs' | 'forMs'> {
   const given = (['runs', 'for', 'only', 'shard'] as const).filter((option) => typed[option] !== undefined);
   const [one, other] = given;
   if (one !== undefined && other !== undefined && !(other === 'shard' && one !== 'only'))
@@ -168,11 +158,14 @@ function runLimitsOf(typed: FuzzCommand): Pick<FuzzSetting, 'first' | 'runs' | '
   return { ...partOf(runs, shard), forMs: Number.POSITIVE_INFINITY };
 }
 
-export function numberOf(option: string, word: string | undefined, min: number, max: number): number | null {
-  if (word === undefined) return null;
-  const number = /^\d{1,15}$/.test(word) ? Number(word) : Number.NaN;
-  if (number >= min && number <= max) return number;
-  throw new InputError({ id: 'wrong.number', params: { option, word, min, max } });
+/** @throws An input error about a value of `--set`, before a thread meets it. */
+function requireForEveryRun(settings: readonly string[], bug: Bug | null): void {
+  for (const [key] of settings.map(keyAndValue)) {
+    if (key.startsWith('start.')) throw new InputError({ id: 'wrong.storySetting', params: { key } });
+    if (key === 'variants' && bug !== null)
+      throw new InputError({ id: 'wrong.together', params: { one: '--bug', other: '--set variants' } });
+  }
+  drawStory(drawSwarm({ profile: DEFAULT_PROFILE, settings }, '1'), '1');
 }
 
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
@@ -186,7 +179,12 @@ export function wallTime(word: string): number | null {
   return amount !== '' && ms > 0 && ms <= WALL_MS_MAX ? ms : null;
 }
 
-function drawOptions(typed: FuzzCommand, profile: string, bug: Bug | null, seed: string): readonly string[] {
+function drawOptions(
+  typed: CampaignOptions,
+  profile: string,
+  bug: Bug | null,
+  seed: string,
+): readonly string[] {
   return [
     '--profile',
     profile,
@@ -196,6 +194,7 @@ function drawOptions(typed: FuzzCommand, profile: string, bug: Bug | null, seed:
     ...(typed.bugs === undefined ? [] : ['--bugs', typed.bugs]),
     ...(typed.full === true ? ['--full'] : []),
     ...(typed.search === undefined ? [] : ['--search', typed.search]),
+    ...wordsOf({ set: typed.set ?? [] }),
     '--seed',
     seed,
   ];

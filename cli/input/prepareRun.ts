@@ -1,9 +1,10 @@
-/** Finds the story that a command line names, and applies the changes made there. */
+/** Applies the changes of a command line to a story. */
 import {
   applyChanges,
   applySettings,
   beginReplay,
   beginRun,
+  type Capsule,
   type Position,
   replayCapsule,
   type ResolvedScenario,
@@ -13,9 +14,8 @@ import {
   type Setting,
   type ZabRun,
 } from '../../scenarios/index.ts';
-import { isCapsuleWord, readCapsuleFile } from './capsuleFile.ts';
-import type { Io } from '../io.ts';
-import { findStory, type FoundStory } from './storySource.ts';
+import { type Changes, settingsOf, wordsOf } from './changes.ts';
+import type { FoundStory } from './storySource.ts';
 
 export interface PreparedRun {
   /** The story with the changes applied. It can be saved and run again. */
@@ -30,32 +30,23 @@ export interface PreparedRun {
   readonly warnedAt: readonly (Position | null)[];
 }
 
-/**
- * @param interventions - The values of `--do`.
- * @throws An input error if the story, its file or a change is wrong.
- */
-export function prepareRun(
-  word: string,
-  settings: readonly Setting[],
-  io: Io,
-  interventions: readonly string[] = [],
-): PreparedRun {
-  const found = findStory(word, io);
-  const prepared = prepareStory(applyChanges(found.scenario, settings, interventions), found);
-  const isChanged = settings.length + interventions.length > 0;
-  // A changed story is no longer the recorded run.
-  const begin =
-    isCapsuleWord(word) && !isChanged ? () => beginCapsule(word, prepared.begin, io) : prepared.begin;
-  return {
-    ...prepared,
-    begin,
-    accepts: (change) => isAccepted(found.scenario, change),
-  };
+/** @throws An input error if the story or a change is wrong. */
+export function prepareRun(found: FoundStory, changes: Changes): PreparedRun {
+  const { scenario, capsule } = withChanges(found, changes);
+  const prepared = prepareStory(scenario, found);
+  const begin = capsule === undefined ? prepared.begin : () => beginCapsule(capsule, prepared.begin);
+  return { ...prepared, begin, accepts: (change) => isAccepted(found.scenario, change) };
+}
+
+/** A changed story is no longer the run that its capsule or recording describes. */
+export function withChanges(found: FoundStory, changes: Changes): FoundStory {
+  if (wordsOf(changes).length === 0) return found;
+  const { capsule: _capsule, recorded: _recorded, ...rest } = found;
+  return { ...rest, scenario: applyChanges(found.scenario, settingsOf(changes), changes.do ?? []) };
 }
 
 /** Begins the recorded run; with the recorded decisions if the code has changed since. */
-function beginCapsule(word: string, begin: () => ZabRun, io: Io): ZabRun {
-  const capsule = readCapsuleFile(word, io);
+function beginCapsule(capsule: Capsule, begin: () => ZabRun): ZabRun {
   const { isExact, breaks } = replayCapsule(capsule);
   return isExact || !breaks ? begin() : beginReplay(capsule);
 }

@@ -1,53 +1,65 @@
 /** Reads a file written by `--trace`. Each line and their number are checked. */
+import { isUtf8 } from 'node:buffer';
 import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
 import { InputError } from '../errors.ts';
-import { type Line, linesOf, readAtMost, withFile } from './files.ts';
 import type { TraceHeader } from '../output/traceFile.ts';
+import { asText, type InputFile } from './inputFile.ts';
 
 /** The header as found. Its story has not been checked yet. */
 export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
 
 type Keyed = Readonly<Record<string, unknown>>;
 
-const PEEK_BYTES = 256;
+/** `none`: the last line, without a newline. `not text`: invalid UTF-8, or too long. */
+interface Line {
+  readonly text: string;
+  readonly end: 'newline' | 'none' | 'not text';
+}
 
-/** @returns Whether the file is meant to be a trace, by its extension or its first characters. */
-export function looksLikeTrace(path: string, shown: string): boolean {
-  if (/\.(ndjson|jsonl)$/i.test(shown)) return true;
-  if (/\.(ya?ml|json)$/i.test(shown)) return false;
-  const start = withFile(path, shown, (descriptor) => readAtMost(descriptor, PEEK_BYTES));
-  return new TextDecoder().decode(start).startsWith('{"version":');
+/** zablab writes no longer lines. */
+const LINE_BYTES_MAX = 16_777_216;
+
+/** A trace may be larger than the memory, so it is read line by line. */
+function* linesOf({ chunks }: InputFile): Generator<Line> {
+  let rest: Buffer = Buffer.alloc(0);
+  for (const chunk of chunks()) {
+    const bytes = Buffer.concat([rest, chunk]);
+    const whole = bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
+    rest = bytes.subarray(whole.length);
+    if (!isUtf8(whole) || rest.length > LINE_BYTES_MAX) return yield { text: '', end: 'not text' };
+    for (const text of asText(whole).split('\n').slice(0, -1)) yield { text, end: 'newline' };
+  }
+  if (rest.length > 0) yield { text: asText(rest), end: 'none' };
 }
 
 /**
  * @param onRow - Called with every row, in order.
  * @throws InputError if this is not a trace, not a complete one, or one of another format.
  */
-export function readTrace(path: string, shown: string, onRow: (row: TraceRow) => void): FoundHeader {
-  return withFile(path, shown, (descriptor) => {
-    let header: FoundHeader | null = null;
-    let found = 0;
-    for (const line of linesOf(descriptor)) {
-      if (header === null) {
-        header = readHeader(line, shown);
-        continue;
-      }
-      const at = { path: shown, line: found + 2, rows: header.rows };
-      if (found >= header.rows) throw new InputError({ id: 'wrong.traceTooLong', params: at });
-      // A last line without a newline: the file is truncated.
-      if (line.end === 'none') break;
-      const row = line.end === 'newline' ? readRow(line.text, found) : null;
-      if (row === null) throw new InputError({ id: 'wrong.traceRow', params: { ...at, row: found } });
-      onRow(row);
-      found++;
+export function readTrace(file: InputFile, onRow: (row: TraceRow) => void): FoundHeader {
+  const { shown } = file;
+  let header: FoundHeader | null = null;
+  let found = 0;
+  for (const line of linesOf(file)) {
+    if (header === null) {
+      header = readHeader(line, shown);
+      continue;
     }
-    if (header === null) throw new InputError({ id: 'wrong.traceEmpty', params: { path: shown } });
-    if (found < header.rows) {
-      const params = { path: shown, line: found + 2, found, rows: header.rows };
-      throw new InputError({ id: 'wrong.traceTruncated', params });
-    }
-    return header;
-  });
+    const at = { path: shown, line: found + 2, rows: header.rows };
+    if (found >= header.rows) throw new InputError({ id: 'wrong.traceTooLong', params: at });
+    // A last line without a newline: the file is truncated.
+    if (line.end === 'none') break;
+    const row = line.end === 'newline' ? readRow(line.text, found) : null;
+    if (row === null) throw new InputError({ id: 'wrong.traceRow', params: { ...at, row: found } });
+    onRow(row);
+    found++;
+  }
+  if (header === null) throw new InputError({ id: 'wrong.traceEmpty', params: { path: shown } });
+  if (found < header.rows) {
+    const params = { path: shown, line: found + 2, found, rows: header.rows };
+    throw new InputError({ id: 'wrong.traceTruncated', params });
+  }
+  return header;
 }
 
 function readHeader(line: Line, path: string): FoundHeader {

@@ -1,6 +1,4 @@
-/** Reads a file of recordings: one JSON object a line, gzipped or not. */
-import { resolve } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+/** Reads a file of recordings: one JSON object a line. */
 import {
   type RecordedLine,
   readRecording,
@@ -9,63 +7,23 @@ import {
   type Recording,
   ScenarioError,
 } from '../../scenarios/index.ts';
-import { InputError, StoryFileError } from '../errors.ts';
-import { asUtf8, readAtMost, withFile } from './files.ts';
-import type { Io } from '../io.ts';
-
-/** Limits for the file and for its unpacked content, which can be a thousand times as large. */
-const FILE_BYTES_MAX = 67_108_864;
-const TEXT_BYTES_MAX = 268_435_456;
 
 /** The content of a file of recordings: elections of ensembles, or the replies of a server. */
 export type Recorded =
   | { readonly type: 'elections'; readonly elections: readonly Recording[] }
   | { readonly type: 'service'; readonly service: readonly RecordedService[] };
 
-/** @returns The content of a file, gzipped or not. @throws InputError if it cannot be read or is too large. */
-function readPacked(shown: string, { directory }: Io): Uint8Array {
-  const path = resolve(directory, shown);
-  const bytes = withFile(path, shown, (descriptor) => readAtMost(descriptor, FILE_BYTES_MAX));
-  if (bytes.length > FILE_BYTES_MAX) throw tooLarge(shown, FILE_BYTES_MAX);
-  return asUtf8(isGzip(bytes) ? unzip(bytes, shown) : bytes);
-}
-
-export const readPackedText = (shown: string, io: Io): string =>
-  new TextDecoder().decode(readPacked(shown, io));
-
-/** @throws InputError or StoryFileError about the first error. */
-export function readRecordings(shown: string, io: Io): Recorded {
-  const text = readPacked(shown, io);
-  try {
-    const lines = [...linesOf(text)];
-    if (lines.length === 0) {
-      const position = { line: 1, column: 1 };
-      throw new ScenarioError([], { id: 'recording.empty', params: {} }, { position });
-    }
-    const service = readService(lines);
-    if (service !== null) return { type: 'service', service };
-    return { type: 'elections', elections: lines.map((line) => readRecording(line.text, line.line)) };
-  } catch (error) {
-    throw error instanceof ScenarioError ? new StoryFileError(shown, error) : error;
+/** @throws ScenarioError about the first error. */
+export function readRecordings(text: Uint8Array): Recorded {
+  const lines = [...linesOf(text)];
+  if (lines.length === 0) {
+    const position = { line: 1, column: 1 };
+    throw new ScenarioError([], { id: 'recording.empty', params: {} }, { position });
   }
+  const service = readService(lines);
+  if (service !== null) return { type: 'service', service };
+  return { type: 'elections', elections: lines.map((line) => readRecording(line.text, line.line)) };
 }
-
-const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
-
-function unzip(bytes: Uint8Array, path: string): Uint8Array {
-  try {
-    return gunzipSync(bytes, { maxOutputLength: TEXT_BYTES_MAX });
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ERR_BUFFER_TOO_LARGE') throw tooLarge(path, TEXT_BYTES_MAX);
-    if (code?.startsWith('Z_') === true) throw new InputError({ id: 'wrong.gzip', params: { path } });
-    throw error;
-  }
-}
-
-const tooLarge = (path: string, bytesMax: number): InputError =>
-  new InputError({ id: 'wrong.recordingTooLarge', params: { path, bytesMax } });
 
 const NEWLINE = 10;
 

@@ -1,10 +1,17 @@
-/** Finds the story that a word on the command line names: a built-in one, or a file. */
+/** Finds the story that a word on the command line names: a built-in one, or the one in a file. */
+import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
 import {
+  type Capsule,
+  CAPSULE_BYTES_MAX,
   notText,
   type Path,
   type Position,
+  readCapsule,
+  readRecorded,
   readStory,
+  RECORDED_BYTES_MAX,
+  type RecordedPart,
   type Scenario,
   ScenarioError,
   STORY_BYTES_MAX,
@@ -12,79 +19,81 @@ import {
   suggest,
   tooLarge,
 } from '../../scenarios/index.ts';
-import { isCapsuleWord, readCapsuleFile } from './capsuleFile.ts';
-import { InputError, StoryFileError } from '../errors.ts';
-import { readRecordedFile, type RecordedWord, recordedWord, startsRecording } from './recordedFile.ts';
-import { asUtf8, isExistingPath, readAtMost, withFile } from './files.ts';
+import { InputError } from '../errors.ts';
 import type { Io } from '../io.ts';
+import { configurationStory } from './configurationStory.ts';
+import { type FileKind, type FileKinds, looksLikePath, STORY_KINDS } from './fileKinds.ts';
+import { asText, type InputFile, openFile, readWith, wrongKind } from './inputFile.ts';
+
+export type Input =
+  | InputFile
+  | { readonly kind: 'builtIn'; readonly shown: string; readonly scenario: Scenario };
 
 export interface FoundStory {
+  readonly kind: FileKind | 'builtIn';
   readonly scenario: Scenario;
   /** Used if the story does not have a name. */
   readonly fallbackName: string;
   /** The file it was read from; null for a built-in story. */
   readonly path: string | null;
-  /** @returns The position of a part of the story in its file; null for a built-in story. */
+  /** @returns The position of a part of the story in its file, if that is known. */
   readonly positionOf: (place: { readonly path: Path; readonly within: Position | null }) => Position | null;
+  readonly capsule?: Capsule;
+  readonly recorded?: RecordedPart;
+}
+
+/** As `openFile`, but the word may also name a built-in story. */
+export function openInput(word: string, takes: FileKinds, io: Io): Input {
+  const scenario = stories.find(({ name }) => name === word);
+  if (scenario !== undefined) return { kind: 'builtIn', shown: word, scenario };
+  if (looksLikePath(word) || exists(word, io)) return openFile(word, takes, io);
+  const names = stories.map(({ name }) => name);
+  throw new InputError({ id: 'wrong.story', params: { word, suggestion: suggest(word, names) } });
 }
 
 /** @throws InputError if there is no such story; StoryFileError if its file is wrong. */
-export function findStory(word: string, io: Io): FoundStory {
-  const builtIn = stories.find(({ name }) => name === word);
-  if (builtIn !== undefined)
-    return { scenario: builtIn, fallbackName: word, path: null, positionOf: () => null };
-  const recorded = recordedWord(word, io);
-  if (recorded !== null) return recordedStory(recorded);
-  const path = resolve(io.directory, word);
-  if (isCapsuleWord(word)) {
-    const { story } = readCapsuleFile(word, io);
-    return { scenario: story, fallbackName: basename(word, extname(word)), path, positionOf: () => null };
-  }
-  if (isConfigurationWord(word)) throw new InputError({ id: 'wrong.configuration', params: { word } });
-  if (word === '' || (!looksLikePath(word) && !isExistingPath(path))) throw unknownStory(word);
-  return readStoryFile(path, word);
-}
+export const findStory = (word: string, io: Io): FoundStory => storyIn(openInput(word, STORY_KINDS, io));
+
+const exists = (word: string, io: Io): boolean => word !== '' && existsSync(resolve(io.directory, word));
 
 /** @returns Whether the word names a built-in story or an existing file. */
-export const isStoryWord = (word: string, io: Io): boolean =>
-  stories.some(({ name }) => name === word) ||
-  (looksLikePath(word) && isExistingPath(resolve(io.directory, word)));
+export const isKnownInput = (word: string, io: Io): boolean =>
+  stories.some(({ name }) => name === word) || exists(word, io);
 
-/** @returns Whether a file is a `zoo.cfg`, by its name. */
-export const isConfigurationWord = (word: string): boolean => /\.cfg(\.[\w-]+)?$/i.test(basename(word));
-
-const looksLikePath = (word: string): boolean => /[/\\]|\.(ya?ml|json|ndjson|zsim)$/i.test(word);
-
-function unknownStory(word: string): InputError {
-  const names = stories.flatMap(({ name }) => (name === undefined ? [] : [name]));
-  return new InputError({ id: 'wrong.story', params: { word, suggestion: suggest(word, names) } });
-}
-
-function recordedStory(recorded: RecordedWord): FoundStory {
-  const { path, shown } = recorded;
-  const { story } = readRecordedFile(recorded);
-  return { scenario: story, fallbackName: basename(shown, extname(shown)), path, positionOf: () => null };
-}
-
-/**
- * @param shown - The path for messages.
- * @throws InputError if it cannot be read; StoryFileError if its content is wrong.
- */
-export function readStoryFile(path: string, shown: string): FoundStory {
-  if (startsRecording(path, shown)) return recordedStory({ path, shown, part: null });
-  try {
-    const text = decode(withFile(path, shown, (descriptor) => readAtMost(descriptor, STORY_BYTES_MAX)));
-    const { scenario, positionOf } = readStory(text);
-    return { scenario, fallbackName: basename(shown, extname(shown)), path, positionOf };
-  } catch (error) {
-    throw error instanceof ScenarioError ? new StoryFileError(shown, error) : error;
+/** @throws StoryFileError if the content is wrong. */
+export function storyIn(input: Input): FoundStory {
+  const { kind, shown } = input;
+  const about = {
+    kind,
+    fallbackName: basename(shown, extname(shown)),
+    path: kind === 'builtIn' ? null : input.path,
+    positionOf: () => null,
+  };
+  if (kind === 'builtIn') return { ...about, scenario: input.scenario };
+  if (kind === 'configuration') return { ...about, scenario: configurationStory(input) };
+  if (kind === 'story')
+    return { ...about, ...readWith(input, (bytes) => readStory(storyText(bytes)), STORY_BYTES_MAX) };
+  if (kind === 'capsule') {
+    const capsule = capsuleIn(input);
+    return { ...about, scenario: capsule.story, capsule };
   }
+  if (kind !== 'recording') throw wrongKind(shown, kind, STORY_KINDS);
+  const recorded = readWith(input, (bytes) => recordedPart(bytes, input.part), RECORDED_BYTES_MAX);
+  return { ...about, scenario: recorded.story, recorded };
 }
 
-function decode(bytes: Uint8Array): string {
+export const capsuleIn = (file: InputFile): Capsule => readWith(file, readCapsule, CAPSULE_BYTES_MAX);
+
+function recordedPart(bytes: Uint8Array, part: number | undefined): RecordedPart {
+  if (bytes.length <= RECORDED_BYTES_MAX) return readRecorded(asText(bytes), part);
+  const params = { bytes: bytes.length, bytesMax: RECORDED_BYTES_MAX };
+  throw new ScenarioError([], { id: 'recorded.tooLarge', params });
+}
+
+function storyText(bytes: Uint8Array): string {
   if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(asUtf8(bytes));
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     throw notText();
   }

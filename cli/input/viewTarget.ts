@@ -3,17 +3,22 @@
  */
 import {
   applyChanges,
+  capsuleFromLink,
   capsuleToLink,
   type Scenario,
   ScenarioError,
   type Setting,
+  stories,
+  storyFromLink,
   storyToLink,
 } from '../../scenarios/index.ts';
-import { isCapsuleWord, readCapsuleFile } from './capsuleFile.ts';
 import { StoryFileError } from '../errors.ts';
 import type { Io } from '../io.ts';
 import type { PageParameters } from '../page/link.ts';
-import { findStory, type FoundStory } from './storySource.ts';
+import { keyAndValue } from './changes.ts';
+import { STORY_KINDS } from './fileKinds.ts';
+import { asText, readWith } from './inputFile.ts';
+import { type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
 
 /**
  * @param settings - In the order of the command line.
@@ -26,23 +31,41 @@ export function viewTarget(
   interventions: readonly string[],
   io: Io,
 ): PageParameters {
-  const found = findStory(word, io);
-  applyChanges(found.scenario, settings, interventions);
+  return pageParameters(openInput(word, STORY_KINDS, io), settings, interventions);
+}
+
+/** As `viewTarget`, for an input that is already open. It may be a link. */
+export function pageParameters(
+  input: Input,
+  settings: readonly Setting[],
+  interventions: readonly string[],
+): PageParameters {
   const changes: PageParameters = [
     // If a setting is repeated, the last value counts, as in `zablab run`.
     ...new Map(settings.map(keyAndValue)),
     ...interventions.map((intervention): [string, string] => ['do', intervention]),
   ];
-  if (found.path === null) return [['story', word], ...changes];
+  if (input.kind === 'link') {
+    const { story, parameters } = readWith(input, (bytes) => readLink(asText(bytes)));
+    applyChanges(story, settings, interventions);
+    const kept = [...parameters].filter(([key]) => key === 'do' || !changes.some(([other]) => other === key));
+    return [...kept, ...changes];
+  }
+  const found = storyIn(input);
+  applyChanges(found.scenario, settings, interventions);
+  if (found.path === null) return [['story', input.shown], ...changes];
   // A changed story is no longer the recorded run.
-  if (isCapsuleWord(word) && changes.length === 0) return [['run', capsuleToLink(readCapsuleFile(word, io))]];
-  return [['file', storyLink(word, found)], ...changes];
+  if (found.capsule !== undefined && changes.length === 0) return [['run', capsuleToLink(found.capsule)]];
+  return [['file', storyLink(input.shown, found)], ...changes];
 }
 
-function keyAndValue(setting: Setting): [key: string, value: string] {
-  if (typeof setting !== 'string') return [setting.key, setting.value];
-  const equals = setting.indexOf('=');
-  return [setting.slice(0, equals).trim(), setting.slice(equals + 1).trim()];
+function readLink(link: string): { readonly story: Scenario; readonly parameters: URLSearchParams } {
+  const parameters = new URLSearchParams(link.slice(link.indexOf('#') + 1).trim());
+  const run = parameters.get('run');
+  const builtIn = stories.find(({ name }) => name === parameters.get('story'));
+  const story =
+    run === null ? (builtIn ?? storyFromLink(parameters.get('file') ?? '')) : capsuleFromLink(run).story;
+  return { story, parameters };
 }
 
 function storyLink(shown: string, { scenario, fallbackName }: FoundStory): string {

@@ -44,16 +44,24 @@ export const english = {
     `unknown option "${p.option}"${meant(p.suggestion, ` (see "${p.help}")`)}`,
   'wrong.optionTooEarly': (p: { option: string; command: string }) =>
     `"${p.option}" must follow the command: zablab ${p.command} … ${p.option}`,
+  'wrong.optionOfOthers': (p: { option: string; command: string; others: readonly string[] }) =>
+    `${p.option} does not apply to "zablab ${p.command}": it is an option of ${list(p.others, 'en')}`,
+  'wrong.programOption': (p: { option: string }) =>
+    `${p.option} is for stories: it does not apply to a program`,
+  'wrong.programFile': (p: { path: string }) =>
+    `${p.path}: a client program must be a plain UTF-8 file whose name ends in .ts, .mjs or .js`,
+  'wrong.storySetting': (p: { key: string }) =>
+    `--set ${p.key} does not apply here: it is for a single story, as in "zablab run STORY"`,
+  'wrong.changedRecord': (p: { option: string; path: string }) =>
+    `${p.option}: ${p.path} is a recorded run, which cannot be changed: give its story instead`,
+  'wrong.tooLarge': (p: { path: string; bytesMax: number }) =>
+    `${p.path}:1:1: this file is too large: at most ${p.bytesMax} bytes are read`,
   'wrong.optionWithValue': (p: { option: string }) => `"${p.option}" takes no value`,
   'wrong.optionWithoutValue': (p: { option: string; example: string }) =>
     `"${p.option}" needs a value: ${p.option} ${p.example}`,
   'wrong.storyForgotten': () => 'missing story: give a name or a file ("zablab list" prints the names)',
   'wrong.sidesForgotten': () =>
     'missing runs: give two, each a trace file or STORY@SEED, such as zablab diff fresh-five@1 fresh-five@2',
-  'wrong.doInTrace': (p: { path: string }) =>
-    `--do: ${p.path} is a trace, which cannot be changed: give its story instead`,
-  'wrong.configuration': (p: { word: string }) =>
-    `${p.word}: expected a story, found the configuration of a server (to try it: zablab diagnose ${p.word})`,
   'wrong.outStory': (p: { path: string }) =>
     `--out ${p.path}: expected the name of a story file (….yaml, ….json)`,
   'wrong.seed': (p: { word: string; found: number }) =>

@@ -5,8 +5,6 @@ export const conformInEnglish = {
   'wrong.recordingForgotten': () =>
     'missing recording: give a file with one JSON object per line, gzipped or not, such as elections.ndjson.gz',
   'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: this gzip file is damaged or incomplete`,
-  'wrong.recordingTooLarge': (p: { path: string; bytesMax: number }) =>
-    `${p.path}:1:1: this recording is too large: at most ${p.bytesMax} bytes are read`,
   'conform.heading': () => 'release 3.8.0, seeds 0 to 255',
   'conform.serviceHeading': () => 'release 3.8.0, with the read check of watch events that Debian added',
   'conform.progress': (p: { done: number; cases: number }) => `${p.done} of ${count(p.cases, 'case')}`,

@@ -42,8 +42,6 @@ export const fuzzInEnglish = {
     `--out ${p.path}: this is the input file; the result would overwrite it`,
   'wrong.outKind': (p: { path: string }) =>
     `--out ${p.path}: expected the name of a capsule (….zsim) or a story (….yaml, ….json)`,
-  'wrong.storyReplayed': (p: { word: string }) =>
-    `${p.word}: expected a capsule, found a story: run it with "zablab run"`,
   'wrong.fileForgotten': (p: { command: string }) =>
     p.command === 'replay'
       ? 'missing capsule: give one, such as zablab-failures/….zsim'

@@ -4,13 +4,14 @@ import { chinese } from './zh-CN/all.ts';
 import { english } from './all.ts';
 
 type Catalogue = typeof english;
-export type CliMessage = MessageOf<Catalogue>;
+export type CliMessage = MessageOf<Catalogue> | Readonly<Record<Language, string>>;
 
 const catalogues: Readonly<Record<Language, Catalogue>> = { en: english, 'zh-CN': chinese };
 
 /** @returns The sentence for `id` in `language`. */
 export function tell(message: CliMessage, language: Language): string {
+  if (!('id' in message)) return message[language];
   // The id picks the function and the params together, which the compiler cannot follow through the union.
-  const sentence = catalogues[language][message.id] as (params: CliMessage['params']) => string;
+  const sentence = catalogues[language][message.id] as (params: unknown) => string;
   return sentence(message.params);
 }

@@ -14,8 +14,6 @@ export const programInEnglish = {
   'wrong.programLoad': (p: { path: string; why: string }) => `${p.path}: cannot load this program: ${p.why}`,
   'wrong.programExport': (p: { path: string }) =>
     `${p.path}: expected a program with "export default async function (client) { … }"`,
-  'wrong.programOption': (p: { option: string }) =>
-    `${p.option} is for stories: a program takes --seed, --servers, --story, --fuzz, --record and --history`,
   'wrong.fuzzStory': (p: { option: string; word: string }) =>
     `${p.option}: expected a program such as lock.ts, found the story ${p.word} ("zablab fuzz" searches without one)`,
   'wrong.programPause': () =>

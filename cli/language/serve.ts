@@ -1,14 +1,11 @@
 /** Texts of `zablab serve`: English. */
 export const serveInEnglish = {
-  'serve.value': (p: { option: string; value: string; expected: string }) =>
-    `${p.option} ${p.value}: expected ${p.expected}`,
   'serve.port': (p: { option: string; port: number; code: string }) =>
     p.code === 'EADDRINUSE'
       ? `${p.option} ${p.port}: this port, or one of the next ones, is in use: choose another, or 0 for free ones`
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}: each server needs a port of its own, and the highest is 65535`
         : `${p.option} ${p.port}: cannot listen there (${p.code})`,
-  'serve.serversOfStory': () => '--servers: a story has its own servers; leave out --servers or --story',
   'serve.cutOff': () =>
     'warning: the recording has no end, as after a crash; it was read up to its last whole line',
   'serve.host': (p: { host: string }) => `--host ${p.host}: this machine has no such address`,

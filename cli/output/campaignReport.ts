@@ -3,7 +3,7 @@ import { grouped, moment, say } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { rate } from '../language/fuzz.ts';
 import { lineChart } from '../pictures/lineChart.ts';
-import { element, escapeHtml, page } from '../pictures/svg.ts';
+import { element, escapeMarkup, page } from '../pictures/svg.ts';
 import { probeNames } from '../search/fuzzChunk.ts';
 import type { MergedResults } from '../search/mergedResults.ts';
 import { shellWords } from './oneLine.ts';
@@ -12,15 +12,15 @@ import { fullName } from './propertyText.ts';
 export function campaignReport(results: MergedResults, context: Context): string {
   const { runs, events, campaigns, found, saturation, seenOnce, speed, recoverable, unrecoverable } = results;
   const text = (id: TextId): string => context.text({ id, params: {} });
-  const heading = (id: TextId): string => element('h2', {}, escapeHtml(text(id)));
-  const paragraph = (words: string): string => element('p', {}, escapeHtml(words));
+  const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
+  const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
   return page(text('report.title'), context.language, [
     ...campaigns.map(({ options, zablab }) =>
       element(
         'p',
         {},
-        `${element('code', {}, escapeHtml(shellWords(['zablab', 'fuzz', ...options])))} · ${escapeHtml(zablab)}`,
+        `${element('code', {}, escapeMarkup(shellWords(['zablab', 'fuzz', ...options])))} · ${escapeMarkup(zablab)}`,
       ),
     ),
     paragraph(context.text({ id: 'report.size', params: { runs, events, found: found.length } })),
@@ -60,7 +60,7 @@ export function campaignReport(results: MergedResults, context: Context): string
           element(
             'tr',
             {},
-            element('td', { class: 'n' }, grouped(times)) + element('td', {}, escapeHtml(what)),
+            element('td', { class: 'n' }, grouped(times)) + element('td', {}, escapeMarkup(what)),
           ),
         )
         .join(''),
@@ -87,18 +87,18 @@ function foundPart(
   const address =
     link === null
       ? null
-      : element('a', { href: link }, escapeHtml(context.text({ id: 'check.view', params: {} })));
+      : element('a', { href: link }, escapeMarkup(context.text({ id: 'check.view', params: {} })));
   return element(
     'section',
     {},
     [
-      element('h3', {}, escapeHtml(fullName(property, context))),
-      element('p', {}, escapeHtml(context.text({ id: 'report.runs', params: { runs, first } }))),
-      ...(failure === null ? [] : [element('pre', {}, escapeHtml(failure.steps.join('\n')))]),
+      element('h3', {}, escapeMarkup(fullName(property, context))),
+      element('p', {}, escapeMarkup(context.text({ id: 'report.runs', params: { runs, first } }))),
+      ...(failure === null ? [] : [element('pre', {}, escapeMarkup(failure.steps.join('\n')))]),
       element(
         'p',
         {},
-        [element('code', {}, escapeHtml(again)), ...(address === null ? [] : [address])].join(' · '),
+        [element('code', {}, escapeMarkup(again)), ...(address === null ? [] : [address])].join(' · '),
       ),
     ].join('\n'),
   );

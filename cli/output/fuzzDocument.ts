@@ -24,6 +24,7 @@ export function fuzzDocument(
     bug: bug?.name ?? null,
     release,
     variants: options.variants ?? [],
+    settings: options.settings ?? [],
     servers,
     seed,
     firstRun: first,

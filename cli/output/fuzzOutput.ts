@@ -38,7 +38,9 @@ export function headingLines(
 ): readonly string[] {
   const params = { profile: options.profile, bug: bug?.name ?? null, release, seed, servers, workers };
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
-  return wrap(parts.map(unbroken).join(SEPARATOR), columns).map((line) => paint.dim(line));
+  return wrap([...parts, ...(options.settings ?? [])].map(unbroken).join(SEPARATOR), columns).map((line) =>
+    paint.dim(line),
+  );
 }
 
 /** The configuration drawn for a campaign of one run. */

@@ -6,6 +6,7 @@
  */
 import { basename } from 'node:path';
 import type { CheckResult } from '../check/checkResult.ts';
+import { escapeMarkup } from '../pictures/svg.ts';
 import { problemsOf } from './problems.ts';
 
 const OURS = 'zablab';
@@ -91,32 +92,13 @@ const seconds = (us: number): string =>
   `${Math.floor(us / 1_000_000)}.${String(us % 1_000_000).padStart(6, '0')}`;
 
 const element = (name: string, values: Readonly<Record<string, string>>, text: string): string =>
-  `<${name}${attributes(values)}>${escaped(text)}</${name}>`;
+  `<${name}${attributes(values)}>${escapeMarkup(text)}</${name}>`;
 
 function attributes(values: Readonly<Record<string, string>>): string {
   return Object.entries(values)
     .map(
       ([name, value]) =>
-        ` ${name}="${escaped(value).replaceAll(/[\n\r\t]/g, (c) => `&#${c.charCodeAt(0)};`)}"`,
+        ` ${name}="${escapeMarkup(value).replaceAll(/[\n\r\t]/g, (c) => `&#${c.charCodeAt(0)};`)}"`,
     )
     .join('');
 }
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&apos;',
-};
-
-/**
- * Characters that XML 1.0 cannot contain, even as entities: control characters, lone surrogates, two
- * noncharacters.
- */
-const IMPOSSIBLE = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
-
-const escaped = (text: string): string =>
-  text
-    .replaceAll(IMPOSSIBLE, '\uFFFD')
-    .replaceAll(/[&<>"']/g, (character) => ENTITIES[character] ?? character);

@@ -86,5 +86,5 @@ export function remedyCommand(
   if (remedy.kind === 'release' && isStory)
     return shellWords(['zablab', 'run', word, ...settings, '--set', `release=${remedy.better}`]);
   // Other changes need another story, which a file can hold.
-  return settings.length === 0 ? shellWords(['zablab', 'diagnose', word, '--out', 'changed.yaml']) : null;
+  return shellWords(['zablab', 'diagnose', word, ...settings, '--out', 'changed.yaml']);
 }

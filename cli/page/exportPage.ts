@@ -3,13 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InputError } from '../errors.ts';
 import { AtomicFile } from '../input/files.ts';
+import { escapeMarkup } from '../pictures/svg.ts';
 import { pageLink, type PageParameters } from './link.ts';
 
 /** The page in one file, as `viz/oneFile.config.ts` builds it. */
 const ONE_FILE = 'zablab.html';
-
-const escaped = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 
 /**
  * @param folder - The folder that contains the built page.
@@ -20,7 +18,7 @@ const escaped = (text: string): string =>
 export function exportPage(folder: string, file: string, directory: string, shown: PageParameters): number {
   const built = join(folder, ONE_FILE);
   if (!existsSync(built)) throw new InputError({ id: 'wrong.noPage', params: { folder } });
-  const address = `<meta name="zablab-address" content="${escaped(pageLink('', shown))}" />`;
+  const address = `<meta name="zablab-address" content="${escapeMarkup(pageLink('', shown))}" />`;
   const page = Buffer.from(readFileSync(built, 'utf8').replace('</head>', () => `${address}\n</head>`));
   const written = new AtomicFile(resolve(directory, file), { option: '--export', path: file });
   try {

@@ -4,7 +4,7 @@
  */
 import { duration } from '../../scenarios/index.ts';
 import { columnOf, countsOf, scaleOf } from '../output/histogram.ts';
-import { element, escapeHtml, label } from './svg.ts';
+import { element, escapeMarkup, label } from './svg.ts';
 
 export interface Band {
   readonly title: string;
@@ -73,7 +73,7 @@ export function distributions({ title, median, settings }: Texts, bands: readonl
   });
   const inside = [
     element('style', {}, 'text{font:13px system-ui,sans-serif;fill:currentColor}'),
-    element('title', {}, escapeHtml(title)),
+    element('title', {}, escapeMarkup(title)),
     label(title, 12, 20),
     ...legend,
     label(median, PLANE.right + 10, 43),

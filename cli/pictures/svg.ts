@@ -5,12 +5,20 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '<': '&lt;',
   '>': '&gt;',
   '"': '&quot;',
-  "'": '&#39;',
+  "'": '&apos;',
 };
 
-/** @returns Text that stays text in HTML and in attributes. */
-export const escapeHtml = (text: string): string =>
-  text.replaceAll(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
+/**
+ * Characters that XML 1.0 cannot contain, even as entities: control characters, lone surrogates, two
+ * noncharacters.
+ */
+const IMPOSSIBLE = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+/** @returns Text that stays text in XML and HTML, also in attributes. */
+export const escapeMarkup = (text: string): string =>
+  text
+    .replaceAll(IMPOSSIBLE, '\uFFFD')
+    .replaceAll(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
 
 type Attributes = Readonly<Record<string, string | number>>;
 
@@ -18,7 +26,7 @@ type Attributes = Readonly<Record<string, string | number>>;
 export function element(name: string, attributes: Attributes, inside = ''): string {
   const written = Object.entries(attributes).map(([key, value]) => {
     const text = typeof value === 'number' ? String(Math.round(value * 100) / 100) : value;
-    return ` ${key}="${escapeHtml(text)}"`;
+    return ` ${key}="${escapeMarkup(text)}"`;
   });
   return `<${name}${written.join('')}>${inside}</${name}>`;
 }
@@ -28,7 +36,7 @@ export const label = (
   x: number,
   y: number,
   anchor: 'start' | 'middle' | 'end' = 'start',
-): string => element('text', { x, y, 'text-anchor': anchor }, escapeHtml(text));
+): string => element('text', { x, y, 'text-anchor': anchor }, escapeMarkup(text));
 
 const STEPS = [1, 2, 5, 10];
 
@@ -47,9 +55,9 @@ export const page = (title: string, language: string, body: readonly string[]): 
     `<html lang="${language}">`,
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width">',
-    `<title>${escapeHtml(title)}</title>`,
+    `<title>${escapeMarkup(title)}</title>`,
     `<style>${STYLE}</style>`,
-    `<h1>${escapeHtml(title)}</h1>`,
+    `<h1>${escapeMarkup(title)}</h1>`,
     ...body,
     '</html>',
     '',

@@ -1,7 +1,7 @@
 /** The runs of `zablab fuzz --profile clients`: a recipe or random requests, with random faults, and all that is checked. */
 import { type BugMode, properties, type Release } from '../../model/index.ts';
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
-import { checkHistory, type Scenario } from '../../scenarios/index.ts';
+import { applySettings, checkHistory, type Scenario } from '../../scenarios/index.ts';
 import { trials } from '../../scenarios/recipes/trials/all.ts';
 import { workload } from './workload.ts';
 import { drawFaults } from './drawFaults.ts';
@@ -9,6 +9,7 @@ import type { Main } from './loadProgram.ts';
 import { type PlayOptions, playProgram } from './playProgram.ts';
 
 export interface ClientsOptions {
+  readonly settings?: readonly string[];
   readonly servers?: number;
   readonly release?: Release;
   readonly variants?: readonly string[];
@@ -39,7 +40,7 @@ export const programOf = (seed: string): string => new RandomChoices(seed, 'whic
 
 export function storyOf(
   seed: string,
-  { servers, release, variants, bugs = 'fixed' }: ClientsOptions,
+  { servers, release, variants, settings, bugs = 'fixed' }: ClientsOptions,
 ): Scenario {
   const drawn = drawFaults(seed, servers ?? new RandomChoices(seed, 'servers').pick([3, 3, 3, 5]));
   const ensemble = {
@@ -47,7 +48,8 @@ export function storyOf(
     ...(release !== undefined && { release }),
     ...(variants !== undefined && { variants }),
   };
-  return { ...drawn, ensemble, bugs };
+  const story = { ...drawn, ensemble, bugs };
+  return settings === undefined ? story : applySettings(story, settings);
 }
 
 export async function playClients(

@@ -1,8 +1,9 @@
 /** The folder in which a campaign saves its capsules. It is created with the first one. */
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, extname, join, resolve } from 'node:path';
+import { type Scenario, writeStory } from '../../scenarios/index.ts';
 import { InputError, systemCode } from '../errors.ts';
-import { AtomicFile } from '../input/files.ts';
+import { AtomicFile, isSameFile } from '../input/files.ts';
 import type { Io } from '../io.ts';
 
 export const DEFAULT_FOLDER = 'zablab-failures';
@@ -117,3 +118,21 @@ export function writeWhole(path: string, shown: string, bytes: Uint8Array): void
 /** @returns The text as part of a file name: other characters than letters and digits are replaced. */
 export const fileWord = (text: string): string =>
   text.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-+|-+$/g, '') || 'x';
+
+/** @param path - Of the input. @throws InputError if the file cannot be written; nothing has run by then. */
+export function storyWriter(out: string, path: string | null, io: Io): (story: Scenario) => void {
+  if (out === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
+  const target = resolve(io.directory, out);
+  const extension = extname(out).toLowerCase();
+  if (path !== null && isSameFile(target, path))
+    throw new InputError({ id: 'wrong.outOverInput', params: { path: out } });
+  if (!['.yaml', '.yml', '.json'].includes(extension))
+    throw new InputError({ id: 'wrong.outStory', params: { path: out } });
+  requireWritable(target, out);
+  return (story) =>
+    writeWhole(
+      target,
+      out,
+      Buffer.from(extension === '.json' ? `${JSON.stringify(story, null, 2)}\n` : writeStory(story)),
+    );
+}

@@ -1,6 +1,5 @@
 /** The threads of a campaign, from a library (docs/decisions/0008). */
 import { availableParallelism } from 'node:os';
-import { Tinypool } from 'tinypool';
 import type { Shrunk } from '../../scenarios/index.ts';
 import type { ClientsChunk, ClientsTask } from '../programs/clientsRun.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
@@ -18,23 +17,27 @@ export interface WorkerPool {
 export const defaultWorkers = (): number => availableParallelism();
 
 export function startPool(workers: number): WorkerPool {
-  const pool = new Tinypool({
-    filename: workerFile(),
-    // With a name, the file is loaded before the first task.
-    name: 'runChunk',
-    // Not the arguments of this process: a test runner has its own.
-    execArgv: [],
-    minThreads: workers,
-    maxThreads: workers,
-    idleTimeout: Number.POSITIVE_INFINITY,
-    isolateWorkers: false,
-  });
+  // The package is an ES module, which the bundled command can load only this way.
+  const pool = import('tinypool').then(
+    ({ Tinypool }) =>
+      new Tinypool({
+        filename: workerFile(),
+        // With a name, the file is loaded before the first task.
+        name: 'runChunk',
+        // Not the arguments of this process: a test runner has its own.
+        execArgv: [],
+        minThreads: workers,
+        maxThreads: workers,
+        idleTimeout: Number.POSITIVE_INFINITY,
+        isolateWorkers: false,
+      }),
+  );
   return {
     workers,
-    runChunk: (task) => pool.run(task, { name: 'runChunk' }) as Promise<ChunkResult>,
-    shrink: (task) => pool.run(task, { name: 'shrink' }) as Promise<Shrunk | null>,
-    runClients: (task) => pool.run(task, { name: 'runClients' }) as Promise<ClientsChunk>,
-    stop: () => pool.destroy(),
+    runChunk: async (task) => (await pool).run(task, { name: 'runChunk' }) as Promise<ChunkResult>,
+    shrink: async (task) => (await pool).run(task, { name: 'shrink' }) as Promise<Shrunk | null>,
+    runClients: async (task) => (await pool).run(task, { name: 'runClients' }) as Promise<ClientsChunk>,
+    stop: async () => (await pool).destroy(),
   };
 }
 

@@ -1,10 +1,11 @@
 /** A search through every order in a file, to continue with later. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { Exploration, SavedSearch } from '../../scenarios/index.ts';
 import { InputError } from '../errors.ts';
 import { AtomicFile } from '../input/files.ts';
+import { type InputFile, openFile, readWith } from '../input/inputFile.ts';
 import type { Io } from '../io.ts';
 
 interface SavedFile {
@@ -15,6 +16,7 @@ interface SavedFile {
 export class SearchFile {
   private readonly path: string;
   private readonly shown: string;
+  private readonly existing: InputFile | null;
 
   /** @throws InputError if the file cannot be written, or holds another search. */
   constructor(shown: string, io: Io) {
@@ -22,12 +24,13 @@ export class SearchFile {
     this.shown = shown;
     this.path = resolve(io.directory, shown);
     this.open().abandon();
+    this.existing = existsSync(this.path) ? openFile(shown, ['search'], io) : null;
   }
 
   /** Continues where the search in the file ended, if there is one. */
   resume({ identity, search }: Exploration): void {
-    if (!existsSync(this.path)) return;
-    const saved = this.read();
+    if (this.existing === null) return;
+    const saved = this.read(this.existing);
     if (saved?.identity !== identity)
       throw new InputError({ id: 'explore.otherSearch', params: { path: this.shown } });
     search.resume(saved.search);
@@ -48,9 +51,9 @@ export class SearchFile {
   }
 
   /** @returns Null if the file cannot be read as one. */
-  private read(): SavedFile | null {
+  private read(file: InputFile): SavedFile | null {
     try {
-      return deserialize(readFileSync(this.path)) as SavedFile | null;
+      return readWith(file, deserialize) as SavedFile | null;
     } catch {
       return null;
     }

@@ -2,8 +2,9 @@
 import { fstatSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
+import type { Language } from '../../scenarios/index.ts';
 import type { Io } from '../io.ts';
-import type { VerbAnswer } from './answerVerb.ts';
+import { type VerbAnswer, verbErrorText } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
 import { doVerb, tickUs } from './verbs.ts';
 
@@ -24,32 +25,26 @@ export const isQuit = (line: string): boolean => line.trim() === 'quit';
 
 export type Answer = (line: string) => Promise<VerbAnswer>;
 
-/**
- * @param errorText - Asked only when a verb is wrong, so that its texts can be loaded then.
- * @returns What answers verbs, one after another, each after it has taken effect.
- */
-export function answerFor(
-  server: EnsembleServer,
-  errorText: (error: ScenarioError) => Promise<string>,
-): Answer {
+/** @returns What answers verbs, one after another, each after it has taken effect. */
+export function answerFor(server: EnsembleServer, language: Language): Answer {
   const answerNow = async (line: string): Promise<VerbAnswer> => {
     if (server.isClosed) return { isOk: false, text: 'error: the ensemble is closed' };
     if (isQuit(line)) return { isOk: true, text: 'ok quit' };
     let leftUs = tickUs(line) ?? 0;
     if (leftUs > TICK_US_MAX) {
       for (; leftUs > 0 && !server.isClosed; leftUs -= TICK_US_MAX) {
-        server.tick(Math.min(leftUs, TICK_US_MAX));
+        server.host.tick(Math.min(leftUs, TICK_US_MAX));
         await new Promise((resume) => setImmediate(resume));
       }
       return leftUs > 0 ? await answerNow(line) : { isOk: true, text: `ok ${line.trim()}` };
     }
     try {
-      const text = doVerb(line, server);
+      const text = doVerb(line, server.host);
       await server.untilOpen();
       return { isOk: true, text };
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      return { isOk: false, text: await errorText(error) };
+      return { isOk: false, text: verbErrorText(error, language) };
     }
   };
   let last: Promise<unknown> = Promise.resolve();

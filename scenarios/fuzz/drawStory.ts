@@ -6,6 +6,7 @@ import { recoveryBoundMs } from '../../model/index.ts';
 import type { AuthoredServerList } from '../format/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../format/authored/authoredStep.ts';
 import type { Scenario } from '../format/authored/scenario.ts';
+import { applySettings } from '../format/settings.ts';
 import { RandomChoices } from './randomChoices.ts';
 import { disturb } from './disturbances/disturbances.ts';
 import { drawSessions, drawSessionSettings } from './drawSessions.ts';
@@ -22,7 +23,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
   const choices = new RandomChoices(seed, 'story');
   const ids = serversOf(swarm);
   const context: DisturbanceContext = { choices, swarm, ids, number: 0 };
-  return {
+  const story: Scenario = {
     zablab: 1,
     name: 'fuzz',
     ensemble: ensembleOf(swarm, ids, new RandomChoices(seed, 'ensemble')),
@@ -42,6 +43,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
     ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
   };
+  return swarm.settings === undefined ? story : applySettings(story, swarm.settings);
 }
 
 const serversOf = ({ servers, observers }: Swarm): readonly number[] =>

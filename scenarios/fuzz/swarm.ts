@@ -11,6 +11,7 @@ import {
   type Release,
 } from '../../model/index.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../format/authored/scenario.ts';
+import { applySettings } from '../format/settings.ts';
 import { RandomChoices } from './randomChoices.ts';
 import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
 import { deepFreeze } from './deepFreeze.ts';
@@ -36,11 +37,14 @@ export interface FuzzOptions {
    * the first failures are the same, and the runs take half the time; their digests differ. Off by default.
    */
   readonly stopsEarly?: boolean;
+  /** Settings that every run has instead of drawn ones, such as `tickTime=500`. */
+  readonly settings?: readonly string[];
 }
 
 /** The configuration of one run. Plain data, frozen. */
 export interface Swarm extends SwarmSettings {
   readonly kinds: readonly DisturbanceName[];
+  readonly settings?: readonly string[];
 }
 
 /** @returns The configuration of the run with this seed: the same for the same options. */
@@ -74,11 +78,27 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
         : upTo(servers + observers),
   };
   const { search = 'swarm' } = options;
-  if (search === 'swarm') return deepFreeze(drawn);
+  if (search === 'swarm') return deepFreeze(withSettings(drawn, options));
   const everyKind = { kinds: [...new Set(disturbancesOf(profile))], aimedPercent: 0 };
   const ofSearch =
     search === 'random' ? everyKind : search === 'phases' ? drawPhases(options, drawn, seed) : {};
-  return deepFreeze({ ...drawn, search, ...ofSearch });
+  return deepFreeze(withSettings({ ...drawn, search, ...ofSearch }, options));
+}
+
+/** The length of faults and the time allowed for recovery follow from the swarm, so it gets the values that are set. */
+function withSettings(drawn: Swarm, { settings }: FuzzOptions): Swarm {
+  if (settings === undefined) return drawn;
+  const { servers, tickTime, disk, handOver } = drawn;
+  const plain = {
+    zablab: 1,
+    ensemble: { servers, tickTime },
+    disk,
+    handOver,
+    steps: [{ at: '0s', start: 'all' }],
+  } as const;
+  const { ensemble, network, ...story } = applySettings(plain, settings);
+  const set = Object.entries({ ...story, ...network, ...ensemble }).filter(([key]) => key in drawn);
+  return { ...drawn, ...Object.fromEntries(set), settings: [...settings] };
 }
 
 /** Three servers in most runs, and short logs in memory, so that SNAP and TRUNC are as frequent as DIFF. More than half of the runs go in rounds. */

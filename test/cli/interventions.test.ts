@@ -132,6 +132,6 @@ describe('zablab diff A --do INTERVENTION', () => {
     writeFileSync(join(folder.path, 'kept.ndjson'), '');
     const refused = await zablab(['diff', 'small.yaml', 'kept.ndjson', '--do', '1s kill 1'], here);
     expect(refused.code).toBe(2);
-    expect(refused.err).toContain('kept.ndjson is a trace');
+    expect(refused.err).toContain('kept.ndjson is a recorded run');
   });
 });

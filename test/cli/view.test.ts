@@ -164,7 +164,7 @@ it('keeps serving when a file cannot be read any longer', async () => {
 it('reports a page that has not been built', async () => {
   const { io } = hostOf();
   const host = { folder: folder.path, openBrowser: () => Promise.reject(new Error('not asked')) };
-  const failed = view('fresh-five', { set: [], do: [] }, contextOf(io, 'en'), host).catch(
+  const failed = view(['fresh-five'], { set: [], do: [] }, contextOf(io, 'en'), host).catch(
     (error: unknown) => error,
   );
   expect(await failed).toBeInstanceOf(InputError);
@@ -189,7 +189,7 @@ it('--port takes precedence over ZABLAB_PAGE', async () => {
   const { port } = new URL(free.address);
   free.close();
   const host = { folder: builtPage(), openBrowser: () => Promise.reject(new Error('not asked')) };
-  expect(await view('fresh-five', { set: [], do: [], port }, contextOf(io, 'zh-CN'), host)).toBe(0);
+  expect(await view(['fresh-five'], { set: [], do: [], port }, contextOf(io, 'zh-CN'), host)).toBe(0);
   expect(written.out).toBe(
     `http://127.0.0.1:${port}/#story=fresh-five\n请在浏览器中打开此地址。按 Ctrl-C 停止。\n`,
   );
@@ -214,7 +214,7 @@ describe('--open', () => {
       return exit === null ? Promise.reject(new Error('ENOENT')) : Promise.resolve(browser);
     };
     const host = { folder: builtPage(), openBrowser };
-    const code = await view('fresh-five', { set: [], do: [], open: true }, contextOf(io, 'en'), host);
+    const code = await view(['fresh-five'], { set: [], do: [], open: true }, contextOf(io, 'en'), host);
     return { links, answer: { code, ...written } };
   }
 

@@ -129,11 +129,11 @@ const refused: readonly (readonly [file: string, line: RegExp])[] = [
   ['tree-cut.ndjson', /^tree-cut\.ndjson:2:19: op: unknown word "creat": did you mean "create"\?$/],
   ['empty.ndjson', /^empty\.ndjson:1:1: expected a recording with one JSON object per line, found no case/],
   ['cut.ndjson.gz', /^zablab: cut\.ndjson\.gz:1:1: this gzip file is damaged or incomplete/],
-  ['bomb.ndjson.gz', /^zablab: bomb\.ndjson\.gz:1:1: this recording is too large: at most 268435456 bytes/],
+  ['bomb.ndjson.gz', /^zablab: bomb\.ndjson\.gz:1:1: this file is too large: at most 268435456 bytes/],
   ['bytes.ndjson', /^bytes\.ndjson:1:3: expected a recording in UTF-8 text/],
   ['missing.ndjson', /^zablab: missing\.ndjson: no such file$/],
   ['.', /^zablab: \.: expected a file, found a directory/],
-  ['/dev/zero', /^zablab: \/dev\/zero:1:1: this recording is too large: at most 67108864 bytes/],
+  ['/dev/zero', /^zablab: \/dev\/zero:1:1: this file is too large: at most 67108864 bytes/],
 ];
 
 describe('bad input', () => {

@@ -3,9 +3,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
-import { serve, type ServeCommandOptions, storyOf } from '../../cli/commands/serve.ts';
+import { serve, type ServeCommandOptions } from '../../cli/commands/serve.ts';
 import { contextOf } from '../../cli/context.ts';
-import { InputError } from '../../cli/errors.ts';
 import { serve as serveHere } from '../../cli/serve/index.ts';
 import { anyone, TestClient } from './testClient.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
@@ -38,7 +37,7 @@ function served(options: ServeCommandOptions, directory = '.') {
     err,
     input,
     interrupt: () => listeners[0]?.(),
-    ended: serve({ port: '0', ...options }, contextOf(io, 'en'), input),
+    ended: serve([], { port: '0', ...options }, contextOf(io, 'en'), input),
   };
 }
 
@@ -99,12 +98,6 @@ it.each([
   [['tick 2h'], /^ok tick 2h$/],
 ])('the last answer to %j is %s', async (verbs, answer) => {
   expect((await answersTo({}, ...verbs)).at(-1)).toMatch(answer);
-});
-
-it('a story takes another release, and no other servers', async () => {
-  const context = contextOf({ directory: '.', env: {} } as never, 'en');
-  expect((await storyOf({ story: 'one-write', release: '3.8.0' }, context)).ensemble.release).toBe('3.8.0');
-  await expect(storyOf({ story: 'one-write', servers: '5' }, context)).rejects.toBeInstanceOf(InputError);
 });
 
 it('reports news as JSON, and ends on quit over HTTP', async () => {

@@ -21,8 +21,8 @@ const parts = {
     output: 'dist/bin/main.js',
     bundles: [
       { configFile: 'cli/vite.config.ts' },
-      { configFile: 'cli/startFiles.config.ts', mode: 'main' },
-      { configFile: 'cli/startFiles.config.ts', mode: 'serveQuickly' },
+      { configFile: 'cli/startFiles.config.ts', mode: 'parts' },
+      { configFile: 'cli/startFiles.config.ts', mode: 'launcher' },
     ],
   },
   page: {

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { openFile } from '../../cli/input/inputFile.ts';
 import { readTrace } from '../../cli/input/readTrace.ts';
 import {
   CAPSULE_BYTES_MAX,
@@ -119,7 +120,7 @@ describe('a trace that is saved', () => {
     expect([rows, isComplete]).toEqual([executed.columns.length, true]);
     await inFile(file, (path) => {
       const times: number[] = [];
-      const header = readTrace(path, 'run.ndjson', (row) => times.push(row.t));
+      const header = readTrace(openFile(path, ['trace'], { directory: '.' }), (row) => times.push(row.t));
       expect(header).toMatchObject({ digest: executed.summary.digest, story: 'fresh-five', seed: '7' });
       expect(times).toEqual([...executed.columns.times]);
     });
@@ -131,7 +132,7 @@ describe('a trace that is saved', () => {
     expect(rows).toBeLessThan(executed.columns.length);
     await inFile(file, (path) => {
       let read = 0;
-      readTrace(path, 'run.ndjson', () => read++);
+      readTrace(openFile(path, ['trace'], { directory: '.' }), () => read++);
       expect(read).toBe(rows);
     });
   });

@@ -37,14 +37,18 @@ export const chinese: Translation<typeof english> = {
   'wrong.commandIsStory': (p) => `未知的命令 “${p.word}”：这是一个故事，请输入 “zablab run ${p.word}”`,
   'wrong.option': (p) => `未知的选项 “${p.option}”${meant(p.suggestion, `（参见 “${p.help}”）`)}`,
   'wrong.optionTooEarly': (p) => `“${p.option}” 应写在命令之后：zablab ${p.command} … ${p.option}`,
+  'wrong.optionOfOthers': (p) =>
+    `${p.option} 不适用于 “zablab ${p.command}”：它是 ${list(p.others, 'zh-CN')} 的选项`,
+  'wrong.programOption': (p) => `${p.option} 用于故事，不适用于程序`,
+  'wrong.programFile': (p) => `${p.path}：客户端程序必须是未压缩的 UTF-8 文件，名称以 .ts、.mjs 或 .js 结尾`,
+  'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
+  'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,
+  'wrong.tooLarge': (p) => `${p.path}:1:1：文件太大：最多读取 ${p.bytesMax} 字节`,
   'wrong.optionWithValue': (p) => `“${p.option}” 不带值`,
   'wrong.optionWithoutValue': (p) => `“${p.option}” 需要一个值：${p.option} ${p.example}`,
   'wrong.storyForgotten': () => '运行哪个故事？请给出名称或文件（“zablab list” 列出全部名称）',
   'wrong.sidesForgotten': () =>
     '比较哪两次运行？请给出两个，各为轨迹文件或 故事@种子：zablab diff fresh-five@1 fresh-five@2',
-  'wrong.doInTrace': (p) => `--do：${p.path} 是一份轨迹，已记录的运行不能改动：请给出它的故事`,
-  'wrong.configuration': (p) =>
-    `${p.word}：应为故事，这里是服务器的配置文件（试运行它：zablab diagnose ${p.word}）`,
   'wrong.outStory': (p) => `--out ${p.path}：应为故事文件的名称（….yaml、….json）`,
   'wrong.seed': (p) => `${p.word}：“@” 之后应为 1 到 64 个字符的种子，实为 ${p.found} 个`,
   'wrong.tooManyArguments': (p) =>

@@ -6,7 +6,6 @@ export const conformInChinese: Translation<typeof conformInEnglish> = {
   'wrong.recordingForgotten': () =>
     '比较哪份录制数据？请给出文件，每行一个 JSON 对象，可用 gzip 压缩：zablab conform elections.ndjson.gz',
   'wrong.gzip': (p) => `${p.path}:1:1：应为完整的 gzip 文件，实为损坏或被截断的文件`,
-  'wrong.recordingTooLarge': (p) => `${p.path}:1:1：录制数据最多为 ${p.bytesMax} 字节，实际超出`,
   'conform.heading': () => '版本 3.8.0，种子 0 到 255',
   'conform.serviceHeading': () => '版本 3.8.0，含 Debian 为监视事件加上的读权限检查',
   'conform.progress': (p) => `${p.done} / ${p.cases} 个案例`,

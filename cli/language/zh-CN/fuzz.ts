@@ -29,7 +29,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'wrong.outDirectory': (p) => `--out ${p.path}：无法写入该目录（${p.code}）`,
   'wrong.outOverInput': (p) => `--out ${p.path}：这就是要缩短的文件，结果会把它覆盖`,
   'wrong.outKind': (p) => `--out ${p.path}：应为胶囊（….zsim）或故事（….yaml、….json）`,
-  'wrong.storyReplayed': (p) => `${p.word}：这是故事，而 “replay” 需要胶囊：请用 “zablab run” 运行`,
   'wrong.fileForgotten': (p) =>
     p.command === 'replay'
       ? '重放哪次失败？请给出胶囊：zablab replay zablab-failures/….zsim'

@@ -12,8 +12,6 @@ const sessionStates = {
 export const programInChinese: Translation<typeof programInEnglish> = {
   'wrong.programLoad': (p) => `${p.path}：无法加载这个程序：${p.why}`,
   'wrong.programExport': (p) => `${p.path}：程序中应有 “export default async function (client) { … }”`,
-  'wrong.programOption': (p) =>
-    `${p.option} 用于故事：程序可用 --seed、--servers、--story、--fuzz、--record 和 --history`,
   'wrong.fuzzStory': (p) =>
     `${p.option}：应为程序，例如 lock.ts，实际为故事 ${p.word}（“zablab fuzz” 不需要故事）`,
   'wrong.programPause': () =>

@@ -3,14 +3,12 @@ import type { Translation } from '../../../scenarios/index.ts';
 import type { serveInEnglish } from '../serve.ts';
 
 export const serveInChinese: Translation<typeof serveInEnglish> = {
-  'serve.value': (p) => `${p.option} ${p.value}：应为 ${p.expected}`,
   'serve.port': (p) =>
     p.code === 'EADDRINUSE'
       ? `${p.option} ${p.port}：此端口或其后的某个端口已被占用：请换一个，或用 0 取空闲端口`
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}：每个服务器都需要一个端口，而最大的端口是 65535`
         : `${p.option} ${p.port}：无法监听（${p.code}）`,
-  'serve.serversOfStory': () => '--servers：故事有自己的服务器；请去掉 --servers 或 --story',
   'serve.cutOff': () => '警告：录制没有结尾（例如崩溃之后）；已读取到最后一个完整的行',
   'serve.host': (p) => `--host ${p.host}：本机没有这个地址`,
   'serve.leader': (p) =>

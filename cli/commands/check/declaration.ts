@@ -1,0 +1,98 @@
+import { type Declaration, valued } from '../../arguments/declaration.ts';
+import { ensembleOptions, json, page } from '../../arguments/sharedOptions.ts';
+import { STORY_KINDS } from '../../input/fileKinds.ts';
+
+export const checkCommand = {
+  name: 'check',
+  title: [
+    'run all stories, client programs and recorded failures, and report which fail',
+    '运行全部故事、客户端程序和记录的失败，逐一说明是否符合预期',
+  ],
+  argument: { usage: ['[folder or file]', '[目录或文件]'], max: 1, takes: [...STORY_KINDS, 'program'] },
+  options: {
+    ...ensembleOptions,
+    fuzz: valued('N|TIME', '60s', [
+      'search with random faults: N runs of each program and of the model, or for this time',
+      '用随机故障搜索：每个程序和模型各运行 N 次，或运行这么久',
+    ]),
+    shard: valued('I/N', '2/4', [
+      'check only part I of N, so that N machines share the work',
+      '只检查 N 份中的第 I 份，由 N 台机器分担',
+    ]),
+    junit: valued('FILE', 'report.xml', [
+      'write a JUnit report; its times are virtual',
+      '按 JUnit 的格式写出报告，其中的时间都是虚拟时间',
+    ]),
+    sarif: valued('FILE', 'report.sarif', [
+      'write a SARIF report, for code hosts',
+      '写出 SARIF 报告，供代码托管平台使用',
+    ]),
+    summary: valued('FILE', 'summary.md', ['write a summary in Markdown', '写出 Markdown 格式的摘要']),
+    page,
+    json,
+  },
+  examples: [
+    ['zablab check', 'the built-in stories', 'zablab 自带的故事'],
+    ['zablab check stories', 'also every file in stories/', '以及 stories/ 之下的每个文件'],
+    [
+      'zablab check stories --fuzz 60s',
+      'then search for failures with random faults',
+      '随后用随机故障搜索失败',
+    ],
+    ['zablab check stories --junit report.xml', 'with a report for CI', '并为 CI 写出报告'],
+  ],
+  notes: [
+    {
+      heading: ['Input', '读取什么'],
+      rows: [
+        [
+          ['folder', '目录'],
+          'the files in it and its subfolders, except hidden ones and node_modules; or one file',
+          '其中及其下各级目录的文件，隐藏目录和 node_modules 除外；也可以是单个文件',
+        ],
+        [
+          ['*.yaml, *.yml, *.json', '*.yaml、*.yml、*.json'],
+          'stories: each expectation must be met',
+          '故事：每条预期都必须满足',
+        ],
+        [
+          ['*.mjs, *.ts', '*.mjs、*.ts'],
+          'client programs, which begin with "export default async function (client": must finish. Other files are not run',
+          '客户端程序（以 "export default async function (client" 开头）：必须运行结束。不运行其他文件',
+        ],
+        ['*.zsim', 'capsules: the recorded failure must happen again', '胶囊：记录的失败必须再次发生'],
+      ],
+    },
+    {
+      heading: ['GitHub Actions', 'GitHub Actions'],
+      rows: [
+        [
+          '',
+          'failures are shown beside the lines of the files, and the job gets the summary',
+          '失败显示在文件的相应行旁边，摘要写入任务',
+        ],
+      ],
+    },
+    {
+      heading: ['What the options change', '选项改动什么'],
+      rows: [
+        [
+          '--servers, --release, --bugs, --set',
+          'your stories and programs, and the random runs; without any of these, the built-in stories. Capsules run as recorded',
+          '你的故事、程序以及随机运行；没有这些时，改动自带的故事。胶囊按记录运行',
+        ],
+        [
+          '--seed',
+          'the same; with --fuzz, only the seed of the search',
+          '同上；与 --fuzz 同用时只是搜索的种子',
+        ],
+      ],
+    },
+  ],
+  exitCodes: [
+    ['0', 'all passed', '全部符合预期'],
+    ['1', 'at least one failed', '至少一个不符合预期'],
+    ['2', 'a file is invalid; all others have run', '有文件有误：其余已全部运行'],
+    ['130', 'interrupted; no report is written', '被中断，不写出报告'],
+  ],
+} as const satisfies Declaration;

@@ -1,0 +1,137 @@
+import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
+import { ensembleOptions, json, page, workers } from '../../arguments/sharedOptions.ts';
+import { bugsOfZooKeeper, inventedBugs } from '../../language/bugLists.ts';
+
+export const fuzzCommand = {
+  name: 'fuzz',
+  title: [
+    'search for bugs: many runs with random faults, each checked against all properties',
+    '带随机故障的大量运行：是否有一次破坏某条性质？',
+  ],
+  options: {
+    ...ensembleOptions,
+    profile: valued('NAME', 'split-brain', [
+      'split-brain, elections, recovery, disk, network, sessions, clients or everything (default: that of the bug, or everything)',
+      'split-brain、elections、recovery、disk、network、sessions、clients 或 everything（默认：该缺陷所需的方案，否则为 everything）',
+    ]),
+    search: valued('NAME', 'phases', [
+      'how faults are drawn: swarm (the default), phases (of a recovery), priorities or random',
+      '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
+    ]),
+    servers: {
+      ...ensembleOptions.servers,
+      text: [
+        'number of voting servers, 1 to 9 (default: random in each run)',
+        '有投票权的服务器台数，1 到 9；不写则每次运行各自抽取',
+      ],
+    },
+    bug: valued('ID', 'ZOOKEEPER-4643', [
+      'turn a bug on: a variant of the model, or a JIRA id such as 4643',
+      '打开一个缺陷：模型的变体名，或 JIRA 编号，例如 4643',
+    ]),
+    release: {
+      ...ensembleOptions.release,
+      text: [
+        'a release such as 3.5.9 (default: that of the bug, or the newest)',
+        '版本，如 3.5.9；不写则为缺陷所属的版本，或最新版本',
+      ],
+    },
+    bugs: {
+      ...ensembleOptions.bugs,
+      text: [
+        'with the bugs that are open in every release of ZooKeeper; fixed by default',
+        '包含 ZooKeeper 所有版本都未修复的缺陷；默认已修复',
+      ],
+    },
+    runs: valued('N', '1000', ['number of runs (default: 1000)', '运行的次数；不写则为 1000']),
+    for: valued('TIME', '60s', [
+      'run for this time instead: 60s, 5m, 2h',
+      '或在这段时间内尽量多地运行：60s、5m、2h',
+    ]),
+    only: valued('K', '17', ['run only the run with this number', '或只运行这个序号的一次']),
+    full: flag([
+      'run each story to its end (default: until all faults are over and all servers agree)',
+      '每个故事都运行到底（默认：故障全部结束且所有服务器一致时即停止）',
+    ]),
+    shard: valued('I/N', '2/4', [
+      'run only part I of N; together the parts are the same runs',
+      '只运行 N 份中的第 I 份；各份合起来就是同样的运行',
+    ]),
+    seed: {
+      ...ensembleOptions.seed,
+      text: [
+        'seed of the search (default: 1); run K uses the seed S/K',
+        '整批运行的种子，不写则为 1；第 K 次运行的种子为 S/K',
+      ],
+    },
+    queue: valued('URL', 'redis://localhost:6379', [
+      'let "zablab worker" on other machines do the runs; URL of Redis',
+      '由其他机器上的 “zablab worker” 执行运行；URL 为 Redis 的地址',
+    ]),
+    out: valued('FOLDER', 'failures', [
+      'folder for capsules (default: zablab-failures); existing files are kept',
+      '存放胶囊的目录：不写则为 zablab-failures。不覆盖已有文件',
+    ]),
+    results: valued('FILE', 'results.ndjson', [
+      'append all results to this file, and continue if it has some already',
+      '把全部结果追加到该文件；若其中已有结果，则继续',
+    ]),
+    workers,
+    page,
+    json,
+  },
+  examples: [
+    ['zablab fuzz', '1000 runs with all kinds of faults', '一千次运行，包含各种故障'],
+    ['zablab fuzz --profile split-brain --for 60s', 'one minute of partitions', '一分钟的网络分区'],
+    [
+      'zablab fuzz --bug ZOOKEEPER-4643',
+      'a known bug of ZooKeeper, in a release that has it',
+      'ZooKeeper 的一个缺陷，在它自己的版本中',
+    ],
+    ['zablab fuzz --release 3.5.9', 'search an old release', '旧版本中尚未修复的问题'],
+    ['zablab fuzz --seed nightly --only 17', 'repeat one run', '再现其中的一次运行'],
+  ],
+  notes: [
+    {
+      heading: ['How it works', '一次运行的过程'],
+      rows: [
+        [
+          ['first part', '第一幕'],
+          'random faults and writes; no safety property may be violated',
+          '为本次运行抽取的几种故障，加上写入：不得有任何自相矛盾',
+        ],
+        [
+          ['second part', '第二幕'],
+          'the faults of a quorum end; it must recover in time',
+          '让一个法定人数不再受扰：应按时恢复，否则要有原因',
+        ],
+        [
+          ['a failure', '失败'],
+          'the first one of each property is minimised, explained and saved as a capsule',
+          '每条性质的第一次失败会被缩短、解释并存为胶囊',
+        ],
+        [
+          ['probes', '路标'],
+          'situations a good search reaches; if it misses them, it proves little',
+          '搜索应当到过的地方：没有到过，说明不了什么',
+        ],
+      ],
+    },
+    {
+      heading: ['Bugs for --bug', '--bug 认得的缺陷'],
+      rows: [
+        ['ZOOKEEPER-', bugsOfZooKeeper, bugsOfZooKeeper],
+        [['variants', '变体'], inventedBugs, inventedBugs],
+      ],
+    },
+  ],
+  exitCodes: [
+    ['0', 'no property was violated', '没有破坏任何性质'],
+    ['1', 'a property was violated', '有性质被破坏'],
+    [
+      '130',
+      'interrupted; results so far are reported and capsules kept. Interrupt again to stop at once',
+      '被中断：讲述已完成的部分，保留其胶囊；再次中断则立即结束',
+    ],
+  ],
+} as const satisfies Declaration;

@@ -1,0 +1,79 @@
+import { type Declaration, valued } from '../../arguments/declaration.ts';
+import { json, liveOptions } from '../../arguments/sharedOptions.ts';
+import { ENSEMBLE_KINDS } from '../../input/fileKinds.ts';
+
+export const serveCommand = {
+  name: 'serve',
+  title: [
+    'run a simulated ensemble that real ZooKeeper clients connect to, for tests',
+    '运行一个模拟集群，供真实的 ZooKeeper 客户端在测试中连接',
+  ],
+  argument: { usage: ['[zoo.cfg or story]', '[zoo.cfg 或故事]'], max: 1, takes: ENSEMBLE_KINDS },
+  options: {
+    ...liveOptions,
+    port: valued('N', '8080', [
+      'port of the first server; the others get the next ones (default: 2181)',
+      '第一台服务器的端口，其余依次加一（默认：2181）',
+    ]),
+    host: valued('ADDRESS', '127.0.0.1', [
+      'interface to listen on (default: 127.0.0.1, this machine only)',
+      '监听的接口（默认：127.0.0.1，仅限本机）',
+    ]),
+    control: valued('PORT', '8181', [
+      'accept verbs as HTTP POST requests on this port of 127.0.0.1',
+      '在 127.0.0.1 的此端口以 HTTP POST 接收命令',
+    ]),
+    json: { ...json, text: ['print one JSON object per line', '每行输出一个 JSON 对象'] },
+  },
+  examples: [
+    [
+      'zablab serve',
+      'three servers on ports 2181, 2182 and 2183; prints the connect string',
+      '三台服务器，端口 2181、2182 和 2183；输出连接串',
+    ],
+    [
+      'zablab serve --port 0 --control 8181',
+      'any free ports; verbs over HTTP',
+      '任意空闲端口；可用 HTTP 发送命令',
+    ],
+    ["curl -d 'kill 3' http://127.0.0.1:8181", 'server 3 crashes', '服务器 3 崩溃'],
+    [
+      'zablab serve zoo.cfg --set tickTime=500',
+      'your servers and settings; addresses come from --host and --port',
+      '使用你的服务器和设置；地址由 --host 和 --port 决定',
+    ],
+  ],
+  notes: [
+    {
+      heading: [
+        'Verbs, one per line on standard input; each is answered with one line',
+        '命令：标准输入每行一条，每条以一行作答',
+      ],
+      rows: [
+        [
+          'kill 3, start 3, pause 2, resume 2',
+          'crash, start, pause or resume a server',
+          '服务器崩溃、启动、暂停、继续',
+        ],
+        [
+          'partition 1,2|3, heal',
+          'split the network between servers, and repair it',
+          '切断服务器之间的网络，以及恢复',
+        ],
+        [
+          'slow 1 200ms, slow 1 normal',
+          'delay everything between server 1 and the others; end the delay',
+          '延迟服务器 1 与其他服务器之间的一切消息；结束延迟',
+        ],
+        ['expire all, expire 0x100…', 'expire sessions at once', '立即使会话（session）过期'],
+        ['tick 30s', 'advance virtual time instantly', '虚拟时间立即前进'],
+        ['reset', 'empty tree, same ports', '清空数据，端口不变'],
+        ['status, quit', 'print the state of the servers; end', '输出各服务器的状态；结束'],
+      ],
+    },
+  ],
+  exitCodes: [
+    ['0', 'ended by quit, the end of the input, or a signal', '由 quit、输入结束或信号结束'],
+    ['2', 'invalid input, or a port is in use', '输入有误，或端口被占用'],
+  ],
+} as const satisfies Declaration;

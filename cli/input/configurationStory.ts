@@ -1,0 +1,45 @@
+/** A `zoo.cfg` as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
+import {
+  type Language,
+  resolveScenario,
+  type Scenario,
+  ScenarioError,
+  STORY_BYTES_MAX,
+  tellWarning,
+} from '../../scenarios/index.ts';
+import { asText, type InputFile, readWith } from './inputFile.ts';
+
+export const configurationStory = (file: InputFile): Scenario => readWith(file, storyOf, STORY_BYTES_MAX);
+
+function storyOf(bytes: Uint8Array): Scenario {
+  const story: Scenario = {
+    zablab: 1,
+    name: 'zoo-cfg',
+    title: { en: 'The machine of the leader is lost for a minute', 'zh-CN': '领导者所在的机器停机一分钟' },
+    ensemble: { zooCfg: asText(bytes).replaceAll(/\r\n?/g, '\n') },
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '30s', powerOff: 'leader' },
+      { at: '90s', start: 'all' },
+    ],
+    until: '150s',
+  };
+  try {
+    resolveScenario(story);
+    return story;
+  } catch (error) {
+    throw error instanceof ScenarioError
+      ? new ScenarioError([], error.problem, { position: error.within })
+      : error;
+  }
+}
+
+/** @returns What is doubtful about the file, one line each. */
+export const configurationWarnings = (
+  story: Scenario,
+  shown: string,
+  language: Language,
+): readonly string[] =>
+  resolveScenario(story).warnings.map(({ problem, within }) =>
+    tellWarning({ path: [], problem, within: null }, language, shown, within),
+  );

@@ -1,0 +1,53 @@
+/** The ensemble of `zablab serve` and `zablab shell`, and its recording, as their options describe them. */
+import { resolve } from 'node:path';
+import { applySettings, type Scenario } from '../../scenarios/index.ts';
+import type { Context } from '../context.ts';
+import { InputError } from '../errors.ts';
+import { oneLine } from '../output/oneLine.ts';
+import { Recorder } from '../serve/recorder.ts';
+import { fastSurroundings, servingStory } from '../../scenarios/live/servingStory.ts';
+import { type Changes, forGeneratedStory, numberOf, settingsOf } from './changes.ts';
+import { ENSEMBLE_KINDS, looksLikePath } from './fileKinds.ts';
+import { writeError } from './writeError.ts';
+
+const SERVERS_MAX = 51;
+
+/** @param word - A story or a zoo.cfg. @throws An input error about it, or about a change. */
+export async function liveStory(
+  word: string | undefined,
+  typed: Changes,
+  context: Context,
+): Promise<Scenario> {
+  const changes = forGeneratedStory(typed);
+  const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
+  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context);
+  return applySettings(story, settingsOf(changes));
+}
+
+async function storyNamed(word: string, { io, language }: Context): Promise<Scenario> {
+  // Each reader is loaded when it is needed, because a test waits for this start.
+  const input = looksLikePath(word)
+    ? (await import('./inputFile.ts')).openFile(word, ENSEMBLE_KINDS, io)
+    : (await import('./storySource.ts')).openInput(word, ENSEMBLE_KINDS, io);
+  if (input.kind !== 'configuration') {
+    const { storyIn } = await import('./storySource.ts');
+    return { ...storyIn(input).scenario, ...fastSurroundings, until: '1000h' };
+  }
+  const { configurationStory, configurationWarnings } = await import('./configurationStory.ts');
+  const scenario = configurationStory(input);
+  for (const line of configurationWarnings(scenario, word, language)) io.stderr.write(`${oneLine(line)}\n`);
+  return { ...servingStory({}), ensemble: scenario.ensemble };
+}
+
+/** @throws InputError if the file cannot be written. */
+export function recorderOf(shown: string, context: Context): Recorder {
+  const { io } = context;
+  if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--record' } });
+  try {
+    return new Recorder(resolve(io.directory, shown), (why) =>
+      io.stderr.write(`${context.text({ id: 'serve.recordingStopped', params: { path: shown, why } })}\n`),
+    );
+  } catch (error) {
+    throw writeError(error, { option: '--record', path: shown });
+  }
+}

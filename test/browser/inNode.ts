@@ -7,9 +7,9 @@ import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { verdictOf } from '../../viz/why/verdict.ts';
 import type { Words } from '../../viz/words/words.ts';
-import { english } from '../viz/allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
-import { replayOfRun } from '../viz/replays.ts';
+import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 
 const FIRST_STORY = 'fresh-five';
 

@@ -13,7 +13,7 @@ import {
 import { Trace } from '../../sim/index.ts';
 import { tabs } from '../../viz/app/address.ts';
 import { pairwise } from '../support/pairwise.ts';
-import { chinese, english } from '../viz/allWords.ts';
+import { chinese, english } from '../../tools/generate/gallery/allWords.ts';
 import { follow, Opener, rowOn } from './opener.ts';
 
 let opener: Opener;

@@ -10,7 +10,7 @@ import { termsInEnglish as terms } from '../../viz/terms/words.ts';
 import { whyInEnglish as why } from '../../viz/why/words.ts';
 import { pageInEnglish } from '../../viz/words/page.ts';
 import { oneIn } from '../support/amount.ts';
-import { replayOfStory } from '../viz/replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { leaderOn, Opener, press, rowOn, shown } from './opener.ts';
 
 let opener: Opener;

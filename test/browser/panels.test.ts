@@ -5,7 +5,7 @@ import { known, rowAt } from '../../viz/trace/rows.ts';
 import { logView, zxidOf } from '../../viz/log/logView.ts';
 import { cellText } from '../../viz/log/cellText.ts';
 import { votesView } from '../../viz/votes/votesView.ts';
-import { english } from '../viz/allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 import { prepare, violationsHere } from './access.ts';
 import { digestOf, replayAt } from './inNode.ts';
 import { addressWith, digestOn, drawn, Opener, press, rowOn, shown } from './opener.ts';

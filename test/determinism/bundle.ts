@@ -29,7 +29,11 @@ export async function bundleDigests(kernel: 'built' | 'bundled'): Promise<Bundle
       outDir: folder,
       emptyOutDir: false,
       minify: false,
-      lib: { entry: join(import.meta.dirname, 'digests.ts'), formats: ['es'], fileName: () => 'digests.js' },
+      lib: {
+        entry: join(repository, 'tools/generate/pins/digests.ts'),
+        formats: ['es'],
+        fileName: () => 'digests.js',
+      },
     },
   });
   return {

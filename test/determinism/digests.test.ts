@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Bundle, bundleDigests } from './bundle.ts';
-import { computeDigests } from './digests.ts';
+import { computeDigests } from '../../tools/generate/pins/digests.ts';
 import pinned from './pinned.json' with { type: 'json' };
 
 let bundle: Bundle;

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { copyingSteps, Recording } from '../../sim/index.ts';
 import { isFull } from '../support/amount.ts';
 import pinned from './pinned.json' with { type: 'json' };
-import { storyRuns } from './storyRuns.ts';
+import { storyRuns } from '../../tools/generate/pins/storyRuns.ts';
 
 const pins: Readonly<Record<string, string>> = pinned.elections;
 

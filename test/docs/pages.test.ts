@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { eventFields, eventKinds } from '../../scenarios/format/words/events.ts';
 import { fieldTexts } from '../../scenarios/format/words/eventTexts.ts';
 import { messageFields, messageTypes } from '../../scenarios/format/words/messages.ts';
-import { pages } from './pages.ts';
+import { pages } from '../../tools/generate/docs/pages.ts';
 
 it.each(Object.entries(pages))('%s is up to date (`npm run docs` writes it)', (path, text) => {
   expect(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')).toBe(text);

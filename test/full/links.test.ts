@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { capsuleToLink, storyNamed } from '../../scenarios/index.ts';
 import { packed } from '../../scenarios/link/packed.ts';
-import { english } from '../viz/allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 import { capsuleNamed, capsuleNames } from '../capsules/capsules.ts';
 import { replayAt } from '../browser/inNode.ts';
 import { digestOn, follow, Opener, rowOn, shown } from '../browser/opener.ts';

@@ -5,7 +5,7 @@ import { compareInEnglish as compare } from '../../viz/compare/words.ts';
 import { exercisesInEnglish as exercises } from '../../viz/exercises/words.ts';
 import { pageInEnglish as own } from '../../viz/words/page.ts';
 import { addressWith, drawn, goTo, leaderOn, Opener, press, rowOn, shown } from '../browser/opener.ts';
-import { replayOfStory } from '../viz/replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 let opener: Opener;
 beforeAll(async () => {

@@ -33,8 +33,8 @@ const configuration = [
   'viz/oneFile.config.ts',
   'viz/vite.config.ts',
   'test/tsconfig.json',
-  'test/repo/importRules.ts',
-  'test/repo/lintRules.mjs',
+  'tools/check/importRules.ts',
+  'tools/check/lintRules.mjs',
   'test/support/build.mjs',
   'test/support/finishBuild.mjs',
 ];

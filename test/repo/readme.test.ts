@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { documentsWithOutput, withOutput } from './shownOutput.ts';
+import { documentsWithOutput, withOutput } from '../../tools/generate/docs/shownOutput.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const tour = readFileSync('docs/tour.md', 'utf8');

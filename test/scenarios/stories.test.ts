@@ -16,7 +16,7 @@ import {
   storyNamed,
   storyTitles,
 } from '../../scenarios/index.ts';
-import { folder, storyList } from './storyList.ts';
+import { folder, storyList } from '../../tools/generate/source/storyList.ts';
 import { isFull } from '../support/amount.ts';
 
 const run = (story: Scenario, ...settings: readonly string[]): RunResult =>

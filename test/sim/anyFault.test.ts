@@ -11,7 +11,12 @@ import {
   type Latency,
   Recording,
 } from '../../sim/index.ts';
-import { beginRegister, type RegisterRun, type RegisterStory, type Timed } from '../protocols/registerRun.ts';
+import {
+  beginRegister,
+  type RegisterRun,
+  type RegisterStory,
+  type Timed,
+} from '../../tools/generate/pins/registerRun.ts';
 
 const UNTIL_US = 1_200_000;
 

@@ -1,7 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { type Actor, type Fault, firstDifference, Recording, Trace, type TraceRow } from '../../sim/index.ts';
-import { type Flaw, primaryBackup, type Server, type Words } from '../protocols/primaryBackup.ts';
-import { beginRegister, registerStories, type RegisterStory, type Timed } from '../protocols/registerRun.ts';
+import {
+  type Flaw,
+  primaryBackup,
+  type Server,
+  type Words,
+} from '../../tools/generate/pins/primaryBackup.ts';
+import {
+  beginRegister,
+  registerStories,
+  type RegisterStory,
+  type Timed,
+} from '../../tools/generate/pins/registerRun.ts';
 import { stage } from '../support/puppets.ts';
 
 /** Long enough for several blocks of the hash tree. */

@@ -10,7 +10,7 @@ import {
   hashTree,
   SharedLog,
 } from '../../sim/index.ts';
-import { beginRegister, registerStories } from '../protocols/registerRun.ts';
+import { beginRegister, registerStories } from '../../tools/generate/pins/registerRun.ts';
 import { type Cast, dial, listen, play, type PlayOptions, puppets, send, stage } from '../support/puppets.ts';
 
 const talk = (message: unknown): Cast => ({

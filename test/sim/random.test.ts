@@ -5,7 +5,7 @@ import { drawLatency, longestUs } from '../../sim/network/latency.ts';
 import { EXPONENTIAL_MILLI } from '../../sim/network/latencyTable.ts';
 import { copyStream, deriveStream, drawBelow, drawUint32 } from '../../sim/randomness/random.ts';
 import { type Fault, type Latency, Trace, type Unsynced } from '../../sim/index.ts';
-import { beginRegister, type Timed as TimedFault } from '../protocols/registerRun.ts';
+import { beginRegister, type Timed as TimedFault } from '../../tools/generate/pins/registerRun.ts';
 import { type Act, type Cast, play, type PlayOptions, type Timed } from '../support/puppets.ts';
 
 describe('a stream', () => {

@@ -1,7 +1,7 @@
 /** Processes that are left to themselves: everything that troubles them ends at once, and nothing that waits comes after it. */
 import { describe, expect, it } from 'vitest';
 import type { Fault, PlanStep } from '../../sim/index.ts';
-import { beginRegister, type RegisterStory } from '../protocols/registerRun.ts';
+import { beginRegister, type RegisterStory } from '../../tools/generate/pins/registerRun.ts';
 import { dial, listen, play, send } from '../support/puppets.ts';
 
 const MS = 1_000;

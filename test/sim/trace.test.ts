@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Recording, Run, World } from '../../sim/index.ts';
-import { beginRegister, registerStories } from '../protocols/registerRun.ts';
+import { beginRegister, registerStories } from '../../tools/generate/pins/registerRun.ts';
 import { type Act, type Puppet, puppets, type Words } from '../support/puppets.ts';
 
 const story = { seed: 'trace', faults: registerStories['power fails'] ?? [] };

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readAddress } from '../../viz/app/address.ts';
 import { divergenceOf, TrailBuilder } from '../../viz/trace/trail.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 /** Of a run that has another digest from some event on. */
 function trailOf(events: number, differsFrom: number): string {

@@ -6,7 +6,7 @@ import type { Replay } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { passedBreach, announcementAt, verdictAnnouncement, whereAmI } from '../../viz/why/announcements.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const english = await loadSpeech('en', true);
 const chinese = await loadSpeech('zh-CN', true);

@@ -24,13 +24,13 @@ import {
   showing,
   withoutBranch,
 } from '../../viz/branches/planChanges.ts';
-import { chinese } from './allWords.ts';
-import { english } from './allWords.ts';
+import { chinese } from '../../tools/generate/gallery/allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 import { instantAfter, lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { kindAt } from '../../viz/trace/columns.ts';
 import { momentAt } from '../../scenarios/intervention/moments.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const plain = readAddress('', 'fresh-five');
 

@@ -9,8 +9,8 @@ import { nothingDone, planIn } from '../../viz/branches/plan.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
 import type { Words } from '../../viz/words/words.ts';
-import { english } from './allWords.ts';
-import { replayOfStory } from './replays.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 /** The part of the lab that branches need, at a row of a run. */
 function labAt(interventions: readonly string[], i: number) {

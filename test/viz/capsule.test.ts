@@ -23,7 +23,7 @@ import { explainBreach } from '../../viz/worker/breach.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { capsuleNamed } from '../capsules/capsules.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const openLink = (link: string, settings: Readonly<Record<string, string>> = {}) =>
   runStory({ source: { kind: 'capsule', link }, seed: null, settings, interventions: [] });

@@ -5,8 +5,8 @@ import type { RunRequest } from '../../viz/app/protocol.ts';
 import { mistakeText } from '../../viz/words/speech.ts';
 import { changesIn } from '../../viz/why/Changes.tsx';
 import { runStory } from '../../viz/worker/runStory.ts';
-import { english } from './allWords.ts';
-import { replayOfStory } from './replays.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const story: RunRequest = {
   source: { kind: 'story', name: 'fresh-five' },

@@ -14,12 +14,12 @@ import { kindAt } from '../../viz/trace/columns.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { execute } from '../../viz/worker/execute.ts';
-import { chinese } from './allWords.ts';
+import { chinese } from '../../tools/generate/gallery/allWords.ts';
 import type { Words } from '../../viz/words/words.ts';
-import { english } from './allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 import { busyRun } from './busyRun.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const troubles = replayOfRun(execute(manyTroubles));
 const split = replayOfStory('split-brain');

@@ -4,7 +4,7 @@ import type { Line } from '../../scenarios/index.ts';
 import { planIn } from '../../viz/branches/plan.ts';
 import { besideIn, requestBeside } from '../../viz/compare/beside.ts';
 import { divergenceOf } from '../../viz/compare/divergence.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const shown = {
   source: { kind: 'story', name: 'fresh-five' },

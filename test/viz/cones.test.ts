@@ -11,7 +11,7 @@ import {
   relationTo,
 } from '../../viz/trace/cones.ts';
 import { eventIndexAt, processEventsOf } from '../../viz/trace/processEvents.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const isOutside = (columns: Columns, i: number): boolean => nodeAt(columns, i) === 0;
 

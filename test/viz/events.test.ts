@@ -20,7 +20,7 @@ import { TraceStore } from '../../viz/trace/traceStore.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const { store, columns, lastRow } = replayOfStory('split-brain');
 const english = await loadSpeech('en', true);

@@ -5,7 +5,7 @@ import type { Selection } from '../../viz/app/address.ts';
 import type { Shown } from '../../viz/app/lab.ts';
 import { isPartitionOpen, whyNot } from '../../viz/faults/menuState.ts';
 import { runKeyAction } from '../../viz/faults/faultKeys.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const replay = replayOfStory('fresh-five');
 

@@ -24,7 +24,7 @@ import { firstSides, membersOf, namesIn, type Sides, sideText } from '../../viz/
 import type { ClusterState } from '../../viz/trace/clusterState.ts';
 import { lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { execute } from '../../viz/worker/execute.ts';
 
 const story: Scenario = storyNamed('fresh-five') as Scenario;

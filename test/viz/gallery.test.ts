@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { parseHTML } from 'linkedom';
 import { describe, expect, it } from 'vitest';
-import { entries, galleryFiles } from './gallery.ts';
+import { entries, galleryFiles } from '../../tools/generate/gallery/gallery.ts';
 
 const folder = new URL('../../docs/gallery/', import.meta.url);
 const files = galleryFiles();

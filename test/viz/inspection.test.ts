@@ -11,7 +11,7 @@ import type { ExecutedRun } from '../../viz/worker/executeWith.ts';
 import { inspect } from '../../viz/worker/inspect/inspect.ts';
 import { linesOf } from '../../viz/worker/inspect/lines.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
-import { chinese, english } from './allWords.ts';
+import { chinese, english } from '../../tools/generate/gallery/allWords.ts';
 
 const runOf = (name: string, interventions: readonly string[] = []): ExecutedRun =>
   runStory({ source: { kind: 'story', name }, seed: null, settings: {}, interventions });

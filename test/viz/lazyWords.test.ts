@@ -5,7 +5,7 @@ import { h, type JSX, render } from 'preact';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Lab } from '../../viz/app/lab.ts';
 import { lazy } from '../../viz/app/lazy.tsx';
-import { english } from './allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 
 const { document } = parseHTML('<html><body></body></html>');
 beforeEach(() => vi.stubGlobal('document', document));

@@ -7,7 +7,7 @@ import type { LogFacts } from '../../viz/trace/serverView.ts';
 import { holds, sizeOf, type ZxidRanges, zxidRangesOf, union, without } from '../../viz/trace/zxidRanges.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun } from './replays.ts';
+import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 
 interface Entry {
   readonly record: { readonly zxid: Zxid };

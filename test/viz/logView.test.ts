@@ -8,7 +8,7 @@ import { lastChange } from '../../viz/log/lastChange.ts';
 import { type CellState, cellOf, type LogView, logView, zxidOf } from '../../viz/log/logView.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { holds } from '../../viz/trace/zxidRanges.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const names = [
   'one-write',

@@ -14,7 +14,7 @@ import {
 import { loadSpeech } from '../../viz/words/speech.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const speeches = [await loadSpeech('en', true), await loadSpeech('zh-CN', true)];
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { exhibits } from '../../viz/museum/exhibits.ts';
 import { applySettings, resolveScenario, runScenario, storyFromLink } from '../../scenarios/index.ts';
-import { exhibitsFile } from './exhibitsFile.ts';
+import { exhibitsFile } from '../../tools/generate/gallery/exhibitsFile.ts';
 import { bugNames } from '../../model/index.ts';
 
 it('the gallery is up to date: npm run gallery', () => {

@@ -6,7 +6,7 @@ import type { Replay } from '../../viz/trace/replay.ts';
 import { lookOf } from '../../viz/trace/serverView.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const isAt = ({ from, to }: { from: number; to: number | null }, i: number): boolean =>
   from <= i && (to === null || i < to);

@@ -5,7 +5,7 @@ import type { Direction } from '../../viz/app/lab.ts';
 import { playerOn } from '../../viz/app/playing.ts';
 import type { Cursor } from '../../viz/trace/pace.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 /** Frames of the screen, drawn when the test says so. */
 let frames: FrameRequestCallback[] = [];

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { placed, type PropertyItem, propertyGroups } from '../../viz/properties/propertyList.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const groupsAt = ({ summary, columns, lastRow }: Replay, i: number) =>
   propertyGroups(placed(summary, columns), {

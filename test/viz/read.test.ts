@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { causeAt, kindAt } from '../../viz/trace/columns.ts';
 import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { whyAt } from '../../viz/why/why.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const replay = replayOfStory('fresh-five', {}, [
   '6s create /a=1 through 2 by alice',

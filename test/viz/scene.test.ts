@@ -12,7 +12,7 @@ import { execute } from '../../viz/worker/execute.ts';
 import { oneIn } from '../support/amount.ts';
 import { busyRun } from './busyRun.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { ranOf, replayOfStory } from './replays.ts';
+import { ranOf, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const scenarios = [
   ...oneIn(2, stories).map((story) => resolveScenario(story)),

@@ -1,7 +1,7 @@
 /** "Key moments" plays a long run in a quarter of a minute, and rests where something happens. */
 import { describe, expect, it } from 'vitest';
 import { chiefMoments, shortPaceOf } from '../../viz/trace/shortPace.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 describe('key moments only', () => {
   const replay = replayOfStory('split-brain');

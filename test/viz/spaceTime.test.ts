@@ -18,7 +18,7 @@ import { TraceStore } from '../../viz/trace/traceStore.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from './replays.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const splitBrain = replayOfStory('split-brain');
 const freshFive = replayOfStory('fresh-five');

@@ -17,7 +17,7 @@ import { execute } from '../../viz/worker/execute.ts';
 import { modeShown, noFacts, type ServerView } from '../../viz/trace/serverView.ts';
 import { oneIn } from '../support/amount.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun } from './replays.ts';
+import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 
 /** To read a whole log takes long: it is done after every this many events, and at the end. */
 const LOGS_EVERY = 16;

@@ -1,7 +1,7 @@
 /** Where the cursor stops, and how long playing takes: over the columns of the whole run. */
 import { describe, expect, it } from 'vitest';
 import { timeAt, weightAt } from '../../viz/trace/columns.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const { steps, pace, columns, keys, lastRow } = replayOfStory('fresh-five');
 

@@ -11,7 +11,7 @@ import { execute } from '../../viz/worker/execute.ts';
 import * as extras from '../../viz/cluster/extras.ts';
 import { type Scene, sceneAt, stageOf } from '../../viz/cluster/scene.ts';
 import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun } from './replays.ts';
+import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 
 const replay = replayOfRun(execute(manyTroubles));
 const { keys, columns, store, lastRow } = replay;

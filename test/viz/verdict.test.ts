@@ -11,7 +11,7 @@ import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import { type Verdict, verdictOf } from '../../viz/why/verdict.ts';
 import type { Words } from '../../viz/words/words.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const english = (await loadSpeech('en', true)).words;
 const chinese = (await loadSpeech('zh-CN', true)).words;

@@ -9,7 +9,7 @@ import type { Compared } from '../../viz/trace/serverView.ts';
 import { comparisonNear } from '../../viz/votes/comparisons.ts';
 import { ladderOf } from '../../viz/votes/ladder.ts';
 import { votesView } from '../../viz/votes/votesView.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const names = [
   'fresh-five',

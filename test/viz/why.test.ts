@@ -13,7 +13,7 @@ import { shownMoments } from '../../viz/why/momentTexts.ts';
 import { whyAt } from '../../viz/why/why.ts';
 import { winsOf } from '../../viz/why/election.ts';
 import { loadSpeech } from '../../viz/words/speech.ts';
-import { replayOfStory } from './replays.ts';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const fresh = replayOfStory('fresh-five');
 const truncated = replayOfStory('old-leader-truncated');

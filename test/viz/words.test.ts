@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { chinese } from './allWords.ts';
-import { english } from './allWords.ts';
+import { chinese } from '../../tools/generate/gallery/allWords.ts';
+import { english } from '../../tools/generate/gallery/allWords.ts';
 
 /** Names of all words, those of the rooms among them; of a list how long it is. */
 function namesIn(words: object, path = ''): readonly string[] {

@@ -6,7 +6,7 @@
  * `golden.test.ts`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { bugNamed } from '../../model/index.ts';
+import { bugNamed } from '../../../model/index.ts';
 import {
   type FuzzCase,
   fuzzCase,
@@ -14,7 +14,7 @@ import {
   shrinkStory,
   type Shrunk,
   writeStory,
-} from '../../scenarios/index.ts';
+} from '../../../scenarios/index.ts';
 
 const VARIANTS = [
   'ZOOKEEPER-2845',
@@ -90,7 +90,7 @@ for (const name of asked.length === 0 ? VARIANTS : asked) {
   if (result === null) throw new Error(`${name}: the story of ${found.one.seed} does not break again`);
   console.log(report(name, found, result, performance.now() - began));
   if (!isWriting) continue;
-  const folder = new URL('golden/', import.meta.url);
+  const folder = new URL('../../../test/shrink/golden/', import.meta.url);
   mkdirSync(folder, { recursive: true });
   writeFileSync(new URL(`${name}.yaml`, folder), writeStory({ ...result.story, name: name.toLowerCase() }));
 }

@@ -1,5 +1,5 @@
 /** What the register promises: one property of each mood, as an example of how to write them. */
-import { equalValues, type Property, property } from '../../sim/index.ts';
+import { equalValues, type Property, property } from '../../../sim/index.ts';
 import type { Entry, Server, Words } from './primaryBackup.ts';
 
 type Observed<Kind extends Words['observation']['kind']> = Extract<

@@ -1,7 +1,7 @@
 /**
  * The output that the documents show. A comment above a block names its command:
  * `<!-- prints: zablab run fresh-five -->`, or for a part `<!-- prints from 2.0 s to 2.2 s: zablab run fresh-five -->`.
- * `npx tsx test/repo/shownOutput.ts` writes all of these blocks again.
+ * `npx tsx tools/generate/docs/shownOutput.ts` writes all of these blocks again.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /** `docs/properties.md`: what each property says. */
-import { propertyCatalogue, propertyTitle } from '../../model/index.ts';
-import type { Mood } from '../../sim/index.ts';
+import { propertyCatalogue, propertyTitle } from '../../../model/index.ts';
+import type { Mood } from '../../../sim/index.ts';
 import { table } from './markdown.ts';
 
 const rows = (mood: Mood): readonly (readonly string[])[] =>

@@ -1,5 +1,5 @@
 /** `docs/variants.md`: the bugs that a story can switch on. */
-import { variants } from '../../model/index.ts';
+import { variants } from '../../../model/index.ts';
 import { table } from './markdown.ts';
 
 export const variantsPage = `# Bugs to switch on

@@ -23,7 +23,7 @@ import {
   type ProcessStates,
   SharedLog,
   type Ticket,
-} from '../../sim/index.ts';
+} from '../../../sim/index.ts';
 
 export interface Entry {
   readonly view: number;

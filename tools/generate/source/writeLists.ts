@@ -24,7 +24,8 @@ for (const file of files) {
     identifiers.set(value.name, identifier);
     own.push(identifier);
   }
-  if (own.length > 0) imports.push(`import { ${own.join(', ')} } from './${file}';`);
+  if (own.length > 0)
+    imports.push(`import { ${own.join(', ')} } from './${file}';`);
 }
 
 const checks = Object.keys(propertyCatalogue).map((name) => {

@@ -1,11 +1,11 @@
 /** Pictures of a run in time for the documents: its lifelines, and its lanes. The page's own components, without the page around them. */
 import { h } from 'preact';
-import type { Theme } from '../../viz/style/palette.ts';
-import { Lanes, lanesFor } from '../../viz/minimap/Lanes.tsx';
-import { minimapScene } from '../../viz/minimap/minimapScene.ts';
-import { acrossPath, Picture } from '../../viz/spaceTime/Picture.tsx';
-import type { ViewOptions } from '../../viz/spaceTime/spaceTimeScene.ts';
-import { viewOf } from '../../viz/spaceTime/view.ts';
+import type { Theme } from '../../../viz/style/palette.ts';
+import { Lanes, lanesFor } from '../../../viz/minimap/Lanes.tsx';
+import { minimapScene } from '../../../viz/minimap/minimapScene.ts';
+import { acrossPath, Picture } from '../../../viz/spaceTime/Picture.tsx';
+import type { ViewOptions } from '../../../viz/spaceTime/spaceTimeScene.ts';
+import { viewOf } from '../../../viz/spaceTime/view.ts';
 import { english } from './allWords.ts';
 import type { GalleryEntry, Moment } from './galleryDrawing.ts';
 import { replayOfStory } from './replays.ts';

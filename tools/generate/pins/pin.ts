@@ -3,4 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { computeDigests } from './digests.ts';
 
-writeFileSync(join(import.meta.dirname, 'pinned.json'), `${JSON.stringify(computeDigests(), null, 2)}\n`);
+writeFileSync(
+  join(import.meta.dirname, '../../../test/determinism/pinned.json'),
+  `${JSON.stringify(computeDigests(), null, 2)}\n`,
+);

@@ -5,10 +5,10 @@
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { contents } from '../../scenarios/stories/contents.ts';
-import { type Story, storyGroups } from '../../scenarios/stories/story.ts';
+import { contents } from '../../../scenarios/stories/contents.ts';
+import { type Story, storyGroups } from '../../../scenarios/stories/story.ts';
 
-export const folder = new URL('../../scenarios/stories/', import.meta.url);
+export const folder = new URL('../../../scenarios/stories/', import.meta.url);
 const others = ['contents.ts', 'load.ts', 'stories.ts', 'story.ts'];
 
 interface Listed {

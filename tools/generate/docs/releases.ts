@@ -1,7 +1,7 @@
 /** `docs/releases.md`: what each release does, from the rules of `model/release.ts` and the comments on them. */
 import { readFileSync } from 'node:fs';
-import { type ReleaseRules, releases } from '../../model/index.ts';
-import { rulesOf } from '../../model/release.ts';
+import { type ReleaseRules, releases } from '../../../model/index.ts';
+import { rulesOf } from '../../../model/release.ts';
 import { table, wrap } from './markdown.ts';
 
 type Rule = Exclude<keyof ReleaseRules, 'name'>;

@@ -1,13 +1,13 @@
 /** Draws pictures for the documents: the page's own painters over a document without a browser, with its style sheets inside. */
 import { readFileSync } from 'node:fs';
 import { parseHTML } from 'linkedom';
-import type { Cursor } from '../../viz/trace/pace.ts';
-import type { Replay } from '../../viz/trace/replay.ts';
-import { drawWhole, pictureIn } from '../../viz/cluster/painter.ts';
-import { markWordsOf } from '../../viz/cluster/markWords.ts';
-import * as extras from '../../viz/cluster/extras.ts';
-import { plain, type SceneOptions, sceneAt, stageOf } from '../../viz/cluster/scene.ts';
-import { paletteCss, type Theme } from '../../viz/style/palette.ts';
+import type { Cursor } from '../../../viz/trace/pace.ts';
+import type { Replay } from '../../../viz/trace/replay.ts';
+import { drawWhole, pictureIn } from '../../../viz/cluster/painter.ts';
+import { markWordsOf } from '../../../viz/cluster/markWords.ts';
+import * as extras from '../../../viz/cluster/extras.ts';
+import { plain, type SceneOptions, sceneAt, stageOf } from '../../../viz/cluster/scene.ts';
+import { paletteCss, type Theme } from '../../../viz/style/palette.ts';
 import { english } from './allWords.ts';
 import { replayOfStory } from './replays.ts';
 
@@ -59,7 +59,7 @@ const FRAME =
 
 /** @returns The rules, without comments, and without those for colours that a reader forces: a picture in a document has its own. */
 const styleSheet = (path: string): string =>
-  readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
     .replaceAll(/\/\*[^]*?\*\//g, '')
     .replaceAll(/@media \(forced-colors: active\) \{[^]*?\n\}/g, '')
     .replaceAll(/\s+/g, ' ')

@@ -7,7 +7,7 @@ import {
   Run,
   World,
   type WorldOptions,
-} from '../../sim/index.ts';
+} from '../../../sim/index.ts';
 import { type Flaw, primaryBackup, type Server, type Words } from './primaryBackup.ts';
 import { registerProperties } from './primaryBackupProperties.ts';
 

@@ -1,11 +1,11 @@
 /** The gallery of bugs in the page: a short story for each bug that ZooKeeper had, and for some invented ones. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { bugNamed, bugNames } from '../../model/index.ts';
-import { applySettings, readStory, type Scenario, storyToLink } from '../../scenarios/index.ts';
-import { variantsInEnglish } from '../../scenarios/language/variants.ts';
-import { variantsInChinese } from '../../scenarios/language/zh-CN/variants.ts';
-import type { Exhibit } from '../../viz/museum/exhibit.ts';
-import { runStory } from '../../viz/worker/runStory.ts';
+import { bugNamed, bugNames } from '../../../model/index.ts';
+import { applySettings, readStory, type Scenario, storyToLink } from '../../../scenarios/index.ts';
+import { variantsInEnglish } from '../../../scenarios/language/variants.ts';
+import { variantsInChinese } from '../../../scenarios/language/zh-CN/variants.ts';
+import type { Exhibit } from '../../../viz/museum/exhibit.ts';
+import { runStory } from '../../../viz/worker/runStory.ts';
 
 type Source = Pick<Exhibit, 'name' | 'title' | 'fix'> & { readonly story: Scenario };
 
@@ -33,7 +33,7 @@ function ofVariant(name: string, story: Scenario, fix: Exhibit['fix'] = { varian
 }
 
 const storyOfRelease = (id: number): Scenario => ({
-  ...storyAt(`../fuzz/releases/zookeeper-${id}.yaml`),
+  ...storyAt(`../../../test/fuzz/releases/zookeeper-${id}.yaml`),
   bugs: 'fixed',
 });
 
@@ -52,7 +52,7 @@ const ofRelease = (
 });
 
 const sources = (): readonly Source[] => [
-  ...['../shrink/golden/', 'exhibits/'].flatMap((folder) =>
+  ...['../../../test/shrink/golden/', 'exhibits/'].flatMap((folder) =>
     readdirSync(new URL(folder, import.meta.url)).map((file) =>
       ofVariant(file.replace('.yaml', ''), storyAt(folder + file)),
     ),
@@ -61,7 +61,7 @@ const sources = (): readonly Source[] => [
   // It shows only after a TRUNC that another bug sends.
   ofVariant(
     'ZOOKEEPER-5094',
-    applySettings(storyAt('../releases/trunc-interrupted-5094.yaml'), [
+    applySettings(storyAt('../../../test/releases/trunc-interrupted-5094.yaml'), [
       'variants=trunc-of-committed,ZOOKEEPER-5094',
     ]),
   ),

@@ -118,14 +118,15 @@ const entries = new Map<string, readonly Exported[]>();
 for (const [path, target] of Object.entries(manifest.exports)) {
   if (typeof target === 'string' || path === './scenarios') continue;
   const entry = `zablab${path.slice(1)}`;
-  if (!Object.hasOwn(purposes, entry)) throw new Error(`test/docs/api.ts does not describe ${entry}`);
+  if (!Object.hasOwn(purposes, entry))
+    throw new Error(`tools/generate/docs/api.ts does not describe ${entry}`);
   entries.set(entry, exportsOf(target.types.replace('./dist/', '').replace('.d.ts', '.ts')));
 }
 const exportsOfEntry = (entry: string): readonly Exported[] => entries.get(entry) ?? [];
 const all = Object.keys(purposes).flatMap(exportsOfEntry);
 
 function outputsOfExamples(): Readonly<Record<string, string>> {
-  const argv = ['--import', 'tsx', 'test/docs/runExamples.ts'];
+  const argv = ['--import', 'tsx', 'tools/generate/docs/runExamples.ts'];
   const { stdout, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
   if (stdout === '') throw new Error(stderr);
   return JSON.parse(stdout) as Readonly<Record<string, string>>;
@@ -148,7 +149,7 @@ function taskSection({ title, example, names }: Task): string {
     if (exported === undefined) throw new Error(`${name} is not exported`);
     return lineOf({ use: exported.use, text });
   });
-  const code = readFileSync(`test/docs/examples/${example}.ts`, 'utf8').trimEnd();
+  const code = readFileSync(`tools/generate/docs/examples/${example}.ts`, 'utf8').trimEnd();
   return `### ${title}\n\n${lines.join('\n')}\n\n\`\`\`ts\n${code}\n\`\`\`\n\nprints\n\n\`\`\`text\n${outputs[example]}\n\`\`\`\n`;
 }
 

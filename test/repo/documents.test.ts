@@ -15,7 +15,7 @@ const documents = [
   ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : [])),
   ...readdirSync('docs/decisions').map((name) => `docs/decisions/${name}`),
 ];
-const folders = 'sim|model|scenarios|viz|test|cli|docs|bench|\\.ci';
+const folders = 'sim|model|scenarios|viz|test|cli|docs|bench|tools|\\.ci';
 
 describe.each(documents)('%s', (document) => {
   const text = readFileSync(document, 'utf8');

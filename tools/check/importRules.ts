@@ -15,7 +15,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   viz: ['scenarios', 'model', 'sim'],
   cli: ['scenarios', 'model', 'sim'],
   bench: ['scenarios', 'model', 'sim'],
-  test: ['sim', 'model', 'scenarios', 'viz', 'cli', 'bench'],
+  tools: ['sim', 'model', 'scenarios', 'viz', 'cli', 'bench'],
+  test: ['sim', 'model', 'scenarios', 'viz', 'cli', 'bench', 'tools'],
 };
 const folders = Object.keys(mayImport);
 
@@ -59,6 +60,7 @@ const result = await cruise(folders.filter(existsSync), {
   ruleSet: { forbidden },
   validate: true,
   tsPreCompilationDeps: true,
+  exclude: { path: '^test/compat/golden/' },
   // `dist` is what tests of the package import under its own name.
   doNotFollow: { path: 'node_modules|^dist/' },
   enhancedResolveOptions: {

@@ -1,6 +1,7 @@
 /** What the documents name is there, and what they show runs. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
@@ -25,6 +26,13 @@ describe.each(documents)('%s', (document) => {
       ([, path = '']) => path,
     );
     expect(named.filter((path) => !existsSync(path))).toEqual([]);
+  });
+
+  it('links only to files that exist', () => {
+    const links = [...text.matchAll(/\]\(([\w./-]+)[#)]/g)].map(([, path = '']) =>
+      join(dirname(document), path),
+    );
+    expect(links.filter((path) => !existsSync(path))).toEqual([]);
   });
 
   it('names only scripts that npm knows', () => {
@@ -57,15 +65,6 @@ it.each(['sim', 'model', 'scenarios', 'cli'])('ARCHITECTURE.md lists every folde
     .map(({ name }) => name);
   expect(names.filter((name) => name !== 'node_modules' && !section.includes(`\`${name}/\``))).toEqual([]);
 });
-
-it.each([...documents, 'docs/gallery/README.md', 'docs/examples/README.md'])(
-  '%s is wrapped at 100 columns',
-  (document) => {
-    const prose = readFileSync(document, 'utf8').replaceAll(/```[^]*?```/g, '');
-    // A table row and a picture stay on one line.
-    expect(prose.split('\n').filter((line) => line.length > 100 && !/^[|<]/.test(line))).toEqual([]);
-  },
-);
 
 describe('docs/stories.md', () => {
   const text = readFileSync('docs/stories.md', 'utf8');

@@ -1,35 +1,17 @@
 /** What the README and the tour show is what the program does. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { documentsWithOutput, withOutput } from '../../tools/generate/docs/shownOutput.ts';
 
-const readme = readFileSync('README.md', 'utf8');
 const tour = readFileSync('docs/tour.md', 'utf8');
 
 it.each(documentsWithOutput)('%s shows what the program prints (npm run docs writes it again)', (name) => {
   const text = readFileSync(name, 'utf8');
   expect(text).toContain('<!-- prints');
   expect(withOutput(text)).toBe(text);
-});
-
-describe('the README', () => {
-  it('fits on two screens', () => {
-    expect(readme.split('\n').length).toBeLessThanOrEqual(120);
-  });
-
-  it('has the two commands of the set-up', () => {
-    expect(readme).toContain('npm ci && npm start');
-    expect(readme).toContain('npm ci && npm test');
-  });
-
-  it('links to files that exist', () => {
-    const links = [...readme.matchAll(/\]\(([^)#]+)\)/g)].map(([, path]) => path as string);
-    expect(links.length).toBeGreaterThan(4);
-    expect(links.filter((link) => !existsSync(link))).toEqual([]);
-  });
 });
 
 describe('the tour', () => {

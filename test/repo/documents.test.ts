@@ -96,7 +96,7 @@ describe('docs/stories.md', () => {
 describe('docs/testing.md', () => {
   it('shows tests that pass as they stand', () => {
     const script = codeOf('docs/testing.md', 'js');
-    const run = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+    const run = spawnSync(process.execPath, ['--test-reporter=tap', '--input-type=module', '-e', script], {
       encoding: 'utf8',
       timeout: 30_000,
     });

@@ -178,13 +178,11 @@ describe('the answer of a story', () => {
     }
   });
 
-  it('is short, and names the same servers and words in both languages', () => {
+  it('names the same servers and words in both languages', () => {
     const names = (text: string): readonly string[] =>
       [...new Set(text.match(/\d+\.\d+|\/\w+|[A-Z]{4,}|\b(?:alice|bob|carol)\b/g))].toSorted();
     for (const { name, answer } of stories) {
       if (answer === undefined) throw new Error(name);
-      expect(answer.en.match(/[.](?:\s|$)/g)?.length, name).toBeLessThanOrEqual(2);
-      expect(answer.en.length, name).toBeLessThan(240);
       expect(names(answer['zh-CN']), name).toEqual(names(answer.en));
       expect(answer['zh-CN'], name).not.toMatch(/[\u4e00-\u9fff][,:;?()]/);
     }

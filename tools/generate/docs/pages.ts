@@ -1,4 +1,6 @@
 /** The documents that are made from the code, by their paths. `npm run docs` writes them. */
+import { commands } from '../../../cli/commandTable.ts';
+import { referencePage } from '../../../cli/output/helpPages.ts';
 import { apiPage } from './api.ts';
 import { eventsPage } from './events.ts';
 import { propertiesPage } from './properties.ts';
@@ -7,6 +9,7 @@ import { variantsPage } from './variants.ts';
 
 export const pages: Readonly<Record<string, string>> = {
   'docs/api.md': apiPage,
+  'docs/commands.md': referencePage(commands),
   'docs/events.md': eventsPage,
   'docs/properties.md': propertiesPage,
   'docs/releases.md': releasesPage,

@@ -106,7 +106,7 @@ describe('with the rule nothing breaks; without it', () => {
 
   it.each(exhibited.map(titled))('$variant breaks in its exhibit: $broken', ({ variant, kills }) => {
     const { breaks: _, ...story } = readStory(
-      readFileSync(`test/viz/exhibits/${variant}.yaml`, 'utf8'),
+      readFileSync(`tools/generate/gallery/exhibits/${variant}.yaml`, 'utf8'),
     ).scenario;
     const brokenWith = (names: string): readonly string[] =>
       runScenario(resolveScenario(applySettings(story, [`variants=${names}`]))).properties.flatMap(

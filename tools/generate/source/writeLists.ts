@@ -24,8 +24,7 @@ for (const file of files) {
     identifiers.set(value.name, identifier);
     own.push(identifier);
   }
-  if (own.length > 0)
-    imports.push(`import { ${own.join(', ')} } from './${file}';`);
+  if (own.length > 0) imports.push(`import { ${own.join(', ')} } from './${file}';`);
 }
 
 const checks = Object.keys(propertyCatalogue).map((name) => {

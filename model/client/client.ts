@@ -6,7 +6,7 @@ import { assert, AssertionError, assertNever, Backlog, type Input } from '../../
 import type { Operation, ZabMessage } from '../message.ts';
 import { CLIENT_PORT } from '../ports.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
-import { onAskCommand, onHandleInput, ownsConnection } from '../sessions/handleInputs.ts';
+import { onAskCommand, onHandleInput, ownsConnection } from './storySession.ts';
 import type { Asked, Client, OwnCommand } from './clientState.ts';
 import { expectAnswer, expectSession, nextServer, RECONNECT, reconnectLater, SILENCE } from './failover.ts';
 import { isRelayed, onRelayCommand, onRelayInput, type RelayInput } from './relay.ts';

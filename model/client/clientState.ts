@@ -1,7 +1,7 @@
 /** What a client remembers, and how it begins. */
 import { Backlog, type ConnectionId } from '../../sim/index.ts';
 import type { Operation } from '../message.ts';
-import type { Handle } from '../sessions/handle.ts';
+import type { Handle } from './session.ts';
 import type { Zxid } from '../zxid.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
 import { noRelay, type Relay } from './relay.ts';

@@ -4,13 +4,13 @@
  * Source: `ClientCnxn.SendThread.run`, `onConnected`, `readResponse`, `cleanup`; `StaticHostProvider.next`.
  */
 import { assert, Backlog, type ConnectionId, type Input } from '../../sim/index.ts';
-import type { Client } from '../client/clientState.ts';
-import type { AskCommand } from '../client/command.ts';
+import type { Client } from './clientState.ts';
+import type { AskCommand } from './command.ts';
 import { CLIENT_PORT } from '../ports.ts';
 import type { Request } from '../requests/request.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
-import { type Asked, type Handle, handleWith, newHandle } from './handle.ts';
-import type { SessionMessage } from './messages.ts';
+import { type Asked, type Handle, handleWith, newHandle } from './session.ts';
+import type { SessionMessage } from '../sessions/messages.ts';
 import { rearming, watchersAfter, watchersAfterEvent } from './watchers.ts';
 
 const PING = 'clientPing';

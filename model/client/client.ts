@@ -2,17 +2,17 @@
  * A client: does what the story asks of it, one command after the other. If a command names its server, the client tries
  * no other. Otherwise it finds one by itself, and another when that fails. Requests are never sent twice.
  */
-import { assert, AssertionError, assertNever, Backlog, type Input } from '../../sim/index.ts';
+import { assert, AssertionError, assertNever, type Input } from '../../sim/index.ts';
 import type { Operation, ZabMessage } from '../message.ts';
-import { CLIENT_PORT } from '../ports.ts';
 import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
-import { onAskCommand, onHandleInput, ownsConnection } from './storySession.ts';
-import type { Asked, Client, OwnCommand } from './clientState.ts';
-import { expectAnswer, expectSession, nextServer, RECONNECT, reconnectLater, SILENCE } from './failover.ts';
+import type { Client, OwnCommand } from './clientState.ts';
+import { connect, disconnect, expectReply, nextServer, retry } from './failover.ts';
+import { KernelTransport } from './kernelTransport.ts';
+import { anyServerPolicy, namedServerPolicy } from './policy.ts';
 import { isRelayed, onRelayCommand, onRelayInput, type RelayInput } from './relay.ts';
+import { onAskCommand, onHandleInput } from './storySession.ts';
 
-/** Microseconds in which a connection must be made. */
-const CONNECT_TIMEOUT_US = 5_000_000;
+const { retry: RECONNECT, silence: SILENCE } = anyServerPolicy.timers;
 
 export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: ZabOutbox): void {
   if (input.drawn.length > 0) self.randomWord = input.drawn.at(-1) as number;
@@ -26,12 +26,13 @@ export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: Z
       return;
     case 'command': {
       const { command, peer, isAboutPeer = peer !== 0 } = input;
-      if (command.do === 'ask') return onAskCommand(self, command, peer, out);
+      const server = isAboutPeer ? peer : null;
+      if (command.do === 'ask') return onAskCommand(self, command, server, out);
       if (command.do === 'relay') {
         self.relay = onRelayCommand(self.relay, command, peer, out);
         return;
       }
-      self.queue = self.queue.push({ command, server: isAboutPeer ? peer : null });
+      self.queue = self.queue.push({ command, server });
       if (self.task === null) beginNext(self, out);
       return;
     }
@@ -43,16 +44,17 @@ export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: Z
         lastZxidSeen: hasOwnSession(self) ? 0 : self.lastZxid,
       });
     case 'refused':
-      if (input.connection === self.connection) fail(self, 'refused', out);
-      return;
     case 'closed':
-      if (input.connection === self.connection) fail(self, 'connectionLoss', out);
-      return;
+      if (input.connection !== self.connection) return;
+      self.connection = null;
+      return fail(self, input.kind === 'refused' ? 'refused' : 'connectionLoss', out);
     case 'message':
       if (input.connection === self.connection) onAnswer(self, input.message, out);
       return;
     case 'timer':
-      return onTimer(self, input.timer, out);
+      return input.timer === RECONNECT
+        ? connect(self, transportOf(self, out))
+        : fail(self, 'connectionLoss', out);
     case 'accepted':
     case 'disk':
     case 'post':
@@ -71,7 +73,7 @@ function isOfHandle(self: Client, input: Input<ZabVocabulary>): boolean {
     case 'refused':
     case 'closed':
     case 'message':
-      return ownsConnection(self, input.connection);
+      return self.handle?.connection === input.connection;
     default:
       return false;
   }
@@ -104,85 +106,65 @@ function beginNext(self: Client, out: ZabOutbox): void {
     }
     const isThere = isClose || choosesServer(self) || self.server === task.server;
     if (self.session !== null && !hasOwnSession(self) && isThere) return goOn(self, out);
-    return connect(self, choosesServer(self) ? nextServer(self) : (task.server ?? self.server), out);
+    if (self.connection !== null) leave(self, out);
+    self.server = choosesServer(self) ? chosenServer(self) : (task.server ?? self.server);
+    return connect(self, transportOf(self, out));
   }
 }
+
+/** Each client shuffles its list, so that not all of them begin with the same server. */
+const chosenServer = ({ servers, server, id }: Client): number =>
+  servers.includes(server) ? nextServer(server, servers) : (servers[id % servers.length] ?? 0);
 
 /** Whether the command under way leaves the choice of the server to the client. */
 const choosesServer = ({ task }: Client): boolean =>
   task !== null && 'through' in task.command && task.command.through === 'any';
 
-function onTimer(self: Client, timer: string, out: ZabOutbox): void {
-  if (timer === RECONNECT) return connect(self, nextServer(self), out);
-  if (self.connection !== null) out.close(self.connection);
-  fail(self, 'connectionLoss', out);
-}
+const transportOf = (self: Client, out: ZabOutbox): KernelTransport =>
+  new KernelTransport(self, choosesServer(self) ? anyServerPolicy : namedServerPolicy, out);
 
 /** Whether the command under way has a session of its own, with a memory of its own. */
 const hasOwnSession = ({ task }: Client): boolean =>
   task !== null && 'session' in task.command && task.command.session === 'own';
 
-function connect(self: Client, server: number, out: ZabOutbox): void {
-  if (self.connection !== null) out.close(self.connection);
-  self.server = server;
-  self.lastServer = server;
-  self.session = null;
-  self.isConnected = false;
-  self.unanswered = Backlog.empty<Asked>();
-  out.resolve(server);
-  self.connection = out.open(server, CLIENT_PORT, CONNECT_TIMEOUT_US);
-  if (choosesServer(self)) expectSession(self, out);
-}
-
 function fail(self: Client, reason: 'refused' | 'connectionLoss', out: ZabOutbox): void {
   const { server, task, unanswered } = self;
-  forget(self);
+  leave(self, out);
   if (task === null) return; // An idle session's connection; the session stays open.
   if (choosesServer(self)) {
-    out.cancelTimer(SILENCE);
     if (unanswered.length > 0) out.observe({ kind: 'clientFails', server, reason });
     const isDone = self.sentCount > 0 && self.sentCount >= requestCount(task.command);
-    return isDone ? beginNext(self, out) : reconnectLater(self, out);
+    return isDone ? beginNext(self, out) : retry(self, transportOf(self, out));
   }
   out.observe({ kind: 'clientFails', server, reason });
   beginNext(self, out);
 }
 
-function forget(self: Client): void {
-  self.connection = null;
-  self.isConnected = false;
+function leave(self: Client, out: ZabOutbox): void {
+  disconnect(self, transportOf(self, out));
   self.session = null;
-  self.server = 0;
-  self.unanswered = Backlog.empty<Asked>();
 }
 
 function onAnswer(self: Client, message: ZabMessage, out: ZabOutbox): void {
   if (message.type === 'connectResponse') {
     self.session = message.session;
-    self.triesCount = 0;
+    self.tries = 0;
     if (choosesServer(self)) out.cancelTimer(SILENCE);
     return goOn(self, out);
   }
   if (message.type !== 'clientReply') return;
   const oldest = self.unanswered.first();
-  assert(oldest?.cxid === message.cxid, 'replies come in the order of the requests');
+  assert(oldest?.xid === message.cxid, 'replies come in the order of the requests');
   self.unanswered = self.unanswered.rest();
   if (choosesServer(self)) out.cancelTimer(SILENCE);
-  const { zxid, value, cxid } = message;
+  const { zxid, value, cxid, error } = message;
+  const { server } = self;
   if (!hasOwnSession(self)) self.lastZxid = Math.max(self.lastZxid, zxid);
-  out.observe({
-    kind: 'clientAnswered',
-    server: self.server,
-    cxid,
-    operation: oldest.operation,
-    zxid,
-    value,
-    ...(message.error === undefined ? {} : { error: message.error }),
-  });
-  if (oldest.operation.type === 'closeSession') {
+  const answered = { kind: 'clientAnswered', server, cxid, operation: oldest.request, zxid, value } as const;
+  out.observe(error === undefined ? answered : { ...answered, error });
+  if (oldest.request.type === 'closeSession') {
     if (!hasOwnSession(self)) self.lastZxid = 0;
-    if (self.connection !== null) out.close(self.connection);
-    forget(self);
+    leave(self, out);
     return beginNext(self, out);
   }
   goOn(self, out);
@@ -198,7 +180,7 @@ function goOn(self: Client, out: ZabOutbox): void {
   while (self.sentCount < total && self.unanswered.length < window)
     ask(self, operationOf(command, self.sentCount), out);
   if (self.unanswered.length > 0) {
-    if (choosesServer(self)) expectAnswer(out);
+    if (choosesServer(self)) expectReply(self, transportOf(self, out));
     return;
   }
   const closes = command.do === 'close' || hasOwnSession(self);
@@ -207,10 +189,9 @@ function goOn(self: Client, out: ZabOutbox): void {
 }
 
 function ask(self: Client, operation: Operation, out: ZabOutbox): void {
-  const cxid = self.nextCxid;
-  self.nextCxid = cxid + 1;
+  const cxid = self.nextXid++;
   self.sentCount++;
-  self.unanswered = self.unanswered.push({ cxid, operation });
+  self.unanswered = self.unanswered.push({ xid: cxid, request: operation });
   out.observe({ kind: 'clientAsks', server: self.server, cxid, operation });
   if (self.connection !== null) out.send(self.connection, { type: 'clientRequest', cxid, operation });
 }

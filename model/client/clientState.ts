@@ -1,11 +1,11 @@
 /** What a client remembers, and how it begins. */
-import { Backlog, type ConnectionId } from '../../sim/index.ts';
+import { Backlog } from '../../sim/index.ts';
 import type { Operation } from '../message.ts';
-import type { Handle } from './session.ts';
-import type { Zxid } from '../zxid.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
+import type { Failover } from './failover.ts';
 import { noRelay, type Relay } from './relay.ts';
 import type { RelayCommand } from './relayMessages.ts';
+import type { Handle } from './session.ts';
 
 /** A command that the client carries out itself, one after the other. */
 export type OwnCommand = Exclude<ClientCommand, AskCommand | RelayCommand>;
@@ -16,42 +16,21 @@ export interface Task {
   readonly server: number | null;
 }
 
-/** A request that was sent. */
-export interface Asked {
-  readonly cxid: number;
-  readonly operation: Operation;
-}
-
-/** Handlers assign to these fields; what a field holds is replaced, never edited. */
-export interface Client {
+/** The fields of `Failover` are those of its connection for `write` and `read`. */
+export interface Client extends Failover<Operation> {
   readonly kind: 'client';
   readonly id: number;
   queue: Backlog<Task>;
   /** The command under way. */
   task: Task | null;
-  /** The server of the open or opening connection; 0: none. */
-  server: number;
-  connection: ConnectionId | null;
-  /** Whether the connection is open, and not only dialled. */
-  isConnected: boolean;
+  /** The session of that connection; each connection opens a new one. */
   session: string | null;
-  /**
-   * `lastZxid` of `ClientCnxn`: the highest zxid in an answer within the kept session, and after its connection was
-   * lost. A server that is behind it refuses the client.
-   */
-  lastZxid: Zxid;
-  /** Requests sent and not answered, oldest first. */
-  unanswered: Backlog<Asked>;
-  /** The last server that it tried, and how many it has tried since it last had a session. */
-  lastServer: number;
-  triesCount: number;
   /** Of the command under way: how many requests were sent. */
   sentCount: number;
-  nextCxid: number;
   /** The servers of the ensemble, which it knows. */
   readonly servers: readonly number[];
   /** For requests for znodes; null before the first, and once its session has ended. */
-  handle: Handle | null;
+  handle: Readonly<Handle> | null;
   /** Connections of programs outside. */
   relay: Relay;
   /** The random word that is taken next: unsigned, 32 bits. */
@@ -68,11 +47,11 @@ export const newClient = (id: number, servers: readonly number[]): Client => ({
   isConnected: false,
   session: null,
   lastZxid: 0,
-  unanswered: Backlog.empty<Asked>(),
-  lastServer: 0,
-  triesCount: 0,
+  unanswered: Backlog.empty(),
+  timeoutMs: 30_000,
+  tries: 0,
   sentCount: 0,
-  nextCxid: 1,
+  nextXid: 1,
   servers,
   handle: null,
   relay: noRelay,
@@ -90,10 +69,10 @@ export const copyClient = (client: Client): Client => ({
   session: client.session,
   lastZxid: client.lastZxid,
   unanswered: client.unanswered,
-  lastServer: client.lastServer,
-  triesCount: client.triesCount,
+  timeoutMs: client.timeoutMs,
+  tries: client.tries,
   sentCount: client.sentCount,
-  nextCxid: client.nextCxid,
+  nextXid: client.nextXid,
   servers: client.servers,
   handle: client.handle,
   relay: client.relay,

@@ -1,86 +1,223 @@
 /**
- * A client's handle: it keeps one session over as many connections as that takes. It pings, tries the next server when one is lost, and sets its
- * watches again.
+ * The session client of stories, programs and the shell. It keeps one session across connections (`failover.ts`): it pings, and sends its
+ * credentials and watches again. The state is plain data; a driver supplies input and output.
  *
- * Source: `ClientCnxn.SendThread`, `ZKWatchManager`.
+ * Source: `ClientCnxn.SendThread.primeConnection`, `onConnected`, `readResponse`.
  */
-import { Backlog, type ConnectionId } from '../../sim/index.ts';
-import type { Request } from '../requests/request.ts';
-import type { SessionId } from '../tree/znode.ts';
-import type { Zxid } from '../zxid.ts';
-import { noWatchers, type Watchers } from './watchers.ts';
-import { withChanges } from '../withChanges.ts';
+import { assert, Backlog } from '../../sim/index.ts';
+import type { Reply } from '../requests/reply.ts';
+import type { Request, RequestType } from '../requests/request.ts';
+import type { ConnectRequest } from '../sessions/connecting.ts';
+import type { SessionMessage } from '../sessions/messages.ts';
+import type { WatchEvent } from '../watches/watches.ts';
+import { xids } from '../wire/opcode.ts';
+import {
+  connect,
+  connectTimeoutUs,
+  disconnect,
+  expectReply,
+  type Failover,
+  pausesBeforeRetry,
+  type Pending,
+  pingLater,
+  retry,
+  type Transport,
+} from './failover.ts';
+import type { ClientTimer } from './policy.ts';
+import {
+  noWatchers,
+  rearming,
+  type Removal,
+  removeWatchers,
+  type Watchers,
+  watchersAfter,
+  watchersAfterEvent,
+} from './watchers.ts';
 
-export interface Asked {
-  /** 0 until it is sent. */
-  readonly xid: number;
-  readonly request: Request;
+export interface Handle extends Failover<Request> {
+  session: ConnectRequest['session'];
+  /** Not sent yet. */
+  queue: Backlog<Pending<Request>>;
+  watchers: Watchers;
+  /** The `auth` requests so far. A server forgets them with the connection. */
+  credentials: readonly Request[];
+  end: SessionEnd | null;
 }
 
-export interface Handle {
-  /** The server of the open or opening connection, or of the last one. */
-  readonly server: number;
-  readonly connection: ConnectionId | null;
-  /** Whether the server has said that the session is open. */
-  readonly isConnected: boolean;
-  readonly session: { readonly id: SessionId; readonly password: string } | null;
-  /** Asked for, until a server has answered. */
-  readonly timeoutMs: number;
-  /** Of the last answer. Events do not count: the rest of their transaction may still be on its way. */
-  readonly lastZxid: Zxid;
-  /** Not sent yet. */
-  readonly queue: Backlog<Asked>;
-  /** Sent and not answered, oldest first. */
-  readonly unanswered: Backlog<Asked>;
-  readonly nextXid: number;
-  readonly watchers: Watchers;
-  /** How many servers it has tried since it was last connected. */
-  readonly tries: number;
+type SessionEnd = 'expired' | 'closed' | 'authFailed';
+export type SessionChange = 'connected' | 'disconnected' | SessionEnd;
+type MessageOf<Type> = Extract<SessionMessage, { readonly type: Type }>;
+
+/** The transport, and the application that receives the results. */
+export interface SessionDriver {
+  readonly transport: Transport;
+  send(connection: number, message: MessageOf<'openSession' | 'ask'>): void;
+  answered(pending: Pending<Request>, reply: Reply): void;
+  lost(pending: Pending<Request>): void;
+  changed(state: SessionChange): void;
+  watchFired(event: WatchEvent): void;
+  watchRemoved?(type: Removal, path: string): void;
 }
 
 export const newHandle = (server: number, timeoutMs: number): Handle => ({
   server,
   connection: null,
   isConnected: false,
-  session: null,
   timeoutMs,
   lastZxid: 0,
-  queue: Backlog.empty(),
   unanswered: Backlog.empty(),
   nextXid: 1,
-  watchers: noWatchers,
   tries: 0,
+  session: null,
+  queue: Backlog.empty(),
+  watchers: noWatchers,
+  credentials: [],
+  end: null,
 });
 
-/** One literal for all copies: see `leading/leaderState.ts`. */
-export function handleWith(handle: Handle, changes: Partial<Handle>): Handle {
-  const {
-    server,
-    connection,
-    isConnected,
-    session,
-    timeoutMs,
-    lastZxid,
-    queue,
-    unanswered,
-    nextXid,
-    watchers,
-    tries,
-  } = handle;
-  return withChanges<Handle>(
-    {
-      server,
-      connection,
-      isConnected,
-      session,
-      timeoutMs,
-      lastZxid,
-      queue,
-      unanswered,
-      nextXid,
-      watchers,
-      tries,
-    },
-    changes,
-  );
+/** Sends a request now, or when a server has accepted the session. */
+export function submit(self: Handle, request: Request, driver: SessionDriver): void {
+  if (request.type === 'auth') self.credentials = [...self.credentials, request];
+  if (self.isConnected) return send(self, request, driver);
+  const xid = driver.transport.policy.xids === 'wire' ? takeXid(self, request, driver) : 0;
+  self.queue = self.queue.push({ xid, request });
+}
+
+const reservedXids: Partial<Record<RequestType, number>> = { ...xids, setWatches2: xids.setWatches };
+
+const takeXid = (self: Handle, { type }: Request, { transport }: SessionDriver): number =>
+  (transport.policy.xids === 'wire' ? reservedXids[type] : undefined) ?? self.nextXid++;
+
+function send(self: Handle, request: Request, driver: SessionDriver, givenXid = 0): void {
+  if (self.connection === null) return;
+  const xid = givenXid === 0 ? takeXid(self, request, driver) : givenXid;
+  self.unanswered = self.unanswered.push({ xid, request });
+  driver.send(self.connection, { type: 'ask', xid, request });
+  pingLater(self, driver.transport);
+}
+
+export function onConnected(self: Handle, driver: SessionDriver): void {
+  const { lastZxid: lastZxidSeen, timeoutMs, session, connection } = self;
+  const { transport } = driver;
+  if (connection === null) return;
+  driver.send(connection, { type: 'openSession', asked: { lastZxidSeen, timeoutMs, session } });
+  if (transport.policy.connectTimerFrom === 'handshake')
+    transport.setTimer('silence', connectTimeoutUs(self, transport));
+}
+
+export function onTimer(self: Handle, timer: ClientTimer, driver: SessionDriver): void {
+  if (timer === 'retry') connect(self, driver.transport);
+  else if (timer === 'ping') send(self, { type: 'ping' }, driver);
+  else onLost(self, driver);
+}
+
+export function onMessage(self: Handle, message: SessionMessage, driver: SessionDriver): void {
+  expectReply(self, driver.transport);
+  switch (message.type) {
+    case 'sessionOpened':
+      return message.session === null ? endSession(self, 'expired', driver) : onOpened(self, message, driver);
+    case 'watchEvent':
+      // Its zxid does not count as seen: the other events of the transaction may still be on their way.
+      self.watchers = watchersAfterEvent(self.watchers, message.event);
+      return driver.watchFired(message.event);
+    case 'answer':
+      return onReply(self, message, driver);
+    default:
+      return assert(false, 'servers answer, and clients ask');
+  }
+}
+
+function onOpened(self: Handle, opened: MessageOf<'sessionOpened'>, driver: SessionDriver): void {
+  const queue = self.queue.toJSON();
+  self.queue = Backlog.empty();
+  self.session = opened.session;
+  self.timeoutMs = opened.timeoutMs;
+  self.isConnected = true;
+  self.tries = 0;
+  driver.changed('connected');
+  expectReply(self, driver.transport);
+  for (const auth of self.credentials)
+    if (!queue.some(({ request }) => request === auth)) send(self, auth, driver);
+  const watches = rearming(self.watchers, self.lastZxid);
+  if (watches === null) pingLater(self, driver.transport);
+  else send(self, watches, driver);
+  for (const { xid, request } of queue) send(self, request, driver, xid);
+}
+
+/** Usually the oldest. The reply to `auth` and the refusal of an unknown request overtake those that wait for a commit. */
+export function pendingWith({ unanswered }: Handle, xid: number): Pending<Request> | undefined {
+  const oldest = unanswered.first();
+  return oldest?.xid === xid ? oldest : unanswered.toJSON().find((pending) => pending.xid === xid);
+}
+
+function onReply(self: Handle, { xid, reply }: MessageOf<'answer'>, driver: SessionDriver): void {
+  const { unanswered } = self;
+  const isInOrder = unanswered.first()?.xid === xid;
+  if (!isInOrder && driver.transport.policy.xids === 'sequential') {
+    assert(reply.error === 'UNIMPLEMENTED', 'answers come in the order of the requests');
+    return onLost(self, driver); // "Xid out of order".
+  }
+  const pending = pendingWith(self, xid);
+  if (pending === undefined) return;
+  const { request } = pending;
+  self.unanswered = isInOrder ? unanswered.rest() : unanswered.filter((other) => other !== pending);
+  self.watchers = watchersAfter(self.watchers, pending, reply.error);
+  if (xid > 0 && request.type !== 'ping') self.lastZxid = Math.max(self.lastZxid, reply.zxid);
+  if (request.type === 'removeWatches' && reply.error === 'OK')
+    forgetWatches(self, request.path, request.kind, driver);
+  if (!isInternal(request)) driver.answered(pending, reply);
+  if (request.type === 'auth' && reply.error !== 'OK') endSession(self, 'authFailed', driver);
+}
+
+/** Requests that the client sends by itself. */
+const isInternal = ({ type }: Request): boolean =>
+  type === 'ping' || type === 'setWatches' || type === 'setWatches2';
+
+/** @param kind - As in `removeWatches`. */
+export function forgetWatches(self: Handle, path: string, kind: number, driver: SessionDriver): void {
+  const { left, removed } = removeWatchers(self.watchers, path, kind);
+  self.watchers = left;
+  for (const type of removed) driver.watchRemoved?.(type, path);
+}
+
+/** The server has refused or closed the connection, or is silent. Queued requests do not wait through a pause. */
+export function onLost(self: Handle, driver: SessionDriver): void {
+  const { transport } = driver;
+  // `retry` counts it as try 0, the last of the round before.
+  if (self.isConnected && transport.policy.lossEndsRound) self.tries = -1;
+  leave(self, driver);
+  if (pausesBeforeRetry(self, transport)) dropQueue(self, driver);
+  retry(self, transport);
+}
+
+/** Continues the session with another server, at once. */
+export function moveTo(self: Handle, server: number, driver: SessionDriver): void {
+  if (self.connection !== null) {
+    leave(self, driver);
+    dropQueue(self, driver);
+  }
+  self.server = server;
+  self.tries = 0;
+  connect(self, driver.transport);
+}
+
+export function endSession(self: Handle, end: SessionEnd, driver: SessionDriver): void {
+  self.end = end;
+  driver.transport.cancelTimer('retry');
+  leave(self, driver);
+  dropQueue(self, driver);
+  driver.changed(end);
+}
+
+function leave(self: Handle, driver: SessionDriver): void {
+  const { isConnected } = self;
+  for (const pending of disconnect(self, driver.transport).toJSON())
+    if (!isInternal(pending.request)) driver.lost(pending);
+  if (isConnected && self.end === null) driver.changed('disconnected');
+}
+
+export function dropQueue(self: Handle, driver: SessionDriver): void {
+  const { queue } = self;
+  self.queue = Backlog.empty();
+  for (const pending of queue.toJSON()) driver.lost(pending);
 }

@@ -3,57 +3,79 @@
  *
  * Source: `ZKWatchManager.materialize`, `ZooKeeper.WatchRegistration`, `ClientCnxn.SendThread.primeConnection`.
  */
+import { SharedMap } from '../../sim/index.ts';
 import type { ErrorCode } from '../requests/errorCode.ts';
 import type { ReadRequest, Request } from '../requests/request.ts';
 import type { WatchEvent } from '../watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
+import type { Pending } from './failover.ts';
 
-type Kind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
+/** The kinds of watches, and what a client reports when it removes one. */
+const removals = {
+  data: 'DataWatchRemoved',
+  exist: 'DataWatchRemoved',
+  child: 'ChildWatchRemoved',
+  persistent: 'PersistentWatchRemoved',
+  recursive: 'PersistentWatchRemoved',
+} as const;
 
-/** Paths by kind, each once and in the order in which they were first watched. */
-export type Watchers = Readonly<Record<Kind, readonly string[]>>;
+type Kind = keyof typeof removals;
+export type Removal = (typeof removals)[Kind];
 
-export const noWatchers: Watchers = { data: [], exist: [], child: [], persistent: [], recursive: [] };
+/** By kind and path, as in `data/a`: the xid of the request that set the watch. */
+export type Watchers = SharedMap<number>;
 
-const withWatcher = (watchers: Watchers, kind: Kind, path: string): Watchers =>
-  watchers[kind].includes(path) ? watchers : { ...watchers, [kind]: [...watchers[kind], path] };
+export const noWatchers: Watchers = SharedMap.empty();
 
 /** A watch counts once the server has answered. */
-export function watchersAfter(watchers: Watchers, request: Request, error: ErrorCode): Watchers {
+export function watchersAfter(
+  watchers: Watchers,
+  { xid, request }: Pending<Request>,
+  error: ErrorCode,
+): Watchers {
+  const key = error === 'OK' || error === 'NONODE' ? watchSetBy(request, error) : null;
+  return key === null || watchers.get(key) !== undefined ? watchers : watchers.set(key, xid);
+}
+
+function watchSetBy(request: Request, error: 'OK' | 'NONODE'): `${Kind}${string}` | null {
   switch (request.type) {
     case 'exists':
-      if (!request.watch || (error !== 'OK' && error !== 'NONODE')) return watchers;
-      return withWatcher(watchers, error === 'OK' ? 'data' : 'exist', request.path);
+      return request.watch ? `${error === 'OK' ? 'data' : 'exist'}${request.path}` : null;
     case 'getData':
-      return request.watch && error === 'OK' ? withWatcher(watchers, 'data', request.path) : watchers;
+      return request.watch && error === 'OK' ? `data${request.path}` : null;
     case 'getChildren':
     case 'getChildren2':
-      return request.watch && error === 'OK' ? withWatcher(watchers, 'child', request.path) : watchers;
-    case 'addWatch': {
-      const isKnown = error === 'OK' || error === 'NONODE';
-      return isKnown
-        ? withWatcher(watchers, request.mode === 1 ? 'recursive' : 'persistent', request.path)
-        : watchers;
-    }
-    case 'removeWatches':
-      return error === 'OK' ? withoutWatchers(watchers, request.path, kindsRemoved(request.kind)) : watchers;
+      return request.watch && error === 'OK' ? `child${request.path}` : null;
+    case 'addWatch':
+      return `${request.mode === 1 ? 'recursive' : 'persistent'}${request.path}`;
     default:
-      return watchers;
+      return null;
   }
 }
 
-const kindsRemoved = (kind: number): readonly Kind[] =>
-  kind === 1
-    ? ['child']
-    : kind === 2
-      ? ['data', 'exist']
-      : ['data', 'exist', 'child', 'persistent', 'recursive'];
+/** By the `kind` of `removeWatches`. */
+const removedBy: Readonly<Record<number, readonly Kind[]>> = {
+  1: ['child'],
+  2: ['data', 'exist'],
+  3: ['data', 'exist', 'child', 'persistent', 'recursive'],
+  4: ['persistent'],
+  5: ['recursive'],
+};
+
+export function removeWatchers(
+  watchers: Watchers,
+  path: string,
+  kind: number,
+): { readonly left: Watchers; readonly removed: ReadonlySet<Removal> } {
+  const kinds = (removedBy[kind] ?? []).filter((one) => watchers.get(one + path) !== undefined);
+  return {
+    left: withoutWatchers(watchers, path, kinds),
+    removed: new Set(kinds.map((one) => removals[one])),
+  };
+}
 
 const withoutWatchers = (watchers: Watchers, path: string, kinds: readonly Kind[]): Watchers =>
-  kinds.reduce(
-    (left, kind) => ({ ...left, [kind]: left[kind].filter((watched) => watched !== path) }),
-    watchers,
-  );
+  kinds.reduce((left, kind) => left.delete(kind + path), watchers);
 
 /** One event ends the one-shot watches that it answers. */
 export const watchersAfterEvent = (watchers: Watchers, { type, path }: WatchEvent): Watchers =>
@@ -68,9 +90,14 @@ const endedBy: Readonly<Record<WatchEvent['type'], readonly Kind[]>> = {
 
 /** @returns What a client sends first on a new connection, if it watches anything. */
 export function rearming(watchers: Watchers, relativeZxid: Zxid): ReadRequest | null {
-  const { data, exist, child, persistent, recursive } = watchers;
-  const lists = { relativeZxid, data, exist, child };
-  if (persistent.length + recursive.length > 0)
-    return { type: 'setWatches2', ...lists, persistent, recursive };
-  return data.length + exist.length + child.length > 0 ? { type: 'setWatches', ...lists } : null;
+  if (watchers.size === 0) return null;
+  const oldestFirst = watchers.toJSON().toSorted(([, a], [, b]) => a - b);
+  const paths = (kind: Kind): readonly string[] =>
+    oldestFirst.flatMap(([key]) => (key.startsWith(kind) ? [key.slice(kind.length)] : []));
+  const lists = { relativeZxid, data: paths('data'), exist: paths('exist'), child: paths('child') };
+  const [persistent, recursive] = [paths('persistent'), paths('recursive')];
+  // Releases before 3.6 know only `setWatches`.
+  return persistent.length + recursive.length === 0
+    ? { type: 'setWatches', ...lists }
+    : { type: 'setWatches2', ...lists, persistent, recursive };
 }

@@ -75,7 +75,8 @@ export class Exploration {
 /** The server that the client has a session with; the last server, if it has none. */
 function usedBy(client: ProcessId, { world }: ZabBranch, servers: readonly ProcessId[]): ProcessId {
   const state = world.stateOf(client);
-  return state?.kind === 'client' && servers.includes(state.server) ? state.server : Math.max(...servers);
+  const server = state?.kind === 'client' && state.connection !== null ? state.server : 0;
+  return state !== null && servers.includes(server) ? server : Math.max(...servers);
 }
 
 /**

@@ -65,8 +65,9 @@ function clientIn(states: ZabStates, { id }: ClientView): unknown {
       waiting: asked.map(({ xid }) => xid),
     };
   }
-  const { server, isConnected, unanswered } = client;
-  return { server, isPaused, isConnected, waiting: unanswered.toJSON().map(({ cxid }) => cxid) };
+  const { connection, isConnected, unanswered } = client;
+  const server = connection === null ? 0 : client.server;
+  return { server, isPaused, isConnected, waiting: unanswered.toJSON().map(({ xid }) => xid) };
 }
 
 /** What a client asks by itself is not shown. */

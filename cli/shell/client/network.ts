@@ -1,6 +1,11 @@
 /** Connections of this machine to real servers. */
 import { connect } from 'node:net';
-import { type Connection, type Listener, type Surroundings, Waiting } from './surroundings.ts';
+import {
+  type Connection,
+  type Listener,
+  type Surroundings,
+  Waiting,
+} from '../../../scenarios/live/surroundings.ts';
 
 /** Where a server name has no port. */
 const DEFAULT_PORT = 2181;

@@ -1,8 +1,22 @@
-/**
- * A client's session: it keeps a connection to one of the servers, and continues with the next one when that is lost.
- *
- * Source: `ClientCnxn`.
- */
+/** Drives the session client for programs and the shell: messages become bytes, and results become promises. */
+import { connect, type Transport } from '../../../model/client/failover.ts';
+import { type ClientTimer, programPolicy } from '../../../model/client/policy.ts';
+import {
+  dropQueue,
+  endSession,
+  forgetWatches,
+  type Handle,
+  newHandle,
+  onConnected,
+  onLost,
+  onMessage,
+  onTimer,
+  pendingWith,
+  type SessionChange,
+  type SessionDriver,
+  submit,
+} from '../../../model/client/session.ts';
+import type { Removal } from '../../../model/client/watchers.ts';
 import {
   connectRequestFrame,
   type ErrorCode,
@@ -15,11 +29,11 @@ import {
   type Reply,
   requestFrame,
   type SentRequest,
+  type ServiceRequest,
+  type SessionMessage,
   type WatchEvent,
-  xids,
 } from '../../../model/index.ts';
-import type { Connection, Surroundings } from './surroundings.ts';
-import { type Removal, WatchList } from './watchList.ts';
+import type { Connection, Surroundings } from '../../../scenarios/live/surroundings.ts';
 
 export type SessionState = 'CONNECTING' | 'CONNECTED' | 'CLOSED' | 'AUTH_FAILED';
 
@@ -31,16 +45,16 @@ export type SessionEvent =
 
 export type ClientError = Exclude<ErrorCode, 'OK'> | 'CONNECTIONLOSS' | 'INTERRUPTED';
 
-interface Pending {
-  readonly xid: number;
-  readonly request: SentRequest;
-  outcome: Reply | ClientError | null;
-}
+const stateNames = {
+  connected: 'SyncConnected',
+  disconnected: 'Disconnected',
+  expired: 'Expired',
+  authFailed: 'AuthFailed',
+} as const;
 
+const NO_SESSION = { id: NEW_SESSION, password: '\0'.repeat(16) };
 /** `jute.maxbuffer` of a client. */
 const FRAME_BYTES_MAX = 4_194_304;
-/** After it lost its server, and after it has tried all of them, a client waits; the real one for a random time up to a second. */
-const PAUSE_MS = 500;
 /** A server that does not answer the last request is left after this time; the session then expires. */
 const CLOSE_MS = 1_000;
 
@@ -53,112 +67,141 @@ export interface SessionOptions {
 }
 
 export class Session {
-  state: SessionState = 'CONNECTING';
   /** The system's code for what went wrong with the last connection. */
   lastFailure = '';
-  id = NEW_SESSION;
-  private readonly watches = new WatchList();
   private readonly surroundings: Surroundings;
   private readonly options: SessionOptions;
-  private timeoutMs: number;
-  private password = '\0'.repeat(16);
-  private lastZxid = 0;
-  private lastXid = 0;
-  private position = 0;
-  /** Servers that have not been tried since the last one that answered. */
-  private untried: number;
+  /** Its servers are indexes into `options.servers`. */
+  private readonly handle: Handle;
+  private readonly driver: SessionDriver;
+  /** The calls of `ask` that have no outcome yet. */
+  private readonly calls = new Map<ServiceRequest, { outcome: Reply | ClientError | null }>();
+  private readonly cancels: Partial<Record<ClientTimer, () => void>> = {};
   private connection: Connection | null = null;
-  /** Not sent, and sent but not answered; oldest first. */
-  private waiting: Pending[] = [];
-  private sent: Pending[] = [];
-  /** They belong to the connection, and are sent again on the next one. */
-  private readonly identities: Extract<SentRequest, { type: 'auth' }>[] = [];
+  private dialCount = 0;
   private isAnnounced = false;
+  private isInterrupted = false;
   private isClosing = false;
-  private stopPinging = (): void => {};
-  private stopListening = (): void => {};
 
   constructor(surroundings: Surroundings, options: SessionOptions) {
     this.surroundings = surroundings;
     this.options = options;
-    this.timeoutMs = options.timeoutMs;
-    this.untried = options.servers.length;
-    this.dial();
+    this.handle = newHandle(0, options.timeoutMs);
+    this.driver = {
+      transport: this.newTransport(),
+      send: (_connection, message) => this.connection?.send(frameOf(message)),
+      answered: ({ request }, reply) => this.settle(request, reply),
+      lost: ({ request }) => this.settle(request, this.error),
+      changed: (change) => this.announce(change),
+      watchFired: (event) => options.onEvent({ state: 'SyncConnected', ...event }),
+      watchRemoved: (type, path) =>
+        options.onEvent({ state: this.handle.isConnected ? 'SyncConnected' : 'Disconnected', type, path }),
+    };
+    connect(this.handle, this.driver.transport);
+  }
+
+  get state(): SessionState {
+    const { end, isConnected } = this.handle;
+    if (end === null) return isConnected ? 'CONNECTED' : 'CONNECTING';
+    return end === 'authFailed' ? 'AUTH_FAILED' : 'CLOSED';
+  }
+
+  get id(): string {
+    return this.handle.session?.id ?? NEW_SESSION;
   }
 
   get isAlive(): boolean {
-    return this.state === 'CONNECTING' || this.state === 'CONNECTED';
+    return this.handle.end === null;
   }
 
   /** The server of the connection, or the one that is tried. */
   get server(): string {
-    return this.options.servers[this.position] ?? '';
+    return this.options.servers[this.handle.server] ?? '';
   }
 
   /** Waits for the first connection. @returns Whether there is one; false when no server takes it. */
   async begin(): Promise<boolean> {
-    await this.surroundings.until(() => this.state !== 'CONNECTING' || this.untried === 0);
-    return this.state === 'CONNECTED';
+    const { handle } = this;
+    const hasTriedAll = (): boolean => handle.connection === null && handle.tries > 0;
+    this.isInterrupted = false;
+    await this.surroundings.until(() => this.state !== 'CONNECTING' || hasTriedAll() || this.isInterrupted);
+    return handle.isConnected;
   }
 
   /** @returns The answer; the name of an error where it has no answer. */
   async ask(request: SentRequest): Promise<Reply | ClientError> {
-    if (!this.isAlive) return this.refusal;
+    if (!this.isAlive) return this.error;
     const onOutcome = this.options.onAsk?.(request);
-    const xid = request.type === 'auth' ? xids.auth : ++this.lastXid;
-    const pending: Pending = { xid, request, outcome: null };
-    if (request.type === 'auth') this.identities.push(request);
-    if (this.state === 'CONNECTED') this.send(pending);
-    else this.waiting.push(pending);
-    await this.surroundings.until(() => pending.outcome !== null);
-    const outcome = pending.outcome ?? 'CONNECTIONLOSS';
+    const call: { outcome: Reply | ClientError | null } = { outcome: null };
+    const unique = { ...request }; // The caller may send the same object again.
+    this.calls.set(unique, call);
+    submit(this.handle, unique, this.driver);
+    await this.surroundings.until(() => call.outcome !== null);
+    const outcome = call.outcome ?? 'CONNECTIONLOSS';
     onOutcome?.(outcome);
     return outcome;
   }
 
-  /** Why a session that has ended takes no requests. Source: `ClientCnxn.conLossPacket`. */
-  private get refusal(): ClientError {
-    return this.state === 'AUTH_FAILED' ? 'AUTHFAILED' : 'SESSIONEXPIRED';
-  }
-
-  /** Forgets watches, and reports those that there were. */
+  /** Forgets watches without asking a server, and reports those that there were. */
   forgetWatches(path: string, kind: number): void {
-    const state = this.state === 'CONNECTED' ? 'SyncConnected' : 'Disconnected';
-    for (const type of this.watches.remove(path, kind)) this.options.onEvent({ state, type, path });
+    forgetWatches(this.handle, path, kind, this.driver);
   }
 
   /** Ends the waiting for answers, which are ignored when they come, and for the first connection. */
   interrupt(): void {
-    if (this.state === 'CONNECTING') this.untried = 0;
-    for (const pending of [...this.waiting.splice(0), ...this.sent]) pending.outcome ??= 'INTERRUPTED';
+    this.isInterrupted = true;
+    for (const request of this.calls.keys()) this.settle(request, 'INTERRUPTED');
+    dropQueue(this.handle, this.driver);
     this.surroundings.wake();
   }
 
   async close(): Promise<void> {
     if (!this.isAlive) return;
     this.isClosing = true;
-    const stopWaiting = this.surroundings.after(CLOSE_MS, () => this.end('CLOSED'));
-    if (this.state === 'CONNECTED') await this.ask({ type: 'closeSession' });
-    stopWaiting();
-    this.end('CLOSED');
+    const end = (): void => endSession(this.handle, 'closed', this.driver);
+    const cancel = this.surroundings.after(CLOSE_MS, end);
+    if (this.handle.isConnected) await this.ask({ type: 'closeSession' });
+    cancel();
+    end();
   }
 
-  private dial(): void {
-    const frames = new FrameSplitter(FRAME_BYTES_MAX);
-    let isOpen = false;
-    this.connection = this.surroundings.connect(this.server, {
-      opened: () => {
-        const { lastZxid, timeoutMs, id, password } = this;
-        const asked = { lastZxidSeen: lastZxid, timeoutMs, session: id, password, readOnly: false };
-        this.connection?.send(connectRequestFrame(asked));
+  /** Why a request gets no reply. Source: `ClientCnxn.conLossPacket`. */
+  private get error(): ClientError {
+    if (this.isAlive) return 'CONNECTIONLOSS';
+    return this.handle.end === 'authFailed' ? 'AUTHFAILED' : 'SESSIONEXPIRED';
+  }
+
+  private settle(request: ServiceRequest, outcome: Reply | ClientError): void {
+    const call = this.calls.get(request);
+    if (call !== undefined) call.outcome = outcome;
+    this.calls.delete(request);
+  }
+
+  private newTransport(): Transport {
+    return {
+      policy: programPolicy,
+      servers: this.options.servers.map((_name, index) => index),
+      dial: () => this.dial(),
+      close: () => this.connection?.end(),
+      setTimer: (timer, us) => {
+        this.cancels[timer]?.();
+        this.cancels[timer] = this.surroundings.after(us / 1_000, () =>
+          timer === 'silence' ? this.lose('ETIMEDOUT') : onTimer(this.handle, timer, this.driver),
+        );
       },
+      cancelTimer: (timer) => this.cancels[timer]?.(),
+    };
+  }
+
+  private dial(): number {
+    const { handle, driver } = this;
+    const frames = new FrameSplitter(FRAME_BYTES_MAX);
+    this.connection = this.surroundings.connect(this.server, {
+      opened: () => onConnected(handle, driver),
       received: (bytes) => {
         try {
-          for (const frame of frames.add(bytes)) {
-            if (isOpen) this.hear(frame);
-            else this.open(frame);
-            isOpen = true;
-          }
+          for (const frame of frames.add(bytes))
+            if (this.isAlive) onMessage(handle, messageIn(frame, handle), driver);
         } catch (error) {
           if (!(error instanceof MalformedFrame)) throw error;
           this.lose(error.message);
@@ -166,115 +209,38 @@ export class Session {
       },
       closed: (reason) => this.lose(reason),
     });
-    const patienceMs = Math.floor(this.timeoutMs / this.options.servers.length);
-    this.stopListening = this.surroundings.after(patienceMs, () => this.lose('ETIMEDOUT'));
+    return ++this.dialCount;
   }
 
-  private open(frame: Uint8Array): void {
-    const { timeoutMs, session, password } = readConnectResponse(frame);
-    if (timeoutMs <= 0) return this.end('CLOSED', 'Expired');
-    this.timeoutMs = timeoutMs;
-    this.id = session;
-    this.password = password;
-    this.state = 'CONNECTED';
-    this.untried = this.options.servers.length;
-    this.expectBytes();
-    this.announce('SyncConnected');
-    const waiting = this.waiting.splice(0);
-    for (const request of this.identities) {
-      if (!waiting.some((pending) => pending.request === request))
-        this.send({ xid: xids.auth, request, outcome: null });
-    }
-    const rearming = this.watches.rearm(this.lastZxid);
-    if (rearming !== null) this.send({ xid: xids.setWatches, request: rearming, outcome: null });
-    for (const pending of waiting) this.send(pending);
-    this.ping();
-  }
-
-  private send(pending: Pending): void {
-    this.sent.push(pending);
-    this.connection?.send(requestFrame(pending.xid, pending.request));
-    this.ping();
-  }
-
-  /** A third of the timeout after the last request, a client says that it still lives. */
-  private ping(): void {
-    this.stopPinging();
-    this.stopPinging = this.surroundings.after(Math.floor(this.timeoutMs / 3), () => {
-      this.connection?.send(requestFrame(xids.ping, { type: 'ping' }));
-      this.ping();
-    });
-  }
-
-  /** A server that says nothing for two thirds of the timeout is given up: a third is left to find another. */
-  private expectBytes(): void {
-    this.stopListening();
-    const patienceMs = Math.floor((2 * this.timeoutMs) / 3);
-    this.stopListening = this.surroundings.after(patienceMs, () => this.lose('ETIMEDOUT'));
-  }
-
-  private hear(frame: Uint8Array): void {
-    this.expectBytes();
-    const received = readReply(
-      new JuteReader(frame),
-      (xid) => this.sent.find((pending) => pending.xid === xid)?.request.type,
-    );
-    if (received.type === 'event') {
-      this.watches.spend(received.event);
-      this.options.onEvent({ state: 'SyncConnected', ...received.event });
-      return;
-    }
-    const { xid, reply } = received;
-    const pending = this.sent.find((one) => one.xid === xid);
-    if (pending === undefined) return;
-    this.sent = this.sent.filter((one) => one !== pending);
-    if (xid > 0 && reply.zxid > 0) this.lastZxid = reply.zxid;
-    this.watches.add(pending.request, reply.error);
-    pending.outcome ??= reply;
-    if (xid === xids.auth && reply.error !== 'OK') this.end('AUTH_FAILED', 'AuthFailed');
-  }
-
-  /** The connection is gone, or none was made. What was sent may have been done; what waits may go to the next server. */
   private lose(reason: string): void {
     if (!this.isAlive) return;
     // The server closes the connection after the last answer.
-    if (this.isClosing) return this.end('CLOSED');
-    const wasConnected = this.state === 'CONNECTED';
+    if (this.isClosing) return endSession(this.handle, 'closed', this.driver);
     this.lastFailure = reason;
-    this.state = 'CONNECTING';
-    this.hangUp();
-    fail(this.sent.splice(0), 'CONNECTIONLOSS');
-    this.position = (this.position + 1) % this.options.servers.length;
-    if (wasConnected) this.announce('Disconnected');
-    else if (--this.untried > 0) return this.dial();
-    else fail(this.waiting.splice(0), 'CONNECTIONLOSS');
-    this.stopListening = this.surroundings.after(PAUSE_MS, () => {
-      this.untried = this.options.servers.length;
-      this.dial();
-    });
+    onLost(this.handle, this.driver);
   }
 
-  private end(state: 'CLOSED' | 'AUTH_FAILED', event?: 'Expired' | 'AuthFailed'): void {
-    this.state = state;
-    this.hangUp();
-    fail([...this.sent.splice(0), ...this.waiting.splice(0)], this.refusal);
-    if (event !== undefined) this.announce(event);
-  }
-
-  private hangUp(): void {
-    this.stopPinging();
-    this.stopListening();
-    this.connection?.end();
-    this.connection = null;
-  }
-
-  /** The first connection is not news: the caller waits for it. */
-  private announce(state: 'SyncConnected' | 'Disconnected' | 'Expired' | 'AuthFailed'): void {
-    if (this.isAnnounced || state !== 'SyncConnected') this.options.onEvent({ state, type: 'None' });
+  /** The first connection and the end after `close` are not events: the caller waits for them. */
+  private announce(change: SessionChange): void {
+    if (change !== 'closed' && (this.isAnnounced || change !== 'connected'))
+      this.options.onEvent({ state: stateNames[change], type: 'None' });
     this.isAnnounced = true;
   }
 }
 
-function fail(all: readonly Pending[], error: ClientError): void {
-  for (const pending of all) pending.outcome ??= error;
+function frameOf(message: Parameters<SessionDriver['send']>[1]): Uint8Array {
+  if (message.type === 'ask') return requestFrame(message.xid, message.request as SentRequest);
+  const { id, password } = message.asked.session ?? NO_SESSION;
+  return connectRequestFrame({ ...message.asked, session: id, password, readOnly: false });
+}
+
+function messageIn(frame: Uint8Array, handle: Handle): SessionMessage {
+  if (!handle.isConnected) {
+    const { timeoutMs, session: id, password } = readConnectResponse(frame);
+    return { type: 'sessionOpened', session: timeoutMs > 0 ? { id, password } : null, timeoutMs };
+  }
+  const received = readReply(new JuteReader(frame), (xid) => pendingWith(handle, xid)?.request.type);
+  return received.type === 'event'
+    ? { type: 'watchEvent', event: received.event }
+    : { type: 'answer', xid: received.xid, reply: received.reply };
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../model/index.ts';
 import { Chroot } from './chroot.ts';
 import { type ClientError, Session, type SessionEvent, type SessionOptions } from './session.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { Surroundings } from '../../../scenarios/live/surroundings.ts';
 
 /** What a server refused, or what prevented an answer. */
 export class KeeperError extends Error {
@@ -219,8 +219,8 @@ export class ZooKeeper {
     } catch (error) {
       const isLost = error instanceof KeeperError && error.code === 'CONNECTIONLOSS';
       if (!isLost || !isLocalEnough) throw error;
+      this.session.forgetWatches(this.chroot.inner(path), kind);
     }
-    this.session.forgetWatches(this.chroot.inner(path), kind);
   }
 
   private async expect<Type extends ReplyBody['type']>(

@@ -1,5 +1,6 @@
 /** Bugs by their ids, and the release that each is at home in. */
 import { describe, expect, it } from 'vitest';
+import { fuzzSetting } from '../../cli/input/fuzzOptions.ts';
 import { bugNamed, bugNames, DEFAULT_RELEASE, releases, variants } from '../../model/index.ts';
 
 /** `3.8.4` as a number that can be compared. */
@@ -31,6 +32,28 @@ describe('a bug', () => {
 
   it('may need no more than its release', () => {
     expect(bugNamed('3104')).toEqual({ name: 'ZOOKEEPER-3104', release: '3.4.9', variants: [] });
+  });
+
+  it.each([
+    ['882', 'replay-one-more', DEFAULT_RELEASE],
+    ['1081', 'ZOOKEEPER-335', DEFAULT_RELEASE],
+    ['1277', 'no-rollover', DEFAULT_RELEASE],
+    ['1366', 'ZOOKEEPER-1366', '3.4.9'],
+    ['2872', 'ZOOKEEPER-2872', '3.5.9'],
+    ['3756', 'ZOOKEEPER-3756', '3.5.7'],
+    ['4785', 'ZOOKEEPER-4785', '3.8.0'],
+  ])('%s is %s in %s', (id, name, release) => {
+    expect(bugNamed(id)).toMatchObject({ name, release });
+  });
+
+  it('chooses its profile, unless one is given', () => {
+    const typed = [{ bug: '1208' }, { bug: '596' }, { bug: '335' }, { bug: '1208', profile: 'network' }];
+    expect(typed.map((one) => fuzzSetting(one).options.profile)).toEqual([
+      'sessions',
+      'disk',
+      'everything',
+      'network',
+    ]);
   });
 
   it('with an unknown name is not found', () => {

@@ -1,6 +1,6 @@
 /** The gallery of bugs in the page: a short story for each bug that ZooKeeper had, and for some invented ones. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { bugNamed, bugNames } from '../../../model/index.ts';
+import { bugNamed, bugRecords, DEFAULT_RELEASE, fixedIn } from '../../../model/index.ts';
 import { applySettings, readStory, type Scenario, storyToLink } from '../../../scenarios/index.ts';
 import { variantsInEnglish } from '../../../scenarios/language/variants.ts';
 import { variantsInChinese } from '../../../scenarios/language/zh-CN/variants.ts';
@@ -15,16 +15,8 @@ function storyAt(path: string): Scenario {
   return story;
 }
 
-/** Other ids of the same bug, which `--bug` takes for bugs of their own. */
-const twins: Readonly<Record<string, string>> = {
-  'ZOOKEEPER-4541': 'ZOOKEEPER-4712',
-  'ZOOKEEPER-4785': 'ZOOKEEPER-4643',
-};
-
 function ofVariant(name: string, story: Scenario, fix: Exhibit['fix'] = { variants: '' }): Source {
-  const ids = bugNames.filter(
-    (id) => id.startsWith('ZOOKEEPER-') && (twins[id] ?? bugNamed(id)?.name) === name,
-  );
+  const ids = bugRecords.find((bug) => bug.name === name)?.jiraIds ?? [];
   const title = {
     en: variantsInEnglish['variant.title']({ name }),
     'zh-CN': variantsInChinese['variant.title']({ name }),
@@ -38,16 +30,13 @@ const storyOfRelease = (id: number): Scenario => ({
 });
 
 /** A bug without a variant: its fix is a later release. */
-const ofRelease = (
-  id: number,
-  release: string,
-  en: string,
-  chinese: string,
-  story = storyOfRelease(id),
-): Source => ({
+const ofRelease = (id: number, en: string, chinese: string, story = storyOfRelease(id)): Source => ({
   name: `ZOOKEEPER-${id}`,
   title: { en, 'zh-CN': chinese },
-  fix: { release },
+  fix: {
+    release:
+      fixedIn([`ZOOKEEPER-${id}`], bugNamed(String(id))?.release ?? DEFAULT_RELEASE) ?? DEFAULT_RELEASE,
+  },
   story,
 });
 
@@ -65,10 +54,9 @@ const sources = (): readonly Source[] => [
       'variants=trunc-of-committed,ZOOKEEPER-5094',
     ]),
   ),
-  ofRelease(1366, '3.5.9', 'a clock that is set back delays the leader', '时钟回拨使领导者迟迟无法确立'),
+  ofRelease(1366, 'a clock that is set back delays the leader', '时钟回拨使领导者迟迟无法确立'),
   ofRelease(
     1653,
-    '3.4.9',
     'a crash between snapshot and epoch prevents the next start',
     '在快照与纪元之间崩溃后无法再启动',
     {
@@ -76,10 +64,20 @@ const sources = (): readonly Source[] => [
       expect: [{ state: { 3: 'FOLLOWING' } }],
     },
   ),
-  ofRelease(1732, '3.4.9', 'a server cannot join a running ensemble', '服务器无法加入运行中的集群'),
-  ofRelease(2418, '3.9.5', 'a DIFF skips a gap in the log', 'DIFF 跳过了日志中的缺口'),
-  ofRelease(3104, '3.5.9', 'transactions are applied again after a SNAP', 'SNAP 之后事务被再次应用'),
-  ofRelease(4925, '3.9.4', 'the committed log has a hole after a DIFF', 'DIFF 之后已提交日志出现空洞'),
+  ofRelease(1732, 'a server cannot join a running ensemble', '服务器无法加入运行中的集群'),
+  ofRelease(2418, 'a DIFF skips a gap in the log', 'DIFF 跳过了日志中的缺口'),
+  ofRelease(2872, 'a power failure loses the snapshot of a SNAP', '断电使 SNAP 的快照丢失', {
+    ...storyAt('../../../test/releases/snap-unsynced-359.yaml'),
+    expect: [{ zxid: { 1: '1.3' } }],
+  }),
+  ofRelease(
+    3756,
+    'a dial to a silent host delays all votes',
+    '连接无响应的主机会拖延所有投票',
+    applySettings(storyAt('../../../test/faults/stories/dead-machine-395.yaml'), ['release=3.5.7']),
+  ),
+  ofRelease(3104, 'transactions are applied again after a SNAP', 'SNAP 之后事务被再次应用'),
+  ofRelease(4925, 'the committed log has a hole after a DIFF', 'DIFF 之后已提交日志出现空洞'),
 ];
 
 function exhibitOf({ name, title, fix, story }: Source): Exhibit {

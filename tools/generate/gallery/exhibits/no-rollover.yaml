@@ -1,0 +1,10 @@
+zablab: 1
+name: no-rollover
+ensemble: { servers: 3, counterMax: 2, variants: [ no-rollover ] }
+bugs: fixed
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 1, path: /x, value: "1", count: 3 } }
+until: 3s
+breaks:
+  - integrity

@@ -53,13 +53,24 @@ const isDeclaration = (statement: ts.Statement) =>
   ts.isInterfaceDeclaration(statement) ||
   ts.isTypeAliasDeclaration(statement);
 
-const targetOf = ({ moduleSpecifier }: ts.ExportDeclaration, file: string): string =>
+const targetOf = ({ moduleSpecifier }: ts.ExportDeclaration | ts.ImportDeclaration, file: string): string =>
   moduleSpecifier !== undefined && ts.isStringLiteral(moduleSpecifier)
     ? join(dirname(file), moduleSpecifier.text)
     : file;
 
+function importsName({ importClause }: ts.ImportDeclaration, name: string): boolean {
+  const bindings = importClause?.namedBindings;
+  return (
+    bindings !== undefined &&
+    ts.isNamedImports(bindings) &&
+    bindings.elements.some((one) => one.name.text === name)
+  );
+}
+
 function declaredIn(file: string, name: string): Exported {
   for (const statement of sourceOf(file).statements) {
+    if (ts.isImportDeclaration(statement) && importsName(statement, name))
+      return declaredIn(targetOf(statement, file), name);
     const declared = nameOf(statement, name);
     if (declared === null) continue;
     const isType = ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement);

@@ -15,20 +15,6 @@ export class InputError extends Error {
   }
 }
 
-/** A program has called its client with a wrong argument. The program can catch it. */
-export class ArgumentError extends TypeError {
-  readonly problem: CliMessage;
-
-  constructor(problem: CliMessage) {
-    super(tell(problem, 'en'));
-    this.problem = problem;
-  }
-}
-
-/** @returns The message of an error that a program has thrown, translated if it comes from zablab. */
-export const messageOf = (error: Error, language: Language): string =>
-  error instanceof ArgumentError ? tell(error.problem, language) : error.message;
-
 /** An error in a story, with the file it was read from. */
 export class StoryFileError extends Error {
   override readonly name = 'StoryFileError';

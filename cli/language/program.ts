@@ -16,10 +16,6 @@ export const programInEnglish = {
     `${p.path}: expected a program with "export default async function (client) { … }"`,
   'wrong.fuzzStory': (p: { option: string; word: string }) =>
     `${p.option}: expected a program such as lock.ts, found the story ${p.word} ("zablab fuzz" searches without one)`,
-  'wrong.programPause': () =>
-    'pauseClient: a program needs "at", "for" and the number of a client, as in { at: 3s, pauseClient: { by: 2 }, for: 9s }',
-  'wrong.createOptions': () => 'create: expected options such as { ephemeral: true }',
-  'wrong.watchArgument': () => 'watch: expected true or false; events come from nextEvent()',
   'program.outside': (p: { path: string; place: string }) =>
     `${p.path}:${p.place}: the program uses a timer, a file or the network: use the methods of its clients, such as client.sleep`,
   'program.outsideAwait': (p: { path: string; place: string | null }) =>

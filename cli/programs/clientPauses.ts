@@ -1,7 +1,8 @@
 /** The pauses of clients in a story: those of a program are outside the ensemble. */
-import type { AuthoredStep, Scenario } from '../../scenarios/index.ts';
+import type { AuthoredStep } from '../../scenarios/format/authored/authoredStep.ts';
+import type { Scenario } from '../../scenarios/format/authored/scenario.ts';
 import { micros } from '../../scenarios/format/text/latencyText.ts';
-import { InputError } from '../errors.ts';
+import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
 
 export interface ClientPause {
   /** From 1, in the order in which clients connect. */
@@ -14,7 +15,7 @@ type PausingStep = Extract<AuthoredStep, { readonly pauseClient: unknown }>;
 
 const isPausing = (step: AuthoredStep): step is PausingStep => 'pauseClient' in step;
 
-/** @throws InputError if a pause has no time, or names no client by number. */
+/** @throws ScenarioError if a pause has no time, or names no client by number. */
 export function splitStory(story: Scenario): {
   readonly ofServers: Scenario;
   readonly pauses: readonly ClientPause[];
@@ -26,6 +27,6 @@ export function splitStory(story: Scenario): {
 function pauseOf(step: PausingStep): ClientPause {
   const { by = 1 } = step.pauseClient;
   if (!('at' in step) || step.for === undefined || typeof by !== 'number')
-    throw new InputError({ id: 'wrong.programPause', params: {} });
+    throw new ScenarioError([], { id: 'recorded.programPause', params: {} });
   return { client: by, atUs: micros(step.at), forUs: micros(step.for) };
 }

@@ -1,6 +1,7 @@
 /** The process of one client of a program. It can be paused, as in a long garbage collection: what happens meanwhile reaches it afterwards. */
 import type { Host } from '../../scenarios/live/host.ts';
 import type { Connection, Listener, Surroundings } from '../../scenarios/live/surroundings.ts';
+import { ArgumentError } from './programErrors.ts';
 
 /** An `await` of a program. The runner ends one at a time, oldest first. */
 export interface Wait {
@@ -62,6 +63,8 @@ export class ClientProcess implements Surroundings {
   wake(): void {}
 
   async sleep(ms: number): Promise<void> {
+    // Programs run without a type check, and a timer at NaN would stop virtual time.
+    if (Number.isNaN(ms * 1_000)) throw new ArgumentError({ id: 'program.sleepArgument', params: {} });
     let isOver = false;
     this.after(ms, () => {
       isOver = true;

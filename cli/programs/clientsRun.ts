@@ -1,11 +1,11 @@
 /** The runs of `zablab fuzz --profile clients`: a recipe or random requests, with random faults, and all that is checked. */
-import { type BugMode, properties, type Release } from '../../model/index.ts';
+import { type BugMode, type Release } from '../../model/index.ts';
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
 import { applySettings, checkHistory, type Scenario } from '../../scenarios/index.ts';
 import { trials } from '../../scenarios/recipes/trials/all.ts';
 import { workload } from './workload.ts';
 import { drawFaults } from './drawFaults.ts';
-import type { Main } from './loadProgram.ts';
+import type { Main } from './programRun.ts';
 import { type PlayOptions, playProgram } from './playProgram.ts';
 
 export interface ClientsOptions {
@@ -58,11 +58,10 @@ export async function playClients(
   options: PlayOptions = {},
 ): Promise<ClientsRun> {
   const trial = trials[program];
-  const main: Main =
-    trial === undefined ? workload : (client) => trial(client, new RandomChoices(story.seed ?? '1', 'trial'));
+  const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
+  const main: Main = (client) => (trial ?? workload)(client, choices);
   const { end, broken, history, atUs } = await playProgram(null, main, story, {
     ...options,
-    properties,
     isIncomparable: true,
   });
   const failure = ((): ClientsFailure | null => {

@@ -1,6 +1,6 @@
 /** What goes wrong while a program runs, as a story drawn from a seed. Each fault ends after some seconds, so the program can always finish. */
-import type { AuthoredStep, Scenario } from '../../scenarios/index.ts';
-import type { AuthoredFault } from '../../scenarios/format/authored/authoredStep.ts';
+import type { AuthoredFault, AuthoredStep } from '../../scenarios/format/authored/authoredStep.ts';
+import type { Scenario } from '../../scenarios/format/authored/scenario.ts';
 import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
 
 /** Pauses name clients by number, in the order in which they connect. Programs rarely have more than these. */

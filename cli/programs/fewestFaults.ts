@@ -1,5 +1,6 @@
 /** Leaves out the faults that a failure does not need. */
-import type { AuthoredStep, Scenario } from '../../scenarios/index.ts';
+import type { AuthoredStep } from '../../scenarios/format/authored/authoredStep.ts';
+import type { Scenario } from '../../scenarios/format/authored/scenario.ts';
 
 const isStart = (step: AuthoredStep): boolean => 'start' in step;
 

@@ -1,7 +1,7 @@
 /** Loads a program. Each run loads it again, so that runs share no variables. */
 import { register } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import type { ProgramClient } from './programClient.ts';
+import type { Main } from './programRun.ts';
 import { surround } from './seededGlobals.ts';
 
 export interface Program {
@@ -9,8 +9,6 @@ export interface Program {
   readonly shown: string;
   readonly path: string;
 }
-
-export type Main = (client: ProgramClient) => unknown;
 
 export interface LoadedProgram {
   /** Null if the file exports no function. */

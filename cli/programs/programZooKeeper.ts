@@ -1,10 +1,10 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
 import type { Acl, PartRequest, Stat } from '../../model/index.ts';
-import { ArgumentError } from '../errors.ts';
+import { bytesOf, textOf } from '../../model/wire/utf8.ts';
 import type { SessionEvent, SessionOptions } from '../shell/client/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../shell/client/zooKeeper.ts';
-import { bytesOf, textOf } from '../shell/format.ts';
 import type { ClientProcess } from './clientProcess.ts';
+import { ArgumentError } from './programErrors.ts';
 
 /** Everyone may do everything, as `OPEN_ACL_UNSAFE` says. */
 const OPEN_ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }] as const;
@@ -173,12 +173,12 @@ export class Transaction {
 /** Programs run without a type check, and other clients take a mode or a callback in these places. */
 function checkedOptions(options: CreateOptions): CreateOptions {
   if (typeof options === 'object') return options;
-  throw new ArgumentError({ id: 'wrong.createOptions', params: {} });
+  throw new ArgumentError({ id: 'program.createOptions', params: {} });
 }
 
 function checkedWatch(watch: boolean): boolean {
   if (typeof watch === 'boolean') return watch;
-  throw new ArgumentError({ id: 'wrong.watchArgument', params: {} });
+  throw new ArgumentError({ id: 'program.watchArgument', params: {} });
 }
 
 function modeOf({ ephemeral = false, sequential = false }: CreateOptions): Creation['mode'] {

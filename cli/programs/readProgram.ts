@@ -1,9 +1,11 @@
 /** Loads and runs a program that a command line or a folder names. */
-import { InputError, messageOf } from '../errors.ts';
+import { InputError } from '../errors.ts';
 import { oneLine } from '../output/oneLine.ts';
 import type { Language, Scenario } from '../../scenarios/index.ts';
-import { loadProgram, type Main, type Program } from './loadProgram.ts';
+import { loadProgram, type Program } from './loadProgram.ts';
 import { type Played, type PlayOptions, playProgram, type ProgramEnd } from './playProgram.ts';
+import { messageOf } from './programErrors.ts';
+import type { Main } from './programRun.ts';
 
 interface ReadProgram {
   readonly main: Main;

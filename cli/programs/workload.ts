@@ -1,4 +1,5 @@
-/** Clients that do anything with a few znodes, at the same time: what they see is checked afterwards. `Math.random` follows the seed. */
+/** Clients that do anything with a few znodes, at the same time: what they see is checked afterwards. */
+import type { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
 import type { ProgramClient } from './programClient.ts';
 import type { ProgramZooKeeper } from './programZooKeeper.ts';
 import { KeeperError } from '../shell/client/zooKeeper.ts';
@@ -7,15 +8,16 @@ const CLIENTS = 4;
 const REQUESTS = 20;
 const PATHS = ['/a', '/b', '/a/a', '/a/b'] as const;
 
-const below = (bound: number): number => Math.floor(Math.random() * bound);
-const somePath = (): string => PATHS[below(PATHS.length)] as string;
+/** Numbers are drawn as a program's `Math.random` draws them: stored seeds depend on it. */
+const RANDOM_STEPS = 2 ** 31;
 
-export async function workload(client: ProgramClient): Promise<void> {
+export async function workload(client: ProgramClient, choices: RandomChoices): Promise<void> {
+  const below = (bound: number): number => Math.floor((choices.below(RANDOM_STEPS) / RANDOM_STEPS) * bound);
   const work = async (): Promise<void> => {
     let zk = await client.connect();
     for (let count = 0; count < REQUESTS; count++) {
       try {
-        await request(zk);
+        await request(zk, below);
       } catch (error) {
         if (!(error instanceof KeeperError)) throw error;
         if (error.code === 'SESSIONEXPIRED') zk = await client.connect();
@@ -26,7 +28,8 @@ export async function workload(client: ProgramClient): Promise<void> {
   await Promise.all(Array.from({ length: CLIENTS }, work));
 }
 
-async function request(zk: ProgramZooKeeper): Promise<void> {
+async function request(zk: ProgramZooKeeper, below: (bound: number) => number): Promise<void> {
+  const somePath = (): string => PATHS[below(PATHS.length)] as string;
   const path = somePath();
   const data = String(below(1_000_000));
   switch (below(10)) {

@@ -238,3 +238,27 @@ it('a client notices a timed fault when it happens', async () => {
   };
   expect(await resultOf(timeOfLoss, { at: '2300ms', kill: 'all' })).toBeCloseTo(2_300, -1);
 });
+
+describe('a program that checks nothing', () => {
+  it.each([
+    [true, { type: 'finished' }],
+    [false, { type: 'failed', error: { name: 'PropertyError' } }],
+  ])('fails only if the servers lose its write: forceSync %s', async (forceSync, expected) => {
+    const story = storyWith({ at: '3s', powerOff: 'all', unsynced: 'lost' }, { at: '4s', start: 'all' });
+    const { end } = await playProgram(
+      null,
+      async (client) => {
+        await (await client.connect()).create('/x');
+        await client.sleep(10_000);
+      },
+      { ...story, ensemble: { servers: 3, forceSync } },
+    );
+    expect(end).toMatchObject(expected);
+  });
+
+  it('fails if it sleeps for something other than a number', async () => {
+    expect(await resultOf((client) => client.sleep(Number('1s')))).toBe(
+      'TypeError: sleep: expected a number of milliseconds',
+    );
+  });
+});

@@ -14,10 +14,6 @@ export const programInChinese: Translation<typeof programInEnglish> = {
   'wrong.programExport': (p) => `${p.path}：程序中应有 “export default async function (client) { … }”`,
   'wrong.fuzzStory': (p) =>
     `${p.option}：应为程序，例如 lock.ts，实际为故事 ${p.word}（“zablab fuzz” 不需要故事）`,
-  'wrong.programPause': () =>
-    'pauseClient：用于程序时需要 “at”、“for” 和客户端编号，例如 { at: 3s, pauseClient: { by: 2 }, for: 9s }',
-  'wrong.createOptions': () => 'create：应为选项，例如 { ephemeral: true }',
-  'wrong.watchArgument': () => 'watch：应为 true 或 false；事件由 nextEvent() 返回',
   'program.outside': (p) =>
     `${p.path}:${p.place}：程序使用了定时器、文件或网络：请改用客户端的方法，例如 client.sleep`,
   'program.outsideAwait': (p) =>

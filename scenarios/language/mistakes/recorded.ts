@@ -3,6 +3,8 @@ export const recordedInEnglish = {
   'recorded.order': (p: { t: number }) =>
     `this input, at ${p.t}, is earlier than the one before it: inputs are in the order in which they happened`,
   'recorded.bytes': () => 'this is not base64url text, which has only letters, digits, "-" and "_"',
+  'recorded.programPause': () =>
+    'pauseClient: a program needs "at", "for" and the number of a client, as in { at: 3s, pauseClient: { by: 2 }, for: 9s }',
   'recorded.empty': () => 'this recording is empty: it was cut off in its first line',
   'recorded.version': (p: { found: string; known: number; zablab: string }) =>
     `this recording has version ${p.found} (written by zablab ${p.zablab}); this version of zablab reads version ${p.known}`,

@@ -1,0 +1,11 @@
+/** Errors in the run of a client program: Chinese. */
+import type { Translation } from '../catalogue.ts';
+import type { programsInEnglish } from '../programs.ts';
+import { propertyInChinese } from './properties.ts';
+
+export const programsInChinese: Translation<typeof programsInEnglish> = {
+  'program.createOptions': () => 'create：应为选项，例如 { ephemeral: true }',
+  'program.watchArgument': () => 'watch：应为 true 或 false；事件由 nextEvent() 返回',
+  'program.sleepArgument': () => 'sleep：应为毫秒数',
+  'program.violation': (p) => `服务器违反了性质“${propertyInChinese(p.property)}”`,
+};

@@ -66,7 +66,7 @@ export interface EnsembleConfig extends Partial<Flags> {
   readonly variants: readonly string[];
   /** Whether bugs that are open in every release are fixed, or as the release has them. `fixed` if absent. */
   readonly bugs?: BugMode;
-  /** Rules that replace those of the release, on every server: fixes of later ones (`releaseFixes.ts`). */
+  /** Rules that replace those of the release, on every server: fixes of later ones (`bugs/fixes.ts`). */
   readonly rules?: Partial<ReleaseRules>;
 }
 
@@ -80,6 +80,8 @@ export interface ServiceOptions {
   readonly reconfigEnabled: boolean;
   /** The address of all clients; null: each has its own. */
   readonly clientAddress: string | null;
+  /** The servers have the patch for CVE-2024-23944 whatever their release, as Debian's do. */
+  readonly eventsNeedRead?: true;
 }
 
 const noOptions: ServiceOptions = {

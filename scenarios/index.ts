@@ -25,7 +25,7 @@ export { type Conformity, conformityOf } from './conformity/conform.ts';
 export type { Difference } from './conformity/difference.ts';
 export { readRecording } from './conformity/readRecording.ts';
 export type { Recording } from './conformity/recording.ts';
-export type { RecordedLine } from './conformity/service/line.ts';
+export type { RecordedLine } from './conformity/shapes.ts';
 export {
   readService,
   type RecordedService,

@@ -49,7 +49,7 @@ function conformElections(elections: readonly Recording[], report: Report): numb
 }
 
 function conformService(service: readonly RecordedService[], report: Report): number {
-  report.open({ id: 'conform.serviceHeading', params: {} });
+  report.open({ id: 'conform.serviceHeading', params: { isOfSessions: service[0]?.type === 'sessions' } });
   const conformities: ServiceConformity[] = [];
   for (const [index, recorded] of service.entries()) {
     const params = { done: index, cases: service.length };
@@ -71,6 +71,7 @@ interface Difference {
   readonly field: string;
   readonly recorded: unknown;
   readonly simulated: unknown;
+  readonly through?: 'follower';
 }
 
 interface ReportDocument {
@@ -111,8 +112,12 @@ class Report {
 
   differences(name: string, differences: readonly Difference[]): void {
     this.write(this.paint.cyan(oneLine(name)));
-    for (const { field, recorded, simulated } of differences) {
-      const params = { field, recorded: textOf(recorded), simulated: textOf(simulated) };
+    for (const { field, recorded, simulated, through } of differences) {
+      const place =
+        through === undefined
+          ? field
+          : this.context.text({ id: 'conform.throughFollower', params: { field } });
+      const params = { field: place, recorded: textOf(recorded), simulated: textOf(simulated) };
       const sentence = oneLine(this.context.text({ id: 'conform.difference', params }));
       for (const line of wrap(sentence, this.output.columns - 2)) this.write(`  ${line}`);
     }

@@ -6,7 +6,9 @@ export const conformInEnglish = {
     'missing recording: give a file with one JSON object per line, gzipped or not, such as elections.ndjson.gz',
   'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: this gzip file is damaged or incomplete`,
   'conform.heading': () => 'release 3.8.0, seeds 0 to 255',
-  'conform.serviceHeading': () => 'release 3.8.0, with the read check of watch events that Debian added',
+  'conform.serviceHeading': (p: { isOfSessions: boolean }) =>
+    `release 3.8.0 with Debian's read check of watch events, ${p.isOfSessions ? 'on a standalone server, a leader or a follower, as recorded' : 'on a standalone server and through a follower'}`,
+  'conform.throughFollower': (p: { field: string }) => `${p.field} (through a follower)`,
   'conform.progress': (p: { done: number; cases: number }) => `${p.done} of ${count(p.cases, 'case')}`,
   'conform.difference': (p: { field: string; recorded: string; simulated: string }) =>
     `${p.field}: recorded ${p.recorded}, simulated ${p.simulated}`,

@@ -113,7 +113,10 @@ export function endService(self: Serving, out: ZabOutbox): void {
 }
 
 export const settingsOf = ({ release, config }: Pick<Serving, 'release' | 'config'>): ServiceSettings => ({
-  rules: serviceRulesOf(release.name),
+  rules:
+    config.service.eventsNeedRead === true
+      ? { ...serviceRulesOf(release.name), eventsNeedRead: true }
+      : serviceRulesOf(release.name),
   extendedTypes: config.extendedTypes,
   superDigest: config.service.superDigest,
   reconfigEnabled: config.service.reconfigEnabled,

@@ -2,121 +2,112 @@
  * Reads one case of a recording from its line of JSON and checks everything. Reports the first mistake with
  * line and column.
  */
+import { UNTRUSTED_ZXID, type Zxid } from '../../model/index.ts';
 import { type Path, ScenarioError } from '../format/scenarioError.ts';
-import {
-  booleanAt,
-  fieldOf,
-  integerAt,
-  type Keyed,
-  listAt,
-  objectAt,
-  secondsAt,
-  sidAt,
-  textAt,
-  wordAt,
-  zxidAt,
-} from './decode.ts';
+import { clip } from '../format/text/time.ts';
+import { readZxid } from '../format/text/zxidText.ts';
 import { settingsOf } from './javaProperties.ts';
-import { columnOf, parseJson } from './json.ts';
-import { readEvents } from './readEvents.ts';
 import type {
-  ActionVerb,
   FoundOn,
+  LoggedEvent,
   RecordedAction,
   RecordedConfig,
   RecordedServer,
-  RecordedSnapshot,
   Recording,
 } from './recording.ts';
-
-/**
- * @param text - One line of the file.
- * @param line - Its number, counted from 1.
- * @throws ScenarioError with its position.
- */
-export function readRecording(text: string, line: number): Recording {
-  const value = parseJson(text, line);
-  try {
-    return recordingOf(objectAt(value, []));
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
-    const position = { line, column: columnOf(text, error.path, error.atKey) };
-    throw new ScenarioError(error.path, error.problem, { key: error.atKey, position });
-  }
-}
-
-function recordingOf(object: Keyed): Recording {
-  const name = textAt(fieldOf(object, 'case', []), ['case']);
-  const kind = textAt(fieldOf(object, 'kind', []), ['kind']);
-  const config = configAt(fieldOf(object, 'config', []), ['config']);
-  const { servers } = config;
-  const actions = listAt(fieldOf(object, 'actions', []), ['actions'], (action, path) =>
-    actionAt(action, path, servers),
-  );
-  requireSessions(actions);
-  const snapshots = listAt(
-    fieldOf(object, 'snapshots', []),
-    ['snapshots'],
-    (snapshot, path) => snapshotAt(snapshot, path, servers),
-    { min: 1 },
-  );
-  const events = readEvents(fieldOf(object, 'events', []), ['events'], servers);
-  return { name, kind, config, actions, snapshots, events };
-}
+import {
+  anything,
+  boolean,
+  byKey,
+  checked,
+  integer,
+  listOf,
+  object,
+  orNull,
+  parsed,
+  seconds,
+  secondsToUs,
+  text,
+  type ValueOf,
+  word,
+} from './shapes.ts';
 
 /** ZooKeeper's own limit for a sid. */
 const SID_MAX = 255;
 const TICK_MS_MAX = 3_600_000;
 const TICKS_MAX = 10_000;
+const EPOCH_MAX = 2_097_151;
+const NODES_MAX = 100_000;
+/** Each session is a client, and a process of the kernel. */
+export const SESSIONS_MAX = 3_000;
 
-function configAt(value: unknown, path: Path): RecordedConfig {
-  const config = objectAt(value, path);
-  const integer = (key: string, max: number): number =>
-    integerAt(fieldOf(config, key, path), [...path, key], 1, max);
-  const serversPath = [...path, 'servers'];
-  const servers = listAt(
-    fieldOf(config, 'servers', path),
-    serversPath,
-    (sid, at) => integerAt(sid, at, 1, SID_MAX),
-    { min: 1, max: SID_MAX },
-  );
+const configShape = object({
+  servers: listOf(integer(1, SID_MAX), 1, SID_MAX),
+  observers: listOf(anything),
+  java: listOf(text),
+  tickTime: integer(1, TICK_MS_MAX),
+  initLimit: integer(1, TICKS_MAX),
+  syncLimit: integer(1, TICKS_MAX),
+});
+const actionShape = object({
+  t: seconds,
+  do: word('start', 'kill', 'sigstop', 'sigcont', 'write', 'write-no-answer', 'exists'),
+});
+const epoch = orNull(integer(0, EPOCH_MAX));
+const serverShape = object(
+  { up: boolean, acceptedEpoch: epoch, currentEpoch: epoch },
+  { state: orNull(text), zxid: orNull(text) },
+);
+const eventShape = object({ t: seconds, sid: anything, ev: text });
+const caseShape = object({
+  case: text,
+  kind: text,
+  config: anything,
+  actions: listOf(actionShape),
+  snapshots: listOf(object({ servers: byKey(serverShape), label: text, t: seconds }), 1),
+  events: listOf(eventShape),
+});
+
+/**
+ * @param json - One line of the file.
+ * @param line - Its number, counted from 1.
+ * @throws ScenarioError with its position.
+ */
+export const readRecording = (json: string, line: number): Recording =>
+  parsed({ text: json, line }, (value) => {
+    const found = checked(caseShape, value);
+    const config = configOf(found.config);
+    const { servers } = config;
+    settingsOf(config.java, ['config', 'java']);
+    const actions = found.actions.map((action, index) => actionOf(action, index, servers));
+    requireSessions(actions);
+    const snapshots = found.snapshots.map((snapshot, index) => ({
+      index,
+      label: snapshot.label,
+      atUs: secondsToUs(snapshot.t),
+      servers: Object.entries(snapshot.servers)
+        .map(([key, server]) => serverAt(server, ['snapshots', index, 'servers', key], servers))
+        .sort((a, b) => a.sid - b.sid),
+    }));
+    const events = found.events
+      .flatMap((event, index) => eventAt(event, ['events', index], servers) ?? [])
+      .sort((a, b) => a.atUs - b.atUs);
+    return { name: found.case, kind: found.kind, config, actions, snapshots, events };
+  });
+
+export function configOf(value: unknown): RecordedConfig {
+  const config = checked(configShape, value, ['config']);
+  const { servers, tickTime, initLimit, syncLimit, java } = config;
   const twice = servers.findIndex((sid, index) => servers.indexOf(sid) < index);
   if (twice >= 0) {
     const params = { server: servers[twice] as number };
-    throw new ScenarioError([...serversPath, twice], { id: 'error.duplicateServer', params });
+    throw new ScenarioError(['config', 'servers', twice], { id: 'error.duplicateServer', params });
   }
-  const observersPath = [...path, 'observers'];
-  const observers = listAt(fieldOf(config, 'observers', path), observersPath, (sid, at) =>
-    sidAt(sid, at, servers),
-  );
+  const observers = config.observers.map((sid, index) => sidAt(sid, ['config', 'observers', index], servers));
   if (servers.every((sid) => observers.includes(sid)))
-    throw new ScenarioError(observersPath, { id: 'error.noVoters', params: {} });
-  const java = listAt(fieldOf(config, 'java', path), [...path, 'java'], textAt);
-  settingsOf(java, [...path, 'java']);
-  return {
-    servers: servers.toSorted((a, b) => a - b),
-    observers,
-    tickTime: integer('tickTime', TICK_MS_MAX),
-    initLimit: integer('initLimit', TICKS_MAX),
-    syncLimit: integer('syncLimit', TICKS_MAX),
-    java,
-  };
+    throw new ScenarioError(['config', 'observers'], { id: 'error.noVoters', params: {} });
+  return { servers: servers.toSorted((a, b) => a - b), observers, tickTime, initLimit, syncLimit, java };
 }
-
-const verbs: readonly ActionVerb[] = [
-  'start',
-  'kill',
-  'sigstop',
-  'sigcont',
-  'write',
-  'write-no-answer',
-  'exists',
-];
-
-const NODES_MAX = 100_000;
-
-/** Each session is a client, and a process of the kernel. */
-const SESSIONS_MAX = 3_000;
 
 function requireSessions(actions: readonly RecordedAction[]): void {
   let found = 0;
@@ -131,76 +122,90 @@ function requireSessions(actions: readonly RecordedAction[]): void {
     });
 }
 
-function actionAt(value: unknown, path: Path, servers: readonly number[]): RecordedAction {
-  const action = objectAt(value, path);
-  const field = (key: string): unknown => fieldOf(action, key, path);
-  const at = {
-    index: path.at(-1) as number,
-    atUs: secondsAt(field('t'), [...path, 't']),
-  };
-  const verb = wordAt(field('do'), [...path, 'do'], verbs);
+function actionOf(
+  action: ValueOf<typeof actionShape>,
+  index: number,
+  servers: readonly number[],
+): RecordedAction {
+  const path = ['actions', index];
+  const at = { index, atUs: secondsToUs(action.t) };
+  const verb = action.do;
   if (verb === 'exists') {
-    const nodePath = pathAt(field('path'), [...path, 'path']);
-    return {
-      ...at,
-      do: verb,
-      path: nodePath,
-      result: foundAt(field('result'), [...path, 'result'], servers),
-    };
+    const found = checked(object({ path: text, result: byKey(text) }), action, path);
+    const result = Object.entries(found.result).map(
+      ([key, reply]): FoundOn => ({
+        sid: sidAt(key, [...path, 'result', key], servers),
+        found: reply === 'OK' ? true : reply === 'NONODE' ? false : null,
+      }),
+    );
+    result.sort((a, b) => a.sid - b.sid);
+    return { ...at, do: verb, path: znodeAt(found.path, [...path, 'path']), result };
   }
-  const sid = sidAt(field('sid'), [...path, 'sid'], servers);
+  const sid = sidAt(checked(object({ sid: anything }), action, path).sid, [...path, 'sid'], servers);
   if (verb !== 'write' && verb !== 'write-no-answer') return { ...at, do: verb, sid };
-  const count = integerAt(field('count'), [...path, 'count'], 1, NODES_MAX);
-  return { ...at, do: verb, sid, count, first: pathAt(field('first'), [...path, 'first']) };
+  const { count, first } = checked(object({ count: integer(1, NODES_MAX), first: text }), action, path);
+  return { ...at, do: verb, sid, count, first: znodeAt(first, [...path, 'first']) };
 }
 
-function pathAt(value: unknown, path: Path): string {
-  const text = textAt(value, path);
-  if (text.startsWith('/') && text.length > 1) return text;
-  throw new ScenarioError(path, { id: 'recording.badPath', params: { found: text.slice(0, 40) } });
+function serverAt(
+  server: ValueOf<typeof serverShape>,
+  path: Path,
+  servers: readonly number[],
+): RecordedServer {
+  const { up, state = null, zxid: hex = null, acceptedEpoch, currentEpoch } = server;
+  const zxid = hex === null ? null : zxidAt(hex, [...path, 'zxid']);
+  return { sid: sidAt(path.at(-1), path, servers), up, state, zxid, acceptedEpoch, currentEpoch };
 }
 
-function foundAt(value: unknown, path: Path, servers: readonly number[]): readonly FoundOn[] {
-  const result = Object.entries(objectAt(value, path)).map(([key, answer]): FoundOn => {
-    const word = textAt(answer, [...path, key]);
-    return {
-      sid: sidAt(key, [...path, key], servers),
-      found: word === 'OK' ? true : word === 'NONODE' ? false : null,
-    };
-  });
-  return result.sort((a, b) => a.sid - b.sid);
+/** @returns Null for a line of the log that is not compared. */
+function eventAt(
+  event: ValueOf<typeof eventShape>,
+  path: Path,
+  servers: readonly number[],
+): LoggedEvent | null {
+  const textAt = (key: string): string => checked(object({ [key]: text }), event, path)[key] as string;
+  const at = { atUs: secondsToUs(event.t), sid: sidAt(event.sid, [...path, 'sid'], servers) };
+  const { ev } = event;
+  switch (ev) {
+    case 'elect.start':
+    case 'sync.trunc':
+      return { ...at, ev };
+    case 'state':
+      return { ...at, ev, state: textAt('state') };
+    case 'newleader':
+      return { ...at, ev, zxid: zxidAt(textAt('zxid'), [...path, 'zxid']) };
+    case 'sync.with': {
+      const found = checked(object({ learner: anything, peer: text }), event, path);
+      const learner = sidAt(found.learner, [...path, 'learner'], servers);
+      return { ...at, ev, learner, peer: zxidAt(found.peer, [...path, 'peer']) };
+    }
+    case 'sync.send':
+      return { ...at, ev, what: textAt('what'), rest: textAt('rest') };
+    case 'newleader.ack.refused':
+    case 'leader.lost':
+      return { ...at, ev, what: textAt('what') };
+    default:
+      return null;
+  }
 }
 
-function snapshotAt(value: unknown, path: Path, servers: readonly number[]): RecordedSnapshot {
-  const snapshot = objectAt(value, path);
-  const serversPath = [...path, 'servers'];
-  const shown = objectAt(fieldOf(snapshot, 'servers', path), serversPath);
-  return {
-    index: path.at(-1) as number,
-    label: textAt(fieldOf(snapshot, 'label', path), [...path, 'label']),
-    atUs: secondsAt(fieldOf(snapshot, 't', path), [...path, 't']),
-    servers: Object.entries(shown)
-      .map(([key, server]) => serverAt(server, [...serversPath, key], servers))
-      .sort((a, b) => a.sid - b.sid),
-  };
+function znodeAt(found: string, path: Path): string {
+  if (found.startsWith('/') && found.length > 1) return found;
+  throw new ScenarioError(path, { id: 'recording.badPath', params: { found: found.slice(0, 40) } });
 }
 
-const EPOCH_MAX = 2_097_151;
+/** Hexadecimal digits, with or without `0x`: ZooKeeper's log has both. −1 has all bits set. */
+function zxidAt(hex: string, path: Path): Zxid {
+  const digits = hex.replace(/^0x/, '');
+  const zxid = readZxid(digits === 'ffffffffffffffff' ? UNTRUSTED_ZXID : `0x${digits}`);
+  if (typeof zxid === 'number') return zxid;
+  throw new ScenarioError(path, { id: 'recording.badZxid', params: { found: clip(hex) } });
+}
 
-function serverAt(value: unknown, path: Path, servers: readonly number[]): RecordedServer {
-  const sid = sidAt(path.at(-1), path, servers);
-  const server = objectAt(value, path);
-  const epoch = (key: string): number | null => {
-    const found = fieldOf(server, key, path);
-    return found === null ? null : integerAt(found, [...path, key], 0, EPOCH_MAX);
-  };
-  const { state, zxid } = server;
-  return {
-    sid,
-    up: booleanAt(fieldOf(server, 'up', path), [...path, 'up']),
-    state: state === undefined || state === null ? null : textAt(state, [...path, 'state']),
-    zxid: zxid === undefined || zxid === null ? null : zxidAt(zxid, [...path, 'zxid']),
-    acceptedEpoch: epoch('acceptedEpoch'),
-    currentEpoch: epoch('currentEpoch'),
-  };
+/** @returns The sid of one of these servers, given as a number or as text. */
+function sidAt(value: unknown, path: Path, servers: readonly number[]): number {
+  const isDigits = typeof value === 'string' && /^\d{1,15}$/.test(value);
+  const server = checked(integer(Number.MIN_SAFE_INTEGER), isDigits ? Number(value) : value, path);
+  if (servers.includes(server)) return server;
+  throw new ScenarioError(path, { id: 'error.noSuchServer', params: { server, servers } });
 }

@@ -5,12 +5,10 @@
  * With a clock, virtual time follows it. Without one, time passes only while a caller waits, so the same calls give the same run.
  * A transport calls `connect` for each connection, which can be a socket or a client in this process.
  */
-import type { ZabProcess } from '../../model/index.ts';
 import { OversizeFrame } from '../../model/wire/frames.ts';
 import { MalformedFrame } from '../../model/wire/juteReader.ts';
-import type { Property } from '../../sim/index.ts';
 import type { Scenario } from '../format/authored/scenario.ts';
-import { LiveEnsemble, type News } from './liveEnsemble.ts';
+import { LiveEnsemble, type LiveOptions, type News } from './liveEnsemble.ts';
 import type { InputRecorder } from './liveInput.ts';
 import { afterResets } from './servingStory.ts';
 import { type Connection, type Listener, type Surroundings, Waiting } from './surroundings.ts';
@@ -38,12 +36,10 @@ export type HostNews =
   /** A packet has closed its connection; it has a `size` if it was too large. */
   | { readonly kind: 'badPacket'; readonly server: number; readonly size: OversizeFrame['size'] | null };
 
-export interface HostOptions {
+export interface HostOptions extends LiveOptions {
   readonly clock?: Clock | null;
   /** Closed by `end`. */
   readonly recorder?: InputRecorder | null;
-  /** None by default: they remember all that happened, and an ensemble may serve for days. */
-  readonly properties?: readonly Property<ZabProcess>[];
   /** Computes the digest of a run that is not recorded, too. */
   readonly hasDigest?: boolean;
 }
@@ -191,6 +187,19 @@ export class Host implements Surroundings {
       this.advance(Math.max(this.nowUs, Math.floor(this.clock.elapsedUs() + this.offsetUs)));
   }
 
+  /** Does what can be done at once, and sets the alarm for what comes next. */
+  settle(): void {
+    this.catchUp();
+    do this.ensemble.settle();
+    while (this.deliver());
+    this.reportNews();
+    this.wake();
+    if (this.clock === null) return;
+    const nextUs = Math.min(this.ensemble.nextUs, this.timers[0]?.us ?? Number.POSITIVE_INFINITY);
+    const waitMs = (nextUs - this.offsetUs - this.clock.elapsedUs()) / 1_000;
+    this.setAlarm(Math.min(Math.max(waitMs, 1), IDLE_MS));
+  }
+
   /** Makes something happen now: `kill 3`. @throws ScenarioError where it cannot. */
   intervene(text: string): void {
     this.atOnce(() => this.ensemble.give({ kind: 'do', text }));
@@ -227,14 +236,14 @@ export class Host implements Surroundings {
   }
 
   private begin(): LiveEnsemble {
-    const { recorder = null, hasDigest = false, properties } = this.options;
+    const { recorder = null, hasDigest = false } = this.options;
     const scenario = afterResets(this.scenario, this.resetCount);
     const dateMs = this.clock?.dateMs() ?? BEGINS_MS;
     recorder?.begin(scenario, dateMs);
     const ensemble = new LiveEnsemble(
       scenario,
       recorder !== null || hasDigest ? (input, place) => recorder?.add(input, place) : null,
-      properties,
+      this.options,
     );
     ensemble.awaitService();
     ensemble.give({ kind: 'clocks', us: dateMs * 1_000 });
@@ -268,19 +277,6 @@ export class Host implements Surroundings {
   private advance(untilUs: number): void {
     this.runUntil(() => false, untilUs);
     this.ensemble.advance(untilUs);
-  }
-
-  /** Does what can be done at once, and sets the alarm for what comes next. */
-  private settle(): void {
-    this.catchUp();
-    do this.ensemble.settle();
-    while (this.deliver());
-    this.reportNews();
-    this.wake();
-    if (this.clock === null) return;
-    const nextUs = Math.min(this.ensemble.nextUs, this.timers[0]?.us ?? Number.POSITIVE_INFINITY);
-    const waitMs = (nextUs - this.offsetUs - this.clock.elapsedUs()) / 1_000;
-    this.setAlarm(Math.min(Math.max(waitMs, 1), IDLE_MS));
   }
 
   /** Inputs that arrive together share one alarm, and are answered together. */

@@ -8,9 +8,11 @@ import {
   servesClients,
   znodesOf,
   type RelayObservation,
+  type ServiceOptions,
   type SessionMessage,
 } from '../../model/index.ts';
 import type { Server as ServerProcess, ZabProcess, ZabVocabulary } from '../../model/index.ts';
+import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
 import { type Fault, type Property, Run } from '../../sim/index.ts';
 import type { Scenario } from '../format/authored/scenario.ts';
 import { castOf, resolveScenario } from '../format/resolve/resolve.ts';
@@ -21,6 +23,7 @@ import { createWorld } from '../runWith.ts';
 import { InputFaults } from './inputFaults.ts';
 import { LaterFaults } from './laterFaults.ts';
 import type { InputPlace, LiveInput, RunEnd } from './liveInput.ts';
+import { serviceForTests } from './serviceForTests.ts';
 import { Traffic } from './traffic.ts';
 
 /** What a client outside receives. */
@@ -36,8 +39,15 @@ export type InputListener = (input: LiveInput, place: InputPlace) => void;
 export type News =
   /** Null: no server leads now. */
   | { readonly kind: 'leader'; readonly server: number | null }
-  /** Nothing was heard from its client for too long. */
+  /** Nothing was heard from its client for too long, and its end is committed. */
   | { readonly kind: 'expired'; readonly session: string; readonly silentMs: number };
+
+export interface LiveOptions {
+  /** None by default: they remember all that happened, and an ensemble may serve for days. */
+  readonly properties?: readonly Property<ZabProcess>[];
+  /** A recording does not keep these. */
+  readonly service?: Partial<ServiceOptions>;
+}
 
 interface Received {
   readonly connection: number;
@@ -66,6 +76,9 @@ export class LiveEnsemble {
   private readonly inputs: InputFaults;
   private readonly onInput: InputListener;
   private readonly later = new LaterFaults();
+  /** Properties read the whole log, so nothing may be forgotten. */
+  private readonly isChecked: boolean;
+  private expiries = noExpiries;
   private received: Received[] = [];
   private news: News[] = [];
   private lastLeader: number | null = null;
@@ -73,19 +86,20 @@ export class LiveEnsemble {
   /**
    * @param scenario - Its steps happen as they do in a run.
    * @param onInput - Null: the run is not recorded, and has no digest.
-   * @param properties - None by default: they remember all that happened, and this may run for days.
    * @throws ScenarioError at the first thing that is wrong with it.
    */
   constructor(
     scenario: Scenario,
     onInput: InputListener | null = null,
-    properties: readonly Property<ZabProcess>[] = [],
+    { properties = [], service }: LiveOptions = {},
   ) {
     const { run } = resolveScenario({ ...scenario, recorded: [] });
     this.servers = run.ensemble.servers.map(({ id }) => id);
     this.inputs = new InputFaults(castOf(scenario));
     this.onInput = onInput ?? (() => {});
-    this.run = Run.begin(createWorld(run, { isIncomparable: onInput === null }), {
+    this.isChecked = properties.length > 0;
+    const ensemble = { ...run.ensemble, service: { ...serviceForTests, ...service } };
+    this.run = Run.begin(createWorld({ ...run, ensemble }, { isIncomparable: onInput === null }), {
       plan: run.steps,
       inputs: run.inputs ?? [],
       properties,
@@ -283,7 +297,11 @@ export class LiveEnsemble {
   }
 
   private listen(): void {
-    for (const { kind, process, data } of this.run.world.seen) {
+    for (const seen of this.run.world.seen) {
+      const { kind, process, data } = seen;
+      this.expiries = expiriesAfter(this.expiries, seen);
+      for (const { session, silentMs } of this.expiries.ended)
+        this.news.push({ kind: 'expired', session, silentMs });
       if (kind === 'relayed') {
         const relayed = data as Extract<RelayObservation, { readonly kind: 'relayed' }>;
         const { socket: connection, message } = relayed;
@@ -293,10 +311,7 @@ export class LiveEnsemble {
         const { socket: connection } = data as { socket: number };
         this.traffic.forget(connection);
         this.received.push({ connection, message: 'closed' });
-      } else if (kind === 'sessionExpired') {
-        const { session, silentMs } = data as { session: string; silentMs: number };
-        this.news.push({ kind: 'expired', session, silentMs });
-      } else if (kind === 'snapshotTaken') {
+      } else if (kind === 'snapshotTaken' && !this.isChecked) {
         const server = this.serverAt(process);
         if (server !== null) forgetOld(server);
       } else if (kind === 'phaseChanged') this.noteLeader();

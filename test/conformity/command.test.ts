@@ -91,7 +91,11 @@ describe('the answers of a server', () => {
   ])('%s is recognised: %s', async (file, verdict) => {
     const { code, out, err } = await conform(file);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out.split('\n').slice(1)).toEqual([verdict, '']);
+    expect(out.split('\n')).toEqual([
+      expect.stringContaining('on a standalone server and through a follower'),
+      verdict,
+      '',
+    ]);
   });
 
   it('differs in one field of a step: exit code 1', async () => {

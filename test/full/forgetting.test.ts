@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Recorder } from '../../cli/serve/recorder.ts';
-import { servingStory } from '../../cli/serve/story.ts';
+import { servingStory } from '../../scenarios/live/servingStory.ts';
 import { connectRequestFrame, NEW_SESSION, requestFrame } from '../../model/index.ts';
 import { readRecorded, resolveScenario, runScenario } from '../../scenarios/index.ts';
 import { LiveEnsemble } from '../../scenarios/live/liveEnsemble.ts';

@@ -53,13 +53,13 @@ export const conformCommand = {
         ],
         [
           ['answers of a server', '服务器的应答'],
-          'every field is equal; times are not compared',
-          '每个字段都相等；不比较时间',
+          'every field is equal on a standalone server and, except zxids, through a follower; times are not compared',
+          '在单机服务器上每个字段都相等，经由跟随者时除 zxid 外也相等；不比较时间',
         ],
         [
           ['sessions', '会话'],
-          'one position of the clock within a tick gives every expiry; cases that were only described have no steps',
-          '时钟在一个 tick 内的某个位置得出全部过期时间；仅有文字描述的案例没有步骤',
+          'the simulated servers give each expiry, with delays of up to 100 ms; cases that were only described have no steps',
+          '模拟的服务器得出每个过期时间，允许最多 100 ms 的延迟；仅有文字描述的案例没有步骤',
         ],
       ],
     },

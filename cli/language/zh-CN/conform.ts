@@ -7,7 +7,9 @@ export const conformInChinese: Translation<typeof conformInEnglish> = {
     '比较哪份录制数据？请给出文件，每行一个 JSON 对象，可用 gzip 压缩：zablab conform elections.ndjson.gz',
   'wrong.gzip': (p) => `${p.path}:1:1：应为完整的 gzip 文件，实为损坏或被截断的文件`,
   'conform.heading': () => '版本 3.8.0，种子 0 到 255',
-  'conform.serviceHeading': () => '版本 3.8.0，含 Debian 为监视事件加上的读权限检查',
+  'conform.serviceHeading': (p) =>
+    `版本 3.8.0，含 Debian 为监视事件加上的读权限检查；${p.isOfSessions ? '按录制时的连接，在单机服务器、领导者或跟随者上重放' : '在单机服务器上以及经由跟随者重放'}`,
+  'conform.throughFollower': (p) => `${p.field}（经由跟随者）`,
   'conform.progress': (p) => `${p.done} / ${p.cases} 个案例`,
   'conform.difference': (p) => `${p.field}：录制为 ${p.recorded}，模拟为 ${p.simulated}`,
   'conform.serviceVerdict': (p) => `${p.sequences} 个序列，${p.steps} 步，${p.agreeing} 步一致`,

@@ -1,58 +1,89 @@
 /** Reads how long recorded sessions outlived their clients. */
-import { fieldOf, integerAt, type Keyed, listAt, objectAt, secondsAt, textAt, wordAt } from '../decode.ts';
-import type { Path } from '../../format/scenarioError.ts';
-import type { RecordedExpiries, RecordedExpiry } from './expiries.ts';
-import { parsed, type RecordedLine } from './line.ts';
+import { configOf, SESSIONS_MAX } from '../readRecording.ts';
+import type { RecordedConfig } from '../recording.ts';
+import {
+  checked,
+  integer,
+  type Keyed,
+  listOf,
+  object,
+  parsed,
+  type RecordedLine,
+  seconds,
+  secondsToUs,
+  text,
+  type ValueOf,
+  word,
+} from '../shapes.ts';
+import { INT_MAX } from './readSequence.ts';
+import { type ServerMode, serverModes } from './recordedServers.ts';
 
-/** What is recorded of sessions: `session moves` and `reaping` are prose, which cannot be compared with a run. */
+export interface RecordedExpiry {
+  /** Its place in the recording: `outcome.rows[3]`. */
+  readonly place: string;
+  readonly askedMs: number;
+  readonly timeoutMs: number;
+  readonly connectedTo: ServerMode;
+  readonly lastPingMs: number;
+  readonly goneMs: number;
+}
+
+export interface RecordedExpiries {
+  readonly name: string;
+  readonly config: RecordedConfig;
+  /** When the leader that expired the sessions began to lead; null where it did before they began. */
+  readonly leaderStartMs: number | null;
+  readonly expiries: readonly RecordedExpiry[];
+}
+
+/** What is recorded of sessions: `session moves` and `reaping` lack the requests, so they cannot be replayed. */
 const kinds = ['session expiry', 'session expiry over a leader change', 'session moves', 'reaping'] as const;
 
 export const isOfSessions = ({ kind }: Keyed): boolean => kinds.some((known) => known === kind);
 
-const MS_MAX = 3_600_000;
+const timeout = integer(1, 3_600_000);
+const times = { lastPing: seconds, gone: seconds };
+const rowShape = object({
+  connectedTo: word(...serverModes),
+  asked: integer(1, INT_MAX),
+  negotiated: timeout,
+  ...times,
+});
+const caseShape = object({ case: text, kind: word(...kinds), config: object({}), outcome: object({}) });
+
+const toMs = (time: number): number => secondsToUs(time) / 1_000;
+
+const expiryOf = (row: ValueOf<typeof rowShape>, place: string): RecordedExpiry => ({
+  place,
+  askedMs: row.asked,
+  timeoutMs: row.negotiated,
+  connectedTo: row.connectedTo,
+  lastPingMs: toMs(row.lastPing),
+  goneMs: toMs(row.gone),
+});
 
 /** @throws ScenarioError with its position. */
 export const readExpiries = (line: RecordedLine): RecordedExpiries =>
-  parsed(line, (object) => {
-    const name = textAt(fieldOf(object, 'case', []), ['case']);
-    const kind = wordAt(fieldOf(object, 'kind', []), ['kind'], kinds);
-    const config = objectAt(fieldOf(object, 'config', []), ['config']);
-    const tickMs = integerAt(fieldOf(config, 'tickTime', ['config']), ['config', 'tickTime'], 1, MS_MAX);
-    const path: Path = ['outcome'];
-    const outcome = objectAt(fieldOf(object, 'outcome', []), path);
+  parsed(line, (value) => {
+    const { case: name, kind, config, outcome } = checked(caseShape, value);
+    // Only `tickTime` is required.
+    const defaults = { servers: [1, 2, 3], observers: [], initLimit: 10, syncLimit: 5, java: [] };
+    const common = { name, config: configOf({ ...defaults, ...config }), leaderStartMs: null, expiries: [] };
     if (kind === 'session expiry') {
-      const rows = listAt(fieldOf(outcome, 'rows', path), [...path, 'rows'], rowAt);
-      return { name, tickMs, leaderStartMs: null, expiries: rows };
+      const { rows } = checked(object({ rows: listOf(rowShape, 0, SESSIONS_MAX) }), outcome, ['outcome']);
+      return { ...common, expiries: rows.map((row, index) => expiryOf(row, `outcome.rows[${index}]`)) };
     }
-    if (kind !== 'session expiry over a leader change')
-      return { name, tickMs, leaderStartMs: null, expiries: [] };
-    const leaderStartMs = millisecondsAt(outcome, 'newLeaderBroadcast', path);
-    const timeoutMs = integerAt(fieldOf(outcome, 'timeout', path), [...path, 'timeout'], 1, MS_MAX);
-    // Which of the surviving servers the client was connected to was not recorded.
-    const expiry = { place: 'outcome', askedMs: null, timeoutMs, isThroughLearner: true };
-    return { name, tickMs, leaderStartMs, expiries: [{ ...expiry, ...timesOf(outcome, path) }] };
+    if (kind !== 'session expiry over a leader change') return common;
+    const change = checked(object({ newLeaderBroadcast: seconds, timeout, ...times }), outcome, ['outcome']);
+    const row = {
+      ...change,
+      asked: change.timeout,
+      negotiated: change.timeout,
+      connectedTo: 'follower',
+    } as const;
+    return {
+      ...common,
+      leaderStartMs: toMs(change.newLeaderBroadcast),
+      expiries: [expiryOf(row, 'outcome')],
+    };
   });
-
-const servers = ['standalone', 'leader', 'follower', 'observer'] as const;
-
-function rowAt(value: unknown, path: Path): RecordedExpiry {
-  const row = objectAt(value, path);
-  const integer = (key: string): number =>
-    integerAt(fieldOf(row, key, path), [...path, key], 1, Number.MAX_SAFE_INTEGER);
-  const server = wordAt(fieldOf(row, 'connectedTo', path), [...path, 'connectedTo'], servers);
-  return {
-    place: `outcome.rows[${path.at(-1)}]`,
-    askedMs: integer('asked'),
-    timeoutMs: integer('negotiated'),
-    isThroughLearner: server === 'follower' || server === 'observer',
-    ...timesOf(row, path),
-  };
-}
-
-const timesOf = (object: Keyed, path: Path): Pick<RecordedExpiry, 'lastPingMs' | 'goneMs'> => ({
-  lastPingMs: millisecondsAt(object, 'lastPing', path),
-  goneMs: millisecondsAt(object, 'gone', path),
-});
-
-const millisecondsAt = (object: Keyed, key: string, path: Path): number =>
-  secondsAt(fieldOf(object, key, path), [...path, key]) / 1000;

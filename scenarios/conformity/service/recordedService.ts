@@ -1,13 +1,11 @@
 /** Recordings of what a server showed its clients, whatever their form, and where the model differs from them. */
-import type { Keyed } from '../decode.ts';
-import { expiryDifferences, type RecordedExpiries } from './expiries.ts';
-import { type RecordedLine, parsed } from './line.ts';
-import { pathDifference, readPath, type RecordedPath } from './paths.ts';
-import { isOfSessions, readExpiries } from './readExpiries.ts';
-import { readSequences } from './readSequence.ts';
-import { differencesOf } from './replay.ts';
-import type { Sequence } from './sequence.ts';
-import type { StepDifference } from './stepDifference.ts';
+import { anything, byKey, checked, parsed, type RecordedLine } from '../shapes.ts';
+import { expiryDifferences } from './expiries.ts';
+import { pathDifferences, readPath, type RecordedPath } from './paths.ts';
+import { isOfSessions, readExpiries, type RecordedExpiries } from './readExpiries.ts';
+import { readSequences, type Sequence } from './readSequence.ts';
+import type { Settings, StepDifference } from './recordedServers.ts';
+import { sequenceDifferences } from './replay.ts';
 
 export type RecordedService =
   | { readonly type: 'requests'; readonly sequence: Sequence }
@@ -29,7 +27,7 @@ export interface ServiceConformity {
 export function readService(lines: readonly RecordedLine[]): readonly RecordedService[] | null {
   const [first] = lines;
   if (first === undefined) return null;
-  const opening = parsed(first, (object): Keyed => object);
+  const opening = parsed(first, (value) => checked(byKey(anything), value));
   if (Object.hasOwn(opening, 'theme'))
     return readSequences(lines).map((sequence) => ({ type: 'requests', sequence }));
   if (Object.hasOwn(opening, 'plain')) return [{ type: 'paths', paths: lines.map(readPath) }];
@@ -37,20 +35,24 @@ export function readService(lines: readonly RecordedLine[]): readonly RecordedSe
   return null;
 }
 
-export function serviceConformityOf(recorded: RecordedService): ServiceConformity {
+/** Replays requests and paths on a standalone server and through a follower, and sessions on the servers that were recorded. */
+export const serviceConformityOf = (recorded: RecordedService): ServiceConformity =>
+  conformityWith(recorded, {});
+
+/** @param settings - Replace those of the recorded servers. */
+export function conformityWith(recorded: RecordedService, settings: Settings): ServiceConformity {
   switch (recorded.type) {
     case 'requests': {
       const { name, steps } = recorded.sequence;
-      return { name, steps: steps.length, differences: differencesOf(recorded.sequence) };
+      return { name, steps: steps.length, differences: sequenceDifferences(recorded.sequence, settings) };
     }
     case 'sessions': {
       const { name, expiries } = recorded.sessions;
-      return { name, steps: expiries.length, differences: expiryDifferences(recorded.sessions) };
+      return { name, steps: expiries.length, differences: expiryDifferences(recorded.sessions, settings) };
     }
     case 'paths': {
       const { paths } = recorded;
-      const differences = paths.flatMap((path, index) => pathDifference(path, index) ?? []);
-      return { name: 'paths', steps: paths.length, differences };
+      return { name: 'paths', steps: paths.length, differences: pathDifferences(paths, settings) };
     }
   }
 }

@@ -1,45 +1,45 @@
-/**
- * Whether the model answers a recorded sequence as the real server did: each field of each reply, every event, and the tree and the watches at
- * the end.
- */
-import { isWrite, type Request } from '../../../model/requests/request.ts';
-import { defaultSettings, type ServiceSettings } from '../../../model/requests/serviceRules.ts';
-import type { Zxid } from '../../../model/zxid.ts';
+/** Replays a recorded sequence on simulated servers, and compares each field of each reply, every event, and the tree and watches at the end. */
+import { isWrite, type SentRequest } from '../../../model/requests/request.ts';
+import { counterOf, epochOf, makeZxid, type Zxid } from '../../../model/zxid.ts';
 import { fieldDifferences } from '../../../sim/index.ts';
-import type { Keyed } from '../decode.ts';
-import { dumpOf } from './dump.ts';
-import type { Sequence, Step } from './sequence.ts';
-import { type ReplyFields, replyFieldsOf } from './replyFields.ts';
-import type { StepDifference } from './stepDifference.ts';
-import { type Served, Standalone } from './standalone.ts';
+import { watchesOf } from '../../live/fourLetterWords/watches.ts';
+import type { Host } from '../../live/host.ts';
+import type { Keyed } from '../shapes.ts';
+import { RawConnection } from './rawConnection.ts';
+import type { Sequence, Step } from './readSequence.ts';
+import {
+  hostWith,
+  onStandaloneAndFollower,
+  serverIn,
+  type ServerMode,
+  type Settings,
+  type StepDifference,
+} from './recordedServers.ts';
+import { comparable, replyFieldsOf } from './replyFields.ts';
 
-/** Release 3.8.0 as Debian builds it: with the patch for CVE-2024-23944, and without the check of `exists` that came with it elsewhere. */
-const settings: ServiceSettings = {
-  ...defaultSettings('3.8.0'),
-  rules: { ...defaultSettings('3.8.0').rules, eventsNeedRead: true },
-  extendedTypes: true,
-};
+/** In place of the events of a client whose connection the server has closed. */
+const LOST = 'connection lost';
 
-/** @returns The first difference of each step that differs. After the first such step the two servers may hold different trees. */
-export function differencesOf({ steps }: Sequence): readonly StepDifference[] {
-  const differences: StepDifference[] = [];
-  const server = new Standalone(settings);
-  const cuts = cutsOf(steps);
-  for (const [index, step] of steps.entries()) {
-    for (const { client } of cuts.filter((cut) => isDue(cut, index, step, server.tree.lastZxid)))
-      server.disconnect(client);
-    const simulated = take(server, step);
-    if (!('recorded' in step)) continue;
-    const [first] = fieldDifferences(answered(step), simulated);
-    if (first === undefined) continue;
-    differences.push({
-      field: `steps[${index}].${first.path}`,
-      recorded: first.a ?? null,
-      simulated: first.b ?? null,
+/** @returns The first difference of each step that differs. After the first such step the trees may differ, too. */
+export const sequenceDifferences = ({ steps }: Sequence, settings: Settings): readonly StepDifference[] =>
+  onStandaloneAndFollower((mode) => {
+    const replay = new Replay(hostWith(mode, settings), mode);
+    const cuts = cutsOf(steps);
+    return steps.map((step, index) => {
+      for (const cut of cuts)
+        if (isDue(cut, index, step, counterOf(replay.zxid))) replay.disconnect(cut.client);
+      const [recorded, simulated] = [step.recorded, replay.take(step)].map((fields) =>
+        comparable(fields, step, mode, replay.names),
+      );
+      const [first] = fieldDifferences(recorded, simulated);
+      if (first === undefined) return null;
+      return {
+        field: `steps[${index}].${first.path}`,
+        recorded: first.a ?? null,
+        simulated: first.b ?? null,
+      };
     });
-  }
-  return differences;
-}
+  });
 
 /** A connection that was cut while other clients continued. */
 interface Cut {
@@ -63,63 +63,117 @@ const cutsOf = (steps: readonly Step[]): readonly Cut[] =>
 const isDue = ({ last, until, lastZxid }: Cut, index: number, step: Step, zxid: Zxid): boolean =>
   index > last && index < until && zxid >= lastZxid && (step.type !== 'request' || isWrite(step.request));
 
-/** @returns What a step answered, in the words of the recording. */
-function take(server: Standalone, step: Step): ReplyFields {
-  switch (step.type) {
-    case 'connect':
-      server.open(step.client, step.timeoutMs);
-      return {};
-    case 'reconnect':
-      server.reconnect(step.client);
-      return {};
-    case 'dump':
-      if (step.isAfterRestart) server.restart();
-      return dumpOf(server);
-    case 'request': {
-      const served = server.serve(step.client, step.request);
-      const { reply } = served;
-      const header = reply === null ? {} : { err: reply.error, zxid: reply.zxid };
-      const shown = { ...header, ...replyFieldsOf(reply?.body ?? null), events: eventsOf(served, step) };
-      return inOrder(shown, step.request);
+class Replay {
+  /** The recording's name for the client of each session. */
+  readonly names = new Map<unknown, string>();
+  private readonly host: Host;
+  private readonly mode: ServerMode;
+  private readonly connections = new Map<string, RawConnection>();
+  private readonly knownLost = new Set<RawConnection>();
+
+  constructor(host: Host, mode: ServerMode) {
+    this.host = host;
+    this.mode = mode;
+  }
+
+  get zxid(): Zxid {
+    return this.host.ensemble.serverAt(this.server)?.database.lastProcessedZxid ?? 0;
+  }
+
+  disconnect(client: string): void {
+    this.connections.get(client)?.end();
+    this.host.settle();
+  }
+
+  /** @returns The results of a step, in the words of the recording. */
+  take(step: Step): Keyed {
+    if (step.type === 'dump') {
+      if (step.isAfterRestart) this.restart();
+      return { watches: this.watches(), tree: this.tree() };
     }
+    const fields = step.type === 'request' ? this.request(step.client, step.request) : this.connect(step);
+    this.host.settle();
+    return { ...fields, events: this.takeEvents(step) };
+  }
+
+  private get server(): number {
+    return serverIn(this.host, this.mode);
+  }
+
+  private connect(step: Extract<Step, { type: 'connect' | 'reconnect' }>): Keyed {
+    const before = this.connections.get(step.client)?.granted ?? null;
+    this.disconnect(step.client);
+    const connection = new RawConnection(
+      this.host,
+      this.server,
+      step.type === 'connect' ? step : (before ?? {}),
+    );
+    this.connections.set(step.client, connection);
+    const { session, timeoutMs } = connection.granted ?? {};
+    this.names.set(session, step.client);
+    const results = Object.entries({ timeout: timeoutMs, sameSession: session === before?.session });
+    return Object.fromEntries(results.filter(([key]) => key in step.recorded));
+  }
+
+  private request(client: string, request: SentRequest): Keyed {
+    // An ensemble counts the same transactions in a later epoch.
+    const sent =
+      'relativeZxid' in request && request.relativeZxid >= 0
+        ? { ...request, relativeZxid: makeZxid(epochOf(this.zxid), 0) + request.relativeZxid }
+        : request;
+    const reply = this.connections.get(client)?.request(sent) ?? null;
+    return reply === null ? {} : { err: reply.error, zxid: reply.zxid, ...replyFieldsOf(reply.body) };
+  }
+
+  /** A recording must report a lost connection at once, and may repeat that in later steps. */
+  private takeEvents(step: Step): Keyed {
+    const closing = step.type === 'request' && step.request.type === 'closeSession' ? step.client : null;
+    const recorded = (step.recorded['events'] ?? {}) as Keyed;
+    const byClient = new Map<string, unknown>();
+    for (const [client, connection] of this.connections) {
+      const events = connection.events.splice(0).map(({ type, path }) => [type, path]);
+      // What a client is sent while it closes its session was not recorded.
+      if (client === closing) this.knownLost.add(connection);
+      else if (connection.isLost) {
+        if (!this.knownLost.has(connection) || recorded[client] === LOST) byClient.set(client, LOST);
+        this.knownLost.add(connection);
+      } else if (events.length > 0) byClient.set(client, events);
+    }
+    return Object.fromEntries(byClient);
+  }
+
+  private restart(): void {
+    for (const client of this.connections.keys()) this.disconnect(client);
+    this.host.intervene('kill all');
+    this.host.intervene('start all');
+    this.host.awaitService();
+  }
+
+  /** As `wchp` lists them. */
+  private watches(): unknown {
+    const state = this.host.ensemble.serverAt(this.server);
+    const byPath = new Map<string, readonly string[]>();
+    for (const { path, session } of state === null ? [] : watchesOf({ state }))
+      byPath.set(path, [...(byPath.get(path) ?? []), this.names.get(session) ?? session].sort());
+    return [...byPath];
+  }
+
+  /** Depth first, children by name. What lies below a znode that may not be read is not found. A path may have thousands of levels. */
+  private tree(): readonly Keyed[] {
+    const reader = new RawConnection(this.host, this.server, {});
+    const found: Keyed[] = [];
+    const waiting = ['/'];
+    for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+      const reply = reader.request({ type: 'getData', path, watch: false });
+      const { data = null, stat = null } = replyFieldsOf(reply?.body ?? null);
+      const { acl = null } = replyFieldsOf(reader.request({ type: 'getACL', path })?.body ?? null);
+      found.push({ path, err: reply?.error, data, acl, stat });
+      const children = reader.request({ type: 'getChildren', path, watch: false })?.body;
+      const names = children?.type === 'children' ? children.children : [];
+      const prefix = path === '/' ? '' : path;
+      waiting.push(...names.map((name) => `${prefix}/${name}`).toReversed());
+    }
+    reader.request({ type: 'closeSession' });
+    return found;
   }
 }
-
-const LOST = 'connection lost';
-
-/** Events by client, in the order in which they come. What a client is sent that closes its session was not recorded. */
-function eventsOf({ deliveries, closes }: Served, { client, request }: RequestStep): ReplyFields {
-  const events: Record<string, unknown[]> = {};
-  const isClosing = request.type === 'closeSession';
-  for (const { connection: receiver, event } of deliveries) {
-    if (!isClosing || receiver !== client)
-      events[receiver] = [...(events[receiver] ?? []), [event.type, event.path]];
-  }
-  if (closes && !isClosing) events[client] = [...(events[client] ?? []), LOST];
-  return events;
-}
-
-type RequestStep = Extract<Step, { type: 'request' }>;
-
-/** Fields that say what was asked, and where it stands. */
-const asked = ['seq', 'i', 'c', 'op', 'args', 'label'];
-
-function answered(step: Extract<Step, { recorded: Keyed }>): ReplyFields {
-  const fields = Object.entries(step.recorded).filter(([key]) => !asked.includes(key));
-  const recorded = Object.fromEntries(fields);
-  return step.type === 'dump' ? recorded : inOrder({ events: {}, ...recorded }, step.request);
-}
-
-/** Sorts what a real server sends in the order of Java's hashes: identities, and the events of several ephemerals that end together. */
-function inOrder(shown: ReplyFields, { type }: Request): ReplyFields {
-  const { who, events } = shown;
-  if (type === 'whoAmI') return { ...shown, who: sorted(who) };
-  if (type !== 'closeSession' || typeof events !== 'object' || events === null) return shown;
-  const byClient = Object.entries(events).map(([client, received]) => [client, sorted(received)] as const);
-  return { ...shown, events: Object.fromEntries(byClient) };
-}
-
-const sorted = (values: unknown): unknown =>
-  Array.isArray(values)
-    ? values.toSorted((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1))
-    : values;

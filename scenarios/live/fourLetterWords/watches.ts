@@ -19,7 +19,7 @@ export const wchc = (asked: ServerInfo): string =>
 export const wchp = (asked: ServerInfo): string =>
   groupsOf(watchesOf(asked).map(({ path, session }) => [path, session]));
 
-function watchesOf({ state }: ServerInfo): readonly Watch[] {
+export function watchesOf({ state }: Pick<ServerInfo, 'state'>): readonly Watch[] {
   const sessions = new Map(state.clients.map(({ connection, session }) => [String(connection), session]));
   return [...state.service.watches.data.byPath].flatMap(([path, watchers]) =>
     watchers.keys().map((connection) => ({ path, session: sessions.get(connection) ?? '0x0' })),

@@ -2,7 +2,16 @@
 import { type Language, ScenarioError, tellError } from '../scenarios/index.ts';
 import { type CliMessage, tell } from './language/message.ts';
 
-export { EXIT } from './exitCodes.ts';
+export const EXIT = {
+  ok: 0,
+  /** An expectation was not met, a property broke unexpectedly, or two runs differ. */
+  broken: 1,
+  wrongInput: 2,
+  /** A search has reached its limit before its end. */
+  incomplete: 3,
+  internalError: 70,
+  interrupted: 130,
+} as const;
 
 /** The input is wrong: an argument, a file name or a file. */
 export class InputError extends Error {

@@ -1,5 +1,5 @@
 /** What the command line needs from its process, so that tests can replace it. */
-import { EXIT } from './exitCodes.ts';
+import { EXIT } from './errors.ts';
 
 /** Standard output or standard error. */
 export interface Output {

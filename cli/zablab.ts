@@ -1,8 +1,8 @@
 /** The command line program: from its arguments to an exit code. */
-import { type Language, languageOf, languages, suggest } from '../scenarios/index.ts';
+import { type Language, suggest } from '../scenarios/index.ts';
 import { isOption, misplacedOption, parse } from './arguments/parse.ts';
 import { commands } from './commandTable.ts';
-import { type Context, contextOf, ownVersion } from './context.ts';
+import { type Context, contextOf, languageFor, ownVersion } from './context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from './errors.ts';
 import { commandFor, type FileKind, fileKinds } from './input/fileKinds.ts';
 import type { Io } from './io.ts';
@@ -14,7 +14,7 @@ import { oneLine, shellWords } from './output/oneLine.ts';
  * @returns The exit code. It never throws: errors are printed to standard error.
  */
 export async function main(argv: readonly string[], io: Io): Promise<number> {
-  let language = languageOfTerminal(io.env);
+  let language = languageFor([], io.env);
   try {
     language = languageFor(argv, io.env);
     return await answer(argv, contextOf(io, language));
@@ -22,10 +22,6 @@ export async function main(argv: readonly string[], io: Io): Promise<number> {
     return printError(error, argv, language, io);
   }
 }
-
-/** @throws InputError if `--lang` names an unknown language. */
-export const languageFor = (argv: readonly string[], env: Io['env']): Language =>
-  languageChosen(argv) ?? languageOfTerminal(env);
 
 async function answer(argv: readonly string[], context: Context): Promise<number> {
   const { stdout } = context.io;
@@ -73,30 +69,6 @@ async function unknownCommand(word: string, { io }: Context): Promise<InputError
   }
   const known = [...commands.map(({ name }) => name), 'help'];
   return new InputError({ id: 'wrong.command', params: { word, suggestion: suggest(word, known), known } });
-}
-
-/**
- * The value of `--lang`, at any position. It is read first, because errors are printed in that language, too.
- */
-function langValue(argv: readonly string[]): string | undefined {
-  const position = argv.findLastIndex((word) => word === '--lang' || word.startsWith('--lang='));
-  const option = argv[position];
-  return option === '--lang' ? argv[position + 1] : option?.slice('--lang='.length);
-}
-
-function languageChosen(argv: readonly string[]): Language | null {
-  const word = langValue(argv);
-  if (word === undefined) return null;
-  const chosen = languages.find((language) => language.toLowerCase() === word.toLowerCase());
-  if (chosen === undefined)
-    throw new InputError({ id: 'wrong.language', params: { word, known: languages } });
-  return chosen;
-}
-
-/** ZABLAB_LANG, otherwise the terminal's language: LC_ALL, LC_MESSAGES, LANG, in the usual order. */
-function languageOfTerminal(env: Io['env']): Language {
-  const tags = [env['ZABLAB_LANG'], env['LC_ALL'], env['LC_MESSAGES'], env['LANG']];
-  return languageOf(tags.find((tag) => tag !== undefined && tag !== '') ?? 'en');
 }
 
 function printError(error: unknown, argv: readonly string[], language: Language, io: Io): number {

@@ -1,4 +1,5 @@
 /** `zablab run PROGRAM`: runs a program that uses clients, once or many times with faults. */
+import { Console } from 'node:console';
 import { basename, extname } from 'node:path';
 import type { Scenario } from '../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
@@ -37,7 +38,7 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
   const lines = forLines(context, options);
   const { console: own } = globalThis;
   // What the program logs must not get into the document.
-  if (options.json === true) globalThis.console = new own.Console(process.stderr);
+  if (options.json === true) globalThis.console = new Console(process.stderr);
   const outcome = await (runs === null
     ? runOnce(program, storyOf(options.seed), options, lines)
     : search(program, { storyOf, runs, options }, lines)

@@ -1,9 +1,10 @@
 /** `npm start`: runs the first story in the terminal, then opens it in the page. */
+import { languageFor } from '../context.ts';
 import { EXIT } from '../errors.ts';
 import type { Io } from '../io.ts';
 import { tell } from '../language/message.ts';
 import { DEFAULT_STORY } from './defaultStory.ts';
-import { languageFor, main } from '../zablab.ts';
+import { main } from '../zablab.ts';
 
 /**
  * The page is only served if standard output is a terminal: a script that reads the output would wait

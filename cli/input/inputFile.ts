@@ -30,7 +30,7 @@ const CHUNK_BYTES = 65_536;
 /** gzip can unpack to a thousand times its size. */
 const UNZIPPED_BYTES_MAX = 268_435_456;
 /** A device may never end. */
-const DEVICE_BYTES_MAX = 16_777_216;
+const DEVICE_BYTES_MAX = 67_108_864;
 /** About the longest string of V8. */
 const BYTES_MAX = 500_000_000;
 

@@ -8,6 +8,7 @@ export function programStory(changes: Changes, story?: Scenario): Scenario {
   if (story !== undefined) return applySettings({ ...story, until: '1000h' }, settingsOf(changes));
   const { seed = '1', servers, ...others } = changes;
   const drawn = drawFaults(seed, numberOf('--servers', servers, 1, SERVERS_MAX) ?? undefined);
-  const settings = settingsOf(others);
+  // A seed that the user has typed is checked with the other changes.
+  const settings = settingsOf(seed.includes('/') ? others : { ...others, seed });
   return settings.length === 0 ? drawn : applySettings(drawn, settings);
 }

@@ -1,14 +1,13 @@
 /** An invariant as a test: it passes if it holds in every run, and otherwise reports the shortest one found. */
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Context } from '../context.ts';
+import { type Context, languageFor } from '../context.ts';
 import { contextOf } from '../context.ts';
 import { inputErrorLine } from '../errors.ts';
 import type { Output } from '../io.ts';
 import { shellWords } from '../output/oneLine.ts';
 import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../page/link.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../search/failureFolder.ts';
-import { languageFor } from '../zablab.ts';
 import type { Found } from './found.ts';
 import { type InvariantOptions, RUNS } from './options.ts';
 import { searchProgram } from './programInvariant.ts';

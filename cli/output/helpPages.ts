@@ -119,7 +119,7 @@ export function pageText({ command, title, sections }: Page, context: Context): 
   for (const { heading, rows } of sections) {
     const typedWidth = Math.max(...rows.map(([term]) => widthOf(textIn(term, language))));
     const meaningWidth = width - typedWidth - 4;
-    lines.push('', paint.bold(textIn(heading, language)));
+    lines.push('', ...wrap(textIn(heading, language), width).map(paint.bold));
     for (const [term, ...text] of rows) {
       const [typed, meaning] = [textIn(term, language), textIn(text, language)];
       if (meaning === '' || meaningWidth < MEANING_COLUMNS_MIN) {

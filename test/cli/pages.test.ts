@@ -1,5 +1,7 @@
 /** The help pages and their language. */
 import { describe, expect, it } from 'vitest';
+import { optionName } from '../../cli/arguments/declaration.ts';
+import { commands } from '../../cli/commandTable.ts';
 import { widthOf } from '../../cli/output/width.ts';
 import { zablab } from './terminal.ts';
 
@@ -9,42 +11,8 @@ const pages = [
   ['-h'],
   ['help'],
   ['help', 'run'],
-  ['view', '--help'],
-  ['check', '--help'],
-  ['run', '--help'],
-  ['list', '-h'],
-  ['diff', '--help'],
-  ['fuzz', '--help'],
-  ['replay', '--help'],
-  ['explain', '--help'],
-  ['shrink', '--help'],
+  ...commands.map(({ name }) => [name, '--help']),
 ];
-/** The options that commander accepts; the pages must describe each. */
-const options: Readonly<Record<string, readonly string[]>> = {
-  run: ['--seed', '--servers', '--until', '--set', '--json', '--trace', '--detail', '--lang'],
-  view: ['--seed', '--set', '--do', '--port', '--page', '--open', '--lang'],
-  check: ['--json', '--junit', '--lang'],
-  list: ['--json', '--lang'],
-  diff: ['--lang'],
-  fuzz: [
-    '--profile',
-    '--servers',
-    '--bug',
-    '--release',
-    '--runs',
-    '--for',
-    '--only',
-    '--seed',
-    '--workers',
-    '--out',
-    '--page',
-    '--json',
-    '--lang',
-  ],
-  replay: ['--json', '--lang'],
-  explain: ['--lang'],
-  shrink: ['--out', '--lang'],
-};
 
 /** Splits a command like a shell: text in single quotes is one word. */
 const wordsOf = (line: string): readonly string[] =>
@@ -66,15 +34,15 @@ describe('help pages', () => {
       for (const lang of ['en', 'zh-CN']) {
         const { out } = await zablab([...argv, '--lang', lang], { columns: 40 });
         const wide = out.split('\n').filter((line) => widthOf(line) > 40);
-        expect(wide.filter((line) => !line.startsWith('  zablab '))).toEqual([]);
+        expect(wide.filter((line) => !/^ {2}(?:zablab|curl) /.test(line))).toEqual([]);
       }
     }
   });
 
-  it.each(Object.entries(options))('the page of %s describes its options', async (command, known) => {
+  it.each(commands)('the page of $name describes its options', async ({ name: command, options }) => {
     for (const lang of ['en', 'zh-CN']) {
       const { out } = await zablab(['help', command, '--lang', lang]);
-      for (const option of known) expect(out).toContain(`  ${option}`);
+      for (const option of Object.keys(options).map(optionName)) expect(out).toContain(`  ${option}`);
     }
   });
 

@@ -1,0 +1,104 @@
+/** Every kind of file with every command, whatever its name and encoding. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { afterAll, describe, expect, it } from 'vitest';
+import { commands } from '../../cli/commandTable.ts';
+import type { FileKind } from '../../cli/input/fileKinds.ts';
+import { folderWith, repository, zablab } from './terminal.ts';
+
+const folder = folderWith({});
+afterAll(() => folder.remove());
+
+function golden(name: string): Buffer {
+  const bytes = readFileSync(join(repository, 'test/compat/golden/fc6fb4f3/files', name));
+  return name.endsWith('.gz') ? gunzipSync(bytes) : bytes;
+}
+
+const PAGE = 'http://127.0.0.1:4173/';
+
+/** A file of each kind, and a command that takes it. */
+const samples: Readonly<Record<FileKind, readonly [content: Buffer, line: string]>> = {
+  story: [golden('pair.yaml'), 'run FILE'],
+  configuration: [golden('zoo.cfg'), 'diagnose FILE --until 2s'],
+  capsule: [golden('ephemeral.zsim'), 'replay FILE'],
+  trace: [golden('pair.ndjson.gz'), 'diff FILE FILE'],
+  program: [golden('members.mjs'), 'run FILE'],
+  recording: [golden('shell.ndjson'), 'run FILE'],
+  realRecording: [golden('answers.ndjson.gz'), 'conform FILE'],
+  history: [golden('history.ndjson'), 'check-history FILE'],
+  results: [golden('results.ndjson'), 'report FILE'],
+  search: [golden('search.json'), 'explore one-write --states 1 --save FILE'],
+  link: [Buffer.from(`${PAGE}#story=one-write&seed=4\n`), 'view FILE'],
+};
+
+function answer(line: string, name: string, content: Uint8Array | string) {
+  writeFileSync(join(folder.path, name), content);
+  return zablab(line.replaceAll('FILE', name).split(' '), {
+    directory: folder.path,
+    env: { ZABLAB_PAGE: PAGE },
+  });
+}
+
+const readers: readonly (readonly [line: string, takes: readonly string[]])[] = [
+  ...commands.flatMap(({ name, argument }) =>
+    argument?.takes === undefined
+      ? []
+      : [[`${name} FILE${name === 'diff' ? ' FILE' : ''}`, argument.takes] as const],
+  ),
+  ['shell --story FILE ls /', ['story', 'capsule', 'recording', 'configuration']],
+  ['explore one-write --save FILE', ['search']],
+  ['fuzz --results FILE', ['results']],
+];
+
+const utf16 = (bytes: Buffer): Buffer => Buffer.from(`\uFEFF${bytes.toString()}`, 'utf16le');
+
+describe.each(Object.entries(samples))('a file of the kind %s', (kind, [content, line]) => {
+  it('is refused by every command that does not take it, which names one that does', async () => {
+    for (const [other] of readers.filter(([, takes]) => !takes.includes(kind))) {
+      const { code, err } = await answer(other, 'a.yaml', content);
+      expect(err, other).toMatch(
+        new RegExp(`^zablab: a.yaml: expected .*: use "zablab ${line.split(' ')[0]} .*"\n$`),
+      );
+      expect(code, other).toBe(2);
+    }
+  });
+});
+
+it.each(Object.entries(samples).filter(([kind]) => kind !== 'program'))(
+  'a %s with a wrong extension gives the same result in every encoding',
+  async (kind, [content, line]) => {
+    const name = kind === 'capsule' ? 'a.yaml' : 'a.zsim';
+    const plain = await answer(line, name, content);
+    expect([0, 1, 3], plain.err).toContain(plain.code);
+    const windows = `\uFEFF${content.toString().replaceAll('\n', '\r\n')}`;
+    const texts = kind === 'search' ? [] : [windows, utf16(content), gzipSync(utf16(content).swap16())];
+    for (const encoded of [gzipSync(content), ...texts])
+      expect(await answer(line, name, encoded)).toEqual(plain);
+  },
+);
+
+it('a program that Node cannot load is refused', async () => {
+  const [content, line] = samples.program;
+  for (const { err } of [
+    await answer(line, 'a.txt', content),
+    await answer(line, 'a.mjs', gzipSync(content)),
+  ])
+    expect(err).toContain('must be a plain UTF-8 file');
+});
+
+it.each([
+  ['zablab: 1\nensemble:\n  zooCfg: |\n    tickTime=500\n', 'a story'],
+  ['{\n "steps": [{ "client": 1, "op": 2 }], "ensemble": {}, "zablab": 1 }', 'a story'],
+  ['const story = {\n  zablab: 1 };\nexport default () => {};', 'a client program'],
+  ['{:process 0, :type :invoke, :f :read}', 'a history'],
+  ['{"case": "a", "config": {"servers": [1', 'a recording of a real ZooKeeper'],
+])('%j is %s', async (content, kind) => {
+  expect((await answer('report FILE', 'a', content)).err).toContain(`found ${kind}:`);
+});
+
+it('view takes a link as its argument, and reports a damaged one', async () => {
+  const view = (link: string) => zablab(['view', PAGE + link, '--seed', '5', '--page', PAGE]);
+  expect((await view('#story=one-write&seed=4&at=7')).out).toBe(`${PAGE}#story=one-write&at=7&seed=5\n`);
+  expect((await view('#file=abc')).code).toBe(2);
+});

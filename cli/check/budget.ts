@@ -1,6 +1,7 @@
 /** How much `zablab check` searches beyond the files: `--fuzz 500` or `--fuzz 60s`. */
 import { InputError } from '../errors.ts';
 import { wallTime } from '../input/fuzzOptions.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 /** For each program, and for the random runs of the ensemble. */
 export interface Budget {
@@ -18,6 +19,6 @@ export function budgetOf(typed: string, seed: string, parts: number): Budget {
   const runs = /^\d{1,10}$/.test(typed) ? Number(typed) : null;
   if (runs !== null && runs >= 1 && runs <= RUNS_MAX) return { runs, ms: Number.POSITIVE_INFINITY, seed };
   const ms = runs === null ? wallTime(typed) : null;
-  if (ms === null) throw new InputError({ id: 'wrong.budget', params: { word: typed } });
+  if (ms === null) throw new InputError(checkMessage('wrong.budget', { word: typed }));
   return { runs: Number.POSITIVE_INFINITY, ms: ms / parts, seed };
 }

@@ -17,6 +17,7 @@ import type { Candidate } from './checkResult.ts';
 import { programCandidate } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 type SelectionOptions = OptionsOf<typeof checkCommand>;
 
@@ -59,7 +60,7 @@ function requireValid(changes: Changes): void {
 function filesIn(folder: string, { io }: Context): readonly CheckedFile[] {
   if (folder === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: 'check' } });
   const files = checkedFilesOf(folder, io);
-  if (files.length === 0) throw new InputError({ id: 'wrong.nothingToCheck', params: { folder } });
+  if (files.length === 0) throw new InputError(checkMessage('wrong.nothingToCheck', { folder }));
   return files;
 }
 

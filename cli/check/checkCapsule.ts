@@ -5,6 +5,7 @@ import type { CheckedFile } from '../input/checkedFiles.ts';
 import { capsuleIn } from '../input/storySource.ts';
 import { fullName } from '../output/propertyText.ts';
 import { type Candidate, plain } from './checkResult.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 export const capsuleCandidate = (
   { shown, open }: CheckedFile,
@@ -35,9 +36,9 @@ export const capsuleCandidate = (
                 }),
           ],
       summary: isExact
-        ? context.text({ id: 'check.capsule', params: { property, at: moment(endedAtUs) } })
-        : context.text({ id: 'check.capsuleMatched', params: { property, percent } }),
-      details: context.text({ id: 'check.output', params: { seed, digest, events } }),
+        ? context.text(checkMessage('check.capsule', { property, at: moment(endedAtUs) }))
+        : context.text(checkMessage('check.capsuleMatched', { property, percent })),
+      details: context.text(checkMessage('check.output', { seed, digest, events })),
       endedAtUs,
       command: ['replay', shown],
     };

@@ -10,6 +10,7 @@ import type { Played, ProgramEnd } from '../programs/playProgram.ts';
 import { playAgain, readProgram } from '../programs/readProgram.ts';
 import type { Budget } from './budget.ts';
 import { type Candidate, plain, type Ran } from './checkResult.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 type Found = Pick<Ran, 'failures' | 'position' | 'command'>;
 
@@ -30,9 +31,7 @@ export function programCandidate(
     const place = played.end.type === 'failed' ? placeOf(program, played.end.error) : null;
     const [line, column] = (place ?? '').split(':').map(Number);
     return {
-      failures: [
-        context.text({ id: 'check.seed', params: { seed, text: endText(program, played, context) } }),
-      ],
+      failures: [context.text(checkMessage('check.seed', { seed, text: endText(program, played, context) }))],
       position: line === undefined || column === undefined ? null : { line, column },
       command: ['run', shown, ...wordsOf({ ...changes, seed })],
     };
@@ -54,8 +53,8 @@ export function programCandidate(
         ...plain,
         kind,
         failures: [],
-        summary: context.text({ id: 'check.program', params: { runs, ended: moment(endedAtUs) } }),
-        details: context.text({ id: 'check.programOutput', params: { seeds, digests } }),
+        summary: context.text(checkMessage('check.program', { runs, ended: moment(endedAtUs) })),
+        details: context.text(checkMessage('check.programOutput', { seeds, digests })),
         endedAtUs,
         command: ['run', shown, ...wordsOf(changes)],
         ...found,
@@ -71,7 +70,7 @@ export function programCandidate(
         if (failure !== null) return ended('failed', failure);
         if (first.digest === second.digest) continue;
         const params = { seed, digests: [first.digest, second.digest] };
-        return ended('failed', { failures: [context.text({ id: 'check.programDiffers', params })] });
+        return ended('failed', { failures: [context.text(checkMessage('check.programDiffers', params))] });
       }
       if (budget === null) return ended('passed', {});
       const endMs = performance.now() + budget.ms;

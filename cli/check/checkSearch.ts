@@ -8,13 +8,14 @@ import type { FailureReport } from '../search/failureReport.ts';
 import { startPool } from '../search/pool.ts';
 import { shortenFailures } from '../search/shortenFailures.ts';
 import { type Candidate, plain } from './checkResult.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 const silent = { showText: () => {}, clear: () => {} };
 
 /** @param page - Address of the page for links. */
 export const searchCandidate = (setting: FuzzSetting, page: string, context: Context): Candidate => ({
   subject: 'search',
-  shown: context.text({ id: 'check.search', params: {} }),
+  shown: context.text(checkMessage('check.search')),
   folder: null,
   changes: setting.drawOptions,
   run: async (isInterrupted) => {
@@ -36,10 +37,10 @@ export const searchCandidate = (setting: FuzzSetting, page: string, context: Con
         kind: first === undefined ? 'passed' : 'failed',
         failures: reports.map(({ group, capsule }) => {
           const property = fullName(group.property, context);
-          return context.text({ id: 'check.found', params: { property, run: group.first.index, capsule } });
+          return context.text(checkMessage('check.found', { property, run: group.first.index, capsule }));
         }),
-        summary: context.text({ id: 'check.searched', params: { runs, events } }),
-        details: context.text({ id: 'check.output', params: { seed: setting.seed, digest, events } }),
+        summary: context.text(checkMessage('check.searched', { runs, events })),
+        details: context.text(checkMessage('check.output', { seed: setting.seed, digest, events })),
         endedAtUs: slowestMs * 1_000,
         command: first === undefined ? ['fuzz', ...setting.drawOptions] : ['replay', first.capsule],
         link: first?.link ?? null,

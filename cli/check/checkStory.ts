@@ -18,6 +18,7 @@ import { fullName } from '../output/propertyText.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../page/link.ts';
 import { runInSlices } from '../runInSlices.ts';
 import { type Candidate, plain } from './checkResult.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 export interface StoryOptions {
   /** Runs it a second time and compares the digests. */
@@ -51,7 +52,7 @@ export function storyCandidate(
         ...failuresOf(result, expected, context),
         ...(again.digest === digest
           ? []
-          : [context.text({ id: 'check.differs', params: { digests: [digest, again.digest] } })]),
+          : [context.text(checkMessage('check.differs', { digests: [digest, again.digest] }))]),
       ];
       return {
         ...plain,
@@ -60,8 +61,8 @@ export function storyCandidate(
         warnings: result.warnings.map((warning, index) =>
           tellWarning(warning, context.language, shown, prepared.warnedAt[index]),
         ),
-        summary: context.text({ id: 'check.story', params: { events, ended: moment(endedAtUs) } }),
-        details: context.text({ id: 'check.output', params: { seed, digest, events } }),
+        summary: context.text(checkMessage('check.story', { events, ended: moment(endedAtUs) })),
+        details: context.text(checkMessage('check.output', { seed, digest, events })),
         endedAtUs,
         command: ['view', shown, ...wordsOf(changes)],
         link: page === null || failures.length === 0 ? null : linkTo(input, changes, page),
@@ -106,7 +107,7 @@ function failuresOf(
         const claim = say(text, context.language);
         const why = unjudged === null ? '' : aside(say(unjudged, context.language), context);
         const instead = found === null ? null : say(found, context.language);
-        return context.text({ id: 'check.unmet', params: { text: claim + why, found: instead } });
+        return context.text(checkMessage('check.unmet', { text: claim + why, found: instead }));
       }),
     ...properties
       .filter(({ name, mood, held }) => mood !== 'sometimes' && !held && !expected.includes(name))

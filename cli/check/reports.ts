@@ -10,6 +10,7 @@ import { junitReport } from '../output/junit.ts';
 import { markdownReport } from '../output/markdownReport.ts';
 import { sarifReport } from '../output/sarif.ts';
 import type { CheckResult } from './checkResult.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
 type Format = keyof typeof formats;
@@ -66,10 +67,9 @@ export class Reports {
         resolve(this.context.io.directory, options[name]) === path,
     );
     if (other !== undefined)
-      throw new InputError({
-        id: 'wrong.sameReport',
-        params: { one: `--${other}`, other: option, path: shown },
-      });
+      throw new InputError(
+        checkMessage('wrong.sameReport', { one: `--${other}`, other: option, path: shown }),
+      );
     this.open.push({ format, file: new AtomicFile(path, { option, path: shown }) });
   }
 

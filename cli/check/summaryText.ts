@@ -3,15 +3,15 @@ import { moment } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { unbroken } from '../output/width.ts';
 import type { CheckResult, Subject } from './checkResult.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 export function summaryText(done: readonly CheckResult[], context: Context): string {
   const of = (subject: Subject): number => done.filter((one) => one.subject === subject).length;
   const countOf = (...kinds: readonly CheckResult['kind'][]): number =>
     done.filter(({ kind }) => kinds.includes(kind)).length;
   const endedUs = done.reduce((sum, one) => sum + ('endedAtUs' in one ? one.endedAtUs : 0), 0);
-  return context.text({
-    id: 'check.summary',
-    params: {
+  return context.text(
+    checkMessage('check.summary', {
       stories: of('story'),
       programs: of('program'),
       capsules: of('capsule'),
@@ -20,6 +20,6 @@ export function summaryText(done: readonly CheckResult[], context: Context): str
       failed: countOf('failed', 'fault'),
       wrong: countOf('wrong'),
       ended: unbroken(moment(endedUs, 1)),
-    },
-  });
+    }),
+  );
 }

@@ -17,6 +17,7 @@ import { oneLine } from '../output/oneLine.ts';
 import type { Paint } from '../output/paint.ts';
 import { padEnd, widthOf, wrap } from '../output/width.ts';
 import type { checkCommand } from './check/declaration.ts';
+import { checkMessage } from './check/texts.ts';
 
 type CheckOptions = OptionsOf<typeof checkCommand>;
 
@@ -108,17 +109,17 @@ function statusText(checked: CheckResult, context: Context): string {
     case 'failed': {
       const [first = '', ...others] = checked.failures;
       if (others.length === 0) return first;
-      return context.text({ id: 'check.more', params: { first, more: others.length } });
+      return context.text(checkMessage('check.more', { first, more: others.length }));
     }
     case 'wrong': {
       const { subject, position } = checked;
-      if (subject !== 'story') return context.text({ id: 'check.wrongFile', params: {} });
+      if (subject !== 'story') return context.text(checkMessage('check.wrongFile'));
       return position === null
-        ? context.text({ id: 'check.wrong', params: {} })
-        : context.text({ id: 'check.wrongAt', params: position });
+        ? context.text(checkMessage('check.wrong'))
+        : context.text(checkMessage('check.wrongAt', position));
     }
     case 'fault':
-      return context.text({ id: 'check.fault', params: {} });
+      return context.text(checkMessage('check.fault'));
   }
 }
 
@@ -130,7 +131,7 @@ function printSummary(
   context: Context,
 ): void {
   const interrupted =
-    done.length < all ? [context.text({ id: 'check.interrupted', params: { done: done.length, all } })] : [];
+    done.length < all ? [context.text(checkMessage('check.interrupted', { done: done.length, all }))] : [];
   const lines = [...interrupted, summaryText(done, context)].flatMap((line) => wrap(line, output.columns));
   output.write(`\n${lines.join('\n')}\n`);
   const notes = [

@@ -14,6 +14,7 @@ import { asText, openFile, readWith } from '../input/inputFile.ts';
 import { oneLine } from '../output/oneLine.ts';
 import { table } from '../output/table.ts';
 import { checkHistoryCommand } from './checkHistory/declaration.ts';
+import { checkHistoryMessage } from './checkHistory/texts.ts';
 
 type CheckHistoryOptions = OptionsOf<typeof checkHistoryCommand>;
 
@@ -23,7 +24,7 @@ const OPERATIONS_SHOWN = 12;
 export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, context: Context): number {
   const { reads, json = false } = options;
   if (reads !== undefined && reads !== 'linearizable' && reads !== 'stale')
-    throw new InputError({ id: 'wrong.reads', params: { found: reads } });
+    throw new InputError(checkHistoryMessage('wrong.reads', { found: reads }));
   const input = openFile(file, checkHistoryCommand.argument.takes, context.io);
   const history = readWith(input, (bytes) => readHistory(asText(bytes)));
   const report = checkHistory(
@@ -39,12 +40,12 @@ function print(file: string, report: HistoryReport, isJson: boolean, context: Co
   const output = isJson ? context.io.stderr : context.io.stdout;
   const paint = context.paint(output);
   const { operations, sessions, keys, findings } = report;
-  const counts = context.text({ id: 'history.heading', params: { operations, sessions, keys } });
+  const counts = context.text(checkHistoryMessage('history.heading', { operations, sessions, keys }));
   output.write(`${paint.bold(`${oneLine(basename(file))} · ${counts}`)}\n`);
   const rows = findings.map((finding) => {
     const { guarantee, verdict, isExpected, reason } = finding;
-    const label = context.text({ id: 'history.guarantee', params: { guarantee } });
-    const text = context.text({ id: 'history.verdict', params: { verdict, isExpected, reason } });
+    const label = context.text(checkHistoryMessage('history.guarantee', { guarantee }));
+    const text = context.text(checkHistoryMessage('history.verdict', { verdict, isExpected, reason }));
     const isWrong = verdict === 'broken' && isExpected;
     return [label, [isWrong ? paint.red(text) : text, ...witnessLines(finding, context)]] as const;
   });
@@ -54,24 +55,26 @@ function print(file: string, report: HistoryReport, isJson: boolean, context: Co
 function witnessLines({ witness }: Finding, context: Context): readonly string[] {
   const rest = witness.length - OPERATIONS_SHOWN;
   const lines = witness.slice(-OPERATIONS_SHOWN).map((operation) => lineOf(operation, context));
-  return rest > 0 ? [context.text({ id: 'history.earlier', params: { operations: rest } }), ...lines] : lines;
+  return rest > 0
+    ? [context.text(checkHistoryMessage('history.earlier', { operations: rest })), ...lines]
+    : lines;
 }
 
 /** `line 3: client 1, set /x "5", 0x100000002`. */
 function lineOf(operation: HistoryOperation, context: Context): string {
   const { line, session, verb, key, effect, value, expected, outcome, zxid } = operation;
   const parts = [
-    context.text({ id: 'history.session', params: { session } }),
+    context.text(checkHistoryMessage('history.session', { session })),
     [
       verb,
       key,
       ...(expected === null ? [] : [JSON.stringify(expected)]),
       ...(value === null ? (effect === 'absent' ? ['–'] : []) : [clipped(JSON.stringify(value))]),
     ].join(' '),
-    ...(outcome === 'lost' ? [context.text({ id: 'history.lost', params: {} })] : []),
+    ...(outcome === 'lost' ? [context.text(checkHistoryMessage('history.lost'))] : []),
     ...(zxid === 0 ? [] : [`0x${zxid.toString(16)}`]),
   ];
-  return oneLine(`${context.text({ id: 'history.line', params: { line } })}: ${parts.join(', ')}`);
+  return oneLine(`${context.text(checkHistoryMessage('history.line', { line }))}: ${parts.join(', ')}`);
 }
 
 const VALUE_SHOWN = 60;

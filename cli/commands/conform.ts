@@ -19,6 +19,7 @@ import { Progress } from '../output/progress.ts';
 import { readRecordings } from '../input/recordingFile.ts';
 import { wrap } from '../output/width.ts';
 import { conformCommand } from './conform/declaration.ts';
+import { conformMessage } from './conform/texts.ts';
 
 type ConformOptions = OptionsOf<typeof conformCommand>;
 
@@ -32,11 +33,13 @@ export function conform([file]: Words, options: ConformOptions, context: Context
 }
 
 function conformElections(elections: readonly Recording[], report: Report): number {
-  report.open({ id: 'conform.heading', params: {} });
+  report.open(conformMessage('conform.heading'));
   const differing: Conformity[] = [];
   for (const [index, recording] of elections.entries()) {
     const params = { done: index, cases: elections.length };
-    const conformity = report.during({ id: 'conform.progress', params }, () => conformityOf(recording));
+    const conformity = report.during(conformMessage('conform.progress', params), () =>
+      conformityOf(recording),
+    );
     if (conformity.difference === null) continue;
     differing.push(conformity);
     report.differences(conformity.name, [conformity.difference]);
@@ -44,16 +47,18 @@ function conformElections(elections: readonly Recording[], report: Report): numb
   const cases = elections.length;
   const agreeing = cases - differing.length;
   const differences = differing.map(({ name, difference }) => ({ case: name, ...difference }));
-  const verdict: CliMessage = { id: 'conform.verdict', params: { cases, agreeing } };
+  const verdict: CliMessage = conformMessage('conform.verdict', { cases, agreeing });
   return report.close(verdict, { cases, agreeing, differences });
 }
 
 function conformService(service: readonly RecordedService[], report: Report): number {
-  report.open({ id: 'conform.serviceHeading', params: { isOfSessions: service[0]?.type === 'sessions' } });
+  report.open(conformMessage('conform.serviceHeading', { isOfSessions: service[0]?.type === 'sessions' }));
   const conformities: ServiceConformity[] = [];
   for (const [index, recorded] of service.entries()) {
     const params = { done: index, cases: service.length };
-    const conformity = report.during({ id: 'conform.progress', params }, () => serviceConformityOf(recorded));
+    const conformity = report.during(conformMessage('conform.progress', params), () =>
+      serviceConformityOf(recorded),
+    );
     conformities.push(conformity);
     if (conformity.differences.length > 0) report.differences(conformity.name, conformity.differences);
   }
@@ -63,7 +68,7 @@ function conformService(service: readonly RecordedService[], report: Report): nu
     conformity.differences.map((difference) => ({ sequence: conformity.name, ...difference })),
   );
   const agreeing = steps - differences.length;
-  const verdict: CliMessage = { id: 'conform.serviceVerdict', params: { sequences, steps, agreeing } };
+  const verdict: CliMessage = conformMessage('conform.serviceVerdict', { sequences, steps, agreeing });
   return report.close(verdict, { sequences, steps, agreeing, differences });
 }
 
@@ -116,9 +121,9 @@ class Report {
       const place =
         through === undefined
           ? field
-          : this.context.text({ id: 'conform.throughFollower', params: { field } });
+          : this.context.text(conformMessage('conform.throughFollower', { field }));
       const params = { field: place, recorded: textOf(recorded), simulated: textOf(simulated) };
-      const sentence = oneLine(this.context.text({ id: 'conform.difference', params }));
+      const sentence = oneLine(this.context.text(conformMessage('conform.difference', params)));
       for (const line of wrap(sentence, this.output.columns - 2)) this.write(`  ${line}`);
     }
   }

@@ -20,6 +20,7 @@ import { findRemedy, hasOutage } from '../output/remedy.ts';
 import { type Block, table } from '../output/table.ts';
 import { wrap } from '../output/width.ts';
 import { explainCommand } from './explain/declaration.ts';
+import { explainMessage } from './explain/texts.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -69,7 +70,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const command = remedy?.command ?? null;
   const blocks: readonly Block[] = [
     [context.text({ id: 'run.remedy', params: {} }), remedy === null ? [] : [remedy.text]],
-    [context.text({ id: 'next.see', params: {} }), command === null ? [] : [command]],
+    [context.text(explainMessage('next.see')), command === null ? [] : [command]],
   ];
   const help = remedy === null ? [] : ['', ...table(blocks, columns, paint)];
   stdout.write(`${[...lines, ...help].join('\n')}\n`);

@@ -22,6 +22,7 @@ import { Progress } from '../output/progress.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../search/failureFolder.ts';
 import { SearchFile } from '../search/savedSearch.ts';
 import { exploreCommand } from './explore/declaration.ts';
+import { exploreMessage } from './explore/texts.ts';
 
 type ExploreOptions = OptionsOf<typeof exploreCommand>;
 
@@ -105,7 +106,7 @@ async function searchAll(
     while (!isOver && performance.now() < endMs) isOver = search.states.size >= statesMax || !search.step();
     const { depth, waiting, expected } = search;
     const params = { states: search.states.size, depth, waiting, expected };
-    progress.show(context.text({ id: 'explore.progress', params }));
+    progress.show(context.text(exploreMessage('explore.progress', params)));
     await setImmediate();
   }
   progress.clear();
@@ -128,10 +129,9 @@ function boundOf(text: string): Bound {
     const [key = '', value = ''] = part.split('=').map((side) => side.trim());
     const name = boundNames.find((known) => known === key);
     if (name === undefined || !/^\d{1,2}$/.test(value) || Number(value) > EXPLORED_MAX)
-      throw new InputError({
-        id: 'explore.bound',
-        params: { found: part, known: boundNames, most: EXPLORED_MAX },
-      });
+      throw new InputError(
+        exploreMessage('explore.bound', { found: part, known: boundNames, most: EXPLORED_MAX }),
+      );
     bound[name] = Number(value);
   }
   return bound;
@@ -146,7 +146,7 @@ function withinOf(text: string | undefined): number | null {
 function statesOf(text: string | undefined): number {
   const states = text === undefined ? STATES : /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (states >= 1 && states <= STATES_MAX) return states;
-  throw new InputError({ id: 'explore.states', params: { found: text ?? '', most: STATES_MAX } });
+  throw new InputError(exploreMessage('explore.states', { found: text ?? '', most: STATES_MAX }));
 }
 
 const documentOf = ({

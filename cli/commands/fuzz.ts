@@ -26,6 +26,7 @@ import { shownAddress } from '../queue/connection.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../search/resultsFile.ts';
 import { shortenFailures } from '../search/shortenFailures.ts';
 import type { fuzzCommand } from './fuzz/declaration.ts';
+import { fuzzMessage } from './fuzz/texts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
@@ -56,7 +57,7 @@ export async function fuzz(_words: readonly string[], typed: FuzzCommand, contex
     print(headingLines(setting, columns, context, paint));
     if (typed.queue !== undefined) {
       const command = shellWords(['zablab', 'worker', '--queue', shownAddress(typed.queue)]);
-      print([context.text({ id: 'fuzz.queue', params: { command } })]);
+      print([context.text(fuzzMessage('fuzz.queue', { command }))]);
     }
     if (setting.runs === 1) print(swarmLines(setting, columns, context, paint));
     const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
@@ -77,7 +78,7 @@ export async function fuzz(_words: readonly string[], typed: FuzzCommand, contex
     print(summaryLines(whole, columns, context, paint));
     if (results !== null) {
       const command = shellWords(['zablab', 'report', results.shown]);
-      print(['', context.text({ id: 'fuzz.results', params: { path: results.shown, command } })]);
+      print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
     }
     if (typed.json === true) printJson(fuzzDocument(setting, whole, reports, language), context);
     if (done.fault !== null) throw faultOf(done.fault, setting);
@@ -132,7 +133,7 @@ async function run(
     onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
     onBroken: ({ property, first }) => {
       const params = { property: fullName(property, context), run: first.index };
-      progress.say(context.text({ id: 'fuzz.brokenNow', params }));
+      progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
     },
     isInterrupted,
   });

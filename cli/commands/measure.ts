@@ -33,6 +33,7 @@ import { measuredPicture } from '../output/measuredPicture.ts';
 import { Progress } from '../output/progress.ts';
 import { storyWriter } from '../search/failureFolder.ts';
 import { measureCommand } from './measure/declaration.ts';
+import { measureMessage } from './measure/texts.ts';
 
 type MeasureOptions = OptionsOf<typeof measureCommand>;
 
@@ -95,9 +96,10 @@ export async function measure(
   for (const { change, situation, longestUs, limitUs } of tooLong) {
     const longest = longestUs === null ? null : moment(longestUs, 2);
     const params = { what: situationText(situation, context), change, longest, limit: duration(limitUs) };
-    stderr.write(`${context.text({ id: 'measure.tooLong', params })}\n`);
+    stderr.write(`${context.text(measureMessage('measure.tooLong', params))}\n`);
   }
-  for (const params of tooMany) stderr.write(`${context.text({ id: 'measure.tooManyRounds', params })}\n`);
+  for (const params of tooMany)
+    stderr.write(`${context.text(measureMessage('measure.tooManyRounds', params))}\n`);
   return isOk ? EXIT.ok : EXIT.broken;
 }
 
@@ -131,7 +133,7 @@ async function runAll(
       samples.push(sampleOutages(base, samples.length, runs));
       const done = samples.length + (measurements.length - 1) * runs;
       progress.show(
-        context.text({ id: 'measure.progress', params: { done, runs: runs * ensembles.length } }),
+        context.text(measureMessage('measure.progress', { done, runs: runs * ensembles.length })),
       );
       await setImmediate();
     }
@@ -168,7 +170,7 @@ function ensemblesOf(
 function runsOf(text: string | undefined): number {
   const runs = text === undefined ? RUNS : Number(text);
   if (Number.isInteger(runs) && runs >= 1 && runs <= RUNS_MAX) return runs;
-  throw new InputError({ id: 'measure.runs', params: { found: text ?? '', most: RUNS_MAX } });
+  throw new InputError(measureMessage('measure.runs', { found: text ?? '', most: RUNS_MAX }));
 }
 
 /** `situation` null: all. */
@@ -186,7 +188,7 @@ function limitOf(text: string): Limit {
   const us = readTimeFrom(text.slice(equals + 1), 0);
   const situation = situations.find((one) => one === name) ?? null;
   if (typeof us !== 'number' || (name !== null && situation === null))
-    throw new InputError({ id: 'measure.max', params: { found: text, known: situations } });
+    throw new InputError(measureMessage('measure.max', { found: text, known: situations }));
   return { situation, us };
 }
 

@@ -19,6 +19,7 @@ import type { Played, ProgramEnd } from '../programs/playProgram.ts';
 import { errorText, playAgain } from '../programs/readProgram.ts';
 import { reportFailure } from '../programs/reportFailure.ts';
 import type { runCommand } from './run/declaration.ts';
+import { runMessage } from './run/texts.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
 
@@ -27,8 +28,7 @@ const RUNS_MAX = 1_000_000;
 /** @returns The exit code: 1 if the program fails. */
 export async function runProgram(program: Program, typed: ProgramOptions, context: Context): Promise<number> {
   const other = (['until', 'do', 'trace', 'detail'] as const).find((name) => typed[name] !== undefined);
-  if (other !== undefined)
-    throw new InputError({ id: 'wrong.programOption', params: { option: `--${other}` } });
+  if (other !== undefined) throw new InputError(runMessage('wrong.programOption', { option: `--${other}` }));
   const options = forGeneratedStory(typed);
   const runs = numberOf('--fuzz', options.fuzz, 1, RUNS_MAX);
   if (runs !== null && options.history !== undefined)

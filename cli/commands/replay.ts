@@ -21,6 +21,7 @@ import { capsuleIn, isKnownInput } from '../input/storySource.ts';
 import { table } from '../output/table.ts';
 import { unbroken, wrap } from '../output/width.ts';
 import { replayCommand } from './replay/declaration.ts';
+import { replayMessage } from './replay/texts.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
 
@@ -59,14 +60,13 @@ function replayLines(
   paint: Paint,
 ): readonly string[] {
   const { failure, seed, zablab: version } = capsule;
-  const heading = context.text({
-    id: 'capsule.heading',
-    params: { name: basename(word, extname(word)), seed, version },
-  });
+  const heading = context.text(
+    replayMessage('capsule.heading', { name: basename(word, extname(word)), seed, version }),
+  );
   const { fidelity, isExact } = replayed;
   const fidelityText = isExact
-    ? context.text({ id: 'capsule.exact', params: {} })
-    : context.text({ id: 'capsule.matched', params: fidelity });
+    ? context.text(replayMessage('capsule.exact'))
+    : context.text(replayMessage('capsule.matched', fidelity));
   const outcome = outcomeText(capsule, replayed, context);
   const mark = replayed.breaks ? paint.green('✓') : paint.red('✗');
   return [
@@ -76,8 +76,8 @@ function replayLines(
     ...wrap(`${mark} ${outcome}`, columns, '  '),
     ...table(
       [
-        [context.text({ id: 'capsule.fidelity', params: {} }), [fidelityText]],
-        [context.text({ id: 'capsule.difference', params: {} }), differenceTexts(capsule, replayed, context)],
+        [context.text(replayMessage('capsule.fidelity')), [fidelityText]],
+        [context.text(replayMessage('capsule.difference')), differenceTexts(capsule, replayed, context)],
       ],
       columns,
       paint,
@@ -97,7 +97,7 @@ function outcomeText(
     return context.text({ id: 'capsule.holds', params: { property, objection } });
   }
   const at = unbroken(moment(found.atUs));
-  return context.text({ id: 'capsule.breaks', params: { property, at, event: found.event } });
+  return context.text(replayMessage('capsule.breaks', { property, at, event: found.event }));
 }
 
 function differenceTexts(
@@ -106,19 +106,18 @@ function differenceTexts(
   context: Context,
 ): readonly string[] {
   return [
-    ...(isSameStory ? [] : [context.text({ id: 'capsule.otherStory', params: {} })]),
+    ...(isSameStory ? [] : [context.text(replayMessage('capsule.otherStory'))]),
     ...(firstDifference === null
       ? []
       : [
-          context.text({
-            id: 'capsule.firstDifference',
-            params: {
+          context.text(
+            replayMessage('capsule.firstDifference', {
               recorded: decisionText(firstDifference.recorded, capsule),
               came: decisionText(firstDifference.came, capsule),
-            },
-          }),
+            }),
+          ),
         ]),
-    ...(parting === null ? [] : [context.text({ id: 'capsule.parting', params: parting })]),
+    ...(parting === null ? [] : [context.text(replayMessage('capsule.parting', parting))]),
   ];
 }
 

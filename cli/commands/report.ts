@@ -9,6 +9,7 @@ import { campaignReport } from '../output/campaignReport.ts';
 import { mergeResults } from '../search/mergedResults.ts';
 import { readResults } from '../search/resultsFile.ts';
 import { reportCommand } from './report/declaration.ts';
+import { reportMessage } from './report/texts.ts';
 
 type ReportCommandOptions = OptionsOf<typeof reportCommand>;
 
@@ -34,7 +35,7 @@ export function report(
     const { runs, found } = results;
     const params = { runs, found: found.length, path: out };
     if (json === true) printJson({ file: out, runs, failures: found }, context);
-    else io.stdout.write(`${context.text({ id: 'report.written', params })}\n`);
+    else io.stdout.write(`${context.text(reportMessage('report.written', params))}\n`);
     return EXIT.ok;
   } finally {
     file.abandon();

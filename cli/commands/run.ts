@@ -25,6 +25,7 @@ import { RunOutput } from '../output/runOutput.ts';
 import { HistoryFile } from '../output/historyFile.ts';
 import { TraceFile } from '../output/traceFile.ts';
 import { runCommand } from './run/declaration.ts';
+import { runMessage } from './run/texts.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -81,10 +82,10 @@ export async function run([word]: Words, options: RunOptions, context: Context):
 
 /** Another version of zablab may give another run. */
 function warnOfDifference({ end, zablab }: RecordedPart, { digest }: RunResult, context: Context): void {
-  if (end === null) context.io.stderr.write(`${context.text({ id: 'serve.cutOff', params: {} })}\n`);
+  if (end === null) context.io.stderr.write(`${context.text(runMessage('serve.cutOff'))}\n`);
   if (end === null || end.digest === digest) return;
   const params = { zablab, own: ownVersion(), digest: end.digest };
-  context.io.stderr.write(`${context.text({ id: 'serve.otherRun', params })}\n`);
+  context.io.stderr.write(`${context.text(runMessage('serve.otherRun', params))}\n`);
 }
 
 /** Before the run, so that a path that cannot be written is found out at once. */
@@ -95,7 +96,7 @@ function openTrace(
 ): TraceFile {
   const path = resolve(io.directory, shown);
   if (storyPath !== null && isSameFile(path, storyPath))
-    throw new InputError({ id: 'wrong.traceOverStory', params: { path: shown } });
+    throw new InputError(runMessage('wrong.traceOverStory', { path: shown }));
   return new TraceFile(path, shown, {
     version: ownVersion(),
     story: resolved.name,
@@ -149,7 +150,7 @@ async function execute(
     onSlice: () => {
       const { nowUs, eventCount } = running.world;
       const params = { at: moment(nowUs, 1), until: moment(untilUs, 1), events: eventCount };
-      progress.show(context.text({ id: 'run.progress', params }));
+      progress.show(context.text(runMessage('run.progress', params)));
     },
   });
   progress.clear();

@@ -12,6 +12,7 @@ import { tell } from '../language/message.ts';
 import { answerFor, attend, verbInput } from '../serve/attend.ts';
 import { EnsembleServer, type ServerNews } from '../serve/ensembleServer.ts';
 import type { serveCommand } from './serve/declaration.ts';
+import { serveMessage } from './serve/texts.ts';
 
 export type ServeCommandOptions = OptionsOf<typeof serveCommand>;
 
@@ -46,7 +47,7 @@ export async function serve(
     port,
     EnsembleServer.start(story, { port, host, onNews, ...recording }).catch((error: unknown) => {
       const isHost = HOST_ERRORS.includes(systemCode(error) ?? '');
-      throw isHost ? new InputError({ id: 'serve.host', params: { host } }) : error;
+      throw isHost ? new InputError(serveMessage('serve.host', { host })) : error;
     }),
   );
   const answer = answerFor(server, language);
@@ -60,8 +61,8 @@ export async function serve(
     const controlPort = control === null ? {} : { control: (control.address() as AddressInfo).port };
     const greeting = { connectString, ...controlPort };
     if (controlAt === 0 && options.json !== true)
-      stderr.write(`${context.text({ id: 'serve.control', params: { port: controlPort.control ?? 0 } })}\n`);
-    if (!LOOPBACK.test(host)) stderr.write(`${context.text({ id: 'serve.open', params: { host } })}\n`);
+      stderr.write(`${context.text(serveMessage('serve.control', { port: controlPort.control ?? 0 }))}\n`);
+    if (!LOOPBACK.test(host)) stderr.write(`${context.text(serveMessage('serve.open', { host }))}\n`);
     const quit = new Promise<void>((end) => control?.once('quit', end));
     await attend(answer, { io, input, isJson: options.json === true, quit, greeting });
   } finally {
@@ -77,15 +78,15 @@ function newsText(news: ServerNews, language: Language): string {
     case 'leader':
       return tell({ id: 'serve.leader', params: news }, language);
     case 'expired':
-      return tell({ id: 'serve.expired', params: news }, language);
+      return tell(serveMessage('serve.expired', news), language);
     case 'badPacket':
-      return tell({ id: 'serve.badPacket', params: news }, language);
+      return tell(serveMessage('serve.badPacket', news), language);
   }
 }
 
 function hostOf(host = '127.0.0.1'): string {
   // Node listens on every address for an empty one.
-  if (host.trim() === '') throw new InputError({ id: 'serve.host', params: { host: '""' } });
+  if (host.trim() === '') throw new InputError(serveMessage('serve.host', { host: '""' }));
   return host;
 }
 
@@ -95,6 +96,6 @@ async function listening<Started>(option: string, port: number, start: Promise<S
   } catch (error) {
     const code = error instanceof RangeError ? 'ERR_SOCKET_BAD_PORT' : systemCode(error);
     if (code === null) throw error;
-    throw new InputError({ id: 'serve.port', params: { option, port, code } });
+    throw new InputError(serveMessage('serve.port', { option, port, code }));
   }
 }

@@ -18,6 +18,7 @@ import { Progress } from '../output/progress.ts';
 import { startShrinking, waitForShrinking } from '../search/shrinking.ts';
 import { clipped, wrap } from '../output/width.ts';
 import { shrinkCommand } from './shrink/declaration.ts';
+import { shrinkMessage } from './shrink/texts.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
@@ -35,9 +36,9 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   );
   if (broken === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
   const { property, own } = broken.failure;
-  if (own === true) throw new InputError({ id: 'wrong.ownShrunk', params: { path: word, property } });
+  if (own === true) throw new InputError(shrinkMessage('wrong.ownShrunk', { path: word, property }));
   const story = broken.shrinkable();
-  if (story === null) throw new InputError({ id: 'wrong.onlyByPlaces', params: { path: word } });
+  if (story === null) throw new InputError(shrinkMessage('wrong.onlyByPlaces', { path: word }));
   const keep = targetOf(word, options.out, broken, context);
   let interrupted = false;
   const stopListening = io.onInterrupt(() => {
@@ -90,7 +91,7 @@ function targetOf(
   if (path !== null && isSameFile(target, path))
     throw new InputError({ id: 'wrong.outOverInput', params: { path: out } });
   requireWritable(target, out);
-  if (!KNOWN.test(out)) throw new InputError({ id: 'wrong.outKind', params: { path: out } });
+  if (!KNOWN.test(out)) throw new InputError(shrinkMessage('wrong.outKind', { path: out }));
   return (story) => {
     writeWhole(target, out, bytesOf(story, property, extname(out).toLowerCase()));
     return out;
@@ -122,23 +123,22 @@ function printShrunk(
       seed: resolved.run.seed,
     },
   });
-  const done = context.text({
-    id: 'shrink.done',
-    params: {
+  const done = context.text(
+    shrinkMessage('shrink.done', {
       before: story.steps.length,
       after: shrunk.steps,
       attempts: shrunk.attempts,
       eventsBefore: shrunk.eventsBefore,
       eventsAfter: shrunk.eventsAfter,
-    },
-  });
+    }),
+  );
   const label = (id: 'shrink.written' | 'fuzz.replay' | 'shrink.explain'): string =>
-    context.text({ id, params: {} });
+    context.text(shrinkMessage(id));
   const isCapsule = extname(written) === '.zsim';
   const lines = [
     paint.bold(fullName(failure.property, context)),
     ...wrap(oneLine(heading), columns).map((line) => paint.dim(line)),
-    ...(isInterrupted ? [paint.yellow(context.text({ id: 'shrink.interrupted', params: {} }))] : []),
+    ...(isInterrupted ? [paint.yellow(context.text(shrinkMessage('shrink.interrupted')))] : []),
     ...stepsOf(shrunk.story),
     '',
     ...wrap(done, columns),

@@ -13,6 +13,7 @@ import { pageParameters } from '../input/viewTarget.ts';
 import { oneLine } from '../output/oneLine.ts';
 import { DEFAULT_STORY } from './defaultStory.ts';
 import { viewCommand } from './view/declaration.ts';
+import { viewMessage } from './view/texts.ts';
 
 export type ViewOptions = OptionsOf<typeof viewCommand>;
 
@@ -79,8 +80,7 @@ async function exported(
   const bytes = exportPage(host.folder, file, io.directory, viewParameters(word, options, context));
   const kilobytes = Math.ceil(bytes / 1_000);
   if (options.json === true) printJson({ file, bytes }, context);
-  else
-    io.stdout.write(`${context.text({ id: 'view.exported', params: { file: oneLine(file), kilobytes } })}\n`);
+  else io.stdout.write(`${context.text(viewMessage('view.exported', { file: oneLine(file), kilobytes }))}\n`);
   if (options.open === true) await openLink(pathToFileURL(resolve(io.directory, file)).href, host, context);
   return EXIT.ok;
 }
@@ -102,7 +102,7 @@ async function serve(
     const served = await servePage(host.folder, port);
     try {
       const link = pageLink(served.address, shown);
-      const hint = context.text({ id: 'view.serving', params: {} });
+      const hint = context.text(viewMessage('view.serving'));
       if (options.json === true) printJson({ link }, context);
       else stdout.write(`${link}\n${context.paint(stdout).dim(hint)}\n`);
       if (options.open === true) await openLink(link, host, context);
@@ -139,7 +139,7 @@ function viewParameters(word: string, options: ViewOptions, { io, language }: Co
 /** A browser that cannot be opened is not a failure, because the link has been printed. */
 async function openLink(link: string, { openBrowser }: ViewHost, context: Context): Promise<void> {
   const printError = (): void =>
-    context.io.stderr.write(`zablab: ${context.text({ id: 'view.notOpened', params: {} })}\n`);
+    context.io.stderr.write(`zablab: ${context.text(viewMessage('view.notOpened'))}\n`);
   try {
     const browser = await openBrowser(link);
     // On Windows and WSL, `open` waits until the launcher has ended. Elsewhere it is still running, and may

@@ -10,6 +10,7 @@ import { type JobData, queueName } from '../queue/queuePool.ts';
 import { newStop } from '../search/fuzzTask.ts';
 import { defaultWorkers, startPool } from '../search/pool.ts';
 import type { workerCommand } from './worker/declaration.ts';
+import { workerMessage } from './worker/texts.ts';
 
 type WorkerCommandOptions = OptionsOf<typeof workerCommand>;
 
@@ -23,7 +24,7 @@ export async function worker(
   { queue, workers }: WorkerCommandOptions,
   context: Context,
 ): Promise<number> {
-  if (queue === undefined) throw new InputError({ id: 'wrong.queueForgotten', params: {} });
+  if (queue === undefined) throw new InputError(workerMessage('wrong.queueForgotten'));
   const { io } = context;
   const shown = shownAddress(queue);
   const concurrency = numberOf('--workers', workers, 1, WORKERS_MAX) ?? defaultWorkers();
@@ -47,16 +48,14 @@ export async function worker(
   jobs.on('completed', () => {
     chunks++;
   });
-  io.stdout.write(
-    `${context.text({ id: 'worker.waits', params: { queue: shown, workers: concurrency } })}\n`,
-  );
+  io.stdout.write(`${context.text(workerMessage('worker.waits', { queue: shown, workers: concurrency }))}\n`);
   let stopListening = (): void => {};
   const interruption = new Promise<void>((interrupt) => {
     stopListening = io.onInterrupt(interrupt);
   });
   try {
     await Promise.race([interruption, connection.lost]);
-    io.stdout.write(`${context.text({ id: 'worker.ended', params: { chunks } })}\n`);
+    io.stdout.write(`${context.text(workerMessage('worker.ended', { chunks }))}\n`);
     return EXIT.ok;
   } finally {
     stopListening();

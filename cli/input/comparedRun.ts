@@ -22,6 +22,7 @@ import { type FoundHeader, readTrace } from './readTrace.ts';
 import { shellWords } from '../output/oneLine.ts';
 import { prepareRun, type PreparedRun, prepareStory } from './prepareRun.ts';
 import { isKnownInput, openInput, storyIn } from './storySource.ts';
+import { diffMessage } from '../commands/diff/texts.ts';
 
 interface About {
   readonly story: string;
@@ -55,7 +56,7 @@ export type ComparedRun = ExecutedRun | RecordedRun;
 export function comparedRun(word: string, changes: Changes, context: Context): ComparedRun {
   const { story, seed } = splitSeed(word, context);
   if (seed !== null && (seed.length < 1 || seed.length > SEED_CHARACTERS_MAX))
-    throw new InputError({ id: 'wrong.seed', params: { word, found: seed.length } });
+    throw new InputError(diffMessage('wrong.seed', { word, found: seed.length }));
   const input = openInput(story, diffCommand.argument.takes, context.io);
   const all = { seed: seed ?? undefined, ...changes };
   if (input.kind === 'trace') {
@@ -108,8 +109,8 @@ function recordedRun(file: InputFile): ComparedRun {
   readTrace(file, (row) => rows.push(row));
   const why: CliMessage =
     version === own
-      ? { id: 'diff.notAsWritten', params: { path: shown, isStory: again !== null } }
-      : { id: 'diff.otherVersion', params: { path: shown, version, own } };
+      ? diffMessage('diff.notAsWritten', { path: shown, isStory: again !== null })
+      : diffMessage('diff.otherVersion', { path: shown, version, own });
   return { kind: 'read', story, seed, digest, events, path: shown, rows, why };
 }
 

@@ -4,6 +4,7 @@ import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
 import { InputError } from '../errors.ts';
 import type { TraceHeader } from '../output/traceFile.ts';
 import { asText, type InputFile } from './inputFile.ts';
+import { diffMessage } from '../commands/diff/texts.ts';
 
 /** The header as found. Its story has not been checked yet. */
 export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
@@ -46,29 +47,28 @@ export function readTrace(file: InputFile, onRow: (row: TraceRow) => void): Foun
       continue;
     }
     const at = { path: shown, line: found + 2, rows: header.rows };
-    if (found >= header.rows) throw new InputError({ id: 'wrong.traceTooLong', params: at });
+    if (found >= header.rows) throw new InputError(diffMessage('wrong.traceTooLong', at));
     // A last line without a newline: the file is truncated.
     if (line.end === 'none') break;
     const row = line.end === 'newline' ? readRow(line.text, found) : null;
-    if (row === null) throw new InputError({ id: 'wrong.traceRow', params: { ...at, row: found } });
+    if (row === null) throw new InputError(diffMessage('wrong.traceRow', { ...at, row: found }));
     onRow(row);
     found++;
   }
-  if (header === null) throw new InputError({ id: 'wrong.traceEmpty', params: { path: shown } });
+  if (header === null) throw new InputError(diffMessage('wrong.traceEmpty', { path: shown }));
   if (found < header.rows) {
     const params = { path: shown, line: found + 2, found, rows: header.rows };
-    throw new InputError({ id: 'wrong.traceTruncated', params });
+    throw new InputError(diffMessage('wrong.traceTruncated', params));
   }
   return header;
 }
 
 function readHeader(line: Line, path: string): FoundHeader {
   const header = parseObject(line.text);
-  if (header === null || !isHeader(header))
-    throw new InputError({ id: 'wrong.traceForeign', params: { path } });
+  if (header === null || !isHeader(header)) throw new InputError(diffMessage('wrong.traceForeign', { path }));
   if (header.trace !== TRACE_VERSION) {
     const params = { path, found: String(header.trace), known: TRACE_VERSION };
-    throw new InputError({ id: 'wrong.traceFormat', params });
+    throw new InputError(diffMessage('wrong.traceFormat', params));
   }
   return header;
 }

@@ -40,19 +40,12 @@ export const fuzzInEnglish = {
     `--out ${p.path}: cannot write to this directory (${p.code})`,
   'wrong.outOverInput': (p: { path: string }) =>
     `--out ${p.path}: this is the input file; the result would overwrite it`,
-  'wrong.outKind': (p: { path: string }) =>
-    `--out ${p.path}: expected the name of a capsule (….zsim) or a story (….yaml, ….json)`,
   'wrong.fileForgotten': (p: { command: string }) =>
     p.command === 'replay'
       ? 'missing capsule: give one, such as zablab-failures/….zsim'
       : `missing input: give a capsule or a story, such as zablab ${p.command} ack-outlives-log`,
   'wrong.nothingBreaks': (p: { word: string }) =>
     `${p.word}: no property is violated in this run, so there is nothing to explain or shrink`,
-
-  'wrong.ownShrunk': (p: { path: string; property: string }) =>
-    `${p.path}: only the test that states "${p.property}" can check this property, and it has already minimised the run`,
-  'wrong.onlyByPlaces': (p: { path: string }) =>
-    `${p.path}: this failure needs each fault at its recorded event, so no shorter story can be searched for ("zablab explain" still works)`,
 
   // A campaign
   'fuzz.heading': (p: {
@@ -89,7 +82,6 @@ export const fuzzInEnglish = {
       ...(p.broken === 0 ? [] : [`${p.broken} violated`]),
       ...(p.left === null ? [] : [`${p.left} left`]),
     ].join(' · '),
-  'fuzz.brokenNow': (p: { property: string; run: number }) => `run ${p.run} violates: ${p.property}`,
   'fuzz.shrinking': (p: { property: string; number: number; of: number }) =>
     `shrinking ${p.number} of ${p.of}: ${p.property}`,
   'fuzz.group': (p: { property: string; runs: number; first: number; others: readonly number[] }) => {
@@ -118,7 +110,6 @@ export const fuzzInEnglish = {
   },
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,
-  'fuzz.values': () => 'values',
   'fuzz.again': () => 'repeat',
   'fuzz.replay': () => 'replay',
   'fuzz.link': () => 'link',
@@ -151,40 +142,13 @@ export const fuzzInEnglish = {
   'fuzz.brokenProperties': (p: { broken: number; count: number }) => `${p.broken} of ${p.count} violated`,
   'fuzz.digest': () => 'digest',
   'fuzz.interrupted': (p: { runs: number }) => `Interrupted after ${runs(p.runs)}. Results so far:`,
-
-  // A capsule
-  'capsule.heading': (p: { name: string; seed: string; version: string }) =>
-    `${p.name} · seed ${p.seed} · written by zablab ${p.version}`,
-  'capsule.breaks': (p: { property: string; at: string; event: number }) =>
-    `violated as recorded: ${p.property}, at ${p.at}, event ${grouped(p.event)}`,
   'capsule.holds': (p: { property: string; objection: string | null }) =>
     `no longer violated: ${p.property}${p.objection === null ? '' : `. An assertion of the model failed first: ${p.objection}`}`,
   'capsule.ownChanged': (p: { property: string }) =>
     `the run has changed, and only the test that states this property can check it: ${p.property}`,
-  'capsule.fidelity': () => 'fidelity',
-  'capsule.exact': () => 'exact: the same events and the same digest',
-  'capsule.matched': (p: { matched: number; recorded: number; percent: number }) =>
-    `${p.percent} %: ${grouped(p.matched)} of ${grouped(p.recorded)} recorded decisions and faults could be repeated`,
-  'capsule.difference': () => 'differs',
-  'capsule.otherStory': () =>
-    'the story means something else now: a default or a rule of the format has changed',
-  'capsule.firstDifference': (p: { recorded: string | null; came: string | null }) =>
-    `first difference: recorded ${p.recorded ?? 'the end'}, found ${p.came ?? 'the end'}`,
-  'capsule.parting': (p: { first: number; last: number }) =>
-    `the digests diverge between events ${grouped(p.first)} and ${grouped(p.last)}`,
 
   // Shrinking
   'shrink.progress': (p: { attempts: number; steps: number; events: number }) =>
     `${grouped(p.attempts)} attempts · ${count(p.steps, 'step')} · ${grouped(p.events)} events`,
-  'shrink.done': (p: {
-    before: number;
-    after: number;
-    attempts: number;
-    eventsBefore: number;
-    eventsAfter: number;
-  }) =>
-    `From ${count(p.before, 'step')} to ${p.after}, from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}, in ${count(p.attempts, 'attempt')}.`,
-  'shrink.interrupted': () => 'Interrupted. The shortest story so far:',
-  'shrink.written': () => 'written',
   'shrink.explain': () => 'explain',
 };

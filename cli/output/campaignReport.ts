@@ -8,10 +8,11 @@ import { probeNames } from '../search/fuzzChunk.ts';
 import type { MergedResults } from '../search/mergedResults.ts';
 import { shellWords } from './oneLine.ts';
 import { fullName } from './propertyText.ts';
+import { reportMessage } from '../commands/report/texts.ts';
 
 export function campaignReport(results: MergedResults, context: Context): string {
   const { runs, events, campaigns, found, saturation, seenOnce, speed, recoverable, unrecoverable } = results;
-  const text = (id: TextId): string => context.text({ id, params: {} });
+  const text = (id: TextId): string => context.text(reportMessage(id));
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
   const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
@@ -23,22 +24,21 @@ export function campaignReport(results: MergedResults, context: Context): string
         `${element('code', {}, escapeMarkup(shellWords(['zablab', 'fuzz', ...options])))} · ${escapeMarkup(zablab)}`,
       ),
     ),
-    paragraph(context.text({ id: 'report.size', params: { runs, events, found: found.length } })),
+    paragraph(context.text(reportMessage('report.size', { runs, events, found: found.length }))),
     heading('report.found'),
     ...(found.length === 0
       ? [paragraph(text('report.nothing'))]
       : found.map((one) => foundPart(one, context))),
     heading('report.saturation'),
     lineChart({ points: saturation, title: text('report.saturation'), xText: grouped, yText: grouped }),
-    paragraph(context.text({ id: 'report.unseen', params: { seenOnce, runs } })),
+    paragraph(context.text(reportMessage('report.unseen', { seenOnce, runs }))),
     ...(missing.length === 0
       ? []
       : [
           paragraph(
-            context.text({
-              id: 'report.missing',
-              params: { names: missing.map((name) => fullName(name, context)) },
-            }),
+            context.text(
+              reportMessage('report.missing', { names: missing.map((name) => fullName(name, context)) }),
+            ),
           ),
         ]),
     heading('report.speed'),
@@ -93,7 +93,7 @@ function foundPart(
     {},
     [
       element('h3', {}, escapeMarkup(fullName(property, context))),
-      element('p', {}, escapeMarkup(context.text({ id: 'report.runs', params: { runs, first } }))),
+      element('p', {}, escapeMarkup(context.text(reportMessage('report.runs', { runs, first })))),
       ...(failure === null ? [] : [element('pre', {}, escapeMarkup(failure.steps.join('\n')))]),
       element(
         'p',

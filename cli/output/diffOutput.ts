@@ -8,6 +8,7 @@ import { oneLine } from './oneLine.ts';
 import { type Paint, paintServer } from './paint.ts';
 import type { ExecutedRun, ComparedRun } from '../input/comparedRun.ts';
 import { padEnd, padStart, widthOf, wrap } from './width.ts';
+import { diffMessage } from '../commands/diff/texts.ts';
 
 type Pair<Item> = readonly [Item, Item];
 
@@ -22,14 +23,14 @@ const EVENTS_AT_ONCE = 8_192;
 
 export function headingLines(sides: Pair<ComparedRun>, context: Context, paint: Paint): readonly string[] {
   const names = sides.map(({ story, seed, path }) => {
-    const run = context.text({ id: 'diff.run', params: { story, seed } });
+    const run = context.text(diffMessage('diff.run', { story, seed }));
     if (path === null) return oneLine(run);
-    const text = context.text({ id: 'diff.fromFile', params: { path } });
+    const text = context.text(diffMessage('diff.fromFile', { path }));
     return oneLine(run + context.text({ id: 'text.aside', params: { text } }));
   });
   const width = Math.max(...names.map(widthOf));
   const lines = sides.map(({ digest, events }, index) => {
-    const size = context.text({ id: 'diff.size', params: { events } });
+    const size = context.text(diffMessage('diff.size', { events }));
     return `${paint.bold(NAMES[index] ?? '')}${GAP}${padEnd(names[index] ?? '', width)}${GAP}${paint.dim(`${digest}${GAP}${size}`)}`;
   });
   const notes = sides.flatMap((side) =>
@@ -46,7 +47,7 @@ export function equalLines(
 ): readonly string[] {
   const params = { events: a.events };
   const isSameDigest = a.digest === b.digest;
-  return [paint.green(context.text({ id: isSameDigest ? 'diff.equal' : 'diff.sameEvents', params }))];
+  return [paint.green(context.text(diffMessage(isSameDigest ? 'diff.equal' : 'diff.sameEvents', params)))];
 }
 
 /** For two runs of which one could only be read. */
@@ -57,7 +58,7 @@ export function sameRowsLines(
   paint: Paint,
 ): readonly string[] {
   if (a.digest === b.digest) return equalLines(a, b, context, paint);
-  return [paint.bold(context.text({ id: 'diff.sameRows', params: { events: a.events } }))];
+  return [paint.bold(context.text(diffMessage('diff.sameRows', { events: a.events })))];
 }
 
 export function differenceLines(
@@ -68,7 +69,7 @@ export function differenceLines(
   paint: Paint,
 ): readonly string[] {
   const atUs = Math.min(...rows.flat().map(({ t }) => t));
-  const part = context.text({ id: 'diff.part', params: { event, at: moment(atUs, 6) } });
+  const part = context.text(diffMessage('diff.part', { event, at: moment(atUs, 6) }));
   const sentences = [sentencesOf(a, event, rows[0], context), sentencesOf(b, event, rows[1], context)];
   return [
     paint.bold(part),
@@ -90,12 +91,12 @@ export function rowDifferenceLines(
   const [first] = rows.flatMap((row) => (row === null ? [] : [row]));
   const params = { row: first?.i ?? 0, at: moment(first?.t ?? 0, 6) };
   return [
-    paint.bold(context.text({ id: 'diff.partRow', params })),
+    paint.bold(context.text(diffMessage('diff.partRow', params))),
     '',
     ...rows.flatMap((row, index) =>
       runLines(NAMES[index] ?? '', [null], row === null ? [] : [row], context, paint),
     ),
-    ...(fields.length === 0 ? [] : [paint.bold(context.text({ id: 'diff.fields', params: {} }))]),
+    ...(fields.length === 0 ? [] : [paint.bold(context.text(diffMessage('diff.fields')))]),
     ...fields.slice(0, FIELDS_MAX).flatMap((field) => fieldLines(field, context, paint)),
   ];
 }
@@ -127,7 +128,7 @@ function runLines(
   paint: Paint,
 ): readonly string[] {
   if (rows.length === 0)
-    return [`${paint.bold(name)}${GAP}${paint.dim(context.text({ id: 'diff.over', params: {} }))}`, ''];
+    return [`${paint.bold(name)}${GAP}${paint.dim(context.text(diffMessage('diff.over')))}`, ''];
   const width = context.io.stdout.columns - LEFT_COLUMNS;
   const lines = rows.flatMap((row, index) => {
     const time = paint.dim(padStart(moment(row.t, 6), TIME_COLUMNS));
@@ -161,10 +162,10 @@ function stateLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  if (states.length === 0) return [context.text({ id: 'diff.noStates', params: {} })];
+  if (states.length === 0) return [context.text(diffMessage('diff.noStates'))];
   const fields = states.flatMap(({ process, fields }) => fields.map((field) => ({ process, field })));
   const shown = fields.slice(0, FIELDS_MAX);
-  const lines = [paint.bold(context.text({ id: 'diff.states', params: {} }))];
+  const lines = [paint.bold(context.text(diffMessage('diff.states')))];
   let last: number | null = null;
   for (const { process, field } of shown) {
     if (process !== last) {
@@ -174,22 +175,22 @@ function stateLines(
     lines.push(...fieldLines(field, context, paint));
   }
   const more = fields.length - shown.length;
-  if (more > 0) lines.push(`  ${paint.dim(context.text({ id: 'diff.more', params: { fields: more } }))}`);
+  if (more > 0) lines.push(`  ${paint.dim(context.text(diffMessage('diff.more', { fields: more })))}`);
   return lines;
 }
 
 /** Process numbers after the last server are clients. */
 function processName(process: number, servers: readonly number[], context: Context): string {
-  if (servers.includes(process)) return context.text({ id: 'diff.server', params: { server: process } });
-  return context.text({ id: 'diff.client', params: { client: process - Math.max(...servers) } });
+  if (servers.includes(process)) return context.text(diffMessage('diff.server', { server: process }));
+  return context.text(diffMessage('diff.client', { client: process - Math.max(...servers) }));
 }
 
 /** Prints both values on one line if they fit, otherwise on two. */
 function fieldLines({ path, a, b }: FieldDifference, context: Context, paint: Paint): readonly string[] {
-  const name = path === '' ? context.text({ id: 'diff.whole', params: {} }) : path;
+  const name = path === '' ? context.text(diffMessage('diff.whole')) : path;
   const width = context.io.stdout.columns;
   const [textA, textB] = [a, b].map((value) =>
-    value === undefined ? context.text({ id: 'diff.absent', params: {} }) : valueText(value),
+    value === undefined ? context.text(diffMessage('diff.absent')) : valueText(value),
   ) as [string, string];
   const single = `    ${name}${GAP}A ${textA}${GAP}B ${textB}`;
   if (widthOf(single) <= width)

@@ -4,6 +4,7 @@ import type { Context } from '../context.ts';
 import { oneLine, shellWords } from './oneLine.ts';
 import { commandLines } from './fuzzOutput.ts';
 import { fullName } from './propertyText.ts';
+import { exploreMessage } from '../commands/explore/texts.ts';
 
 export interface Explored {
   readonly story: string;
@@ -30,26 +31,26 @@ export function exploredLines(explored: Explored, context: Context): readonly st
   const paint = context.paint(context.io.stdout);
   const limits = boundNames.filter((name) => bound[name] > 0).map((name) => `${name}=${bound[name]}`);
   if (explored.withinUs !== null) limits.push(`within=${duration(explored.withinUs)}`);
-  const heading = context.text({ id: 'explore.heading', params: { story: oneLine(story), limits } });
-  const size = context.text({ id: 'explore.size', params: { states, steps, depth } });
+  const heading = context.text(exploreMessage('explore.heading', { story: oneLine(story), limits }));
+  const size = context.text(exploreMessage('explore.size', { states, steps, depth }));
   const lines = [paint.bold(heading), size];
   const servers = explored.interchangeable;
-  if (servers.length > 0) lines.push(context.text({ id: 'explore.symmetry', params: { servers } }));
+  if (servers.length > 0) lines.push(context.text(exploreMessage('explore.symmetry', { servers })));
   if (found === null) {
     const verdict =
       waiting === 0
-        ? paint.green(context.text({ id: 'explore.complete', params: {} }))
+        ? paint.green(context.text(exploreMessage('explore.complete')))
         : paint.yellow(
-            context.text({ id: 'explore.incomplete', params: { states, expected: explored.expected } }),
+            context.text(exploreMessage('explore.incomplete', { states, expected: explored.expected })),
           );
     return [...lines, verdict];
   }
   for (const name of found.properties) {
     const params = { property: fullName(name, context), steps: found.depth, isShortest };
-    lines.push(paint.red(context.text({ id: 'explore.found', params })));
+    lines.push(paint.red(context.text(exploreMessage('explore.found', params))));
   }
-  if (file === null) return [...lines, context.text({ id: 'explore.noCapsule', params: {} })];
-  const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text({ id, params: {} });
+  if (file === null) return [...lines, context.text(exploreMessage('explore.noCapsule'))];
+  const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text(exploreMessage(id));
   return [
     ...lines,
     '',

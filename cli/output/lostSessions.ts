@@ -4,6 +4,7 @@ import type { Context } from '../context.ts';
 import { outputLines } from './outputLine.ts';
 import type { Paint } from './paint.ts';
 import { unbroken, wrap } from './width.ts';
+import { explainMessage } from '../commands/explain/texts.ts';
 
 /** The last ones are those that ended a test. */
 const SESSIONS_MAX = 5;
@@ -17,10 +18,10 @@ export function lostSessionLines(
   const shown = lost.slice(-SESSIONS_MAX);
   const left = lost.length - shown.length;
   return [
-    ...(left === 0 ? [] : [context.text({ id: 'lost.earlier', params: { count: left } }), '']),
+    ...(left === 0 ? [] : [context.text(explainMessage('lost.earlier', { count: left })), '']),
     ...shown.flatMap(({ session, atUs, why, lines }, index) => [
       ...(index === 0 ? [] : ['']),
-      paint.bold(context.text({ id: 'lost.session', params: { session, at: unbroken(moment(atUs)) } })),
+      paint.bold(context.text(explainMessage('lost.session', { session, at: unbroken(moment(atUs)) }))),
       ...wrap(reasonText(why, context), columns),
       ...(lines.length === 0 ? [] : ['']),
       ...lines.flatMap((line) => outputLines(line, columns, context, paint)),
@@ -31,19 +32,19 @@ export function lostSessionLines(
 function reasonText(why: LossReason, context: Context): string {
   switch (why.kind) {
     case 'expired':
-      return context.text({ id: 'lost.expired', params: {} });
+      return context.text(explainMessage('lost.expired'));
     case 'left': {
       const { sinceUs, timeoutMs } = why;
-      return context.text({ id: 'lost.left', params: { since: unbroken(moment(sinceUs)), timeoutMs } });
+      return context.text(explainMessage('lost.left', { since: unbroken(moment(sinceUs)), timeoutMs }));
     }
     case 'silent': {
       const { sinceUs, timeoutMs, tickedUs } = why;
       const params = { since: unbroken(moment(sinceUs)), timeoutMs, tickedUs };
-      return context.text({ id: 'lost.silent', params });
+      return context.text(explainMessage('lost.silent', params));
     }
     case 'unheard': {
       const { leader, server, timeoutMs } = why;
-      return context.text({ id: 'lost.unheard', params: { leader, server, timeoutMs } });
+      return context.text(explainMessage('lost.unheard', { leader, server, timeoutMs }));
     }
   }
 }

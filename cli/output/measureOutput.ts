@@ -4,6 +4,7 @@ import { distributionOf, moment, type Sampled, type Situation, situations } from
 import type { Context } from '../context.ts';
 import { axis, histogram, scaleOf } from './histogram.ts';
 import { padEnd, padStart, widthOf } from './width.ts';
+import { measureMessage } from '../commands/measure/texts.ts';
 
 export interface Measurement {
   /** The settings that differ from the first one. */
@@ -24,7 +25,7 @@ const PICTURE_MIN = 10;
 const GAP = '  ';
 
 export const situationText = (situation: Situation, context: Context): string =>
-  context.text({ id: `measure.${situation}`, params: {} });
+  context.text(measureMessage(`measure.${situation}`));
 
 export function measureLines(
   measurements: readonly Measurement[],
@@ -34,9 +35,9 @@ export function measureLines(
   const { stdout } = context.io;
   const paint = context.paint(stdout);
   const head = (id: 'median' | 'p95' | 'longest' | 'rounds'): string =>
-    context.text({ id: `measure.${id}`, params: {} });
+    context.text(measureMessage(`measure.${id}`));
   const time = (us: number | null): string =>
-    us === null ? context.text({ id: 'measure.never', params: {} }) : moment(us, 2);
+    us === null ? context.text(measureMessage('measure.never')) : moment(us, 2);
   const times = measurements.flatMap(({ samples }) =>
     situations.flatMap((situation) => timesOf(samples, situation).flatMap((us) => us ?? [])),
   );
@@ -66,7 +67,7 @@ export function measureLines(
   const observers = servers.filter(({ role }) => role === 'observer').length;
   const runs = measurements[0]?.samples.length ?? 0;
   return [
-    paint.bold(context.text({ id: 'measure.heading', params: { runs } })),
+    paint.bold(context.text(measureMessage('measure.heading', { runs }))),
     paint.dim(
       context.text({
         id: 'run.ensemble',

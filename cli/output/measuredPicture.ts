@@ -3,6 +3,7 @@ import { distributionOf, moment, situations } from '../../scenarios/index.ts';
 import type { Context } from '../context.ts';
 import { type Band, distributions } from '../pictures/distributions.ts';
 import { type Measurement, situationText, timesOf } from './measureOutput.ts';
+import { measureMessage } from '../commands/measure/texts.ts';
 
 export function measuredPicture(measurements: readonly Measurement[], context: Context): string {
   const bands = situations.map((situation): Band => {
@@ -12,15 +13,13 @@ export function measuredPicture(measurements: readonly Measurement[], context: C
       times: times.map((some) => some.flatMap((us) => us ?? [])),
       medians: times.map((some) => {
         const { medianUs } = distributionOf(some);
-        return medianUs === null ? context.text({ id: 'measure.never', params: {} }) : moment(medianUs, 2);
+        return medianUs === null ? context.text(measureMessage('measure.never')) : moment(medianUs, 2);
       }),
     };
   });
   const runs = measurements[0]?.samples.length ?? 0;
-  const settings = measurements.map(
-    ({ change }) => change ?? context.text({ id: 'measure.asItIs', params: {} }),
-  );
-  const title = context.text({ id: 'measure.heading', params: { runs } });
-  const median = context.text({ id: 'measure.median', params: {} });
+  const settings = measurements.map(({ change }) => change ?? context.text(measureMessage('measure.asItIs')));
+  const title = context.text(measureMessage('measure.heading', { runs }));
+  const median = context.text(measureMessage('measure.median'));
   return distributions({ title, median, settings }, bands);
 }

@@ -10,6 +10,7 @@ import { outageTexts } from './outages.ts';
 import type { FoundRemedy } from './remedy.ts';
 import { expectationText, propertyTexts } from './verdicts.ts';
 import { padEnd, unbroken, UNBROKEN_SPACE, widthOf } from './width.ts';
+import { runMessage } from '../commands/run/texts.ts';
 
 export interface Outcome extends TypedRun {
   readonly result: RunResult;
@@ -33,30 +34,30 @@ export function outcomeLines(
 ): readonly string[] {
   const { scenario, result, leftOut, isInterrupted } = outcome;
   const ended = moment(result.endedAtUs);
-  const size = context.text({ id: 'run.size', params: { events: result.events, ended: unbroken(ended) } });
-  const quiet = leftOut === 0 ? [] : [context.text({ id: 'run.quiet', params: { lines: leftOut } })];
+  const size = context.text(runMessage('run.size', { events: result.events, ended: unbroken(ended) }));
+  const quiet = leftOut === 0 ? [] : [context.text(runMessage('run.quiet', { lines: leftOut }))];
   const blocks: readonly Block[] = [
-    [context.text({ id: 'run.answer', params: {} }), answerTexts(outcome, context)],
-    [context.text({ id: 'run.leader', params: {} }), [leaderText(result, context, paint)]],
-    [context.text({ id: 'run.servers', params: {} }), [serversText(result, context, paint)]],
-    [context.text({ id: 'run.zxid', params: {} }), zxidTexts(result, context)],
+    [context.text(runMessage('run.answer')), answerTexts(outcome, context)],
+    [context.text(runMessage('run.leader')), [leaderText(result, context, paint)]],
+    [context.text(runMessage('run.servers')), [serversText(result, context, paint)]],
+    [context.text(runMessage('run.zxid')), zxidTexts(result, context)],
     [context.text({ id: 'run.outages', params: {} }), outageTexts(result, context)],
     [context.text({ id: 'diagnose.cause', params: {} }), wrongAddresses(scenario, result, context.language)],
     [context.text({ id: 'run.remedy', params: {} }), outcome.remedy === null ? [] : [outcome.remedy.text]],
     [
-      context.text({ id: 'run.expectations', params: {} }),
+      context.text(runMessage('run.expectations')),
       result.expectations.map((expectation) => expectationText(expectation, isInterrupted, context, paint)),
     ],
     [
       context.text({ id: 'run.properties', params: {} }),
       propertyTexts(result, breachesOf(scenario.run), outcome.isDetailed, context, paint),
     ],
-    [context.text({ id: 'run.bugs', params: {} }), openBugsTexts(result, scenario.run.ensemble, context)],
-    [context.text({ id: 'run.digest', params: {} }), [result.digest]],
-    [context.text({ id: 'run.events', params: {} }), [size, ...quiet.map(paint.dim)]],
+    [context.text(runMessage('run.bugs')), openBugsTexts(result, scenario.run.ensemble, context)],
+    [context.text(runMessage('run.digest')), [result.digest]],
+    [context.text(runMessage('run.events')), [size, ...quiet.map(paint.dim)]],
   ];
   const interrupted = isInterrupted
-    ? [paint.yellow(context.text({ id: 'run.interrupted', params: { at: ended } })), '']
+    ? [paint.yellow(context.text(runMessage('run.interrupted', { at: ended }))), '']
     : [];
   return [
     '',
@@ -79,16 +80,16 @@ function answerTexts(
 function leaderText(result: RunResult, context: Context, paint: Paint): string {
   const { leader, servers, elections } = result;
   const single = servers.find(({ mode }) => mode === 'standalone');
-  if (single !== undefined) return context.text({ id: 'run.standalone', params: { server: single.id } });
+  if (single !== undefined) return context.text(runMessage('run.standalone', { server: single.id }));
   const alone = servers.filter(({ state }) => state === 'LEADING').map(({ id }) => id);
-  if (leader === null) return context.text({ id: 'run.noLeader', params: { alone } });
-  const name = context.text({ id: 'run.leaderIs', params: { server: leader } });
+  if (leader === null) return context.text(runMessage('run.noLeader', { alone }));
+  const name = context.text(runMessage('run.leaderIs', { server: leader }));
   const isEstablished = servers.some(({ id, mode }) => id === leader && mode === 'leader');
   const epoch = elections.findLast((election) => election.leader === leader)?.epoch;
   const text =
     isEstablished && epoch !== undefined
-      ? context.text({ id: 'run.epoch', params: { epoch } })
-      : context.text({ id: 'run.notEstablished', params: {} });
+      ? context.text(runMessage('run.epoch', { epoch }))
+      : context.text(runMessage('run.notEstablished'));
   const aside = context.text({ id: 'text.aside', params: { text } });
   return paint.bold(paintServer(paint, leader, name)) + paint.dim(aside);
 }
@@ -102,7 +103,7 @@ function zxidTexts({ servers }: RunResult, context: Context): readonly string[] 
     zxid: zxidAsPair(zxid),
     servers: up.filter(({ lastProcessedZxid }) => lastProcessedZxid === zxid).map(({ id }) => id),
   }));
-  return [context.text({ id: 'run.zxids', params: { groups } })];
+  return [context.text(runMessage('run.zxids', { groups }))];
 }
 
 /** Only where the outcome depends on them. */
@@ -113,16 +114,16 @@ function openBugsTexts(
 ): readonly string[] {
   if (bugs === undefined || bugs.outcomeDependsOn.length === 0) return [];
   const params = { mode: bugs.mode, names: bugs.outcomeDependsOn, release };
-  return [context.text({ id: 'run.openBugs', params })];
+  return [context.text(runMessage('run.openBugs', params))];
 }
 
 function serversText({ servers }: RunResult, context: Context, paint: Paint): string {
   return servers
     .map(({ id: server, state, mode, paused }) => {
-      const shown = mode === 'standalone' ? mode : (state ?? context.text({ id: 'run.down', params: {} }));
+      const shown = mode === 'standalone' ? mode : (state ?? context.text(runMessage('run.down')));
       const isIdle = (state === 'FOLLOWING' || state === 'OBSERVING') && mode === 'looking';
       const id = paused ? 'run.paused' : isIdle ? 'run.notServing' : null;
-      const text = id === null ? null : context.text({ id, params: {} });
+      const text = id === null ? null : context.text(runMessage(id));
       const aside = text === null ? '' : context.text({ id: 'text.aside', params: { text } });
       return `${paintServer(paint, server, String(server))}${UNBROKEN_SPACE}${state === null ? paint.dim(shown) : shown}${aside}`;
     })
@@ -138,13 +139,11 @@ function nextLines(outcome: Outcome, context: Context, paint: Paint, columns: nu
       : [
           {
             typed: remedy.command,
-            meaning: {
-              id:
-                remedy.remedy.kind === 'setting' || remedy.remedy.kind === 'safety'
-                  ? 'next.remedy'
-                  : 'next.remedyFile',
-              params: {},
-            },
+            meaning: runMessage(
+              remedy.remedy.kind === 'setting' || remedy.remedy.kind === 'safety'
+                ? 'next.remedy'
+                : 'next.remedyFile',
+            ),
           },
         ];
   const next = [...remedies, ...suggestions(outcome)].slice(0, SUGGESTIONS).map(({ typed, meaning }) => ({

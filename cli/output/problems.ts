@@ -3,6 +3,7 @@ import { relative, resolve, sep } from 'node:path';
 import type { Position } from '../../scenarios/index.ts';
 import type { CheckResult, Subject } from '../check/checkResult.ts';
 import type { Context } from '../context.ts';
+import { checkMessage } from '../commands/check/texts.ts';
 
 interface Problem {
   readonly level: 'error' | 'warning';
@@ -38,4 +39,4 @@ export function repositoryPath(shown: string, { env, directory }: Context['io'])
 }
 
 export const subjectText = (subject: Subject, context: Context): string =>
-  context.text({ id: `check.subject.${subject}`, params: {} });
+  context.text(checkMessage(`check.subject.${subject}`));

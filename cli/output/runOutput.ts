@@ -20,6 +20,7 @@ import type { FoundRemedy } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import type { TypedRun } from './suggestions.ts';
 import { UNBROKEN_SPACE, wrap } from './width.ts';
+import { runMessage } from '../commands/run/texts.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -63,18 +64,21 @@ export class RunOutput {
     const heading = `${oneLine(story)} · ${context.text({ id: 'run.ensemble', params })}`;
     for (const line of wrap(heading, this.columns())) this.print(paint.dim(line));
     for (const name of variants) {
-      const bug = context.text({
-        id: 'run.variant',
-        params: { name, title: say({ id: 'variant.title', params: { name } }, context.language) },
-      });
+      const bug = context.text(
+        runMessage('run.variant', {
+          name,
+          title: say({ id: 'variant.title', params: { name } }, context.language),
+        }),
+      );
       for (const line of wrap(bug, this.columns())) this.print(paint.yellow(line));
     }
     // The question is about the unchanged story. After a change it may ask why 3 leads when 2 does.
     if (settings.length > 0) {
-      const changed = context.text({
-        id: 'run.changed',
-        params: { settings: oneLine(shellWords(settings)).replaceAll(SETTING, `$1${UNBROKEN_SPACE}`) },
-      });
+      const changed = context.text(
+        runMessage('run.changed', {
+          settings: oneLine(shellWords(settings)).replaceAll(SETTING, `$1${UNBROKEN_SPACE}`),
+        }),
+      );
       for (const line of wrap(changed, this.columns())) this.print(paint.yellow(line));
     } else if (asks !== null)
       for (const line of wrap(context.explainTerms(textIn(asks, context.language)), this.columns()))
@@ -108,7 +112,7 @@ export class RunOutput {
   private repeated(ended: Repeated | null): void {
     if (ended === null) return;
     const { context, paint } = this;
-    const text = context.text({ id: 'run.repeats', params: ended });
+    const text = context.text(runMessage('run.repeats', ended));
     for (const line of sentenceLines(ended.lastAtUs, text, this.columns(), paint, paint.dim))
       this.print(line);
   }

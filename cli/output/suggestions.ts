@@ -3,6 +3,7 @@ import { type Expectation, type ResolvedScenario, type Setting, stories } from '
 import type { Action } from '../../sim/index.ts';
 import type { CliMessage } from '../language/message.ts';
 import { shellWords } from './oneLine.ts';
+import { runMessage } from '../commands/run/texts.ts';
 
 /** A run as it was typed. */
 export interface TypedRun {
@@ -31,11 +32,11 @@ export function suggestions(run: TypedRun): readonly Suggestion[] {
   const seed = scenario.run.seed === '2' ? '3' : '2';
   const otherSeed: Suggestion = {
     typed: `${thisRun} --seed ${seed}`,
-    meaning: { id: 'next.seed', params: {} },
+    meaning: runMessage('next.seed'),
   };
   const detail: Suggestion = {
     typed: `${thisRun}${run.seed.length === 0 ? '' : ` ${shellWords(run.seed)}`} --detail`,
-    meaning: { id: 'next.detail', params: {} },
+    meaning: runMessage('next.detail'),
   };
   const [first = otherSeed, second = otherSeed, third = detail] = [
     ...earlierStart(run, command),
@@ -64,7 +65,7 @@ function earlierStart({ scenario, settings, accepts }: TypedRun, command: string
   const { server } = late;
   if (!accepts(`start.${server}=0.5s`)) return [];
   return [
-    { typed: `${command} --set start.${server}=0.5s`, meaning: { id: 'next.earlier', params: { server } } },
+    { typed: `${command} --set start.${server}=0.5s`, meaning: runMessage('next.earlier', { server }) },
   ];
 }
 
@@ -80,7 +81,7 @@ function largerEnsemble({ scenario, settings, accepts }: TypedRun, command: stri
   const count = servers.length + 2;
   if (!accepts({ option: '--servers', key: 'servers', value: String(count) })) return [];
   return [
-    { typed: `${command} --servers ${count}`, meaning: { id: 'next.servers', params: { servers: count } } },
+    { typed: `${command} --servers ${count}`, meaning: runMessage('next.servers', { servers: count }) },
   ];
 }
 
@@ -96,5 +97,5 @@ function otherStory(name: string): readonly Suggestion[] {
   const position = stories.findIndex((story) => story.name === name);
   const other = stories[(position + 1) % stories.length];
   if (other === undefined || other.name === name) return [];
-  return [{ typed: `zablab run ${other.name}`, meaning: { id: 'next.story', params: {} } }];
+  return [{ typed: `zablab run ${other.name}`, meaning: runMessage('next.story') }];
 }

@@ -13,6 +13,7 @@ import type { Context } from '../context.ts';
 import type { Paint } from './paint.ts';
 import { fullName } from './propertyText.ts';
 import { unbroken } from './width.ts';
+import { runMessage } from '../commands/run/texts.ts';
 
 const YES = '✓';
 const NO = '✗';
@@ -32,7 +33,7 @@ export function expectationText(
     return `${NEUTRAL} ${claim}${because(met ? doesNotApply(say(unjudged, language), context) : say(unjudged, language), context)}`;
   if (met) return `${paint.green(YES)} ${claim}`;
   const params = { found: found === null ? null : say(found, language) };
-  const why = unjudged === null ? context.text({ id: 'run.unmet', params }) : say(unjudged, language);
+  const why = unjudged === null ? context.text(runMessage('run.unmet', params)) : say(unjudged, language);
   return `${paint.red(NO)} ${claim}${paint.red(because(why, context))}`;
 }
 
@@ -78,7 +79,7 @@ function heldTogether(held: readonly PropertyVerdict[], context: Context, paint:
 }
 
 const countedText = (count: number, context: Context): readonly string[] =>
-  count === 0 ? [] : [`${NEUTRAL} ${context.text({ id: 'run.othersNotReached', params: { count } })}`];
+  count === 0 ? [] : [`${NEUTRAL} ${context.text(runMessage('run.othersNotReached', { count }))}`];
 
 function milestoneTexts(
   id: 'run.reached' | 'run.notReached',
@@ -90,7 +91,7 @@ function milestoneTexts(
     ({ name, found }) =>
       say(propertyName(name), context.language) + (found === null ? '' : aside(at(found.atUs), context)),
   );
-  return [`${NEUTRAL} ${context.text({ id, params: { names: list(named, context.language) } })}`];
+  return [`${NEUTRAL} ${context.text(runMessage(id, { names: list(named, context.language) }))}`];
 }
 
 function verdictText(
@@ -105,16 +106,15 @@ function verdictText(
   const when = found === null ? '' : paint.dim(aside(at(found.atUs), context));
   const sentence = sentenceOf(verdict, context);
   return isExpectedToBreak
-    ? `${paint.green(YES)} ${name}${when}${because(context.text({ id: 'run.brokenAsExpected', params: {} }), context)}`
-    : `${paint.red(NO)} ${name}${when}${paint.red(because(context.text({ id: 'run.broken', params: { sentence } }), context))}`;
+    ? `${paint.green(YES)} ${name}${when}${because(context.text(runMessage('run.brokenAsExpected')), context)}`
+    : `${paint.red(NO)} ${name}${when}${paint.red(because(context.text(runMessage('run.broken', { sentence })), context))}`;
 }
 
 const sentenceOf = ({ name }: PropertyVerdict, context: Context): string =>
   say(propertySentence(name), context.language);
 const doesNotApply = (why: string, context: Context): string =>
-  context.text({ id: 'run.unjudged', params: { why } });
+  context.text(runMessage('run.unjudged', { why }));
 const at = (us: number): string => unbroken(moment(us));
 const aside = (text: string, context: Context): string =>
   context.text({ id: 'text.aside', params: { text } });
-const because = (why: string, context: Context): string =>
-  context.text({ id: 'text.because', params: { why } });
+const because = (why: string, context: Context): string => context.text(runMessage('text.because', { why }));

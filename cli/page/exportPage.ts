@@ -5,6 +5,7 @@ import { InputError } from '../errors.ts';
 import { AtomicFile } from '../input/files.ts';
 import { escapeMarkup } from '../pictures/svg.ts';
 import { pageLink, type PageParameters } from './link.ts';
+import { viewMessage } from '../commands/view/texts.ts';
 
 /** The page in one file, as `viz/oneFile.config.ts` builds it. */
 const ONE_FILE = 'zablab.html';
@@ -17,7 +18,7 @@ const ONE_FILE = 'zablab.html';
  */
 export function exportPage(folder: string, file: string, directory: string, shown: PageParameters): number {
   const built = join(folder, ONE_FILE);
-  if (!existsSync(built)) throw new InputError({ id: 'wrong.noPage', params: { folder } });
+  if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
   const address = `<meta name="zablab-address" content="${escapeMarkup(pageLink('', shown))}" />`;
   const page = Buffer.from(readFileSync(built, 'utf8').replace('</head>', () => `${address}\n</head>`));
   const written = new AtomicFile(resolve(directory, file), { option: '--export', path: file });

@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import sirv from 'sirv';
 import { InputError, systemCode } from '../errors.ts';
 import { DEFAULT_PORT } from './link.ts';
+import { viewMessage } from '../commands/view/texts.ts';
 
 export interface ServedPage {
   /** Ends with a slash. */
@@ -26,15 +27,14 @@ const HOST = '127.0.0.1';
  * @throws InputError if there is no page, or if `port` cannot be used.
  */
 export async function servePage(folder: string, port: number | null): Promise<ServedPage> {
-  if (!existsSync(join(folder, 'index.html')))
-    throw new InputError({ id: 'wrong.noPage', params: { folder } });
+  if (!existsSync(join(folder, 'index.html'))) throw new InputError(viewMessage('wrong.noPage', { folder }));
   const server = createServer(answers(folder));
   try {
     await listen(server, port ?? DEFAULT_PORT);
   } catch (error) {
     const code = systemCode(error);
     if (code === null) throw error;
-    if (port !== null) throw new InputError({ id: 'wrong.port', params: { port, code } });
+    if (port !== null) throw new InputError(viewMessage('wrong.port', { port, code }));
     await listen(server, 0);
   }
   const address = server.address() as AddressInfo;

@@ -7,6 +7,7 @@ import { InputError } from '../errors.ts';
 import { AtomicFile } from '../input/files.ts';
 import { type InputFile, openFile, readWith } from '../input/inputFile.ts';
 import type { Io } from '../io.ts';
+import { exploreMessage } from '../commands/explore/texts.ts';
 
 interface SavedFile {
   readonly identity: string;
@@ -32,7 +33,7 @@ export class SearchFile {
     if (this.existing === null) return;
     const saved = this.read(this.existing);
     if (saved?.identity !== identity)
-      throw new InputError({ id: 'explore.otherSearch', params: { path: this.shown } });
+      throw new InputError(exploreMessage('explore.otherSearch', { path: this.shown }));
     search.resume(saved.search);
   }
 

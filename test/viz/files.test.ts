@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { openFile } from '../../cli/input/inputFile.ts';
+import { openFile as openInputFile } from '../../cli/input/inputFile.ts';
 import { readTrace } from '../../cli/input/readTrace.ts';
 import {
   CAPSULE_BYTES_MAX,
@@ -120,7 +120,9 @@ describe('a trace that is saved', () => {
     expect([rows, isComplete]).toEqual([executed.columns.length, true]);
     await inFile(file, (path) => {
       const times: number[] = [];
-      const header = readTrace(openFile(path, ['trace'], { directory: '.' }), (row) => times.push(row.t));
+      const header = readTrace(openInputFile(path, ['trace'], { directory: '.' }), (row) =>
+        times.push(row.t),
+      );
       expect(header).toMatchObject({ digest: executed.summary.digest, story: 'fresh-five', seed: '7' });
       expect(times).toEqual([...executed.columns.times]);
     });
@@ -132,7 +134,7 @@ describe('a trace that is saved', () => {
     expect(rows).toBeLessThan(executed.columns.length);
     await inFile(file, (path) => {
       let read = 0;
-      readTrace(openFile(path, ['trace'], { directory: '.' }), () => read++);
+      readTrace(openInputFile(path, ['trace'], { directory: '.' }), () => read++);
       expect(read).toBe(rows);
     });
   });

@@ -28,16 +28,11 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'wrong.outFile': (p) => `--out ${p.path}：这是一个文件，此处应为目录`,
   'wrong.outDirectory': (p) => `--out ${p.path}：无法写入该目录（${p.code}）`,
   'wrong.outOverInput': (p) => `--out ${p.path}：这就是要缩短的文件，结果会把它覆盖`,
-  'wrong.outKind': (p) => `--out ${p.path}：应为胶囊（….zsim）或故事（….yaml、….json）`,
   'wrong.fileForgotten': (p) =>
     p.command === 'replay'
       ? '重放哪次失败？请给出胶囊：zablab replay zablab-failures/….zsim'
       : `哪次失败？请给出胶囊、故事或文件：zablab ${p.command} ack-outlives-log`,
   'wrong.nothingBreaks': (p) => `${p.word}：这次运行没有破坏任何性质，无可解释，也无可缩短`,
-
-  'wrong.ownShrunk': (p) => `${p.path}：只有提出 “${p.property}” 的测试才能检查该性质，而它已缩短了这次运行`,
-  'wrong.onlyByPlaces': (p) =>
-    `${p.path}：其中的故事本身已不再破坏性质，加上记录的决定也不会，只有各故障落在记录的位置时才会：没有可缩短的故事（“zablab explain” 仍可解释）`,
 
   'fuzz.heading': (p) =>
     [
@@ -57,7 +52,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
       ...(p.broken === 0 ? [] : [`${p.broken} 条性质被破坏`]),
       ...(p.left === null ? [] : [`还剩 ${p.left}`]),
     ].join(' · '),
-  'fuzz.brokenNow': (p) => `运行 ${p.run} 破坏：${p.property}`,
   'fuzz.shrinking': (p) => `正在缩短 ${p.number} / ${p.of}：${p.property}`,
   'fuzz.group': (p) => {
     const more = p.runs - 1 - p.others.length;
@@ -83,7 +77,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   },
   'fuzz.noKnownBug': (p) => `未知：${p.release} 之后的修复都不能避免它`,
   'fuzz.brokenAt': (p) => `被破坏：${p.sentence}`,
-  'fuzz.values': () => '依据',
   'fuzz.again': () => '再现',
   'fuzz.replay': () => '重放',
   'fuzz.link': () => '链接',
@@ -107,26 +100,10 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.brokenProperties': (p) => `${p.count} 条中有 ${p.broken} 条被破坏`,
   'fuzz.digest': () => '摘要',
   'fuzz.interrupted': (p) => `完成 ${grouped(p.runs)} 次运行后被中断。到此为止：`,
-
-  'capsule.heading': (p) => `${p.name} · 种子 ${p.seed} · 由 zablab ${p.version} 写出`,
-  'capsule.breaks': (p) => `与记录一致，被破坏：${p.property}，时间 ${p.at}，第 ${grouped(p.event)} 个事件`,
   'capsule.holds': (p) =>
     `不再被破坏：${p.property}${p.objection === null ? '' : `；在此之前模型自身的断言失败：${p.objection}`}`,
   'capsule.ownChanged': (p) => `运行已经改变，而只有提出该性质的测试才能检查它：${p.property}`,
-  'capsule.fidelity': () => '吻合度',
-  'capsule.exact': () => '完全一致：事件相同，摘要相同',
-  'capsule.matched': (p) =>
-    `${p.percent} %：${grouped(p.recorded)} 个决定和故障中有 ${grouped(p.matched)} 个找到了位置`,
-  'capsule.difference': () => '差异',
-  'capsule.otherStory': () => '故事的解读与当时不同：默认值或格式的规则已改变',
-  'capsule.firstDifference': (p) =>
-    `第一处：记录为 ${p.recorded ?? '（到此为止）'}，实为 ${p.came ?? '（到此为止）'}`,
-  'capsule.parting': (p) => `摘要在第 ${grouped(p.first)} 到第 ${grouped(p.last)} 个事件之间开始不同`,
 
   'shrink.progress': (p) => `尝试 ${grouped(p.attempts)} 次 · ${p.steps} 步 · ${grouped(p.events)} 个事件`,
-  'shrink.done': (p) =>
-    `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次。`,
-  'shrink.interrupted': () => '被中断：这是目前最短的结果。',
-  'shrink.written': () => '写入',
   'shrink.explain': () => '解释',
 };

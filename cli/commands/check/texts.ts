@@ -1,22 +1,16 @@
-/** Texts of `zablab check`: English. */
-import { count, grouped } from '../../scenarios/index.ts';
+/** Texts that only `zablab check` prints. */
+import { count, grouped, type Translation } from '../../../scenarios/index.ts';
+import { messagesOf } from '../../language/message.ts';
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
-export const checkInEnglish = {
+const english = {
   'wrong.nothingToCheck': (p: { folder: string }) =>
     `${p.folder}: this folder contains no story (*.yaml, *.yml, *.json), no capsule (*.zsim) and no client program (*.mjs, *.ts)`,
-  'wrong.reportOverStory': (p: { option: string; path: string }) =>
-    `${p.option} ${p.path}: this is one of the story files; the report would overwrite it`,
   'wrong.sameReport': (p: { one: string; other: string; path: string }) =>
     `${p.other} ${p.path}: ${p.one} writes the same file`,
   'wrong.budget': (p: { word: string }) =>
     `--fuzz: expected a number of runs such as 500 or a real time such as 60s, found "${p.word}"`,
-  'wrong.shard': (p: { word: string; max: number }) =>
-    `--shard: expected a part such as 2/4, of at most ${grouped(p.max)}, found "${p.word}"`,
-  'wrong.programSeeds': (p: { path: string }) =>
-    `${p.path}: "seeds" must be a list of texts, such as ['1', '1/17']`,
-
   'check.story': (p: { events: number; ended: string }) =>
     `${grouped(p.events)} ${p.events === 1 ? 'event' : 'events'}, ${p.ended}`,
   'check.program': (p: { runs: number; ended: string }) => `${runs(p.runs)}, ${p.ended}`,
@@ -34,7 +28,6 @@ export const checkInEnglish = {
     `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses an unseeded source of randomness, such as crypto`,
   'check.unmet': (p: { text: string; found: string | null }) =>
     `not met: ${p.text}${p.found === null ? '' : `; found: ${p.found}`}`,
-  'check.broken': (p: { name: string }) => `violated: ${p.name}`,
   'check.more': (p: { first: string; more: number }) => `${p.first}, and ${p.more} more`,
   'check.wrong': () => 'invalid story',
   'check.wrongAt': (p: { line: number; column: number }) =>
@@ -70,9 +63,56 @@ export const checkInEnglish = {
     `seed ${p.seed}, digest ${p.digest}, ${grouped(p.events)} events`,
   'check.programOutput': (p: { seeds: readonly string[]; digests: readonly string[] }) =>
     p.digests.map((digest, index) => `seed ${p.seeds[index] ?? ''}, digest ${digest}`).join('; '),
-  'check.view': () => 'view',
   'check.subject.story': () => 'story',
   'check.subject.program': () => 'client program',
   'check.subject.capsule': () => 'recorded failure',
   'check.subject.search': () => 'search',
 };
+
+const chinese: Translation<typeof english> = {
+  'wrong.nothingToCheck': (p) =>
+    `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
+  'wrong.sameReport': (p) => `${p.other} ${p.path}：${p.one} 也写入同一个文件`,
+  'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,
+  'check.story': (p) => `${grouped(p.events)} 个事件，${p.ended}`,
+  'check.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}`,
+  'check.capsule': (p) => `在 ${p.at} 再次被破坏：${p.property}`,
+  'check.capsuleMatched': (p) => `再次被破坏，与记录相符 ${p.percent} %：${p.property}`,
+  'check.search': () => '随机运行',
+  'check.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
+  'check.found': (p) => `被破坏：${p.property}（运行 ${p.run}，已存为 ${p.capsule}）`,
+  'check.seed': (p) => `种子 ${p.seed}：${p.text}`,
+  'check.differs': (p) => `种子相同的两次运行不一致：摘要为 ${p.digests.join(' 和 ')}`,
+  'check.programDiffers': (p) =>
+    `种子 ${p.seed}：两次运行不一致（摘要为 ${p.digests.join(' 和 ')}）：程序使用了不由种子决定的内容，例如 crypto`,
+  'check.unmet': (p) => `未满足：${p.text}${p.found === null ? '' : `；实际：${p.found}`}`,
+  'check.more': (p) => `${p.first}；另有 ${p.more} 项`,
+  'check.wrong': () => '不是可以运行的故事',
+  'check.wrongAt': (p) => `不是可以运行的故事：第 ${p.line} 行，第 ${p.column} 列`,
+  'check.wrongFile': () => '文件有误',
+  'check.fault': () => 'zablab 自身在此出错',
+  'check.summary': (p) => {
+    const what = [
+      `${p.stories} 个故事`,
+      ...(p.programs === 0 ? [] : [`${p.programs} 个程序`]),
+      ...(p.capsules === 0 ? [] : [`${p.capsules} 个胶囊`]),
+      ...(p.isSearched ? ['随机运行'] : []),
+    ].join('、');
+    return [
+      `${what}：${p.passed} 个符合预期`,
+      ...(p.failed === 0 ? [] : [`${p.failed} 个不符合`]),
+      ...(p.wrong === 0 ? [] : [`${p.wrong} 个文件有误`]),
+      `虚拟时间共 ${p.ended}`,
+    ].join('，');
+  },
+  'check.interrupted': (p) => `完成 ${p.done} 个故事后被中断，共 ${p.all} 个。到此为止：`,
+  'check.output': (p) => `种子 ${p.seed}，摘要 ${p.digest}，${grouped(p.events)} 个事件`,
+  'check.programOutput': (p) =>
+    p.digests.map((digest, index) => `种子 ${p.seeds[index] ?? ''}，摘要 ${digest}`).join('；'),
+  'check.subject.story': () => '故事',
+  'check.subject.program': () => '客户端程序',
+  'check.subject.capsule': () => '记录的失败',
+  'check.subject.search': () => '搜索',
+};
+
+export const checkMessage = messagesOf(english, chinese);

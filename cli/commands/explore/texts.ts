@@ -1,7 +1,8 @@
-/** Texts of `zablab explore`: English. */
-import { count, grouped } from '../../scenarios/index.ts';
+/** Texts that only `zablab explore` prints. */
+import { count, grouped, type Translation } from '../../../scenarios/index.ts';
+import { messagesOf } from '../../language/message.ts';
 
-export const exploreInEnglish = {
+const english = {
   'explore.heading': (p: { story: string; limits: readonly string[] }) =>
     `Every order from the end of ${p.story}${p.limits.length === 0 ? '' : `, ${p.limits.join(', ')}`}`,
   'explore.size': (p: { states: number; steps: number; depth: number }) =>
@@ -27,3 +28,28 @@ export const exploreInEnglish = {
   'explore.states': (p: { found: string; most: number }) =>
     `--states ${p.found}: expected a number from 1 to ${grouped(p.most)}`,
 };
+
+const chinese: Translation<typeof english> = {
+  'explore.heading': (p) =>
+    `从 ${p.story} 的结尾开始的所有顺序${p.limits.length === 0 ? '' : `，${p.limits.join('，')}`}`,
+  'explore.size': (p) => `${grouped(p.states)} 个状态，其间 ${grouped(p.steps)} 步，深度最多 ${p.depth}`,
+  'explore.progress': (p) =>
+    p.expected === null
+      ? `${grouped(p.states)} 个状态，深度 ${p.depth}，还有 ${grouped(p.waiting)} 个待展开，完成不到 1%`
+      : `${grouped(p.states)} 个状态，共约 ${grouped(p.expected)} 个，深度 ${p.depth}`,
+  'explore.symmetry': (p) => `服务器 ${p.servers.join('、')} 可以互换：只是它们互换了位置的状态只计一次`,
+  'explore.complete': () => '在此界限内完整：没有性质被违反',
+  'explore.incomplete': (p) =>
+    `不完整：粗略估计已覆盖${p.expected === null ? '不到 1' : ` ${Math.min(99, Math.round((100 * p.states) / p.expected))}`}%（--states 设置上限）`,
+  'explore.found': (p) =>
+    p.isShortest
+      ? `${p.steps} 步之后违反，没有更短的路径：${p.property}`
+      : `${p.steps} 步之后违反，也许有更短的路径：${p.property}`,
+  'explore.noCapsule': () => '没有胶囊：在普通运行中，仅靠延迟不能强制这一顺序',
+  'explore.bound': (p) =>
+    `--bound：应为 名称=数字，名称为 ${p.known.join('、')}，数字最大 ${p.most}，实为 “${p.found}”`,
+  'explore.otherSearch': (p) => `--save ${p.path}：文件中没有使用此故事、界限和 zablab 版本的搜索`,
+  'explore.states': (p) => `--states ${p.found}：应为 1 到 ${grouped(p.most)} 的数字`,
+};
+
+export const exploreMessage = messagesOf(english, chinese);

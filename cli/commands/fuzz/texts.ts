@@ -1,0 +1,18 @@
+/** Texts that only `zablab fuzz` prints. */
+import type { Translation } from '../../../scenarios/index.ts';
+import { messagesOf } from '../../language/message.ts';
+
+const english = {
+  'fuzz.results': (p: { path: string; command: string }) =>
+    `All results are in ${p.path}. "${p.command}" shows them as a page.`,
+  'fuzz.queue': (p: { command: string }) => `Run "${p.command}" on each machine that takes part.`,
+  'fuzz.brokenNow': (p: { property: string; run: number }) => `run ${p.run} violates: ${p.property}`,
+};
+
+const chinese: Translation<typeof english> = {
+  'fuzz.results': (p) => `全部结果在 ${p.path} 中，“${p.command}” 把它们显示为网页。`,
+  'fuzz.queue': (p) => `请在每台参与的机器上运行 “${p.command}”。`,
+  'fuzz.brokenNow': (p) => `运行 ${p.run} 破坏：${p.property}`,
+};
+
+export const fuzzMessage = messagesOf(english, chinese);

@@ -1,0 +1,45 @@
+/** Texts that only `zablab report` prints. */
+import { count, grouped, list, type Translation } from '../../../scenarios/index.ts';
+import { messagesOf } from '../../language/message.ts';
+
+const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
+
+const english = {
+  'report.written': (p: { runs: number; found: number; path: string }) =>
+    `${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}: ${p.path}`,
+  'report.title': () => 'Random runs of ZooKeeper',
+  'report.size': (p: { runs: number; events: number; found: number }) =>
+    `${runs(p.runs)}, ${grouped(p.events)} events, ${count(p.found, 'violated property', 'violated properties')}`,
+  'report.found': () => 'Violated properties',
+  'report.nothing': () => 'No property was violated.',
+  'report.runs': (p: { runs: number; first: number }) => `in ${runs(p.runs)}; first in run ${p.first}`,
+  'report.saturation': () => 'Different situations seen, by number of runs',
+  'report.unseen': (p: { seenOnce: number; runs: number }) =>
+    p.seenOnce === 0
+      ? 'Each situation was seen in several runs: more runs of this kind are unlikely to find another.'
+      : `${count(p.seenOnce, 'situation')} seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
+  'report.missing': (p: { names: readonly string[] }) => `Not reached: ${list(p.names, 'en')}`,
+  'report.speed': () => 'Runs per second',
+  'report.outcomes': () => 'How the runs ended',
+  'report.recovered': () => 'a quorum agreed again',
+};
+
+const chinese: Translation<typeof english> = {
+  'report.written': (p) => `${grouped(p.runs)} 次运行，${p.found} 条性质被破坏：${p.path}`,
+  'report.title': () => 'ZooKeeper 的随机运行',
+  'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被破坏`,
+  'report.found': () => '被破坏的性质',
+  'report.nothing': () => '没有性质被破坏。',
+  'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
+  'report.saturation': () => '随运行次数增加而见到的不同情形',
+  'report.unseen': (p) =>
+    p.seenOnce === 0
+      ? '每种情形都在多次运行中出现过：同类运行再多，也很难见到新的情形。'
+      : `有 ${p.seenOnce} 种情形只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的情形。`,
+  'report.missing': (p) => `未出现：${list(p.names, 'zh-CN')}`,
+  'report.speed': () => '每秒运行次数',
+  'report.outcomes': () => '各次运行的结局',
+  'report.recovered': () => '多数派再次达成一致',
+};
+
+export const reportMessage = messagesOf(english, chinese);

@@ -1,7 +1,7 @@
 /** Verbs with their answers, errors included. */
 import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
 import { type Language, tellError } from '../../scenarios/index.ts';
-import { type Controlled, doVerb } from './verbs.ts';
+import { type Controlled, doVerb } from '../../scenarios/live/doVerb.ts';
 
 export interface VerbAnswer {
   readonly isOk: boolean;

@@ -6,7 +6,7 @@ import type { Language } from '../../scenarios/index.ts';
 import type { Io } from '../io.ts';
 import { type VerbAnswer, verbErrorText } from './answerVerb.ts';
 import type { EnsembleServer } from './ensembleServer.ts';
-import { doVerb, tickUs } from './verbs.ts';
+import { doVerb, tickUs } from '../../scenarios/live/doVerb.ts';
 
 /** A longer tick is done in parts, so that a signal is noticed. */
 const TICK_US_MAX = 3_600_000_000;

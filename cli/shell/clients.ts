@@ -4,7 +4,7 @@ import type { Context } from '../context.ts';
 import type { SessionEvent } from './client/session.ts';
 import type { Surroundings } from './client/surroundings.ts';
 import { ZooKeeper } from './client/zooKeeper.ts';
-import { CommandError } from './errorLine.ts';
+import { CommandError } from '../../scenarios/intervention/zkCli/parse.ts';
 import type { Simulation } from './simulation.ts';
 
 /** Servers, and the path that is the client's root. */

@@ -2,8 +2,8 @@
 import type { Clients } from './clients.ts';
 import type { CommandName } from '../language/shellCommands.ts';
 import type { ZooKeeper } from './client/zooKeeper.ts';
-import { CommandError } from './errorLine.ts';
-import type { Typed } from './words.ts';
+import { CommandError } from '../../scenarios/intervention/zkCli/parse.ts';
+import type { Typed } from '../../scenarios/intervention/zkCli/parse.ts';
 
 /** What commands act on. */
 export interface Shell {

@@ -11,9 +11,10 @@ import { quotaCommands } from './commands/quotas.ts';
 import { sessionCommands } from './commands/session.ts';
 import { watchCommands } from './commands/watches.ts';
 import { znodeCommands } from './commands/znodes.ts';
-import { CommandError, errorLine } from './errorLine.ts';
+import { CommandError } from '../../scenarios/intervention/zkCli/parse.ts';
+import { errorLine } from './errorLine.ts';
 import { eventText } from './format.ts';
-import { readTyped, wordsOf } from './words.ts';
+import { readTyped, wordsOf } from '../../scenarios/intervention/zkCli/parse.ts';
 
 const commands: readonly Command[] = [
   ...znodeCommands,

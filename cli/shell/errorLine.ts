@@ -1,11 +1,7 @@
 /** Errors as zkCli words them. Source: `CliWrapperException`, `KeeperException.getCodeMessage`. */
+import { CommandError } from '../../scenarios/intervention/zkCli/parse.ts';
 import type { ClientError } from './client/session.ts';
 import { KeeperError, PathError } from './client/zooKeeper.ts';
-
-/** A command cannot be done as it was typed. */
-export class CommandError extends Error {
-  override readonly name = 'CommandError';
-}
 
 /** Before the path. */
 const phrases: Readonly<Partial<Record<ClientError, string>>> = {

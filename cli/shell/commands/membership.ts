@@ -1,6 +1,6 @@
 /** Commands about the members of the ensemble. Source: `GetConfigCommand`, `ReconfigCommand`, `ConfigUtils.getClientConfigStr`. */
 import type { Command } from '../command.ts';
-import { CommandError } from '../errorLine.ts';
+import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
 import { statLines, textOf } from '../format.ts';
 
 const MEMBER = 'serverId=host:port1:port2;port3[,...]';

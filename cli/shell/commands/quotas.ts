@@ -2,9 +2,9 @@
 import type { Bytes } from '../../../model/index.ts';
 import { KeeperError, type ZooKeeper } from '../client/zooKeeper.ts';
 import type { Command, Shell } from '../command.ts';
-import { CommandError } from '../errorLine.ts';
+import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
 import { bytesOf, textOf } from '../format.ts';
-import type { Typed } from '../words.ts';
+import type { Typed } from '../../../scenarios/intervention/zkCli/parse.ts';
 import { visit } from './znodes.ts';
 
 const ROOT = '/zookeeper/quota';

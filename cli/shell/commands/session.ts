@@ -2,7 +2,7 @@
 import { DEFAULT_RELEASE } from '../../../model/index.ts';
 import { ownVersion } from '../../context.ts';
 import type { Command } from '../command.ts';
-import { CommandError } from '../errorLine.ts';
+import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
 
 /** `history` prints this many lines before its own. */
 const SHOWN = 10;

@@ -1,6 +1,6 @@
 /** Commands about watches. Source: `AddWatchCommand`, `RemoveWatchesCommand`. */
 import type { Command } from '../command.ts';
-import { CommandError } from '../errorLine.ts';
+import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
 
 const ADD_USAGE =
   '[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - default is PERSISTENT_RECURSIVE';

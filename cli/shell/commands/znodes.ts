@@ -2,9 +2,9 @@
 import type { Acl, Stat } from '../../../model/index.ts';
 import { type Creation, KeeperError, type ZooKeeper } from '../client/zooKeeper.ts';
 import { type Command, numberOf, type Shell } from '../command.ts';
-import { CommandError } from '../errorLine.ts';
+import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
 import { bytesOf, hexDump, readAcl, statLines, textOf } from '../format.ts';
-import type { Typed } from '../words.ts';
+import type { Typed } from '../../../scenarios/intervention/zkCli/parse.ts';
 
 const OPEN: readonly Acl[] = [{ scheme: 'world', id: 'anyone', perms: 31 }];
 const TTL_MS_MAX = 1_099_511_627_775;

@@ -1,5 +1,10 @@
 /** Splits a line into words, and words into options and arguments, by the rules of zkCli. Source: `MyCommandOptions.parseCommand`, commons-cli. */
-import { CommandError } from './errorLine.ts';
+
+/** A command cannot be done as it was typed. */
+export class CommandError extends Error {
+  override readonly name = 'CommandError';
+}
+
 
 /** Quotes, single or double, keep a word together where they begin it; elsewhere they are characters like any other. */
 export function wordsOf(line: string): readonly string[] {

@@ -1,13 +1,13 @@
 /** What a test can make happen while the ensemble serves: one line of text for each request, and one for each answer. */
-import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
-import { suggest } from '../../scenarios/format/words/suggest.ts';
-import { readTimeFrom } from '../../scenarios/format/text/time.ts';
-import { count } from '../../scenarios/language/format.ts';
-import type { EnsembleServer } from './ensembleServer.ts';
+import { ScenarioError } from '../format/scenarioError.ts';
+import { suggest } from '../format/words/suggest.ts';
+import { readTimeFrom } from '../format/text/time.ts';
+import { count } from '../language/format.ts';
+import type { Host } from './host.ts';
 
 /** What the verbs act on. */
 export type Controlled = Pick<
-  EnsembleServer,
+  Host,
   | 'servers'
   | 'clientCount'
   | 'modeOf'

@@ -9,7 +9,7 @@ export interface ZabVocabulary {
   readonly item: ZabItem;
   readonly stored: ZabStored;
   readonly observation: ZabObservation;
-  readonly command: ClientCommand;
+  readonly command: ClientCommand | { readonly do: 'expire'; readonly session: string };
 }
 
 export type ZabOutbox = Outbox<ZabVocabulary>;

@@ -63,6 +63,7 @@ import { onOwnRequest, onSubmitted } from './processors/prepProcessor.ts';
 import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './processors/syncProcessor.ts';
 import { copyServer, newServer, type Server, type ZabProcess } from './server.ts';
 import { onContainerCheck } from './sessions/containers.ts';
+import { onExpireCommand } from './sessions/expireCommand.ts';
 import { onExpiryTick } from './sessions/leaderSessions.ts';
 import { READ_ONLY, startReadOnly } from './sessions/readOnly.ts';
 import { onLocalExpiryTick } from './sessions/localSessions.ts';
@@ -122,7 +123,8 @@ function handle(self: Server, input: LaterInput, out: ZabOutbox): void {
     case 'closed':
       return onClosed(self, input, out);
     case 'command':
-      return assert(false, 'stories speak to clients, not to servers');
+      assert(input.command.do === 'expire', 'other commands are for clients');
+      return onExpireCommand(self, input.command.session, out);
     case 'datagram':
       return assert(false, 'ZooKeeper sends no datagrams');
     default:

@@ -46,8 +46,7 @@ export async function shell(
       };
       throw new InputError({ id: 'shell.noServer', params });
     }
-    if (!isForPerson)
-      return await runScript(first === undefined ? input : [commandOf(words)], commandLine, context);
+    if (!isForPerson) return await runScript(first === undefined ? input : words, commandLine, context);
     context.io.stdout.write(`${welcome(place, options, context)}\n`);
     await prompt(commandLine, context, (how) => {
       print = how;
@@ -58,15 +57,6 @@ export async function shell(
     place.simulation?.end();
   }
 }
-
-/** One argument can be a whole line; several are its words. */
-function commandOf(words: readonly string[]): string {
-  const [first = '', ...others] = words;
-  if (others.length === 0) return first;
-  return words.map((word) => (/^[^\s"']+$/.test(word) ? word : quoted(word))).join(' ');
-}
-
-const quoted = (word: string): string => (word.includes('"') ? `'${word}'` : `"${word}"`);
 
 async function placeOf(
   options: ShellOptions,

@@ -1,7 +1,11 @@
 /** What `--do` takes, in no language: each verb and what goes with it. */
-import { interventionVerbs, targetWords } from '../../scenarios/index.ts';
+import { formsIn } from '../../scenarios/intervention/frontEnds.ts';
+import { targetWords } from '../../scenarios/intervention/targets.ts';
 
 export const interventionRows: readonly (readonly [string, string])[] = [
-  ...interventionVerbs.map(({ verb, usage }) => [verb, usage.slice(verb.length + 1)] as const),
+  ...formsIn('do').map(
+    ({ name, usage, syntax }) =>
+      [name, `${usage}${syntax === 'zkCli' ? ' (zkCli)' : ''}`.slice(name.length + 1)] as const,
+  ),
   ['SERVERS', ['3', '1,2', 'all', ...targetWords].join(' | ')],
 ];

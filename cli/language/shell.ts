@@ -1,5 +1,6 @@
 /** Texts of `zablab shell`: English. Errors of ZooKeeper's own commands stay as zkCli words them. */
-import { type CommandName, shellCommands } from './shellCommands.ts';
+import type { CommandName } from '../../scenarios/intervention/zkCli/syntax.ts';
+import { shellCommands } from './shellCommands.ts';
 
 export const shellInEnglish = {
   'shell.explain': (p: { name: CommandName }) => shellCommands[p.name],
@@ -21,6 +22,8 @@ export const shellInEnglish = {
       '\tconnect 2                             a new session at server 2',
       '\tclient 2                              switch to a second client; "client 1" switches back',
     ].join('\n'),
+  'shell.allVerbs': (p: { verbs: readonly string[] }) =>
+    `All verbs ("help cut" prints the arguments of one): ${p.verbs.join(', ')}`,
   'shell.noVerbs': () =>
     '\nSimulated servers can also be killed, paused and partitioned: zablab shell --servers 3',
   'shell.unknown': (p: { name: string; suggestion: string | null }) =>

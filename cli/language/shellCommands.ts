@@ -1,5 +1,7 @@
 /** What each command of the shell does, for `help create`: English. */
-export const shellCommands = {
+import type { CommandName } from '../../scenarios/intervention/zkCli/syntax.ts';
+
+export const shellCommands: Readonly<Record<CommandName, string>> = {
   addWatch:
     'Watches a znode, and everything below it, until removewatches. -m PERSISTENT: only the znode and the names of its children.',
   addauth:
@@ -36,5 +38,3 @@ export const shellCommands = {
   version: 'Prints the version of the shell.',
   whoami: 'Prints the identities of this session.',
 };
-
-export type CommandName = keyof typeof shellCommands;

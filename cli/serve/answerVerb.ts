@@ -1,7 +1,8 @@
 /** Verbs with their answers, errors included. */
 import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
 import { type Language, tellError } from '../../scenarios/index.ts';
-import { type Controlled, doVerb } from '../../scenarios/live/doVerb.ts';
+import type { Host } from '../../scenarios/live/host.ts';
+import { doVerb } from '../../scenarios/live/doVerb.ts';
 
 export interface VerbAnswer {
   readonly isOk: boolean;
@@ -9,9 +10,9 @@ export interface VerbAnswer {
 }
 
 /** @returns The answer to a line, after it has taken effect. */
-export function answerVerb(line: string, server: Controlled, language: Language = 'en'): VerbAnswer {
+export function answerVerb(line: string, host: Host, language: Language = 'en'): VerbAnswer {
   try {
-    return { isOk: true, text: doVerb(line, server) };
+    return { isOk: true, text: doVerb(line, host) };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     return { isOk: false, text: verbErrorText(error, language) };

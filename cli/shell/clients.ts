@@ -2,10 +2,10 @@
 import { assert } from '../../sim/index.ts';
 import type { Context } from '../context.ts';
 import type { SessionEvent } from './client/session.ts';
-import type { Surroundings } from './client/surroundings.ts';
+import type { Surroundings } from '../../scenarios/live/surroundings.ts';
 import { ZooKeeper } from './client/zooKeeper.ts';
 import { CommandError } from '../../scenarios/intervention/zkCli/parse.ts';
-import type { Simulation } from './simulation.ts';
+import type { Host } from '../../scenarios/live/host.ts';
 
 /** Servers, and the path that is the client's root. */
 export interface Target {
@@ -16,7 +16,7 @@ export interface Target {
 export interface Place {
   readonly surroundings: Surroundings;
   /** Null: the servers are real. */
-  readonly simulation: Simulation | null;
+  readonly simulation: Host | null;
   /** @returns What `connect` means by a text; null where it is not a server. */
   readonly targetOf: (text: string) => Target | null;
 }

@@ -1,37 +1,43 @@
 /** One line after the other: zkCli's commands, and beside them the verbs of the laboratory. */
-import { interventionVerbs, suggest } from '../../scenarios/index.ts';
+import { ScenarioError, suggest } from '../../scenarios/index.ts';
+import {
+  formsIn,
+  namesOf,
+  requireVerb,
+  usagesOf,
+  verbTable,
+} from '../../scenarios/intervention/frontEnds.ts';
+import { CommandError, readTyped, wordsOf } from '../../scenarios/intervention/zkCli/parse.ts';
+import { commandNamed, oldNames } from '../../scenarios/intervention/zkCli/syntax.ts';
+import { doVerb } from '../../scenarios/live/doVerb.ts';
+import type { Host } from '../../scenarios/live/host.ts';
+import { ownVersion } from '../context.ts';
 import { wrap } from '../output/width.ts';
-import { answerVerb } from '../serve/answerVerb.ts';
+import { verbErrorText } from '../serve/answerVerb.ts';
 import type { ZooKeeper } from './client/zooKeeper.ts';
 import { Clients, type ClientsOptions, type Place } from './clients.ts';
-import type { Command, History, Shell } from './command.ts';
+import type { Commands, History, Shell } from './command.ts';
 import { accessCommands } from './commands/access.ts';
 import { membershipCommands } from './commands/membership.ts';
 import { quotaCommands } from './commands/quotas.ts';
 import { sessionCommands } from './commands/session.ts';
 import { watchCommands } from './commands/watches.ts';
 import { znodeCommands } from './commands/znodes.ts';
-import { CommandError } from '../../scenarios/intervention/zkCli/parse.ts';
 import { errorLine } from './errorLine.ts';
 import { eventText } from './format.ts';
-import { readTyped, wordsOf } from '../../scenarios/intervention/zkCli/parse.ts';
 
-const commands: readonly Command[] = [
+const commands: Commands = {
   ...znodeCommands,
   ...accessCommands,
   ...watchCommands,
   ...quotaCommands,
   ...membershipCommands,
   ...sessionCommands,
-].toSorted((a, b) => (a.name < b.name ? -1 : 1));
+};
 
-/** Until 3.7.0. */
-const oldNames: Readonly<Record<string, readonly string[]>> = { rmr: ['deleteall'], ls2: ['ls', '-s'] };
-
-/** Where two things have one name, it is zkCli's. */
-const verbs: readonly string[] = [
-  ...new Set(['expire', 'reset', 'slow', 'status', 'tick', ...interventionVerbs.map(({ verb }) => verb)]),
-].filter((verb) => !commands.some(({ name }) => name === verb));
+const forms = formsIn('shell');
+const ofZkCli = forms.filter(({ syntax }) => syntax === 'zkCli');
+const verbs = namesOf(forms.filter(({ syntax }) => syntax !== 'zkCli'));
 
 export type CommandLineOptions = Omit<ClientsOptions, 'onEvent'> & {
   /** Prints what happens while no command runs, too. */
@@ -43,6 +49,7 @@ export class CommandLine implements Shell {
   isEnded = false;
   /** Whether a command has failed. */
   hasFailed = false;
+  readonly version = ownVersion();
   readonly clients: Clients;
   private readonly options: CommandLineOptions;
   private readonly lines: string[] = [];
@@ -84,7 +91,7 @@ export class CommandLine implements Shell {
   /** What Tab can complete at the beginning of a line. */
   get names(): readonly string[] {
     const { simulation } = this.options.place;
-    return [...commands.map(({ name }) => name), ...(simulation === null ? [] : verbs)];
+    return [...namesOf(ofZkCli), ...(simulation === null ? [] : verbs)];
   }
 
   readonly print = (line: string): void => this.options.print(`${line}\n`);
@@ -97,73 +104,62 @@ export class CommandLine implements Shell {
   }
 
   /** Runs a line as it was typed. Errors are printed. */
-  async type(line: string): Promise<void> {
+  async type(line: string, words = wordsOf(line)): Promise<void> {
     if (line.trim() === '' || line.trimStart().startsWith('#')) return;
     this.lines.push(line);
     try {
-      await this.execute(line);
+      await this.execute(line, words);
     } catch (error) {
-      const text = errorLine(error);
+      const text =
+        error instanceof ScenarioError
+          ? verbErrorText(error, this.options.context.language)
+          : errorLine(error);
       if (text === null) throw error;
       this.hasFailed = true;
       this.complain(text);
     }
   }
 
-  /** @throws CommandError, KeeperError or PathError where the command fails. */
-  readonly execute = async (line: string): Promise<void> => {
-    const [first = '', ...rest] = wordsOf(line);
-    const today = oldNames[first];
+  /** @throws CommandError, ScenarioError, KeeperError or PathError where the command fails. */
+  readonly execute = async (line: string, words = wordsOf(line)): Promise<void> => {
+    const [first = ''] = words;
+    const today = oldNames.get(first);
     if (today !== undefined)
       this.complain(`The command '${first}' has been deprecated. Please use '${today.join(' ')}' instead.`);
-    const words = [...(today ?? [first]), ...rest];
-    const [name = ''] = words;
-    const command = commands.find((one) => one.name === name);
-    if (command === undefined) return this.control(name, line);
-    const usage = `${name} ${command.usage}`.trimEnd();
-    const typed = readTyped(words, {
-      letters: command.options ?? '',
-      words: command.longOptions ?? [],
-      usage,
-    });
-    if (typed.arguments.length < (command.needs ?? 0)) throw new CommandError(usage);
-    await command.run(typed, this);
+    const command = commandNamed(first);
+    if (command !== null) return await commands[command](readTyped(command, words), this);
+    const reply = doVerb(line, this.hostFor(first));
+    if (reply === 'ok reset') this.clients.reopen();
+    this.print(first === 'status' ? reply.replace(/^ok /, '') : reply);
   };
 
-  help(name: string | null): void {
+  help(word: string | null): void {
     const { context, place } = this.options;
-    const explained = name === null ? commands : commands.filter((one) => one.name === name);
-    if (name !== null && explained.length === 0 && !this.isVerb(name)) throw this.unknown(name);
-    for (const command of explained) {
-      this.print(`\t${command.name} ${command.usage}`.trimEnd());
-      if (name === null) continue;
-      const text = context.text({ id: 'shell.explain', params: command });
-      for (const line of wrap(text, context.io.stdout.columns)) this.print(line);
-    }
-    if (name === null || this.isVerb(name))
-      this.print(
-        context.text({ id: place.simulation === null ? 'shell.noVerbs' : 'shell.verbs', params: {} }),
-      );
+    const explain = (text: string): void => wrap(text, context.io.stdout.columns).forEach(this.print);
+    const name = word === null ? null : commandNamed(word);
+    if (word !== null && name === null) this.hostFor(word);
+    for (const line of word === null ? ofZkCli.map(({ usage }) => usage) : usagesOf(word, 'shell'))
+      this.print(`\t${line}`);
+    if (name !== null) return explain(context.text({ id: 'shell.explain', params: { name } }));
+    if (place.simulation === null) return this.print(context.text({ id: 'shell.noVerbs', params: {} }));
+    this.print(context.text({ id: 'shell.verbs', params: {} }));
+    if (word === null) explain(context.text({ id: 'shell.allVerbs', params: { verbs } }));
   }
 
   quit(): void {
     this.isEnded = true;
   }
 
-  private unknown(name: string): CommandError {
-    const params = { name, suggestion: suggest(name, this.names) };
-    return new CommandError(this.options.context.text({ id: 'shell.unknown', params }));
-  }
-
-  /** Does what a verb of the laboratory says. */
-  private control(name: string, line: string): void {
+  /** @returns What a verb acts on. @throws CommandError or ScenarioError if the shell cannot do it. */
+  private hostFor(name: string): Host {
     const { context, place } = this.options;
-    if (!verbs.includes(name)) throw this.unknown(name);
+    if (!namesOf(verbTable).includes(name)) {
+      const params = { name, suggestion: suggest(name, this.names) };
+      throw new CommandError(context.text({ id: 'shell.unknown', params }));
+    }
+    requireVerb(name, 'shell');
     if (place.simulation === null)
       throw new CommandError(context.text({ id: 'shell.realServers', params: { name } }));
-    const { isOk, text } = answerVerb(line, place.simulation, context.language);
-    if (!isOk) throw new CommandError(text);
-    if (name === 'reset') this.clients.reopen();
-    this.print(name === 'status' ? text.replace(/^ok /, '') : text);
+    return place.simulation;
   }
 }

@@ -4,8 +4,13 @@ import type { CommandLine } from './commandLine.ts';
 
 /** @returns What can stand in the place of the last word, and that word. */
 export async function completionsOf(line: string, commandLine: CommandLine): Promise<[string[], string]> {
-  const word = /\S*$/.exec(line)?.[0] ?? '';
-  if (word.startsWith('/')) return [await pathsFrom(word, commandLine), word];
+  const word = /(?<=\s)(?:"\/[^"]*|'\/[^']*)$|\S*$/.exec(line)?.[0] ?? '';
+  const [, quote, begun] = /^(["']?)(\/.*)$/.exec(word) ?? [];
+  if (begun !== undefined) {
+    const paths = await pathsFrom(begun, commandLine);
+    const mark = quote || (paths.some((path) => /\s/.test(path)) ? '"' : '');
+    return [paths.map((path) => mark + path + mark), word];
+  }
   if (line.trimStart() !== word) return [[], word];
   return [commandLine.names.filter((name) => name.startsWith(word)), word];
 }

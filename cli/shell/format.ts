@@ -1,5 +1,7 @@
-/** Znodes as zkCli prints them. Source: `StatPrinter`, `ZKUtil.getPermString`, `AclParser`, `HexDumpOutputFormatter`. */
-import { type Acl, type Bytes, permissions, type Stat, zxidAsHex } from '../../model/index.ts';
+/** Znodes as zkCli prints them. Source: `StatPrinter`, `HexDumpOutputFormatter`. */
+import { type Bytes, type Stat, zxidAsHex } from '../../model/index.ts';
+import { textOf as decoded } from '../../model/wire/utf8.ts';
+import { toBase64Url } from '../../scenarios/link/base64Url.ts';
 import { dateText } from '../serve/dateText.ts';
 import type { SessionEvent } from './client/session.ts';
 
@@ -18,48 +20,14 @@ export const statLines = (stat: Stat): readonly string[] => [
   `numChildren = ${stat.numChildren}`,
 ];
 
-/** By letter, in the order of the output. */
-const letters: Readonly<Record<string, number>> = {
-  c: permissions.create,
-  d: permissions.delete,
-  r: permissions.read,
-  w: permissions.write,
-  a: permissions.admin,
-};
-
-export const aclLines = (acl: readonly Acl[]): readonly string[] =>
-  acl.flatMap(({ scheme, id, perms }) => {
-    const granted = Object.entries(letters).flatMap(([letter, bit]) => ((perms & bit) === 0 ? [] : [letter]));
-    return [`'${scheme},'${id}`, `: ${granted.join('')}`];
-  });
-
-/**
- * Reads `world:anyone:cdrwa,digest:user:hash:r`.
- *
- * @param complain - Called with what is wrong with an entry. That entry, or that letter, is left out.
- */
-export const readAcl = (text: string, complain: (line: string) => void): readonly Acl[] =>
-  text.split(',').flatMap((entry) => {
-    const first = entry.indexOf(':');
-    const last = entry.lastIndexOf(':');
-    if (first === last) {
-      complain(`${entry} does not have the form scheme:id:perm`);
-      return [];
-    }
-    let perms = 0;
-    for (const letter of entry.slice(last + 1)) {
-      const bit = letters[letter];
-      if (bit === undefined) complain(`Unknown perm type: ${letter}`);
-      else perms |= bit;
-    }
-    return [{ perms, scheme: entry.slice(0, first), id: entry.slice(first + 1, last) }];
-  });
-
 /** `null` stands for no data, and for the text. */
-export const textOf = (data: Bytes | null): string =>
-  data === null ? 'null' : Buffer.from(data, 'latin1').toString('utf8');
+export const textOf = (data: Bytes | null): string => (data === null ? 'null' : decoded(data));
 
-export const bytesOf = (text: string): Bytes => Buffer.from(text, 'utf8').toString('latin1');
+export const base64Of = (data: Bytes): string =>
+  toBase64Url(Uint8Array.from(data, (byte) => byte.charCodeAt(0)))
+    .replaceAll('-', '+')
+    .replaceAll('_', '/')
+    .padEnd(Math.ceil(data.length / 3) * 4, '=');
 
 const EDGE = `+--------+${'-'.repeat(49)}+${'-'.repeat(16)}+`;
 

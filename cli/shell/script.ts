@@ -5,7 +5,10 @@ import type { Context } from '../context.ts';
 import { EXIT } from '../errors.ts';
 import type { CommandLine } from './commandLine.ts';
 
-/** @returns 1 if a command has failed; the others are run all the same. */
+/**
+ * @param script - Lines, or the arguments of one command: a single argument is a whole line, several are its words.
+ * @returns 1 if a command has failed; the others are run all the same.
+ */
 export async function runScript(
   script: Readable | readonly string[],
   commandLine: CommandLine,
@@ -13,14 +16,15 @@ export async function runScript(
 ): Promise<number> {
   let isInterrupted = false;
   const lines = Array.isArray(script) ? null : createInterface({ input: script as Readable });
+  const words = lines === null ? (script as readonly string[]) : [];
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
     lines?.close();
     commandLine.session.interrupt();
   });
   try {
-    for await (const line of lines ?? (script as readonly string[])) {
-      await commandLine.type(line);
+    for await (const line of lines ?? [words.join(' ')]) {
+      await commandLine.type(line, words.length > 1 ? words : undefined);
       if (commandLine.isEnded || isInterrupted) break;
     }
   } finally {

@@ -25,6 +25,7 @@ export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: Z
     case 'boot':
       return;
     case 'command': {
+      assert(input.command.do !== 'expire', 'servers expire sessions');
       const { command, peer, isAboutPeer = peer !== 0 } = input;
       const server = isAboutPeer ? peer : null;
       if (command.do === 'ask') return onAskCommand(self, command, server, out);

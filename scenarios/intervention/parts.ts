@@ -3,6 +3,7 @@
  * server exists or the number is allowed is checked later, with the step.
  */
 import type { AuthoredTarget } from '../format/authored/authoredStep.ts';
+import { readQuoted } from '../format/text/quoted.ts';
 import type { InterventionThing } from '../language/mistakes/interventions.ts';
 import { readTarget, TARGET, writeTarget } from './targets.ts';
 
@@ -16,6 +17,8 @@ export interface Part {
   readonly thing: InterventionThing;
   /** The keys of a step that it sets. */
   readonly keys: readonly string[];
+  /** The word that is meant if the line ends before this part. */
+  readonly otherwise?: string;
   /** @returns Null if the word is something else. */
   readonly read: (word: string) => Fields | null;
   /** @returns No word if the fields do not mention it; null if no word can express them. */
@@ -124,7 +127,8 @@ export const pairOrAll = (key: string): Part => {
   const one = pair(key);
   return {
     ...one,
-    usage: 'A-B|all',
+    usage: '[A-B|all]',
+    otherwise: 'all',
     thing: 'pairOrAll',
     read: (text) => (text === 'all' ? { [key]: text } : one.read(text)),
     write: (fields) => (fields[key] === 'all' ? ['all'] : one.write(fields)),
@@ -154,6 +158,13 @@ export const sides = (key: string): Part =>
 /** A text of the format: a name, a release. */
 export const word = (key: string, usage: string, thing: InterventionThing): Part =>
   valueOf(key, usage, thing, itself);
+
+/** Any text, in quotes if it needs them: `/a`, `"/a b"`. */
+export const quotable = (key: string, usage: string, thing: InterventionThing): Part =>
+  valueOf<string>(key, usage, thing, {
+    read: (text) => readText(text) ?? null,
+    write: (value) => (isBare(value) ? value : JSON.stringify(value)),
+  });
 
 export const name = (key: string): Part => word(key, 'NAME', 'name');
 export const time = (key: string): Part => valueOf(key, 'TIME', 'time', spaceless);
@@ -234,17 +245,7 @@ function writeScalar(value: unknown): string {
   return isBare(value) && readScalar(value) === value ? value : JSON.stringify(value);
 }
 
-const isBare = (text: string): boolean => /^[^\s"]+$/u.test(text);
-
-/** @returns Undefined if it is not a quoted text. */
-function readQuoted(text: string): string | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'string' ? value : undefined;
-  } catch {
-    return undefined;
-  }
-}
+const isBare = (text: string): boolean => /^[^\s"\p{Cc}]+$/u.test(text);
 
 /** `/a=1`, `/a="two words"`, `"/a=b"=1`: the path ends at the first `=` that is not within quotes. */
 const ASSIGNMENT = /^("(?:[^"\\]|\\.)*"|[^="]*)=(.*)$/su;

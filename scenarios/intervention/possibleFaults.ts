@@ -60,6 +60,7 @@ const ofServer: Judges<FaultTaking<'servers' | 'ids'>, ServerFacts> = {
   resume: ({ id, isPaused }) => unless(isPaused, 'impossible.notPaused', id),
   clock: always,
   newAddress: always,
+  slow: always,
   slowDisk: always,
   failDisk: always,
   repairDisk: ({ id, disk }) => unless(disk.isFailing, 'impossible.diskNotFailing', id),
@@ -108,6 +109,7 @@ const atLeast =
 
 const ofAll: Judges<FaultTaking<'server' | 'members' | 'sides' | 'pairOrAll' | 'name'>, WorldFacts> = {
   settle: always,
+  expire: always,
   closeSession: always,
   killClient: always,
   pauseClient: always,

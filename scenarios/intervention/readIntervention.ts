@@ -4,6 +4,7 @@
  *     1.24s kill 3                      at a time of the run
  *     1.24s/2 cut 1>3 for 200ms         after two events of that very instant; one way; until it heals
  *     5s hold 1>3 commit #2 as late     the second COMMIT from then on
+ *     6s set /a x -v 5 by alice         a command of zkCli
  */
 import type { AuthoredStep } from '../format/authored/authoredStep.ts';
 import { checkShape } from '../format/shape/checkShape.ts';
@@ -12,13 +13,17 @@ import { stepShape } from '../format/shape/stepShape.ts';
 import { suggest } from '../format/words/suggest.ts';
 import { clip, readTimeFrom } from '../format/text/time.ts';
 import type { InterventionThing } from '../language/mistakes/interventions.ts';
-import type { Fields } from './parts.ts';
+import { formsIn, namesOf, requireVerb } from './frontEnds.ts';
+import { type Fields, newData } from './parts.ts';
 import { targetWords } from './targets.ts';
 import { type InterventionVerb, interventionVerbs } from './verbs.ts';
 import { mistakeAt, type Word, wordsOf } from './words.ts';
+import { problemOf, stepOf } from './zkCli/asStep.ts';
+import { readTyped, wordsOf as zkCliWordsOf } from './zkCli/parse.ts';
+import { type CommandName, commandNamed } from './zkCli/syntax.ts';
 
-/** Longer texts are refused. */
-const LENGTH_MAX = 2_000;
+/** Enough for the largest data that a server takes. */
+const LENGTH_MAX = 2_000_000;
 
 /** A parsed intervention, with the place of each key of the step in its text. */
 export interface ReadIntervention {
@@ -44,15 +49,18 @@ export function readWithColumns(text: string): ReadIntervention {
     fields: readMoment(text, moment),
     columns: new Map([['at', moment.column]]),
   };
-  const known = verbOf(text, verb);
-  reading.columns.set(known.verb, (verb as Word).column);
-  if (known.isObject) reading.fields = { ...reading.fields, [known.verb]: {} };
-  readArguments(reading, known, rest);
+  if (verb === undefined)
+    throw mistakeAt(text, text.length + 1, {
+      id: 'intervention.noVerb',
+      params: { known: namesOf(formsIn('do')) },
+    });
+  at(text, verb, () => requireVerb(verb.text, 'do'));
+  const command = commandNamed(verb.text);
+  if (command !== null && isZkCli(command, rest)) readZkCli(reading, command, verb, rest);
+  else readVerb(reading, verb, rest);
   const columnOf = (path: Path): number => {
     const [key = '', inner = ''] = path;
-    return (
-      reading.columns.get(`${key}.${inner}`) ?? reading.columns.get(String(key)) ?? (verb as Word).column
-    );
+    return reading.columns.get(`${key}.${inner}`) ?? reading.columns.get(String(key)) ?? verb.column;
   };
   try {
     checkShape(stepShape, reading.fields, []);
@@ -87,14 +95,53 @@ function readMoment(text: string, { text: word, column }: Word): Fields {
   return { at: time, behind: Number(behind) };
 }
 
-function verbOf(text: string, word: Word | undefined): InterventionVerb {
-  const known = interventionVerbs.map(({ verb }) => verb);
-  if (word === undefined)
-    throw mistakeAt(text, text.length + 1, { id: 'intervention.noVerb', params: { known } });
-  const found = interventionVerbs.find(({ verb }) => verb === word.text);
-  if (found !== undefined) return found;
-  const params = { word: clip(word.text), suggestion: suggest(word.text, known), known };
-  throw mistakeAt(text, word.column, { id: 'intervention.unknownVerb', params });
+/** Errors are reported at this word. */
+function at<Result>(text: string, { column }: Word, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw mistakeAt(text, column, problemOf(error));
+  }
+}
+
+const verbNamed = (name: string): InterventionVerb | undefined =>
+  interventionVerbs.find(({ verb }) => verb === name);
+
+/** Some names are both a verb and a command of zkCli. A line is zkCli's only if it cannot be the verb's. */
+function isZkCli(command: CommandName, words: readonly Word[]): boolean {
+  const verb = verbNamed(command);
+  const [first = '', second] = words.map(({ text }) => text);
+  if (verb === undefined || /^[-']/.test(first)) return true;
+  if (command === 'close') return first === '' || first === 'by';
+  if (command === 'sync') return /^"?\//.test(first);
+  if (second === undefined) return false;
+  if (command === 'get' || command === 'delete') return /^(?:[-\d]|true$)/.test(second);
+  if (newData.read(first) !== null) return false;
+  return (
+    command === 'set' || (readBare(verb, second) === null && !verb.options.some(({ key }) => key === second))
+  );
+}
+
+/** `by`, `through` and `timeout` may follow a command, as they follow a verb. */
+function readZkCli(reading: Reading, command: CommandName, name: Word, words: readonly Word[]): void {
+  const { text } = reading;
+  let end = words.length;
+  while (/^(?:by|through|timeout) [^"']+$/.test(`${words[end - 2]?.text} ${words[end - 1]?.text}`)) end -= 2;
+  const line = text.slice(name.column - 1, (words[end]?.column ?? text.length + 1) - 1);
+  const [verb, fields] = at(text, name, () => stepOf(readTyped(command, zkCliWordsOf(line))));
+  reading.fields = { ...reading.fields, [verb]: fields };
+  readArguments(reading, { ...(verbNamed(verb) as InterventionVerb), needs: [] }, words.slice(end));
+}
+
+function readVerb(reading: Reading, name: Word, words: readonly Word[]): void {
+  const { text } = reading;
+  const open = words.find((word) => word.text === '"');
+  if (open !== undefined) throw mistakeAt(text, open.column, { id: 'intervention.openQuote', params: {} });
+  if (name.text === 'reset' && words.length === 0)
+    throw mistakeAt(text, text.length + 1, { id: 'intervention.resetAlone', params: {} });
+  const verb = verbNamed(name.text) as InterventionVerb;
+  if (verb.isObject) reading.fields = { ...reading.fields, [verb.verb]: {} };
+  readArguments(reading, verb, words);
 }
 
 function readArguments(reading: Reading, verb: InterventionVerb, words: readonly Word[]): void {
@@ -105,7 +152,8 @@ function readArguments(reading: Reading, verb: InterventionVerb, words: readonly
       params: { thing, found: word === undefined ? null : clip(word.text), targets: targetWords, usage },
     });
   needs.forEach((part, index) => {
-    const word = words[index];
+    const word =
+      words[index] ?? (part.otherwise === undefined ? undefined : { text: part.otherwise, column: 1 });
     const fields = word === undefined ? null : part.read(word.text);
     if (word === undefined || fields === null) throw expected(part.thing, word);
     take(reading, fields, word, usage);

@@ -22,6 +22,7 @@ import {
   type Part,
   pair,
   pairOrAll,
+  quotable,
   server,
   servers,
   sides,
@@ -36,7 +37,7 @@ import { faultCatalogue, type FaultGroup, isFaultVerb } from '../format/words/fa
 export type InterventionName = Exclude<(typeof verbs)[number], 'expect' | 'multi'>;
 
 /** The subject of a verb, for menus. */
-export type InterventionGroup = FaultGroup | 'client';
+export type InterventionGroup = FaultGroup;
 
 /** An optional part, which follows the required words in any order. */
 interface Option {
@@ -100,7 +101,7 @@ const done = (verb: InterventionName, needs: readonly Part[], ...options: readon
 });
 
 const connecting = [key('through', server('through')), key('timeout', time('timeout'))];
-const znode = word('path', 'PATH', 'znode');
+const znode = quotable('path', 'PATH', 'znode');
 const reading = [bare(flag('watch')), bare(flag('sync')), ...connecting];
 const version = key('version', integer('version'));
 
@@ -129,6 +130,7 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   heal: { needs: [pairOrAll('heal')] },
   partition: { needs: [sides('partition')] },
   delay: { needs: [link('delay'), latency('latency')] },
+  slow: { needs: [{ ...servers('slow'), usage: 'IDS' }, latency('latency')] },
   flap: {
     needs: [pair('flap')],
     options: [key('down', time('down')), key('up', time('up'))],
@@ -164,7 +166,7 @@ const table: Readonly<Record<InterventionName, Entry>> = {
     key('count', integer('count')),
     key('window', integer('window')),
   ),
-  read: asked('read', [word('path', 'PATH', 'znode')], session),
+  read: asked('read', [znode], session),
   sync: asked('sync', [], session),
   open: asked('open', []),
   close: asked('close', []),
@@ -175,6 +177,7 @@ const table: Readonly<Record<InterventionName, Entry>> = {
     bare(flag('sequential')),
     bare(flag('container')),
     key('ttl', time('ttl')),
+    key('acl', quotable('acl', 'ACL', 'word')),
     ...connecting,
   ),
   set: done('set', [newData], version, ...connecting),
@@ -183,6 +186,7 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   children: done('children', [znode], ...reading),
   exists: done('exists', [znode], ...reading),
   watch: done('watch', [znode], bare(flag('below')), ...connecting),
+  expire: { needs: [word('expire', 'SESSION|all', 'session')] },
   closeSession: done('closeSession', []),
   killClient: done('killClient', []),
   pauseClient: done('pauseClient', []),

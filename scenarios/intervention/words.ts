@@ -19,10 +19,6 @@ export const mistakeAt = (text: string, column: number, problem: Mistake): Scena
 /** Blanks separate words, except within quotation marks. */
 const WORD = /(?:"(?:[^"\\]|\\.)*"|[^\s"])+|"/gu;
 
-/** @throws ScenarioError if a quotation mark is not closed. */
-export function wordsOf(text: string): readonly Word[] {
-  const words = [...text.matchAll(WORD)].map((match) => ({ text: match[0], column: match.index + 1 }));
-  const open = words.find((word) => word.text === '"');
-  if (open !== undefined) throw mistakeAt(text, open.column, { id: 'intervention.openQuote', params: {} });
-  return words;
-}
+/** A quotation mark that is not closed is a word by itself. */
+export const wordsOf = (text: string): readonly Word[] =>
+  [...text.matchAll(WORD)].map((match) => ({ text: match[0], column: match.index + 1 }));

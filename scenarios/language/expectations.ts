@@ -1,6 +1,6 @@
 /** The expectations of a story as sentences: English. */
 import { propertyTitle, zxidAsPair } from '../../model/index.ts';
-import { duration, list, moment } from './format.ts';
+import { dataText, duration, list, moment } from './format.ts';
 
 /** A server, or all running servers. */
 export type Whose = number | 'running';
@@ -46,7 +46,7 @@ export const clientText = (client: number | string): string =>
 function node({ path, exists, data, version, children }: NodeClaim): string {
   if (!exists) return `no znode ${path}`;
   const parts = [
-    ...(data === null ? [] : [`data ${JSON.stringify(data)}`]),
+    ...(data === null ? [] : [`data ${dataText(data)}`]),
     ...(version === null ? [] : [`version ${version}`]),
     ...(children === null
       ? []
@@ -141,7 +141,7 @@ export const expectationsInEnglish = {
   'expect.noneEstablished': () => 'there is no established leader (accepted by a quorum)',
   'expect.modes': (p: { modes: readonly ModeOf[] }) => inTurn(p.modes.map(mode)),
   'expect.value': (p: { server: Whose; path: string; is: string }) =>
-    `${who(p.server)} has "${p.is}" at ${p.path}`,
+    `${who(p.server)} has ${dataText(p.is)} at ${p.path}`,
   'expect.noValue': (p: { server: Whose; path: string }) => `${who(p.server)} has no node ${p.path}`,
   'expect.node': (p: NodeClaim) =>
     p.server === 'running' && !p.exists

@@ -95,3 +95,12 @@ function decimal(us: number, unit: number): string {
   const whole = Math.floor(us / unit);
   return fraction === '' ? String(whole) : `${whole}.${fraction}`;
 }
+
+const DATA_MAX = 1_024;
+
+/** The data of a znode in quotes, shortened if it is long. Control characters are escaped, because it ends in a terminal. */
+export const dataText = (text: string): string =>
+  JSON.stringify(text.length > DATA_MAX ? `${text.slice(0, DATA_MAX)}…` : text).replace(
+    /\p{Cc}/gu,
+    (control) => `\\u00${control.charCodeAt(0).toString(16)}`,
+  );

@@ -1,102 +1,68 @@
-/** What a test can make happen while the ensemble serves: one line of text for each request, and one for each answer. */
+/** Verbs for an ensemble that serves: one line of text for each request, and one for each reply. */
+import { sessionOf } from '../format/resolve/resolveFaults.ts';
 import { ScenarioError } from '../format/scenarioError.ts';
-import { suggest } from '../format/words/suggest.ts';
 import { readTimeFrom } from '../format/text/time.ts';
+import { formsIn, namesOf, onlyIn, requireVerb, usagesOf } from '../intervention/frontEnds.ts';
+import { readIntervention } from '../intervention/readIntervention.ts';
+import { refuseSurplus } from '../intervention/zkCli/parse.ts';
 import { count } from '../language/format.ts';
 import type { Host } from './host.ts';
 
-/** What the verbs act on. */
-export type Controlled = Pick<
-  Host,
-  | 'servers'
-  | 'clientCount'
-  | 'modeOf'
-  | 'isUp'
-  | 'isPaused'
-  | 'intervene'
-  | 'awaitService'
-  | 'tick'
-  | 'expire'
-  | 'reset'
->;
-
 /**
- * @returns The answer to a line, after it has taken effect: `ok kill 3`.
+ * @returns The reply to a line, after it has taken effect: `ok kill 3`.
  * @throws ScenarioError where the line is wrong.
  */
-export function doVerb(line: string, server: Controlled): string {
+export function doVerb(line: string, host: Host): string {
+  const text = line.trim();
+  const [verb = '', ...words] = text.split(/\s+/);
   try {
-    return `ok ${done(line.trim(), server)}`;
+    if (verb === '') throw expected('VERB', 'kill 3');
+    requireVerb(verb, 'serve');
+    return `ok ${execute(text, verb, words, host) ?? text}`;
   } catch (error) {
-    throw error instanceof ScenarioError ? new ScenarioError([], withOwnVerbs(error.problem)) : error;
+    if (!(error instanceof ScenarioError)) throw error;
+    const { problem } = error;
+    const hasNoClients = problem.id === 'error.noSuchClient' && problem.params.clients === 0;
+    throw new ScenarioError([], hasNoClients ? { id: 'intervention.noClients', params: { verb } } : problem);
   }
 }
 
-const ownVerbs = 'kill start pause resume partition heal slow expire tick reset status quit'.split(' ');
+const expected = (usage: string, example: string): ScenarioError =>
+  new ScenarioError([], { id: 'intervention.usage', params: { usage, example } });
 
-/** The verbs of `zablab serve` come first among those that are known. */
-function withOwnVerbs(problem: ScenarioError['problem']): ScenarioError['problem'] {
-  if (problem.id !== 'intervention.unknownVerb') return problem;
-  const known = [...new Set([...ownVerbs, ...problem.params.known])];
-  return {
-    ...problem,
-    params: { ...problem.params, known, suggestion: suggest(problem.params.word, known) },
-  };
-}
-
-/** @returns What has happened: mostly the line itself. */
-function done(text: string, server: Controlled): string {
-  const [verb = '', ...words] = text.split(/\s+/);
-  const expected = (usage: string, example: string): ScenarioError =>
-    new ScenarioError([], { id: 'intervention.usage', params: { usage, example } });
+/** @returns The result of a verb that has one. */
+function execute(text: string, verb: string, words: readonly string[], host: Host): string | void {
+  const [first, second] = words;
   switch (verb) {
-    case '':
-      throw expected('VERB', 'kill 3');
     case 'status':
-      return statusOf(server);
+      refuseSurplus(first, verb);
+      return statusOf(host);
+    case 'help':
+      refuseSurplus(second, 'help [command]');
+      return (first === undefined ? namesOf(formsIn('serve')) : usagesOf(first, 'serve')).join(', ');
+    case 'quit':
+      // The commands end before they come here; `zablab/serve` has a method for it.
+      refuseSurplus(first, verb);
+      throw onlyIn(verb, ['serve', 'shell']);
     case 'reset':
       // With servers it is the verb of stories, which resets their connections.
-      if (words.length === 0) server.reset();
-      else server.intervene(text);
-      return text;
-    case 'heal':
-      server.intervene(words.length === 0 ? 'heal all' : text);
-      return text;
-    case 'start': {
-      const ids = idsOf(words.join(), server);
-      // What is not a list of servers is read as in a story, which also reports what is wrong with it.
-      if (ids === null) server.intervene(text);
-      for (const id of ids ?? []) if (!server.isUp(id)) server.intervene(`start ${id}`);
-      server.awaitService();
-      return text;
-    }
-    case 'slow': {
-      const [id = '', latency = ''] = words;
-      if (!/^\d+$/.test(id) || words.length !== 2) throw expected('slow SERVER TIME', 'slow 1 200ms');
-      for (const other of server.servers)
-        if (other !== Number(id)) server.intervene(`delay ${id}-${other} ${latency}`);
-      return text;
-    }
+      return first === undefined ? host.reset() : host.intervene(text);
     case 'tick': {
       const us = tickUs(text);
       if (us === null) throw expected('tick TIME', 'tick 30s');
-      server.tick(us);
-      return text;
+      return host.tick(us);
     }
-    case 'expire': {
-      const [session = ''] = words;
-      if (words.length > 1 || (session !== 'all' && !/^0x[0-9a-f]{1,16}$/i.test(session)))
-        throw expected('expire SESSION', 'expire all');
-      if (!server.servers.some((id) => isServing(server.modeOf(id))))
-        throw new ScenarioError([], { id: 'intervention.noLeader', params: {} });
-      const count = server.expire(session);
-      if (count === 0 && session !== 'all')
-        throw new ScenarioError([], { id: 'intervention.noSession', params: { session } });
-      return `${count} expired`;
-    }
+    case 'start':
+      // `start 1 2` is `start 1,2`.
+      host.intervene(
+        /^start[\s\d,]+$/.test(text) ? `start ${[...new Set(text.match(/\d+/g))].join()}` : text,
+      );
+      return host.awaitService();
+    case 'expire':
+      readIntervention(`0s ${text}`);
+      return `${expire(sessionOf(first ?? '', []), host)} expired`;
     default:
-      server.intervene(text);
-      return text;
+      return host.intervene(text);
   }
 }
 
@@ -106,14 +72,15 @@ export function tickUs(line: string): number | null {
   return typeof us === 'number' ? us : null;
 }
 
-/** @returns The servers of a list such as `1,2`; null if it has anything else. */
-function idsOf(list: string, { servers }: Controlled): readonly number[] | null {
-  if (list === 'all') return servers;
-  const ids = list.split(/,+/).map((word) => (word === '' ? Number.NaN : Number(word)));
-  return ids.every((id) => servers.includes(id)) ? ids : null;
+/** Unlike the step of a story, it waits until the sessions have ended. @returns How many. */
+function expire(session: string, host: Host): number {
+  if (!host.servers.some((id) => host.ensemble.isServing(id)))
+    throw new ScenarioError([], { id: 'intervention.noLeader', params: {} });
+  const ended = host.expire(session);
+  if (ended === 0 && session !== 'all')
+    throw new ScenarioError([], { id: 'intervention.noSession', params: { session } });
+  return ended;
 }
 
-const isServing = (mode: string): boolean => mode !== 'down' && mode !== 'looking';
-
-const statusOf = (server: Controlled): string =>
-  `${server.servers.map((id) => `${id} ${server.modeOf(id)}${server.isPaused(id) ? ' (paused)' : ''}`).join(', ')}; ${count(server.clientCount, 'client')}`;
+const statusOf = (host: Host): string =>
+  `${host.servers.map((id) => `${id} ${host.modeOf(id)}${host.isPaused(id) ? ' (paused)' : ''}`).join(', ')}; ${count(host.clientCount, 'client')}`;

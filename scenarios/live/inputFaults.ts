@@ -1,6 +1,7 @@
 /** Turns what comes from outside into faults of the kernel. While an ensemble serves and when its recording is replayed, this code is the same. */
 import { passwordOf, type RelayCommand } from '../../model/index.ts';
 import type { Fault, ProcessId } from '../../sim/index.ts';
+import type { AuthoredStep } from '../format/authored/authoredStep.ts';
 import { resolveSteps } from '../format/resolve/resolveSteps.ts';
 import { type Cast, clientProcess } from '../format/resolve/servers.ts';
 import { readIntervention } from '../intervention/readIntervention.ts';
@@ -22,6 +23,8 @@ export const relayOf = (cast: Cast): ProcessId => clientProcess(cast, cast.clien
 export class InputFaults {
   private readonly cast: Cast;
   private readonly connections = new Map<number, WireConnection>();
+  /** By name: `letGo` is valid only beside its `hold`. */
+  private readonly holds = new Map<string | undefined, AuthoredStep>();
 
   constructor(cast: Cast) {
     this.cast = cast;
@@ -45,10 +48,7 @@ export class InputFaults {
         this.forget(input.connection);
         return [this.relay(input.connection, this.cast.servers[0] ?? 0, 'close')];
       case 'do':
-        return resolveSteps([readIntervention(`0s ${input.text}`)], this.cast).steps.flatMap(
-          ({ step: { action }, atUs }) =>
-            action.do === 'fault' ? [{ fault: action.fault, afterUs: atUs ?? 0 }] : [],
-        );
+        return this.intervene(readIntervention(`0s ${input.text}`));
       case 'expire':
         return this.expire(input);
       case 'tick':
@@ -68,6 +68,14 @@ export class InputFaults {
 
   forget(connection: number): void {
     this.connections.delete(connection);
+  }
+
+  private intervene(step: AuthoredStep): readonly LiveFault[] {
+    const { steps } = resolveSteps([step, ...this.holds.values()], this.cast);
+    if ('hold' in step) this.holds.set(step.as, step);
+    return steps.flatMap(({ step: { action }, atUs, path: [, index] }) =>
+      action.do === 'fault' && index === 0 ? [{ fault: action.fault, afterUs: atUs ?? 0 }] : [],
+    );
   }
 
   /** Any client that knows the id of a session can take it over and close it. */

@@ -92,6 +92,8 @@ const replacements: Readonly<Record<FaultVerb, Replacements>> = {
   flap: byCut,
   hold: byCut,
   delay: byCut,
+  slow: byAnyCut,
+  expire: none,
   dropPackets: byCut,
   forget: byCut,
   failDisk: byKill,

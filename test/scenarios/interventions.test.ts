@@ -40,6 +40,8 @@ const pairs: readonly (readonly [string, AuthoredStep])[] = [
   ['1s cut 1>3', { at: '1s', cut: [1, 3], ways: 'one' }],
   ['1s cut leader-aFollower', { at: '1s', cut: ['leader', 'a follower'] }],
   ['1s forget 1-3', { at: '1s', forget: [1, 3] }],
+  ['1s slow 1 200ms for 2s', { at: '1s', slow: 1, latency: '200ms', for: '2s' }],
+  ['1s expire all', { at: '1s', expire: 'all' }],
   ['1s dropPackets 1-3 12.5', { at: '1s', dropPackets: [1, 3], percent: 12.5 }],
   ['1s dropPackets 1>3 10 for 5s', { at: '1s', dropPackets: [1, 3], ways: 'one', percent: 10, for: '5s' }],
   ['1s newAddress 3', { at: '1s', newAddress: 3 }],
@@ -320,7 +322,7 @@ describe('an error in an intervention names its place and what was expected', ()
       '--do "1s cut 1+3":1:8: expected a link (1-3, or 1>3 for one way), found "1+3"; usage: cut A-B|A>B [for TIME]',
     ],
     ['1s kill 3 fro 2s', '--do "1s kill 3 fro 2s":1:11: unknown word "fro": did you mean "for"?'],
-    ['1s heal all for 2s', '--do "1s heal all for 2s":1:13: unexpected "for"; usage: heal A-B|all'],
+    ['1s heal all for 2s', '--do "1s heal all for 2s":1:13: unexpected "for"; usage: heal [A-B|all]'],
     ['1s kill 3 for eternity', '--do "1s kill 3 for eternity":1:15: "eternity" is not a time'],
     ['1s kill 999', '--do "1s kill 999":1:9: 999 is out of range: expected 0 to 255'],
     [
@@ -336,11 +338,15 @@ describe('an error in an intervention names its place and what was expected', ()
     ['1s write 1 /a="b', '--do "1s write 1 /a="b":1:15: this quotation mark is not closed'],
     ['1s write 1 a=1', '--do "1s write 1 a=1":1:12: "a" is not the path of a znode'],
     ['1s flipByte 3', '--do "1s flipByte 3":1:13: "flipByte" also needs'],
-    [`1s kill ${'1,'.repeat(2_000)}1`, 'this intervention is too long: at most 2000 characters are read'],
   ];
 
   it.each(mistakes)('%s', (text, message) => {
     expect(mistakeIn(text)).toContain(message);
+  });
+
+  it('for a text that is too long', () => {
+    expect(mistakeIn(`1s set /a=${'x'.repeat(2_000_000)}`)).toContain('at most 2000000 characters are read');
+    expect(mistakeIn(`1s set /a="${'x'.repeat(1_999_000)}"`)).toBe('no mistake');
   });
 
   it('in Chinese, too', () => {
@@ -348,7 +354,9 @@ describe('an error in an intervention names its place and what was expected', ()
       ...mistakes.map(([text]) => text),
       '1s',
       '1s xyzzy 3',
-      ...interventionVerbs.flatMap(({ verb, needs }) => (needs.length > 0 ? [`1s ${verb}`] : [])),
+      ...interventionVerbs.flatMap(({ verb, needs }) =>
+        needs.length > 0 && verb !== 'heal' && verb !== 'close' ? [`1s ${verb}`] : [],
+      ),
     ];
     for (const text of texts) {
       const message = mistakeIn(text, 'zh-CN');

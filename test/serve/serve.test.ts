@@ -166,6 +166,6 @@ describe('three servers', () => {
     ensemble.start(3);
     expect([1, 2, 3].map((id) => ensemble.modeOf(id)).toSorted()).toEqual(['follower', 'follower', 'leader']);
     expect(() => ensemble.do('kill 9')).toThrow('there is no server 9');
-    expect(() => ensemble.do('killClient by alice')).toThrow('there is no client alice');
+    expect(() => ensemble.do('killClient by alice')).toThrow('needs a client of a story');
   });
 });

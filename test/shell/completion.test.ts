@@ -2,15 +2,15 @@
 import { expect, it } from 'vitest';
 import { contextOf } from '../../cli/context.ts';
 import type { Io } from '../../cli/io.ts';
-import { servingStory } from '../../cli/serve/story.ts';
+import { servingStory } from '../../scenarios/live/servingStory.ts';
 import { CommandLine } from '../../cli/shell/commandLine.ts';
 import { completionsOf } from '../../cli/shell/completion.ts';
-import { Simulation } from '../../cli/shell/simulation.ts';
+import { Host } from '../../scenarios/live/host.ts';
 
 it('completes commands, verbs and paths', async () => {
   const quiet = { isTTY: false, columns: 80, write: () => {} };
   const io: Io = { stdout: quiet, stderr: quiet, env: {}, directory: '.', onInterrupt: () => () => {} };
-  const simulation = new Simulation(servingStory({ servers: 1 }), 'instant');
+  const simulation = new Host(servingStory({ servers: 1 })).start();
   const commandLine = new CommandLine({
     place: { surroundings: simulation, simulation, targetOf: () => null },
     target: { servers: ['1'], root: '/' },
@@ -27,6 +27,9 @@ it('completes commands, verbs and paths', async () => {
   expect(await completed('part')).toEqual(['partition']);
   expect(await completed('get /a')).toEqual(['/apple']);
   expect(await completed('ls -s /apple/')).toEqual(['/apple/pie']);
+  await commandLine.type('create "/b c"');
+  expect(await completed('get /b')).toEqual(['"/b c"']);
+  expect(await completed("get '/b ")).toEqual(["'/b c'"]);
   expect(await completed('get /none/')).toEqual([]);
   expect(await completed('get pa')).toEqual([]);
 });

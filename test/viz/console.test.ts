@@ -8,7 +8,7 @@ describe('a line of the console', () => {
   it.each([
     ['kill 3', 'kill 3'],
     ['partition 1,2|3', 'partition 1,2|3'],
-    ['heal', 'heal all'],
+    ['heal', 'heal'],
     ['heal 1-2', 'heal 1-2'],
     ['create /a x', 'create /a=x by alice'],
     ['create -e -s /a "two words"', 'create /a="two words" ephemeral sequential by alice'],
@@ -31,7 +31,7 @@ describe('a line of the console', () => {
   });
 
   it('says what is missing or wrong', () => {
-    expect(commandIn('set /a', alice)).toEqual({ kind: 'incomplete', usage: 'set PATH DATA' });
+    expect(() => commandIn('set /a', alice)).toThrow('set path data');
     expect(() => commandIn('kil 3', alice)).toThrow(/kill/);
     expect(() => commandIn('get a', alice)).toThrow(/a/);
   });

@@ -8,7 +8,7 @@ import { newClientName } from '../faults/clientRequests.ts';
 import { stateWord } from '../faults/stateWord.ts';
 import type { Replay } from '../trace/replay.ts';
 import { mistakeText } from '../words/speech.ts';
-import { type Command, commandIn, requests, type Speaker } from './command.ts';
+import { type Command, commandIn, type Speaker } from './command.ts';
 import './console.css';
 
 interface Entry {
@@ -42,14 +42,12 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
   const obey = (command: Command, line: string): void => {
     switch (command.kind) {
       case 'help':
-        return answer(line, ...Object.values(requests), own.faults, own.others);
+        return answer(line, ...command.usages, ...(command.verbs.length > 0 ? [own.verbs(command)] : []));
       case 'status':
         return answer(line, statusOf(lab));
       case 'undo':
         lab.act.undo();
         return answer(line);
-      case 'incomplete':
-        return answer(line, command.usage);
       case 'speak':
         speaker.value = command.speaker;
         return answer(line, own.speaks(command.speaker));
@@ -110,7 +108,6 @@ function Prompt({ lab, lines, run }: PromptProps): JSX.Element {
           autocomplete="off"
           autocapitalize="off"
           spellcheck={false}
-          maxLength={500}
           placeholder={own.hint}
           value={typed.value}
           onInput={({ currentTarget }) => {

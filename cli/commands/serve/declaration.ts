@@ -68,6 +68,7 @@ export const serveCommand = {
         ['expire all, expire 0x100…', 'expire sessions at once', '立即使会话（session）过期'],
         ['tick 30s', 'advance virtual time instantly', '虚拟时间立即前进'],
         ['reset', 'empty tree, same ports', '清空数据，端口不变'],
+        ['help, help cut', 'list all verbs; print the arguments of one', '列出全部命令；显示某条命令的参数'],
         ['status, quit', 'print the state of the servers; end', '输出各服务器的状态；结束'],
       ],
     },

@@ -22,6 +22,7 @@ export const shellInChinese: Translation<typeof shellInEnglish> = {
       '\tconnect 2                             在服务器 2 上建立新会话',
       '\tclient 2                              换成第二个客户端；client 1 换回来',
     ].join('\n'),
+  'shell.allVerbs': (p) => `全部动词（“help cut” 显示其参数）：${p.verbs.join(', ')}`,
   'shell.noVerbs': () => '\n模拟服务器还可以崩溃、暂停和断网：zablab shell --servers 3',
   'shell.unknown': (p) =>
     `Command not found: ${p.name}${p.suggestion === null ? '（“help” 列出命令）' : `：是不是 “${p.suggestion}”？`}`,

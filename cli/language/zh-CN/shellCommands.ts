@@ -1,5 +1,5 @@
 /** What each command of the shell does, for `help create`: Simplified Chinese. */
-import type { CommandName } from '../shellCommands.ts';
+import type { CommandName } from '../../../scenarios/intervention/zkCli/syntax.ts';
 
 export const shellCommandsInChinese: Readonly<Record<CommandName, string>> = {
   addWatch: '监视一个 znode 及其下的一切，直到 removewatches。-m PERSISTENT：只监视该 znode 和子节点的名称。',

@@ -1,47 +1,32 @@
 /** Commands about the members of the ensemble. Source: `GetConfigCommand`, `ReconfigCommand`, `ConfigUtils.getClientConfigStr`. */
-import type { Command } from '../command.ts';
+import type { Commands } from '../command.ts';
 import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
 import { statLines, textOf } from '../format.ts';
 
-const MEMBER = 'serverId=host:port1:port2;port3[,...]';
-const USAGE = `[-s] [-v version] [-members ${MEMBER}] | [-add ${MEMBER}] [-remove serverId[,...]]`;
-
-export const membershipCommands: readonly Command[] = [
-  {
-    name: 'config',
-    usage: '[-c] [-w] [-s]',
-    options: 'cws',
-    run: async (typed, { zooKeeper, print }) => {
-      const { data, stat } = await zooKeeper.getConfig(typed.has('w'));
-      print(typed.has('c') ? connectStringOf(textOf(data)) : textOf(data));
-      for (const line of typed.has('s') ? statLines(stat) : []) print(line);
-    },
+export const membershipCommands = {
+  config: async (typed, { zooKeeper, print }) => {
+    const { data, stat } = await zooKeeper.getConfig(typed.has('w'));
+    print(typed.has('c') ? connectStringOf(textOf(data)) : textOf(data));
+    for (const line of typed.has('s') ? statLines(stat) : []) print(line);
   },
-  {
-    name: 'reconfig',
-    usage: USAGE,
-    options: 'sv:',
-    longOptions: ['members', 'add', 'remove'],
-    run: async (typed, { zooKeeper, print }) => {
-      const [members = null, joining = null, leaving = null] = ['members', 'add', 'remove'].map(
-        (option) => typed.valueOf(option)?.toLowerCase() ?? null,
+  reconfig: async (typed, { zooKeeper, print }) => {
+    const [members = null, joining = null, leaving = null] = ['members', 'add', 'remove'].map(
+      (option) => typed.valueOf(option)?.toLowerCase() ?? null,
+    );
+    if (members === null && joining === null && leaving === null) throw new CommandError(typed.usage);
+    if (members !== null && (joining ?? leaving) !== null)
+      throw new CommandError(
+        "Can't use -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",
       );
-      if (members === null && joining === null && leaving === null)
-        throw new CommandError(`reconfig ${USAGE}`);
-      if (members !== null && (joining ?? leaving) !== null)
-        throw new CommandError(
-          "Can't use -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",
-        );
-      const version = typed.valueOf('v') ?? '-1';
-      if (!/^(?:-1|[0-9a-f]{1,13})$/i.test(version))
-        throw new CommandError('-v must be followed by a long (configuration version)');
-      const from = Number.parseInt(version, 16);
-      const { data, stat } = await zooKeeper.reconfigure({ joining, leaving, members, from });
-      print(`Committed new configuration:\n${textOf(data)}`);
-      for (const line of typed.has('s') ? statLines(stat) : []) print(line);
-    },
+    const version = typed.valueOf('v') ?? '-1';
+    if (!/^(?:-1|[0-9a-f]{1,13})$/i.test(version))
+      throw new CommandError('-v must be followed by a long (configuration version)');
+    const from = Number.parseInt(version, 16);
+    const { data, stat } = await zooKeeper.reconfigure({ joining, leaving, members, from });
+    print(`Committed new configuration:\n${textOf(data)}`);
+    for (const line of typed.has('s') ? statLines(stat) : []) print(line);
   },
-];
+} satisfies Partial<Commands>;
 
 /** @returns `100000000 zk1:2181,zk2:2181`: the version, and where clients connect. */
 function connectStringOf(config: string): string {

@@ -1,10 +1,10 @@
 /** Commands about quotas, which are znodes below `/zookeeper/quota`. Source: `SetQuotaCommand`, `ListQuotaCommand`, `DelQuotaCommand`, `StatsTrack`. */
 import type { Bytes } from '../../../model/index.ts';
 import { KeeperError, type ZooKeeper } from '../client/zooKeeper.ts';
-import type { Command, Shell } from '../command.ts';
-import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
-import { bytesOf, textOf } from '../format.ts';
-import type { Typed } from '../../../scenarios/intervention/zkCli/parse.ts';
+import type { Commands, Shell } from '../command.ts';
+import { CommandError, type Typed } from '../../../scenarios/intervention/zkCli/parse.ts';
+import { bytesOf } from '../../../model/wire/utf8.ts';
+import { textOf } from '../format.ts';
 import { visit } from './znodes.ts';
 
 const ROOT = '/zookeeper/quota';
@@ -18,47 +18,30 @@ const options = Object.keys(fields) as Option[];
 
 type Values = ReadonlyMap<string, number>;
 
-export const quotaCommands: readonly Command[] = [
-  {
-    name: 'setquota',
-    usage: '-n|-b|-N|-B val path',
-    options: 'n:b:N:B:',
-    needs: 1,
-    run: async (typed, shell) => {
-      const [path = ''] = typed.arguments;
-      if (path.startsWith(ROOT)) throw new CommandError(`cannot set a quota under the path: ${ROOT}`);
-      await setQuota(path, limitsOf(typed), shell);
-    },
+export const quotaCommands = {
+  setquota: async (typed, shell) => {
+    const [path = ''] = typed.arguments;
+    if (path.startsWith(ROOT)) throw new CommandError(`cannot set a quota under the path: ${ROOT}`);
+    await setQuota(path, limitsOf(typed), shell);
   },
-  {
-    name: 'listquota',
-    usage: 'path',
-    needs: 1,
-    run: async ({ arguments: [path = ''] }, { zooKeeper, print, complain }) => {
-      complain(`absolute path is ${ROOT}${path}/${LIMITS}`);
-      const limits = await orNoQuota(path, zooKeeper.getData(`${ROOT}${path}/${LIMITS}`));
-      const stats = await orNoQuota(path, zooKeeper.getData(`${ROOT}${path}/${STATS}`));
-      print(`Output quota for ${path} ${textOfValues(readValues(limits.data))}`);
-      print(`Output stat for ${path} ${textOfValues(readValues(stats.data))}`);
-    },
+  listquota: async ({ arguments: [path = ''] }, { zooKeeper, print, complain }) => {
+    complain(`absolute path is ${ROOT}${path}/${LIMITS}`);
+    const limits = await orNoQuota(path, zooKeeper.getData(`${ROOT}${path}/${LIMITS}`));
+    const stats = await orNoQuota(path, zooKeeper.getData(`${ROOT}${path}/${STATS}`));
+    print(`Output quota for ${path} ${textOfValues(readValues(limits.data))}`);
+    print(`Output stat for ${path} ${textOfValues(readValues(stats.data))}`);
   },
-  {
-    name: 'delquota',
-    usage: '[-n|-b|-N|-B] path',
-    options: 'nbNB',
-    needs: 1,
-    run: async (typed, { zooKeeper, print }) => {
-      const [path = ''] = typed.arguments;
-      const limits = `${ROOT}${path}/${LIMITS}`;
-      if ((await zooKeeper.exists(limits)) === null) return print(`Quota does not exist for ${path}`);
-      const lifted = options.filter(typed.has);
-      if (lifted.length === 0) return await removeQuota(`${ROOT}${path}`, zooKeeper);
-      const { data } = await zooKeeper.getData(limits);
-      const left = new Map([...readValues(data), ...lifted.map((option) => [fields[option], -1] as const)]);
-      await zooKeeper.setData(limits, bytesOf(textOfValues(left)), -1);
-    },
+  delquota: async (typed, { zooKeeper, print }) => {
+    const [path = ''] = typed.arguments;
+    const limits = `${ROOT}${path}/${LIMITS}`;
+    if ((await zooKeeper.exists(limits)) === null) return print(`Quota does not exist for ${path}`);
+    const lifted = options.filter(typed.has);
+    if (lifted.length === 0) return await removeQuota(`${ROOT}${path}`, zooKeeper);
+    const { data } = await zooKeeper.getData(limits);
+    const left = new Map([...readValues(data), ...lifted.map((option) => [fields[option], -1] as const)]);
+    await zooKeeper.setData(limits, bytesOf(textOfValues(left)), -1);
   },
-];
+} satisfies Partial<Commands>;
 
 /** @throws CommandError unless exactly one limit is set, to a number that it can have. */
 function limitsOf(typed: Typed): Values {

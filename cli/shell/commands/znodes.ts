@@ -1,130 +1,74 @@
 /** Commands that read and write znodes. Source: `LsCommand`, `CreateCommand`, `GetCommand`, `SetCommand`, `DeleteAllCommand` and their like. */
 import type { Acl, Stat } from '../../../model/index.ts';
-import { type Creation, KeeperError, type ZooKeeper } from '../client/zooKeeper.ts';
-import { type Command, numberOf, type Shell } from '../command.ts';
-import { CommandError } from '../../../scenarios/intervention/zkCli/parse.ts';
-import { bytesOf, hexDump, readAcl, statLines, textOf } from '../format.ts';
-import type { Typed } from '../../../scenarios/intervention/zkCli/parse.ts';
+import { KeeperError, type ZooKeeper } from '../client/zooKeeper.ts';
+import { bytesOf } from '../../../model/wire/utf8.ts';
+import { readAcl } from '../../../scenarios/format/text/aclText.ts';
+import { dataOf, kindOf, numberOf, versionOf } from '../../../scenarios/intervention/zkCli/arguments.ts';
+import type { Commands, Shell } from '../command.ts';
+import { CommandError, type Typed } from '../../../scenarios/intervention/zkCli/parse.ts';
+import { base64Of, hexDump, statLines, textOf } from '../format.ts';
 
 const OPEN: readonly Acl[] = [{ scheme: 'world', id: 'anyone', perms: 31 }];
-const TTL_MS_MAX = 1_099_511_627_775;
 const BATCH = 1_000;
 
-export const znodeCommands: readonly Command[] = [
-  {
-    name: 'ls',
-    usage: '[-s] [-w] [-R] path',
-    options: 'swR',
-    needs: 1,
-    run: async (typed, shell) => {
-      const [path = ''] = typed.arguments;
-      const watches = asksForWatch(typed, shell);
-      if (typed.has('R')) return await visit(shell.zooKeeper, path, watches, shell.print);
-      const { names, stat } = await shell.zooKeeper.getChildren(path, watches);
-      shell.print(`[${names.join(', ')}]`);
-      if (typed.has('s')) printStat(stat, shell);
-    },
+export const znodeCommands = {
+  ls: async (typed, shell) => {
+    const [path = ''] = typed.arguments;
+    const watches = asksForWatch(typed, shell);
+    if (typed.has('R')) return await visit(shell.zooKeeper, path, watches, shell.print);
+    const { names, stat } = await shell.zooKeeper.getChildren(path, watches);
+    shell.print(`[${names.join(', ')}]`);
+    if (typed.has('s')) printStat(stat, shell);
   },
-  {
-    name: 'create',
-    usage: '[-s] [-e] [-c] [-t ttl] path [data] [acl]',
-    options: 'sect:',
-    needs: 1,
-    run: async (typed, { zooKeeper, complain }) => {
-      const [path = '', data, acl] = typed.arguments;
-      const created = await zooKeeper.create({
-        path,
-        data: data === undefined ? null : bytesOf(data),
-        acl: acl === undefined ? OPEN : readAcl(acl, complain),
-        ...kindOf(typed),
-      });
-      complain(`Created ${created}`);
-    },
+  create: async (typed, { zooKeeper, complain }) => {
+    const [path = '', data, acl] = typed.arguments;
+    const created = await zooKeeper.create({
+      path,
+      data: data === undefined ? null : bytesOf(data),
+      acl: acl === undefined ? OPEN : readAcl(acl, complain),
+      ...kindOf(typed),
+    });
+    complain(`Created ${created}`);
   },
-  {
-    name: 'get',
-    usage: '[-s] [-w] [-b] [-x] path',
-    options: 'swbx',
-    needs: 1,
-    run: async (typed, shell) => {
-      const [path = ''] = typed.arguments;
-      const { data, stat } = await shell.zooKeeper.getData(path, asksForWatch(typed, shell));
-      const bytes = data ?? 'null';
-      if (typed.has('x')) shell.print(hexDump(bytes));
-      else shell.print(typed.has('b') ? Buffer.from(bytes, 'latin1').toString('base64') : textOf(data));
-      if (typed.has('s')) printStat(stat, shell);
-    },
+  get: async (typed, shell) => {
+    const [path = ''] = typed.arguments;
+    const { data, stat } = await shell.zooKeeper.getData(path, asksForWatch(typed, shell));
+    const bytes = data ?? 'null';
+    if (typed.has('x')) shell.print(hexDump(bytes));
+    else shell.print(typed.has('b') ? base64Of(bytes) : textOf(data));
+    if (typed.has('s')) printStat(stat, shell);
   },
-  {
-    name: 'set',
-    usage: 'path data [-s] [-v version] [-b]',
-    options: 'sv:b',
-    needs: 2,
-    run: async (typed, shell) => {
-      const [path = '', text = ''] = typed.arguments;
-      const data = typed.has('b') ? Buffer.from(text, 'base64').toString('latin1') : bytesOf(text);
-      const stat = await shell.zooKeeper.setData(path, data, numberOf(typed, 'v', -1));
-      if (typed.has('s')) printStat(stat, shell);
-    },
+  set: async (typed, shell) => {
+    const [path = '', , version] = typed.arguments;
+    const stat = await shell.zooKeeper.setData(path, dataOf(typed), versionOf(typed, version));
+    if (typed.has('s')) printStat(stat, shell);
   },
-  {
-    name: 'stat',
-    usage: '[-w] path',
-    options: 'w',
-    needs: 1,
-    run: async (typed, shell) => {
-      const [path = ''] = typed.arguments;
-      const stat = await shell.zooKeeper.exists(path, asksForWatch(typed, shell));
-      if (stat === null) throw new KeeperError('NONODE', path);
-      printStat(stat, shell);
-    },
+  stat: async (typed, shell) => {
+    const [path = ''] = typed.arguments;
+    const stat = await shell.zooKeeper.exists(path, asksForWatch(typed, shell));
+    if (stat === null) throw new KeeperError('NONODE', path);
+    printStat(stat, shell);
   },
-  {
-    name: 'delete',
-    usage: '[-v version] path',
-    options: 'v:',
-    needs: 1,
-    run: async (typed, { zooKeeper, complain }) => {
-      const [path = '', version] = typed.arguments;
-      if (version === undefined) return await zooKeeper.delete(path, numberOf(typed, 'v', -1));
+  delete: async (typed, { zooKeeper, complain }) => {
+    const [path = '', version] = typed.arguments;
+    const wanted = versionOf(typed, version);
+    if (version !== undefined)
       complain("'delete path [version]' has been deprecated. Please use 'delete [-v version] path' instead.");
-      const old = { ...typed, valueOf: () => version };
-      await zooKeeper.delete(path, numberOf(old, 'v', -1));
-    },
+    await zooKeeper.delete(path, wanted);
   },
-  {
-    name: 'deleteall',
-    usage: 'path [-b batch size]',
-    options: 'b:',
-    needs: 1,
-    run: async (typed, { zooKeeper }) => {
-      const [path = ''] = typed.arguments;
-      await deleteAll(path, numberOf(typed, 'b', BATCH), zooKeeper);
-    },
+  deleteall: async (typed, { zooKeeper }) => {
+    const [path = ''] = typed.arguments;
+    await deleteAll(path, numberOf(typed, 'b', BATCH), zooKeeper);
   },
-  {
-    name: 'sync',
-    usage: 'path',
-    needs: 1,
-    run: async ({ arguments: [path = ''] }, { zooKeeper, print }) => {
-      await zooKeeper.sync(path);
-      print('Sync is OK');
-    },
+  sync: async ({ arguments: [path = ''] }, { zooKeeper, print }) => {
+    await zooKeeper.sync(path);
+    print('Sync is OK');
   },
-  {
-    name: 'getEphemerals',
-    usage: '[path]',
-    run: async ({ arguments: [path = '/'] }, { zooKeeper, print }) =>
-      print(`[${(await zooKeeper.getEphemerals(path)).join(', ')}]`),
-  },
-  {
-    name: 'getAllChildrenNumber',
-    usage: 'path',
-    needs: 1,
-    run: async ({ arguments: [path = ''] }, { zooKeeper, print }) =>
-      print(String(await zooKeeper.countBelow(path))),
-  },
-];
+  getEphemerals: async ({ arguments: [path = '/'] }, { zooKeeper, print }) =>
+    print(`[${(await zooKeeper.getEphemerals(path)).join(', ')}]`),
+  getAllChildrenNumber: async ({ arguments: [path = ''] }, { zooKeeper, print }) =>
+    print(String(await zooKeeper.countBelow(path))),
+} satisfies Partial<Commands>;
 
 /** A second argument used to ask for a watch. */
 function asksForWatch(typed: Typed, { complain }: Shell): boolean {
@@ -137,28 +81,6 @@ function asksForWatch(typed: Typed, { complain }: Shell): boolean {
 
 function printStat(stat: Stat | null, { print }: Shell): void {
   for (const line of stat === null ? [] : statLines(stat)) print(line);
-}
-
-/** @throws CommandError where options exclude each other. */
-function kindOf(typed: Typed): Pick<Creation, 'mode' | 'ttlMs'> {
-  const [isEphemeral, isSequential, isContainer] = ['e', 's', 'c'].map(typed.has);
-  if (isContainer && (isEphemeral || isSequential))
-    throw new CommandError(
-      '-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.',
-    );
-  const ttl = typed.valueOf('t');
-  if (ttl === null) {
-    if (isContainer) return { mode: 'container', ttlMs: 0 };
-    if (isEphemeral) return { mode: isSequential ? 'ephemeralSequential' : 'ephemeral', ttlMs: 0 };
-    return { mode: isSequential ? 'sequential' : 'persistent', ttlMs: 0 };
-  }
-  if (!/^[+-]?\d{1,18}$/.test(ttl)) throw new CommandError('-t argument must be a long value');
-  if (isEphemeral) throw new CommandError('TTLs cannot be used with Ephemeral znodes');
-  if (isContainer) throw new CommandError('TTLs cannot be used with Container znodes');
-  const ttlMs = Number(ttl);
-  if (ttlMs <= 0 || ttlMs > TTL_MS_MAX)
-    throw new CommandError(`ttl must be positive and cannot be larger than: ${TTL_MS_MAX}`);
-  return { mode: isSequential ? 'ttlSequential' : 'ttl', ttlMs };
 }
 
 const below = (path: string, name: string): string => (path === '/' ? `/${name}` : `${path}/${name}`);

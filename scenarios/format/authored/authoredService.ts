@@ -21,6 +21,8 @@ export interface AuthoredCreate extends OnZnode, Creation {}
 
 interface Creation {
   readonly data?: string;
+  /** As zkCli takes it; `world:anyone:cdrwa` by default. */
+  readonly acl?: string;
   readonly ephemeral?: boolean;
   readonly sequential?: boolean;
   readonly container?: boolean;

@@ -123,6 +123,14 @@ export type AuthoredFault =
       readonly ways?: 'both' | 'one';
       readonly for?: Time;
     }
+  /** `delay` on all links between these servers and the others. */
+  | {
+      readonly slow: number | readonly number[] | 'all';
+      readonly latency: AuthoredLatency;
+      readonly for?: Time;
+    }
+  /** Ends a session at once: its id, or `all`. */
+  | { readonly expire: string }
   /** Holds one message, and what is sent after it, under a name; `letGo` lets it flow. */
   | {
       readonly hold: Pair;

@@ -4,12 +4,12 @@ import type { Fault, Plain, Target } from '../../../sim/index.ts';
 import type { AuthoredFault, AuthoredTargets, FaultStep } from '../authored/authoredStep.ts';
 import type { FaultIn } from '../words/faults.ts';
 import { diskFaultsOf, isDiskVerb } from './resolveDiskFaults.ts';
-import { isLinkVerb, linkFaultOf } from './resolveLinkFaults.ts';
+import { isLinkVerb, linkFaultsOf } from './resolveLinkFaults.ts';
 import { listeningMsOf } from './resolveEnsemble.ts';
 import { type Path, ScenarioError } from '../scenarioError.ts';
 import { type Cast, membersNamed } from './servers.ts';
 import { targetsOf } from './targets.ts';
-import { readTime } from '../text/time.ts';
+import { clip, readTime } from '../text/time.ts';
 import { millisOf } from './wholeMillis.ts';
 
 /**
@@ -17,12 +17,12 @@ import { millisOf } from './wholeMillis.ts';
  * @throws ScenarioError when a step names a server that is not there.
  */
 export function faultsOf(step: AuthoredFault, cast: Cast, path: Path): readonly Fault[] {
-  if (isLinkVerb(step)) return [linkFaultOf(step, cast, path)];
+  if (isLinkVerb(step)) return linkFaultsOf(step, cast, path);
   if (isDiskVerb(step)) return diskFaultsOf(step, cast, path);
   return processFaultsOf(step, cast, path);
 }
 
-type ProcessVerb = FaultStep<FaultIn<'process'>>;
+type ProcessVerb = FaultStep<FaultIn<'process' | 'client'>>;
 
 function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fault[] {
   const each = (
@@ -54,6 +54,11 @@ function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fa
   if ('resume' in step) return each('resume', step.resume, (process) => ({ kind: 'resume', process }));
   if ('newAddress' in step)
     return each('newAddress', step.newAddress, (process) => ({ kind: 'move', process }));
+  if ('expire' in step) {
+    // Only the run knows which server leads, and which has local sessions.
+    const command = { do: 'expire', session: sessionOf(step.expire, [...path, 'expire']) };
+    return each('expire', 'all', (process) => ({ kind: 'command', process, command }));
+  }
   if ('settle' in step) {
     const processes = targetsOf(step.settle, cast, [...path, 'settle']);
     return [{ kind: 'settle', processes, apart: cast.servers.filter((id) => !processes.includes(id)) }];
@@ -64,6 +69,13 @@ function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fa
     ...(step.rate === undefined ? {} : { ratePpm: Math.round(step.rate * 1_000_000) }),
     ...(step.jump === undefined ? {} : { jumpUs: signedMicros(step.jump) }),
   }));
+}
+
+/** @returns `all`, or the id as servers write it. @throws ScenarioError if it is neither. */
+export function sessionOf(text: string, path: Path): string {
+  if (text === 'all') return text;
+  if (/^0x[0-9a-f]{1,16}$/i.test(text)) return `0x${BigInt(text).toString(16)}`;
+  throw new ScenarioError(path, { id: 'error.badSession', params: { found: clip(text) } });
 }
 
 /** The command line of a start (`StartArgument` of the model); nothing, where the step says nothing. */

@@ -18,7 +18,19 @@ export const isLinkVerb = (step: AuthoredFault): step is LinkVerb => linkVerbs.s
 /** What is held under no name of its own. */
 const HELD = 'held';
 
-export function linkFaultOf(step: LinkVerb, cast: Cast, path: Path): Fault {
+export function linkFaultsOf(step: LinkVerb, cast: Cast, path: Path): readonly Fault[] {
+  if (!('slow' in step)) return [linkFaultOf(step, cast, path)];
+  const latency = step.latency === 'normal' ? null : toLatency(step.latency);
+  const { servers } = cast;
+  return targetsOf(step.slow, cast, [...path, 'slow']).flatMap((from, index, slow) =>
+    servers
+      // Each link once. A single server has only the one to itself, and later steps need this step's moment.
+      .filter((to) => servers.length === 1 || !slow.slice(0, index + 1).includes(to))
+      .map((to) => ({ kind: 'delay', from, to, ways: 'both', latency }) as const),
+  );
+}
+
+function linkFaultOf(step: Exclude<LinkVerb, { slow: unknown }>, cast: Cast, path: Path): Fault {
   if ('cut' in step)
     return { kind: 'cut', ...pairOf(step.cut, cast, [...path, 'cut']), ways: step.ways ?? 'both' };
   if ('partition' in step)

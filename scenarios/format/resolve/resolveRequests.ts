@@ -2,13 +2,21 @@
 import type { ClientCommand } from '../../../model/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { AuthoredRequest } from '../authored/authoredStep.ts';
-import type { Path } from '../scenarioError.ts';
+import { type Path, ScenarioError } from '../scenarioError.ts';
 import { type Cast, clientProcess, requireClient } from './servers.ts';
 import { targetOf } from './targets.ts';
 import { numberOf } from './clients.ts';
 
+/** A write creates its parents in one transaction, whose size is the square of this. */
+const LEVELS_MAX = 1_000;
+
 /** @throws ScenarioError when there is no such server or client. */
 export function requestOf(step: AuthoredRequest, cast: Cast, path: Path): Fault {
+  if ('write' in step && step.write.path.split('/').length - 1 > LEVELS_MAX)
+    throw new ScenarioError([...path, 'write', 'path'], {
+      id: 'error.writeTooDeep',
+      params: { max: LEVELS_MAX },
+    });
   const { verb, asked, command } = takenApart(step);
   const { client = 1, through = 'any' } = asked;
   const number = numberOf(client, cast);

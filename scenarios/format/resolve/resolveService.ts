@@ -1,5 +1,5 @@
 /** What a client does with znodes, watches and sessions, as a command to its process. */
-import { type NamedRelease, releaseMeant, type ServiceRequest } from '../../../model/index.ts';
+import { type NamedRelease, pathMistake, releaseMeant, type ServiceRequest } from '../../../model/index.ts';
 import { serviceRulesOf } from '../../../model/requests/serviceRules.ts';
 import { bytesOf } from '../../../model/wire/utf8.ts';
 import type { Fault } from '../../../sim/index.ts';
@@ -7,6 +7,8 @@ import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../authored/
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { ScenarioError, type Path } from '../scenarioError.ts';
+import { readAcl } from '../text/aclText.ts';
+import { clip } from '../text/time.ts';
 import { micros } from '../text/latencyText.ts';
 import { serviceVerbs } from '../words/vocabulary.ts';
 import { clientIn, numberOf } from './clients.ts';
@@ -104,7 +106,9 @@ function changeOf(step: AuthoredPart, path: Path): PartRequest {
 function requestsOf(step: Asking, path: Path): readonly ServiceRequest[] {
   if ('create' in step || 'set' in step || 'delete' in step) return [changeOf(step, path)];
   if ('multi' in step) {
-    const parts = step.multi.parts.map((part, index) => changeOf(part, [...path, 'parts', index]));
+    const parts = step.multi.parts.map((part, index) =>
+      changeOf(part, [...path, 'parts', index, ...Object.keys(part)]),
+    );
     return [{ type: 'multi', parts }];
   }
   if ('watch' in step) {
@@ -122,20 +126,18 @@ function requestsOf(step: Asking, path: Path): readonly ServiceRequest[] {
 }
 
 function creation(
-  {
-    path,
-    data = '',
-    ephemeral = false,
-    sequential = false,
-    container = false,
-    ttl,
-  }: Pick<AuthoredCreate, 'path' | 'data' | 'ephemeral' | 'sequential' | 'container' | 'ttl'>,
+  { path, data = '', acl, ephemeral = false, sequential = false, container = false, ttl }: AuthoredCreate,
   at: Path,
 ): PartRequest {
   const chosen = [ephemeral, container, ttl !== undefined].filter((isChosen) => isChosen);
   if (chosen.length > 1 || (container && sequential))
     throw new ScenarioError(at, { id: 'error.znodeKinds', params: {} });
-  const made = { path, data: bytesOf(data), acl: everyone };
+  if (!sequential && pathMistake(path) !== null)
+    throw new ScenarioError([...at, 'path'], { id: 'error.badZnode', params: { found: clip(path) } });
+  const refuse = (): never => {
+    throw new ScenarioError([...at, 'acl'], { id: 'error.badAcl', params: { found: clip(acl ?? '') } });
+  };
+  const made = { path, data: bytesOf(data), acl: acl === undefined ? everyone : readAcl(acl, refuse) };
   if (ttl !== undefined)
     return { type: 'createTTL', ...made, flags: sequential ? 6 : 5, ttlMs: Math.ceil(micros(ttl) / 1_000) };
   if (container) return { type: 'createContainer', ...made, flags: 4 };

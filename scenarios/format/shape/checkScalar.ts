@@ -1,4 +1,5 @@
 /** What is wrong with a single value: a text, a word, a number, a time. */
+import { pathMistake, sequentialPathMistake } from '../../../model/requests/path.ts';
 import type { Mistake } from '../../language/mistakes/mistakes.ts';
 import { readDecision } from '../text/decisionText.ts';
 import { readLatencyText } from '../text/latencyText.ts';
@@ -7,7 +8,6 @@ import type { Shape } from './shape.ts';
 import { wrongType } from './valueKind.ts';
 import { wordProblem } from '../words/wordProblem.ts';
 import { clip, readTime, readTimeFrom } from '../text/time.ts';
-import { isZnodePath, PATH_LENGTH_MAX } from '../text/znodePath.ts';
 import { readZxid, readZxidRange } from '../text/zxidText.ts';
 
 export type ScalarShape = Exclude<Shape, { kind: 'list' | 'record' | 'byServer' | 'byClient' | 'either' }>;
@@ -62,8 +62,9 @@ export function scalarProblem(shape: ScalarShape, value: unknown): Mistake | nul
     case 'nothing':
       return value === null ? null : wrongType(['nothing'], value);
     case 'znode':
-      if (shape.root === true && value === '/') return null;
-      return typeof value === 'string' ? znodeProblem(value) : wrongType([shape.kind], value);
+      return typeof value === 'string'
+        ? znodeProblem(value, shape.isPrefix === true ? sequentialPathMistake : pathMistake)
+        : wrongType([shape.kind], value);
     case 'zxids':
     case 'occurrence':
     case 'decision':
@@ -86,11 +87,8 @@ function writtenProblem(kind: 'zxids' | 'occurrence' | 'decision', value: string
     : null;
 }
 
-function znodeProblem(path: string): Mistake | null {
-  if (path.length > PATH_LENGTH_MAX)
-    return { id: 'error.textLength', params: { found: path.length, min: 1, max: PATH_LENGTH_MAX } };
-  return isZnodePath(path) ? null : { id: 'error.badZnode', params: { found: clip(path) } };
-}
+const znodeProblem = (path: string, rule: typeof pathMistake): Mistake | null =>
+  rule(path) === null ? null : { id: 'error.badZnode', params: { found: clip(path) } };
 
 function textProblem(value: string, min: number, max: number): Mistake | null {
   const found = Array.from(value).length;

@@ -2,13 +2,13 @@
 import { situationWords, propertyWords } from '../words/propertyNames.ts';
 import {
   byServer,
+  data,
   either,
   integer,
   listOf,
   nothing,
   record,
   type Shape,
-  text,
   time,
   word,
   zxid,
@@ -38,7 +38,7 @@ export const expectationShape = record(
       {
         at: either(serverId, word('word', ['running'])),
         path: znode,
-        is: either(text(1_024, 0), integer(Number.MIN_SAFE_INTEGER), nothing),
+        is: either(data, integer(Number.MIN_SAFE_INTEGER), nothing),
       },
       ['at', 'path', 'is'],
     ),

@@ -14,7 +14,7 @@ export const inputShape = record(
     bytes: text(BYTES_TEXT_MAX),
     closed: { kind: 'boolean' },
     expire: text(18, 3),
-    do: text(2_000),
+    do: { kind: 'anyText' },
     tick: integer(0),
     clocks: integer(0),
   },

@@ -19,6 +19,10 @@ const TIME = String.raw`\d{1,16}(\.\d{1,16})? ?(us|µs|μs|ms|s|m|min|h)`;
 
 const ZXID = String.raw`(\d{1,7}[.:]\d{1,10}|0[xX][0-9A-Fa-f]{1,14})`;
 
+/** `pathMistake` as a pattern; a test compares the two. */
+const LETTER = String.raw`[ -.0-~\u00a0-\ud7ff\uf900-\uffef]`;
+const NAME = String.raw`/(?!\.\.?(/|$))${LETTER}+`;
+
 /** @returns The schema, draft 2020-12, as plain data. */
 export function jsonSchema(): Schema {
   const $defs = Object.fromEntries([...named].map(([shape, name]) => [name, schemaOf(shape, name)]));
@@ -65,9 +69,7 @@ function schemaOf(shape: Shape, place: string): Schema {
     case 'znode':
       return {
         type: 'string',
-        maxLength: 256,
-        pattern:
-          shape.root === true ? String.raw`^(/|(/[\w.\-+:=@%~]+)+)$` : String.raw`^(/[\w.\-+:=@%~]+)+$`,
+        pattern: shape.isPrefix === true ? `^(${NAME})*/${LETTER}*$` : `^(/|(${NAME})+)$`,
       };
     case 'anyText':
       return { type: 'string' };

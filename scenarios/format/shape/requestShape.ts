@@ -1,5 +1,5 @@
 /** The shapes of what clients ask for. */
-import { either, integer, record, text, word, znode } from './shape.ts';
+import { data, either, integer, record, word, znode } from './shape.ts';
 import { CLIENTS_MAX, SERVER_ID_MAX, symbolicTargets } from '../words/vocabulary.ts';
 
 const asked = {
@@ -13,7 +13,7 @@ export const requestShapes = {
   write: record(
     {
       path: znode,
-      value: either(text(1_024, 0), integer(Number.MIN_SAFE_INTEGER)),
+      value: either(data, integer(Number.MIN_SAFE_INTEGER)),
       ...asked,
       count: integer(1, 1_000_000),
       session,

@@ -1,6 +1,7 @@
 /** The shapes of what clients do with znodes, watches and sessions. */
+import { FRAME_BYTES_MAX } from '../../../model/requests/serviceRules.ts';
 import { CLIENTS_MAX, SERVER_ID_MAX, symbolicTargets } from '../words/vocabulary.ts';
-import { anyZnode, either, integer, listOf, record, text, timeAboveZero, word, znode } from './shape.ts';
+import { data, either, integer, listOf, record, text, timeAboveZero, word, znode } from './shape.ts';
 
 const by = either(integer(1, CLIENTS_MAX), { kind: 'name' });
 const asked = {
@@ -9,13 +10,13 @@ const asked = {
   timeout: timeAboveZero,
 };
 const yes = { kind: 'boolean' } as const;
-const data = text(1_024, 0);
 const version = integer(-1, 2_147_483_647);
-const read = record({ path: anyZnode, ...asked, watch: yes, sync: yes }, ['path']);
+const read = record({ path: znode, ...asked, watch: yes, sync: yes }, ['path']);
 
 const creation = {
-  path: znode,
+  path: { kind: 'znode', isPrefix: true } as const,
   data,
+  acl: text(10_000),
   ephemeral: yes,
   sequential: yes,
   container: yes,
@@ -25,21 +26,21 @@ const creation = {
 const PARTS_MAX = 1_000;
 const parts = {
   create: record(creation, ['path']),
-  set: record({ path: anyZnode, data, version }, ['path', 'data']),
+  set: record({ path: znode, data, version }, ['path', 'data']),
   delete: record({ path: znode, version }, ['path']),
-  check: record({ path: anyZnode, version }, ['path']),
+  check: record({ path: znode, version }, ['path']),
 };
 const part = record(parts, [], { oneOf: [{ role: 'verb', keys: Object.keys(parts) }] });
 
 export const serviceShapes = {
   create: record({ ...creation, ...asked }, ['path']),
   multi: record({ parts: listOf(part, 1, PARTS_MAX), ...asked }, ['parts']),
-  set: record({ path: anyZnode, ...asked, data, version }, ['path', 'data']),
+  set: record({ path: znode, ...asked, data, version }, ['path', 'data']),
   delete: record({ path: znode, ...asked, version }, ['path']),
   get: read,
   children: read,
   exists: read,
-  watch: record({ path: anyZnode, ...asked, below: yes }, ['path']),
+  watch: record({ path: znode, ...asked, below: yes }, ['path']),
   closeSession: record({ by }, []),
   killClient: record({ by }, []),
   pauseClient: record({ by }, []),
@@ -47,12 +48,12 @@ export const serviceShapes = {
 
 export const nodeShape = record(
   {
-    path: anyZnode,
+    path: znode,
     at: either(integer(0, SERVER_ID_MAX), word('word', ['running'])),
     exists: yes,
     data,
     version,
-    children: listOf(text(255), 0, 1_000),
+    children: listOf(text(FRAME_BYTES_MAX), 0, 1_000),
   },
   ['path'],
 );

@@ -20,14 +20,13 @@ export type Shape =
   | { readonly kind: 'zxid' }
   /** Transactions that follow each other: `1.1-1.5`. */
   | { readonly kind: 'zxids' }
-  /** The path of a znode. */
-  /** `root`: of any znode, and not only of one that a client can create. */
-  | { readonly kind: 'znode'; readonly root?: true }
+  /** The path of a znode. `isPrefix`: a sequence number may follow, so it may end with a slash. */
+  | { readonly kind: 'znode'; readonly isPrefix?: true }
   /** `2nd appended by 3`. */
   | { readonly kind: 'occurrence' }
   /** `1→3 PROPOSAL #2: 40ms`. */
   | { readonly kind: 'decision' }
-  /** Any text, also with control characters; and any value. Only recordings of real servers have these. */
+  /** Any text, also with control characters; and any value. */
   | { readonly kind: 'anyText' }
   | { readonly kind: 'anything' }
   /** Null, where that says something. */
@@ -78,7 +77,9 @@ export const byServer = (of: Shape, words: readonly string[] = []): Shape => ({
 export const nothing: Shape = { kind: 'nothing' };
 export const zxid: Shape = { kind: 'zxid' };
 export const znode: Shape = { kind: 'znode' };
-export const anyZnode: Shape = { kind: 'znode', root: true };
+export const anyZnode = znode;
+/** As in ZooKeeper, it is the server that refuses what is too long. */
+export const data: Shape = { kind: 'anyText' };
 export const time: Shape = { kind: 'time', minUs: 0 };
 export const timeAboveZero: Shape = { kind: 'time', minUs: 1 };
 export const anyTime: Shape = { kind: 'time', minUs: 'any' };

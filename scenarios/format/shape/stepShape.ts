@@ -8,6 +8,7 @@ import { requestShapes } from './requestShape.ts';
 import { serviceShapes } from './serviceShape.ts';
 import {
   anyTime,
+  data,
   either,
   integer,
   listOf,
@@ -42,7 +43,7 @@ const targets = either(serverId, word('word', [...symbolicTargets, 'all']), some
 const allOrSome = either(word('word', ['all']), someTargets);
 const pair = listOf(target, 2, 2);
 const ways = word('word', ['both', 'one']);
-const scalar: Shape = either({ kind: 'boolean' }, integer(Number.MIN_SAFE_INTEGER), text(256, 0), nothing);
+const scalar: Shape = either({ kind: 'boolean' }, integer(Number.MIN_SAFE_INTEGER), data, nothing);
 
 const when = record(
   { event: word('event', eventWords), by: serverId, nth: integer(1, 1_000_000) },
@@ -85,6 +86,7 @@ const argumentShapes: Readonly<Record<FaultArgument, Shape>> = {
   pairOrAll: either(word('word', ['all']), pair),
   sides: listOf(listOf(target, 1), 1, SERVER_ID_MAX),
   name: { kind: 'name' },
+  session: text(18),
 };
 
 const faultShapes = Object.fromEntries(
@@ -156,7 +158,7 @@ export const stepShape = record(
       among: ['bridge'],
       down: ['flap'],
       up: ['flap'],
-      latency: ['delay', 'slowDisk'],
+      latency: ['delay', 'slow', 'slowDisk'],
       ways: ['cut', 'delay', 'dropPackets'],
       percent: ['dropPackets'],
       message: ['hold'],
@@ -169,6 +171,7 @@ export const stepShape = record(
     demands: {
       every: ['times'],
       delay: ['latency'],
+      slow: ['latency'],
       dropPackets: ['percent'],
       clock: ['rate', 'jump'],
       flap: ['down'],

@@ -3,14 +3,18 @@
  *
  *     [Nth] KIND [by ID] [with FIELD VALUE, FIELD VALUE …]
  *
- * `by ID` may come last, too.
+ * `by ID` may come last, too. A value may be in double quotes.
  */
 import { ordinal } from '../../language/format.ts';
 import type { AuthoredWhen } from '../authored/authoredStep.ts';
+import { readQuoted } from './quoted.ts';
 import { eventFields } from '../words/events.ts';
 
 const PATTERN =
   /^(?:(?<nth>[1-9]\d{0,6})(?<suffix>st|nd|rd|th)\s+)?(?<event>[a-z][a-zA-Z]*)(?:\s+by\s+(?<by>\d{1,4}))?(?:\s+with\s+(?<fields>\S.*))?$/;
+
+/** A comma ends a field, except in quotes. */
+const FIELD = /(?:^|,)((?:\s*[a-zA-Z]+\s+"(?:[^"\\]|\\.)*")?[^,]*)/g;
 
 /** @returns The same as `when` has it, or null. Whether there is such an event is not known here. */
 export function readOccurrence(text: string): AuthoredWhen | null {
@@ -19,7 +23,7 @@ export function readOccurrence(text: string): AuthoredWhen | null {
   const values: Record<string, string | number | boolean | null> = {};
   const last = by === undefined ? lastBy(event, fields) : null;
   const parts = last?.fields ?? fields;
-  for (const part of parts === undefined ? [] : parts.split(',')) {
+  for (const [, part = ''] of parts?.matchAll(FIELD) ?? []) {
     const [, field = '', value] = /^\s*([a-zA-Z]+)\s+(\S.*?)\s*$/.exec(part) ?? [];
     if (value === undefined || ['event', 'by', 'nth'].includes(field) || Object.hasOwn(values, field))
       return null;
@@ -48,6 +52,7 @@ function lastBy(event: string, fields = ''): { readonly fields: string; readonly
 
 /** As YAML would read it; zxids stay text. */
 function plainValue(text: string): string | number | boolean | null {
+  if (text.startsWith('"')) return readQuoted(text) ?? text;
   if (text === 'null') return null;
   if (text === 'true' || text === 'false') return text === 'true';
   return /^-?\d{1,15}$/.test(text) ? Number(text) : text;

@@ -4,7 +4,7 @@
  */
 import type { FaultKind } from '../../../sim/index.ts';
 
-export type FaultGroup = 'process' | 'link' | 'message' | 'disk';
+export type FaultGroup = 'process' | 'link' | 'message' | 'disk' | 'client';
 
 /** What follows the verb. */
 export type FaultArgument =
@@ -18,6 +18,7 @@ export type FaultArgument =
   | 'pair'
   | 'pairOrAll'
   | 'sides'
+  | 'session'
   | 'name';
 
 interface FaultEntry {
@@ -64,6 +65,8 @@ const entries = {
   forget: { group: 'link', takes: 'pair', kind: 'forget' },
   dropPackets: { group: 'link', takes: 'pair', kind: 'loss', endedBy: ['dropPackets'] },
   newAddress: { group: 'process', takes: 'servers', kind: 'move' },
+  slow: { group: 'link', takes: 'ids', kind: 'delay', endedBy: ['slow'] },
+  expire: { group: 'client', takes: 'session', kind: 'command' },
 } as const;
 
 type Entries = typeof entries;

@@ -1,10 +1,21 @@
 /** Splits a line into words, and words into options and arguments, by the rules of zkCli. Source: `MyCommandOptions.parseCommand`, commons-cli. */
+import { ScenarioError } from '../../format/scenarioError.ts';
+import { clip } from '../../format/text/time.ts';
+import { type CommandName, oldNames, usageOf, zkCliSyntax } from './syntax.ts';
 
-/** A command cannot be done as it was typed. */
+/** A command cannot be done as it was typed. The message is zkCli's. */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
-}
+  readonly reason: string;
+  readonly usage: string;
 
+  /** Either may be empty. */
+  constructor(reason: string, usage = '') {
+    super(reason === '' || usage === '' ? reason + usage : `${reason}\n${usage}`);
+    this.reason = reason;
+    this.usage = usage;
+  }
+}
 
 /** Quotes, single or double, keep a word together where they begin it; elsewhere they are characters like any other. */
 export function wordsOf(line: string): readonly string[] {
@@ -25,7 +36,10 @@ export function wordsOf(line: string): readonly string[] {
 }
 
 export interface Typed {
-  readonly command: string;
+  readonly command: CommandName;
+  readonly usage: string;
+  /** Those that were given. */
+  readonly options: readonly string[];
   /** After the command, without the options. */
   readonly arguments: readonly string[];
   readonly has: (option: string) => boolean;
@@ -33,28 +47,22 @@ export interface Typed {
   readonly valueOf: (option: string) => string | null;
 }
 
-/** The options of a command. */
-export interface KnownOptions {
-  /** Options of one letter, with a colon after those that take a value: `sv:`. */
-  readonly letters: string;
-  /** Options of several letters, each with a value. */
-  readonly words: readonly string[];
-  /** For errors. */
-  readonly usage: string;
-}
-
 /**
  * Options stand anywhere, and those of one letter can share a dash: `ls -sw /a`. After `--` there are none.
  *
- * @throws CommandError where there is no such option, or its value is missing.
+ * @param words - The whole line; its first word stands for `command`.
+ * @throws CommandError where there is no such option, or a value or an argument is missing.
+ * @throws ScenarioError at a surplus argument, which zkCli would ignore.
  */
-export function readTyped(words: readonly string[], { letters, words: longer, usage }: KnownOptions): Typed {
-  const [command = '', ...rest] = words;
+export function readTyped(command: CommandName, words: readonly string[]): Typed {
+  const { options: letters = '', longOptions: longer = [], needs = 0, takes = needs } = zkCliSyntax[command];
+  const usage = usageOf(command);
+  const rest = [...(oldNames.get(words[0] ?? '') ?? []).slice(1), ...words.slice(1)];
   const found = new Map<string, string>();
   const free: string[] = [];
   const takesValue = (letter: string): boolean => letters.includes(`${letter}:`);
   const valueAfter = (option: string, value: string | undefined): string => {
-    if (value === undefined) throw new CommandError(`Missing argument for option: ${option}\n${usage}`);
+    if (value === undefined) throw new CommandError(`Missing argument for option: ${option}`, usage);
     return value;
   };
   for (let index = 0; index < rest.length; index++) {
@@ -75,7 +83,7 @@ export function readTyped(words: readonly string[], { letters, words: longer, us
     for (let at = 1; at < word.length; at++) {
       const letter = word.charAt(at);
       if (letter === ':' || !letters.includes(letter))
-        throw new CommandError(`Unrecognized option: ${word}\n${usage}`);
+        throw new CommandError(`Unrecognized option: ${word}`, usage);
       if (!takesValue(letter)) {
         found.set(letter, '');
         continue;
@@ -84,10 +92,23 @@ export function readTyped(words: readonly string[], { letters, words: longer, us
       break;
     }
   }
+  if (free.length < needs) throw new CommandError('', usage);
+  refuseSurplus(free[takes], usage);
   return {
     command,
+    usage,
+    options: [...found.keys()],
     arguments: free,
     has: (option) => found.has(option),
     valueOf: (option) => found.get(option) ?? null,
   };
+}
+
+/** @throws ScenarioError if there is such a word. */
+export function refuseSurplus(word: string | undefined, usage: string): void {
+  if (word !== undefined)
+    throw new ScenarioError([], {
+      id: 'intervention.tooMuch',
+      params: { found: clip(word), suggestion: null, usage },
+    });
 }

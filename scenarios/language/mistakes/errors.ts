@@ -197,7 +197,14 @@ export const errorsInEnglish = {
     `"${p.found}" is not a range of transactions: write the first and the last zxid of one epoch, as in "1.1-1.5"; counters begin at 1`,
   'error.neverSeen': (p: { kind: string }) =>
     `the event ${p.kind} never occurred, so nothing about it was checked`,
-  'error.badZnode': (p: { found: string }) => `"${p.found}" is not the path of a znode: write /x or /x/y`,
+  'error.badZnode': (p: { found: string }) =>
+    `"${p.found}" is not the path of a znode: write /x or /x/y (no name is empty, "." or "..", or has a control character or an emoji)`,
+  'error.writeTooDeep': (p: { max: number }) =>
+    `the path of a write has at most ${p.max} levels: use create for deeper znodes`,
+  'error.badAcl': (p: { found: string }) =>
+    `"${p.found}" is not an ACL: write SCHEME:ID:PERMISSIONS, such as world:anyone:cdrwa`,
+  'error.badSession': (p: { found: string }) =>
+    `"${p.found}" is not a session: write all, or an id such as 0x100000000000001`,
   'error.badOccurrence': (p: { found: string }) =>
     `"${p.found}" is not an event: write "leaderActive", "2nd appended by 3" or "stateChanged by 3 with to LEADING, leader 3"`,
   'error.badDecision': (p: { found: string }) =>

@@ -1,4 +1,5 @@
 /** Errors in the text of an intervention: English. */
+import { list } from '../format.ts';
 import { known } from './errors.ts';
 
 /** What the parser can expect at a word of an intervention. */
@@ -21,6 +22,7 @@ export type InterventionThing =
   | 'message'
   | 'nth'
   | 'znode'
+  | 'session'
   | 'assignment';
 
 const things: Readonly<Record<InterventionThing, (targets: readonly string[]) => string>> = {
@@ -41,8 +43,19 @@ const things: Readonly<Record<InterventionThing, (targets: readonly string[]) =>
   operations: () => 'operations (append,sync)',
   message: () => 'a type of message (commit)',
   nth: () => 'a number of messages (#2)',
+  session: () => 'a session (0x100000000000001), or all',
   znode: () => 'the path of a znode (/a)',
   assignment: () => 'a path and a value (/a=1)',
+};
+
+/** Where verbs are typed. `serve`: its standard input, its control port and `zablab/serve`. */
+export type FrontEnd = 'do' | 'serve' | 'shell' | 'console';
+
+const frontEnds: Readonly<Record<FrontEnd, string>> = {
+  do: '--do',
+  serve: 'zablab serve',
+  shell: 'zablab shell',
+  console: "the page's console",
 };
 
 const meant = (suggestion: string | null): string =>
@@ -61,6 +74,19 @@ export const interventionsInEnglish = {
     `expected a verb after the time: ${known(p.known)}`,
   'intervention.usage': (p: { usage: string; example: string }) =>
     `expected "${p.usage}", for example "${p.example}"`,
+  'intervention.elsewhere': (p: { what: string; frontEnds: readonly FrontEnd[] }) =>
+    `"${p.what}" works only in ${list(
+      p.frontEnds.map((one) => frontEnds[one]),
+      'en',
+    )}`,
+  'intervention.noClients': (p: { verb: string }) =>
+    `"${p.verb}" needs a client of a story (--story), and there is none: use --do, the page's console, or zkCli's commands in zablab shell`,
+  'intervention.resetAlone': () =>
+    'expected two servers (reset 1-3): "reset" alone works only in zablab serve and zablab shell',
+  'intervention.zkCli': (p: { reason: string; usage: string }) =>
+    `${p.reason || 'an argument is missing or wrong'}${p.usage && `; usage: ${p.usage}`}`,
+  'intervention.base64': (p: { found: string }) => `-b: expected base64, found "${p.found}"`,
+  'intervention.binary': () => 'data that is not UTF-8 works only in zablab shell',
   'intervention.noSession': (p: { session: string }) => `there is no session ${p.session}`,
   'intervention.noLeader': () => 'no session can end while there is no leader',
   'intervention.portInUse': (p: { server: number; port: number }) =>

@@ -2,7 +2,7 @@
 import { zxidAsPair } from '../../../model/index.ts';
 import type { Translation } from '../catalogue.ts';
 import type { EpochsOf, expectationsInEnglish, LogOf, NodeClaim, SessionState } from '../expectations.ts';
-import { duration, list, moment } from '../format.ts';
+import { dataText, duration, list, moment } from '../format.ts';
 import { propertyInChinese } from './properties.ts';
 
 type Whose = number | 'running';
@@ -29,7 +29,7 @@ const sessionStates: Readonly<Record<SessionState, string>> = {
 function node({ path, exists, data, version, children }: NodeClaim): string {
   if (!exists) return `没有 znode ${path}`;
   const parts = [
-    ...(data === null ? [] : [`数据 ${JSON.stringify(data)}`]),
+    ...(data === null ? [] : [`数据 ${dataText(data)}`]),
     ...(version === null ? [] : [`版本 ${version}`]),
     ...(children === null
       ? []
@@ -102,7 +102,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
           : `${after(servers(ids))}${modes[mode] ?? mode}`,
       )
       .join('，'),
-  'expect.value': (p) => `${after(who(p.server))}在 ${p.path} 处的值为“${p.is}”`,
+  'expect.value': (p) => `${after(who(p.server))}在 ${p.path} 处的值为“${dataText(p.is).slice(1, -1)}”`,
   'expect.noValue': (p) => `${after(who(p.server))}在 ${p.path} 处没有值`,
   'expect.node': (p) => `${after(who(p.server))}${node(p)}`,
   'expect.sessions': (p) =>

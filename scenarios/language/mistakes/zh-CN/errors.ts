@@ -151,7 +151,11 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
   'error.badZxids': (p) =>
     `“${p.found}” 不是事务的范围：请写同一纪元中的首尾两个 zxid，如 "1.1-1.5"；计数从 1 开始`,
   'error.neverSeen': (p) => `事件 ${p.kind} 从未发生，因此没有对它做任何检查`,
-  'error.badZnode': (p) => `“${p.found}” 不是 znode 的路径：请写 /x 或 /x/y`,
+  'error.badZnode': (p) =>
+    `“${p.found}” 不是 znode 的路径：请写 /x 或 /x/y（名称不能为空、“.” 或 “..”，也不能含控制字符或表情符号）`,
+  'error.writeTooDeep': (p) => `write 的路径最多 ${p.max} 层：更深的 znode 请用 create`,
+  'error.badAcl': (p) => `“${p.found}” 不是 ACL：请写 SCHEME:ID:PERMISSIONS，例如 world:anyone:cdrwa`,
+  'error.badSession': (p) => `“${p.found}” 不是会话：请写 all，或 0x100000000000001 这样的编号`,
   'error.badOccurrence': (p) =>
     `“${p.found}” 不是事件：请写 "leaderActive"、"2nd appended by 3" 或 "stateChanged by 3 with to LEADING, leader 3"`,
   'error.badDecision': (p) =>

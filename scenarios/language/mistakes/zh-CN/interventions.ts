@@ -1,7 +1,7 @@
 /** Errors in the text of an intervention: Chinese. */
 import type { Translation } from '../../catalogue.ts';
 import { known } from './errors.ts';
-import type { InterventionThing, interventionsInEnglish } from '../interventions.ts';
+import type { FrontEnd, InterventionThing, interventionsInEnglish } from '../interventions.ts';
 
 const things: Readonly<Record<InterventionThing, (targets: readonly string[]) => string>> = {
   server: (targets) => `一台服务器（编号，或 ${known(targets)}）`,
@@ -21,8 +21,16 @@ const things: Readonly<Record<InterventionThing, (targets: readonly string[]) =>
   operations: () => '磁盘操作（append,sync）',
   message: () => '消息类型（commit）',
   nth: () => '第几条消息（#2）',
+  session: () => '会话（0x100000000000001），或 all',
   znode: () => 'znode 的路径（/a）',
   assignment: () => '路径与值（/a=1）',
+};
+
+const frontEnds: Readonly<Record<FrontEnd, string>> = {
+  do: '--do',
+  serve: 'zablab serve',
+  shell: 'zablab shell',
+  console: '页面的控制台',
 };
 
 export const interventionsInChinese: Translation<typeof interventionsInEnglish> = {
@@ -34,6 +42,16 @@ export const interventionsInChinese: Translation<typeof interventionsInEnglish> 
   'intervention.behind': (p) => `此处应为要等待的该时刻的事件数（0 到 1000000），实际为 “${p.found}”`,
   'intervention.noVerb': (p) => `时间之后应为动词：${known(p.known)}`,
   'intervention.usage': (p) => `应为“${p.usage}”，例如“${p.example}”`,
+  'intervention.elsewhere': (p) =>
+    `“${p.what}” 只能用于：${p.frontEnds.map((one) => frontEnds[one]).join('、')}`,
+  'intervention.noClients': (p) =>
+    `“${p.verb}” 需要故事（--story）中的客户端，但这里没有：请使用 --do、页面的控制台，或 zablab shell 中的 zkCli 命令`,
+  'intervention.resetAlone': () =>
+    '此处应为两台服务器（reset 1-3）：单独的 “reset” 只能用于 zablab serve 和 zablab shell',
+  'intervention.zkCli': (p) =>
+    `参数缺失或有误${p.reason && `（${p.reason}）`}${p.usage && `；写法：${p.usage}`}`,
+  'intervention.base64': (p) => `-b：应为 base64，实际为 “${p.found}”`,
+  'intervention.binary': () => '非 UTF-8 的数据只能用于 zablab shell',
   'intervention.noSession': (p) => `没有会话 ${p.session}`,
   'intervention.noLeader': () => '没有领导者时，会话无法结束',
   'intervention.portInUse': (p) => `客户端无法连接服务器 ${p.server}：端口 ${p.port} 已被其他进程占用`,

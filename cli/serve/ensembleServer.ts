@@ -72,23 +72,6 @@ export class EnsembleServer {
     return this.ports.connectString;
   }
 
-  // BEGIN deprecated: use `host`.
-  get servers(): readonly number[] {
-    return this.host.servers;
-  }
-  get clientCount(): number {
-    return this.host.clientCount;
-  }
-  modeOf = (server: number): string => this.host.modeOf(server);
-  isPaused = (server: number): boolean => this.host.isPaused(server);
-  isUp = (server: number): boolean => this.host.isUp(server);
-  intervene = (text: string): void => this.host.intervene(text);
-  awaitService = (): void => this.host.awaitService();
-  tick = (us: number): void => this.host.tick(us);
-  expire = (session: string): number => this.host.expire(session);
-  reset = (): void => this.host.reset();
-  // END deprecated
-
   /** Waits until clients reach each server that runs. @throws ScenarioError if another process has taken a port meanwhile. */
   async untilOpen(): Promise<void> {
     this.updatePorts();

@@ -171,7 +171,7 @@ export class Host implements Surroundings {
   runUntil(isDone: () => boolean, endUs: number): boolean {
     while (!isDone()) {
       if (this.deliver()) continue;
-      const timerUs = this.timers[0]?.us ?? Number.POSITIVE_INFINITY;
+      const { timerUs } = this;
       const nextUs = Math.max(this.nowUs, Math.min(this.ensemble.nextUs, timerUs));
       if (nextUs > endUs) return false;
       this.ensemble.advance(nextUs);
@@ -183,8 +183,11 @@ export class Host implements Surroundings {
 
   /** Advances virtual time to the clock. A transport calls it before an input that comes from another process. */
   catchUp(): void {
-    if (this.clock !== null)
-      this.advance(Math.max(this.nowUs, Math.floor(this.clock.elapsedUs() + this.offsetUs)));
+    if (this.clock === null) return;
+    const untilUs = Math.max(this.nowUs, Math.floor(this.clock.elapsedUs() + this.offsetUs));
+    // Replies wait for the alarm: written at once, they let busy clients delay new connections.
+    if (this.timerUs > untilUs) this.ensemble.advance(untilUs);
+    else this.advance(untilUs);
   }
 
   /** Does what can be done at once, and sets the alarm for what comes next. */
@@ -195,7 +198,7 @@ export class Host implements Surroundings {
     this.reportNews();
     this.wake();
     if (this.clock === null) return;
-    const nextUs = Math.min(this.ensemble.nextUs, this.timers[0]?.us ?? Number.POSITIVE_INFINITY);
+    const nextUs = Math.min(this.ensemble.nextUs, this.timerUs);
     const waitMs = (nextUs - this.offsetUs - this.clock.elapsedUs()) / 1_000;
     this.setAlarm(Math.min(Math.max(waitMs, 1), IDLE_MS));
   }
@@ -233,6 +236,10 @@ export class Host implements Surroundings {
     for (const timer of this.timers) timer.us += this.nowUs - beforeUs;
     for (const listener of listeners) listener.closed('');
     this.settle();
+  }
+
+  private get timerUs(): number {
+    return this.timers[0]?.us ?? Number.POSITIVE_INFINITY;
   }
 
   private begin(): LiveEnsemble {

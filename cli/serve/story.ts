@@ -1,1 +1,0 @@
-export * from '../../scenarios/live/servingStory.ts';

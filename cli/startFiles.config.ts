@@ -50,6 +50,8 @@ const parts = (): UserConfig => ({
         strict: true,
         topLevelVar: false,
         comments: false,
+        // Less to read at each start. Names stay, for stack traces.
+        minify: { compress: true, mangle: { keepNames: true } },
         entryFileNames: PART,
         chunkFileNames: PART,
       },

@@ -29,7 +29,7 @@ export async function shell(
 ): Promise<number> {
   const [first] = words;
   const isForPerson = first === undefined && input.isTTY === true && context.io.stdout.isTTY;
-  const { place, target } = await placeOf(options, context, isForPerson);
+  const { place, target, release } = await placeOf(options, context, isForPerson);
   let print = (text: string): void => context.io.stdout.write(text);
   const commandLine = new CommandLine({
     place,
@@ -47,7 +47,7 @@ export async function shell(
       throw new InputError({ id: 'shell.noServer', params });
     }
     if (!isForPerson) return await runScript(first === undefined ? input : words, commandLine, context);
-    context.io.stdout.write(`${welcome(place, options, context)}\n`);
+    context.io.stdout.write(`${welcome(place, { ...options, ...(release && { release }) }, context)}\n`);
     await prompt(commandLine, context, (how) => {
       print = how;
     });
@@ -62,7 +62,7 @@ async function placeOf(
   options: ShellOptions,
   context: Context,
   isForPerson: boolean,
-): Promise<{ readonly place: Place; readonly target: Target }> {
+): Promise<{ readonly place: Place; readonly target: Target; readonly release?: string | undefined }> {
   const { connect } = options;
   if (connect !== undefined) {
     const option = Object.keys(liveOptions).find((key) => key in options);
@@ -80,7 +80,11 @@ async function placeOf(
     const at = servers.indexOf(text);
     return at === -1 ? null : { servers: [...servers.slice(at), ...servers.slice(0, at)], root: '/' };
   };
-  return { place: { surroundings: simulation, simulation, targetOf }, target: { servers, root: '/' } };
+  return {
+    place: { surroundings: simulation, simulation, targetOf },
+    target: { servers, root: '/' },
+    release: story.ensemble.release,
+  };
 }
 
 /** `zk1:2181,zk2:2181/kafka`. */

@@ -9,9 +9,16 @@ import {
 } from '../../scenarios/index.ts';
 import { asText, type InputFile, readWith } from './inputFile.ts';
 
-export const configurationStory = (file: InputFile): Scenario => readWith(file, storyOf, STORY_BYTES_MAX);
+export interface Configuration {
+  readonly scenario: Scenario;
+  /** @returns What is doubtful about the file, one line each. */
+  readonly warningsIn: (language: Language) => readonly string[];
+}
 
-function storyOf(bytes: Uint8Array): Scenario {
+export const configurationStory = (file: InputFile): Configuration =>
+  readWith(file, (bytes) => storyOf(bytes, file.shown), STORY_BYTES_MAX);
+
+function storyOf(bytes: Uint8Array, shown: string): Configuration {
   const story: Scenario = {
     zablab: 1,
     name: 'zoo-cfg',
@@ -25,21 +32,17 @@ function storyOf(bytes: Uint8Array): Scenario {
     until: '150s',
   };
   try {
-    resolveScenario(story);
-    return story;
+    const { warnings } = resolveScenario(story);
+    return {
+      scenario: story,
+      warningsIn: (language) =>
+        warnings.map(({ problem, within }) =>
+          tellWarning({ path: [], problem, within: null }, language, shown, within),
+        ),
+    };
   } catch (error) {
     throw error instanceof ScenarioError
       ? new ScenarioError([], error.problem, { position: error.within })
       : error;
   }
 }
-
-/** @returns What is doubtful about the file, one line each. */
-export const configurationWarnings = (
-  story: Scenario,
-  shown: string,
-  language: Language,
-): readonly string[] =>
-  resolveScenario(story).warnings.map(({ problem, within }) =>
-    tellWarning({ path: [], problem, within: null }, language, shown, within),
-  );

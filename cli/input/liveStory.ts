@@ -21,7 +21,8 @@ export async function liveStory(
   const changes = forGeneratedStory(typed);
   const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
   const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context);
-  return applySettings(story, settingsOf(changes));
+  const settings = settingsOf(changes);
+  return settings.length === 0 ? story : applySettings(story, settings);
 }
 
 async function storyNamed(word: string, { io, language }: Context): Promise<Scenario> {
@@ -33,9 +34,9 @@ async function storyNamed(word: string, { io, language }: Context): Promise<Scen
     const { storyIn } = await import('./storySource.ts');
     return { ...storyIn(input).scenario, ...fastSurroundings, until: '1000h' };
   }
-  const { configurationStory, configurationWarnings } = await import('./configurationStory.ts');
-  const scenario = configurationStory(input);
-  for (const line of configurationWarnings(scenario, word, language)) io.stderr.write(`${oneLine(line)}\n`);
+  const { configurationStory } = await import('./configurationStory.ts');
+  const { scenario, warningsIn } = configurationStory(input);
+  for (const line of warningsIn(language)) io.stderr.write(`${oneLine(line)}\n`);
   return { ...servingStory({}), ensemble: scenario.ensemble };
 }
 

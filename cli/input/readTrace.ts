@@ -21,7 +21,7 @@ interface Line {
 const LINE_BYTES_MAX = 16_777_216;
 
 /** A trace may be larger than the memory, so it is read line by line. */
-function* linesOf({ chunks }: InputFile): Generator<Line> {
+function* linesOf({ chunks }: InputFile): Generator<Line, void, undefined> {
   let rest: Buffer = Buffer.alloc(0);
   for (const chunk of chunks()) {
     const bytes = Buffer.concat([rest, chunk]);

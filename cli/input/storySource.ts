@@ -21,7 +21,7 @@ import {
 } from '../../scenarios/index.ts';
 import { InputError } from '../errors.ts';
 import type { Io } from '../io.ts';
-import { configurationStory } from './configurationStory.ts';
+import { type Configuration, configurationStory } from './configurationStory.ts';
 import { type FileKind, type FileKinds, looksLikePath, STORY_KINDS } from './fileKinds.ts';
 import { asText, type InputFile, openFile, readWith, wrongKind } from './inputFile.ts';
 
@@ -38,6 +38,7 @@ export interface FoundStory {
   readonly path: string | null;
   /** @returns The position of a part of the story in its file, if that is known. */
   readonly positionOf: (place: { readonly path: Path; readonly within: Position | null }) => Position | null;
+  readonly warningsIn?: Configuration['warningsIn'];
   readonly capsule?: Capsule;
   readonly recorded?: RecordedPart;
 }
@@ -70,7 +71,7 @@ export function storyIn(input: Input): FoundStory {
     positionOf: () => null,
   };
   if (kind === 'builtIn') return { ...about, scenario: input.scenario };
-  if (kind === 'configuration') return { ...about, scenario: configurationStory(input) };
+  if (kind === 'configuration') return { ...about, ...configurationStory(input) };
   if (kind === 'story')
     return { ...about, ...readWith(input, (bytes) => readStory(storyText(bytes)), STORY_BYTES_MAX) };
   if (kind === 'capsule') {

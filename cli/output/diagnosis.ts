@@ -18,7 +18,6 @@ import {
 } from '../../scenarios/index.ts';
 import { type Context, printJson } from '../context.ts';
 import { type Changes, wordsOf } from '../input/changes.ts';
-import { configurationWarnings } from '../input/configurationStory.ts';
 import { brokenRunOf } from '../input/brokenRun.ts';
 import { withChanges } from '../input/prepareRun.ts';
 import type { FoundStory } from '../input/storySource.ts';
@@ -60,9 +59,9 @@ export function printDiagnosis(
   const isStory = found.kind !== 'configuration';
   const diagnosis = diagnosisOf(story, EVENTS_MAX);
   const violated = isStory && diagnosis !== null ? (brokenRunOf(found)?.failure.property ?? null) : null;
-  const warnings = isStory
-    ? resolved.warnings.map((warning) => tellWarning(warning, language, word, found.positionOf(warning)))
-    : configurationWarnings(original.scenario, word, language);
+  const warnings =
+    found.warningsIn?.(language) ??
+    resolved.warnings.map((warning) => tellWarning(warning, language, word, found.positionOf(warning)));
   for (const line of warnings) io.stderr.write(`${oneLine(line)}\n`);
   const diagnosed = { word, changes: wordsOf(options), story, resolved, isStory, violated };
   if (options.json === true) printJson(documentOf(diagnosed, diagnosis, context), context);

@@ -66,7 +66,7 @@ it.each(ALL.split(/ (?=--)/))('%s makes another search for explore', async (opti
   expect((await typed(line)).code).toBe(3);
   expect(await typed(`${line} ${option}`)).toMatchObject({
     code: 2,
-    err: expect.stringContaining('search.bin'),
+    err: expect.stringContaining('search.bin') as string,
   });
 });
 
@@ -98,7 +98,7 @@ it.each([
   for (const name of refusing)
     expect(await typed(`${name} --${key}`)).toMatchObject({
       code: 2,
-      err: expect.stringContaining(`--${key} does not apply to "zablab ${name}"`),
+      err: expect.stringContaining(`--${key} does not apply to "zablab ${name}"`) as string,
     });
 });
 
@@ -112,5 +112,5 @@ it.each([
   ['run fails.mjs --until 1s', '--until is for stories'],
   ['check --release 9', 'unknown release'],
 ])('%s is refused', async (line, text) => {
-  expect(await typed(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
+  expect(await typed(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) as string });
 });

@@ -168,9 +168,7 @@ it('reports a page that has not been built', async () => {
     (error: unknown) => error,
   );
   expect(await failed).toBeInstanceOf(InputError);
-  expect(await failed).toMatchObject({
-    message: expect.stringContaining(`${folder.path}: the page has not been built`),
-  });
+  expect(String(await failed)).toContain(`${folder.path}: the page has not been built`);
   expect(String(await failed)).toContain('"npm run build"');
 });
 

@@ -28,7 +28,10 @@ export function finishBuild() {
   for (const file of ['dist/bin/main.cjs', 'dist/bin/main.js', 'dist/cli/main.js']) chmodSync(file, 0o755);
 
   // The first start keeps what it compiles, so that the next ones are quicker. The build is complete without it.
-  const ensemble = spawn(process.execPath, ['dist/bin/main.cjs', 'serve', '--port', '0'], {
+  const servers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('');
+  writeFileSync('dist/zoo.cfg', `initLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${servers}`);
+  const words = 'serve dist/zoo.cfg --port 0 --control 0 --set tickTime=2000'.split(' ');
+  const ensemble = spawn(process.execPath, ['dist/bin/main.cjs', ...words], {
     stdio: ['pipe', 'pipe', 'ignore'],
     timeout: 20_000,
   });

@@ -6,7 +6,6 @@ import { isFourLetterWord } from '../../scenarios/live/fourLetterWords/words.ts'
 import { Host, type HostNews } from '../../scenarios/live/host.ts';
 import type { InputRecorder } from '../../scenarios/live/liveInput.ts';
 import { ClientPorts } from './clientPorts.ts';
-import { dateText } from './dateText.ts';
 import { environment } from './environment.ts';
 import { realClock } from './realClock.ts';
 
@@ -145,7 +144,7 @@ export class EnsembleServer {
       state,
       mode: state.service.isReadOnly ? 'read-only' : ensemble.modeOf(server),
       traffic: ensemble.traffic,
-      port: { port: this.ports.portOf(server), connections, environment: environment(), dateText },
+      port: { port: this.ports.portOf(server), connections, environment: environment() },
     });
   }
 }

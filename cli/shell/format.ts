@@ -2,7 +2,7 @@
 import { type Bytes, type Stat, zxidAsHex } from '../../model/index.ts';
 import { textOf as decoded } from '../../model/wire/utf8.ts';
 import { toBase64Url } from '../../scenarios/link/base64Url.ts';
-import { dateText } from '../serve/dateText.ts';
+import { dateText } from '../../scenarios/live/dateText.ts';
 import type { SessionEvent } from './client/session.ts';
 
 /** @returns A line for each field. */

@@ -1,6 +1,5 @@
 /** The setup of random runs, and why some cannot recover: English. */
 import type { BootRefusal } from '../../model/index.ts';
-import type { DisturbanceName } from '../fuzz/disturbances/disturbances.ts';
 import { count, list } from './format.ts';
 
 const refusals: Readonly<Record<BootRefusal, string>> = {
@@ -12,7 +11,9 @@ const refusals: Readonly<Record<BootRefusal, string>> = {
   epochUnreadable: 'an epoch file cannot be read',
 };
 
-const disturbances: Readonly<Record<DisturbanceName, string>> = {
+export type DisturbanceName = keyof typeof disturbances;
+
+const disturbances = {
   partition: 'partition',
   isolateLeader: 'leader isolated',
   pauseLeader: 'leader paused',

@@ -1,7 +1,7 @@
 /** The setup of random runs, and why some cannot recover: Chinese. */
 import type { BootRefusal } from '../../../model/index.ts';
 import type { Translation } from '../catalogue.ts';
-import type { DisturbanceName } from '../../fuzz/disturbances/disturbances.ts';
+import type { DisturbanceName } from '../fuzz.ts';
 import { list } from '../format.ts';
 import type { fuzzInEnglish } from '../fuzz.ts';
 

@@ -1,4 +1,5 @@
 /** `dump`: sessions, ephemerals and connections. Source: `DumpCommand`, `SessionTrackerImpl.dumpSessions`, `ExpiryQueue.dump`. */
+import { dateText } from '../dateText.ts';
 import { type Server, znodesOf } from '../../../model/index.ts';
 import type { ServerInfo } from './serverInfo.ts';
 
@@ -15,13 +16,13 @@ export function dump(asked: ServerInfo): string {
     ephemeralsOf(state),
     'Connections dump:\n',
     `Connections Sets (1)/(${connections.length}):\n`,
-    `${connections.length} expire at ${port.dateText(state.clockUs / 1_000 + state.config.tickTime)}:\n`,
+    `${connections.length} expire at ${dateText(state.clockUs / 1_000 + state.config.tickTime)}:\n`,
     ...connections,
   ].join('');
 }
 
 /** Only a leader, or a server alone, knows when sessions expire. */
-function sessionsOf({ state, port }: ServerInfo): string {
+function sessionsOf({ state }: ServerInfo): string {
   const { service, database, clockUs, elapsedUs } = state;
   const { tracker } = service;
   if (tracker === null) {
@@ -33,7 +34,7 @@ function sessionsOf({ state, port }: ServerInfo): string {
   const lines = sets.map(([endMs, sessions]) => {
     const atMs = Number(endMs) + (clockUs - elapsedUs) / 1_000;
     const ids = sessions.keys().map((id) => `\t${id}\n`);
-    return `${sessions.size} expire at ${port.dateText(atMs)}:\n${ids.join('')}`;
+    return `${sessions.size} expire at ${dateText(atMs)}:\n${ids.join('')}`;
   });
   return `Session Sets (${sets.length})/(${expiries.size}):\n${lines.join('')}`;
 }

@@ -14,8 +14,6 @@ export interface OpenConnection {
 export interface ServerPort {
   readonly port: number;
   readonly connections: readonly OpenConnection[];
-  /** @returns `Mon Dec 21 05:40:28 UTC 2026`, as Java prints a date. */
-  readonly dateText: (ms: number) => string;
   /** Properties of the process that `envi` prints. */
   readonly environment: Readonly<Record<string, string>>;
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import { processIo } from './io.ts';
-import { main } from './zablab.ts';
+import { processIo } from './terminal/io.ts';
+import { main } from './entries/zablab.ts';
 
 void main(process.argv.slice(2), processIo()).then((code) => {
   // Not process.exit: what is still on its way to a pipe must arrive.

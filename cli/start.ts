@@ -1,5 +1,5 @@
 /** The entry of `npm start`. */
-import { runAndView } from './commands/start.ts';
-import { processIo } from './io.ts';
+import { runAndView } from './entries/runAndView.ts';
+import { processIo } from './terminal/io.ts';
 
 process.exitCode = await runAndView(process.argv.slice(2), processIo());

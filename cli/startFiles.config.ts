@@ -66,7 +66,10 @@ const launcher = (): UserConfig => ({
   },
   build: {
     ...build,
-    rolldownOptions: { input: here('launcher.ts'), output: { format: 'cjs', entryFileNames: 'main.cjs' } },
+    rolldownOptions: {
+      input: here('entries/launcher.ts'),
+      output: { format: 'cjs', entryFileNames: 'main.cjs' },
+    },
   },
 });
 

@@ -19,12 +19,12 @@ export default defineConfig({
       // A package of which nothing is used is not loaded.
       treeshake: { moduleSideEffects: [{ external: true, sideEffects: false }] },
       input: {
-        zablab: here('zablab.ts'),
-        serve: here('serve/index.ts'),
-        vitest: here('invariants/vitest.ts'),
-        nodeTest: here('invariants/nodeTest.ts'),
+        zablab: here('entries/zablab.ts'),
+        serve: here('entries/serve.ts'),
+        vitest: here('entries/vitest.ts'),
+        nodeTest: here('entries/nodeTest.ts'),
         poolWorker: here('search/poolWorker.ts'),
-        programHooks: here('programs/programHooks.ts'),
+        programHooks: here('live/programs/programHooks.ts'),
       },
       // V8 takes a `const` of a module for a constant, and reads a `var` each time.
       output: { topLevelVar: false, entryFileNames: '[name].js', chunkFileNames: '[name].[hash].js' },

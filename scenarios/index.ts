@@ -1,4 +1,4 @@
-import './errorMessages.ts';
+import './text/mistakes/errorMessages.ts';
 export {
   type Capsule,
   CAPSULE_VERSION,
@@ -6,10 +6,10 @@ export {
   decisionsOf,
   type RecordedDecision,
   type RecordedFault,
-} from './capsule/capsule.ts';
-export { decisionLine } from './capsule/lines.ts';
-export { capsuleFromLink, capsuleToLink } from './capsule/link.ts';
-export { CAPSULE_BYTES_MAX, capsuleTooLarge, readCapsule } from './capsule/read.ts';
+} from './search/capsule/capsule.ts';
+export { decisionLine } from './search/capsule/lines.ts';
+export { capsuleFromLink, capsuleToLink } from './search/capsule/link.ts';
+export { CAPSULE_BYTES_MAX, capsuleTooLarge, readCapsule } from './search/capsule/read.ts';
 export {
   beginReplay,
   type Fidelity,
@@ -17,75 +17,75 @@ export {
   replayCapsule,
   type ReplayDifference,
   type ReplayOptions,
-} from './capsule/replay.ts';
-export { writeCapsule } from './capsule/write.ts';
-export { type Chronicle, chronicleOf, type ElectionEntry, type SyncEntry } from './chronicle.ts';
-export { claimOf, type Claim } from './claim.ts';
-export { type Conformity, conformityOf } from './conformity/conform.ts';
-export type { Difference } from './conformity/difference.ts';
-export { readRecording } from './conformity/readRecording.ts';
-export type { Recording } from './conformity/recording.ts';
-export type { RecordedLine } from './conformity/shapes.ts';
+} from './search/capsule/replay.ts';
+export { writeCapsule } from './search/capsule/write.ts';
+export { type Chronicle, chronicleOf, type ElectionEntry, type SyncEntry } from './run/chronicle.ts';
+export { claimOf, type Claim } from './run/expectations/claim.ts';
+export { type Conformity, conformityOf } from './analysis/conformity/conform.ts';
+export type { Difference } from './analysis/conformity/difference.ts';
+export { readRecording } from './analysis/conformity/readRecording.ts';
+export type { Recording } from './analysis/conformity/recording.ts';
+export type { RecordedLine } from './analysis/conformity/shapes.ts';
 export {
   readService,
   type RecordedService,
   type ServiceConformity,
   serviceConformityOf,
-} from './conformity/service/recordedService.ts';
-export { diagnose, type Diagnosis, type Remedy } from './diagnose/diagnose.ts';
-export type { LateServer } from './diagnose/serviceRecord.ts';
-export { findCause, findCauses } from './diagnose/findCause.ts';
-export { isDiskRepair } from './narration/line.ts';
-export { wrongAddresses } from './diagnose/wrongAddresses.ts';
-export { remedyText } from './diagnose/remedyText.ts';
-export { type SafetyRemedy, safetyRemedy } from './diagnose/safetyRemedy.ts';
-export { type Distribution, distributionOf } from './measure/distribution.ts';
+} from './analysis/conformity/service/recordedService.ts';
+export { diagnose, type Diagnosis, type Remedy } from './analysis/diagnose/diagnose.ts';
+export type { LateServer } from './analysis/diagnose/serviceRecord.ts';
+export { findCause, findCauses } from './analysis/diagnose/findCause.ts';
+export { isDiskRepair } from './run/narration/line.ts';
+export { wrongAddresses } from './analysis/diagnose/wrongAddresses.ts';
+export { remedyText } from './analysis/diagnose/remedyText.ts';
+export { type SafetyRemedy, safetyRemedy } from './analysis/diagnose/safetyRemedy.ts';
+export { type Distribution, distributionOf } from './analysis/measure/distribution.ts';
 export {
   type MeasuredEnsemble,
   type OutageSample,
   type Sampled,
   sampleOutages,
-} from './measure/sampleOutages.ts';
-export { type Situation, situations } from './measure/situations.ts';
-export { type Bound, BOUND_MAX as EXPLORED_MAX, boundNames } from './explore/bound.ts';
-export { Exploration } from './explore/explore.ts';
-export type { Found, SavedSearch } from './explore/search.ts';
-export { type Explanation, explainFailure } from './explain/explain.ts';
-export { firstQuorum, type FirstQuorum } from './firstQuorum.ts';
-export type { Convergence } from './fuzz/convergence.ts';
-export { describeSwarm } from './fuzz/describeSwarm.ts';
-export { drawStory } from './fuzz/drawStory.ts';
-export { type FuzzCase, fuzzCase, seedOfCase } from './fuzz/fuzzCase.ts';
-export { ASSERTION, type Failure, failureOf } from './fuzz/failure.ts';
-export { type KnownBug, knownBugBehind } from './fuzz/knownBug.ts';
-export { type Played, type PlayOptions, playStory } from './fuzz/play.ts';
-export { type ProfileName, profileNames } from './fuzz/profile.ts';
-export { type SearchName, searchNames } from './fuzz/searchName.ts';
-export { drawSwarm, type FuzzOptions, type Swarm } from './fuzz/swarm.ts';
-export { checkScenario } from './format/shape/checkScenario.ts';
-export { jsonSchema } from './format/shape/jsonSchema.ts';
-export { readStory, type StoryText } from './format/text/readStory.ts';
-export { resolveScenario } from './format/resolve/resolve.ts';
+} from './analysis/measure/sampleOutages.ts';
+export { type Situation, situations } from './analysis/measure/situations.ts';
+export { type Bound, BOUND_MAX as EXPLORED_MAX, boundNames } from './search/explore/bound.ts';
+export { Exploration } from './search/explore/explore.ts';
+export type { Found, SavedSearch } from './search/explore/search.ts';
+export { type Explanation, explainFailure } from './analysis/explain/explain.ts';
+export { firstQuorum, type FirstQuorum } from './run/expectations/firstQuorum.ts';
+export type { Convergence } from './search/fuzz/convergence.ts';
+export { describeSwarm } from './search/fuzz/describeSwarm.ts';
+export { drawStory } from './search/fuzz/drawStory.ts';
+export { type FuzzCase, fuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
+export { ASSERTION, type Failure, failureOf } from './run/failure.ts';
+export { type KnownBug, knownBugBehind } from './search/fuzz/knownBug.ts';
+export { type Played, type PlayOptions, playStory } from './run/play.ts';
+export { type ProfileName, profileNames } from './search/fuzz/profile.ts';
+export { type SearchName, searchNames } from './search/fuzz/searchName.ts';
+export { drawSwarm, type FuzzOptions, type Swarm } from './search/fuzz/swarm.ts';
+export { checkScenario } from './story/shape/checkScenario.ts';
+export { jsonSchema } from './story/shape/jsonSchema.ts';
+export { readStory, type StoryText } from './story/syntax/readStory.ts';
+export { resolveScenario } from './story/resolve/resolve.ts';
 export {
   type ListedScenario,
   resolveListed,
   type UndecidedScenario,
-} from './format/resolve/resolveListed.ts';
-export type { Expectation, ResolvedScenario, RunDescription, StoryTexts } from './format/resolve/resolved.ts';
+} from './story/resolve/resolveListed.ts';
+export type { Expectation, ResolvedScenario, RunDescription, StoryTexts } from './story/resolve/resolved.ts';
 export type {
   AuthoredEnsemble,
   AuthoredInitialDisk,
   AuthoredServer,
   AuthoredServerList,
   AuthoredZooCfg,
-} from './format/authored/authoredEnsemble.ts';
+} from './story/authored/authoredEnsemble.ts';
 export type {
   AuthoredEpochs,
   AuthoredExpectation,
   AuthoredLog,
   AuthoredMode,
   AuthoredState,
-} from './format/authored/authoredExpectation.ts';
+} from './story/authored/authoredExpectation.ts';
 export type {
   AuthoredAction,
   AuthoredFault,
@@ -95,21 +95,21 @@ export type {
   AuthoredTargets,
   AuthoredWhen,
   AuthoredWrite,
-} from './format/authored/authoredStep.ts';
-export type { AuthoredLatency, Scenario, Text, Time } from './format/authored/scenario.ts';
+} from './story/authored/authoredStep.ts';
+export type { AuthoredLatency, Scenario, Text, Time } from './story/authored/scenario.ts';
 export {
   isAboutOption,
   type Path,
   type Position,
   ScenarioError,
   type ScenarioWarning,
-} from './format/scenarioError.ts';
-export { applySettings, type Setting, type SettingKey, settingKeys } from './format/settings.ts';
-export { notText, STORY_BYTES_MAX, tooLarge } from './format/text/storyFile.ts';
-export { suggest } from './format/words/suggest.ts';
-export { unknownRelease } from './format/words/wordProblem.ts';
-export { readTimeFrom } from './format/text/time.ts';
-export { writeStory, writeSteps } from './format/text/writeStory.ts';
+} from './text/mistakes/scenarioError.ts';
+export { applySettings, type Setting, type SettingKey, settingKeys } from './story/settings.ts';
+export { notText, STORY_BYTES_MAX, tooLarge } from './story/syntax/storyFile.ts';
+export { suggest } from './text/suggest.ts';
+export { unknownRelease } from './story/words/wordProblem.ts';
+export { readTimeFrom } from './story/syntax/time.ts';
+export { writeStory, writeSteps } from './story/syntax/writeStory.ts';
 export {
   type Catalogue,
   type MessageOf,
@@ -117,7 +117,7 @@ export {
   sayFrom,
   sayIfHere,
   type Translation,
-} from './language/catalogue.ts';
+} from './text/catalogue.ts';
 export {
   alternatives,
   count,
@@ -127,69 +127,69 @@ export {
   list,
   moment,
   ordinal,
-} from './language/format.ts';
-export { checkHistory, type HistoryOptions, type HistoryReport } from './history/checkHistory.ts';
-export type { Finding, Guarantee, HistoryVerdict, Reason } from './history/guarantees.ts';
-export type { History, Operation as HistoryOperation } from './history/operation.ts';
-export { readHistory } from './history/readHistory.ts';
-export { HistoryRecorder } from './history/recordHistory.ts';
-export { applyChanges } from './intervention/applyChanges.ts';
-export { behindEvent, positionAfterEvent } from './intervention/positionAfterEvent.ts';
-export { type HoldOfMessage, holdOfMessage } from './intervention/holdMessage.ts';
-export { eventsOfInstant, momentAt } from './intervention/moments.ts';
+} from './text/format.ts';
+export { checkHistory, type HistoryOptions, type HistoryReport } from './analysis/history/checkHistory.ts';
+export type { Finding, Guarantee, HistoryVerdict, Reason } from './analysis/history/guarantees.ts';
+export type { History, Operation as HistoryOperation } from './analysis/history/operation.ts';
+export { readHistory } from './analysis/history/readHistory.ts';
+export { HistoryRecorder } from './analysis/history/recordHistory.ts';
+export { applyChanges } from './story/intervention/applyChanges.ts';
+export { behindEvent, positionAfterEvent } from './run/positionAfterEvent.ts';
+export { type HoldOfMessage, holdOfMessage } from './story/intervention/holdMessage.ts';
+export { eventsOfInstant, momentAt } from './story/intervention/moments.ts';
 export {
   type FaultSubject,
   type PossibleFault,
   possibleFaults,
   type ServerFacts,
   type WorldFacts,
-} from './intervention/possibleFaults.ts';
-export { readIntervention } from './intervention/readIntervention.ts';
-export { targetWords } from './intervention/targets.ts';
+} from './story/intervention/possibleFaults.ts';
+export { readIntervention } from './story/intervention/readIntervention.ts';
+export { targetWords } from './story/intervention/targets.ts';
 export {
   type InterventionGroup,
   type InterventionName,
   type InterventionVerb,
   interventionVerbs,
-} from './intervention/verbs.ts';
-export { type InterventionOptions, withInterventions } from './intervention/withInterventions.ts';
-export { writeIntervention } from './intervention/writeIntervention.ts';
-export { type Language, languageOf, languages, type LocalText, textIn } from './language/language.ts';
-export { loadFirstTelling, loadMistakes, loadTelling } from './language/load.ts';
-export { type Message, type MessageId, say } from './language/message.ts';
-export type { Mistake, Mistakes } from './language/mistakes/mistakes.ts';
-export { propertyName, propertySentence } from './language/property.ts';
-export { tellError, tellWarning } from './language/mistakes/tellError.ts';
-export { tellErrorFrom, tellWarningFrom } from './language/mistakes/tellErrorFrom.ts';
-export type { Telling, TellingMessage } from './language/tellingTypes.ts';
-export type { Words } from './language/words.ts';
-export { narrateEnding } from './narration/ending.ts';
-export { storyFromLink, storyToLink } from './link/storyLink.ts';
-export type { Line, Weight } from './narration/line.ts';
-export { beginNarration, copyNarration, narrate, narrateAll } from './narration/narrate.ts';
-export type { Narration } from './narration/narration.ts';
-export { tell } from './narration/tell.ts';
+} from './story/intervention/verbs.ts';
+export { type InterventionOptions, withInterventions } from './story/intervention/withInterventions.ts';
+export { writeIntervention } from './story/intervention/writeIntervention.ts';
+export { type Language, languageOf, languages, type LocalText, textIn } from './text/language.ts';
+export { loadFirstTelling, loadMistakes, loadTelling } from './text/load.ts';
+export { type Message, type MessageId, say } from './text/message.ts';
+export type { Mistake, Mistakes } from './text/mistakes/mistakes.ts';
+export { propertyName, propertySentence } from './text/property.ts';
+export { tellError, tellWarning } from './text/mistakes/tellError.ts';
+export { tellErrorFrom, tellWarningFrom } from './text/mistakes/tellErrorFrom.ts';
+export type { Telling, TellingMessage } from './text/tellingTypes.ts';
+export type { Words } from './text/words.ts';
+export { narrateEnding } from './run/narration/ending.ts';
+export { storyFromLink, storyToLink } from './story/link/storyLink.ts';
+export type { Line, Weight } from './run/narration/line.ts';
+export { beginNarration, copyNarration, narrate, narrateAll } from './run/narration/narrate.ts';
+export type { Narration } from './run/narration/narration.ts';
+export { tell } from './run/narration/tell.ts';
 export {
   type Outage,
   type OutageCause,
   type Outages,
   outagesOf,
   type RivalLeaders,
-} from './outages/outages.ts';
-export { outageText } from './outages/outageText.ts';
+} from './run/outages/outages.ts';
+export { outageText } from './run/outages/outageText.ts';
 export {
   type EventKind,
   ownProperty,
   type OwnPropertyDefinition,
   type WatchedEvent,
-} from './ownProperty.ts';
-export { type ResultDocument, resultDocument } from './resultDocument.ts';
-export { type LossReason, type LostSession, lostSessions } from './recorded/lostSessions.ts';
-export { isRecorded, readRecorded, type RecordedPart } from './recorded/readRecorded.ts';
-export { RECORDED_BYTES_MAX } from './recorded/version.ts';
-export { beginRun, type RunOptions, runScenario } from './run.ts';
-export { breachesOf, type RunResult, resultOf, type OpenBugs, type ServerResult } from './runResult.ts';
-export { type RunParts, type ZabRun } from './runWith.ts';
+} from './run/ownProperty.ts';
+export { type ResultDocument, resultDocument } from './run/resultDocument.ts';
+export { type LossReason, type LostSession, lostSessions } from './analysis/explain/lostSessions.ts';
+export { isRecorded, readRecorded, type RecordedPart } from './live/readRecorded.ts';
+export { RECORDED_BYTES_MAX } from './live/recordingVersion.ts';
+export { beginRun, type RunOptions, runScenario } from './run/run.ts';
+export { breachesOf, type RunResult, resultOf, type OpenBugs, type ServerResult } from './run/runResult.ts';
+export { type RunParts, type ZabRun } from './run/runWith.ts';
 export {
   after,
   answeredAre,
@@ -250,13 +250,13 @@ export {
   valueIs,
   write,
   zxidIs,
-} from './script.ts';
-export { type Shrunk, type ShrinkOptions, shrinkStory } from './shrink/shrink.ts';
-export { establishedLeader, modeOf, phaseOf, serverAt, type ZabStates } from './serverFacts.ts';
-export { type Start, startTimes } from './startTimes.ts';
-export { loadStory, storyTitles } from './stories/load.ts';
-export { stories, storyNamed } from './stories/stories.ts';
-export type { Story, StoryGroup, StoryTitle } from './stories/story.ts';
-export { VERSION } from './version.ts';
-export type { ExpectationResult } from './expectationResult.ts';
-export { withOpenBugs } from './openBugs.ts';
+} from './story/script/verbs.ts';
+export { type Shrunk, type ShrinkOptions, shrinkStory } from './search/shrink/shrink.ts';
+export { establishedLeader, modeOf, phaseOf, serverAt, type ZabStates } from './run/serverFacts.ts';
+export { type Start, startTimes } from './run/expectations/startTimes.ts';
+export { loadStory, storyTitles } from './story/builtIn/load.ts';
+export { stories, storyNamed } from './story/builtIn/stories.ts';
+export type { Story, StoryGroup, StoryTitle } from './story/builtIn/story.ts';
+export { VERSION } from './run/version.ts';
+export type { ExpectationResult } from './run/expectations/expectationResult.ts';
+export { withOpenBugs } from './run/openBugs.ts';

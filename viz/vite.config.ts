@@ -9,10 +9,10 @@ const HTML = here('index.html');
 const WORKER = here('worker/worker.ts');
 const FIRST_RUN = here('worker/firstRun.ts');
 /** Both languages need them. */
-const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/language/narration/words.ts')];
+const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/text/narration/words.ts')];
 /** They are loaded together, and have many words in common: as one file they weigh less. */
-const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/language/first.ts')];
-const CHINESE = [here('words/zh-CN/coreWords.ts'), here('../scenarios/language/zh-CN/first.ts')];
+const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/text/first.ts')];
+const CHINESE = [here('words/zh-CN/coreWords.ts'), here('../scenarios/text/zh-CN/first.ts')];
 
 /**
  * Modules of the page that the first picture needs are one file: apart, by who else needs them, they are forty small ones, which weigh eight kilobytes

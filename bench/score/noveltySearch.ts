@@ -13,10 +13,10 @@ import {
   seedOfCase,
   type Swarm,
 } from '../../scenarios/index.ts';
-import { type CaseOptions, playDrawn } from '../../scenarios/fuzz/fuzzCase.ts';
-import { RandomChoices } from '../../scenarios/fuzz/randomChoices.ts';
-import type { ZabRun } from '../../scenarios/runWith.ts';
-import { establishedLeader, lastLogged, serverAt, type ZabStates } from '../../scenarios/serverFacts.ts';
+import { type CaseOptions, playDrawn } from '../../scenarios/search/fuzz/fuzzCase.ts';
+import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
+import { establishedLeader, lastLogged, serverAt, type ZabStates } from '../../scenarios/run/serverFacts.ts';
 
 type Drawn = Pick<FuzzCase, 'seed' | 'swarm' | 'story'>;
 

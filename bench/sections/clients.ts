@@ -3,7 +3,7 @@
  * clients see and checking it adds another half.
  */
 import { checkHistory, HistoryRecorder } from '../../scenarios/index.ts';
-import type { ZabRun } from '../../scenarios/runWith.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 import { Trace } from '../../sim/index.ts';
 import { cpuSeconds } from '../measure.ts';
 import { atLeast, type Row, row } from '../row.ts';

@@ -1,8 +1,8 @@
 /** Fifty clients of five servers: nine reads for each write. */
-import { beginRun } from '../../scenarios/run.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
 import { resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import type { ServiceRequest } from '../../model/index.ts';
-import type { ZabRun } from '../../scenarios/runWith.ts';
+import type { ZabRun } from '../../scenarios/run/runWith.ts';
 
 export const SERVERS = 5;
 export const CLIENTS = 50;

@@ -1,5 +1,10 @@
 /** A history of ten clients that write and read ten keys. It is linearizable. */
-import { emptyOperation, type History, type Operation, STALE_MS } from '../../scenarios/history/operation.ts';
+import {
+  emptyOperation,
+  type History,
+  type Operation,
+  STALE_MS,
+} from '../../scenarios/analysis/history/operation.ts';
 
 const CLIENTS = 10;
 const KEYS = 10;

@@ -16,17 +16,17 @@ import {
   textIn,
   wrongAddresses,
 } from '../../scenarios/index.ts';
-import { type Context, printJson } from '../context.ts';
-import { type Changes, wordsOf } from '../input/changes.ts';
-import { brokenRunOf } from '../input/brokenRun.ts';
-import { withChanges } from '../input/prepareRun.ts';
-import type { FoundStory } from '../input/storySource.ts';
-import { oneLine, shellWords } from './oneLine.ts';
+import { type Context, printJson } from '../terminal/context.ts';
+import { type Changes, wordsOf } from '../files/changes.ts';
+import { brokenRunOf } from '../files/brokenRun.ts';
+import { withChanges } from '../files/prepareRun.ts';
+import type { FoundStory } from '../files/storySource.ts';
+import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { outageTexts } from './outages.ts';
 import { remedyCommand } from './remedy.ts';
-import { table } from './table.ts';
-import { unbroken, wrap } from './width.ts';
+import { table } from '../terminal/table.ts';
+import { unbroken, wrap } from '../terminal/width.ts';
 
 interface Diagnosed {
   readonly word: string;

@@ -1,7 +1,7 @@
 /** Prints a causal chain from a fault to a violated property, then what the property says. */
 import { type Explanation, say } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
-import type { Paint } from './paint.ts';
+import type { Context } from '../terminal/context.ts';
+import type { Paint } from '../terminal/paint.ts';
 import { sentenceLines, outputLines } from './outputLine.ts';
 
 export function explanationLines(

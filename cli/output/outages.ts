@@ -1,7 +1,7 @@
 /** The outages of a run: when no write could succeed, and why; and when several servers called themselves leader. */
 import { moment, type Outage, outageText, type RunResult, say } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
-import { unbroken } from './width.ts';
+import type { Context } from '../terminal/context.ts';
+import { unbroken } from '../terminal/width.ts';
 
 /** A first election that is shorter than this is not an outage worth a line of its own. */
 const FIRST_ELECTION_US = 1_000_000;

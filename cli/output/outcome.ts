@@ -1,16 +1,16 @@
 /** The summary of a run: leader, expectations, properties, digest, and what to try next. */
 import { type EnsembleConfig, zxidAsPair } from '../../model/index.ts';
 import { breachesOf, moment, type RunResult, textIn, wrongAddresses } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
-import { oneLine } from './oneLine.ts';
-import { type Paint, paintServer } from './paint.ts';
+import type { Context } from '../terminal/context.ts';
+import { oneLine } from '../terminal/oneLine.ts';
+import { type Paint, paintServer } from '../terminal/paint.ts';
 import { type Suggestion, suggestions, type TypedRun } from './suggestions.ts';
-import { type Block, table } from './table.ts';
+import { type Block, table } from '../terminal/table.ts';
 import { outageTexts } from './outages.ts';
 import type { FoundRemedy } from './remedy.ts';
 import { expectationText, propertyTexts } from './verdicts.ts';
-import { padEnd, unbroken, UNBROKEN_SPACE, widthOf } from './width.ts';
-import { runMessage } from '../commands/run/texts.ts';
+import { padEnd, unbroken, UNBROKEN_SPACE, widthOf } from '../terminal/width.ts';
+import { runMessage } from './runTexts.ts';
 
 export interface Outcome extends TypedRun {
   readonly result: RunResult;

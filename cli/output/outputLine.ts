@@ -1,8 +1,8 @@
 /** Prints one line of the narration: its time, and its sentence, wrapped. */
 import { type Line, moment, tell } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
-import { type Paint, paintServer } from './paint.ts';
-import { padStart, wrap } from './width.ts';
+import type { Context } from '../terminal/context.ts';
+import { type Paint, paintServer } from '../terminal/paint.ts';
+import { padStart, wrap } from '../terminal/width.ts';
 
 /** `  12.345 s  ` */
 const TIME_COLUMNS = 9;

@@ -1,6 +1,6 @@
 /** The name of a property in the terminal. */
 import { propertyName, say } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../terminal/context.ts';
 
 /** In another language than English, followed by the English title, which stories accept. */
 export function fullName(name: string, context: Context): string {

@@ -10,8 +10,8 @@ import {
   say,
   type Scenario,
 } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
-import { shellWords } from './oneLine.ts';
+import type { Context } from '../terminal/context.ts';
+import { shellWords } from '../terminal/oneLine.ts';
 
 export interface FoundRemedy {
   readonly remedy: Remedy | SafetyRemedy;

@@ -10,17 +10,17 @@ import {
   textIn,
 } from '../../scenarios/index.ts';
 import type { TraceRow } from '../../sim/index.ts';
-import type { Context } from '../context.ts';
-import type { Output } from '../io.ts';
-import { oneLine, shellWords } from './oneLine.ts';
-import type { Paint } from './paint.ts';
+import type { Context } from '../terminal/context.ts';
+import type { Output } from '../terminal/io.ts';
+import { oneLine, shellWords } from '../terminal/oneLine.ts';
+import type { Paint } from '../terminal/paint.ts';
 import { outcomeLines } from './outcome.ts';
 import { outputLines, sentenceLines } from './outputLine.ts';
 import type { FoundRemedy } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import type { TypedRun } from './suggestions.ts';
-import { UNBROKEN_SPACE, wrap } from './width.ts';
-import { runMessage } from '../commands/run/texts.ts';
+import { UNBROKEN_SPACE, wrap } from '../terminal/width.ts';
+import { runMessage } from './runTexts.ts';
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;

@@ -1,9 +1,9 @@
 /** Suggests three commands that each change one thing. */
 import { type Expectation, type ResolvedScenario, type Setting, stories } from '../../scenarios/index.ts';
 import type { Action } from '../../sim/index.ts';
-import type { CliMessage } from '../language/message.ts';
-import { shellWords } from './oneLine.ts';
-import { runMessage } from '../commands/run/texts.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
+import { shellWords } from '../terminal/oneLine.ts';
+import { runMessage } from './runTexts.ts';
 
 /** A run as it was typed. */
 export interface TypedRun {

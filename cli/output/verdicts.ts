@@ -9,11 +9,11 @@ import {
   say,
 } from '../../scenarios/index.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
-import type { Context } from '../context.ts';
-import type { Paint } from './paint.ts';
+import type { Context } from '../terminal/context.ts';
+import type { Paint } from '../terminal/paint.ts';
 import { fullName } from './propertyText.ts';
-import { unbroken } from './width.ts';
-import { runMessage } from '../commands/run/texts.ts';
+import { unbroken } from '../terminal/width.ts';
+import { runMessage } from './runTexts.ts';
 
 const YES = '✓';
 const NO = '✗';

@@ -2,9 +2,9 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, extname, join, resolve } from 'node:path';
 import { type Scenario, writeStory } from '../../scenarios/index.ts';
-import { InputError, systemCode } from '../errors.ts';
-import { AtomicFile, isSameFile } from '../input/files.ts';
-import type { Io } from '../io.ts';
+import { InputError, systemCode } from '../terminal/errors.ts';
+import { AtomicFile, isSameFile } from '../files/files.ts';
+import type { Io } from '../terminal/io.ts';
 
 export const DEFAULT_FOLDER = 'zablab-failures';
 

@@ -19,9 +19,9 @@ import {
   writeCapsule,
 } from '../../scenarios/index.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
-import type { FuzzSetting } from '../input/fuzzOptions.ts';
-import { LINK_CHARACTERS_MAX, pageLink } from '../page/link.ts';
-import { shellWords } from '../output/oneLine.ts';
+import type { FuzzSetting } from './fuzzOptions.ts';
+import { LINK_CHARACTERS_MAX, pageLink } from '../files/link.ts';
+import { shellWords } from '../terminal/oneLine.ts';
 import type { FailureGroup } from './summary.ts';
 
 export interface FailureReport {

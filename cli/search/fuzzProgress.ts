@@ -2,12 +2,12 @@
  * Shows the progress of a campaign: one changing line in a terminal, otherwise a new line from time to time.
  */
 import { moment } from '../../scenarios/index.ts';
-import type { Context } from '../context.ts';
-import type { FuzzSetting } from '../input/fuzzOptions.ts';
+import type { Context } from '../terminal/context.ts';
+import type { FuzzSetting } from './fuzzOptions.ts';
 import { probeNames } from './fuzzChunk.ts';
-import { Progress } from '../output/progress.ts';
+import { Progress } from '../terminal/progress.ts';
 import type { Summary } from './summary.ts';
-import { clipped } from '../output/width.ts';
+import { clipped } from '../terminal/width.ts';
 
 /** Time between two lines without a terminal. */
 const LINE_EVERY_MS = 10_000;

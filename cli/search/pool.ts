@@ -1,7 +1,7 @@
 /** The threads of a campaign, from a library (docs/decisions/0008). */
 import { availableParallelism } from 'node:os';
 import type { Shrunk } from '../../scenarios/index.ts';
-import type { ClientsChunk, ClientsTask } from '../programs/clientsRun.ts';
+import type { ClientsChunk, ClientsTask } from './clientsRun.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
 
 export interface WorkerPool {

@@ -1,6 +1,6 @@
 /** The entry of the pool's threads: one function for each kind of task. */
 import { type Shrunk, shrinkStory } from '../../scenarios/index.ts';
-import type { ClientsChunk, ClientsTask } from '../programs/clientsRun.ts';
+import type { ClientsChunk, ClientsTask } from './clientsRun.ts';
 import { isStopped, type ShrinkTask, writeProgress } from './fuzzTask.ts';
 
 export { runChunk } from './fuzzChunk.ts';
@@ -15,4 +15,4 @@ export const shrink = ({ story, property, attemptsMax, stop, sharedProgress }: S
 
 /** Loaded here, because no other task needs it. */
 export const runClients = async (task: ClientsTask): Promise<ClientsChunk> =>
-  (await import('../programs/clientsRun.ts')).runClients(task);
+  (await import('./clientsRun.ts')).runClients(task);

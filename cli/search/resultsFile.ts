@@ -5,10 +5,10 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import { ownVersion } from '../context.ts';
-import { InputError } from '../errors.ts';
-import type { FuzzSetting } from '../input/fuzzOptions.ts';
-import { writeError } from '../input/writeError.ts';
+import { ownVersion } from '../terminal/context.ts';
+import { InputError } from '../terminal/errors.ts';
+import type { FuzzSetting } from './fuzzOptions.ts';
+import { writeError } from '../files/writeError.ts';
 import type { FailureReport } from './failureReport.ts';
 import type { ChunkResult } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';

@@ -1,7 +1,7 @@
 /** Shrinks what a campaign has found: the first failure of each property. */
-import type { Context } from '../context.ts';
-import type { FuzzSetting } from '../input/fuzzOptions.ts';
-import type { PrintedFailure } from '../output/fuzzOutput.ts';
+import type { Context } from '../terminal/context.ts';
+import type { FuzzSetting } from './fuzzOptions.ts';
+import type { PrintedFailure } from './fuzzOutput.ts';
 import { fullName } from '../output/propertyText.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { FailureFolder } from './failureFolder.ts';

@@ -1,6 +1,6 @@
 /**
  * What can be wrong with the files of a server, as data: an id and the values of its sentence. The sentences are in
- * `scenarios/language/mistakes/zooCfg.ts`.
+ * `scenarios/text/mistakes/zooCfg.ts`.
  */
 
 /** Which of the files a position is in. `jvm` stands for the options of the Java process, which have no text. */

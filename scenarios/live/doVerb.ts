@@ -1,11 +1,11 @@
 /** Verbs for an ensemble that serves: one line of text for each request, and one for each reply. */
-import { sessionOf } from '../format/resolve/resolveFaults.ts';
-import { ScenarioError } from '../format/scenarioError.ts';
-import { readTimeFrom } from '../format/text/time.ts';
-import { formsIn, namesOf, onlyIn, requireVerb, usagesOf } from '../intervention/frontEnds.ts';
-import { readIntervention } from '../intervention/readIntervention.ts';
-import { refuseSurplus } from '../intervention/zkCli/parse.ts';
-import { count } from '../language/format.ts';
+import { sessionOf } from '../story/resolve/resolveFaults.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { readTimeFrom } from '../story/syntax/time.ts';
+import { formsIn, namesOf, onlyIn, requireVerb, usagesOf } from '../story/intervention/frontEnds.ts';
+import { readIntervention } from '../story/intervention/readIntervention.ts';
+import { refuseSurplus } from '../story/intervention/zkCli/parse.ts';
+import { count } from '../text/format.ts';
 import type { Host } from './host.ts';
 
 /**

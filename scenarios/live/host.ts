@@ -7,9 +7,9 @@
  */
 import { OversizeFrame } from '../../model/wire/frames.ts';
 import { MalformedFrame } from '../../model/wire/juteReader.ts';
-import type { Scenario } from '../format/authored/scenario.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
 import { LiveEnsemble, type LiveOptions, type News } from './liveEnsemble.ts';
-import type { InputRecorder } from './liveInput.ts';
+import type { InputRecorder } from '../story/inputs/liveInput.ts';
 import { afterResets } from './servingStory.ts';
 import { type Connection, type Listener, type Surroundings, Waiting } from './surroundings.ts';
 

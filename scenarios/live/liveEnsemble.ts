@@ -14,16 +14,16 @@ import {
 import type { Server as ServerProcess, ZabProcess, ZabVocabulary } from '../../model/index.ts';
 import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
 import { type Fault, type Property, Run } from '../../sim/index.ts';
-import type { Scenario } from '../format/authored/scenario.ts';
-import { castOf, resolveScenario } from '../format/resolve/resolve.ts';
-import type { Expectation } from '../format/resolve/resolved.ts';
-import { ScenarioError } from '../format/scenarioError.ts';
-import { type Failure, failureOf } from '../fuzz/failure.ts';
-import { createWorld } from '../runWith.ts';
-import { InputFaults } from './inputFaults.ts';
-import { LaterFaults } from './laterFaults.ts';
-import type { InputPlace, LiveInput, RunEnd } from './liveInput.ts';
-import { serviceForTests } from './serviceForTests.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
+import { castOf, resolveScenario } from '../story/resolve/resolve.ts';
+import type { Expectation } from '../story/resolve/resolved.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { type Failure, failureOf } from '../run/failure.ts';
+import { createWorld } from '../run/runWith.ts';
+import { InputFaults } from '../story/inputs/inputFaults.ts';
+import { LaterFaults } from '../story/inputs/laterFaults.ts';
+import type { InputPlace, LiveInput, RunEnd } from '../story/inputs/liveInput.ts';
+import { serviceForTests } from '../story/inputs/serviceForTests.ts';
 import { Traffic } from './traffic.ts';
 
 /** What a client outside receives. */

@@ -1,7 +1,7 @@
 /** The story of an ensemble that only serves: messages and disks are as fast as a test wants them. */
 import type { Release } from '../../model/index.ts';
-import { readTimeFrom } from '../format/text/time.ts';
-import type { Scenario } from '../format/authored/scenario.ts';
+import { readTimeFrom } from '../story/syntax/time.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
 
 /** What is older than the last snapshots is forgotten: a server that is used for days keeps about 10 MB of transactions. */
 const SNAP_COUNT = 10_000;

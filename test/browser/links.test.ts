@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { deflateSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { capsuleToLink, type Scenario, storyNamed, storyToLink } from '../../scenarios/index.ts';
-import { toBase64Url } from '../../scenarios/link/base64Url.ts';
+import { toBase64Url } from '../../scenarios/story/link/base64Url.ts';
 import { readAddress } from '../../viz/app/address.ts';
 import { explainBreach } from '../../viz/worker/breach.ts';
 import { runStory } from '../../viz/worker/runStory.ts';

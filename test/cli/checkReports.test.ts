@@ -2,9 +2,9 @@
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { checkedFilesOf } from '../../cli/input/checkedFiles.ts';
-import { partOf } from '../../cli/input/shard.ts';
-import type { Io } from '../../cli/io.ts';
+import { checkedFilesOf } from '../../cli/commands/check/checkedFiles.ts';
+import { partOf } from '../../cli/search/shard.ts';
+import type { Io } from '../../cli/terminal/io.ts';
 import { stories } from '../../scenarios/index.ts';
 import { type Answer, folderWith, smallStory, zablab } from './terminal.ts';
 

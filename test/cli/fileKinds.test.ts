@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
-import { commands } from '../../cli/commandTable.ts';
-import type { FileKind } from '../../cli/input/fileKinds.ts';
+import { commands } from '../../cli/commands/commandTable.ts';
+import type { FileKind } from '../../cli/files/fileKinds.ts';
 import { folderWith, repository, zablab } from './terminal.ts';
 
 const folder = folderWith({});

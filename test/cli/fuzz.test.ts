@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FailureFolder } from '../../cli/search/failureFolder.ts';
-import { widthOf } from '../../cli/output/width.ts';
+import { widthOf } from '../../cli/terminal/width.ts';
 import { bugNames, properties } from '../../model/index.ts';
 import { capsuleFromLink, readCapsule, readStory, replayCapsule, stories } from '../../scenarios/index.ts';
 import { isFull } from '../support/amount.ts';

@@ -1,7 +1,7 @@
 /** Many outages for the same reason are one line of the summary. */
 import { expect, it } from 'vitest';
-import { contextOf } from '../../cli/context.ts';
-import type { Io } from '../../cli/io.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
+import type { Io } from '../../cli/terminal/io.ts';
 import { outageTexts } from '../../cli/output/outages.ts';
 import type { Outage } from '../../scenarios/index.ts';
 

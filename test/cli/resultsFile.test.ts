@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { type ChunkResult, type ChunkTask, newStop } from '../../cli/search/fuzzTask.ts';
-import { mergeResults } from '../../cli/search/mergedResults.ts';
+import { mergeResults } from '../../cli/commands/report/mergedResults.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
 import { readResults, ResultsFile } from '../../cli/search/resultsFile.ts';
 import { folderWith } from './terminal.ts';

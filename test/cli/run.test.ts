@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { widthOf } from '../../cli/output/width.ts';
+import { widthOf } from '../../cli/terminal/width.ts';
 import { stories } from '../../scenarios/index.ts';
 import { oneIn } from '../support/amount.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';

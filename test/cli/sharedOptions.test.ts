@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { commands } from '../../cli/commandTable.ts';
-import { fuzzSetting } from '../../cli/input/fuzzOptions.ts';
+import { commands } from '../../cli/commands/commandTable.ts';
+import { fuzzSetting } from '../../cli/search/fuzzOptions.ts';
 import { drawStory, drawSwarm, stories } from '../../scenarios/index.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 

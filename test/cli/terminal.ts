@@ -1,5 +1,5 @@
 /** The command line, compiled with the tests. */
-import { main } from '../../cli/zablab.ts';
+import { main } from '../../cli/entries/zablab.ts';
 import { type Answer, answerOf, type Terminal } from './host.ts';
 
 export { type Answer, binary, folderWith, repository, zablabProcess } from './host.ts';

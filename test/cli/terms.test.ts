@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { termExplainer } from '../../cli/language/zh-CN/terms.ts';
+import { termExplainer } from '../../cli/terminal/language/zh-CN/terms.ts';
 
 it('puts the English term after the Chinese one where an output first mentions it', () => {
   const explain = termExplainer();

@@ -6,12 +6,12 @@ import { request } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { contextOf } from '../../cli/context.ts';
-import { InputError } from '../../cli/errors.ts';
-import { runAndView } from '../../cli/commands/start.ts';
-import type { Io } from '../../cli/io.ts';
-import { builtPage, servePage } from '../../cli/page/servePage.ts';
-import { view } from '../../cli/commands/view.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
+import { InputError } from '../../cli/terminal/errors.ts';
+import { runAndView } from '../../cli/entries/runAndView.ts';
+import type { Io } from '../../cli/terminal/io.ts';
+import { builtPage, servePage } from '../../cli/commands/view/servePage.ts';
+import { view } from '../../cli/commands/view/view.ts';
 import { type Answer, binary, folderWith, repository, zablab } from './terminal.ts';
 
 const folder = folderWith({ 'no-page.txt': '' });
@@ -280,8 +280,8 @@ it('the package contains the page and its server', () => {
   for (const path of [
     'dist/page/index.html',
     'dist/bin/main.js',
-    'dist/cli/commands/view.js',
-    'dist/cli/page/servePage.js',
+    'dist/cli/commands/view/view.js',
+    'dist/cli/commands/view/servePage.js',
   ])
     expect(paths).toContain(path);
   expect(paths.filter((path) => /^dist\/page\/assets\/.*\.(js|css)$/.test(path)).length).toBeGreaterThan(1);

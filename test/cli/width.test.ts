@@ -1,6 +1,6 @@
 /** Text width and wrapping: double-width characters, colours, line breaks. */
 import { describe, expect, it } from 'vitest';
-import { padEnd, padStart, widthOf, wrap } from '../../cli/output/width.ts';
+import { padEnd, padStart, widthOf, wrap } from '../../cli/terminal/width.ts';
 
 describe('widthOf', () => {
   it.each([

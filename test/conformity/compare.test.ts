@@ -1,11 +1,11 @@
 /** Which states count as equal, and what is read from log lines. */
 import { describe, expect, it } from 'vitest';
-import { Comparison } from '../../scenarios/conformity/compare.ts';
-import { LateComparison } from '../../scenarios/conformity/compareLate.ts';
-import { leadersThatGaveUp, syncsInLog, lostEpochs } from '../../scenarios/conformity/logLines.ts';
-import type { RecordedSnapshot } from '../../scenarios/conformity/recording.ts';
-import type { RecorderView } from '../../scenarios/conformity/recorderView.ts';
-import type { Sight } from '../../scenarios/conformity/simulation.ts';
+import { Comparison } from '../../scenarios/analysis/conformity/compare.ts';
+import { LateComparison } from '../../scenarios/analysis/conformity/compareLate.ts';
+import { leadersThatGaveUp, syncsInLog, lostEpochs } from '../../scenarios/analysis/conformity/logLines.ts';
+import type { RecordedSnapshot } from '../../scenarios/analysis/conformity/recording.ts';
+import type { RecorderView } from '../../scenarios/analysis/conformity/recorderView.ts';
+import type { Sight } from '../../scenarios/analysis/conformity/simulation.ts';
 import { makeZxid } from '../../model/index.ts';
 import {
   after,

@@ -7,9 +7,9 @@ import { describe, expect, it } from 'vitest';
 import { conformityOf } from '../../scenarios/index.ts';
 import { electionLines, rawOf, rawOfKind, type RawRecording, recordingOf } from './recordings.ts';
 
-const sources = readdirSync('scenarios/conformity', { recursive: true, encoding: 'utf8' })
+const sources = readdirSync('scenarios/analysis/conformity', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.ts'))
-  .map((name) => readFileSync(`scenarios/conformity/${name}`, 'utf8'));
+  .map((name) => readFileSync(`scenarios/analysis/conformity/${name}`, 'utf8'));
 
 describe('recorded elections', () => {
   it.each(electionLines.map((line) => [rawOf(line).case, line]))(

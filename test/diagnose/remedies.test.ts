@@ -1,7 +1,7 @@
 /** Incidents that operators reported, and the change that would have helped: found by running the alternatives. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { measure } from '../../scenarios/diagnose/measure.ts';
+import { measure } from '../../scenarios/analysis/diagnose/measure.ts';
 import {
   type AuthoredEnsemble,
   type AuthoredStep,

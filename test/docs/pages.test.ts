@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { eventFields, eventKinds } from '../../scenarios/format/words/events.ts';
-import { fieldTexts } from '../../scenarios/format/words/eventTexts.ts';
-import { messageFields, messageTypes } from '../../scenarios/format/words/messages.ts';
+import { eventFields, eventKinds } from '../../scenarios/story/words/events.ts';
+import { fieldTexts } from '../../scenarios/story/words/eventTexts.ts';
+import { messageFields, messageTypes } from '../../scenarios/story/words/messages.ts';
 import { pages } from '../../tools/generate/docs/pages.ts';
 
 it.each(Object.entries(pages))('%s is up to date (`npm run docs` writes it)', (path, text) => {

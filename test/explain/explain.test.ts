@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { wayBack } from '../../scenarios/explain/causes.ts';
-import { isDisturbance, isFromOutside } from '../../scenarios/explain/disturbances.ts';
-import { traceToBreach } from '../../scenarios/explain/traceToBreach.ts';
-import { missingEventRows } from '../../scenarios/explain/missingEvent.ts';
+import { wayBack } from '../../scenarios/analysis/explain/causes.ts';
+import { isDisturbance, isFromOutside } from '../../scenarios/analysis/explain/disturbances.ts';
+import { traceToBreach } from '../../scenarios/analysis/explain/traceToBreach.ts';
+import { missingEventRows } from '../../scenarios/analysis/explain/missingEvent.ts';
 import {
   ASSERTION,
   explainFailure,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { Exploration, playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import type { Bound } from '../../scenarios/index.ts';
-import type { ZabBranch } from '../../scenarios/explore/hashes.ts';
+import type { ZabBranch } from '../../scenarios/search/explore/hashes.ts';
 import { searchAcknowledged } from './acknowledged.ts';
 import { zablab } from '../cli/terminal.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Recorder } from '../../cli/serve/recorder.ts';
+import { Recorder } from '../../cli/live/serve/recorder.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';
 import { connectRequestFrame, NEW_SESSION, requestFrame } from '../../model/index.ts';
 import { readRecorded, resolveScenario, runScenario } from '../../scenarios/index.ts';

@@ -1,7 +1,7 @@
 /** Links, at length: every failure that is kept opens at its breach, and a run of a thousand hours has an end. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { capsuleToLink, storyNamed } from '../../scenarios/index.ts';
-import { packed } from '../../scenarios/link/packed.ts';
+import { packed } from '../../scenarios/story/link/packed.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { capsuleNamed, capsuleNames } from '../capsules/capsules.ts';
 import { replayAt } from '../browser/inNode.ts';

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { serve } from '../../cli/serve/index.ts';
+import { serve } from '../../cli/entries/serve.ts';
 import { anyone, TestClient } from '../serve/testClient.ts';
 
 const CLIENTS = 1_000;

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { mergeResults } from '../../cli/search/mergedResults.ts';
+import { mergeResults } from '../../cli/commands/report/mergedResults.ts';
 import { type ChunkLine, readResults } from '../../cli/search/resultsFile.ts';
 import { answerOf, builtProgram } from '../cli/host.ts';
 import { type Answer, folderWith } from '../cli/terminal.ts';

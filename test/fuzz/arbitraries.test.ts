@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyFaultPlan, anyStory, breachOf, faultWords } from '../../scenarios/arbitraries/index.ts';
+import { anyFaultPlan, anyStory, breachOf, faultWords } from '../../scenarios/search/arbitraries/index.ts';
 import { checkScenario, resolveScenario } from '../../scenarios/index.ts';
 
 describe('anyStory', () => {

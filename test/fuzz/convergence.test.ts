@@ -10,7 +10,7 @@ import {
   say,
   seedOfCase,
 } from '../../scenarios/index.ts';
-import { convergenceOf, hasConverged } from '../../scenarios/fuzz/convergence.ts';
+import { convergenceOf, hasConverged } from '../../scenarios/search/fuzz/convergence.ts';
 
 const BUSY_MS = 5_000;
 const all = [1, 2, 3];

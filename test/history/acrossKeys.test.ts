@@ -1,6 +1,6 @@
 /** What the order of all writes implies for reads, and what a history leaves open. */
 import { expect, it } from 'vitest';
-import { readOwnHistory } from '../../scenarios/history/historyFile.ts';
+import { readOwnHistory } from '../../scenarios/analysis/history/historyFile.ts';
 import { checkHistory } from '../../scenarios/index.ts';
 
 /** Each operation begins after the one before it. */

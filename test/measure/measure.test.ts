@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { axis, histogram, scaleOf } from '../../cli/output/histogram.ts';
+import { axis, histogram, scaleOf } from '../../cli/terminal/histogram.ts';
 import { distributionOf } from '../../scenarios/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 

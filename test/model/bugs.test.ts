@@ -1,6 +1,6 @@
 /** Bugs by their ids, and the release that each is at home in. */
 import { describe, expect, it } from 'vitest';
-import { fuzzSetting } from '../../cli/input/fuzzOptions.ts';
+import { fuzzSetting } from '../../cli/search/fuzzOptions.ts';
 import { bugNamed, bugNames, DEFAULT_RELEASE, releases, variants } from '../../model/index.ts';
 
 /** `3.8.4` as a number that can be compared. */

@@ -1,12 +1,12 @@
 /** Recipes under faults, each with what must hold. */
 import { describe, expect, it } from 'vitest';
-import { playClients } from '../../cli/programs/clientsRun.ts';
-import { drawFaults } from '../../cli/programs/drawFaults.ts';
-import { playProgram } from '../../cli/programs/playProgram.ts';
-import type { ProgramClient } from '../../cli/programs/programClient.ts';
-import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../scenarios/recipes/index.ts';
-import { again, isError } from '../../scenarios/recipes/client.ts';
-import { trials } from '../../scenarios/recipes/trials/all.ts';
+import { playClients } from '../../cli/search/clientsRun.ts';
+import { drawFaults } from '../../scenarios/search/programs/drawFaults.ts';
+import { playProgram } from '../../cli/live/programs/playProgram.ts';
+import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
+import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../scenarios/client/recipes/index.ts';
+import { again, isError } from '../../scenarios/client/recipes/client.ts';
+import { trials } from '../../scenarios/client/recipes/trials/all.ts';
 
 it.each(Object.keys(trials))('%s: holds under faults', async (name) => {
   expect(await playClients(name, drawFaults(`${name}/1`))).toMatchObject({ failure: null });

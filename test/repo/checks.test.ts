@@ -36,8 +36,8 @@ const configuration = [
   'tools/tsconfig.json',
   'tools/check/importRules.ts',
   'tools/check/lintRules.mjs',
-  'test/support/build.mjs',
-  'test/support/finishBuild.mjs',
+  'tools/build/build.mjs',
+  'tools/build/finishBuild.mjs',
 ];
 
 /** A tree that breaks no rule: something in each folder, used by the next. */

@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { main } from '../../cli/zablab.ts';
+import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
 import { readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
-import { moments, verbs } from '../../scenarios/format/words/vocabulary.ts';
+import { moments, verbs } from '../../scenarios/story/words/vocabulary.ts';
 
 const documents = [
   'README.md',

@@ -53,10 +53,10 @@ function outputOf(built: Awaited<ReturnType<typeof build>>): Rolldown.RolldownOu
 const within = (files: readonly string[], ...parts: readonly RegExp[]): readonly string[] =>
   files.filter((file) => parts.some((part) => part.test(file)));
 
-const CHECKS_AND_FORMAT = [/^model\/properties\/(?!titles|catalogue)/, /^scenarios\/(?!language\/)/];
+const CHECKS_AND_FORMAT = [/^model\/properties\/(?!titles|catalogue)/, /^scenarios\/(?!text\/)/];
 const CHINESE = /zh-CN/;
 /** What sentences of both languages are made with, and the catalogue itself. */
-const SHARED = /\/(catalogue|format|language|values|zooCfgWords|narration\/words)\.ts$/;
+const SHARED = /\/(catalogue|format|language|suggest|values|zooCfgWords|narration\/words)\.ts$/;
 
 describe('what a bundler takes from scenarios', () => {
   it('for a run of a built-in story with its narration: no catalogue, and no code that handles failures', async () => {
@@ -73,10 +73,10 @@ describe('what a bundler takes from scenarios', () => {
     expect(files).toContain('model/zab.ts');
     const others = within(
       files,
-      /^scenarios\/(arbitraries|capsule|conformity|explain|fuzz|link|shrink|stories\/(?!load|contents))/,
-      /^scenarios\/language\/(?!(format|property)\.ts$)/,
+      /^scenarios\/(search|analysis|story\/link|story\/builtIn\/(?!load|contents))/,
+      /^scenarios\/text\/(?!(format|property|suggest|mistakes\/scenarioError)\.ts$)/,
       // The shapes against which built-in stories are checked.
-      /^scenarios\/format\/\w*[sS]hape\.ts$/,
+      /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
       /^model\/zooCfg\//,
       /^node_modules\/(fflate|yaml)\//,
     );
@@ -97,21 +97,21 @@ describe('what a bundler takes from scenarios', () => {
       'storyTitles',
     ]);
     expect(files.toSorted()).toEqual([
-      'scenarios/format/scenarioError.ts',
-      'scenarios/language/catalogue.ts',
-      'scenarios/language/format.ts',
-      'scenarios/language/language.ts',
-      'scenarios/language/load.ts',
-      'scenarios/language/mistakes/tellErrorFrom.ts',
-      'scenarios/language/property.ts',
-      'scenarios/stories/contents.ts',
-      'scenarios/stories/load.ts',
+      'scenarios/story/builtIn/contents.ts',
+      'scenarios/story/builtIn/load.ts',
+      'scenarios/text/catalogue.ts',
+      'scenarios/text/format.ts',
+      'scenarios/text/language.ts',
+      'scenarios/text/load.ts',
+      'scenarios/text/mistakes/scenarioError.ts',
+      'scenarios/text/mistakes/tellErrorFrom.ts',
+      'scenarios/text/property.ts',
     ]);
   });
 
   it.each([
-    ['firstInEnglish', 'language/first.ts'],
-    ['firstInChinese', 'language/zh-CN/first.ts'],
+    ['firstInEnglish', 'text/first.ts'],
+    ['firstInChinese', 'text/zh-CN/first.ts'],
   ])('for %s: not what properties say, and nothing of faults', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
@@ -119,29 +119,25 @@ describe('what a bundler takes from scenarios', () => {
   });
 
   it.each([
-    ['englishTelling', 'language/telling.ts'],
-    ['englishMistakes', 'language/mistakes/all.ts'],
+    ['englishTelling', 'text/telling.ts'],
+    ['englishMistakes', 'text/mistakes/all.ts'],
   ])('for %s: no Chinese, and no property', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
     expect(within(files, CHINESE)).toEqual([]);
-    expect(within(files, ...CHECKS_AND_FORMAT)).toEqual(
-      from.includes('mistakes') ? ['scenarios/format/words/suggest.ts'] : [],
-    );
+    expect(within(files, ...CHECKS_AND_FORMAT)).toEqual([]);
   });
 
   it.each([
-    ['chineseTelling', 'language/zh-CN/telling.ts'],
-    ['chineseMistakes', 'language/mistakes/zh-CN/all.ts'],
+    ['chineseTelling', 'text/zh-CN/telling.ts'],
+    ['chineseMistakes', 'text/mistakes/zh-CN/all.ts'],
   ])('for %s: no English, and no property', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
-    const english = within(files, /^scenarios\/language\//).filter(
+    const english = within(files, /^scenarios\/text\//).filter(
       (file) => !CHINESE.test(file) && !SHARED.test(file),
     );
     expect(english).toEqual([]);
-    expect(within(files, ...CHECKS_AND_FORMAT)).toEqual(
-      from.includes('mistakes') ? ['scenarios/format/words/suggest.ts'] : [],
-    );
+    expect(within(files, ...CHECKS_AND_FORMAT)).toEqual([]);
   });
 });

@@ -10,7 +10,7 @@ import {
   stories,
   type ZabRun,
 } from '../../scenarios/index.ts';
-import { channels, decisionText, readDecision } from '../../scenarios/format/text/decisionText.ts';
+import { channels, decisionText, readDecision } from '../../scenarios/story/syntax/decisionText.ts';
 import { errorOf, withLine } from './errorOf.ts';
 
 const write: Scenario = {

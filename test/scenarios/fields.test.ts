@@ -2,9 +2,9 @@
 import { resolve } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
-import { eventFields, eventKinds, isObservationKind } from '../../scenarios/format/words/events.ts';
-import type { FieldTable, FieldType, ValueType } from '../../scenarios/format/shape/fields.ts';
-import { messageFields, messageTypes } from '../../scenarios/format/words/messages.ts';
+import { eventFields, eventKinds, isObservationKind } from '../../scenarios/story/words/events.ts';
+import type { FieldTable, FieldType, ValueType } from '../../scenarios/story/shape/fields.ts';
+import { messageFields, messageTypes } from '../../scenarios/story/words/messages.ts';
 
 const model = resolve(import.meta.dirname, '../../model');
 const program = ts.createProgram([resolve(model, 'observation.ts'), resolve(model, 'message.ts')], {

@@ -1,6 +1,6 @@
 /** Each verb in each front end: it does the same everywhere, or is refused with the places where it works. */
 import { describe, expect, it } from 'vitest';
-import { answerVerb } from '../../cli/serve/answerVerb.ts';
+import { answerVerb } from '../../cli/live/serve/answerVerb.ts';
 import { znodesOf } from '../../model/index.ts';
 import {
   beginRun,
@@ -11,8 +11,8 @@ import {
   withInterventions,
   writeIntervention,
 } from '../../scenarios/index.ts';
-import { namesOf, verbTable } from '../../scenarios/intervention/frontEnds.ts';
-import type { FrontEnd } from '../../scenarios/language/mistakes/interventions.ts';
+import { namesOf, verbTable } from '../../scenarios/story/intervention/frontEnds.ts';
+import type { FrontEnd } from '../../scenarios/text/mistakes/interventions.ts';
 import { Host } from '../../scenarios/live/host.ts';
 import { commandIn } from '../../viz/console/command.ts';
 import { typed } from '../shell/typed.ts';

@@ -11,8 +11,8 @@ import {
   withInterventions,
   writeIntervention,
 } from '../../scenarios/index.ts';
-import { messageTypes } from '../../scenarios/format/words/messages.ts';
-import { symbolicTargets, verbs } from '../../scenarios/format/words/vocabulary.ts';
+import { messageTypes } from '../../scenarios/story/words/messages.ts';
+import { symbolicTargets, verbs } from '../../scenarios/story/words/vocabulary.ts';
 
 /** Texts, and the steps that they stand for. */
 const pairs: readonly (readonly [string, AuthoredStep])[] = [

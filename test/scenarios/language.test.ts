@@ -23,10 +23,10 @@ import {
   tell,
   type Telling,
 } from '../../scenarios/index.ts';
-import { chinese } from '../../scenarios/language/zh-CN/all.ts';
-import { english } from '../../scenarios/language/all.ts';
-import { laterInEnglish } from '../../scenarios/language/telling.ts';
-import { freshFive } from '../../scenarios/stories/freshFive.ts';
+import { chinese } from '../../scenarios/text/zh-CN/all.ts';
+import { english } from '../../scenarios/text/all.ts';
+import { laterInEnglish } from '../../scenarios/text/telling.ts';
+import { freshFive } from '../../scenarios/story/builtIn/freshFive.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 

@@ -2,7 +2,7 @@
 import { deflateSync, strToU8 } from 'fflate';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyStory } from '../../scenarios/arbitraries/index.ts';
+import { anyStory } from '../../scenarios/search/arbitraries/index.ts';
 import {
   resolveScenario,
   type Scenario,

@@ -1,6 +1,6 @@
 /** Properties of a user: checked like the built-in ones, with typed events that must exist. */
 import { describe, expect, it } from 'vitest';
-import { breachOf } from '../../scenarios/arbitraries/index.ts';
+import { breachOf } from '../../scenarios/search/arbitraries/index.ts';
 import { beginRun, ownProperty, resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
 
 const story: Scenario = {

@@ -1,9 +1,9 @@
 /** Stories and interventions take the paths and data that ZooKeeper takes. */
 import { expect, it } from 'vitest';
 import { pathMistake, sequentialPathMistake } from '../../model/index.ts';
-import { jsonSchema } from '../../scenarios/format/shape/jsonSchema.ts';
-import { readOccurrence } from '../../scenarios/format/text/occurrence.ts';
-import { writeStory } from '../../scenarios/format/text/writeStory.ts';
+import { jsonSchema } from '../../scenarios/story/shape/jsonSchema.ts';
+import { readOccurrence } from '../../scenarios/story/syntax/occurrence.ts';
+import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import {
   readIntervention,
   readStory,
@@ -12,7 +12,7 @@ import {
   type Scenario,
   writeIntervention,
 } from '../../scenarios/index.ts';
-import { occurrenceText } from '../../scenarios/shrink/occurrenceText.ts';
+import { occurrenceText } from '../../scenarios/search/shrink/occurrenceText.ts';
 
 const storyOf = (steps: Scenario['steps'], more: Partial<Scenario> = {}): Scenario => ({
   zablab: 1,

@@ -9,7 +9,7 @@ import {
   runScenario,
   type Scenario,
 } from '../../scenarios/index.ts';
-import { withoutThens } from '../../scenarios/shrink/moments.ts';
+import { withoutThens } from '../../scenarios/search/shrink/moments.ts';
 import { Trace, type TraceRow } from '../../sim/index.ts';
 import { errorOf, good, withLine } from './errorOf.ts';
 

@@ -10,7 +10,7 @@ import {
   withInterventions,
   type WorldFacts,
 } from '../../scenarios/index.ts';
-import { interventionReasonsInEnglish } from '../../scenarios/language/mistakes/interventionReasons.ts';
+import { interventionReasonsInEnglish } from '../../scenarios/text/mistakes/interventionReasons.ts';
 import { Trace } from '../../sim/index.ts';
 
 const healthy: ServerFacts['disk'] = { isFull: false, isSlow: false, isFailing: false };

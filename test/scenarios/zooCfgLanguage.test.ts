@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readEnsemble } from '../../model/zooCfg/index.ts';
-import { tellZooCfg } from '../../scenarios/language/mistakes/tellZooCfg.ts';
-import { zooCfgInEnglish } from '../../scenarios/language/mistakes/zooCfg.ts';
-import { zooCfgInChinese } from '../../scenarios/language/mistakes/zh-CN/zooCfg.ts';
+import { tellZooCfg } from '../../scenarios/text/mistakes/tellZooCfg.ts';
+import { zooCfgInEnglish } from '../../scenarios/text/mistakes/zooCfg.ts';
+import { zooCfgInChinese } from '../../scenarios/text/mistakes/zh-CN/zooCfg.ts';
 import { ensembleExamples } from '../model/zooCfg/ensembleExamples.ts';
 import { memberExamples } from '../model/zooCfg/memberExamples.ts';
 import { settingsExamples } from '../model/zooCfg/settingsExamples.ts';

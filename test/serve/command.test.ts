@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
-import { serve, type ServeCommandOptions } from '../../cli/commands/serve.ts';
-import { contextOf } from '../../cli/context.ts';
-import { serve as serveHere } from '../../cli/serve/index.ts';
+import { serve, type ServeCommandOptions } from '../../cli/commands/serve/serve.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
+import { serve as serveHere } from '../../cli/entries/serve.ts';
 import { anyone, TestClient } from './testClient.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 

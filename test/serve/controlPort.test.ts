@@ -2,7 +2,7 @@
 import type { AddressInfo } from 'node:net';
 import { request } from 'node:http';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { openControlPort } from '../../cli/serve/controlPort.ts';
+import { openControlPort } from '../../cli/live/serve/controlPort.ts';
 
 let server: Awaited<ReturnType<typeof openControlPort>>;
 const heard: string[] = [];

@@ -1,7 +1,7 @@
 /** What servers print about themselves. The formats are those of recorded answers of a real 3.8.0. */
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Ensemble, serve } from '../../cli/serve/index.ts';
+import { type Ensemble, serve } from '../../cli/entries/serve.ts';
 import { anyone, TestClient } from './testClient.ts';
 
 /** @returns All that a server sends until it closes the connection. */

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { Recorder } from '../../cli/serve/recorder.ts';
-import { RawConnection } from '../../scenarios/conformity/service/rawConnection.ts';
+import { Recorder } from '../../cli/live/serve/recorder.ts';
+import { RawConnection } from '../../scenarios/analysis/conformity/service/rawConnection.ts';
 import { lostSessions, readRecorded } from '../../scenarios/index.ts';
 import { type Clock, Host } from '../../scenarios/live/host.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';

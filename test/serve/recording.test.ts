@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { serve } from '../../cli/serve/index.ts';
-import { Recorder } from '../../cli/serve/recorder.ts';
+import { serve } from '../../cli/entries/serve.ts';
+import { Recorder } from '../../cli/live/serve/recorder.ts';
 import {
   lostSessions,
   readRecorded,

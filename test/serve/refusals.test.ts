@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Ensemble, serve } from '../../cli/serve/index.ts';
+import { type Ensemble, serve } from '../../cli/entries/serve.ts';
 import {
   connectRequestFrame,
   NEW_SESSION,

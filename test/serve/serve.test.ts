@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Ensemble, serve } from '../../cli/serve/index.ts';
+import { type Ensemble, serve } from '../../cli/entries/serve.ts';
 import { anyone, TestClient } from './testClient.ts';
 
 describe('three servers', () => {

@@ -1,10 +1,10 @@
 /** What Tab completes. */
 import { expect, it } from 'vitest';
-import { contextOf } from '../../cli/context.ts';
-import type { Io } from '../../cli/io.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
+import type { Io } from '../../cli/terminal/io.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';
-import { CommandLine } from '../../cli/shell/commandLine.ts';
-import { completionsOf } from '../../cli/shell/completion.ts';
+import { CommandLine } from '../../cli/commands/shell/commandLine.ts';
+import { completionsOf } from '../../cli/commands/shell/completion.ts';
 import { Host } from '../../scenarios/live/host.ts';
 
 it('completes commands, verbs and paths', async () => {

@@ -1,7 +1,7 @@
 /** The shell as a client over TCP. */
 import { type AddressInfo, createServer } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Ensemble, serve } from '../../cli/serve/index.ts';
+import { type Ensemble, serve } from '../../cli/entries/serve.ts';
 import { zablab } from '../cli/terminal.ts';
 import { typed } from './typed.ts';
 

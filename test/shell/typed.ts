@@ -1,8 +1,8 @@
 /** Types commands into `zablab shell`, in this process. */
 import { Readable } from 'node:stream';
-import { shell, type ShellOptions } from '../../cli/commands/shell.ts';
-import { contextOf } from '../../cli/context.ts';
-import type { Io, Output } from '../../cli/io.ts';
+import { shell, type ShellOptions } from '../../cli/commands/shell/shell.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
+import type { Io, Output } from '../../cli/terminal/io.ts';
 
 export interface Transcript {
   readonly code: number;

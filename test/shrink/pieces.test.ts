@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { AuthoredStep, Scenario } from '../../scenarios/index.ts';
 import { playStory, resolveScenario } from '../../scenarios/index.ts';
-import { complexityOf } from '../../scenarios/shrink/complexity.ts';
-import { canonicalText } from '../../scenarios/shrink/canonical.ts';
-import { withServers } from '../../scenarios/shrink/configuration.ts';
-import { withoutThens } from '../../scenarios/shrink/moments.ts';
-import { roundedTimes, smaller } from '../../scenarios/shrink/roundNumbers.ts';
-import { removeContradictions } from '../../scenarios/shrink/removeContradictions.ts';
-import { observeRun } from '../../scenarios/shrink/observedRun.ts';
+import { complexityOf } from '../../scenarios/search/shrink/complexity.ts';
+import { canonicalText } from '../../scenarios/search/shrink/canonical.ts';
+import { withServers } from '../../scenarios/search/shrink/configuration.ts';
+import { withoutThens } from '../../scenarios/search/shrink/moments.ts';
+import { roundedTimes, smaller } from '../../scenarios/search/shrink/roundNumbers.ts';
+import { removeContradictions } from '../../scenarios/search/shrink/removeContradictions.ts';
+import { observeRun } from '../../scenarios/search/shrink/observedRun.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
   zablab: 1,

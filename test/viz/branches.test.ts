@@ -28,7 +28,7 @@ import { chinese } from '../../tools/generate/gallery/allWords.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { instantAfter, lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { kindAt } from '../../viz/trace/columns.ts';
-import { momentAt } from '../../scenarios/intervention/moments.ts';
+import { momentAt } from '../../scenarios/story/intervention/moments.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 

@@ -11,7 +11,7 @@ import {
   resolveScenario,
   tell,
 } from '../../scenarios/index.ts';
-import { capsuleOfOwn } from '../../scenarios/capsule/capsule.ts';
+import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import { zab } from '../../model/index.ts';
 import { assert } from '../../sim/index.ts';
 import { breachAnnouncement, breachTexts, stepBackIn } from '../../viz/properties/breachTexts.ts';

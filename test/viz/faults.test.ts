@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { resolveScenario, readIntervention, storyNamed, withInterventions } from '../../scenarios/index.ts';
 import type { Scenario } from '../../scenarios/index.ts';
-import { sayFrom } from '../../scenarios/language/catalogue.ts';
-import { chineseTelling } from '../../scenarios/language/zh-CN/telling.ts';
-import { englishTelling } from '../../scenarios/language/telling.ts';
+import { sayFrom } from '../../scenarios/text/catalogue.ts';
+import { chineseTelling } from '../../scenarios/text/zh-CN/telling.ts';
+import { englishTelling } from '../../scenarios/text/telling.ts';
 import {
   clockWords,
   type FaultAction,

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { openFile as openInputFile } from '../../cli/input/inputFile.ts';
-import { readTrace } from '../../cli/input/readTrace.ts';
+import { openFile as openInputFile } from '../../cli/files/inputFile.ts';
+import { readTrace } from '../../cli/commands/diff/readTrace.ts';
 import {
   CAPSULE_BYTES_MAX,
   readStory,
@@ -18,8 +18,8 @@ import {
   writeCapsule,
 } from '../../scenarios/index.ts';
 import type { Scenario } from '../../scenarios/index.ts';
-import { tellErrorFrom } from '../../scenarios/language/mistakes/tellErrorFrom.ts';
-import { englishMistakes } from '../../scenarios/language/mistakes/all.ts';
+import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
+import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import type { Opened, RunRequest } from '../../viz/app/protocol.ts';
 import { commandLine, commandWords, shellWord } from '../../viz/files/commandLine.ts';
 import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/files/memoryLink.ts';

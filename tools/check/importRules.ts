@@ -44,8 +44,8 @@ const forbidden: IForbiddenRuleType[] = [
   {
     name: 'only cli and test import recipes',
     severity: 'error',
-    from: { pathNot: '^(cli|test|scenarios/recipes)/' },
-    to: { path: '^scenarios/recipes/' },
+    from: { pathNot: '^(cli|test|scenarios/client)/' },
+    to: { path: '^scenarios/client/' },
   },
 ];
 

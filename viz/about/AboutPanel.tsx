@@ -1,7 +1,7 @@
 /** Help, facts about this run, limits of the model, settings, and shortcuts. */
 import type { JSX } from 'preact';
-import { grouped, list, moment } from '../../scenarios/language/format.ts';
-import { textIn } from '../../scenarios/language/language.ts';
+import { grouped, list, moment } from '../../scenarios/text/format.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import { summaryRequests } from '../app/panelRequests.ts';
 import { keyMap, otherKeys } from '../app/keyMap.ts';
 import type { Lab } from '../app/lab.ts';

@@ -1,6 +1,6 @@
 /** Selects the story: a built-in one, or the one from a link or a file. */
 import type { JSX } from 'preact';
-import { textIn } from '../../scenarios/language/language.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab } from './lab.ts';
 import type { Source } from './protocol.ts';
 import { groupsOf } from './storyGroups.ts';

@@ -1,6 +1,6 @@
 /** Story, settings and files. In narrow windows most of them are in a menu; help is always last. */
 import type { JSX } from 'preact';
-import { languages } from '../../scenarios/language/language.ts';
+import { languages } from '../../scenarios/text/language.ts';
 import { Sheet } from '../faults/Sheet.tsx';
 import { presets, themes, type Theme } from './address.ts';
 import type { Lab } from './lab.ts';

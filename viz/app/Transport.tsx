@@ -1,6 +1,6 @@
 /** Playback controls: buttons, speed, timeline and scrubber. */
 import type { JSX } from 'preact';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { Minimap } from '../minimap/Minimap.tsx';
 import type { Words } from '../words/words.ts';
 import { speeds } from './address.ts';

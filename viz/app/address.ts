@@ -2,7 +2,7 @@
  * The state of the page after the `#`, as people can read it: `#story=fresh-five&seed=7&start.4=0.5s&do=3s kill 3&at=318&lang=zh-CN`. Nothing else
  * remembers anything. Whatever is wrong in it is left out; what is run is checked by the worker.
  */
-import { type Language, languageOf } from '../../scenarios/language/language.ts';
+import { type Language, languageOf } from '../../scenarios/text/language.ts';
 import type { RunRequest } from './protocol.ts';
 
 export const presets = ['explore', 'lab', 'present', 'embed'] as const;

@@ -3,9 +3,9 @@
  * time of its own. A component is drawn again only when a signal that it reads has changed.
  */
 import type { ReadonlySignal, Signal } from '@preact/signals';
-import type { Language, LocalText } from '../../scenarios/language/language.ts';
-import type { TellingMessage } from '../../scenarios/language/tellingTypes.ts';
-import type { StoryTitle } from '../../scenarios/stories/story.ts';
+import type { Language, LocalText } from '../../scenarios/text/language.ts';
+import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
+import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { Plan } from '../branches/plan.ts';
 import type { ClusterState } from '../trace/clusterState.ts';

@@ -1,5 +1,5 @@
 /** What a property is called on the page. */
-import { propertyName } from '../../scenarios/language/property.ts';
+import { propertyName } from '../../scenarios/text/property.ts';
 import type { Speech } from '../words/speech.ts';
 
 /** @returns Its title; in Chinese followed by the English one, which stories accept. */

@@ -1,5 +1,5 @@
 /** Compares and names requests for runs. */
-import { type Language, languageOf } from '../../scenarios/language/language.ts';
+import { type Language, languageOf } from '../../scenarios/text/language.ts';
 import { divergenceOf } from '../trace/trail.ts';
 import type { Address, Fingerprint } from './address.ts';
 import type { Linked } from './lab.ts';

@@ -1,6 +1,6 @@
 /** Requests runs from the worker and shows them, or shows why they failed. */
 import { batch } from '@preact/signals';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { InitialRow, RunOptions } from '../branches/branching.ts';
 import { fieldsOf, nothingDone, type Plan, planIn, type Undoing, withShown } from '../branches/plan.ts';
 import { isMemoryLink } from '../files/memoryLink.ts';

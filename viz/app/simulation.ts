@@ -1,5 +1,5 @@
 /** The worker as the page sees it. A new request makes the results of earlier ones obsolete. */
-import type { StoryTitle } from '../../scenarios/stories/story.ts';
+import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
 import type { TraceWindow } from '../trace/window.ts';
 import type { Explained } from './protocol.ts';
 import type { WhatIf } from './protocol.ts';

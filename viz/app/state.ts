@@ -1,6 +1,6 @@
 /** The signals of the page, and the values derived from them. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { StoryTitle } from '../../scenarios/stories/story.ts';
+import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
 import { nothingDone, planIn, type Undoing } from '../branches/plan.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';

@@ -1,6 +1,6 @@
 /** Injected faults, undo and branches: each gives a new plan, which is run unless it has the same interventions. */
 import type { ReadonlySignal, Signal } from '@preact/signals';
-import { momentAt } from '../../scenarios/intervention/moments.ts';
+import { momentAt } from '../../scenarios/story/intervention/moments.ts';
 import type { Address } from '../app/address.ts';
 import type { Act, Shown } from '../app/lab.ts';
 import { firstRowAt, hasOutsideRow, type Instant, instantAfter, lastRowOfEvent } from '../trace/instants.ts';

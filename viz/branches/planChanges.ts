@@ -1,5 +1,5 @@
 /** Changes to the branches of a run. */
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { BRANCHES_MAX, INTERVENTIONS_MAX, nameIn } from '../app/address.ts';
 import { type Plan, shownIn, type Undoing, type Undone, withBranch, withInterventions } from './plan.ts';
 

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { releases } from '../../model/release.ts';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Line } from '../../scenarios/index.ts';
 import { FaultMenuButton } from '../app/FaultMenuButton.tsx';
 import type { Lab } from '../app/lab.ts';

@@ -2,7 +2,7 @@
 import { effect, untracked, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import type { Lab } from '../app/lab.ts';
 import { newClientName } from '../faults/clientRequests.ts';
 import { stateWord } from '../faults/stateWord.ts';

@@ -1,13 +1,18 @@
 /** A line of the console, in the words of `zablab shell`: what it does to the run, or to the console. */
-import type { AuthoredStep } from '../../scenarios/format/authored/authoredStep.ts';
-import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
-import { checkShape } from '../../scenarios/format/shape/checkShape.ts';
-import { formsIn, namesOf, requireVerb, usagesOf } from '../../scenarios/intervention/frontEnds.ts';
-import { readIntervention } from '../../scenarios/intervention/readIntervention.ts';
-import { writeIntervention } from '../../scenarios/intervention/writeIntervention.ts';
-import { problemOf, stepOf } from '../../scenarios/intervention/zkCli/asStep.ts';
-import { readTyped, refuseSurplus, type Typed, wordsOf } from '../../scenarios/intervention/zkCli/parse.ts';
-import { commandNamed } from '../../scenarios/intervention/zkCli/syntax.ts';
+import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { checkShape } from '../../scenarios/story/shape/checkShape.ts';
+import { formsIn, namesOf, requireVerb, usagesOf } from '../../scenarios/story/intervention/frontEnds.ts';
+import { readIntervention } from '../../scenarios/story/intervention/readIntervention.ts';
+import { writeIntervention } from '../../scenarios/story/intervention/writeIntervention.ts';
+import { problemOf, stepOf } from '../../scenarios/story/intervention/zkCli/asStep.ts';
+import {
+  readTyped,
+  refuseSurplus,
+  type Typed,
+  wordsOf,
+} from '../../scenarios/story/intervention/zkCli/parse.ts';
+import { commandNamed } from '../../scenarios/story/intervention/zkCli/syntax.ts';
 
 /** Who sends requests, and through which server; null: any. */
 export interface Speaker {

@@ -1,6 +1,6 @@
 /** Sessions and watches, of all servers or of the selected one. */
 import type { ComponentChildren, JSX } from 'preact';
-import { duration } from '../../scenarios/language/format.ts';
+import { duration } from '../../scenarios/text/format.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { holderOf } from './holderOf.ts';

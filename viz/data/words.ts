@@ -1,5 +1,5 @@
 /** Words of the panel Data: English. */
-import { count, list } from '../../scenarios/language/format.ts';
+import { count, list } from '../../scenarios/text/format.ts';
 import type { WatchFacts } from './inspection.ts';
 
 const servers = (ids: readonly number[]): string =>

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Line } from '../../scenarios/index.ts';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { layout } from '../app/layout.ts';
 import { nodeAt, timeAt, weightAt } from '../trace/columns.ts';

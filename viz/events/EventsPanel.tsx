@@ -2,7 +2,7 @@
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useId, useMemo, useRef } from 'preact/hooks';
-import { grouped } from '../../scenarios/language/format.ts';
+import { grouped } from '../../scenarios/text/format.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { searchRequests } from '../app/panelRequests.ts';
 import type { Lab, Shown } from '../app/lab.ts';

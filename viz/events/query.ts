@@ -2,7 +2,7 @@
  * The search for rows: `node=3 kind=vote* t>=2s quorum`. Terms with an operator compare the columns of a row; other words are searched in its
  * sentence and its kind. A row must match all terms.
  */
-import { readTimeFrom } from '../../scenarios/format/text/time.ts';
+import { readTimeFrom } from '../../scenarios/story/syntax/time.ts';
 import { type Columns, type Weight, weightNames } from '../trace/columns.ts';
 
 type Sign = '=' | '!=' | '>=' | '<=' | '>' | '<';

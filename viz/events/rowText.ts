@@ -1,6 +1,6 @@
 /** The text of a row in the list: its sentence, or its kind with the most important value. */
 import type { Line } from '../../scenarios/index.ts';
-import { duration } from '../../scenarios/language/format.ts';
+import { duration } from '../../scenarios/text/format.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import type { TraceStore } from '../trace/traceStore.ts';
 import type { Speech } from '../words/speech.ts';

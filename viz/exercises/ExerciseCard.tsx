@@ -1,7 +1,7 @@
 /** The task, and what the page thinks of the run so far. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { textIn } from '../../scenarios/language/language.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab } from '../app/lab.ts';
 import { DEFAULT_STORY, isPlain } from '../app/requests.ts';
 import { Copying } from '../files/Copying.tsx';

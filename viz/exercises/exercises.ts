@@ -1,5 +1,5 @@
 /** Tasks that the page marks itself: the learner changes a run, and its link is what to hand in. */
-import type { LocalText } from '../../scenarios/language/language.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import type { RunRequest, RunSummary } from '../app/protocol.ts';
 
 type Both = Required<LocalText>;

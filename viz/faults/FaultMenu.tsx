@@ -1,7 +1,7 @@
 /** Faults that can be injected at the cursor: on a server, a message in flight, or the network. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { Panel } from '../app/Panel.tsx';
 import type { Selection } from '../app/address.ts';
 import type { Lab, Shown } from '../app/lab.ts';

@@ -1,7 +1,7 @@
 /** Faults on a message in flight. */
 import type { JSX } from 'preact';
-import { holdOfMessage } from '../../scenarios/intervention/holdMessage.ts';
-import { momentAt } from '../../scenarios/intervention/moments.ts';
+import { holdOfMessage } from '../../scenarios/story/intervention/holdMessage.ts';
+import { momentAt } from '../../scenarios/story/intervention/moments.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { rowFrom } from '../trace/columns.ts';
 import { ActionButton } from './ActionButton.tsx';

@@ -1,7 +1,7 @@
 /** Faults on one server. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { WorldFacts } from '../../scenarios/intervention/possibleFaults.ts';
+import type { WorldFacts } from '../../scenarios/story/intervention/possibleFaults.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { ActionButton } from './ActionButton.tsx';

@@ -1,6 +1,6 @@
 /** Requests that a click sends, as `--do` takes them, and which client sends them. */
-import { isZnodePath } from '../../scenarios/format/text/znodePath.ts';
-import { writeIntervention } from '../../scenarios/intervention/writeIntervention.ts';
+import { isZnodePath } from '../../scenarios/story/syntax/znodePath.ts';
+import { writeIntervention } from '../../scenarios/story/intervention/writeIntervention.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClientView } from '../trace/clientView.ts';
 import type { ClientLabel } from '../words/clientText.ts';

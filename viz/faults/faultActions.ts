@@ -3,11 +3,11 @@ import {
   type FaultSubject,
   possibleFaults,
   type WorldFacts,
-} from '../../scenarios/intervention/possibleFaults.ts';
-import type { InterventionName } from '../../scenarios/intervention/verbs.ts';
+} from '../../scenarios/story/intervention/possibleFaults.ts';
+import type { InterventionName } from '../../scenarios/story/intervention/verbs.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { FaultIn, FaultTaking } from '../../scenarios/format/words/faults.ts';
+import type { FaultIn, FaultTaking } from '../../scenarios/story/words/faults.ts';
 
 export type Reason = NonNullable<ReturnType<typeof possibleFaults>[number]['reason']>;
 

@@ -1,7 +1,7 @@
 /** Opens the file of a story or a failure: checks its size here, its content in the worker. */
 import { signal } from '@preact/signals';
-import { CAPSULE_BYTES_MAX } from '../../scenarios/capsule/read.ts';
-import { STORY_BYTES_MAX } from '../../scenarios/format/text/storyFile.ts';
+import { CAPSULE_BYTES_MAX } from '../../scenarios/search/capsule/read.ts';
+import { STORY_BYTES_MAX } from '../../scenarios/story/syntax/storyFile.ts';
 import type { Lab } from '../app/lab.ts';
 import type { Mistake } from '../app/protocol.ts';
 

@@ -1,5 +1,5 @@
 /** Words of the menu Files: English. */
-import { grouped } from '../../scenarios/language/format.ts';
+import { grouped } from '../../scenarios/text/format.ts';
 
 export const filesInEnglish = {
   open: 'Open a file',

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { textIn } from '../../scenarios/language/language.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab } from '../app/lab.ts';
 import { ExerciseCard } from '../exercises/ExerciseCard.tsx';
 import { exerciseNamed } from '../exercises/exercises.ts';

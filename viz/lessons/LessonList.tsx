@@ -1,6 +1,6 @@
 /** All lessons, with those that were finished marked. */
 import type { JSX } from 'preact';
-import { textIn } from '../../scenarios/language/language.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab } from '../app/lab.ts';
 import { attempt } from '../exercises/ExerciseCard.tsx';
 import { exercises } from '../exercises/exercises.ts';

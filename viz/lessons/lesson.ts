@@ -1,5 +1,5 @@
 /** A lesson: a built-in story, and the events of it at which it explains and asks something. Plain data. */
-import type { LocalText } from '../../scenarios/language/language.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import type { Line } from '../../scenarios/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Columns } from '../trace/columns.ts';

@@ -1,6 +1,6 @@
 /** The entries of the timeline as text. */
-import { moment } from '../../scenarios/language/format.ts';
-import { outageText } from '../../scenarios/outages/outageText.ts';
+import { moment } from '../../scenarios/text/format.ts';
+import { outageText } from '../../scenarios/run/outages/outageText.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { timeAt } from '../trace/columns.ts';
 import type { LeadingSpan } from '../trace/overview.ts';

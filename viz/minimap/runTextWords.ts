@@ -1,5 +1,5 @@
 /** Words of the timeline as text: English. */
-import { count, list } from '../../scenarios/language/format.ts';
+import { count, list } from '../../scenarios/text/format.ts';
 import type { TroubleKind } from '../trace/overview.ts';
 
 const until = (to: string | null): string => (to === null ? 'until the end' : `until ${to}`);

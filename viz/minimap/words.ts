@@ -1,5 +1,5 @@
 /** Words of the timeline: English. */
-import { list } from '../../scenarios/language/format.ts';
+import { list } from '../../scenarios/text/format.ts';
 
 export const minimapInEnglish = {
   inWords: 'Run as text',

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Lab } from '../app/lab.ts';
 import { exhibits } from './exhibits.ts';
 import type { Exhibit } from './exhibit.ts';
-import { textIn } from '../../scenarios/language/language.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 
 interface ExhibitListProps {
   readonly lab: Lab;

@@ -1,5 +1,5 @@
 /** A bug of the gallery. */
-import type { LocalText } from '../../scenarios/language/language.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 
 export interface Exhibit {
   /** Its JIRA ids, or the name of its variant if it is invented. */

@@ -1,8 +1,8 @@
 /** The state of each property, at the cursor and in the whole run. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { moment } from '../../scenarios/language/format.ts';
-import { propertySentence } from '../../scenarios/language/property.ts';
+import { moment } from '../../scenarios/text/format.ts';
+import { propertySentence } from '../../scenarios/text/property.ts';
 import { propertyLabel } from '../app/propertyLabel.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { Panel } from '../app/Panel.tsx';

@@ -1,6 +1,6 @@
 /** Texts about a violated property, and about the origin of a recorded failure. */
 import type { Line } from '../../scenarios/index.ts';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { propertyLabel } from '../app/propertyLabel.ts';
 import type { RunSummary } from '../app/protocol.ts';
 import type { Explained } from '../app/protocol.ts';

@@ -1,7 +1,7 @@
 /** The rows of the tables: servers, clients, messages in flight. */
 import { group } from 'd3';
 import { zxidAsPair } from '../../model/zxid.ts';
-import { duration } from '../../scenarios/language/format.ts';
+import { duration } from '../../scenarios/text/format.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { messageLook } from '../cluster/messageLook.ts';
 import { onTheWay } from '../cluster/messageMarks.ts';

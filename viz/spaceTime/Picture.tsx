@@ -1,7 +1,7 @@
 /** Draws the diagram as SVG. The table and the keyboard give access to the same events. */
 import type { JSX } from 'preact';
 import { Hatch } from '../style/Hatch.tsx';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { glyphPaths } from '../cluster/shapes.ts';
 import { looks } from '../style/palette.ts';
 import { arrowPaths, bandPaths, type DrawnPath, eventPaths, xy } from './paths.ts';

@@ -1,6 +1,6 @@
 /** Describes the selected event, how many events are before and after it, and whether one event could have caused another. */
 import type { JSX } from 'preact';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { nodeAt, timeAt } from '../trace/columns.ts';
 import { countsIn } from '../trace/cones.ts';
 import { mainRowOf } from '../trace/processEvents.ts';

@@ -1,5 +1,5 @@
 /** The events of the diagram as text. */
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { type Columns, kindAt, nodeAt, timeAt } from '../trace/columns.ts';
 import { chainBetween } from '../trace/cones.ts';
 import { eventIndexAt, type ProcessEvents } from '../trace/processEvents.ts';

@@ -1,5 +1,5 @@
 /** Words of the space-time diagram: English. */
-import { count, list } from '../../scenarios/language/format.ts';
+import { count, list } from '../../scenarios/text/format.ts';
 import type { ConeCounts } from '../trace/cones.ts';
 import type { Scale } from './page.ts';
 

@@ -1,7 +1,7 @@
 /** One row for each server: its vote, the votes it has received, and how many it needs. */
 import type { JSX } from 'preact';
 import { zxidAsPair } from '../../model/zxid.ts';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Lab } from '../app/lab.ts';
 import { Badge } from '../cluster/Badge.tsx';
 import type { TallyShown, VoteRow } from './votesView.ts';

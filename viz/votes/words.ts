@@ -1,5 +1,5 @@
 /** Words of the panel Votes: English. */
-import { list } from '../../scenarios/language/format.ts';
+import { list } from '../../scenarios/text/format.ts';
 import type { Ladder, RungName } from './ladder.ts';
 
 const rungs: Readonly<Record<RungName, string>> = {

@@ -1,6 +1,6 @@
 /** The last event in one sentence, for layouts that show little more than the picture; at both ends of the run the story's question. */
 import type { JSX } from 'preact';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Lab } from '../app/lab.ts';
 import { isAsked, Question } from './Question.tsx';
 

@@ -1,6 +1,6 @@
 /** Why a server was elected, and what would have changed the result. */
 import type { JSX } from 'preact';
-import { duration } from '../../scenarios/language/format.ts';
+import { duration } from '../../scenarios/text/format.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import type { LeadingSpan } from '../trace/overview.ts';
 import type { WhatIf } from '../app/protocol.ts';

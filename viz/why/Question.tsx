@@ -1,6 +1,6 @@
 /** The question of the story, and its answer for those who want it. */
 import type { JSX } from 'preact';
-import { textIn } from '../../scenarios/language/language.ts';
+import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { Terms } from '../terms/Terms.tsx';
 

@@ -1,7 +1,7 @@
 /** The sentence of a row, as a button that goes to the row. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { timeAt } from '../trace/columns.ts';
 import { MomentButton } from './MomentList.tsx';

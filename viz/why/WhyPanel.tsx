@@ -1,7 +1,7 @@
 /** What happened at the cursor, why, and what comes next; then the key moments of the run. */
 import type { JSX } from 'preact';
 import { zxidAsPair } from '../../model/zxid.ts';
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import type { Lab, Move, Shown } from '../app/lab.ts';
 import { Panel } from '../app/Panel.tsx';
 import { clientText } from '../words/clientText.ts';

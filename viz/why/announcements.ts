@@ -1,5 +1,5 @@
 /** Announcements for screen readers, with the same sentences as on the page. */
-import { moment } from '../../scenarios/language/format.ts';
+import { moment } from '../../scenarios/text/format.ts';
 import { propertyLabel } from '../app/propertyLabel.ts';
 import type { Shown } from '../app/lab.ts';
 import type { Replay } from '../trace/replay.ts';

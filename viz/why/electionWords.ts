@@ -1,5 +1,5 @@
 /** Words about an election and what would have changed it: English. */
-import { list } from '../../scenarios/language/format.ts';
+import { list } from '../../scenarios/text/format.ts';
 import type { Measure } from '../trace/tally.ts';
 
 const wins = (leader: number | null): string =>

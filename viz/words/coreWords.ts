@@ -1,4 +1,4 @@
-/** Words that the page starts with: English. Sentences about a run are in `scenarios/language`. */
+/** Words that the page starts with: English. Sentences about a run are in `scenarios/text`. */
 import { clusterInEnglish } from '../cluster/words.ts';
 import { minimapInEnglish } from '../minimap/words.ts';
 import { votesInEnglish } from '../votes/words.ts';

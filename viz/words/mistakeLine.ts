@@ -1,8 +1,8 @@
 /** What is wrong with a link, a form or a file, in one line. Loaded with the first mistake. */
-import { isAboutOption } from '../../scenarios/format/scenarioError.ts';
-import type { Language } from '../../scenarios/language/language.ts';
-import { loadMistakes } from '../../scenarios/language/load.ts';
-import { tellErrorFrom } from '../../scenarios/language/mistakes/tellErrorFrom.ts';
+import { isAboutOption } from '../../scenarios/text/mistakes/scenarioError.ts';
+import type { Language } from '../../scenarios/text/language.ts';
+import { loadMistakes } from '../../scenarios/text/load.ts';
+import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import type { Mistake } from '../app/protocol.ts';
 
 export async function mistakeLine(mistake: Mistake, language: Language, file?: string): Promise<string> {

@@ -1,5 +1,5 @@
 /** Words of the headline, the controls and the tabs: English. */
-import { list } from '../../scenarios/language/format.ts';
+import { list } from '../../scenarios/text/format.ts';
 import type { Measure } from '../trace/tally.ts';
 
 const names = (servers: readonly number[]): string => list(servers, 'en');

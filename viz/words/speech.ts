@@ -1,9 +1,9 @@
 /** A language that is loaded: the words of the page, and the sentences about a run. The other language is loaded when it is selected. */
 import { propertyTitle } from '../../model/properties/titles.ts';
-import { sayIfHere } from '../../scenarios/language/catalogue.ts';
-import type { Language, LocalText } from '../../scenarios/language/language.ts';
-import { loadFirstTelling, loadTelling } from '../../scenarios/language/load.ts';
-import type { Telling, TellingMessage } from '../../scenarios/language/tellingTypes.ts';
+import { sayIfHere } from '../../scenarios/text/catalogue.ts';
+import type { Language, LocalText } from '../../scenarios/text/language.ts';
+import { loadFirstTelling, loadTelling } from '../../scenarios/text/load.ts';
+import type { Telling, TellingMessage } from '../../scenarios/text/tellingTypes.ts';
 import type { Mistake } from '../app/protocol.ts';
 import type { PanelWords } from './panelWords.ts';
 import { joinWords, type Words } from './words.ts';

@@ -66,7 +66,7 @@ export async function explainBreach(
   { scenario, begin }: { readonly scenario: ResolvedScenario; readonly begin: () => ZabRun },
   { failure }: Breach,
 ): Promise<Explained> {
-  const { explainFailure } = await import('../../scenarios/explain/explain.ts');
+  const { explainFailure } = await import('../../scenarios/analysis/explain/explain.ts');
   const { lines, values } = explainFailure(scenario, failure, begin);
   return { chain: lines, values };
 }

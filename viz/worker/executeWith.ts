@@ -10,7 +10,7 @@ import {
   VERSION,
   type ZabRun,
 } from '../../scenarios/index.ts';
-import { clientLabel } from '../../scenarios/narration/processes.ts';
+import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
 import type { Breach, RunSummary } from '../app/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';

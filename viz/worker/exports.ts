@@ -1,6 +1,6 @@
 /** What can be taken home: the story of a run as a file, and its trace. */
 import { VERSION, type ZabRun } from '../../scenarios/index.ts';
-import { writeStory } from '../../scenarios/format/text/writeStory.ts';
+import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
 import type { RunRequest, TraceExport } from '../app/protocol.ts';
 import { rowAt } from '../trace/rows.ts';

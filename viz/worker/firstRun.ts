@@ -2,10 +2,10 @@
  * The story that the page opens with, resolved, and what its properties find. They are always the same, so the build writes these values in place of this
  * module (`vite.config.ts`), and the first load needs neither the code that resolves stories nor the properties.
  */
-import { resolveScenario } from '../../scenarios/format/resolve/resolve.ts';
-import type { ResolvedScenario } from '../../scenarios/format/resolve/resolved.ts';
-import { runScenario } from '../../scenarios/run.ts';
-import { freshFive } from '../../scenarios/stories/freshFive.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
+import { runScenario } from '../../scenarios/run/run.ts';
+import { freshFive } from '../../scenarios/story/builtIn/freshFive.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
 
 interface FirstRun {

@@ -1,5 +1,5 @@
 /** Where the interventions of a run have their rows. */
-import { micros } from '../../scenarios/format/text/latencyText.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import { readIntervention, type Scenario } from '../../scenarios/index.ts';
 import type { Columns } from '../trace/columns.ts';
 import { firstRowAt } from '../trace/instants.ts';

@@ -11,7 +11,7 @@ import {
   storyToLink,
   tooLarge,
 } from '../../scenarios/index.ts';
-import { readStory } from '../../scenarios/format/text/readStory.ts';
+import { readStory } from '../../scenarios/story/syntax/readStory.ts';
 import type { Opened } from '../app/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../files/memoryLink.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';

@@ -3,12 +3,12 @@
  * other starts, then with other seeds. Nothing is guessed; a change that the story does not allow is left out.
  */
 import { configurationOf, containsQuorum } from '../../model/index.ts';
-import { resolveScenario } from '../../scenarios/format/resolve/resolve.ts';
-import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
+import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
 import type { ResolvedScenario, RunDescription, Scenario, Start } from '../../scenarios/index.ts';
-import { duration } from '../../scenarios/language/format.ts';
-import { beginRun } from '../../scenarios/run.ts';
-import { startTimes } from '../../scenarios/startTimes.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
+import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';
 import { AssertionError, type ProcessId } from '../../sim/index.ts';
 import type { Outcome, RunRequest, WhatIf } from '../app/protocol.ts';
 import { changed, storyOfSource } from './runStory.ts';

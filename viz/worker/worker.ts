@@ -1,6 +1,6 @@
 /** The simulator, away from the page: runs what is asked for, and reads again what the page wants to see of it. */
-import { ScenarioError } from '../../scenarios/format/scenarioError.ts';
-import { recorders, runWith } from '../../scenarios/runWith.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { recorders, runWith } from '../../scenarios/run/runWith.ts';
 import type {
   AnyQuery,
   FromWorker,

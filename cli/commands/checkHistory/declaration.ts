@@ -1,5 +1,5 @@
-import { type Declaration, valued } from '../../arguments/declaration.ts';
-import { json } from '../../arguments/sharedOptions.ts';
+import { type Declaration, valued } from '../arguments/declaration.ts';
+import { json } from '../arguments/sharedOptions.ts';
 
 export const checkHistoryCommand = {
   name: 'check-history',

@@ -6,7 +6,7 @@ import {
   type Reason,
   type Translation,
 } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const reasons: Readonly<Record<Reason, string>> = {
   noOrder: 'no order of these operations explains their results',

@@ -1,6 +1,6 @@
 /** Texts that only `zablab conform` prints. */
 import { count, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'conform.heading': () => 'release 3.8.0, seeds 0 to 255',

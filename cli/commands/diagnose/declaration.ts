@@ -1,6 +1,6 @@
-import { type Declaration, valued } from '../../arguments/declaration.ts';
-import { json, storyOptions } from '../../arguments/sharedOptions.ts';
-import { ENSEMBLE_KINDS } from '../../input/fileKinds.ts';
+import { type Declaration, valued } from '../arguments/declaration.ts';
+import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const diagnoseCommand = {
   name: 'diagnose',

@@ -1,6 +1,6 @@
 /** Texts that only `zablab diff` prints. */
 import { count, grouped, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'wrong.seed': (p: { word: string; found: number }) =>

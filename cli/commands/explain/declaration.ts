@@ -1,6 +1,6 @@
-import type { Declaration } from '../../arguments/declaration.ts';
-import { json, storyOptions } from '../../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../input/fileKinds.ts';
+import type { Declaration } from '../arguments/declaration.ts';
+import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const explainCommand = {
   name: 'explain',

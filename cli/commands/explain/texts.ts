@@ -1,6 +1,6 @@
 /** Texts that only `zablab explain` prints. */
 import { duration, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const timeout = (ms: number): string => duration(ms * 1_000);
 

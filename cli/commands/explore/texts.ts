@@ -1,6 +1,6 @@
 /** Texts that only `zablab explore` prints. */
 import { count, grouped, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'explore.heading': (p: { story: string; limits: readonly string[] }) =>

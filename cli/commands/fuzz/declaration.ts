@@ -1,6 +1,6 @@
-import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
-import { ensembleOptions, json, page, workers } from '../../arguments/sharedOptions.ts';
-import { bugsOfZooKeeper, inventedBugs } from '../../language/bugLists.ts';
+import { type Declaration, flag, valued } from '../arguments/declaration.ts';
+import { ensembleOptions, json, page, workers } from '../arguments/sharedOptions.ts';
+import { bugsOfZooKeeper, inventedBugs } from '../../terminal/language/bugLists.ts';
 
 export const fuzzCommand = {
   name: 'fuzz',

@@ -1,6 +1,6 @@
 /** Texts that only `zablab fuzz` prints. */
 import type { Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'fuzz.results': (p: { path: string; command: string }) =>

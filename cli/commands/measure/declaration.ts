@@ -1,6 +1,6 @@
-import { type Declaration, repeated, valued } from '../../arguments/declaration.ts';
-import { ensembleOptions, json } from '../../arguments/sharedOptions.ts';
-import { ENSEMBLE_KINDS } from '../../input/fileKinds.ts';
+import { type Declaration, repeated, valued } from '../arguments/declaration.ts';
+import { ensembleOptions, json } from '../arguments/sharedOptions.ts';
+import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const measureCommand = {
   name: 'measure',

@@ -1,6 +1,6 @@
 /** Texts that only `zablab measure` prints. */
 import { count, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'measure.heading': (p: { runs: number }) => `Time without writes, ${count(p.runs, 'run')} of each`,

@@ -1,6 +1,6 @@
 /** Texts that only `zablab replay` prints. */
 import { grouped, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'capsule.heading': (p: { name: string; seed: string; version: string }) =>

@@ -1,7 +1,7 @@
-import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
-import { json, storyOptions } from '../../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../input/fileKinds.ts';
-import { interventionRows } from '../../language/interventionRows.ts';
+import { type Declaration, flag, valued } from '../arguments/declaration.ts';
+import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { STORY_KINDS } from '../../files/fileKinds.ts';
+import { interventionRows } from '../../terminal/language/interventionRows.ts';
 
 export const runCommand = {
   name: 'run',

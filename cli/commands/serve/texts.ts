@@ -1,6 +1,6 @@
 /** Texts that only `zablab serve` prints. */
 import type { Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'serve.port': (p: { option: string; port: number; code: string }) =>

@@ -1,5 +1,5 @@
-import { type Declaration, valued } from '../../arguments/declaration.ts';
-import { liveOptions } from '../../arguments/sharedOptions.ts';
+import { type Declaration, valued } from '../arguments/declaration.ts';
+import { liveOptions } from '../arguments/sharedOptions.ts';
 
 export const shellCommand = {
   name: 'shell',

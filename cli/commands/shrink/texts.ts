@@ -1,6 +1,6 @@
 /** Texts that only `zablab shrink` prints. */
 import { count, grouped, type Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'wrong.outKind': (p: { path: string }) =>

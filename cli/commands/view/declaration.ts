@@ -1,6 +1,6 @@
-import { type Declaration, flag, valued } from '../../arguments/declaration.ts';
-import { json, page, storyOptions } from '../../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../input/fileKinds.ts';
+import { type Declaration, flag, valued } from '../arguments/declaration.ts';
+import { json, page, storyOptions } from '../arguments/sharedOptions.ts';
+import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const viewCommand = {
   name: 'view',

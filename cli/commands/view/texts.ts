@@ -1,6 +1,6 @@
 /** Texts that only `zablab view` prints. */
 import type { Translation } from '../../../scenarios/index.ts';
-import { messagesOf } from '../../language/message.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'wrong.noPage': (p: { folder: string }) =>

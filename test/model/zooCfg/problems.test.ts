@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ErrorId, readEnsemble, type Surface, surfaceOf } from '../../../model/zooCfg/index.ts';
-import { zooCfgInEnglish } from '../../../scenarios/language/mistakes/zooCfg.ts';
+import { zooCfgInEnglish } from '../../../scenarios/text/mistakes/zooCfg.ts';
 import { ensembleExamples } from './ensembleExamples.ts';
 import type { Example } from './example.ts';
 import { memberExamples } from './memberExamples.ts';

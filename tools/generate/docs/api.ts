@@ -87,14 +87,14 @@ const tasks: readonly Task[] = [
 
 /** Headings for the other exports of `zablab`, by the beginning of the path that declares them. The first that fits counts. */
 const groups: readonly (readonly [title: string, path: RegExp])[] = [
-  ['Steps and expectations of a story', /^scenarios\/script/],
-  ['Story format', /^scenarios\/format\//],
-  ['Built-in stories', /^scenarios\/stories\//],
-  ['Interventions', /^scenarios\/intervention\//],
-  ['Sentences and languages', /^scenarios\/(?:narration|language)\//],
-  ['Fuzzing, shrinking, explaining', /^scenarios\/(?:fuzz|shrink|explain)\//],
-  ['Capsules and links', /^scenarios\/(?:capsule|link)\//],
-  ['Recordings of real ensembles', /^scenarios\/conformity\//],
+  ['Steps and expectations of a story', /^scenarios\/story\/script/],
+  ['Story format', /^scenarios\/story\/(?!builtIn|intervention|link)/],
+  ['Built-in stories', /^scenarios\/story\/builtIn\//],
+  ['Interventions', /^scenarios\/story\/intervention\//],
+  ['Sentences and languages', /^scenarios\/(?:run\/narration|text)\//],
+  ['Fuzzing, shrinking, explaining', /^scenarios\/\w+\/(?:fuzz|shrink|explain)\//],
+  ['Capsules and links', /^scenarios\/\w+\/(?:capsule|link)\//],
+  ['Recordings of real ensembles', /^scenarios\/analysis\/conformity\//],
   ['Runs and results', /^/],
 ];
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { bugNamed, bugRecords, DEFAULT_RELEASE, fixedIn } from '../../../model/index.ts';
 import { applySettings, readStory, type Scenario, storyToLink } from '../../../scenarios/index.ts';
-import { variantsInEnglish } from '../../../scenarios/language/variants.ts';
-import { variantsInChinese } from '../../../scenarios/language/zh-CN/variants.ts';
+import { variantsInEnglish } from '../../../scenarios/text/variants.ts';
+import { variantsInChinese } from '../../../scenarios/text/zh-CN/variants.ts';
 import type { Exhibit } from '../../../viz/museum/exhibit.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 

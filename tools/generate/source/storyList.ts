@@ -1,14 +1,14 @@
 /**
- * `scenarios/stories/stories.ts` and `contents.ts`, made from the stories beside them. Node, TypeScript and the bundler have no common way to
+ * `scenarios/story/builtIn/stories.ts` and `contents.ts`, made from the stories beside them. Node, TypeScript and the bundler have no common way to
  * import all files of a folder, so the imports are written out, by `npm run pin`. Stories stand by their groups; within a group they keep the
  * order that they have in `contents.ts`, which may be changed by hand, and new ones come last.
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { contents } from '../../../scenarios/stories/contents.ts';
-import { type Story, storyGroups } from '../../../scenarios/stories/story.ts';
+import { contents } from '../../../scenarios/story/builtIn/contents.ts';
+import { type Story, storyGroups } from '../../../scenarios/story/builtIn/story.ts';
 
-export const folder = new URL('../../../scenarios/stories/', import.meta.url);
+export const folder = new URL('../../../scenarios/story/builtIn/', import.meta.url);
 const others = ['contents.ts', 'load.ts', 'stories.ts', 'story.ts'];
 
 interface Listed {
@@ -23,7 +23,7 @@ const listed: readonly Listed[] = await Promise.all(
       const file = name.slice(0, -'.ts'.length);
       const exported = (await import(new URL(name, folder).href)) as Readonly<Record<string, Story>>;
       const story = exported[file];
-      if (story === undefined) throw new Error(`scenarios/stories/${name} does not export ${file}`);
+      if (story === undefined) throw new Error(`scenarios/story/builtIn/${name} does not export ${file}`);
       return { file, story };
     }),
 );

@@ -1,5 +1,5 @@
 /** Words of the picture: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { ClientStanding } from '../../trace/clientView.ts';
 import type { Standing } from '../../trace/serverView.ts';
 import type { Outcome } from '../outcome.ts';

@@ -1,5 +1,5 @@
 /** Words of the panel Data: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { DataWords } from '../words.ts';
 
 const servers = (ids: readonly number[]): string => `服务器 ${list(ids, 'zh-CN')}`;

@@ -1,5 +1,5 @@
 /** Words of the menu Files: Chinese. */
-import { grouped } from '../../../scenarios/language/format.ts';
+import { grouped } from '../../../scenarios/text/format.ts';
 import type { filesInEnglish } from '../words.ts';
 
 export const filesInChinese: typeof filesInEnglish = {

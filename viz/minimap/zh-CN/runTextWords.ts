@@ -1,5 +1,5 @@
 /** Words of the timeline as text: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { runTextInEnglish } from '../runTextWords.ts';
 
 const until = (to: string | null): string => (to === null ? '直到结束' : `直到 ${to}`);

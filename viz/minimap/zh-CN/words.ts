@@ -1,5 +1,5 @@
 /** Words of the timeline: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { minimapInEnglish } from '../words.ts';
 
 export const minimapInChinese: typeof minimapInEnglish = {

@@ -1,5 +1,5 @@
 /** Words of the space-time diagram: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { ConeCounts } from '../../trace/cones.ts';
 import type { spaceTimeInEnglish } from '../words.ts';
 

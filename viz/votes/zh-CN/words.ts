@@ -1,5 +1,5 @@
 /** Words of the panel Votes: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { Ladder } from '../ladder.ts';
 import type { votesInEnglish } from '../words.ts';
 

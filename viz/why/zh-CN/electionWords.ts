@@ -1,5 +1,5 @@
 /** Words about an election and what would have changed it: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { electionInEnglish } from '../electionWords.ts';
 
 const wins = (leader: number | null): string => (leader === null ? '就没有领导者' : `当选的就是 ${leader}`);

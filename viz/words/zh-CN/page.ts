@@ -1,5 +1,5 @@
 /** Words of the headline, the controls and the tabs: Chinese. */
-import { list } from '../../../scenarios/language/format.ts';
+import { list } from '../../../scenarios/text/format.ts';
 import type { Measure } from '../../trace/tally.ts';
 import type { pageInEnglish } from '../page.ts';
 

@@ -1,0 +1,89 @@
+/** The declaration of a command. Its parser, its help, its reference page and the types of its action follow from it. */
+import type { Context } from '../../terminal/context.ts';
+import type { FileKinds } from '../../files/fileKinds.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
+
+export type Text = readonly [english: string, chinese: string];
+
+/** A term or something to type, and what it means. */
+export type Row = readonly [term: string | Text, ...meaning: Text];
+
+export interface Section {
+  readonly heading: Text;
+  readonly rows: readonly Row[];
+}
+
+export const flag = (text: Text) => ({ kind: 'flag', text }) as const;
+
+/** @param value - Its placeholder in the help. @param example - Printed when the value is missing. */
+export const valued = (value: string, example: string, text: Text) =>
+  ({ kind: 'valued', value, example, text }) as const;
+
+/** An option whose values are collected. Of any other option, the last value counts. */
+export const repeated = (value: string, example: string, text: Text) =>
+  ({ kind: 'repeated', value, example, text }) as const;
+
+type Option = ReturnType<typeof flag> | ReturnType<typeof valued> | ReturnType<typeof repeated>;
+
+export type Options = Readonly<Record<string, Option>>;
+
+/** `maxRounds` is typed as `--max-rounds`. */
+export const optionName = (key: string): string => `--${key.replaceAll(/[A-Z]/g, '-$&').toLowerCase()}`;
+
+export interface Declaration {
+  readonly name: string;
+  readonly title: Text;
+  readonly argument?: {
+    readonly usage: Text;
+    readonly max: number;
+    /** The error if none is given. Without it the argument is optional. */
+    readonly missing?: CliMessage;
+    readonly takes?: FileKinds;
+    /** The arguments are a command with options of its own: `zablab shell ls -s /`. */
+    readonly isCommandLine?: true;
+  };
+  readonly options: Options;
+  readonly examples: readonly Row[];
+  readonly notes?: readonly Section[];
+  /** Those that mean more here than the main help page says. */
+  readonly exitCodes?: readonly Row[];
+}
+
+interface ValueByKind {
+  readonly flag: boolean;
+  readonly valued: string;
+  readonly repeated: readonly string[];
+}
+
+/** The values of options, as typed. */
+export type Values<Declared extends Options> = {
+  readonly [Key in keyof Declared]?: ValueByKind[Declared[Key]['kind']];
+};
+
+export type OptionsOf<Declared extends Declaration> = Values<Declared['options']> & {
+  readonly lang?: string;
+};
+
+/** The arguments of a command that needs at least one. */
+export type Words = readonly [string, ...string[]];
+
+type ArgumentsOf<Declared extends Declaration> = Declared['argument'] extends { readonly missing: object }
+  ? Words
+  : readonly string[];
+
+/** @returns The exit code. */
+type Action<Declared extends Declaration> = (
+  words: ArgumentsOf<Declared>,
+  options: OptionsOf<Declared>,
+  context: Context,
+) => number | Promise<number>;
+
+export interface Command extends Declaration {
+  readonly load: () => Promise<Action<Declaration>>;
+}
+
+export const commandOf = <Declared extends Declaration>(
+  declaration: Declared,
+  load: () => Promise<Action<NoInfer<Declared>>>,
+  // The parser passes only what the declaration allows.
+): Command => ({ ...declaration, load: load as unknown as Command['load'] });

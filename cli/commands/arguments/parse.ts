@@ -1,0 +1,79 @@
+/** Reads a command line as the declaration of its command describes it. */
+import { suggest } from '../../../scenarios/index.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { type Declaration, optionName, type Options, type Values } from './declaration.ts';
+import { globalOptions } from './sharedOptions.ts';
+
+export const isOption = (word: string): boolean => word.startsWith('-') && word !== '-';
+
+/**
+ * @param argv - The words after `zablab`, without the name of the command.
+ * @param all - All commands, for the error about an option of another one.
+ * @throws InputError if an option is unknown, or if there are too few or too many arguments.
+ */
+export function parse(
+  argv: readonly string[],
+  command: Declaration,
+  all: readonly Declaration[],
+): { readonly words: readonly string[]; readonly options: Values<Options> } {
+  const { max = 0, missing, isCommandLine = false } = command.argument ?? {};
+  const declared = Object.entries<Options[string]>({ ...command.options, ...globalOptions });
+  const words: string[] = [];
+  const options: Record<string, boolean | string | readonly string[]> = {};
+  const rest = [...argv];
+  for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
+    const [name = '', attached] = word.split(/=(.*)/s);
+    const [key = '', option] = declared.find(([one]) => optionName(one) === name) ?? [];
+    if (option === undefined) {
+      if (isOption(word) && !(isCommandLine && words.length > 0)) throw misplacedOption(word, command, all);
+      words.push(word);
+    } else if (option.kind === 'flag') {
+      if (attached !== undefined)
+        throw new InputError({ id: 'wrong.optionWithValue', params: { option: name } });
+      options[key] = true;
+    } else {
+      const value = attached ?? rest.shift();
+      if (value === undefined)
+        throw new InputError({
+          id: 'wrong.optionWithoutValue',
+          params: { option: name, example: option.example },
+        });
+      const before = options[key];
+      options[key] =
+        option.kind === 'valued' ? value : [...(typeof before === 'object' ? before : []), value];
+    }
+  }
+  words.push(...rest);
+  const argument = words[max];
+  if (argument !== undefined)
+    throw new InputError({
+      id: 'wrong.tooManyArguments',
+      params: { command: command.name, argument, expected: max },
+    });
+  if (words.length === 0 && missing !== undefined) throw new InputError(missing);
+  return { words, options };
+}
+
+const namesOf = (command?: Declaration): readonly string[] =>
+  Object.keys(command?.options ?? {}).map(optionName);
+
+/** @returns The error for an option that is before its command, belongs to other commands, or does not exist. */
+export function misplacedOption(
+  word: string,
+  command: Declaration | undefined,
+  all: readonly Declaration[],
+): InputError {
+  const [option = ''] = word.split('=');
+  const others = all.filter((one) => namesOf(one).includes(option)).map(({ name }) => name);
+  if (command !== undefined && others.length > 0) {
+    const params = { option, command: command.name, others };
+    return new InputError(
+      others.includes(command.name)
+        ? { id: 'wrong.optionTooEarly', params }
+        : { id: 'wrong.optionOfOthers', params },
+    );
+  }
+  const help = command === undefined ? 'zablab --help' : `zablab ${command.name} --help`;
+  const suggestion = suggest(option, [...namesOf(command), '--lang', '--help', '--version']);
+  return new InputError({ id: 'wrong.option', params: { option, suggestion, help } });
+}

@@ -1,0 +1,46 @@
+/** Repeats a recorded failure. As with `zablab replay`, it is as expected if the same property is violated. */
+import { moment, replayCapsule } from '../../../scenarios/index.ts';
+import type { Context } from '../../terminal/context.ts';
+import type { CheckedFile } from './checkedFiles.ts';
+import { capsuleIn } from '../../files/storySource.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { type Candidate, plain } from './checkResult.ts';
+import { checkMessage } from './texts.ts';
+
+export const capsuleCandidate = (
+  { shown, open }: CheckedFile,
+  folder: string,
+  context: Context,
+): Candidate => ({
+  subject: 'capsule',
+  shown,
+  folder,
+  run: async () => {
+    const capsule = capsuleIn(open());
+    const { breaks, isExact, fidelity, failure } = replayCapsule(capsule);
+    const { digest, seed, events } = capsule;
+    const property = fullName(capsule.failure.property, context);
+    const { percent } = fidelity;
+    const endedAtUs = failure?.atUs ?? capsule.failure.atUs;
+    return {
+      ...plain,
+      kind: breaks ? 'passed' : 'failed',
+      failures: breaks
+        ? []
+        : [
+            capsule.failure.own === true
+              ? context.text({ id: 'capsule.ownChanged', params: { property } })
+              : context.text({
+                  id: 'capsule.holds',
+                  params: { property, objection: failure?.message ?? null },
+                }),
+          ],
+      summary: isExact
+        ? context.text(checkMessage('check.capsule', { property, at: moment(endedAtUs) }))
+        : context.text(checkMessage('check.capsuleMatched', { property, percent })),
+      details: context.text(checkMessage('check.output', { seed, digest, events })),
+      endedAtUs,
+      command: ['replay', shown],
+    };
+  },
+});

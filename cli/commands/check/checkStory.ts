@@ -1,0 +1,121 @@
+/** Runs a story, and says how it came out. */
+import {
+  breachesOf,
+  moment,
+  resultOf,
+  type RunResult,
+  say,
+  tellWarning,
+  withOpenBugs,
+} from '../../../scenarios/index.ts';
+import type { Context } from '../../terminal/context.ts';
+import { StoryFileError } from '../../terminal/errors.ts';
+import { type Changes, settingsOf, wordsOf } from '../../files/changes.ts';
+import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
+import { type Input, storyIn } from '../../files/storySource.ts';
+import { pageParameters } from '../../files/viewTarget.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { LINK_CHARACTERS_MAX, pageLink } from '../../files/link.ts';
+import { runInSlices } from '../../terminal/runInSlices.ts';
+import { type Candidate, plain } from './checkResult.ts';
+import { checkMessage } from './texts.ts';
+
+export interface StoryOptions {
+  /** Runs it a second time and compares the digests. */
+  readonly isRepeated: boolean;
+  /** Address of the page for links; null: none. */
+  readonly page: string | null;
+  readonly changes: Changes;
+}
+
+/** @param find - Throws an input error if the file is wrong. */
+export function storyCandidate(
+  about: Pick<Candidate, 'shown' | 'folder'>,
+  find: () => Input,
+  { isRepeated, page, changes }: StoryOptions,
+  context: Context,
+): Candidate {
+  const { shown } = about;
+  return {
+    ...about,
+    subject: 'story',
+    changes: wordsOf(changes),
+    run: async (isInterrupted) => {
+      const input = find();
+      const prepared = prepareRun(storyIn(input), changes);
+      const result = await runOnce(prepared, isInterrupted);
+      const again = isRepeated && result !== null ? await runOnce(prepared, isInterrupted) : result;
+      if (result === null || again === null) return null;
+      const { digest, events, endedAtUs, seed } = result;
+      const expected = breachesOf(prepared.resolved.run);
+      const failures = [
+        ...failuresOf(result, expected, context),
+        ...(again.digest === digest
+          ? []
+          : [context.text(checkMessage('check.differs', { digests: [digest, again.digest] }))]),
+      ];
+      return {
+        ...plain,
+        kind: result.isOk && again.digest === digest ? 'passed' : 'failed',
+        failures,
+        warnings: result.warnings.map((warning, index) =>
+          tellWarning(warning, context.language, shown, prepared.warnedAt[index]),
+        ),
+        summary: context.text(checkMessage('check.story', { events, ended: moment(endedAtUs) })),
+        details: context.text(checkMessage('check.output', { seed, digest, events })),
+        endedAtUs,
+        command: ['view', shown, ...wordsOf(changes)],
+        link: page === null || failures.length === 0 ? null : linkTo(input, changes, page),
+        story: { result, warnedAt: prepared.warnedAt },
+      };
+    },
+  };
+}
+
+/** @returns Null if it was interrupted. */
+async function runOnce(
+  { resolved, begin }: PreparedRun,
+  isInterrupted: () => boolean,
+): Promise<RunResult | null> {
+  const run = begin();
+  const listeners = { onRow: null, onSlice: () => {}, isInterrupted };
+  if (!(await runInSlices(run, resolved.run.untilUs, listeners))) return null;
+  const whole = resultOf(resolved, run);
+  return whole.isOk ? whole : withOpenBugs(resolved, whole);
+}
+
+/** @returns Null if it would be too long. */
+function linkTo(input: Input, changes: Changes, page: string): string | null {
+  try {
+    const link = pageLink(page, pageParameters(input, settingsOf(changes), []));
+    return link.length > LINK_CHARACTERS_MAX ? null : link;
+  } catch (error) {
+    if (error instanceof StoryFileError) return null;
+    throw error;
+  }
+}
+
+function failuresOf(
+  { expectations, properties }: RunResult,
+  expected: readonly string[],
+  context: Context,
+): readonly string[] {
+  return [
+    ...expectations
+      .filter(({ met }) => !met)
+      .map(({ text, found, unjudged }) => {
+        const claim = say(text, context.language);
+        const why = unjudged === null ? '' : aside(say(unjudged, context.language), context);
+        const instead = found === null ? null : say(found, context.language);
+        return context.text(checkMessage('check.unmet', { text: claim + why, found: instead }));
+      }),
+    ...properties
+      .filter(({ name, mood, held }) => mood !== 'sometimes' && !held && !expected.includes(name))
+      .map(({ name }) => {
+        return context.text({ id: 'check.broken', params: { name: fullName(name, context) } });
+      }),
+  ];
+}
+
+const aside = (text: string, context: Context): string =>
+  context.text({ id: 'text.aside', params: { text } });

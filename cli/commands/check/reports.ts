@@ -1,0 +1,91 @@
+/** The files that `zablab check` writes, and what it adds for GitHub Actions. */
+import { appendFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Context } from '../../terminal/context.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { AtomicFile, isSameFile } from '../../files/files.ts';
+import { writeError } from '../../files/writeError.ts';
+import { annotations } from './annotations.ts';
+import { junitReport } from './junit.ts';
+import { markdownReport } from './markdownReport.ts';
+import { sarifReport } from './sarif.ts';
+import type { CheckResult } from './checkResult.ts';
+import { checkMessage } from './texts.ts';
+
+const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
+type Format = keyof typeof formats;
+const names = Object.keys(formats) as readonly Format[];
+
+export type ReportOptions = { readonly [Name in Format]?: string };
+
+interface OpenReport {
+  readonly format: Format;
+  readonly file: AtomicFile;
+}
+
+/** Opened before the first run, so that a path that cannot be written is reported at once. */
+export class Reports {
+  private readonly open: OpenReport[] = [];
+  private readonly context: Context;
+
+  /** @param inputs - Files that a report must not replace. @throws InputError about the first wrong path. */
+  constructor(options: ReportOptions, inputs: readonly string[], context: Context) {
+    this.context = context;
+    try {
+      for (const format of names) this.add(format, options, inputs);
+    } catch (error) {
+      this.abandon();
+      throw error;
+    }
+  }
+
+  write(done: readonly CheckResult[]): void {
+    for (const { format, file } of this.open) {
+      file.write(formats[format](done, this.context));
+      file.finish();
+    }
+    this.writeForGitHub(done);
+  }
+
+  /** Removes reports that have not been written. */
+  abandon(): void {
+    for (const { file } of this.open) file.abandon();
+  }
+
+  private add(format: Format, options: ReportOptions, inputs: readonly string[]): void {
+    const shown = options[format];
+    if (shown === undefined) return;
+    const option = `--${format}`;
+    if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
+    const path = resolve(this.context.io.directory, shown);
+    if (inputs.some((input) => isSameFile(path, input)))
+      throw new InputError({ id: 'wrong.reportOverStory', params: { option, path: shown } });
+    const other = names.find(
+      (name) =>
+        name !== format &&
+        options[name] !== undefined &&
+        resolve(this.context.io.directory, options[name]) === path,
+    );
+    if (other !== undefined)
+      throw new InputError(
+        checkMessage('wrong.sameReport', { one: `--${other}`, other: option, path: shown }),
+      );
+    this.open.push({ format, file: new AtomicFile(path, { option, path: shown }) });
+  }
+
+  private writeForGitHub(done: readonly CheckResult[]): void {
+    const { env, stderr } = this.context.io;
+    if (!isOnGitHub(env)) return;
+    // The runner reads both outputs; standard output may be a JSON document.
+    for (const line of annotations(done, this.context)) stderr.write(`${line}\n`);
+    const path = env['GITHUB_STEP_SUMMARY'] ?? '';
+    if (path === '') return;
+    try {
+      appendFileSync(path, markdownReport(done, this.context));
+    } catch (error) {
+      throw writeError(error, { option: 'GITHUB_STEP_SUMMARY', path });
+    }
+  }
+}
+
+export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_ACTIONS'] === 'true';

@@ -1,0 +1,43 @@
+/** The results in SARIF 2.1.0, which code hosts show beside the code. */
+import type { CheckResult, Subject } from './checkResult.ts';
+import { type Context, ownVersion } from '../../terminal/context.ts';
+import { problemsOf, repositoryPath, subjectText } from './problems.ts';
+
+const subjects: readonly Subject[] = ['story', 'program', 'capsule', 'search'];
+
+/** @returns One result for each failure and each warning. The same results give the same bytes. */
+export function sarifReport(done: readonly CheckResult[], context: Context): string {
+  const results = done.flatMap((checked) =>
+    problemsOf(checked).map(({ level, text, position }) => ({
+      ruleId: checked.subject,
+      ruleIndex: subjects.indexOf(checked.subject),
+      level,
+      message: { text: plainText(checked.folder === null ? `${checked.shown}: ${text}` : text) },
+      ...(checked.folder === null
+        ? {}
+        : {
+            locations: [
+              {
+                physicalLocation: {
+                  artifactLocation: { uri: uriOf(repositoryPath(checked.shown, context.io)) },
+                  region: { startLine: position?.line ?? 1, startColumn: position?.column ?? 1 },
+                },
+              },
+            ],
+          }),
+    })),
+  );
+  const rules = subjects.map((id) => ({ id, shortDescription: { text: subjectText(id, context) } }));
+  const driver = { name: 'zablab', version: ownVersion(), rules };
+  const report = {
+    $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
+    version: '2.1.0',
+    runs: [{ tool: { driver }, columnKind: 'unicodeCodePoints', results }],
+  };
+  return `${JSON.stringify(report, null, 2)}\n`;
+}
+
+/** In a message, `{0}` is an argument and `[text](1)` a link (3.11.5 and 3.11.6 of the standard). */
+const plainText = (text: string): string => text.replaceAll(/[{}]/g, '$&$&').replaceAll('](', ']\u200B(');
+
+const uriOf = (path: string): string => path.split('/').map(encodeURIComponent).join('/');

@@ -1,0 +1,108 @@
+/** `zablab check-history`: checks a history of clients against the guarantees of ZooKeeper. */
+import { basename } from 'node:path';
+import {
+  checkHistory,
+  type Finding,
+  type HistoryOperation,
+  type HistoryReport,
+  readHistory,
+} from '../../../scenarios/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { Context } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { asText, openFile, readWith } from '../../files/inputFile.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import { table } from '../../terminal/table.ts';
+import { checkHistoryCommand } from './declaration.ts';
+import { checkHistoryMessage } from './texts.ts';
+
+type CheckHistoryOptions = OptionsOf<typeof checkHistoryCommand>;
+
+const OPERATIONS_SHOWN = 12;
+
+/** @returns The exit code: 1 if a guarantee is violated. */
+export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, context: Context): number {
+  const { reads, json = false } = options;
+  if (reads !== undefined && reads !== 'linearizable' && reads !== 'stale')
+    throw new InputError(checkHistoryMessage('wrong.reads', { found: reads }));
+  const input = openFile(file, checkHistoryCommand.argument.takes, context.io);
+  const history = readWith(input, (bytes) => readHistory(asText(bytes)));
+  const report = checkHistory(
+    history,
+    reads === undefined ? {} : { readsAreLinearizable: reads === 'linearizable' },
+  );
+  print(file, report, json, context);
+  if (json) context.io.stdout.write(`${JSON.stringify(documentOf(report), null, 2)}\n`);
+  return report.isOk ? EXIT.ok : EXIT.broken;
+}
+
+function print(file: string, report: HistoryReport, isJson: boolean, context: Context): void {
+  const output = isJson ? context.io.stderr : context.io.stdout;
+  const paint = context.paint(output);
+  const { operations, sessions, keys, findings } = report;
+  const counts = context.text(checkHistoryMessage('history.heading', { operations, sessions, keys }));
+  output.write(`${paint.bold(`${oneLine(basename(file))} · ${counts}`)}\n`);
+  const rows = findings.map((finding) => {
+    const { guarantee, verdict, isExpected, reason } = finding;
+    const label = context.text(checkHistoryMessage('history.guarantee', { guarantee }));
+    const text = context.text(checkHistoryMessage('history.verdict', { verdict, isExpected, reason }));
+    const isWrong = verdict === 'broken' && isExpected;
+    return [label, [isWrong ? paint.red(text) : text, ...witnessLines(finding, context)]] as const;
+  });
+  for (const line of table(rows, output.columns, paint)) output.write(`${line}\n`);
+}
+
+function witnessLines({ witness }: Finding, context: Context): readonly string[] {
+  const rest = witness.length - OPERATIONS_SHOWN;
+  const lines = witness.slice(-OPERATIONS_SHOWN).map((operation) => lineOf(operation, context));
+  return rest > 0
+    ? [context.text(checkHistoryMessage('history.earlier', { operations: rest })), ...lines]
+    : lines;
+}
+
+/** `line 3: client 1, set /x "5", 0x100000002`. */
+function lineOf(operation: HistoryOperation, context: Context): string {
+  const { line, session, verb, key, effect, value, expected, outcome, zxid } = operation;
+  const parts = [
+    context.text(checkHistoryMessage('history.session', { session })),
+    [
+      verb,
+      key,
+      ...(expected === null ? [] : [JSON.stringify(expected)]),
+      ...(value === null ? (effect === 'absent' ? ['–'] : []) : [clipped(JSON.stringify(value))]),
+    ].join(' '),
+    ...(outcome === 'lost' ? [context.text(checkHistoryMessage('history.lost'))] : []),
+    ...(zxid === 0 ? [] : [`0x${zxid.toString(16)}`]),
+  ];
+  return oneLine(`${context.text(checkHistoryMessage('history.line', { line }))}: ${parts.join(', ')}`);
+}
+
+const VALUE_SHOWN = 60;
+
+/** The end of a long value is what differs where operations append. */
+const clipped = (value: string): string =>
+  value.length <= VALUE_SHOWN ? value : `${value.slice(0, 10)}…${value.slice(10 - VALUE_SHOWN)}`;
+
+const documentOf = ({ isOk, operations, sessions, keys, findings }: HistoryReport): unknown => ({
+  ok: isOk,
+  operations,
+  sessions,
+  keys,
+  guarantees: findings.map(({ guarantee, verdict, isExpected, reason, witness }) => ({
+    name: guarantee,
+    verdict,
+    expected: isExpected,
+    reason,
+    witness: witness.map(({ line, session, verb, key, value, outcome, from, to, zxid }) => ({
+      line,
+      client: session,
+      op: verb,
+      path: key,
+      value,
+      outcome,
+      from,
+      to: to === Infinity ? null : to,
+      zxid: zxid === 0 ? null : `0x${zxid.toString(16)}`,
+    })),
+  })),
+});

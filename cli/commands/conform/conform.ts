@@ -1,0 +1,145 @@
+/** `zablab conform`: checks whether recordings of a real ZooKeeper agree with the model. */
+import { basename } from 'node:path';
+import {
+  type Conformity,
+  conformityOf,
+  type RecordedService,
+  type Recording,
+  type ServiceConformity,
+  serviceConformityOf,
+} from '../../../scenarios/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import type { Context } from '../../terminal/context.ts';
+import { EXIT } from '../../terminal/errors.ts';
+import { openFile, readWith } from '../../files/inputFile.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import type { Paint } from '../../terminal/paint.ts';
+import { Progress } from '../../terminal/progress.ts';
+import { readRecordings } from '../../files/recordingFile.ts';
+import { wrap } from '../../terminal/width.ts';
+import { conformCommand } from './declaration.ts';
+import { conformMessage } from './texts.ts';
+
+type ConformOptions = OptionsOf<typeof conformCommand>;
+
+/** @returns The exit code: 0 if everything agrees, 1 if something does not. */
+export function conform([file]: Words, options: ConformOptions, context: Context): number {
+  const recorded = readWith(openFile(file, conformCommand.argument.takes, context.io), readRecordings);
+  const report = new Report(file, options, context);
+  return recorded.type === 'elections'
+    ? conformElections(recorded.elections, report)
+    : conformService(recorded.service, report);
+}
+
+function conformElections(elections: readonly Recording[], report: Report): number {
+  report.open(conformMessage('conform.heading'));
+  const differing: Conformity[] = [];
+  for (const [index, recording] of elections.entries()) {
+    const params = { done: index, cases: elections.length };
+    const conformity = report.during(conformMessage('conform.progress', params), () =>
+      conformityOf(recording),
+    );
+    if (conformity.difference === null) continue;
+    differing.push(conformity);
+    report.differences(conformity.name, [conformity.difference]);
+  }
+  const cases = elections.length;
+  const agreeing = cases - differing.length;
+  const differences = differing.map(({ name, difference }) => ({ case: name, ...difference }));
+  const verdict: CliMessage = conformMessage('conform.verdict', { cases, agreeing });
+  return report.close(verdict, { cases, agreeing, differences });
+}
+
+function conformService(service: readonly RecordedService[], report: Report): number {
+  report.open(conformMessage('conform.serviceHeading', { isOfSessions: service[0]?.type === 'sessions' }));
+  const conformities: ServiceConformity[] = [];
+  for (const [index, recorded] of service.entries()) {
+    const params = { done: index, cases: service.length };
+    const conformity = report.during(conformMessage('conform.progress', params), () =>
+      serviceConformityOf(recorded),
+    );
+    conformities.push(conformity);
+    if (conformity.differences.length > 0) report.differences(conformity.name, conformity.differences);
+  }
+  const sequences = service.length;
+  const steps = conformities.reduce((sum, conformity) => sum + conformity.steps, 0);
+  const differences = conformities.flatMap((conformity) =>
+    conformity.differences.map((difference) => ({ sequence: conformity.name, ...difference })),
+  );
+  const agreeing = steps - differences.length;
+  const verdict: CliMessage = conformMessage('conform.serviceVerdict', { sequences, steps, agreeing });
+  return report.close(verdict, { sequences, steps, agreeing, differences });
+}
+
+interface Difference {
+  readonly field: string;
+  readonly recorded: unknown;
+  readonly simulated: unknown;
+  readonly through?: 'follower';
+}
+
+interface ReportDocument {
+  readonly differences: readonly unknown[];
+  readonly [count: string]: unknown;
+}
+
+/** What is printed while recordings are compared. With `--json` the document alone goes to standard output. */
+class Report {
+  private readonly file: string;
+  private readonly isJson: boolean;
+  private readonly context: Context;
+  private readonly output: Context['io']['stdout'];
+  private readonly paint: Paint;
+  private readonly progress: Progress;
+
+  constructor(file: string, { json = false }: ConformOptions, context: Context) {
+    const { io } = context;
+    this.file = file;
+    this.isJson = json;
+    this.context = context;
+    this.output = json ? io.stderr : io.stdout;
+    this.paint = context.paint(this.output);
+    this.progress = new Progress(io.stderr, false);
+  }
+
+  open(heading: CliMessage): void {
+    this.write(this.paint.bold(`${oneLine(basename(this.file))} · ${this.context.text(heading)}`));
+  }
+
+  /** Shows a message as long as `work` takes. */
+  during<Outcome>(message: CliMessage, work: () => Outcome): Outcome {
+    this.progress.show(this.context.text(message));
+    const outcome = work();
+    this.progress.clear();
+    return outcome;
+  }
+
+  differences(name: string, differences: readonly Difference[]): void {
+    this.write(this.paint.cyan(oneLine(name)));
+    for (const { field, recorded, simulated, through } of differences) {
+      const place =
+        through === undefined
+          ? field
+          : this.context.text(conformMessage('conform.throughFollower', { field }));
+      const params = { field: place, recorded: textOf(recorded), simulated: textOf(simulated) };
+      const sentence = oneLine(this.context.text(conformMessage('conform.difference', params)));
+      for (const line of wrap(sentence, this.output.columns - 2)) this.write(`  ${line}`);
+    }
+  }
+
+  /** @returns The exit code. */
+  close(verdict: CliMessage, document: ReportDocument): number {
+    const agrees = document.differences.length === 0;
+    const text = this.context.text(verdict);
+    this.write(agrees ? this.paint.green(text) : this.paint.red(text));
+    if (this.isJson) this.context.io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+    return agrees ? EXIT.ok : EXIT.broken;
+  }
+
+  private write(line: string): void {
+    this.output.write(`${line}\n`);
+  }
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));

@@ -1,0 +1,135 @@
+/**
+ * One of the two runs that `zablab diff` compares: executed, or read from a trace that cannot be executed
+ * again.
+ */
+import { comparableRow } from '../../../scenarios/run/comparableRow.ts';
+import {
+  checkScenario,
+  type Expectation,
+  type ResolvedScenario,
+  ScenarioError,
+  type ZabRun,
+} from '../../../scenarios/index.ts';
+import type { ZabProcess, ZabVocabulary } from '../../../model/index.ts';
+import { Recording, type TraceRow } from '../../../sim/index.ts';
+import { diffCommand } from './declaration.ts';
+import { type Context, ownVersion } from '../../terminal/context.ts';
+import { InputError } from '../../terminal/errors.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
+import { type Changes, refuseChanges, wordsOf } from '../../files/changes.ts';
+import type { InputFile } from '../../files/inputFile.ts';
+import { type FoundHeader, readTrace } from './readTrace.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import { prepareRun, type PreparedRun, prepareStory } from '../../files/prepareRun.ts';
+import { isKnownInput, openInput, storyIn } from '../../files/storySource.ts';
+import { diffMessage } from './texts.ts';
+
+interface About {
+  readonly story: string;
+  readonly seed: string;
+  readonly digest: string;
+  readonly events: number;
+  /** The trace file it was read from, as typed. */
+  readonly path: string | null;
+}
+
+export interface ExecutedRun extends About {
+  readonly kind: 'executed';
+  readonly scenario: ResolvedScenario;
+  readonly recording: Recording<ZabProcess, ZabVocabulary, Expectation>;
+  /** Executes the run again. @returns All rows, including those after the last event. */
+  rows(): Iterable<TraceRow>;
+}
+
+interface RecordedRun extends About {
+  readonly kind: 'read';
+  readonly rows: readonly TraceRow[];
+  /** Why it was not executed. */
+  readonly why: CliMessage;
+}
+
+const SEED_CHARACTERS_MAX = 64;
+
+export type ComparedRun = ExecutedRun | RecordedRun;
+
+/** @throws An input error if the story, the file or a change is wrong. */
+export function comparedRun(word: string, changes: Changes, context: Context): ComparedRun {
+  const { story, seed } = splitSeed(word, context);
+  if (seed !== null && (seed.length < 1 || seed.length > SEED_CHARACTERS_MAX))
+    throw new InputError(diffMessage('wrong.seed', { word, found: seed.length }));
+  const input = openInput(story, diffCommand.argument.takes, context.io);
+  const all = { seed: seed ?? undefined, ...changes };
+  if (input.kind === 'trace') {
+    refuseChanges(all, story);
+    return recordedRun(input);
+  }
+  const side = executed(prepareRun(storyIn(input), all), null);
+  // The seed is printed anyway.
+  const words = wordsOf({ ...changes, seed: undefined });
+  return words.length === 0 ? side : { ...side, story: `${side.story} ${shellWords(words)}` };
+}
+
+/**
+ * Splits `STORY@SEED` at the first `@` with a runnable story before it. Without one, the story's own seed is
+ * used.
+ */
+function splitSeed(word: string, { io }: Context): { readonly story: string; readonly seed: string | null } {
+  if (isKnownInput(word, io)) return { story: word, seed: null };
+  for (let at = word.indexOf('@'); at >= 0; at = word.indexOf('@', at + 1))
+    if (isKnownInput(word.slice(0, at), io)) return { story: word.slice(0, at), seed: word.slice(at + 1) };
+  const at = word.indexOf('@');
+  return at < 0 ? { story: word, seed: null } : { story: word.slice(0, at), seed: word.slice(at + 1) };
+}
+
+function executed({ resolved, begin }: PreparedRun, path: string | null): ExecutedRun {
+  const run: ZabRun = begin();
+  const recording = Recording.of(run, resolved.run.untilUs);
+  return {
+    kind: 'executed',
+    story: resolved.name,
+    seed: resolved.run.seed,
+    digest: recording.end.world.digest(),
+    events: recording.eventCount,
+    path,
+    scenario: resolved,
+    recording,
+    rows: () => Recording.of(begin(), resolved.run.untilUs, { withTrace: true }).trace?.rows() ?? [],
+  };
+}
+
+/** Executes a recorded run again if that gives the same rows: only an executed run has states to compare. */
+function recordedRun(file: InputFile): ComparedRun {
+  const { shown } = file;
+  const header = readTrace(file, () => {});
+  const { version, story, seed, digest, events } = header;
+  const own = ownVersion();
+  const again = version === own ? executeAgain(header, shown) : null;
+  if (again !== null && again.digest === digest && hasTheseRows(file, again)) return again;
+  const rows: TraceRow[] = [];
+  readTrace(file, (row) => rows.push(row));
+  const why: CliMessage =
+    version === own
+      ? diffMessage('diff.notAsWritten', { path: shown, isStory: again !== null })
+      : diffMessage('diff.otherVersion', { path: shown, version, own });
+  return { kind: 'read', story, seed, digest, events, path: shown, rows, why };
+}
+
+function hasTheseRows(file: InputFile, side: ExecutedRun): boolean {
+  const expected = side.rows()[Symbol.iterator]();
+  let areEqual = true;
+  readTrace(file, (row) => {
+    const next = expected.next();
+    areEqual &&= next.done !== true && comparableRow(next.value) === comparableRow(row);
+  });
+  return areEqual && expected.next().done === true;
+}
+
+/** @returns Null if the header does not contain a valid story, because the file was changed. */
+function executeAgain(header: FoundHeader, shown: string): ExecutedRun | null {
+  try {
+    return executed(prepareStory(checkScenario(header.scenario), { fallbackName: header.story }), shown);
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+}

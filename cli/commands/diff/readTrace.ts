@@ -1,0 +1,104 @@
+/** Reads a file written by `--trace`. Each line and their number are checked. */
+import { isUtf8 } from 'node:buffer';
+import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
+import { InputError } from '../../terminal/errors.ts';
+import type { TraceHeader } from '../../files/traceFile.ts';
+import { asText, type InputFile } from '../../files/inputFile.ts';
+import { diffMessage } from './texts.ts';
+
+/** The header as found. Its story has not been checked yet. */
+export type FoundHeader = Omit<TraceHeader, 'scenario' | 'run'> & { readonly scenario: unknown };
+
+type Keyed = Readonly<Record<string, unknown>>;
+
+/** `none`: the last line, without a newline. `not text`: invalid UTF-8, or too long. */
+interface Line {
+  readonly text: string;
+  readonly end: 'newline' | 'none' | 'not text';
+}
+
+/** zablab writes no longer lines. */
+const LINE_BYTES_MAX = 16_777_216;
+
+/** A trace may be larger than the memory, so it is read line by line. */
+function* linesOf({ chunks }: InputFile): Generator<Line, void, undefined> {
+  let rest: Buffer = Buffer.alloc(0);
+  for (const chunk of chunks()) {
+    const bytes = Buffer.concat([rest, chunk]);
+    const whole = bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
+    rest = bytes.subarray(whole.length);
+    if (!isUtf8(whole) || rest.length > LINE_BYTES_MAX) return yield { text: '', end: 'not text' };
+    for (const text of asText(whole).split('\n').slice(0, -1)) yield { text, end: 'newline' };
+  }
+  if (rest.length > 0) yield { text: asText(rest), end: 'none' };
+}
+
+/**
+ * @param onRow - Called with every row, in order.
+ * @throws InputError if this is not a trace, not a complete one, or one of another format.
+ */
+export function readTrace(file: InputFile, onRow: (row: TraceRow) => void): FoundHeader {
+  const { shown } = file;
+  let header: FoundHeader | null = null;
+  let found = 0;
+  for (const line of linesOf(file)) {
+    if (header === null) {
+      header = readHeader(line, shown);
+      continue;
+    }
+    const at = { path: shown, line: found + 2, rows: header.rows };
+    if (found >= header.rows) throw new InputError(diffMessage('wrong.traceTooLong', at));
+    // A last line without a newline: the file is truncated.
+    if (line.end === 'none') break;
+    const row = line.end === 'newline' ? readRow(line.text, found) : null;
+    if (row === null) throw new InputError(diffMessage('wrong.traceRow', { ...at, row: found }));
+    onRow(row);
+    found++;
+  }
+  if (header === null) throw new InputError(diffMessage('wrong.traceEmpty', { path: shown }));
+  if (found < header.rows) {
+    const params = { path: shown, line: found + 2, found, rows: header.rows };
+    throw new InputError(diffMessage('wrong.traceTruncated', params));
+  }
+  return header;
+}
+
+function readHeader(line: Line, path: string): FoundHeader {
+  const header = parseObject(line.text);
+  if (header === null || !isHeader(header)) throw new InputError(diffMessage('wrong.traceForeign', { path }));
+  if (header.trace !== TRACE_VERSION) {
+    const params = { path, found: String(header.trace), known: TRACE_VERSION };
+    throw new InputError(diffMessage('wrong.traceFormat', params));
+  }
+  return header;
+}
+
+function isHeader(header: Keyed): header is Keyed & FoundHeader {
+  const { version, story, seed, digest, rows, events, trace } = header;
+  return (
+    [version, story, seed].every((text) => typeof text === 'string') &&
+    typeof digest === 'string' &&
+    /^[0-9a-f]{16}$/.test(digest) &&
+    [rows, events].every((amount) => Number.isSafeInteger(amount) && Number(amount) >= 0) &&
+    typeof trace === 'number'
+  );
+}
+
+const rowIntegers = ['i', 't', 'node', 'peer', 'cause', 'prevLocal', 'event', 'msg'] as const;
+
+function readRow(text: string, index: number): TraceRow | null {
+  const row = parseObject(text);
+  if (row === null || row['i'] !== index || typeof row['kind'] !== 'string') return null;
+  if (!rowIntegers.every((key) => Number.isSafeInteger(row[key]))) return null;
+  // All fields except `data`, which may be anything, have been checked.
+  return row as unknown as TraceRow;
+}
+
+function parseObject(text: string): Keyed | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Keyed) : null;
+  } catch {
+    return null;
+  }
+}

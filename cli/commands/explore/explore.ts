@@ -1,0 +1,180 @@
+/** `zablab explore`: every order of what can happen from the end of a story on, within a bound. */
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import {
+  type Bound,
+  boundNames,
+  capsuleOf,
+  EXPLORED_MAX,
+  Exploration,
+  type Scenario,
+  ScenarioError,
+  writeCapsule,
+} from '../../../scenarios/index.ts';
+import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { withChanges } from '../../files/prepareRun.ts';
+import { openInput, storyIn } from '../../files/storySource.ts';
+import { exploredLines, type Explored } from './exploreOutput.ts';
+import { Progress } from '../../terminal/progress.ts';
+import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import { SearchFile } from './savedSearch.ts';
+import { exploreCommand } from './declaration.ts';
+import { exploreMessage } from './texts.ts';
+
+type ExploreOptions = OptionsOf<typeof exploreCommand>;
+
+const DEFAULT_BOUND = 'writes=1';
+const STATES = 1_000_000;
+const STATES_MAX = 100_000_000;
+/** Each state that waits in a search by levels keeps its world, of about 20 kB. */
+const WAITING_MAX = 50_000;
+/** This long the search runs before an interruption is noticed. */
+const SLICE_MS = 100;
+
+/** @returns 0 if the search was complete, 1 if a property was violated, 3 if there is more to search. */
+export async function explore([word]: Words, options: ExploreOptions, context: Context): Promise<number> {
+  const { io } = context;
+  const bound = boundOf(options.bound ?? DEFAULT_BOUND);
+  const statesMax = statesOf(options.states);
+  const found = storyIn(openInput(word, exploreCommand.argument.takes, io));
+  const { scenario: story, fallbackName } = withChanges(found, options);
+  const folder = new FailureFolder(options.out ?? DEFAULT_FOLDER, io);
+  const saved = options.save === undefined ? null : new SearchFile(options.save, io);
+  // While the search goes deeper, all worlds are kept. V8 would conclude that later ones live long too, which halves the speed.
+  setFlagsFromString('--no-allocation-site-pretenuring');
+  // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
+  const deep = new Exploration(story, bound, { waitingMax: 0, withinUs: withinOf(options.within) });
+  saved?.resume(deep);
+  const isInterrupted = await searchAll(deep, statesMax, context);
+  if (deep.search.found === null) saved?.save(deep);
+  const exploration =
+    deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
+  const { search } = exploration;
+  const name = story.name ?? fallbackName;
+  const explored: Explored = {
+    story: name,
+    bound,
+    states: search.states.size,
+    steps: search.transitions,
+    depth: search.depth,
+    waiting: search.waiting,
+    withinUs: deep.withinUs,
+    expected: search.expected,
+    interchangeable: search.symmetry?.learners ?? [],
+    found: search.found,
+    isShortest: search.isByLevel,
+    file: keepFound(exploration, name, folder),
+  };
+  if (options.json === true) printJson(documentOf(explored), context);
+  else io.stdout.write(`${exploredLines(explored, context).join('\n')}\n`);
+  if (explored.found !== null) return EXIT.broken;
+  if (isInterrupted) return EXIT.interrupted;
+  return explored.waiting === 0 ? EXIT.ok : EXIT.incomplete;
+}
+
+/** @returns The search with the shortest way to a violation; `deep` if too many states wait before there is one. */
+async function shortest(
+  deep: Exploration,
+  story: Scenario,
+  bound: Bound,
+  statesMax: number,
+  context: Context,
+): Promise<Exploration> {
+  const byLevels = new Exploration(story, bound, { waitingMax: WAITING_MAX, withinUs: deep.withinUs });
+  await searchAll(byLevels, statesMax, context, () => !byLevels.search.isByLevel);
+  return byLevels.search.found === null ? deep : byLevels;
+}
+
+/** @returns Whether it was interrupted. */
+async function searchAll(
+  { search }: Exploration,
+  statesMax: number,
+  context: Context,
+  isEnough: () => boolean = () => false,
+): Promise<boolean> {
+  const { io } = context;
+  let isInterrupted = false;
+  const stopListening = io.onInterrupt(() => {
+    isInterrupted = true;
+  });
+  const progress = new Progress(io.stderr, false);
+  for (let isOver = false; !isOver && !isInterrupted && !isEnough(); ) {
+    const endMs = performance.now() + SLICE_MS;
+    while (!isOver && performance.now() < endMs) isOver = search.states.size >= statesMax || !search.step();
+    const { depth, waiting, expected } = search;
+    const params = { states: search.states.size, depth, waiting, expected };
+    progress.show(context.text(exploreMessage('explore.progress', params)));
+    await setImmediate();
+  }
+  progress.clear();
+  stopListening();
+  return isInterrupted;
+}
+
+/** @returns Path of the capsule; null if nothing was found, or if its order cannot be forced by latencies alone. */
+function keepFound(exploration: Exploration, name: string, folder: FailureFolder): string | null {
+  const [property] = exploration.search.found?.properties ?? [];
+  const story = property === undefined ? null : exploration.counterexample();
+  const capsule = story === null || property === undefined ? null : capsuleOf(story, { property });
+  return capsule === null ? null : folder.keep(`${name}-explored`, Buffer.from(writeCapsule(capsule)));
+}
+
+/** Reads `crashes=1,writes=2`. */
+function boundOf(text: string): Bound {
+  const bound = { crashes: 0, powerFailures: 0, partitions: 0, writes: 0 };
+  for (const part of text.split(',')) {
+    const [key = '', value = ''] = part.split('=').map((side) => side.trim());
+    const name = boundNames.find((known) => known === key);
+    if (name === undefined || !/^\d{1,2}$/.test(value) || Number(value) > EXPLORED_MAX)
+      throw new InputError(
+        exploreMessage('explore.bound', { found: part, known: boundNames, most: EXPLORED_MAX }),
+      );
+    bound[name] = Number(value);
+  }
+  return bound;
+}
+
+function withinOf(text: string | undefined): number | null {
+  const us = text === undefined ? null : readTimeFrom(text, 0);
+  if (us === null || typeof us === 'number') return us;
+  throw new ScenarioError(['--within'], us);
+}
+
+function statesOf(text: string | undefined): number {
+  const states = text === undefined ? STATES : /^\d{1,9}$/.test(text) ? Number(text) : 0;
+  if (states >= 1 && states <= STATES_MAX) return states;
+  throw new InputError(exploreMessage('explore.states', { found: text ?? '', most: STATES_MAX }));
+}
+
+const documentOf = ({
+  story,
+  bound,
+  states,
+  steps,
+  depth,
+  waiting,
+  withinUs,
+  expected,
+  interchangeable,
+  found,
+  isShortest,
+  file,
+}: Explored): object => ({
+  story,
+  bound,
+  complete: found === null && waiting === 0,
+  states,
+  steps,
+  depth,
+  waiting,
+  withinUs,
+  expected,
+  interchangeable,
+  violated: found?.properties ?? [],
+  length: found?.depth ?? null,
+  shortest: found !== null && isShortest,
+  capsule: file,
+});

@@ -1,0 +1,65 @@
+/** What `zablab explore` prints. */
+import { type Bound, boundNames, duration, type Found } from '../../../scenarios/index.ts';
+import type { Context } from '../../terminal/context.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { commandLines } from '../../search/fuzzOutput.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { exploreMessage } from './texts.ts';
+
+export interface Explored {
+  readonly story: string;
+  readonly bound: Bound;
+  readonly states: number;
+  readonly steps: number;
+  readonly depth: number;
+  /** States from which the search has not continued. */
+  readonly waiting: number;
+  /** The limit of virtual time; null without one. */
+  readonly withinUs: number | null;
+  /** An estimate of all states; null while less than a hundredth seems done. */
+  readonly expected: number | null;
+  /** Servers that the search has treated as interchangeable. */
+  readonly interchangeable: readonly number[];
+  readonly found: Found | null;
+  readonly isShortest: boolean;
+  /** The capsule; null without one. */
+  readonly file: string | null;
+}
+
+export function exploredLines(explored: Explored, context: Context): readonly string[] {
+  const { story, bound, states, steps, depth, waiting, found, isShortest, file } = explored;
+  const paint = context.paint(context.io.stdout);
+  const limits = boundNames.filter((name) => bound[name] > 0).map((name) => `${name}=${bound[name]}`);
+  if (explored.withinUs !== null) limits.push(`within=${duration(explored.withinUs)}`);
+  const heading = context.text(exploreMessage('explore.heading', { story: oneLine(story), limits }));
+  const size = context.text(exploreMessage('explore.size', { states, steps, depth }));
+  const lines = [paint.bold(heading), size];
+  const servers = explored.interchangeable;
+  if (servers.length > 0) lines.push(context.text(exploreMessage('explore.symmetry', { servers })));
+  if (found === null) {
+    const verdict =
+      waiting === 0
+        ? paint.green(context.text(exploreMessage('explore.complete')))
+        : paint.yellow(
+            context.text(exploreMessage('explore.incomplete', { states, expected: explored.expected })),
+          );
+    return [...lines, verdict];
+  }
+  for (const name of found.properties) {
+    const params = { property: fullName(name, context), steps: found.depth, isShortest };
+    lines.push(paint.red(context.text(exploreMessage('explore.found', params))));
+  }
+  if (file === null) return [...lines, context.text(exploreMessage('explore.noCapsule'))];
+  const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text(exploreMessage(id));
+  return [
+    ...lines,
+    '',
+    ...commandLines(
+      [
+        [label('fuzz.replay'), shellWords(['zablab', 'run', file])],
+        [label('shrink.explain'), shellWords(['zablab', 'explain', file])],
+      ],
+      paint,
+    ),
+  ];
+}

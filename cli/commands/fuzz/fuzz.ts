@@ -1,0 +1,149 @@
+/** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
+import { existsSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { writeSteps } from '../../../scenarios/index.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { openFile } from '../../files/inputFile.ts';
+import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
+import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
+import { fuzzDocument } from './fuzzDocument.ts';
+import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
+import { FuzzProgress } from '../../search/fuzzProgress.ts';
+import {
+  failureLines,
+  headingLines,
+  summaryLines,
+  swarmLines,
+  type PrintedFailure,
+} from '../../search/fuzzOutput.ts';
+import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
+import { type WorkerPool, startPool } from '../../search/pool.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { shownAddress } from '../../search/queue/connection.ts';
+import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
+import { shortenFailures } from '../../search/shortenFailures.ts';
+import type { fuzzCommand } from './declaration.ts';
+import { fuzzMessage } from './texts.ts';
+
+type FuzzCommand = OptionsOf<typeof fuzzCommand>;
+
+/** Wider lines are hard to read. */
+const COLUMNS_MAX = 100;
+
+/** @returns The exit code: 0 if nothing broke, 1 if something did. */
+export async function fuzz(_words: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
+  if (typed.profile === 'clients')
+    return await (await import('./fuzzClients.ts')).fuzzClients(typed, context);
+  const { io, language } = context;
+  const setting = fuzzSetting(typed);
+  const kept = {
+    folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
+    page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
+  };
+  let interrupted = false;
+  const stopListening = io.onInterrupt(() => {
+    interrupted = true;
+  });
+  const { pool, results } = await openPool(typed, setting, context);
+  try {
+    const output = typed.json === true ? io.stderr : io.stdout;
+    const columns = Math.min(output.columns, COLUMNS_MAX);
+    const paint = context.paint(output);
+    const print = (lines: readonly string[]): void => output.write(`${lines.join('\n')}\n`);
+    const progress = new FuzzProgress(setting, context);
+    print(headingLines(setting, columns, context, paint));
+    if (typed.queue !== undefined) {
+      const command = shellWords(['zablab', 'worker', '--queue', shownAddress(typed.queue)]);
+      print([context.text(fuzzMessage('fuzz.queue', { command }))]);
+    }
+    if (setting.runs === 1) print(swarmLines(setting, columns, context, paint));
+    const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
+    const done = await run({ ...setting, ...chunks }, pool, progress, () => interrupted, context);
+    const reports: PrintedFailure[] = [];
+    const means = { pool, kept, progress };
+    for await (const report of shortenFailures(setting, done, means, () => interrupted, context)) {
+      reports.push(report);
+      results?.addFailure(report, writeSteps(report.story));
+      print(failureLines(report, setting, columns, context, paint));
+    }
+    const isAlone = results === null;
+    const whole = {
+      ...done,
+      cpuMs: isAlone ? done.cpuMs : null,
+      isInterrupted: done.isInterrupted || interrupted,
+    };
+    print(summaryLines(whole, columns, context, paint));
+    if (results !== null) {
+      const command = shellWords(['zablab', 'report', results.shown]);
+      print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
+    }
+    if (typed.json === true) printJson(fuzzDocument(setting, whole, reports, language), context);
+    if (done.fault !== null) throw faultOf(done.fault, setting);
+    const failed = reports.find(({ fault }) => fault !== null);
+    if (failed !== undefined)
+      throw new InternalError(failed.fault, [
+        'fuzz',
+        ...setting.drawOptions,
+        '--only',
+        String(failed.group.first.index),
+      ]);
+    if (whole.isInterrupted) return EXIT.interrupted;
+    return reports.length === 0 ? EXIT.ok : EXIT.broken;
+  } catch (error) {
+    if (error instanceof InternalError || inputErrorLine(error, language) !== null) throw error;
+    throw new InternalError(error, ['fuzz', ...setting.drawOptions]);
+  } finally {
+    stopListening();
+    await pool.stop();
+  }
+}
+
+/** @throws InputError about Redis, or about the file of results. */
+async function openPool(
+  { queue, results: typed }: FuzzCommand,
+  setting: FuzzSetting,
+  { io }: Context,
+): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
+  if (typed === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--results' } });
+  const shown = typed ?? (queue === undefined ? null : DEFAULT_RESULTS);
+  if (shown !== null && isFile(resolve(io.directory, shown))) openFile(shown, ['results'], io);
+  const results = shown === null ? null : new ResultsFile(resolve(io.directory, shown), shown, setting);
+  let pool: WorkerPool;
+  if (queue === undefined) pool = startPool(setting.workers);
+  else {
+    const { startQueuePool } = await import('../../search/queue/queuePool.ts');
+    pool = await startQueuePool(queue, setting.workers);
+  }
+  return { pool: results === null ? pool : results.around(pool), results };
+}
+
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
+async function run(
+  setting: Campaign,
+  pool: WorkerPool,
+  progress: FuzzProgress,
+  isInterrupted: () => boolean,
+  context: Context,
+): Promise<CampaignResult> {
+  const done = await campaign(setting, pool, {
+    onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
+    onBroken: ({ property, first }) => {
+      const params = { property: fullName(property, context), run: first.index };
+      progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
+    },
+    isInterrupted,
+  });
+  progress.clear();
+  return done;
+}
+
+function faultOf(fault: NonNullable<CampaignResult['fault']>, setting: FuzzSetting): InternalError {
+  const error = new Error(fault.message);
+  error.name = fault.name;
+  error.stack = fault.stack;
+  return new InternalError(error, ['fuzz', ...setting.drawOptions, '--only', String(fault.index)]);
+}

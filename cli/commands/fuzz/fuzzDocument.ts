@@ -1,0 +1,92 @@
+/** The JSON document that `fuzz --json` prints. */
+import { type Explanation, type Language, moment, say, tell } from '../../../scenarios/index.ts';
+import type { CampaignResult } from '../../search/campaign.ts';
+import type { FailureReport } from '../../search/failureReport.ts';
+import { probeNames } from '../../search/fuzzChunk.ts';
+import type { FuzzSetting } from '../../search/fuzzOptions.ts';
+import { ratesOfCpu } from '../../search/fuzzProgress.ts';
+import type { Summary } from '../../search/summary.ts';
+
+/**
+ * Only `elapsedMs`, `cpuMs` and the rates depend on the machine; everything else is the same in each run of a
+ * campaign.
+ */
+export function fuzzDocument(
+  setting: FuzzSetting,
+  { summary, elapsedMs, cpuMs, isInterrupted }: CampaignResult,
+  reports: readonly FailureReport[],
+  language: Language,
+): Readonly<Record<string, unknown>> {
+  const { options, bug, release, servers, seed, first } = setting;
+  const { runs, events, digest, cutShort } = summary;
+  return {
+    profile: options.profile,
+    bug: bug?.name ?? null,
+    release,
+    variants: options.variants ?? [],
+    settings: options.settings ?? [],
+    servers,
+    seed,
+    firstRun: first,
+    runs,
+    events,
+    elapsedMs: Math.round(elapsedMs),
+    ...(cpuMs === null ? {} : { cpuMs: Math.round(cpuMs), ...ratesOfCpu(summary, cpuMs) }),
+    digest: isInterrupted ? null : digest,
+    verdicts: { ...verdicts(summary, language), cutShort },
+    probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
+    failures: reports.map((report) => failureEntry(report, language)),
+    ok: reports.length === 0 && !isInterrupted,
+    ...(isInterrupted ? { interrupted: true } : {}),
+  };
+}
+
+function verdicts({ recoverable, slowestMs, unrecoverable }: Summary, language: Language) {
+  return {
+    recoverable,
+    slowestMs,
+    unrecoverable: unrecoverable.map(({ because, runs }) => ({ because: say(because, language), runs })),
+  };
+}
+
+function failureEntry(report: FailureReport, language: Language) {
+  const { group, seed, swarm, stepsDrawn, shrunk, story, failure, explanation } = report;
+  return {
+    property: group.property,
+    runs: group.runs,
+    run: group.first.index,
+    otherRuns: group.others,
+    seed,
+    event: group.first.failure.event,
+    atMs: group.first.failure.atUs / 1_000,
+    message: group.first.failure.message,
+    swarm,
+    steps: stepsDrawn,
+    shrunk:
+      shrunk === null
+        ? null
+        : {
+            steps: shrunk.steps,
+            attempts: shrunk.attempts,
+            events: failure.event,
+            isDone: shrunk.isDone,
+          },
+    story,
+    explanation: explanationEntry(explanation, language),
+    knownBug: report.knownBug,
+    capsule: report.capsule,
+    again: report.again,
+    replay: report.replay,
+    link: report.link,
+  };
+}
+
+const explanationEntry = (
+  { lines, sentence, values, atUs }: Explanation,
+  language: Language,
+): Readonly<Record<string, unknown>> => ({
+  lines: lines.map((line) => ({ at: moment(line.atUs), server: line.node, text: tell(line, language) })),
+  sentence: say(sentence, language),
+  values: values === null ? null : say(values, language),
+  at: moment(atUs),
+});

@@ -1,0 +1,222 @@
+/** `zablab measure`: how long an ensemble takes no writes after each kind of fault, with one setting or beside another. */
+import { resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import {
+  applySettings,
+  distributionOf,
+  duration,
+  type MeasuredEnsemble,
+  moment,
+  type OutageSample,
+  readTimeFrom,
+  resolveScenario,
+  type Sampled,
+  sampleOutages,
+  type Scenario,
+  type Situation,
+  situations,
+} from '../../../scenarios/index.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, ownVersion } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { numberOf, settingsOf } from '../../files/changes.ts';
+import { AtomicFile, isSameFile } from '../../files/files.ts';
+import { openInput, storyIn } from '../../files/storySource.ts';
+import { measureLines, type Measurement, mostRoundsOf, situationText, timesOf } from './measureOutput.ts';
+import { measuredPicture } from './measuredPicture.ts';
+import { Progress } from '../../terminal/progress.ts';
+import { storyWriter } from '../../search/failureFolder.ts';
+import { measureCommand } from './declaration.ts';
+import { measureMessage } from './texts.ts';
+
+type MeasureOptions = OptionsOf<typeof measureCommand>;
+
+const RUNS = 50;
+const RUNS_MAX = 10_000;
+
+/** @param file - A `zoo.cfg` or a story; by default three servers with default settings. @returns 1 if an outage was too long. */
+export async function measure(
+  [file]: readonly string[],
+  options: MeasureOptions,
+  context: Context,
+): Promise<number> {
+  const runs = runsOf(options.runs);
+  const limits = (options.max ?? []).map(limitOf);
+  const found =
+    file === undefined ? null : storyIn(openInput(file, measureCommand.argument.takes, context.io));
+  const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
+  const write = options.out === undefined ? null : storyWriter(options.out, found?.path ?? null, context.io);
+  const ensembles = [
+    { change: null, base },
+    ...(changed === null ? [] : [{ change: (options.set ?? []).join(', '), base: changed }]),
+  ];
+  const roundsMax = numberOf('--max-rounds', options.maxRounds, 0, RUNS_MAX) ?? NO_LIMIT;
+  const picture =
+    options.picture === undefined ? null : openPicture(options.picture, found?.path ?? null, context);
+  const measurements = await runAll(ensembles, runs, context);
+  if (measurements === null) {
+    picture?.abandon();
+    return EXIT.interrupted;
+  }
+  picture?.write(measuredPicture(measurements, context));
+  picture?.finish();
+  write?.(longestOf(measurements).story);
+  const tooLong = measurements.flatMap(({ change, samples }) =>
+    situations.flatMap((situation) => {
+      const limitUs = limitFor(situation, limits);
+      const { longestUs } = distributionOf(timesOf(samples, situation));
+      return longestUs !== null && longestUs <= limitUs
+        ? []
+        : limitUs === NO_LIMIT
+          ? []
+          : [{ change, situation, longestUs, limitUs }];
+    }),
+  );
+  const tooMany = measurements.flatMap(({ change, samples }) =>
+    situations.flatMap((situation) => {
+      const rounds = mostRoundsOf(samples, situation);
+      return rounds <= roundsMax
+        ? []
+        : [{ what: situationText(situation, context), change, rounds, roundsMax }];
+    }),
+  );
+  const isOk = tooLong.length + tooMany.length === 0;
+  const { stdout, stderr } = context.io;
+  if (options.json === true) stdout.write(`${JSON.stringify(documentOf(measurements, isOk), null, 2)}\n`);
+  else
+    stdout.write(
+      `${measureLines(measurements, resolveScenario(storyOf(base)).run.ensemble, context).join('\n')}\n`,
+    );
+  for (const { change, situation, longestUs, limitUs } of tooLong) {
+    const longest = longestUs === null ? null : moment(longestUs, 2);
+    const params = { what: situationText(situation, context), change, longest, limit: duration(limitUs) };
+    stderr.write(`${context.text(measureMessage('measure.tooLong', params))}\n`);
+  }
+  for (const params of tooMany)
+    stderr.write(`${context.text(measureMessage('measure.tooManyRounds', params))}\n`);
+  return isOk ? EXIT.ok : EXIT.broken;
+}
+
+/** Opened before the first run, so that a path that cannot be written is reported at once. */
+function openPicture(shown: string, input: string | null, { io }: Context): AtomicFile {
+  const option = '--picture';
+  if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
+  const path = resolve(io.directory, shown);
+  if (input !== null && isSameFile(path, input))
+    throw new InputError({ id: 'wrong.reportOverStory', params: { option, path: shown } });
+  return new AtomicFile(path, { option, path: shown });
+}
+
+/** @returns Null after an interruption. */
+async function runAll(
+  ensembles: readonly { readonly change: string | null; readonly base: MeasuredEnsemble }[],
+  runs: number,
+  context: Context,
+): Promise<readonly Measurement[] | null> {
+  const { io } = context;
+  let isInterrupted = false;
+  const stopListening = io.onInterrupt(() => {
+    isInterrupted = true;
+  });
+  const progress = new Progress(io.stderr, false);
+  const measurements: { change: string | null; samples: Sampled[] }[] = [];
+  for (const { change, base } of ensembles) {
+    const samples: Sampled[] = [];
+    measurements.push({ change, samples });
+    while (samples.length < runs && !isInterrupted) {
+      samples.push(sampleOutages(base, samples.length, runs));
+      const done = samples.length + (measurements.length - 1) * runs;
+      progress.show(
+        context.text(measureMessage('measure.progress', { done, runs: runs * ensembles.length })),
+      );
+      await setImmediate();
+    }
+  }
+  progress.clear();
+  stopListening();
+  return isInterrupted ? null : measurements;
+}
+
+const storyOf = (base: MeasuredEnsemble): Scenario => ({
+  ...base,
+  zablab: 1,
+  name: 'measured',
+  steps: [{ at: '0s', start: 'all' }],
+});
+
+/** @returns The ensemble as it is, and with the settings to compare it with. @throws ScenarioError about an option. */
+function ensemblesOf(
+  story: Scenario | null,
+  { set = [], ...changes }: MeasureOptions,
+): { readonly base: MeasuredEnsemble; readonly changed: MeasuredEnsemble | null } {
+  const { ensemble, network, disk, handOver, bugs } = story ?? ({ ensemble: { servers: 3 } } as Scenario);
+  const plain = storyOf({
+    ensemble,
+    ...(network === undefined ? {} : { network }),
+    ...(disk === undefined ? {} : { disk }),
+    ...(handOver === undefined ? {} : { handOver }),
+    ...(bugs === undefined ? {} : { bugs }),
+  });
+  const base = applySettings(plain, settingsOf(changes));
+  return { base, changed: set.length === 0 ? null : applySettings(base, set) };
+}
+
+function runsOf(text: string | undefined): number {
+  const runs = text === undefined ? RUNS : Number(text);
+  if (Number.isInteger(runs) && runs >= 1 && runs <= RUNS_MAX) return runs;
+  throw new InputError(measureMessage('measure.runs', { found: text ?? '', most: RUNS_MAX }));
+}
+
+/** `situation` null: all. */
+interface Limit {
+  readonly situation: Situation | null;
+  readonly us: number;
+}
+
+const NO_LIMIT = Number.POSITIVE_INFINITY;
+
+/** Reads `5s` or `leader-killed=5s`. */
+function limitOf(text: string): Limit {
+  const equals = text.indexOf('=');
+  const name = equals === -1 ? null : text.slice(0, equals).trim();
+  const us = readTimeFrom(text.slice(equals + 1), 0);
+  const situation = situations.find((one) => one === name) ?? null;
+  if (typeof us !== 'number' || (name !== null && situation === null))
+    throw new InputError(measureMessage('measure.max', { found: text, known: situations }));
+  return { situation, us };
+}
+
+/** A limit for one kind of outage counts instead of the one for all. */
+function limitFor(situation: Situation, limits: readonly Limit[]): number {
+  const own = limits.findLast((limit) => limit.situation === situation);
+  return (own ?? limits.findLast((limit) => limit.situation === null))?.us ?? NO_LIMIT;
+}
+
+function longestOf(measurements: readonly Measurement[]): OutageSample {
+  const all = measurements.flatMap(({ samples }) => samples.flatMap((sampled) => Object.values(sampled)));
+  return all.reduce((longest, one) =>
+    (one.lastedUs ?? NO_LIMIT) > (longest.lastedUs ?? NO_LIMIT) ? one : longest,
+  );
+}
+
+const inMs = (us: number | null): number | null => (us === null ? null : us / 1_000);
+
+const documentOf = (measurements: readonly Measurement[], isOk: boolean): object => ({
+  version: ownVersion(),
+  ok: isOk,
+  measurements: measurements.map(({ change, samples }) => ({
+    change,
+    outages: situations.map((situation) => {
+      const times = timesOf(samples, situation);
+      const { medianUs, p95Us, longestUs } = distributionOf(times);
+      return {
+        kind: situation,
+        medianMs: inMs(medianUs),
+        p95Ms: inMs(p95Us),
+        longestMs: inMs(longestUs),
+        mostRounds: mostRoundsOf(samples, situation),
+        timesMs: times.map(inMs),
+      };
+    }),
+  })),
+});

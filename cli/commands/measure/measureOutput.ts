@@ -1,0 +1,95 @@
+/** The outages of many runs as a table, each row with a picture of its times. */
+import type { EnsembleConfig } from '../../../model/index.ts';
+import {
+  distributionOf,
+  moment,
+  type Sampled,
+  type Situation,
+  situations,
+} from '../../../scenarios/index.ts';
+import type { Context } from '../../terminal/context.ts';
+import { axis, histogram, scaleOf } from '../../terminal/histogram.ts';
+import { padEnd, padStart, widthOf } from '../../terminal/width.ts';
+import { measureMessage } from './texts.ts';
+
+export interface Measurement {
+  /** The settings that differ from the first one. */
+  readonly change: string | null;
+  /** One for each run, at least one. */
+  readonly samples: readonly Sampled[];
+}
+
+export const timesOf = (samples: readonly Sampled[], situation: Situation): readonly (number | null)[] =>
+  samples.map((sampled) => sampled[situation].lastedUs);
+
+export const mostRoundsOf = (samples: readonly Sampled[], situation: Situation): number =>
+  Math.max(...samples.map((sampled) => sampled[situation].rounds));
+
+/** Wider pictures are hard to compare. */
+const PICTURE_MAX = 40;
+const PICTURE_MIN = 10;
+const GAP = '  ';
+
+export const situationText = (situation: Situation, context: Context): string =>
+  context.text(measureMessage(`measure.${situation}`));
+
+export function measureLines(
+  measurements: readonly Measurement[],
+  ensemble: EnsembleConfig,
+  context: Context,
+): readonly string[] {
+  const { stdout } = context.io;
+  const paint = context.paint(stdout);
+  const head = (id: 'median' | 'p95' | 'longest' | 'rounds'): string =>
+    context.text(measureMessage(`measure.${id}`));
+  const time = (us: number | null): string =>
+    us === null ? context.text(measureMessage('measure.never')) : moment(us, 2);
+  const times = measurements.flatMap(({ samples }) =>
+    situations.flatMap((situation) => timesOf(samples, situation).flatMap((us) => us ?? [])),
+  );
+  // Below each situation, one row for each measurement: so both can be compared.
+  const rows = situations.flatMap((situation) =>
+    measurements.map(({ change, samples }) => {
+      const lasted = timesOf(samples, situation);
+      const { medianUs, p95Us, longestUs } = distributionOf(lasted);
+      const rounds = mostRoundsOf(samples, situation);
+      const label = change === null ? situationText(situation, context) : `${GAP}${change}`;
+      return { cells: [label, time(medianUs), time(p95Us), time(longestUs), String(rounds)], lasted };
+    }),
+  );
+  const header = ['', head('median'), head('p95'), head('longest'), head('rounds')];
+  const widths = header.map((text, column) =>
+    Math.max(widthOf(text), ...rows.map(({ cells }) => widthOf(cells[column] ?? ''))),
+  );
+  const lineOf = (cells: readonly string[], picture: string): string =>
+    [
+      ...cells.map((cell, column) => (column === 0 ? padEnd : padStart)(cell, widths[column] ?? 0)),
+      picture,
+    ].join(GAP);
+  const taken = widths.reduce((sum, width) => sum + width + GAP.length, 0);
+  const columns = Math.max(PICTURE_MIN, Math.min(PICTURE_MAX, stdout.columns - taken));
+  const scale = scaleOf([...times, 1_000_000], columns);
+  const { servers, release, tickTime } = ensemble;
+  const observers = servers.filter(({ role }) => role === 'observer').length;
+  const runs = measurements[0]?.samples.length ?? 0;
+  return [
+    paint.bold(context.text(measureMessage('measure.heading', { runs }))),
+    paint.dim(
+      context.text({
+        id: 'run.ensemble',
+        params: { servers: servers.length, observers, release, tickTime },
+      }),
+    ),
+    '',
+    paint.dim(lineOf(header, axis(scale))),
+    ...rows.map(({ cells, lasted }) =>
+      lineOf(
+        cells,
+        histogram(
+          lasted.flatMap((us) => us ?? []),
+          scale,
+        ),
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,145 @@
+/** `zablab replay`: runs a recorded failure again. */
+import { existsSync } from 'node:fs';
+import { basename, extname, resolve } from 'node:path';
+import {
+  type Capsule,
+  decisionLine,
+  duration,
+  moment,
+  type RecordedDecision,
+  type Replay,
+  replayCapsule,
+} from '../../../scenarios/index.ts';
+import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { type Context, ownVersion } from '../../terminal/context.ts';
+import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { openFile, wrongKind } from '../../files/inputFile.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import type { Paint } from '../../terminal/paint.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { capsuleIn, isKnownInput } from '../../files/storySource.ts';
+import { table } from '../../terminal/table.ts';
+import { unbroken, wrap } from '../../terminal/width.ts';
+import { replayCommand } from './declaration.ts';
+import { replayMessage } from './texts.ts';
+
+type ReplayOptions = OptionsOf<typeof replayCommand>;
+
+/** Wider lines are hard to read. */
+const COLUMNS_MAX = 100;
+
+/** @returns The exit code: 0 if the same property breaks, 1 if it does not. */
+export function replay([word]: Words, options: ReplayOptions, context: Context): number {
+  const { io } = context;
+  const { takes } = replayCommand.argument;
+  if (!existsSync(resolve(io.directory, word)) && isKnownInput(word, io))
+    throw wrongKind(word, 'story', takes);
+  const capsule = capsuleIn(openFile(word, takes, io));
+  try {
+    const replayed = replayCapsule(capsule);
+    const output = options.json === true ? io.stderr : io.stdout;
+    const columns = Math.min(output.columns, COLUMNS_MAX);
+    output.write(
+      `${replayLines(word, capsule, replayed, columns, context, context.paint(output)).join('\n')}\n`,
+    );
+    if (options.json === true)
+      io.stdout.write(`${JSON.stringify(replayDocument(capsule, replayed), null, 2)}\n`);
+    return replayed.breaks ? EXIT.ok : EXIT.broken;
+  } catch (error) {
+    if (inputErrorLine(error, context.language) !== null) throw error;
+    throw new InternalError(error, ['replay', word]);
+  }
+}
+
+function replayLines(
+  word: string,
+  capsule: Capsule,
+  replayed: Replay,
+  columns: number,
+  context: Context,
+  paint: Paint,
+): readonly string[] {
+  const { failure, seed, zablab: version } = capsule;
+  const heading = context.text(
+    replayMessage('capsule.heading', { name: basename(word, extname(word)), seed, version }),
+  );
+  const { fidelity, isExact } = replayed;
+  const fidelityText = isExact
+    ? context.text(replayMessage('capsule.exact'))
+    : context.text(replayMessage('capsule.matched', fidelity));
+  const outcome = outcomeText(capsule, replayed, context);
+  const mark = replayed.breaks ? paint.green('✓') : paint.red('✗');
+  return [
+    paint.bold(fullName(failure.property, context)),
+    ...wrap(oneLine(heading), columns).map((line) => paint.dim(line)),
+    '',
+    ...wrap(`${mark} ${outcome}`, columns, '  '),
+    ...table(
+      [
+        [context.text(replayMessage('capsule.fidelity')), [fidelityText]],
+        [context.text(replayMessage('capsule.difference')), differenceTexts(capsule, replayed, context)],
+      ],
+      columns,
+      paint,
+    ),
+  ];
+}
+
+function outcomeText(
+  { failure: recorded }: Capsule,
+  { breaks, failure: found }: Replay,
+  context: Context,
+): string {
+  const property = fullName(recorded.property, context);
+  if (found === null || !breaks) {
+    if (recorded.own === true) return context.text({ id: 'capsule.ownChanged', params: { property } });
+    const objection = found?.message ?? null;
+    return context.text({ id: 'capsule.holds', params: { property, objection } });
+  }
+  const at = unbroken(moment(found.atUs));
+  return context.text(replayMessage('capsule.breaks', { property, at, event: found.event }));
+}
+
+function differenceTexts(
+  capsule: Capsule,
+  { firstDifference, parting, isSameStory }: Replay,
+  context: Context,
+): readonly string[] {
+  return [
+    ...(isSameStory ? [] : [context.text(replayMessage('capsule.otherStory'))]),
+    ...(firstDifference === null
+      ? []
+      : [
+          context.text(
+            replayMessage('capsule.firstDifference', {
+              recorded: decisionText(firstDifference.recorded, capsule),
+              came: decisionText(firstDifference.came, capsule),
+            }),
+          ),
+        ]),
+    ...(parting === null ? [] : [context.text(replayMessage('capsule.parting', parting))]),
+  ];
+}
+
+/** The decision as a story writes it, with its time; for a fault, its kind and the message before it. */
+function decisionText(decision: RecordedDecision | null, capsule: Capsule): string | null {
+  if (decision === null) return null;
+  const { meaning, atUs } = decision;
+  const isFault = !/ #\d+$/u.test(meaning) || meaning.includes(' behind ');
+  return unbroken(oneLine(isFault ? `${meaning} @${duration(atUs)}` : decisionLine(decision, capsule)));
+}
+
+function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Replay) {
+  return {
+    version: ownVersion(),
+    capsule: { version: zablab, seed, digest, failure },
+    breaks: replayed.breaks,
+    exact: replayed.isExact,
+    fidelity: replayed.fidelity,
+    sameStory: replayed.isSameStory,
+    firstDifference: replayed.firstDifference,
+    parting: replayed.parting,
+    failure: replayed.failure,
+    ok: replayed.breaks,
+  };
+}

@@ -1,0 +1,51 @@
+/** `zablab report`: merges results of campaigns into one HTML file. */
+import { resolve } from 'node:path';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { AtomicFile, isSameFile } from '../../files/files.ts';
+import { asText, openFile, readWith } from '../../files/inputFile.ts';
+import { campaignReport } from './campaignReport.ts';
+import { mergeResults } from './mergedResults.ts';
+import { readResults } from '../../search/resultsFile.ts';
+import { reportCommand } from './declaration.ts';
+import { reportMessage } from './texts.ts';
+
+type ReportCommandOptions = OptionsOf<typeof reportCommand>;
+
+const DEFAULT_OUT = 'zablab-report.html';
+
+/** @param files - As typed; at least one. @returns 0, whatever was found. */
+export function report(
+  files: readonly string[],
+  { out = DEFAULT_OUT, json }: ReportCommandOptions,
+  context: Context,
+): number {
+  const { io } = context;
+  if (out === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
+  const texts = files.map((shown) => textOf(shown, context));
+  const target = resolve(io.directory, out);
+  if (files.some((shown) => isSameFile(resolve(io.directory, shown), target)))
+    throw new InputError({ id: 'wrong.outOverInput', params: { path: out } });
+  const file = new AtomicFile(target, { option: '--out', path: out });
+  try {
+    const results = mergeResults(readResults(texts.join('\n')));
+    file.write(campaignReport(results, context));
+    file.finish();
+    const { runs, found } = results;
+    const params = { runs, found: found.length, path: out };
+    if (json === true) printJson({ file: out, runs, failures: found }, context);
+    else io.stdout.write(`${context.text(reportMessage('report.written', params))}\n`);
+    return EXIT.ok;
+  } finally {
+    file.abandon();
+  }
+}
+
+/** @throws InputError if it contains no results. */
+function textOf(shown: string, { io }: Context): string {
+  const text = readWith(openFile(shown, reportCommand.argument.takes, io), asText);
+  if (readResults(text).length === 0)
+    throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
+  return text;
+}

@@ -1,0 +1,101 @@
+/** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
+import type { Readable } from 'node:stream';
+import { DEFAULT_RELEASE } from '../../../model/index.ts';
+import { Host } from '../../../scenarios/live/host.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { liveOptions } from '../arguments/sharedOptions.ts';
+import type { Context } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { liveStory, recorderOf } from '../../live/liveStory.ts';
+import { realClock } from '../../live/serve/realClock.ts';
+import { Network, readAddress } from '../../live/network.ts';
+import type { Place, Target } from './clients.ts';
+import { CommandLine } from './commandLine.ts';
+import { runScript } from './script.ts';
+import { prompt } from './terminal.ts';
+import type { shellCommand } from './declaration.ts';
+
+export type ShellOptions = OptionsOf<typeof shellCommand>;
+
+/** As zkCli asks for. */
+const TIMEOUT_MS = 30_000;
+
+/** @param words - One command; none: they are read from the input. @returns The exit code. */
+export async function shell(
+  words: readonly string[],
+  options: ShellOptions,
+  context: Context,
+  input: Readable & { readonly isTTY?: boolean } = process.stdin,
+): Promise<number> {
+  const [first] = words;
+  const isForPerson = first === undefined && input.isTTY === true && context.io.stdout.isTTY;
+  const { place, target, release } = await placeOf(options, context, isForPerson);
+  let print = (text: string): void => context.io.stdout.write(text);
+  const commandLine = new CommandLine({
+    place,
+    target,
+    timeoutMs: TIMEOUT_MS,
+    context,
+    print: (text) => print(text),
+  });
+  try {
+    if (!(await commandLine.session.begin())) {
+      const params = {
+        servers: `--connect ${options.connect ?? ''}`,
+        reason: commandLine.session.lastFailure,
+      };
+      throw new InputError({ id: 'shell.noServer', params });
+    }
+    if (!isForPerson) return await runScript(first === undefined ? input : words, commandLine, context);
+    context.io.stdout.write(`${welcome(place, { ...options, ...(release && { release }) }, context)}\n`);
+    await prompt(commandLine, context, (how) => {
+      print = how;
+    });
+    return EXIT.ok;
+  } finally {
+    await commandLine.clients.close();
+    place.simulation?.end();
+  }
+}
+
+async function placeOf(
+  options: ShellOptions,
+  context: Context,
+  isForPerson: boolean,
+): Promise<{ readonly place: Place; readonly target: Target; readonly release?: string | undefined }> {
+  const { connect } = options;
+  if (connect !== undefined) {
+    const option = Object.keys(liveOptions).find((key) => key in options);
+    if (option !== undefined) throw new InputError({ id: 'shell.either', params: { option: `--${option}` } });
+    const target = realTarget(connect);
+    if (target === null) throw new InputError({ id: 'shell.address', params: { found: connect } });
+    return { place: { surroundings: new Network(), simulation: null, targetOf: realTarget }, target };
+  }
+  const story = await liveStory(options.story, options, context);
+  const recorder = options.record === undefined ? null : recorderOf(options.record, context);
+  const simulation = new Host(story, { clock: isForPerson ? realClock : null, recorder }).start();
+  const servers = simulation.servers.map(String);
+  /** The one that is named comes first; the others follow when it is lost. */
+  const targetOf = (text: string): Target | null => {
+    const at = servers.indexOf(text);
+    return at === -1 ? null : { servers: [...servers.slice(at), ...servers.slice(0, at)], root: '/' };
+  };
+  return {
+    place: { surroundings: simulation, simulation, targetOf },
+    target: { servers, root: '/' },
+    release: story.ensemble.release,
+  };
+}
+
+/** `zk1:2181,zk2:2181/kafka`. */
+function realTarget(text: string): Target | null {
+  const [, hosts = '', root = '/'] = /^([^/]*)(\/.*)?$/.exec(text) ?? [];
+  const servers = hosts.split(',');
+  return servers.every((server) => readAddress(server) !== null) ? { servers, root } : null;
+}
+
+function welcome({ simulation }: Place, { connect = '', release }: ShellOptions, context: Context): string {
+  if (simulation === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
+  const params = { servers: simulation.servers.length, release: release ?? DEFAULT_RELEASE };
+  return context.text({ id: 'shell.welcomeSimulated', params });
+}

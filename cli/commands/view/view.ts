@@ -1,0 +1,155 @@
+/** `zablab view`: opens a story, a file or a recorded run in the page. */
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { numberOf, settingsOf } from '../../files/changes.ts';
+import { openInput } from '../../files/storySource.ts';
+import { exportPage } from './exportPage.ts';
+import { pageLink, pageAddress, type PageParameters } from '../../files/link.ts';
+import { builtPage, servePage } from './servePage.ts';
+import { pageParameters } from '../../files/viewTarget.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import { DEFAULT_STORY } from '../defaultStory.ts';
+import { viewCommand } from './declaration.ts';
+import { viewMessage } from './texts.ts';
+
+export type ViewOptions = OptionsOf<typeof viewCommand>;
+
+const PORT_MAX = 65_535;
+
+/** What the command needs from outside, so that tests can replace it. */
+interface ViewHost {
+  /** The folder that contains the page. */
+  readonly folder: string;
+  /** @returns The launcher, which may still fail. Rejects if none could be started. */
+  readonly openBrowser: (link: string) => Promise<BrowserProcess>;
+}
+
+interface BrowserProcess {
+  /** Null while it runs. */
+  readonly exitCode: number | null;
+  once(event: 'exit', listener: (code: number | null) => void): unknown;
+}
+
+const defaultHost = (): ViewHost => ({
+  folder: builtPage(),
+  openBrowser: async (link) => {
+    // Loaded here, because no other command needs it.
+    const { default: open } = await import('open');
+    return await open(link);
+  },
+});
+
+/** @returns The exit code: 0 also after Ctrl-C, the normal way to stop the server. */
+export async function view(
+  [word = DEFAULT_STORY]: readonly string[],
+  options: ViewOptions,
+  context: Context,
+  host = defaultHost(),
+): Promise<number> {
+  const { io } = context;
+  if (options.export !== undefined) return exported(word, options.export, options, context, host);
+  const port = portOf(options);
+  // `--port` on the command line takes precedence over ZABLAB_PAGE in the environment.
+  const page = port === null ? pageAddress(options.page, io.env) : null;
+  const shown = viewParameters(word, options, context);
+  if (page !== null) {
+    const link = pageLink(page, shown);
+    if (options.json === true) printJson({ link }, context);
+    else io.stdout.write(`${link}\n`);
+    if (options.open === true) await openLink(link, host, context);
+    return EXIT.ok;
+  }
+  await serve(shown, port, options, host, context);
+  return EXIT.ok;
+}
+
+async function exported(
+  word: string,
+  file: string,
+  options: ViewOptions,
+  context: Context,
+  host: ViewHost,
+): Promise<number> {
+  const { io } = context;
+  for (const other of ['port', 'page'] as const)
+    if (options[other] !== undefined)
+      throw new InputError({ id: 'wrong.together', params: { one: '--export', other: `--${other}` } });
+  const bytes = exportPage(host.folder, file, io.directory, viewParameters(word, options, context));
+  const kilobytes = Math.ceil(bytes / 1_000);
+  if (options.json === true) printJson({ file, bytes }, context);
+  else io.stdout.write(`${context.text(viewMessage('view.exported', { file: oneLine(file), kilobytes }))}\n`);
+  if (options.open === true) await openLink(pathToFileURL(resolve(io.directory, file)).href, host, context);
+  return EXIT.ok;
+}
+
+/** Serves the page until interrupted. */
+async function serve(
+  shown: PageParameters,
+  port: number | null,
+  options: ViewOptions,
+  host: ViewHost,
+  context: Context,
+): Promise<void> {
+  const { stdout } = context.io;
+  let stopListening = (): void => {};
+  const interruption = new Promise<void>((interrupt) => {
+    stopListening = context.io.onInterrupt(interrupt);
+  });
+  try {
+    const served = await servePage(host.folder, port);
+    try {
+      const link = pageLink(served.address, shown);
+      const hint = context.text(viewMessage('view.serving'));
+      if (options.json === true) printJson({ link }, context);
+      else stdout.write(`${link}\n${context.paint(stdout).dim(hint)}\n`);
+      if (options.open === true) await openLink(link, host, context);
+      await interruption;
+      // Ends the line in which the terminal has printed `^C`.
+      if (stdout.isTTY) stdout.write('\n');
+    } finally {
+      served.close();
+    }
+  } finally {
+    stopListening();
+  }
+}
+
+function portOf({ port, page }: ViewOptions): number | null {
+  if (port === undefined) return null;
+  if (page !== undefined)
+    throw new InputError({ id: 'wrong.together', params: { one: '--port', other: '--page' } });
+  return numberOf('--port', port, 0, PORT_MAX);
+}
+
+function viewParameters(word: string, options: ViewOptions, { io, language }: Context): PageParameters {
+  const shown = pageParameters(
+    openInput(word, viewCommand.argument.takes, io),
+    settingsOf(options),
+    options.do ?? [],
+  );
+  // Without `--lang` the page uses the language of the browser.
+  return options.lang === undefined
+    ? shown
+    : [...shown.filter(([key]) => key !== 'lang'), ['lang', language]];
+}
+
+/** A browser that cannot be opened is not a failure, because the link has been printed. */
+async function openLink(link: string, { openBrowser }: ViewHost, context: Context): Promise<void> {
+  const printError = (): void =>
+    context.io.stderr.write(`zablab: ${context.text(viewMessage('view.notOpened'))}\n`);
+  try {
+    const browser = await openBrowser(link);
+    // On Windows and WSL, `open` waits until the launcher has ended. Elsewhere it is still running, and may
+    // fail later.
+    if (browser.exitCode === null)
+      browser.once('exit', (code) => {
+        if (code !== 0) printError();
+      });
+    else if (browser.exitCode !== 0) printError();
+  } catch {
+    printError();
+  }
+}

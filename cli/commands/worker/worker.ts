@@ -1,0 +1,67 @@
+/** `zablab worker`: runs what `zablab fuzz --queue` distributes, until it is stopped. */
+import type { OptionsOf } from '../arguments/declaration.ts';
+import type { Context } from '../../terminal/context.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { numberOf } from '../../files/changes.ts';
+import { WORKERS_MAX } from '../../search/fuzzOptions.ts';
+import { connect, shownAddress } from '../../search/queue/connection.ts';
+import { loadPackages } from '../../search/queue/packages.ts';
+import { type JobData, queueName } from '../../search/queue/queuePool.ts';
+import { newStop } from '../../search/fuzzTask.ts';
+import { defaultWorkers, startPool } from '../../search/pool.ts';
+import type { workerCommand } from './declaration.ts';
+import { workerMessage } from './texts.ts';
+
+type WorkerCommandOptions = OptionsOf<typeof workerCommand>;
+
+/** A worker that has not renewed the lock of its chunk for this long is dead, and another one takes the chunk. */
+const LOCK_MS = 10_000;
+const LOOK_FOR_DEAD_MS = 5_000;
+
+/** @returns The exit code, after an interruption. @throws InputError about Redis. */
+export async function worker(
+  _words: readonly string[],
+  { queue, workers }: WorkerCommandOptions,
+  context: Context,
+): Promise<number> {
+  if (queue === undefined) throw new InputError(workerMessage('wrong.queueForgotten'));
+  const { io } = context;
+  const shown = shownAddress(queue);
+  const concurrency = numberOf('--workers', workers, 1, WORKERS_MAX) ?? defaultWorkers();
+  const packages = await loadPackages();
+  const connection = await connect(queue, packages);
+  const pool = startPool(concurrency);
+  let chunks = 0;
+  const jobs = new packages.Worker(
+    queueName(),
+    (job) => pool.runChunk({ ...(job.data as JobData), stop: newStop() }),
+    {
+      connection: connection.client,
+      concurrency,
+      lockDuration: LOCK_MS,
+      stalledInterval: LOOK_FOR_DEAD_MS,
+      // However many workers die, a chunk is not given up.
+      maxStalledCount: Number.MAX_SAFE_INTEGER,
+    },
+  );
+  jobs.on('error', connection.onError);
+  jobs.on('completed', () => {
+    chunks++;
+  });
+  io.stdout.write(`${context.text(workerMessage('worker.waits', { queue: shown, workers: concurrency }))}\n`);
+  let stopListening = (): void => {};
+  const interruption = new Promise<void>((interrupt) => {
+    stopListening = io.onInterrupt(interrupt);
+  });
+  try {
+    await Promise.race([interruption, connection.lost]);
+    io.stdout.write(`${context.text(workerMessage('worker.ended', { chunks }))}\n`);
+    return EXIT.ok;
+  } finally {
+    stopListening();
+    // Other workers take what is not done.
+    await Promise.race([jobs.close(true).catch(() => {}), new Promise((done) => setTimeout(done, 1_000))]);
+    connection.close();
+    await pool.stop();
+  }
+}

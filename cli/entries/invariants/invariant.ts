@@ -1,0 +1,93 @@
+/** An invariant as a test: it passes if it holds in every run, and otherwise reports the shortest one found. */
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Context, languageFor } from '../../terminal/context.ts';
+import { contextOf } from '../../terminal/context.ts';
+import { inputErrorLine } from '../../terminal/errors.ts';
+import type { Output } from '../../terminal/io.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
+import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import type { Found } from './found.ts';
+import { type InvariantOptions, RUNS } from './options.ts';
+import { searchProgram } from './programInvariant.ts';
+import { InvariantProgress } from './progress.ts';
+import { searchStory } from './storyInvariant.ts';
+
+/** @param path - The file of the test. @throws Error that describes the failure. */
+export async function requireInvariant(name: string, options: InvariantOptions, path: string): Promise<void> {
+  const { runs = RUNS, seed = '1', folder = DEFAULT_FOLDER } = options;
+  const context = contextOf(testIo(), languageFor([], process.env));
+  if (!Number.isInteger(runs) || runs < 1)
+    throw new RangeError(context.text({ id: 'invariant.wrongRuns', params: { found: String(runs) } }));
+  const progress = new InvariantProgress(name, context);
+  let found: Found | null;
+  try {
+    found =
+      'program' in options
+        ? await searchProgram(name, options, { runs, seed, folder, path }, progress, context)
+        : await searchStory(
+            name,
+            options,
+            { runs, seed, folder: new FailureFolder(folder, context.io) },
+            progress,
+            context,
+          );
+  } catch (error) {
+    const line = inputErrorLine(error, context.language);
+    throw line === null ? error : new Error(line, { cause: error });
+  }
+  if (options.violated === true) {
+    if (found !== null) return;
+    throw new Error(context.text({ id: 'invariant.held', params: { runs } }));
+  }
+  if (found === null) return;
+  const error = new Error(textOf(found, runs, pageAddress(options.page, process.env) ?? LOCAL_PAGE, context));
+  // It would name only files of zablab.
+  error.stack = `${error.name}: ${error.message}`;
+  throw error;
+}
+
+function textOf(found: Found, runs: number, page: string, context: Context): string {
+  const { run, seed, at, message, steps, file } = found;
+  const link = found.page === null ? null : pageLink(page, found.page);
+  const view = shellWords(['zablab', 'view', file]);
+  return [
+    context.text({ id: 'invariant.violated', params: { run, runs, seed, at, message } }),
+    '',
+    ...steps.map((line) => `  ${line}`),
+    '',
+    `  ${view}  ${context.text({ id: 'program.view', params: {} })}`,
+    ...(link === null || link.length > LINK_CHARACTERS_MAX ? [] : [`  ${link}`]),
+  ].join('\n');
+}
+
+/** A test runner handles signals and the terminal itself. */
+function testIo(): Context['io'] {
+  const outputOf = (stream: NodeJS.WriteStream): Output => ({
+    isTTY: false,
+    columns: 100,
+    write: (text) => {
+      stream.write(text);
+    },
+  });
+  return {
+    stdout: outputOf(process.stdout),
+    stderr: outputOf(process.stderr),
+    env: process.env,
+    directory: process.cwd(),
+    onInterrupt: () => () => {},
+  };
+}
+
+const own = dirname(fileURLToPath(import.meta.url)).replace(/[\\/]invariants$/, '');
+
+/** @returns The file that called this package. */
+export function fileOfCaller(): string {
+  for (const line of (new Error('where').stack ?? '').split('\n').slice(1)) {
+    const [, place = ''] = /\(?((?:file:\/\/|[A-Za-z]:\\|\/)[^()]*?):\d+:\d+\)?$/.exec(line) ?? [];
+    const path = place.startsWith('file:') ? fileURLToPath(place) : place;
+    if (path !== '' && !path.startsWith(own)) return path;
+  }
+  return 'test';
+}

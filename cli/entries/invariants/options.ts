@@ -1,0 +1,45 @@
+/** What a team may claim in its own tests. */
+import type { ZabProcess } from '../../../model/index.ts';
+import type { Scenario } from '../../../scenarios/index.ts';
+import type { Property } from '../../../sim/index.ts';
+import type { ProgramClient } from '../../../scenarios/client/program/programClient.ts';
+import type { EnsembleView } from './ensembleView.ts';
+
+interface SearchOptions {
+  /** How many runs, each with other delays and faults; 100 by default. */
+  readonly runs?: number;
+  /** `1` by default. */
+  readonly seed?: string;
+  /**
+   * The test passes only if the invariant is violated. With a bug that is switched on, such a test shows that the
+   * others search where bugs are.
+   */
+  readonly violated?: boolean;
+  /** Where a failure is saved; `zablab-failures` by default. */
+  readonly folder?: string;
+  /** Address of the page for links; `ZABLAB_PAGE` or that of `zablab view` by default. */
+  readonly page?: string;
+}
+
+/** A claim about the servers, whatever goes wrong. */
+export interface StoryInvariant extends SearchOptions {
+  /** A story: its file, the name of a built-in one, or its content. */
+  readonly story: string | URL | Scenario;
+  /**
+   * What must be true after each event: return false or throw if it is not. Or a property of `ownProperty`, which
+   * can remember what has happened.
+   */
+  readonly always: ((ensemble: EnsembleView) => unknown) | Property<ZabProcess>;
+  /** Adds random faults to those of the story; true by default. */
+  readonly faults?: boolean;
+}
+
+/** A claim about clients: code that throws if it is not true. */
+export interface ProgramInvariant extends SearchOptions {
+  /** Runs in virtual time against three servers, as `zablab run PROGRAM` does. */
+  readonly program: (client: ProgramClient) => unknown;
+}
+
+export type InvariantOptions = StoryInvariant | ProgramInvariant;
+
+export const RUNS = 100;

@@ -1,0 +1,25 @@
+/** `npm start`: runs the first story in the terminal, then opens it in the page. */
+import { languageFor } from '../terminal/context.ts';
+import { EXIT } from '../terminal/errors.ts';
+import type { Io } from '../terminal/io.ts';
+import { tell } from '../terminal/language/message.ts';
+import { DEFAULT_STORY } from '../commands/defaultStory.ts';
+import { main } from './zablab.ts';
+
+/**
+ * The page is only served if standard output is a terminal: a script that reads the output would wait
+ * forever.
+ *
+ * @param argv - Options that both `run` and `view` accept.
+ * @returns The exit code.
+ */
+export async function runAndView(argv: readonly string[], io: Io): Promise<number> {
+  const code = await main(['run', DEFAULT_STORY, ...argv], io);
+  if (code !== EXIT.ok) return code;
+  io.stdout.write('\n');
+  if (io.stdout.isTTY || (io.env['ZABLAB_PAGE'] ?? '') !== '')
+    return await main(['view', DEFAULT_STORY, ...argv], io);
+  const command = `npx zablab view ${DEFAULT_STORY}`;
+  io.stdout.write(`${tell({ id: 'start.look', params: { command } }, languageFor(argv, io.env))}\n`);
+  return EXIT.ok;
+}

@@ -1,0 +1,135 @@
+/**
+ * `zablab/serve`: a ZooKeeper ensemble for tests, in this process.
+ *
+ *     await using ensemble = await serve({ servers: 3 });
+ *     const client = createClient(ensemble.connectString);
+ *     ensemble.kill(3);
+ */
+import { ScenarioError, tellError } from '../../scenarios/index.ts';
+import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
+import { answerVerb } from '../live/serve/answerVerb.ts';
+import { EnsembleServer } from '../live/serve/ensembleServer.ts';
+import { Recorder } from '../live/serve/recorder.ts';
+
+export interface ServeOptions extends EnsembleOptions {
+  /** The port of the first server; the others get the next ones. By default any that are free. */
+  readonly port?: number;
+  /** `127.0.0.1` by default. */
+  readonly host?: string;
+  /** A file from which `zablab run`, `view` and `explain` repeat this run. */
+  readonly record?: string;
+}
+
+/** An ensemble that serves clients. Each method returns when its effect can be seen. */
+export class Ensemble {
+  private readonly server: EnsembleServer;
+
+  /** Use `serve`. */
+  constructor(server: EnsembleServer) {
+    this.server = server;
+  }
+
+  /** What clients connect to: `127.0.0.1:40001,127.0.0.1:40002,127.0.0.1:40003`. */
+  get connectString(): string {
+    return this.server.connectString;
+  }
+
+  /** The process of a server ends. */
+  kill(id: number): void {
+    this.do(`kill ${id}`);
+  }
+
+  /** Starts a server, and waits until it serves clients if there is a quorum. Does nothing if it runs. */
+  start(id: number): void {
+    this.do(`start ${id}`);
+  }
+
+  /** Servers of one side do not reach those of another. Clients reach all of them. */
+  partition(...sides: readonly (readonly number[])[]): void {
+    this.do(`partition ${sides.map((side) => side.join(',')).join('|')}`);
+  }
+
+  heal(): void {
+    this.do('heal');
+  }
+
+  pause(id: number): void {
+    this.do(`pause ${id}`);
+  }
+
+  resume(id: number): void {
+    this.do(`resume ${id}`);
+  }
+
+  /** Delays everything between a server and the others. @param time - `200ms`, or `normal`. */
+  slow(id: number, time: string): void {
+    this.do(`slow ${id} ${time}`);
+  }
+
+  /** Ends a session, or all of them, at once: their clients hear that they have expired. */
+  expire(session: string = 'all'): void {
+    this.do(`expire ${session}`);
+  }
+
+  /** Lets virtual time pass at once. @param time - `30s`, `200ms`. */
+  tick(time: string): void {
+    this.do(`tick ${time}`);
+  }
+
+  /** Empties the tree and disconnects all clients. The ports stay. */
+  reset(): void {
+    this.do('reset');
+  }
+
+  /** @returns `1 follower, 2 down, 3 leader; 2 clients`. */
+  status(): string {
+    return this.do('status').slice('ok '.length);
+  }
+
+  /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
+  modeOf(id: number): string {
+    return this.server.host.modeOf(id);
+  }
+
+  /** Any verb of `zablab serve` except `quit`. @throws Error where the line is wrong. */
+  do(line: string): string {
+    if (this.server.isClosed) throw new Error('the ensemble is closed');
+    const { isOk, text } = answerVerb(line, this.server.host);
+    if (!isOk) throw new Error(text);
+    // The port of a server that starts opens before anything else in this process happens.
+    this.server.untilOpen().catch((error: Error) => process.emitWarning(error.message));
+    return text;
+  }
+
+  async close(): Promise<void> {
+    await this.server.close();
+  }
+
+  /** The same as `close`. */
+  async quit(): Promise<void> {
+    await this.close();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+}
+
+/** The ensemble keeps running: a full disk must not end the tests. */
+const warnOfStop =
+  (path: string) =>
+  (why: string): void =>
+    process.emitWarning(`${path} is no longer being recorded: ${why}`);
+
+/** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
+export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
+  const { port = 0, host = '127.0.0.1', record } = options;
+  const recording = record === undefined ? {} : { recorder: new Recorder(record, warnOfStop(record)) };
+  try {
+    return new Ensemble(await EnsembleServer.start(servingStory(options), { port, host, ...recording }));
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    recording.recorder?.close();
+    throw new Error(tellError(error, 'en'), { cause: error });
+  }
+}

@@ -1,0 +1,90 @@
+/** The command line program: from its arguments to an exit code. */
+import { type Language, suggest } from '../../scenarios/index.ts';
+import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts';
+import { commands } from '../commands/commandTable.ts';
+import { type Context, contextOf, languageFor, ownVersion } from '../terminal/context.ts';
+import { EXIT, InputError, inputErrorLine, InternalError } from '../terminal/errors.ts';
+import { commandFor, type FileKind, fileKinds } from '../files/fileKinds.ts';
+import type { Io } from '../terminal/io.ts';
+import { tell } from '../terminal/language/message.ts';
+import { oneLine, shellWords } from '../terminal/oneLine.ts';
+
+/**
+ * @param argv - The arguments after `zablab`.
+ * @returns The exit code. It never throws: errors are printed to standard error.
+ */
+export async function main(argv: readonly string[], io: Io): Promise<number> {
+  let language = languageFor([], io.env);
+  try {
+    language = languageFor(argv, io.env);
+    return await answer(argv, contextOf(io, language));
+  } catch (error) {
+    return printError(error, argv, language, io);
+  }
+}
+
+async function answer(argv: readonly string[], context: Context): Promise<number> {
+  const { stdout } = context.io;
+  const typed = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : argv.length);
+  if (typed.includes('--version') || typed.includes('-V')) {
+    stdout.write(`zablab ${ownVersion()}\n`);
+    return EXIT.ok;
+  }
+  const isLanguage = (word: string, at: number): boolean =>
+    /^--lang(?:=|$)/.test(word) || typed[at - 1] === '--lang';
+  const [first, ...rest] = typed.filter((word, at) => !isLanguage(word, at) && !asksForPage(word));
+  if (first !== undefined && isOption(first))
+    throw misplacedOption(
+      first,
+      commands.find(({ name }) => rest.includes(name)),
+      commands,
+    );
+  const name = first === 'help' ? rest.find((word) => !isOption(word)) : first;
+  const command = commands.find((one) => one.name === name);
+  if (command === undefined && name !== undefined && name !== 'help')
+    throw await unknownCommand(name, context);
+  if (command === undefined || first === 'help' || typed.some(asksForPage)) {
+    const { commandPage, mainPage, pageText } = await import('../commands/arguments/helpPages.ts');
+    stdout.write(pageText(command === undefined ? mainPage(commands) : commandPage(command), context));
+    return EXIT.ok;
+  }
+  const { words, options } = parse(argv.toSpliced(argv.indexOf(command.name), 1), command, commands);
+  const action = await command.load();
+  return await action(words, options, context);
+}
+
+const asksForPage = (word: string): boolean => word === '--help' || word === '-h';
+
+async function unknownCommand(word: string, { io }: Context): Promise<InputError> {
+  const { openInput } = await import('../files/storySource.ts');
+  try {
+    const { kind } = openInput(word, ['story', ...(Object.keys(fileKinds) as FileKind[])], io);
+    if (kind === 'builtIn') return new InputError({ id: 'wrong.commandIsStory', params: { word } });
+    return new InputError({
+      id: 'wrong.command',
+      params: { word, suggestion: commandFor(kind, word), known: [] },
+    });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+  }
+  const known = [...commands.map(({ name }) => name), 'help'];
+  return new InputError({ id: 'wrong.command', params: { word, suggestion: suggest(word, known), known } });
+}
+
+function printError(error: unknown, argv: readonly string[], language: Language, io: Io): number {
+  const line = inputErrorLine(error, language);
+  if (line !== null) {
+    io.stderr.write(`${oneLine(line)}\n`);
+    return EXIT.wrongInput;
+  }
+  const cause = error instanceof InternalError ? error.cause : error;
+  const what = cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
+  const command = shellWords(['zablab', ...(error instanceof InternalError ? error.argv : argv)]);
+  io.stderr.write(`zablab: ${oneLine(tell({ id: 'fault.ours', params: { what } }, language))}\n`);
+  io.stderr.write(
+    `zablab: ${oneLine(tell({ id: 'fault.reproduce', params: { command, version: ownVersion() } }, language))}\n`,
+  );
+  const isDebugging = (io.env['ZABLAB_DEBUG'] ?? '') !== '';
+  if (isDebugging && cause instanceof Error) io.stderr.write(`${cause.stack ?? ''}\n`);
+  return EXIT.internalError;
+}

@@ -1,0 +1,108 @@
+/** The kinds of files that zablab reads. */
+import { shellWords } from '../terminal/oneLine.ts';
+
+/** `command` takes such a file. `extension` decides only for a file whose content is not recognised. */
+export const fileKinds = {
+  story: { en: 'a story', 'zh-CN': '故事', command: 'run FILE', extension: /\.(?:ya?ml|json)$/i },
+  configuration: {
+    en: 'a zoo.cfg',
+    'zh-CN': '配置文件（zoo.cfg）',
+    command: 'diagnose FILE',
+    extension: /\.cfg(?:\.[\w-]+)?$/i,
+  },
+  capsule: { en: 'a capsule', 'zh-CN': '胶囊', command: 'replay FILE', extension: /\.zsim$/i },
+  trace: { en: 'a trace', 'zh-CN': '轨迹', command: 'diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
+  program: {
+    en: 'a client program',
+    'zh-CN': '客户端程序',
+    command: 'run FILE',
+    extension: /\.[cm]?[jt]s$/i,
+  },
+  recording: {
+    en: 'a recording of --record',
+    'zh-CN': '录制文件（--record）',
+    command: 'run FILE',
+    extension: null,
+  },
+  realRecording: {
+    en: 'a recording of a real ZooKeeper',
+    'zh-CN': '真实 ZooKeeper 的录制数据',
+    command: 'conform FILE',
+    extension: null,
+  },
+  history: { en: 'a history', 'zh-CN': '客户端历史', command: 'check-history FILE', extension: null },
+  results: { en: 'results of a campaign', 'zh-CN': '搜索结果', command: 'report FILE', extension: null },
+  search: {
+    en: 'a saved search',
+    'zh-CN': '保存的搜索',
+    command: 'explore STORY --save FILE',
+    extension: null,
+  },
+  link: { en: 'a link', 'zh-CN': '链接', command: 'view FILE', extension: null },
+} as const;
+
+export type FileKind = keyof typeof fileKinds;
+
+/** What a command takes. A file of no known kind is read as the first, whose reader reports the mistake. */
+export type FileKinds = readonly [FileKind, ...FileKind[]];
+
+/** Files that contain a story. */
+export const STORY_KINDS = ['story', 'capsule', 'recording'] as const;
+/** Files that describe an ensemble. */
+export const ENSEMBLE_KINDS = [...STORY_KINDS, 'configuration'] as const;
+
+export const commandFor = (kind: FileKind, word: string): string =>
+  `zablab ${fileKinds[kind].command.replace('FILE', () => shellWords([word]))}`;
+
+export const kindByName = (name: string, among: FileKinds): FileKind | undefined =>
+  among.find((kind) => fileKinds[kind].extension?.test(name));
+
+/** No built-in story has such a name. */
+export const looksLikePath = (word: string): boolean => /[/\\.#]/.test(word);
+
+export const isLink = (text: string): boolean =>
+  /^(?:https?|file):\/\/[^\s#]*#(?:.*&)?(?:story|file|run)=/.test(text);
+
+/** Keys that the first JSON object of a file has. The first match counts. */
+const BY_KEYS: readonly (readonly [FileKind, ...keys: string[]])[] = [
+  ['story', 'zablab', 'ensemble'],
+  ['capsule', 'capsule'],
+  ['recording', 'recording'],
+  ['trace', 'trace', 'digest'],
+  ['results', 'type', 'campaign'],
+  ['history', 'history'],
+  ['history', 'client', 'op'],
+  ['realRecording', 'case', 'config'],
+  ['realRecording', 'seq', 'theme'],
+  ['realRecording', 'path', 'plain'],
+];
+
+/** A program may contain a story, and a story a zoo.cfg, so the order matters. */
+const BY_TEXT: readonly (readonly [FileKind, RegExp])[] = [
+  // The header of V8's serialisation, which is not UTF-8.
+  ['search', /^\uFFFD.o".identity/su],
+  ['program', /^(?:import\b.*['"{]|export\s+(?:default|const|async|function|\{)|module\.exports\b)/m],
+  ['story', /^[ {]*["']?(?:zablab|ensemble)["']? *:/m],
+  ['configuration', /^[ \t]*(?:tickTime|initLimit|syncLimit|dataDir|clientPort|server\.\d+)[ \t]*=/m],
+  ['history', /\s:invoke[\s,}]/],
+];
+
+/** @param beginning - Of a file, as text. @returns Undefined if it is of no known kind. */
+export function kindByContent(beginning: string): FileKind | undefined {
+  if (isLink(beginning.trimStart())) return 'link';
+  if (!/^\s*\{\s*"/.test(beginning)) return BY_TEXT.find(([, pattern]) => pattern.test(beginning))?.[0];
+  const keys = firstKeys(beginning);
+  return BY_KEYS.find(([, ...wanted]) => wanted.every((key) => keys.has(key)))?.[0];
+}
+
+/** The object may be cut off or damaged, so it is not parsed. */
+function firstKeys(text: string): ReadonlySet<string> {
+  const keys = new Set<string>();
+  let depth = 0;
+  for (const [token, key = '', colon] of text.matchAll(/"((?:[^"\\]|\\.)*)"?(\s*:)?|[{}]/g)) {
+    if (token === '{') depth++;
+    else if (token === '}' && --depth === 0) break;
+    else if (colon !== undefined && depth === 1) keys.add(key);
+  }
+  return keys;
+}

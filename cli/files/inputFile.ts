@@ -1,0 +1,157 @@
+/** Opens what a command line names, and recognises it by its content. Contents are not trusted. */
+import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { alternatives, ScenarioError } from '../../scenarios/index.ts';
+import { InputError, StoryFileError, systemCode } from '../terminal/errors.ts';
+import type { Io } from '../terminal/io.ts';
+import {
+  commandFor,
+  type FileKind,
+  type FileKinds,
+  fileKinds,
+  isLink,
+  kindByContent,
+  kindByName,
+} from './fileKinds.ts';
+
+export interface InputFile {
+  readonly kind: FileKind;
+  /** As typed, without the part. */
+  readonly shown: string;
+  readonly path: string;
+  /** The 2 of `FILE#2`, which names a part of a recording. */
+  readonly part: number | undefined;
+  /** The content, unpacked and in UTF-8. */
+  readonly chunks: () => Iterable<Buffer>;
+}
+
+const CHUNK_BYTES = 65_536;
+/** gzip can unpack to a thousand times its size. */
+const UNZIPPED_BYTES_MAX = 268_435_456;
+/** A device may never end. */
+const DEVICE_BYTES_MAX = 67_108_864;
+/** About the longest string of V8. */
+const BYTES_MAX = 500_000_000;
+
+/** @throws InputError if the file cannot be read, or is of another kind; that line names the command that takes it. */
+export function openFile(word: string, takes: FileKinds, { directory }: Pick<Io, 'directory'>): InputFile {
+  if (word === '') throw new InputError({ id: 'wrong.noFile', params: { path: '""' } });
+  const isWhole = isLink(word) || existsSync(resolve(directory, word));
+  const [, shown = word, part] = isWhole ? [] : (/^(.+)#(\d{1,7})$/su.exec(word) ?? []);
+  const path = resolve(directory, shown);
+  const content = isLink(word) ? Buffer.from(word) : convertedContent(path, shown);
+  const chunks = () => (content === null ? chunksOf(path, shown) : [content]);
+  const [first] = chunks();
+  const beginning = new TextDecoder().decode(first?.subarray(0, CHUNK_BYTES));
+  const kind = kindByContent(beginning) ?? kindByName(shown, takes) ?? takes[0];
+  if (!takes.includes(kind)) throw wrongKind(word, kind, takes);
+  if (part !== undefined && kind !== 'recording')
+    throw new InputError({ id: 'wrong.noFile', params: { path: word } });
+  // Node loads a program itself.
+  if (kind === 'program' && (content !== null || !fileKinds.program.extension.test(shown)))
+    throw new InputError({ id: 'wrong.programFile', params: { path: shown } });
+  return { kind, shown, path, part: part === undefined ? undefined : Number(part), chunks };
+}
+
+export function wrongKind(word: string, kind: FileKind, takes: FileKinds): InputError {
+  const found = fileKinds[kind];
+  const command = commandFor(kind, word);
+  const expected = (language: 'en' | 'zh-CN') =>
+    alternatives(
+      takes.map((one) => fileKinds[one][language]),
+      language,
+    );
+  return new InputError({
+    en: `${word}: expected ${expected('en')}, found ${found.en}: use "${command}"`,
+    'zh-CN': `${word}：应为${expected('zh-CN')}，实为${found['zh-CN']}：请使用 “${command}”`,
+  });
+}
+
+/**
+ * @param bytesMax - The limit of a reader that reports a larger file itself. It then gets only the beginning.
+ * @throws StoryFileError if `read` finds a mistake.
+ */
+export function readWith<Content>(
+  { chunks, shown }: InputFile,
+  read: (bytes: Buffer) => Content,
+  bytesMax = BYTES_MAX,
+): Content {
+  try {
+    return read(joined(chunks(), shown, bytesMax));
+  } catch (error) {
+    throw error instanceof ScenarioError ? new StoryFileError(shown, error) : error;
+  }
+}
+
+/** Without a byte order mark. */
+export const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
+
+const isGzip = (bytes: Buffer): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+/** As Notepad and PowerShell save text. */
+const isUtf16 = (bytes: Buffer): boolean => ['fffe', 'feff'].includes(bytes.toString('hex', 0, 2));
+
+/** @returns Null for a plain file, which is read when it is needed. A pipe can be read only once, so that is done here. */
+function convertedContent(path: string, shown: string): Buffer | null {
+  const stats = existsSync(path) ? statSync(path) : null;
+  if (stats?.isFile() === true) {
+    const [first] = chunksOf(path, shown);
+    if (first === undefined || !(isGzip(first) || isUtf16(first))) return null;
+  }
+  const bytesMax = stats?.isCharacterDevice() === true ? DEVICE_BYTES_MAX : BYTES_MAX;
+  const stored = joined(chunksOf(path, shown), shown, bytesMax);
+  if (stored.length > bytesMax) throw tooLarge(shown, bytesMax);
+  const bytes = isGzip(stored) ? unzipped(stored, shown) : stored;
+  if (!isUtf16(bytes) || bytes.length % 2 !== 0) return bytes;
+  return Buffer.from((bytes[0] === 0xfe ? bytes.swap16() : bytes).toString('utf16le', 2));
+}
+
+function* chunksOf(path: string, shown: string): Generator<Buffer, void> {
+  let descriptor: number | null = null;
+  try {
+    descriptor = openSync(path, 'r');
+    const bytes = Buffer.allocUnsafe(CHUNK_BYTES);
+    for (let read = readSync(descriptor, bytes); read > 0; read = readSync(descriptor, bytes))
+      yield Buffer.from(bytes.subarray(0, read));
+  } catch (error) {
+    throw readError(error, shown);
+  } finally {
+    if (descriptor !== null) closeSync(descriptor);
+  }
+}
+
+/** @returns The content, cut after `bytesMax + 1` bytes. */
+function joined(chunks: Iterable<Buffer>, shown: string, bytesMax: number): Buffer {
+  const all: Buffer[] = [];
+  let length = 0;
+  for (const chunk of chunks) {
+    all.push(chunk);
+    length += chunk.length;
+    if (length > BYTES_MAX) throw tooLarge(shown, BYTES_MAX);
+    if (length > bytesMax) break;
+  }
+  return Buffer.concat(all, Math.min(length, bytesMax + 1));
+}
+
+function unzipped(bytes: Buffer, path: string): Buffer {
+  try {
+    return gunzipSync(bytes, { maxOutputLength: UNZIPPED_BYTES_MAX });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ERR_BUFFER_TOO_LARGE') throw tooLarge(path, UNZIPPED_BYTES_MAX);
+    throw code?.startsWith('Z_') === true ? new InputError({ id: 'wrong.gzip', params: { path } }) : error;
+  }
+}
+
+const tooLarge = (path: string, bytesMax: number): InputError =>
+  new InputError({ id: 'wrong.tooLarge', params: { path, bytesMax } });
+
+/** @returns An InputError for a failed system call; any other error as it is. */
+export function readError(error: unknown, path: string): unknown {
+  const code = systemCode(error);
+  if (code === null) return error;
+  if (code === 'ENOENT' || code === 'ENOTDIR')
+    return new InputError({ id: 'wrong.noFile', params: { path } });
+  if (code === 'EISDIR') return new InputError({ id: 'wrong.directory', params: { path } });
+  return new InputError({ id: 'wrong.unreadable', params: { path, code } });
+}

@@ -1,0 +1,100 @@
+/**
+ * The file that `--trace` writes: one JSON object a line. The first line describes the run and its result;
+ * each
+ * other line is a row. The header contains the story twice: as a story that can be run again, and in the
+ * canonical form that the digest is computed from.
+ */
+import type { RunDescription, Scenario } from '../../scenarios/index.ts';
+import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
+import { AtomicFile } from './files.ts';
+
+/** The first line of the file. */
+export interface TraceHeader {
+  /** Version of zablab. */
+  readonly version: string;
+  readonly story: string;
+  readonly seed: string;
+  readonly digest: string;
+  readonly rows: number;
+  readonly events: number;
+  readonly endedAtMs: number;
+  /** Version of the file format. */
+  readonly trace: number;
+  readonly scenario: Scenario;
+  readonly run: RunDescription;
+}
+
+/** The part of the header that is known before the run. */
+export type TraceOrigin = Pick<TraceHeader, 'version' | 'story' | 'seed' | 'scenario' | 'run'>;
+
+/** The part that is known after the run. */
+export type TraceOutcome = Pick<TraceHeader, 'digest' | 'rows' | 'events' | 'endedAtMs'>;
+
+const FLUSH_CHARACTERS = 65_536;
+
+/** The longest possible outcome, to reserve space for the header. */
+const longestOutcome: TraceOutcome = {
+  digest: '0'.repeat(16),
+  rows: Number.MAX_SAFE_INTEGER,
+  events: Number.MAX_SAFE_INTEGER,
+  endedAtMs: 9_999_999_999.999,
+};
+
+export class TraceFile {
+  private readonly file: AtomicFile;
+  private readonly origin: TraceOrigin;
+  private readonly headerBytes: number;
+  private pending = '';
+  private rows = 0;
+
+  /** @throws InputError if the file cannot be written. */
+  constructor(path: string, shown: string, origin: TraceOrigin) {
+    this.origin = origin;
+    this.file = new AtomicFile(path, { option: '--trace', path: shown });
+    const longest = headerText(origin, longestOutcome);
+    this.headerBytes = Buffer.byteLength(longest);
+    this.file.write(`${' '.repeat(this.headerBytes)}\n`);
+  }
+
+  add(row: TraceRow): void {
+    this.pending += `${JSON.stringify(row)}\n`;
+    this.rows++;
+    if (this.pending.length >= FLUSH_CHARACTERS) this.flush();
+  }
+
+  /** Writes the header into the space reserved for it, and gives the file its name. */
+  finish(outcome: Omit<TraceOutcome, 'rows'>): void {
+    this.flush();
+    const header = headerText(this.origin, { ...outcome, rows: this.rows });
+    // The rest of the space is filled with blanks, which JSON allows.
+    this.file.write(header, 0);
+    this.file.finish();
+  }
+
+  /** Removes the partial file. After `finish` it does nothing. */
+  abandon(): void {
+    this.file.abandon();
+  }
+
+  private flush(): void {
+    this.file.write(this.pending);
+    this.pending = '';
+  }
+}
+
+function headerText(origin: TraceOrigin, { digest, rows, events, endedAtMs }: TraceOutcome): string {
+  const { version, story, seed, scenario, run } = origin;
+  const header: TraceHeader = {
+    version,
+    story,
+    seed,
+    digest,
+    rows,
+    events,
+    endedAtMs,
+    trace: TRACE_VERSION,
+    scenario,
+    run,
+  };
+  return JSON.stringify(header);
+}

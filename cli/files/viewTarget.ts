@@ -1,0 +1,81 @@
+/**
+ * Turns a word on the command line into parameters of the page: a story's name, its text, or a recorded run.
+ */
+import {
+  applyChanges,
+  capsuleFromLink,
+  capsuleToLink,
+  type Scenario,
+  ScenarioError,
+  type Setting,
+  stories,
+  storyFromLink,
+  storyToLink,
+} from '../../scenarios/index.ts';
+import { StoryFileError } from '../terminal/errors.ts';
+import type { Io } from '../terminal/io.ts';
+import type { PageParameters } from './link.ts';
+import { keyAndValue } from './changes.ts';
+import { STORY_KINDS } from './fileKinds.ts';
+import { asText, readWith } from './inputFile.ts';
+import { type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
+
+/**
+ * @param settings - In the order of the command line.
+ * @param interventions - In the order of the command line.
+ * @throws An input error if the story, its file or a change is wrong, before the page opens.
+ */
+export function viewTarget(
+  word: string,
+  settings: readonly Setting[],
+  interventions: readonly string[],
+  io: Io,
+): PageParameters {
+  return pageParameters(openInput(word, STORY_KINDS, io), settings, interventions);
+}
+
+/** As `viewTarget`, for an input that is already open. It may be a link. */
+export function pageParameters(
+  input: Input,
+  settings: readonly Setting[],
+  interventions: readonly string[],
+): PageParameters {
+  const changes: PageParameters = [
+    // If a setting is repeated, the last value counts, as in `zablab run`.
+    ...new Map(settings.map(keyAndValue)),
+    ...interventions.map((intervention): [string, string] => ['do', intervention]),
+  ];
+  if (input.kind === 'link') {
+    const { story, parameters } = readWith(input, (bytes) => readLink(asText(bytes)));
+    applyChanges(story, settings, interventions);
+    const kept = [...parameters].filter(([key]) => key === 'do' || !changes.some(([other]) => other === key));
+    return [...kept, ...changes];
+  }
+  const found = storyIn(input);
+  applyChanges(found.scenario, settings, interventions);
+  if (found.path === null) return [['story', input.shown], ...changes];
+  // A changed story is no longer the recorded run.
+  if (found.capsule !== undefined && changes.length === 0) return [['run', capsuleToLink(found.capsule)]];
+  return [['file', storyLink(input.shown, found)], ...changes];
+}
+
+function readLink(link: string): { readonly story: Scenario; readonly parameters: URLSearchParams } {
+  const parameters = new URLSearchParams(link.slice(link.indexOf('#') + 1).trim());
+  const run = parameters.get('run');
+  const builtIn = stories.find(({ name }) => name === parameters.get('story'));
+  const story =
+    run === null ? (builtIn ?? storyFromLink(parameters.get('file') ?? '')) : capsuleFromLink(run).story;
+  return { story, parameters };
+}
+
+function storyLink(shown: string, { scenario, fallbackName }: FoundStory): string {
+  try {
+    return storyToLink(named(scenario, fallbackName));
+  } catch (error) {
+    throw error instanceof ScenarioError ? new StoryFileError(shown, error) : error;
+  }
+}
+
+/** The page does not know the file's name, so the story gets it, if it is a valid name. */
+const named = (scenario: Scenario, name: string): Scenario =>
+  scenario.name === undefined && /^[a-z][a-z0-9-]{0,63}$/.test(name) ? { ...scenario, name } : scenario;

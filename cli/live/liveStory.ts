@@ -1,0 +1,54 @@
+/** The ensemble of `zablab serve` and `zablab shell`, and its recording, as their options describe them. */
+import { resolve } from 'node:path';
+import { applySettings, type Scenario } from '../../scenarios/index.ts';
+import type { Context } from '../terminal/context.ts';
+import { InputError } from '../terminal/errors.ts';
+import { oneLine } from '../terminal/oneLine.ts';
+import { Recorder } from './serve/recorder.ts';
+import { fastSurroundings, servingStory } from '../../scenarios/live/servingStory.ts';
+import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
+import { ENSEMBLE_KINDS, looksLikePath } from '../files/fileKinds.ts';
+import { writeError } from '../files/writeError.ts';
+
+const SERVERS_MAX = 51;
+
+/** @param word - A story or a zoo.cfg. @throws An input error about it, or about a change. */
+export async function liveStory(
+  word: string | undefined,
+  typed: Changes,
+  context: Context,
+): Promise<Scenario> {
+  const changes = forGeneratedStory(typed);
+  const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
+  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context);
+  const settings = settingsOf(changes);
+  return settings.length === 0 ? story : applySettings(story, settings);
+}
+
+async function storyNamed(word: string, { io, language }: Context): Promise<Scenario> {
+  // Each reader is loaded when it is needed, because a test waits for this start.
+  const input = looksLikePath(word)
+    ? (await import('../files/inputFile.ts')).openFile(word, ENSEMBLE_KINDS, io)
+    : (await import('../files/storySource.ts')).openInput(word, ENSEMBLE_KINDS, io);
+  if (input.kind !== 'configuration') {
+    const { storyIn } = await import('../files/storySource.ts');
+    return { ...storyIn(input).scenario, ...fastSurroundings, until: '1000h' };
+  }
+  const { configurationStory } = await import('../files/configurationStory.ts');
+  const { scenario, warningsIn } = configurationStory(input);
+  for (const line of warningsIn(language)) io.stderr.write(`${oneLine(line)}\n`);
+  return { ...servingStory({}), ensemble: scenario.ensemble };
+}
+
+/** @throws InputError if the file cannot be written. */
+export function recorderOf(shown: string, context: Context): Recorder {
+  const { io } = context;
+  if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--record' } });
+  try {
+    return new Recorder(resolve(io.directory, shown), (why) =>
+      io.stderr.write(`${context.text({ id: 'serve.recordingStopped', params: { path: shown, why } })}\n`),
+    );
+  } catch (error) {
+    throw writeError(error, { option: '--record', path: shown });
+  }
+}

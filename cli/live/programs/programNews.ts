@@ -1,0 +1,29 @@
+/** Prints what a program says, and what happens to its clients and servers. */
+import { moment } from '../../../scenarios/index.ts';
+import type { Context } from '../../terminal/context.ts';
+import type { ProgramNews } from '../../../scenarios/client/program/programClient.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+
+export function newsLine(atUs: number, news: ProgramNews, context: Context): string {
+  return `  ${moment(atUs)}  ${oneLine(newsText(news, context))}`;
+}
+
+/** What the program says stands at the left; what happens to its clients is set apart. */
+function newsText(news: ProgramNews, context: Context): string {
+  switch (news.kind) {
+    case 'said':
+      return news.text;
+    case 'paused': {
+      const params = { client: news.client, for: moment(news.forUs) };
+      return `· ${context.text({ id: 'program.paused', params })}`;
+    }
+    case 'session':
+      return `· ${context.text({ id: 'program.session', params: news })}`;
+    case 'expired':
+      return `· ${context.text({ id: 'program.expired', params: news })}`;
+    case 'process':
+      return `· ${context.text({ id: 'program.process', params: news })}`;
+    case 'leader':
+      return `· ${context.text({ id: 'serve.leader', params: { server: news.server } })}`;
+  }
+}

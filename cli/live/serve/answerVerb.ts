@@ -1,0 +1,23 @@
+/** Verbs with their answers, errors included. */
+import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
+import { type Language, tellError } from '../../../scenarios/index.ts';
+import type { Host } from '../../../scenarios/live/host.ts';
+import { doVerb } from '../../../scenarios/live/doVerb.ts';
+
+export interface VerbAnswer {
+  readonly isOk: boolean;
+  readonly text: string;
+}
+
+/** @returns The answer to a line, after it has taken effect. */
+export function answerVerb(line: string, host: Host, language: Language = 'en'): VerbAnswer {
+  try {
+    return { isOk: true, text: doVerb(line, host) };
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return { isOk: false, text: verbErrorText(error, language) };
+  }
+}
+
+export const verbErrorText = (error: ScenarioError, language: Language): string =>
+  `error: ${tellError(error, language)}`;

@@ -1,0 +1,122 @@
+/**
+ * Writes what clients and tests do to a file, from which the run can be repeated. Each line is written before its input takes effect, so that
+ * after a crash the recording contains the input that caused it.
+ */
+import { closeSync, fstatSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import type { Scenario } from '../../../scenarios/index.ts';
+import type {
+  InputPlace,
+  InputRecorder,
+  LiveInput,
+  RunEnd,
+} from '../../../scenarios/story/inputs/liveInput.ts';
+import { RECORDED_BYTES_MAX, RECORDED_VERSION } from '../../../scenarios/live/recordingVersion.ts';
+import { VERSION } from '../../../scenarios/run/version.ts';
+import { systemCode } from '../../terminal/errors.ts';
+
+/** Why a recording ends before its run: the code of a system error, such as `ENOSPC`, or its size. */
+export type RecordingStop = string;
+
+/** The last line, which an end needs, always fits. */
+const END_BYTES = 200;
+
+export class Recorder implements InputRecorder {
+  /** What `zablab run` takes. */
+  readonly path: string;
+  private readonly onStop: (why: RecordingStop) => void;
+  private file: number | null;
+  private length = 0;
+  /** What is written once it is certain that this run takes place; null from then on. */
+  private early: Buffer[] | null = [];
+
+  /**
+   * @param path - A file that is there is replaced by `keep`.
+   * @param onStop - Called once if the recording cannot continue. The ensemble continues.
+   * @throws The error of the system where the file cannot be written.
+   */
+  constructor(path: string, onStop: (why: RecordingStop) => void) {
+    this.path = path;
+    this.onStop = onStop;
+    this.file = openSync(path, 'a');
+  }
+
+  /** From now on the recording is written. An ensemble that did not start has replaced no file. */
+  keep(): void {
+    const { early, file } = this;
+    if (early === null || file === null) return;
+    this.early = null;
+    // Devices cannot be cut.
+    if (fstatSync(file).isFile()) ftruncateSync(file);
+    for (const line of early) this.append(line, file);
+  }
+
+  begin(story: Scenario, startedAtMs: number): void {
+    const startedAt = new Date(startedAtMs).toISOString();
+    this.write({ recording: RECORDED_VERSION, zablab: VERSION, startedAt, story });
+  }
+
+  add(input: LiveInput, place: InputPlace): void {
+    if (this.file !== null) this.write({ ...place, ...fieldsOf(input) });
+  }
+
+  end(end: RunEnd): void {
+    this.write(end, 0);
+  }
+
+  close(): void {
+    if (this.file !== null) closeSync(this.file);
+    this.file = null;
+  }
+
+  private write(line: object, reserve = END_BYTES): void {
+    if (this.file === null) return;
+    const bytes = Buffer.from(`${JSON.stringify(line)}\n`);
+    if (this.early !== null) this.early.push(bytes);
+    else if (this.length + bytes.length + reserve > RECORDED_BYTES_MAX) this.stop('size');
+    else this.append(bytes, this.file);
+  }
+
+  private append(bytes: Buffer, file: number): void {
+    try {
+      for (let from = 0; from < bytes.length; ) from += writeSync(file, bytes, from);
+      this.length += bytes.length;
+    } catch (error) {
+      const code = systemCode(error);
+      if (code === null) throw error;
+      this.stop(code);
+    }
+  }
+
+  private stop(why: RecordingStop): void {
+    if (this.file === null) return;
+    try {
+      ftruncateSync(this.file, this.length);
+    } catch {
+      // The reader leaves out a line that is not complete.
+    }
+    this.close();
+    this.onStop(why);
+  }
+}
+
+function fieldsOf(input: LiveInput): object {
+  switch (input.kind) {
+    case 'bytes': {
+      const { connection, server, bytes } = input;
+      const { buffer, byteOffset, length } = bytes;
+      return { connection, server, bytes: Buffer.from(buffer, byteOffset, length).toString('base64url') };
+    }
+    case 'closed':
+      return { connection: input.connection, closed: true };
+    case 'do':
+      return { do: input.text };
+    case 'expire': {
+      const { connection, server, session } = input;
+      return { connection, server, expire: session };
+    }
+    case 'tick':
+      return { tick: input.us };
+    case 'clocks':
+      return { clocks: input.us };
+  }
+}

@@ -1,0 +1,201 @@
+/** Checks the options of `zablab fuzz`. */
+import {
+  type Bug,
+  type BugMode,
+  bugModes,
+  bugNamed,
+  bugNames,
+  type Release,
+  releaseNamed,
+  releases,
+} from '../../model/index.ts';
+import {
+  drawStory,
+  drawSwarm,
+  type FuzzOptions,
+  type ProfileName,
+  profileNames,
+  ScenarioError,
+  type SearchName,
+  searchNames,
+  suggest,
+  unknownRelease,
+} from '../../scenarios/index.ts';
+import { InputError } from '../terminal/errors.ts';
+import { defaultWorkers } from './pool.ts';
+import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from '../files/changes.ts';
+import { partOf, shardOf, WHOLE } from './shard.ts';
+
+/** The options that determine a campaign, as typed. */
+type CampaignOptions = Changes & {
+  readonly [Key in 'profile' | 'runs' | 'for' | 'only' | 'shard' | 'workers' | 'bug' | 'search']?: string;
+} & { readonly full?: boolean };
+
+export interface FuzzSetting {
+  readonly options: FuzzOptions;
+  readonly seed: string;
+  readonly bug: Bug | null;
+  readonly release: Release;
+  readonly servers: number | null;
+  readonly first: number;
+  /** Infinity: no limit, only `forMs` counts. */
+  readonly runs: number;
+  /** Wall time in milliseconds; Infinity: no limit. */
+  readonly forMs: number;
+  readonly workers: number;
+  /** The options that determine the runs, as typed, with the seed. */
+  readonly drawOptions: readonly string[];
+}
+
+const DEFAULT_RUNS = 1_000;
+const RUNS_MAX = 1_000_000_000;
+/** The limit of `FuzzOptions`. */
+const SERVERS_MAX = 9;
+export const WORKERS_MAX = 256;
+/** A run's seed is the campaign's seed, a slash and up to ten digits, and must fit into 64 characters. */
+const SEED_CHARACTERS_MAX = 53;
+const DEFAULT_PROFILE: ProfileName = 'everything';
+
+/** @throws InputError about the first wrong option. */
+export function fuzzSetting(options: CampaignOptions): FuzzSetting {
+  const typed = forGeneratedStory(options);
+  const { set: settings = [] } = typed;
+  const bug = typed.bug === undefined ? null : bugOf(typed.bug);
+  const profile = profileOf(typed.profile ?? bug?.profile);
+  const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
+  const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
+  const seed = seedOf(typed.seed);
+  const { first, runs, forMs } = runLimitsOf(typed);
+  requireForEveryRun(settings, bug);
+  return {
+    options: {
+      profile,
+      ...(settings.length === 0 ? {} : { settings }),
+      ...(servers === null ? {} : { servers }),
+      ...(release === undefined ? {} : { release }),
+      ...(typed.bugs === undefined ? {} : { bugs: bugModeOf(typed.bugs) }),
+      ...(bug === null || bug.variants.length === 0 ? {} : { variants: bug.variants }),
+      ...(typed.search === undefined ? {} : { search: searchOf(typed.search) }),
+      // A single run is repeated to look at it: it may have failed late, in a campaign of whole runs.
+      ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
+    },
+    seed,
+    bug,
+    release: release ?? newestRelease,
+    servers,
+    first,
+    runs,
+    forMs,
+    workers: Math.min(numberOf('--workers', typed.workers, 1, WORKERS_MAX) ?? defaultWorkers(), runs),
+    drawOptions: drawOptions(typed, profile, bug, seed),
+  };
+}
+
+const newestRelease: Release = releases[releases.length - 1] ?? '3.9.5';
+
+function profileOf(word: string | undefined): ProfileName {
+  if (word === undefined) return DEFAULT_PROFILE;
+  const profile = profileNames.find((name) => name === word);
+  if (profile !== undefined) return profile;
+  // The runs of `clients` are programs, and have a command of their own.
+  const known = [...profileNames, 'clients'];
+  throw new InputError({ id: 'wrong.profile', params: { word, suggestion: suggest(word, known), known } });
+}
+
+function searchOf(word: string): SearchName {
+  const search = searchNames.find((name) => name === word);
+  if (search !== undefined) return search;
+  const params = { word, suggestion: suggest(word, searchNames), known: searchNames };
+  throw new InputError({ id: 'wrong.search', params });
+}
+
+const PREFIX = 'ZOOKEEPER-';
+const withoutPrefix = (name: string): string => (name.startsWith(PREFIX) ? name.slice(PREFIX.length) : name);
+
+function bugOf(word: string): Bug {
+  const bug = bugNamed(word);
+  if (bug !== null) return bug;
+  // For a number, only the digits are compared: with their common prefix any two ids look similar.
+  const digits = /^(?:zookeeper-)?(\d+)$/i.exec(word)?.[1];
+  const near = digits === undefined ? null : suggest(digits, bugNames.map(withoutPrefix));
+  const suggestion = digits === undefined ? suggest(word, bugNames) : near === null ? null : PREFIX + near;
+  throw new InputError({ id: 'wrong.bug', params: { word, suggestion } });
+}
+
+function releaseOf(word: string): Release {
+  const release = releaseNamed(word);
+  if (release !== null) return release;
+  throw new ScenarioError(['--release'], unknownRelease(word));
+}
+
+function bugModeOf(word: string): BugMode {
+  const mode = bugModes.find((known) => known === word);
+  if (mode !== undefined) return mode;
+  throw new InputError({ id: 'wrong.bugMode', params: { word, known: bugModes } });
+}
+
+function seedOf(word = '1'): string {
+  const found = Array.from(word).length;
+  if (found >= 1 && found <= SEED_CHARACTERS_MAX) return word;
+  throw new InputError({ id: 'wrong.campaignSeed', params: { found, max: SEED_CHARACTERS_MAX } });
+}
+
+function runLimitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'first' | 'runs' | 'forMs'> {
+  const given = (['runs', 'for', 'only', 'shard'] as const).filter((option) => typed[option] !== undefined);
+  const [one, other] = given;
+  if (one !== undefined && other !== undefined && !(other === 'shard' && one !== 'only'))
+    throw new InputError({ id: 'wrong.together', params: { one: `--${one}`, other: `--${other}` } });
+  const only = numberOf('--only', typed.only, 0, RUNS_MAX);
+  if (only !== null) return { first: only, runs: 1, forMs: Number.POSITIVE_INFINITY };
+  const shard = typed.shard === undefined ? WHOLE : shardOf(typed.shard);
+  if (typed.for !== undefined) {
+    const forMs = wallTime(typed.for);
+    if (forMs === null) throw new InputError({ id: 'wrong.wallTime', params: { word: typed.for } });
+    const { first } = partOf(RUNS_MAX, shard);
+    return { first, runs: Number.POSITIVE_INFINITY, forMs };
+  }
+  const runs = numberOf('--runs', typed.runs, shard.count, RUNS_MAX) ?? DEFAULT_RUNS;
+  return { ...partOf(runs, shard), forMs: Number.POSITIVE_INFINITY };
+}
+
+/** @throws An input error about a value of `--set`, before a thread meets it. */
+function requireForEveryRun(settings: readonly string[], bug: Bug | null): void {
+  for (const [key] of settings.map(keyAndValue)) {
+    if (key.startsWith('start.')) throw new InputError({ id: 'wrong.storySetting', params: { key } });
+    if (key === 'variants' && bug !== null)
+      throw new InputError({ id: 'wrong.together', params: { one: '--bug', other: '--set variants' } });
+  }
+  drawStory(drawSwarm({ profile: DEFAULT_PROFILE, settings }, '1'), '1');
+}
+
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
+/** A month: Node's timers overflow with longer times. */
+const WALL_MS_MAX = 30 * 24 * 3_600_000;
+
+/** @returns Milliseconds of a time such as `60s`, `5m` or `2h`; null if it is not such a time. */
+export function wallTime(word: string): number | null {
+  const [, amount = '', unit = ''] = /^(\d{1,9}(?:\.\d{1,3})?)(s|m|h)$/.exec(word) ?? [];
+  const ms = Math.round(Number(amount) * (UNIT_MS[unit] ?? Number.NaN));
+  return amount !== '' && ms > 0 && ms <= WALL_MS_MAX ? ms : null;
+}
+
+function drawOptions(
+  typed: CampaignOptions,
+  profile: string,
+  bug: Bug | null,
+  seed: string,
+): readonly string[] {
+  return [
+    '--profile',
+    profile,
+    ...(typed.servers === undefined ? [] : ['--servers', typed.servers]),
+    ...(bug === null ? [] : ['--bug', bug.name]),
+    ...(typed.release === undefined ? [] : ['--release', typed.release]),
+    ...(typed.bugs === undefined ? [] : ['--bugs', typed.bugs]),
+    ...(typed.full === true ? ['--full'] : []),
+    ...(typed.search === undefined ? [] : ['--search', typed.search]),
+    ...wordsOf({ set: typed.set ?? [] }),
+    '--seed',
+    seed,
+  ];
+}

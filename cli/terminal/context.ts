@@ -1,0 +1,71 @@
+/** What every command gets: the host process, the language, and the texts in it. */
+import { createRequire } from 'node:module';
+import { type Language, languageOf, languages } from '../../scenarios/index.ts';
+import { InputError } from './errors.ts';
+import type { Io, Output } from './io.ts';
+import { type CliMessage, tell } from './language/message.ts';
+import { termExplainer } from './language/zh-CN/terms.ts';
+import { type Paint, paintFor } from './paint.ts';
+
+export interface Context {
+  readonly io: Io;
+  readonly language: Language;
+  /** @returns The message in the language of this command. */
+  text(message: CliMessage): string;
+  /** Explains the terms that a text is the first of this output to mention. */
+  explainTerms(text: string): string;
+  paint(output: Output): Paint;
+}
+
+export function contextOf(io: Io, language: Language): Context {
+  return {
+    io,
+    language,
+    text: (message) => tell(message, language),
+    explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,
+    paint: (output) => paintFor(output, io.env),
+  };
+}
+
+/** The version of this package. Version, story and seed determine the digest. */
+export function ownVersion(): string {
+  const { version } = createRequire(import.meta.url)('zablab/package.json') as { readonly version: string };
+  return version;
+}
+
+/** Prints the document of `--json`, with the version that made it. */
+export function printJson(document: object, { io }: Context): void {
+  io.stdout.write(`${JSON.stringify({ version: ownVersion(), ...document }, null, 2)}\n`);
+}
+
+/** @returns The context for lines of text. With `--json` they go to standard error. */
+export const forLines = (context: Context, { json }: { readonly json?: boolean }): Context =>
+  json === true ? { ...context, io: { ...context.io, stdout: context.io.stderr } } : context;
+
+/** @throws InputError if `--lang` names an unknown language. */
+export const languageFor = (argv: readonly string[], env: Io['env']): Language =>
+  languageChosen(argv) ?? languageOfTerminal(env);
+
+/**
+ * The value of `--lang`, at any position. It is read first, because errors are printed in that language, too.
+ */
+function langValue(argv: readonly string[]): string | undefined {
+  const position = argv.findLastIndex((word) => word === '--lang' || word.startsWith('--lang='));
+  const option = argv[position];
+  return option === '--lang' ? argv[position + 1] : option?.slice('--lang='.length);
+}
+
+function languageChosen(argv: readonly string[]): Language | null {
+  const word = langValue(argv);
+  if (word === undefined) return null;
+  const chosen = languages.find((language) => language.toLowerCase() === word.toLowerCase());
+  if (chosen === undefined)
+    throw new InputError({ id: 'wrong.language', params: { word, known: languages } });
+  return chosen;
+}
+
+/** ZABLAB_LANG, otherwise the terminal's language: LC_ALL, LC_MESSAGES, LANG, in the usual order. */
+function languageOfTerminal(env: Io['env']): Language {
+  const tags = [env['ZABLAB_LANG'], env['LC_ALL'], env['LC_MESSAGES'], env['LANG']];
+  return languageOf(tags.find((tag) => tag !== undefined && tag !== '') ?? 'en');
+}

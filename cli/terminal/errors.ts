@@ -1,0 +1,64 @@
+/** Errors, their exit codes, and the line that is printed for each. */
+import { type Language, ScenarioError, tellError } from '../../scenarios/index.ts';
+import { type CliMessage, tell } from './language/message.ts';
+
+export const EXIT = {
+  ok: 0,
+  /** An expectation was not met, a property broke unexpectedly, or two runs differ. */
+  broken: 1,
+  wrongInput: 2,
+  /** A search has reached its limit before its end. */
+  incomplete: 3,
+  internalError: 70,
+  interrupted: 130,
+} as const;
+
+/** The input is wrong: an argument, a file name or a file. */
+export class InputError extends Error {
+  override readonly name = 'InputError';
+  readonly problem: CliMessage;
+
+  constructor(problem: CliMessage) {
+    super(tell(problem, 'en'));
+    this.problem = problem;
+  }
+}
+
+/** An error in a story, with the file it was read from. */
+export class StoryFileError extends Error {
+  override readonly name = 'StoryFileError';
+  readonly file: string;
+  readonly error: ScenarioError;
+
+  constructor(file: string, error: ScenarioError) {
+    super(error.message);
+    this.file = file;
+    this.error = error;
+  }
+}
+
+/** A bug in zablab, with the command that reproduces it. */
+export class InternalError extends Error {
+  override readonly name = 'InternalError';
+  readonly argv: readonly string[];
+
+  constructor(cause: unknown, argv: readonly string[]) {
+    super('a fault of zablab', { cause });
+    this.argv = argv;
+  }
+}
+
+/** @returns The line that describes an input error; null for any other error. */
+export function inputErrorLine(error: unknown, language: Language): string | null {
+  if (error instanceof InputError) return `zablab: ${tell(error.problem, language)}`;
+  // The file comes first, as compilers print it, so that editors can jump to it.
+  if (error instanceof StoryFileError) return tellError(error.error, language, error.file);
+  if (error instanceof ScenarioError) return `zablab: ${tellError(error, language)}`;
+  return null;
+}
+
+/** @returns The code of a failed system call, such as ENOENT; null for any other error. */
+export function systemCode(error: unknown): string | null {
+  const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
+  return typeof code === 'string' && /^E[A-Z0-9]+$/.test(code) ? code : null;
+}

@@ -1,0 +1,131 @@
+/** Texts of the command line alone: English, the original that every translation is typed by. */
+import { alternatives, count, grouped, list } from '../../../scenarios/index.ts';
+import { fuzzInEnglish } from './fuzz.ts';
+import { invariantInEnglish } from './invariant.ts';
+import { programInEnglish } from './program.ts';
+import { queueInEnglish } from './queue.ts';
+import { shellInEnglish } from './shell.ts';
+
+/** Why a file cannot be written. */
+export type WriteProblem = 'directory' | 'device' | 'noDirectory' | 'permission' | 'full' | 'other';
+
+const meant = (suggestion: string | null, otherwise: string): string =>
+  suggestion === null ? otherwise : `: did you mean "${suggestion}"?`;
+
+export const english = {
+  ...fuzzInEnglish,
+  ...invariantInEnglish,
+  ...programInEnglish,
+  ...queueInEnglish,
+  ...shellInEnglish,
+
+  // Wrong arguments
+  'wrong.command': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
+    `unknown command "${p.word}"${meant(p.suggestion, ` (known: ${p.known.join(', ')})`)}`,
+  'wrong.commandIsStory': (p: { word: string }) =>
+    `unknown command "${p.word}". It is a story: run it with "zablab run ${p.word}"`,
+  'wrong.option': (p: { option: string; suggestion: string | null; help: string }) =>
+    `unknown option "${p.option}"${meant(p.suggestion, ` (see "${p.help}")`)}`,
+  'wrong.optionTooEarly': (p: { option: string; command: string }) =>
+    `"${p.option}" must follow the command: zablab ${p.command} … ${p.option}`,
+  'wrong.optionOfOthers': (p: { option: string; command: string; others: readonly string[] }) =>
+    `${p.option} does not apply to "zablab ${p.command}": it is an option of ${list(p.others, 'en')}`,
+  'wrong.programFile': (p: { path: string }) =>
+    `${p.path}: a client program must be a plain UTF-8 file whose name ends in .ts, .mjs or .js`,
+  'wrong.storySetting': (p: { key: string }) =>
+    `--set ${p.key} does not apply here: it is for a single story, as in "zablab run STORY"`,
+  'wrong.changedRecord': (p: { option: string; path: string }) =>
+    `${p.option}: ${p.path} is a recorded run, which cannot be changed: give its story instead`,
+  'wrong.tooLarge': (p: { path: string; bytesMax: number }) =>
+    `${p.path}:1:1: this file is too large: at most ${p.bytesMax} bytes are read`,
+  'wrong.optionWithValue': (p: { option: string }) => `"${p.option}" takes no value`,
+  'wrong.optionWithoutValue': (p: { option: string; example: string }) =>
+    `"${p.option}" needs a value: ${p.option} ${p.example}`,
+  'start.look': (p: { command: string }) => `To view this run in a browser: ${p.command}`,
+  'wrong.historyForgotten': () =>
+    'missing history: give a file with the operations of clients, such as history.ndjson or history.edn',
+  'serve.leader': (p: { server: number | null }) =>
+    p.server === null ? 'no server leads: writes wait for a quorum' : `server ${p.server} leads`,
+  'serve.recordingStopped': (p: { path: string; why: string }) =>
+    `warning: ${p.path} is no longer being recorded, ${
+      p.why === 'size' ? 'because it reached the limit of 100 MB' : `because it cannot be written (${p.why})`
+    }; the ensemble keeps running`,
+  'wrong.recordingForgotten': () =>
+    'missing recording: give a file with one JSON object per line, gzipped or not, such as elections.ndjson.gz',
+  'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: this gzip file is damaged or incomplete`,
+  'wrong.reportOverStory': (p: { option: string; path: string }) =>
+    `${p.option} ${p.path}: this is one of the story files; the report would overwrite it`,
+  'wrong.shard': (p: { word: string; max: number }) =>
+    `--shard: expected a part such as 2/4, of at most ${grouped(p.max)}, found "${p.word}"`,
+  'wrong.programSeeds': (p: { path: string }) =>
+    `${p.path}: "seeds" must be a list of texts, such as ['1', '1/17']`,
+  'check.broken': (p: { name: string }) => `violated: ${p.name}`,
+  'check.view': () => 'view',
+  'wrong.storyForgotten': () => 'missing story: give a name or a file ("zablab list" prints the names)',
+  'wrong.sidesForgotten': () =>
+    'missing runs: give two, each a trace file or STORY@SEED, such as zablab diff fresh-five@1 fresh-five@2',
+  'wrong.outStory': (p: { path: string }) =>
+    `--out ${p.path}: expected the name of a story file (….yaml, ….json)`,
+  'wrong.tooManyArguments': (p: { command: string; argument: string; expected: number }) =>
+    p.expected === 0
+      ? `unexpected argument "${p.argument}": "zablab ${p.command}" takes only options`
+      : `unexpected argument "${p.argument}": "zablab ${p.command}" takes ${count(p.expected, 'argument')}`,
+  'wrong.language': (p: { word: string; known: readonly string[] }) =>
+    `--lang: unknown language "${p.word}": expected ${alternatives(p.known, 'en')}`,
+  'wrong.story': (p: { word: string; suggestion: string | null }) =>
+    p.suggestion === null
+      ? `no story and no file is named "${p.word}" ("zablab list" prints the stories)`
+      : `no story is named "${p.word}": did you mean "${p.suggestion}"?`,
+
+  // Files
+  'wrong.noFile': (p: { path: string }) => `${p.path}: no such file`,
+  'wrong.directory': (p: { path: string }) => `${p.path}: expected a file, found a directory`,
+  'wrong.unreadable': (p: { path: string; code: string }) => `${p.path}: cannot read this file (${p.code})`,
+  'wrong.target': (p: { option: string; path: string; why: WriteProblem; directory: string; code: string }) =>
+    `${p.option} ${p.path}: cannot write this file: ${
+      {
+        directory: 'it is a directory',
+        device: 'expected a regular file, found a device or a pipe',
+        noDirectory: `no such directory: ${p.directory}`,
+        permission: 'permission denied',
+        full: 'no space left on the device',
+        other: p.code,
+      }[p.why]
+    }`,
+  'wrong.emptyPath': (p: { option: string }) => `${p.option}: expected a file name, found nothing`,
+
+  // A run
+  'run.heading': (p: { story: string; seed: string }) => `${p.story} · seed ${p.seed}`,
+  'run.ensemble': (p: { servers: number; observers: number; release: string; tickTime: number }) =>
+    `${count(p.servers, 'server')}${p.observers === 0 ? '' : ` (${count(p.observers, 'observer')})`}` +
+    ` · ZooKeeper\u00a0${p.release} · tickTime\u00a0${p.tickTime}\u00a0ms`,
+  'run.outages': () => 'outages',
+  'run.outagesTogether': (p: {
+    times: number;
+    lasted: string;
+    from: string;
+    until: string | null;
+    reason: string;
+  }) => `${p.lasted} in ${p.times} outages (${p.from} to ${p.until ?? 'the end'}): ${p.reason}`,
+  'run.outage': (p: { from: string; until: string | null; lasted: string; reason: string }) =>
+    `${p.lasted} (${p.from} to ${p.until ?? 'the end'}): ${p.reason}`,
+  'run.noOutage': (p: { since: string }) => `none since the first leader (${p.since})`,
+  'run.remedy': () => 'remedy',
+  'diagnose.correctFiles': () => 'Correct the address or port in zoo.cfg',
+  'diagnose.cause': () => 'cause',
+  'diagnose.lateServer': (p: { server: number; from: string; lasted: string }) =>
+    `server ${p.server} had a leader but did not serve for ${p.lasted}, from ${p.from}`,
+  'run.properties': () => 'properties',
+  'run.next': () => 'Try next',
+
+  // Punctuation between parts
+  'text.aside': (p: { text: string }) => ` (${p.text})`,
+
+  // The list
+  'list.next': () => 'Run one with "zablab run NAME".',
+
+  // Internal errors
+  'fault.ours': (p: { what: string }) => `internal error of zablab: ${p.what}`,
+  'fault.reproduce': (p: { command: string; version: string }) =>
+    `to reproduce it with zablab ${p.version}: ${p.command}`,
+};

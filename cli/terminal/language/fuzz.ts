@@ -1,0 +1,154 @@
+/** Texts of `fuzz`, `replay`, `explain` and `shrink`: English. */
+import { alternatives, count, grouped, list } from '../../../scenarios/index.ts';
+
+const meant = (suggestion: string | null, otherwise: string): string =>
+  suggestion === null ? otherwise : `: did you mean "${suggestion}"?`;
+
+const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
+
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault', string>> = {
+  interrupted: 'no: interrupted',
+  late: 'no: nothing shorter was found in time',
+  fault: 'no: internal error of zablab',
+};
+
+/** With one decimal where the number is small: `0.4`, not `0`. */
+export const rate = (perSecond: number): string =>
+  perSecond < 10 ? String(Math.round(perSecond * 10) / 10) : grouped(Math.round(perSecond));
+
+export const fuzzInEnglish = {
+  // Wrong arguments
+  'wrong.profile': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
+    `--profile: unknown profile "${p.word}"${meant(p.suggestion, ` (known: ${list(p.known, 'en')})`)}`,
+  'wrong.search': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
+    `--search: unknown search "${p.word}"${meant(p.suggestion, ` (known: ${list(p.known, 'en')})`)}`,
+  'wrong.number': (p: { option: string; word: string; min: number; max: number }) =>
+    `${p.option}: expected an integer from ${p.min} to ${grouped(p.max)}, found "${p.word}"`,
+  'wrong.wallTime': (p: { word: string }) =>
+    `--for: expected a real time such as 60s, 5m or 2h, found "${p.word}"`,
+  'wrong.together': (p: { one: string; other: string }) => `${p.one} and ${p.other} cannot be combined`,
+  'wrong.bug': (p: { word: string; suggestion: string | null }) =>
+    `--bug: unknown bug "${p.word}"${meant(p.suggestion, ' (expected a variant or a JIRA id; "zablab fuzz --help" lists them)')}`,
+  'wrong.bugMode': (p: { word: string; known: readonly string[] }) =>
+    `--bugs: expected ${alternatives(p.known, 'en')}, found "${p.word}"`,
+  'wrong.campaignSeed': (p: { found: number; max: number }) =>
+    `--seed: expected 1 to ${p.max} characters, found ${p.found}`,
+  'wrong.page': (p: { option: string; word: string }) =>
+    `${p.option}: expected an address such as https://…, found "${p.word}"`,
+  'wrong.outFile': (p: { path: string }) => `--out ${p.path}: expected a directory, found a file`,
+  'wrong.outDirectory': (p: { path: string; code: string }) =>
+    `--out ${p.path}: cannot write to this directory (${p.code})`,
+  'wrong.outOverInput': (p: { path: string }) =>
+    `--out ${p.path}: this is the input file; the result would overwrite it`,
+  'wrong.fileForgotten': (p: { command: string }) =>
+    p.command === 'replay'
+      ? 'missing capsule: give one, such as zablab-failures/….zsim'
+      : `missing input: give a capsule or a story, such as zablab ${p.command} ack-outlives-log`,
+  'wrong.nothingBreaks': (p: { word: string }) =>
+    `${p.word}: no property is violated in this run, so there is nothing to explain or shrink`,
+
+  // A campaign
+  'fuzz.heading': (p: {
+    profile: string;
+    bug: string | null;
+    release: string;
+    seed: string;
+    servers: number | null;
+    workers: number;
+  }) =>
+    [
+      `profile ${p.profile}`,
+      ...(p.bug === null ? [] : [`bug ${p.bug}`]),
+      `ZooKeeper\u00a0${p.release}`,
+      ...(p.servers === null ? [] : [count(p.servers, 'server')]),
+      `seed ${p.seed}`,
+      count(p.workers, 'worker'),
+    ].join(' · '),
+  'fuzz.progress': (p: {
+    runs: number;
+    of: number | null;
+    runsPerSecond: number;
+    eventsPerSecond: number;
+    probes: number;
+    allProbes: number;
+    broken: number;
+    left: string | null;
+  }) =>
+    [
+      p.of === null ? runs(p.runs) : `${grouped(p.runs)} of ${runs(p.of)}`,
+      `${rate(p.runsPerSecond)}/s`,
+      `${rate(p.eventsPerSecond)} events/s`,
+      `${p.probes} of ${p.allProbes} probes`,
+      ...(p.broken === 0 ? [] : [`${p.broken} violated`]),
+      ...(p.left === null ? [] : [`${p.left} left`]),
+    ].join(' · '),
+  'fuzz.shrinking': (p: { property: string; number: number; of: number }) =>
+    `shrinking ${p.number} of ${p.of}: ${p.property}`,
+  'fuzz.group': (p: { property: string; runs: number; first: number; others: readonly number[] }) => {
+    const more = p.runs - 1 - p.others.length;
+    const also =
+      p.others.length === 0
+        ? ''
+        : `, also in ${list([...p.others, ...(more > 0 ? [`${grouped(more)} more`] : [])], 'en')}`;
+    return `${p.property}: violated in run ${p.first}${also}`;
+  },
+  'fuzz.swarm': () => 'setup',
+  'fuzz.shrunk': () => 'shrunk',
+  'fuzz.shrunkTo': (p: { before: number; after: number; events: number; isDone: boolean }) =>
+    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (time ran out)'}`,
+  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' }) => notShrunk[p.why],
+  'fuzz.bug': () => 'cause',
+  'fuzz.knownBug': (p: { names: readonly string[]; fixedIn: string | null }) => {
+    const bugs = list(
+      p.names.map((name) => (name.startsWith('ZOOKEEPER-') ? name : `rule ${name} of docs/releases.md`)),
+      'en',
+    );
+    if (p.fixedIn === null)
+      return `${bugs}, a bug that is open in every release: without it, this story violates nothing`;
+    const fix = p.names.length === 1 ? 'that fix alone' : 'these fixes';
+    return `${bugs}, fixed in ${p.fixedIn}: with ${fix}, this story violates nothing`;
+  },
+  'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
+  'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,
+  'fuzz.again': () => 'repeat',
+  'fuzz.replay': () => 'replay',
+  'fuzz.link': () => 'link',
+  'fuzz.linkTooLong': (p: { characters: number }) =>
+    `none: it would be too long (${grouped(p.characters)} characters)`,
+  'fuzz.runs': () => 'runs',
+  'fuzz.size': (p: {
+    runs: number;
+    events: number;
+    elapsed: string;
+    runsPerSecond: number;
+    eventsPerSecond: number;
+  }) =>
+    `${grouped(p.runs)} with ${grouped(p.events)} events in ${p.elapsed} (${rate(p.runsPerSecond)} runs/s, ${rate(p.eventsPerSecond)} events/s)`,
+  'fuzz.perCpuMinute': (p: { runsPerCpuMinute: number; failuresPerCpuMinute: number }) =>
+    `per CPU minute: ${rate(p.runsPerCpuMinute)} runs, ${rate(p.failuresPerCpuMinute)} of them failures`,
+  'fuzz.verdicts': () => 'verdicts',
+  'fuzz.recoverable': (p: { runs: number; slowest: string }) =>
+    `${grouped(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}`,
+  'fuzz.unrecoverable': (p: { runs: number; because: string }) =>
+    `${grouped(p.runs)} could not recover: ${p.because}`,
+  'fuzz.undecided': (p: { runs: number }) => `${grouped(p.runs)} failed before recovery was checked`,
+  'fuzz.cutShort': (p: { runs: number }) => `${grouped(p.runs)} stopped early: too many events`,
+  'fuzz.probes': () => 'probes',
+  'fuzz.reached': (p: { reached: number; all: number }) =>
+    p.reached === p.all ? `all ${p.all} reached` : `${p.reached} of ${p.all} reached`,
+  'fuzz.notReached': (p: { names: string }) => `not reached: ${p.names}`,
+  'fuzz.properties': () => 'properties',
+  'fuzz.allHeld': (p: { count: number }) => `all ${p.count} held in every run`,
+  'fuzz.brokenProperties': (p: { broken: number; count: number }) => `${p.broken} of ${p.count} violated`,
+  'fuzz.digest': () => 'digest',
+  'fuzz.interrupted': (p: { runs: number }) => `Interrupted after ${runs(p.runs)}. Results so far:`,
+  'capsule.holds': (p: { property: string; objection: string | null }) =>
+    `no longer violated: ${p.property}${p.objection === null ? '' : `. An assertion of the model failed first: ${p.objection}`}`,
+  'capsule.ownChanged': (p: { property: string }) =>
+    `the run has changed, and only the test that states this property can check it: ${p.property}`,
+
+  // Shrinking
+  'shrink.progress': (p: { attempts: number; steps: number; events: number }) =>
+    `${grouped(p.attempts)} attempts · ${count(p.steps, 'step')} · ${grouped(p.events)} events`,
+  'shrink.explain': () => 'explain',
+};

@@ -1,0 +1,99 @@
+/** What only the command line says, in Simplified Chinese. */
+import { alternatives, grouped, list, type Translation } from '../../../../scenarios/index.ts';
+import type { english } from '../all.ts';
+import { fuzzInChinese } from './fuzz.ts';
+import { invariantInChinese } from './invariant.ts';
+import { programInChinese } from './program.ts';
+import { queueInChinese } from './queue.ts';
+import { shellInChinese } from './shell.ts';
+
+const meant = (suggestion: string | null, otherwise: string): string =>
+  suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;
+
+export const chinese: Translation<typeof english> = {
+  ...fuzzInChinese,
+  ...invariantInChinese,
+  ...programInChinese,
+  ...queueInChinese,
+  ...shellInChinese,
+
+  'wrong.command': (p) => `未知的命令 “${p.word}”${meant(p.suggestion, `（可用：${p.known.join('、')}）`)}`,
+  'wrong.commandIsStory': (p) => `未知的命令 “${p.word}”：这是一个故事，请输入 “zablab run ${p.word}”`,
+  'wrong.option': (p) => `未知的选项 “${p.option}”${meant(p.suggestion, `（参见 “${p.help}”）`)}`,
+  'wrong.optionTooEarly': (p) => `“${p.option}” 应写在命令之后：zablab ${p.command} … ${p.option}`,
+  'wrong.optionOfOthers': (p) =>
+    `${p.option} 不适用于 “zablab ${p.command}”：它是 ${list(p.others, 'zh-CN')} 的选项`,
+  'wrong.programFile': (p) => `${p.path}：客户端程序必须是未压缩的 UTF-8 文件，名称以 .ts、.mjs 或 .js 结尾`,
+  'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
+  'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,
+  'wrong.tooLarge': (p) => `${p.path}:1:1：文件太大：最多读取 ${p.bytesMax} 字节`,
+  'wrong.optionWithValue': (p) => `“${p.option}” 不带值`,
+  'wrong.optionWithoutValue': (p) => `“${p.option}” 需要一个值：${p.option} ${p.example}`,
+  'start.look': (p) => `要在网页中前后查看：${p.command}`,
+  'wrong.historyForgotten': () => '缺少历史：请给出包含客户端操作的文件，例如 history.ndjson 或 history.edn',
+  'serve.leader': (p) =>
+    p.server === null ? '没有领导者：写入要等到有法定人数' : `服务器 ${p.server} 成为领导者`,
+  'serve.recordingStopped': (p) =>
+    `警告：${p.path} 不再继续录制，因为${p.why === 'size' ? '已达 100 MB' : `无法写入（${p.why}）`}；集群继续运行`,
+  'wrong.recordingForgotten': () =>
+    '比较哪份录制数据？请给出文件，每行一个 JSON 对象，可用 gzip 压缩：zablab conform elections.ndjson.gz',
+  'wrong.gzip': (p) => `${p.path}:1:1：应为完整的 gzip 文件，实为损坏或被截断的文件`,
+  'wrong.reportOverStory': (p) => `${p.option} ${p.path}：这是其中一个故事文件，报告会把它覆盖`,
+  'wrong.shard': (p) => `--shard：应为其中一份，例如 2/4，最多 ${grouped(p.max)} 份，实为 “${p.word}”`,
+  'wrong.programSeeds': (p) => `${p.path}：“seeds” 应为文本列表，例如 ['1', '1/17']`,
+  'check.broken': (p) => `被破坏：${p.name}`,
+  'check.view': () => '查看',
+  'wrong.storyForgotten': () => '运行哪个故事？请给出名称或文件（“zablab list” 列出全部名称）',
+  'wrong.sidesForgotten': () =>
+    '比较哪两次运行？请给出两个，各为轨迹文件或 故事@种子：zablab diff fresh-five@1 fresh-five@2',
+  'wrong.outStory': (p) => `--out ${p.path}：应为故事文件的名称（….yaml、….json）`,
+  'wrong.tooManyArguments': (p) =>
+    p.expected === 0
+      ? `“${p.argument}” 是多余的：“zablab ${p.command}” 只接受选项`
+      : `“${p.argument}” 是多余的：“zablab ${p.command}” 只接受 ${p.expected} 个参数`,
+  'wrong.language': (p) => `--lang：zablab 没有语言 “${p.word}”：请写 ${alternatives(p.known, 'zh-CN')}`,
+  'wrong.story': (p) =>
+    p.suggestion === null
+      ? `没有名为 “${p.word}” 的故事（“zablab list” 列出全部），也没有同名的文件`
+      : `没有名为 “${p.word}” 的故事：是否想写 “${p.suggestion}”？`,
+
+  'wrong.noFile': (p) => `${p.path}：没有这个文件`,
+  'wrong.directory': (p) => `${p.path}：这是一个目录，此处应为文件`,
+  'wrong.unreadable': (p) => `${p.path}：无法读取该文件（${p.code}）`,
+  'wrong.target': (p) =>
+    `${p.option} ${p.path}：无法写入该文件：${
+      {
+        directory: '它是一个目录',
+        device: '它是设备或管道，此处需要一个文件',
+        noDirectory: `没有目录 ${p.directory}`,
+        permission: '权限不足',
+        full: '空间不足',
+        other: p.code,
+      }[p.why]
+    }`,
+  'wrong.emptyPath': (p) => `${p.option}：此处应为文件名，却为空`,
+
+  'run.heading': (p) => `${p.story} · 种子 ${p.seed}`,
+  'run.ensemble': (p) =>
+    `${p.servers} 台服务器${p.observers === 0 ? '' : `（其中 ${p.observers} 台观察者）`}` +
+    ` · ZooKeeper\u00a0${p.release} · tickTime\u00a0${p.tickTime}\u00a0ms`,
+  'run.outages': () => '中断',
+  'run.outagesTogether': (p) =>
+    `${p.times} 次中断共 ${p.lasted}（${p.from} 至 ${p.until ?? '结束'}）：${p.reason}`,
+  'run.outage': (p) => `${p.lasted}（${p.from} 至${p.until === null ? '结束' : ` ${p.until}`}）：${p.reason}`,
+  'run.noOutage': (p) => `首个领导者产生（${p.since}）之后没有中断`,
+  'run.remedy': () => '对策',
+  'diagnose.correctFiles': () => '更正 zoo.cfg 中的地址或端口',
+  'diagnose.cause': () => '原因',
+  'diagnose.lateServer': (p) =>
+    `服务器 ${p.server} 有领导者可跟随，但从 ${p.from} 起有 ${p.lasted} 没有提供服务`,
+  'run.properties': () => '性质',
+  'run.next': () => '接下来可以输入',
+
+  'text.aside': (p) => `（${p.text}）`,
+
+  'list.next': () => '运行其中之一：“zablab run 名称”。',
+
+  'fault.ours': (p) => `这是 zablab 自身的错误，不是您的：${p.what}`,
+  'fault.reproduce': (p) => `重现方法（zablab ${p.version}）：${p.command}`,
+};

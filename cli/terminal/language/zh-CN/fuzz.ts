@@ -1,0 +1,109 @@
+/** What `fuzz`, `replay`, `explain` and `shrink` say, in Simplified Chinese. */
+import { alternatives, grouped, list, type Translation } from '../../../../scenarios/index.ts';
+import { type fuzzInEnglish, rate } from '../fuzz.ts';
+
+const meant = (suggestion: string | null, otherwise: string): string =>
+  suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;
+
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault', string>> = {
+  interrupted: '未缩短：被中断',
+  late: '未缩短：时间内没有更短的',
+  fault: '未缩短：zablab 自身出错',
+};
+
+export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
+  'wrong.profile': (p) =>
+    `--profile：没有方案 “${p.word}”${meant(p.suggestion, `（可用：${list(p.known, 'zh-CN')}）`)}`,
+  'wrong.search': (p) =>
+    `--search：没有搜索方式 “${p.word}”${meant(p.suggestion, `（可用：${list(p.known, 'zh-CN')}）`)}`,
+  'wrong.number': (p) => `${p.option}：应为 ${p.min} 到 ${grouped(p.max)} 的整数，实为 “${p.word}”`,
+  'wrong.wallTime': (p) => `--for：应为实际时间，例如 60s、5m 或 2h，实为 “${p.word}”`,
+  'wrong.together': (p) => `${p.one} 与 ${p.other} 互斥：请只写其中一个`,
+  'wrong.bug': (p) =>
+    `--bug：没有缺陷 “${p.word}”${meant(p.suggestion, '（应为变体名或 JIRA 编号，“zablab fuzz --help” 列出全部）')}`,
+  'wrong.bugMode': (p) => `--bugs：应为 ${alternatives(p.known, 'zh-CN')}，实为 “${p.word}”`,
+  'wrong.campaignSeed': (p) =>
+    `--seed：应为 1 到 ${p.max} 个字符，实为 ${p.found} 个：其后还要加上运行的序号`,
+  'wrong.page': (p) => `${p.option}：应为 https://… 形式的地址，实为 “${p.word}”`,
+  'wrong.outFile': (p) => `--out ${p.path}：这是一个文件，此处应为目录`,
+  'wrong.outDirectory': (p) => `--out ${p.path}：无法写入该目录（${p.code}）`,
+  'wrong.outOverInput': (p) => `--out ${p.path}：这就是要缩短的文件，结果会把它覆盖`,
+  'wrong.fileForgotten': (p) =>
+    p.command === 'replay'
+      ? '重放哪次失败？请给出胶囊：zablab replay zablab-failures/….zsim'
+      : `哪次失败？请给出胶囊、故事或文件：zablab ${p.command} ack-outlives-log`,
+  'wrong.nothingBreaks': (p) => `${p.word}：这次运行没有破坏任何性质，无可解释，也无可缩短`,
+
+  'fuzz.heading': (p) =>
+    [
+      `方案 ${p.profile}`,
+      ...(p.bug === null ? [] : [`缺陷 ${p.bug}`]),
+      `ZooKeeper\u00a0${p.release}`,
+      ...(p.servers === null ? [] : [`${p.servers} 台服务器`]),
+      `种子 ${p.seed}`,
+      `${p.workers} 个线程`,
+    ].join(' · '),
+  'fuzz.progress': (p) =>
+    [
+      p.of === null ? `${grouped(p.runs)} 次运行` : `${grouped(p.runs)} / ${grouped(p.of)} 次运行`,
+      `每秒 ${rate(p.runsPerSecond)} 次`,
+      `每秒 ${rate(p.eventsPerSecond)} 个事件`,
+      `路标 ${p.probes} / ${p.allProbes}`,
+      ...(p.broken === 0 ? [] : [`${p.broken} 条性质被破坏`]),
+      ...(p.left === null ? [] : [`还剩 ${p.left}`]),
+    ].join(' · '),
+  'fuzz.shrinking': (p) => `正在缩短 ${p.number} / ${p.of}：${p.property}`,
+  'fuzz.group': (p) => {
+    const more = p.runs - 1 - p.others.length;
+    const also =
+      p.others.length === 0
+        ? ''
+        : `，还有 ${p.others.join('、')}${more > 0 ? ` 和另外 ${grouped(more)} 次` : ''}`;
+    return `${p.property}：在运行 ${p.first} 中被破坏${also}`;
+  },
+  'fuzz.swarm': () => '配置',
+  'fuzz.shrunk': () => '缩短',
+  'fuzz.shrunkTo': (p) =>
+    `从 ${p.before} 步到 ${p.after} 步，${grouped(p.events)} 个事件${p.isDone ? '' : '；时间所限，到此为止'}`,
+  'fuzz.notShrunk': (p) => notShrunk[p.why],
+  'fuzz.bug': () => '原因',
+  'fuzz.knownBug': (p) => {
+    const bugs = list(
+      p.names.map((name) => (name.startsWith('ZOOKEEPER-') ? name : `docs/releases.md 中的规则 ${name}`)),
+      'zh-CN',
+    );
+    if (p.fixedIn === null) return `${bugs}：所有版本中仍未修复的缺陷；没有它，该故事不违反任何性质`;
+    return `${bugs}，已在 ${p.fixedIn} 中修复：只加上${p.names.length === 1 ? '这一处' : '这几处'}修复，该故事就不违反任何性质`;
+  },
+  'fuzz.noKnownBug': (p) => `未知：${p.release} 之后的修复都不能避免它`,
+  'fuzz.brokenAt': (p) => `被破坏：${p.sentence}`,
+  'fuzz.again': () => '再现',
+  'fuzz.replay': () => '重放',
+  'fuzz.link': () => '链接',
+  'fuzz.linkTooLong': (p) => `无：会有 ${grouped(p.characters)} 个字符`,
+  'fuzz.runs': () => '运行',
+  'fuzz.size': (p) =>
+    `${grouped(p.runs)} 次，${grouped(p.events)} 个事件，用时 ${p.elapsed}（每秒 ${rate(p.runsPerSecond)} 次、${rate(p.eventsPerSecond)} 个事件）`,
+  'fuzz.perCpuMinute': (p) =>
+    `每分钟 CPU 时间：${rate(p.runsPerCpuMinute)} 次运行，其中 ${rate(p.failuresPerCpuMinute)} 次失败`,
+  'fuzz.verdicts': () => '结论',
+  'fuzz.recoverable': (p) => `${grouped(p.runs)} 次可恢复${p.runs === 0 ? '' : `，最慢的用时 ${p.slowest}`}`,
+  'fuzz.unrecoverable': (p) => `${grouped(p.runs)} 次不可恢复：${p.because}`,
+  'fuzz.undecided': (p) => `${grouped(p.runs)} 次没有结论：性质已被破坏`,
+  'fuzz.cutShort': (p) => `${grouped(p.runs)} 次提前结束：事件过多`,
+  'fuzz.probes': () => '路标',
+  'fuzz.reached': (p) =>
+    p.reached === p.all ? `全部 ${p.all} 个都已到达` : `到达 ${p.reached} 个，共 ${p.all} 个`,
+  'fuzz.notReached': (p) => `未到达：${p.names}`,
+  'fuzz.properties': () => '性质',
+  'fuzz.allHeld': (p) => `全部 ${p.count} 条在每次运行中都成立`,
+  'fuzz.brokenProperties': (p) => `${p.count} 条中有 ${p.broken} 条被破坏`,
+  'fuzz.digest': () => '摘要',
+  'fuzz.interrupted': (p) => `完成 ${grouped(p.runs)} 次运行后被中断。到此为止：`,
+  'capsule.holds': (p) =>
+    `不再被破坏：${p.property}${p.objection === null ? '' : `；在此之前模型自身的断言失败：${p.objection}`}`,
+  'capsule.ownChanged': (p) => `运行已经改变，而只有提出该性质的测试才能检查它：${p.property}`,
+
+  'shrink.progress': (p) => `尝试 ${grouped(p.attempts)} 次 · ${p.steps} 步 · ${grouped(p.events)} 个事件`,
+  'shrink.explain': () => '解释',
+};

@@ -1,0 +1,37 @@
+/** Addresses and ports in `zoo.cfg` files that keep servers apart: the first thing to repair where servers do not serve. */
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { placeIn, type ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import type { Language } from '../../text/language.ts';
+import { say } from '../../text/message.ts';
+import type { RunResult } from '../../run/runResult.ts';
+import { NOTICEABLE_US } from './measure.ts';
+
+/** The files often have the same mistake. */
+const SHOWN_MAX = 2;
+
+const ABOUT_ADDRESSES: readonly string[] = [
+  'zooCfg.otherPort',
+  'zooCfg.addressOfReader',
+  'zooCfg.addressTwice',
+];
+
+/** @returns Where and what they are, if they explain why clients have to wait; none where clients do not. */
+export function wrongAddresses(
+  { warnings }: Pick<ResolvedScenario, 'warnings'>,
+  {
+    outages,
+    endedAtUs,
+    servers,
+  }: Pick<RunResult, 'outages' | 'endedAtUs'> & Partial<Pick<RunResult, 'servers'>>,
+  language: Language,
+): readonly string[] {
+  const isWaiting =
+    outages.some(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs >= NOTICEABLE_US) ||
+    servers?.some(({ up, mode }) => up && mode === 'looking') === true;
+  if (!isWaiting) return [];
+  const found = warnings.filter(({ problem }) => ABOUT_ADDRESSES.includes(problem.id));
+  return found.slice(0, SHOWN_MAX).map((warning) => textOf(warning, language));
+}
+
+const textOf = (warning: ScenarioWarning, language: Language): string =>
+  `${placeIn(warning)} ${say(warning.problem, language)}`.trimStart();

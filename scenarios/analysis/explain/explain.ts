@@ -1,0 +1,100 @@
+/**
+ * Why a run broke: the shortest causal chain from a fault to the violation, in at most twelve lines of
+ * narration.
+ */
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { Failure } from '../../run/failure.ts';
+import { propertySentence } from '../../text/property.ts';
+import type { TellingMessage } from '../../text/tellingTypes.ts';
+import type { Claim } from '../../text/words.ts';
+import type { Line } from '../../run/narration/line.ts';
+import { narrateAll } from '../../run/narration/narrate.ts';
+import { isOutside, type TraceRow } from '../../../sim/index.ts';
+import type { ZabRun } from '../../run/runWith.ts';
+import { pastOf, wayBack } from './causes.ts';
+import { selectRows } from './selectRows.ts';
+import { traceToBreach, type PathToBreach } from './traceToBreach.ts';
+import { missingEventRows } from './missingEvent.ts';
+import { isAboutAnswers, rowsAbout } from './subject.ts';
+
+export interface Explanation {
+  /** From fault to breach, in the order of the run. */
+  readonly lines: readonly Line[];
+  /** As a story writes it. */
+  readonly property: string;
+  /** The statement of the property, or the assertion of the model that failed. */
+  readonly sentence: Claim;
+  /** Virtual microseconds: the time of the breach. */
+  readonly atUs: number;
+  /** The values that show the breach; null if there are none. */
+  readonly values: TellingMessage | null;
+}
+
+/** A longer chain is hard to read. */
+const LINES_MAX = 12;
+
+/**
+ * Runs the scenario again up to the breach.
+ *
+ * @param failure - The failure that `playStory` returned for `scenario`.
+ * @param begin - Creates the run if it is not the story's own: the replay of a capsule.
+ */
+export function explainFailure(
+  scenario: ResolvedScenario,
+  failure: Failure,
+  begin?: () => ZabRun,
+): Explanation {
+  const retraced = traceToBreach(scenario, failure, begin);
+  const { rows, values } = retraced;
+  const lines = linesByRow(scenario, rows);
+  const ends = endsOf(retraced, failure, lines);
+  const { property } = failure;
+  const { about, removals, syncs } = rowsAbout({ property, values }, rows, pastOf(rows, ends));
+  const ways = [...ends, ...removals].map((end) => wayBack(rows, end));
+  const last = retraced.breach.length > 0 || failure.message !== null ? [] : missingEventRows(rows, lines);
+  const choice = {
+    rows,
+    lines,
+    ways,
+    ends: [...(last.length > 0 ? [] : ends), ...last],
+    about: [...about, ...removals, ...syncs],
+    isAboutClients: isAboutAnswers(property) || ends.some((end) => isOfClient(scenario, rows[end])),
+  };
+  return {
+    lines: selectRows(choice, LINES_MAX),
+    property: failure.property,
+    sentence: failure.message === null ? propertySentence(failure.property) : { en: failure.message },
+    atUs: failure.atUs,
+    values: valuesText(values),
+  };
+}
+
+/** Clients have higher ids than the servers. */
+const isOfClient = ({ run }: ResolvedScenario, row: TraceRow | undefined): boolean =>
+  row !== undefined && !isOutside(row) && !run.ensemble.servers.some(({ id }) => id === row.node);
+
+/** One line for each row that has a sentence. */
+function linesByRow(scenario: ResolvedScenario, rows: readonly TraceRow[]): ReadonlyMap<number, Line> {
+  return new Map([...narrateAll(scenario, rows)].map((line) => [line.row, line]));
+}
+
+/** The rows to explain: those of the breach, or else the last row that has a sentence. */
+function endsOf(
+  { rows, breach }: PathToBreach,
+  { event }: Failure,
+  lines: ReadonlyMap<number, Line>,
+): readonly number[] {
+  if (breach.length > 0) return breach;
+  const last = rows.findLast((row) => row.event <= event && lines.get(row.i)?.weight === 'key');
+  const end = last?.i ?? rows.length - 1;
+  return end < 0 ? [] : [end];
+}
+
+function valuesText(values: Readonly<Record<string, unknown>>): TellingMessage | null {
+  // For a protocol violation the last line already says what it is.
+  const shown = Object.entries(values).filter(
+    ([key, value]) => value !== undefined && value !== null && key !== 'what',
+  );
+  if (shown.length === 0) return null;
+  return { id: 'explained.values', params: { values: Object.fromEntries(shown) } };
+}

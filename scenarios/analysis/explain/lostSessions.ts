@@ -1,0 +1,147 @@
+/** Why clients of a recorded run lost their sessions. */
+import { expiriesAfter, noExpiries } from '../../../model/outcomes/expiries.ts';
+import { noteRequests, type RequestEvent, requests } from '../../../model/outcomes/requests.ts';
+import { seenIn } from '../../../sim/trace.ts';
+import { Trace, type TraceRow } from '../../../sim/index.ts';
+import { isDisturbance } from './disturbances.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import type { Line } from '../../run/narration/line.ts';
+import { narrateAll } from '../../run/narration/narrate.ts';
+import { beginRun } from '../../run/run.ts';
+import type { LogRecord } from '../../../model/index.ts';
+
+export interface LostSession {
+  readonly session: string;
+  readonly atUs: number;
+  readonly why: LossReason;
+  /** What happened on the way, in the order of the run. */
+  readonly lines: readonly Line[];
+}
+
+export type LossReason =
+  /** The test ended it. */
+  | { readonly kind: 'expired' }
+  /** Its client closed its connection, and did not come back. */
+  | { readonly kind: 'left'; readonly sinceUs: number; readonly timeoutMs: number }
+  /** Its client sent nothing. `tickedUs`: so far the test moved time ahead meanwhile. */
+  | {
+      readonly kind: 'silent';
+      readonly sinceUs: number;
+      readonly timeoutMs: number;
+      readonly tickedUs: number;
+    }
+  /** Its client sent something, and the leader did not hear of it. */
+  | {
+      readonly kind: 'unheard';
+      readonly leader: number;
+      readonly server: number;
+      readonly timeoutMs: number;
+    };
+
+interface Known {
+  readonly server: number;
+  readonly sentUs: number;
+  readonly leftUs: number | null;
+  readonly rows: readonly number[];
+}
+
+/** @returns In the order in which they were lost. */
+export function lostSessions(story: Scenario): readonly LostSession[] {
+  const resolved = resolveScenario(story);
+  const run = beginRun(resolved, { isUnchecked: true });
+  const trace = new Trace();
+  run.world.trace = trace;
+  run.advance(resolved.run.untilUs);
+  const rows = [...trace.rows()];
+  const recorded = story.recorded ?? [];
+  const ticks = recorded.flatMap((input) => ('tick' in input ? [input] : []));
+  // The last attempt counts, and only if the session was closed: a leader without a quorum cannot do that.
+  const closed = closedIn(rows);
+  const attempts = new Map(
+    recorded.flatMap((input) => ('expire' in input ? [[input.expire, input.t] as const] : [])),
+  );
+  const expired = [...attempts]
+    .filter(([session]) => closed.has(session))
+    .map(([session, atUs]): LostSession => ({ session, atUs, why: { kind: 'expired' }, lines: [] }));
+  const losses = lossesIn(rows, (fromUs, untilUs) =>
+    ticks.reduce((sum, { t, tick }) => (t >= fromUs && t <= untilUs ? sum + tick : sum), 0),
+  );
+  const chosen = new Set(losses.flatMap(({ shown }) => shown));
+  const lines = new Map(
+    [...narrateAll(resolved, rows)].filter(({ row }) => chosen.has(row)).map((line) => [line.row, line]),
+  );
+  const lost = losses.map(({ shown, ...loss }) => ({
+    ...loss,
+    lines: shown.flatMap((row) => lines.get(row) ?? []),
+  }));
+  return [...expired, ...lost].toSorted((a, b) => a.atUs - b.atUs);
+}
+
+/** @returns The sessions whose end was delivered; for a local one, which has no transaction, answered. */
+function closedIn(rows: readonly TraceRow[]): ReadonlySet<string | null> {
+  const view = requests.init();
+  const closed = new Set<string | null>();
+  for (const row of rows) {
+    noteRequests(view, seenIn(row));
+    for (const event of view.latest)
+      if (event.kind === 'session' && event.state === 'closed') closed.add(event.caller.session);
+    const txn = row.kind === 'delivered' ? (row.data as { readonly record: LogRecord }).record.txn : null;
+    if (txn?.type === 'service' && txn.body.type === 'closeSession') closed.add(txn.session);
+  }
+  return closed;
+}
+
+type Loss = Omit<LostSession, 'lines'> & { readonly shown: readonly number[] };
+
+function lossesIn(
+  rows: readonly TraceRow[],
+  tickedUs: (fromUs: number, untilUs: number) => number,
+): readonly Loss[] {
+  const view = requests.init();
+  const clients = new Map<string, Known>();
+  const troubles: TraceRow[] = [];
+  /** What was known of the client when a leader decided, by row. */
+  const decisions = new Map<number, Known | undefined>();
+  const losses: Loss[] = [];
+  let expiries = noExpiries;
+  for (const row of rows) {
+    noteRequests(view, seenIn(row));
+    for (const event of view.latest) noteClient(clients, event, row);
+    if (isDisturbance(row) && row.kind !== 'clockChange') troubles.push(row);
+    if (row.kind === 'sessionExpired')
+      decisions.set(row.i, clients.get((row.data as { session: string }).session));
+    expiries = expiriesAfter(expiries, seenIn(row));
+    for (const { session, timeoutMs, server: leader, row: decided } of expiries.ended) {
+      const known = decisions.get(decided);
+      if (known === undefined) continue;
+      const { server, sentUs, leftUs } = known;
+      const decidedUs = (rows[decided] as TraceRow).t;
+      const why = ((): LossReason => {
+        if (leftUs !== null) return { kind: 'left', sinceUs: leftUs, timeoutMs };
+        if (decidedUs - sentUs < timeoutMs * 1_000) return { kind: 'unheard', leader, server, timeoutMs };
+        return { kind: 'silent', sinceUs: sentUs, timeoutMs, tickedUs: tickedUs(sentUs, decidedUs) };
+      })();
+      const recent = troubles.filter(({ t }) => t >= decidedUs - 2_000 * timeoutMs).map(({ i }) => i);
+      const shown = [...new Set([...known.rows, ...recent, decided, row.i])].toSorted((a, b) => a - b);
+      losses.push({ session, atUs: row.t, why, shown });
+    }
+  }
+  return losses;
+}
+
+/** Keeps what the client of each session did last. */
+function noteClient(clients: Map<string, Known>, event: RequestEvent, { i, t, kind }: TraceRow): void {
+  const { session, server, claimedZxid } = event.caller;
+  if (session === null || claimedZxid === null) return;
+  const known = clients.get(session);
+  if (event.kind === 'session' && event.state === 'connected')
+    clients.set(session, { server, sentUs: t, leftUs: null, rows: [i] });
+  else if (known === undefined) return;
+  else if (event.kind === 'asked') clients.set(session, { ...known, sentUs: t, leftUs: null });
+  else if (event.kind === 'session')
+    clients.set(
+      session,
+      kind === 'command' ? { ...known, leftUs: t } : { ...known, rows: [...known.rows, i] },
+    );
+}

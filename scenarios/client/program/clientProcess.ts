@@ -1,0 +1,78 @@
+/** The process of one client of a program. It can be paused, as in a long garbage collection: what happens meanwhile reaches it afterwards. */
+import type { Host } from '../../live/host.ts';
+import type { Connection, Listener, Surroundings } from '../../live/surroundings.ts';
+import { ArgumentError } from './programErrors.ts';
+
+/** An `await` of a program. The runner ends one at a time, oldest first. */
+export interface Wait {
+  readonly isDone: () => boolean;
+  readonly resolve: () => void;
+}
+
+export class ClientProcess implements Surroundings {
+  private readonly host: Host;
+  private readonly waits: Wait[];
+  private pausedUntilUs = 0;
+
+  /** @param waits - Of all processes of the program. */
+  constructor(host: Host, waits: Wait[]) {
+    this.host = host;
+    this.waits = waits;
+  }
+
+  pause(forUs: number): void {
+    this.pausedUntilUs = Math.max(this.pausedUntilUs, this.host.nowUs + forUs);
+  }
+
+  connect(server: string, listener: Listener): Connection {
+    let isEnded = false;
+    const deliver = (call: () => void): void => {
+      if (this.isPaused) this.host.at(this.pausedUntilUs, () => deliver(call));
+      else if (!isEnded) call();
+    };
+    const connection = this.host.connect(server, {
+      opened: () => deliver(() => listener.opened()),
+      received: (bytes) => deliver(() => listener.received(bytes)),
+      closed: (reason) => deliver(() => listener.closed(reason)),
+    });
+    return {
+      send: (bytes) => connection.send(bytes),
+      end: () => {
+        isEnded = true;
+        connection.end();
+      },
+    };
+  }
+
+  after(ms: number, run: () => void): () => void {
+    const fire = (): void => {
+      if (this.isPaused) cancel = this.host.at(this.pausedUntilUs, fire);
+      else run();
+    };
+    let cancel = this.host.after(ms, fire);
+    return () => cancel();
+  }
+
+  until(isDone: () => boolean): Promise<void> {
+    return new Promise((resolve) => {
+      this.waits.push({ isDone: () => isDone() && !this.isPaused, resolve });
+    });
+  }
+
+  /** The runner checks the waits after each event. */
+  wake(): void {}
+
+  async sleep(ms: number): Promise<void> {
+    // Programs run without a type check, and a timer at NaN would stop virtual time.
+    if (Number.isNaN(ms * 1_000)) throw new ArgumentError({ id: 'program.sleepArgument', params: {} });
+    let isOver = false;
+    this.after(ms, () => {
+      isOver = true;
+    });
+    await this.until(() => isOver);
+  }
+
+  private get isPaused(): boolean {
+    return this.pausedUntilUs > this.host.nowUs;
+  }
+}

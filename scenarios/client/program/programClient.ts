@@ -1,0 +1,108 @@
+/** What a program gets: clients of the simulated ensemble, and virtual time. */
+import { RandomChoices } from '../../run/randomChoices.ts';
+import type { Host } from '../../live/host.ts';
+import { KeeperError } from '../session/zooKeeper.ts';
+import { ClientHistory } from './clientHistory.ts';
+import type { ClientPause } from './clientPauses.ts';
+import { ClientProcess, type Wait } from './clientProcess.ts';
+import { ProgramZooKeeper } from './programZooKeeper.ts';
+
+export interface ConnectOptions {
+  /** Of the session, in milliseconds; 4,000 by default. */
+  readonly timeout?: number;
+  /** The path that is the root for this client. */
+  readonly root?: string;
+}
+
+/** What happens while a program runs, for its log. Clients are numbered from 1, in the order in which they connect. */
+export type ProgramNews =
+  | { readonly kind: 'said'; readonly text: string }
+  | { readonly kind: 'paused'; readonly client: number; readonly forUs: number }
+  /** The client has learnt it. */
+  | {
+      readonly kind: 'session';
+      readonly client: number;
+      readonly state: 'Disconnected' | 'SyncConnected' | 'Expired' | 'AuthFailed';
+    }
+  /** The leader has ended it; the client does not know yet. */
+  | { readonly kind: 'expired'; readonly client: number; readonly silentMs: number }
+  | { readonly kind: 'leader'; readonly server: number | null }
+  | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean };
+
+export type NewsListener = (atUs: number, news: ProgramNews) => void;
+
+export class ProgramClient {
+  private readonly host: Host;
+  private readonly seed: string;
+  private readonly onNews: NewsListener;
+  readonly history = new ClientHistory();
+  private readonly own: ClientProcess;
+  private readonly waits: Wait[];
+  private readonly clients: { readonly owner: ClientProcess; readonly zk: ProgramZooKeeper }[] = [];
+
+  constructor(host: Host, waits: Wait[], seed: string, onNews: NewsListener) {
+    this.host = host;
+    this.waits = waits;
+    this.own = new ClientProcess(host, waits);
+    this.seed = seed;
+    this.onNews = onNews;
+    host.onNews = (news) => {
+      // The client reports the loss of its connection.
+      if (news.kind === 'badPacket') return;
+      if (news.kind !== 'expired') return this.tell(news);
+      const client = 1 + this.clients.findIndex(({ zk }) => zk.session === news.session);
+      if (client > 0) this.tell({ kind: 'expired', client, silentMs: news.silentMs });
+    };
+  }
+
+  /** Opens a session. @throws KeeperError if it gets none before its timeout. */
+  async connect({ timeout = 4_000, root = '/' }: ConnectOptions = {}): Promise<ProgramZooKeeper> {
+    const owner = new ClientProcess(this.host, this.waits);
+    const client = this.clients.length + 1;
+    // As ZooKeeper's own client does, so that not all of them use the same server.
+    const servers = new RandomChoices(this.seed, `servers of client ${client}`).shuffled(this.host.servers);
+    const zk = new ProgramZooKeeper(owner, {
+      servers: servers.map(String),
+      timeoutMs: timeout,
+      root,
+      onState: (state) => this.tell({ kind: 'session', client, state }),
+      onAsk: (session, request) => {
+        const by = { client, session, from: this.now() };
+        return this.history.ask(by, request, () => this.now());
+      },
+    });
+    this.clients.push({ owner, zk });
+    if (!(await zk.begin())) throw new KeeperError('SESSIONEXPIRED', null);
+    return zk;
+  }
+
+  /** Virtual milliseconds since the run began. */
+  now(): number {
+    return this.host.nowUs / 1_000;
+  }
+
+  async sleep(ms: number): Promise<void> {
+    await this.own.sleep(ms);
+  }
+
+  log(...values: readonly unknown[]): void {
+    this.tell({ kind: 'said', text: values.map(String).join(' ') });
+  }
+
+  /** For the story that the program runs in: clients are paused at these times, if there are that many. */
+  pauseAt(pauses: readonly ClientPause[]): void {
+    for (const { client, atUs, forUs } of pauses) {
+      const pause = (): void => {
+        const owner = this.clients[client - 1]?.owner;
+        if (owner === undefined) return;
+        owner.pause(forUs);
+        this.tell({ kind: 'paused', client, forUs });
+      };
+      this.host.after(Math.max(0, atUs - this.host.nowUs) / 1_000, pause);
+    }
+  }
+
+  private tell(news: ProgramNews): void {
+    this.onNews(this.host.nowUs, news);
+  }
+}

@@ -1,0 +1,41 @@
+/** The errors with which zablab fails a program. */
+import { type MessageOf, sayFrom } from '../../text/catalogue.ts';
+import type { Language } from '../../text/language.ts';
+import { programsInEnglish } from '../../text/programs.ts';
+import { programsInChinese } from '../../text/zh-CN/programs.ts';
+
+type Problem = MessageOf<typeof programsInEnglish>;
+
+const textOf = (problem: Problem, language: Language): string =>
+  sayFrom<typeof programsInEnglish>(
+    { language, sentences: language === 'en' ? programsInEnglish : programsInChinese },
+    problem,
+  );
+
+/** A program has called its client with a wrong argument. The program can catch it. */
+export class ArgumentError extends TypeError {
+  readonly problem: Problem;
+
+  constructor(problem: Problem) {
+    super(textOf(problem, 'en'));
+    this.problem = problem;
+  }
+}
+
+/** The servers violated a property, whether or not the program noticed. */
+export class PropertyError extends Error {
+  override readonly name = 'PropertyError';
+  readonly problem: Problem;
+
+  constructor(property: string) {
+    const problem = { id: 'program.violation', params: { property } } as const;
+    super(textOf(problem, 'en'));
+    this.problem = problem;
+  }
+}
+
+/** @returns The message of the error that ended a program, translated if it comes from zablab. */
+export const messageOf = (error: Error, language: Language): string =>
+  error instanceof ArgumentError || error instanceof PropertyError
+    ? textOf(error.problem, language)
+    : error.message;

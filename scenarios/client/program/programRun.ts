@@ -1,0 +1,119 @@
+/** One run of a program. Virtual time passes only while all its clients wait, so the same program and story give the same run. */
+import { properties as builtIn, type ZabProcess } from '../../../model/index.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import type { Failure } from '../../run/failure.ts';
+import { Host } from '../../live/host.ts';
+import type { InputRecorder } from '../../story/inputs/liveInput.ts';
+import type { Property } from '../../../sim/index.ts';
+import type { ClientHistory } from './clientHistory.ts';
+import { splitStory } from './clientPauses.ts';
+import type { Wait } from './clientProcess.ts';
+import { type NewsListener, ProgramClient } from './programClient.ts';
+import { PropertyError } from './programErrors.ts';
+
+export type Main = (client: ProgramClient) => unknown;
+
+export type ProgramEnd =
+  | { readonly type: 'finished' }
+  /** It threw an error, or the servers violated a property. */
+  | { readonly type: 'failed'; readonly error: unknown }
+  /** It still waits at the end of the run. */
+  | { readonly type: 'endless' };
+
+/** It waits for something other than its clients. */
+interface OutsideEnd {
+  readonly type: 'outside';
+  /** Line and column of the first timer, file or connection that it uses; null: none. */
+  readonly place: string | null;
+  /** Of the last `await` that is not over; null: not noted. */
+  readonly lastAwait: string | null;
+}
+
+export interface Played<End = ProgramEnd | OutsideEnd> {
+  readonly end: End;
+  readonly atUs: number;
+  /** Equal for two runs in which the clients sent the same at the same times. */
+  readonly digest: string;
+  readonly history: ClientHistory;
+  /** The first property that the servers violated. */
+  readonly broken: Failure | null;
+}
+
+export interface ProgramRunOptions {
+  /** Of the servers; the built-in ones by default. */
+  readonly properties?: readonly Property<ZabProcess>[];
+  readonly recorder?: InputRecorder;
+  readonly onNews?: NewsListener;
+  /** A run that is not recorded has an empty digest then, and is faster. */
+  readonly isIncomparable?: boolean;
+}
+
+/** Sessions have expired and elections are over by then, whatever happened. */
+const END_US = 120_000_000;
+
+/** What a run needs from its JavaScript runtime. */
+interface Runtime {
+  /** Resolves when the program has done all that it can do without waiting. */
+  readonly idle: () => Promise<void>;
+  /** Where the program has used something other than its clients; null: that is not checked. */
+  readonly outside: { readonly first: string | null; readonly lastAwait: string | null } | null;
+}
+
+export class ProgramRun {
+  readonly host: Host;
+  private readonly client: ProgramClient;
+  private readonly waits: Wait[] = [];
+  private readonly hasDigest: boolean;
+  private end: ProgramEnd | null = null;
+
+  /** @param story - The ensemble, and what happens to its servers and to the clients of the program. @throws ScenarioError about it. */
+  constructor(story: Scenario, options: ProgramRunOptions) {
+    const { properties = builtIn, recorder = null, onNews = () => {}, isIncomparable = false } = options;
+    const { ofServers, pauses } = splitStory(story);
+    this.hasDigest = recorder !== null || !isIncomparable;
+    this.host = new Host(ofServers, { recorder, properties, hasDigest: this.hasDigest });
+    recorder?.keep();
+    this.client = new ProgramClient(this.host, this.waits, story.seed ?? '1', onNews);
+    this.client.pauseAt(pauses);
+  }
+
+  /** The first error ends the run. */
+  readonly fail = (error: unknown): void => {
+    if (this.end?.type !== 'failed') this.end = { type: 'failed', error };
+  };
+
+  async play(main: Main, runtime: Runtime): Promise<Played> {
+    const start = async (): Promise<void> => {
+      await main(this.client);
+      this.end ??= { type: 'finished' };
+    };
+    try {
+      start().catch(this.fail);
+      const own = await this.follow(runtime);
+      const { ensemble } = this.host;
+      const { nowUs: atUs, failure: broken } = ensemble;
+      const end =
+        broken === null || own.type === 'outside'
+          ? own
+          : ({ type: 'failed', error: new PropertyError(broken.property) } as const);
+      const digest = this.hasDigest ? ensemble.summary().digest : '';
+      return { end, atUs, digest, history: this.client.history, broken };
+    } finally {
+      this.host.end();
+    }
+  }
+
+  private async follow({ idle, outside }: Runtime): Promise<ProgramEnd | OutsideEnd> {
+    const { host, waits } = this;
+    const firstDone = (): number => waits.findIndex(({ isDone }) => isDone());
+    for (;;) {
+      await idle();
+      const place = outside?.first ?? null;
+      if (place !== null) return { type: 'outside', place, lastAwait: null };
+      if (this.end !== null) return this.end;
+      if (waits.length === 0) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
+      if (!host.runUntil(() => firstDone() >= 0, END_US)) return { type: 'endless' };
+      waits.splice(firstDone(), 1)[0]?.resolve();
+    }
+  }
+}

@@ -1,0 +1,187 @@
+/** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
+import type { Acl, PartRequest, Stat } from '../../../model/index.ts';
+import { bytesOf, textOf } from '../../../model/wire/utf8.ts';
+import type { SessionEvent, SessionOptions } from '../session/session.ts';
+import { type Creation, KeeperError, ZooKeeper } from '../session/zooKeeper.ts';
+import type { ClientProcess } from './clientProcess.ts';
+import { ArgumentError } from './programErrors.ts';
+
+/** Everyone may do everything, as `OPEN_ACL_UNSAFE` says. */
+const OPEN_ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }] as const;
+
+export interface CreateOptions {
+  readonly ephemeral?: boolean;
+  readonly sequential?: boolean;
+  /** Open to all by default. */
+  readonly acl?: readonly Acl[];
+}
+
+type Asking = NonNullable<SessionOptions['onAsk']>;
+
+interface SessionSettings {
+  readonly servers: readonly string[];
+  readonly timeoutMs: number;
+  readonly root: string;
+  readonly onState: (state: 'Disconnected' | 'SyncConnected' | 'Expired' | 'AuthFailed') => void;
+  /** @param session - Its id. */
+  readonly onAsk: (session: string, ...asked: Parameters<Asking>) => ReturnType<Asking>;
+}
+
+export class ProgramZooKeeper {
+  private readonly owner: ClientProcess;
+  private readonly inner: ZooKeeper;
+  private readonly events: SessionEvent[] = [];
+
+  constructor(owner: ClientProcess, { onState, onAsk, ...settings }: SessionSettings) {
+    this.owner = owner;
+    const onEvent = (event: SessionEvent): void => {
+      this.events.push(event);
+      if (event.type === 'None') onState(event.state);
+    };
+    this.inner = new ZooKeeper(owner, {
+      ...settings,
+      onEvent,
+      onAsk: (request) => onAsk(this.session, request),
+    });
+  }
+
+  /** @returns Whether it has a session. */
+  async begin(): Promise<boolean> {
+    const { session } = this.inner;
+    await this.owner.until(() => session.state !== 'CONNECTING');
+    return session.state === 'CONNECTED';
+  }
+
+  /** `CONNECTING`, `CONNECTED`, `CLOSED` or `AUTH_FAILED`: what the client knows, which can be late. */
+  get state(): string {
+    return this.inner.session.state;
+  }
+
+  /** The id of the session, as `0x100000000000001`. */
+  get session(): string {
+    return this.inner.session.id;
+  }
+
+  /** @returns The path of the new znode, with its number if it is sequential. */
+  async create(path: string, data = '', options: CreateOptions = {}): Promise<string> {
+    const { acl = OPEN_ACL } = checkedOptions(options);
+    return await this.inner.create({ path, data: bytesOf(data), acl, mode: modeOf(options), ttlMs: 0 });
+  }
+
+  /** @param version - That the data must have; −1: any. */
+  async delete(path: string, version = -1): Promise<void> {
+    await this.inner.delete(path, version);
+  }
+
+  async getData(path: string, watch = false): Promise<{ readonly data: string | null; readonly stat: Stat }> {
+    const { data, stat } = await this.inner.getData(path, checkedWatch(watch));
+    return { data: data === null ? null : textOf(data), stat };
+  }
+
+  async setData(path: string, data: string, version = -1): Promise<Stat> {
+    return await this.inner.setData(path, bytesOf(data), version);
+  }
+
+  /** @returns Null if there is no such znode. */
+  async exists(path: string, watch = false): Promise<Stat | null> {
+    return await this.inner.exists(path, checkedWatch(watch));
+  }
+
+  /** @returns Their names, sorted. */
+  async getChildren(path: string, watch = false): Promise<readonly string[]> {
+    return (await this.inner.getChildren(path, checkedWatch(watch))).names;
+  }
+
+  /** A watch that stays: on this znode and its children, or with `recursive` on all below it. */
+  async addWatch(path: string, { recursive = false } = {}): Promise<void> {
+    await this.inner.addWatch(path, recursive ? 'recursive' : 'persistent');
+  }
+
+  async sync(path = '/'): Promise<void> {
+    await this.inner.sync(path);
+  }
+
+  /** Several changes that happen together or not at all: `zk.transaction().check('/a', 3).create('/b').commit()`. */
+  transaction(): Transaction {
+    return new Transaction((parts) => this.inner.multi(parts));
+  }
+
+  /** Who this client is, for znodes that not everyone may use. If the servers refuse it, the session ends. */
+  async addAuth(scheme: string, auth: string): Promise<void> {
+    await this.inner.addAuth(scheme, bytesOf(auth));
+  }
+
+  /** Waits for the next event: of a watch, or of the session (`state` is Disconnected, SyncConnected, Expired or AuthFailed). */
+  async nextEvent(): Promise<SessionEvent> {
+    await this.owner.until(() => this.events.length > 0 || !this.inner.session.isAlive);
+    const event = this.events.shift();
+    if (event === undefined) throw new KeeperError('SESSIONEXPIRED', null);
+    return event;
+  }
+
+  async sleep(ms: number): Promise<void> {
+    await this.owner.sleep(ms);
+  }
+
+  async close(): Promise<void> {
+    await this.inner.session.close();
+  }
+}
+
+/** Collects changes. Its methods return it, so that they can be chained. */
+export class Transaction {
+  private readonly send: ZooKeeper['multi'];
+  private readonly parts: PartRequest[] = [];
+
+  constructor(send: ZooKeeper['multi']) {
+    this.send = send;
+  }
+
+  create(path: string, data = '', options: CreateOptions = {}): this {
+    const { ephemeral = false, sequential = false, acl = OPEN_ACL } = checkedOptions(options);
+    const flags = (ephemeral ? 1 : 0) + (sequential ? 2 : 0);
+    return this.add({ type: 'create', path, data: bytesOf(data), acl, flags });
+  }
+
+  delete(path: string, version = -1): this {
+    return this.add({ type: 'delete', path, version });
+  }
+
+  setData(path: string, data: string, version = -1): this {
+    return this.add({ type: 'setData', path, data: bytesOf(data), version });
+  }
+
+  /** The znode must exist, with this version of its data. */
+  check(path: string, version = -1): this {
+    return this.add({ type: 'check', path, version });
+  }
+
+  /**
+   * @returns For each change, the path of a new znode, the stat after new data, or null.
+   * @throws KeeperError with the path of the change that failed; then nothing has been changed.
+   */
+  async commit(): Promise<readonly (string | Stat | null)[]> {
+    return await this.send(this.parts);
+  }
+
+  private add(part: PartRequest): this {
+    this.parts.push(part);
+    return this;
+  }
+}
+
+/** Programs run without a type check, and other clients take a mode or a callback in these places. */
+function checkedOptions(options: CreateOptions): CreateOptions {
+  if (typeof options === 'object') return options;
+  throw new ArgumentError({ id: 'program.createOptions', params: {} });
+}
+
+function checkedWatch(watch: boolean): boolean {
+  if (typeof watch === 'boolean') return watch;
+  throw new ArgumentError({ id: 'program.watchArgument', params: {} });
+}
+
+function modeOf({ ephemeral = false, sequential = false }: CreateOptions): Creation['mode'] {
+  if (sequential) return ephemeral ? 'ephemeralSequential' : 'sequential';
+  return ephemeral ? 'ephemeral' : 'persistent';
+}

@@ -1,0 +1,30 @@
+/** Commands about the session and the shell itself. Source: `ZooKeeperMain.processZKCmd`, `VersionCommand`. */
+import { DEFAULT_RELEASE } from '../../../model/index.ts';
+import type { Commands } from './command.ts';
+import { CommandError } from '../../story/intervention/zkCli/parse.ts';
+
+/** `history` prints this many lines before its own. */
+const SHOWN = 10;
+
+export const sessionCommands = {
+  connect: async ({ arguments: [server] }, { clients }) => await clients.connect(server ?? null),
+  client: async ({ arguments: [client = '', server] }, { clients }) =>
+    await clients.use(client, server ?? null),
+  close: async (_typed, { zooKeeper }) => await zooKeeper.session.close(),
+  version: (_typed, { print, version }) =>
+    print(`ZooKeeper CLI version: ${DEFAULT_RELEASE}, as zablab ${version} implements it`),
+  history: (_typed, { history: { lines }, print }) => {
+    const first = Math.max(0, lines.length - 1 - SHOWN);
+    for (const [index, line] of lines.slice(first).entries()) print(`${first + index} - ${line}`);
+  },
+  redo: async ({ arguments: [text = ''] }, { history, execute }) => {
+    const line = /^\d+$/.test(text) ? history.lines.slice(0, -1)[Number(text)] : undefined;
+    if (line === undefined) throw new CommandError('Command index out of range');
+    if (/^\s*redo\b/.test(line)) throw new CommandError('No redoing redos');
+    history.amend(line);
+    await execute(line);
+  },
+  help: ({ arguments: [name] }, shell) => shell.help(name ?? null),
+  quit: (_typed, shell) => shell.quit(),
+  exit: (_typed, shell) => shell.quit(),
+} satisfies Partial<Commands>;

@@ -1,0 +1,210 @@
+/** Whether an expectation holds at its moment. */
+import { electedLeader, readTree, serverMode, znodesOf } from '../../../model/index.ts';
+import type { ProcessId, PropertyVerdict } from '../../../sim/index.ts';
+import type { Chronicle } from '../chronicle.ts';
+import { claimOf } from './claim.ts';
+import type { AuthoredSessionState } from '../../story/authored/authoredService.ts';
+import type {
+  Expectation,
+  ExpectationOf,
+  ExpectedEpochs,
+  ExpectedLog,
+  RunDescription,
+  Whose,
+} from '../../story/resolve/resolved.ts';
+import { firstQuorum } from './firstQuorum.ts';
+import type { Outage } from '../outages/outages.ts';
+import {
+  epochsOf,
+  establishedLeader,
+  isLogged,
+  lastLogged,
+  modeOf,
+  serverAt,
+  type ZabStates,
+} from '../serverFacts.ts';
+import { JOIN_US, startTimes } from './startTimes.ts';
+import { textOf } from '../../../model/wire/utf8.ts';
+
+/** What can be looked at when an expectation is judged. */
+export interface Instant {
+  readonly atUs: number;
+  readonly states: ZabStates;
+  readonly chronicle: Readonly<Chronicle>;
+  verdicts(): readonly PropertyVerdict[];
+  outages(): readonly Outage[];
+}
+
+/** @returns How long the longest outage lasted, up to this instant. */
+export const longestOutageUs = ({ atUs, ...instant }: Instant): number =>
+  Math.max(0, ...instant.outages().map(({ fromUs, untilUs }) => (untilUs ?? atUs) - fromUs));
+
+/** Judges an expectation. One that says nothing about this run is not unmet. */
+export function isMet(expectation: Expectation, run: RunDescription, instant: Instant): boolean {
+  if (claimOf(expectation, run, instant.atUs).unjudged !== null) return true;
+  const { states, chronicle } = instant;
+  switch (expectation.kind) {
+    case 'leader':
+      return isLeaderMet(expectation, run, states);
+    case 'established':
+      return isNamed(establishedLeader(states), expectation.leader);
+    case 'state':
+      return expectation.states.every(({ server, state }) =>
+        serversMeant(server, states).every((id) => (serverMode(serverAt(states, id)) ?? 'down') === state),
+      );
+    case 'mode':
+      return expectation.modes.every(({ server, mode }) =>
+        serversMeant(server, states).every((id) => modeOf(serverAt(states, id)) === mode),
+      );
+    case 'followers':
+      return followersExpected(expectation, run, instant).every((server) => followsLeader(server, states));
+    case 'value':
+      return serversMeant(expectation.at, states).every((id) => isValueMet(expectation, id, states));
+    case 'zxid':
+      return expectation.zxids.every(({ server, zxid }) =>
+        serversMeant(server, states).every((id) => serverAt(states, id)?.database.lastProcessedZxid === zxid),
+      );
+    case 'epoch':
+      return expectation.epochs.every((epochs) =>
+        serversMeant(epochs.server, states).every((id) => areEpochsMet(epochs, id, states)),
+      );
+    case 'log':
+      return expectation.logs.every((log) =>
+        serversMeant(log.server, states).every((id) => isLogMet(log, id, states)),
+      );
+    case 'sync':
+      return isSyncMet(expectation, chronicle);
+    case 'answered':
+    case 'unanswered':
+      return areWritesMet(expectation, chronicle);
+    case 'outage': {
+      const longestUs = longestOutageUs(instant);
+      const { atMostUs, atLeastUs } = expectation;
+      return (atMostUs === null || longestUs <= atMostUs) && (atLeastUs === null || longestUs >= atLeastUs);
+    }
+    case 'node':
+      return serversMeant(expectation.at, states).every((id) => isNodeMet(expectation, id, states));
+    case 'session':
+      return expectation.sessions.every(({ client, state }) => sessionStateOf(client, chronicle) === state);
+    case 'reached':
+    case 'breaks':
+    case 'holds':
+      return arePropertiesMet(expectation, instant.verdicts());
+  }
+}
+
+function isLeaderMet(
+  { leader: expected }: ExpectationOf<'leader'>,
+  run: RunDescription,
+  states: ZabStates,
+): boolean {
+  const leader = electedLeader(states);
+  if (expected !== 'first quorum') return isNamed(leader, expected);
+  const quorum = firstQuorum(run);
+  return !('id' in quorum) && leader === quorum.leader;
+}
+
+function isNamed(leader: ProcessId | null, expected: ProcessId | 'none' | 'any'): boolean {
+  if (expected === 'none') return leader === null;
+  return expected === 'any' ? leader !== null : leader === expected;
+}
+
+export const serversMeant = (server: Whose, states: ZabStates): readonly ProcessId[] =>
+  server === 'running' ? running(states) : [server];
+
+const running = (states: ZabStates): readonly ProcessId[] =>
+  states.ids.filter((id) => serverAt(states, id) !== null);
+
+/** Named ones, or all that run, less the leader and those that have only just started. */
+function followersExpected(
+  { servers }: ExpectationOf<'followers'>,
+  run: RunDescription,
+  { states, atUs }: Instant,
+): readonly ProcessId[] {
+  if (servers !== 'everyone else') return servers;
+  const { starts } = startTimes(run);
+  const latest = starts.filter((start) => start.atUs > atUs - JOIN_US).map(({ server }) => server);
+  const leader = electedLeader(states);
+  return running(states).filter((id) => id !== leader && !latest.includes(id) && !states.isPaused(id));
+}
+
+function followsLeader(id: ProcessId, states: ZabStates): boolean {
+  const leader = electedLeader(states);
+  const server = serverAt(states, id);
+  if (leader === null || server === null) return false;
+  const { kind } = server.role;
+  return (kind === 'following' || kind === 'observing') && server.currentVote.vote.leader === leader;
+}
+
+/** What memory has, whether or not the server serves it to anybody. A server that is down has none. */
+function isValueMet({ path, is }: ExpectationOf<'value'>, id: ProcessId, states: ZabStates): boolean {
+  const server = serverAt(states, id);
+  return server === null ? is === null : readTree(server.database.tree, path) === is;
+}
+
+function isNodeMet(
+  { path, exists, data, version, children }: ExpectationOf<'node'>,
+  id: ProcessId,
+  states: ZabStates,
+): boolean {
+  const server = serverAt(states, id);
+  const node = server === null ? undefined : znodesOf(server.database.tree).nodes.get(path);
+  if (node === undefined) return server !== null && !exists;
+  return (
+    exists &&
+    (data === null || textOf(node.data ?? '') === data) &&
+    (version === null || node.version === version) &&
+    (children === null || node.children.keys().join('\n') === children.toSorted(byText).join('\n'))
+  );
+}
+
+const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+export const sessionStateOf = (
+  client: ProcessId,
+  { sessions }: Readonly<Chronicle>,
+): AuthoredSessionState | null => sessions.find((entry) => entry.client === client)?.state ?? null;
+
+function areEpochsMet(expected: ExpectedEpochs, id: ProcessId, states: ZabStates): boolean {
+  const { current, accepted } = epochsOf(states, id);
+  return (
+    (expected.current === null || expected.current === current) &&
+    (expected.accepted === null || expected.accepted === accepted)
+  );
+}
+
+const isLogMet = ({ endsAt, holds, lacks }: ExpectedLog, id: ProcessId, states: ZabStates): boolean =>
+  (endsAt === null || lastLogged(states, id) === endsAt) &&
+  holds.every((zxid) => isLogged(states, id, zxid)) &&
+  !lacks.some((zxid) => isLogged(states, id, zxid));
+
+function isSyncMet({ learner, mode, rule }: ExpectationOf<'sync'>, { syncs }: Chronicle): boolean {
+  const last = syncs.findLast((sync) => sync.learner === learner);
+  return last !== undefined && last.mode === mode && (rule === null || last.rule === rule);
+}
+
+function areWritesMet(
+  { kind, paths }: ExpectationOf<'answered' | 'unanswered'>,
+  { writes }: Chronicle,
+): boolean {
+  if (paths === 'all') {
+    const counts = [...writes].map(([, count]) => count);
+    const isFit = ({ asked, answered }: { readonly asked: number; readonly answered: number }): boolean =>
+      kind === 'answered' ? asked === answered : answered === 0;
+    return counts.length > 0 && counts.every(isFit);
+  }
+  return paths.every((path) => {
+    const count = writes.get(path);
+    return count !== undefined && (count.asked === count.answered) === (kind === 'answered');
+  });
+}
+
+function arePropertiesMet(
+  { kind, properties }: ExpectationOf<'reached' | 'breaks' | 'holds'>,
+  verdicts: readonly PropertyVerdict[],
+): boolean {
+  return properties.every((name) => {
+    const held = verdicts.find((verdict) => verdict.name === name)?.held;
+    return held === (kind !== 'breaks');
+  });
+}

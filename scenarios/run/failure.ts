@@ -1,0 +1,35 @@
+/** The failure of a run. */
+import type { ZabRun } from './runWith.ts';
+
+/** Stands in place of a property's name when an assertion of the model failed. */
+export const ASSERTION = 'no assertion fails';
+
+/** The first thing that broke in a run. */
+export interface Failure {
+  /** Name of a property of mood `always` or `eventually`, or `ASSERTION`. */
+  readonly property: string;
+  /** The property is not built in, so only the code that states it can check it. Set in capsules. */
+  readonly own?: true;
+  /**
+   * Number of the event that broke it, from 1. For a property of mood `eventually`: the last event before the
+   * missed deadline was noticed.
+   */
+  readonly event: number;
+  /** Virtual microseconds: the time of the breach, or the missed deadline. */
+  readonly atUs: number;
+  /** The assertion that failed; null when a property broke. */
+  readonly message: string | null;
+}
+
+/** @returns The first breach of a run, or of one property; null if nothing broke. */
+export function failureOf(run: ZabRun, property?: string): Failure | null {
+  if (run.breachCount === 0) return null;
+  let first: Failure | null = null;
+  for (const { name, mood, held, found } of run.verdicts()) {
+    if (mood === 'sometimes' || held || found === null) continue;
+    if (property !== undefined && name !== property) continue;
+    if (first === null || found.event < first.event)
+      first = { property: name, event: found.event, atUs: found.atUs, message: null };
+  }
+  return first;
+}

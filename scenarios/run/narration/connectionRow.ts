@@ -1,0 +1,31 @@
+/** Lines about connections between election ports: details only. */
+import type { ConnectionObservation } from '../../../model/index.ts';
+import { assertNever, type ProcessId } from '../../../sim/index.ts';
+import type { TellingMessage } from '../../text/tellingTypes.ts';
+import type { Narrated } from './narration.ts';
+
+export const narrateConnection = (server: ProcessId, observation: ConnectionObservation): Narrated => [
+  'detail',
+  messageOf(server, observation),
+];
+
+function messageOf(server: ProcessId, observation: ConnectionObservation): TellingMessage {
+  switch (observation.kind) {
+    case 'connectionEstablished':
+      return { id: 'line.connected', params: { server, ...observation } };
+    case 'connectionLost':
+      return { id: 'line.connectionLost', params: { server, ...observation } };
+    case 'challengeLost':
+      return { id: 'line.challengeLost', params: { server, ...observation } };
+    case 'challengeWon':
+      return { id: 'line.challengeWon', params: { server, ...observation } };
+    case 'handshakeTimedOut':
+      return { id: 'line.handshakeTimedOut', params: { server, ...observation } };
+    case 'messageOverwritten':
+      return { id: 'line.overwritten', params: { server, ...observation } };
+    case 'lastMessageResent':
+      return { id: 'line.lastMessageResent', params: { server, ...observation } };
+    default:
+      return assertNever(observation);
+  }
+}

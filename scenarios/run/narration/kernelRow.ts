@@ -1,0 +1,137 @@
+/** Lines about rows of the simulator: processes, faults, expectations and messages. */
+import type { ClientCommand, ZabMessage } from '../../../model/index.ts';
+import type { DiskFault, TraceRow } from '../../../sim/index.ts';
+import type { Expectation } from '../../story/resolve/resolved.ts';
+import type { TellingMessage as Sentence } from '../../text/tellingTypes.ts';
+import type { Message } from '../../text/narration/words.ts';
+import { toldExpectation } from '../expectations/expectationResult.ts';
+import { isBurst } from './asking.ts';
+import { narrateFault } from './faultRow.ts';
+import { type Narration, type Narrated, notesOf } from './narration.ts';
+import { clientNumber, partyOf } from './processes.ts';
+import { startsSoon } from './opening.ts';
+
+export function narrateKernelRow(narration: Narration, row: TraceRow): Narrated {
+  const { scenario } = narration;
+  const process = partyOf(scenario, row.node);
+  switch (row.kind) {
+    case 'start':
+      return started(narration, row);
+    case 'kill':
+      return ['key', { id: 'line.killed', params: { process } }];
+    case 'powerOff': {
+      const { lost, torn } = row.data as { readonly lost: number; readonly torn: boolean };
+      return ['key', { id: 'line.poweredOff', params: { process, lost, torn } }];
+    }
+    case 'exit': {
+      const { code } = row.data as { readonly code: number };
+      // Code 1 follows a refused start, which has its own line.
+      return [code === 1 ? 'detail' : 'key', { id: 'line.exited', params: { process, code } }];
+    }
+    case 'pause':
+      return ['key', { id: 'line.paused', params: { process } }];
+    case 'resume':
+      return ['key', { id: 'line.resumed', params: { process } }];
+    case 'clockChange': {
+      const { ratePpm, jumpUs } = row.data as { readonly ratePpm: number; readonly jumpUs: number };
+      return ['key', { id: 'line.clockChanged', params: { process, ratePpm, jumpUs } }];
+    }
+    case 'diskFault':
+      return ['key', { id: 'line.disk', params: { process, fault: row.data as DiskFault } }];
+    case 'command':
+      return commanded(narration, row);
+    case 'fault':
+      return narrateFault(narration, row);
+    case 'linkCut':
+    case 'linkHeal': {
+      const { from, to } = row.data as { readonly from: number; readonly to: number };
+      const ends = { from: partyOf(scenario, from), to: partyOf(scenario, to) };
+      return ['detail', { id: 'line.linkChanged', params: { ...ends, isCut: row.kind === 'linkCut' } }];
+    }
+    case 'messageHeld':
+    case 'messageReleased':
+      return held(narration, row);
+    case 'expect':
+      return ['key', expectation(narration, row)];
+    case 'send':
+    case 'deliver':
+      return message(row);
+    case 'drop': {
+      const { reason } = row.data as { readonly reason: string };
+      return [
+        'detail',
+        { id: 'line.dropped', params: { process, peer: partyOf(scenario, row.peer), reason } },
+      ];
+    }
+    default:
+      return null; // Timers, disks, queues and sockets: the trace has them.
+  }
+}
+
+/** Narrated with the first election, unless the server starts slowly. */
+function started(narration: Narration, { node }: TraceRow): Narrated {
+  if (clientNumber(narration.scenario, node) > 0) return null;
+  const life = notesOf(narration, node).life + 1;
+  const weight = startsSoon(narration.scenario) ? 'detail' : 'key';
+  return [weight, { id: 'line.booted', params: { server: node, life } }];
+}
+
+/** The requests of a client have lines of their own; only a command with many writes has one for all. */
+function commanded({ scenario }: Narration, { node, data }: TraceRow): Narrated {
+  const { command, peer: server } = data as { readonly command: ClientCommand; readonly peer: number };
+  if (command.do !== 'write' || !isBurst(command) || server === 0) return null;
+  const { path, count, window } = command;
+  const client = clientNumber(scenario, node);
+  return ['key', { id: 'line.clientWritesMany', params: { client, server, path, count, window } }];
+}
+
+function held({ scenario }: Narration, { kind, data }: TraceRow): Narrated {
+  const { from, to, message: what } = data as { from: number; to: number; message: Message };
+  const ends = { from: partyOf(scenario, from), to: partyOf(scenario, to) };
+  return kind === 'messageReleased'
+    ? ['key', { id: 'line.released', params: ends }]
+    : ['key', { id: 'line.held', params: { ...ends, message: withoutTree(what) } }];
+}
+
+function expectation({ scenario }: Narration, { data, t }: TraceRow): Sentence {
+  const judgement = data as { readonly expectation: Expectation; readonly met: boolean };
+  const { text, met, unjudged } = toldExpectation(scenario, { ...judgement, atUs: t });
+  if (unjudged !== null) return { id: 'line.notJudged', params: { text, why: unjudged } };
+  return met ? { id: 'line.asExpected', params: { text } } : { id: 'line.notAsExpected', params: { text } };
+}
+
+/** Handshakes and pings carry nothing worth a line; requests of clients have lines of their own. */
+function message({ kind, node: server, peer, data }: TraceRow): Narrated {
+  const sent = data as ZabMessage;
+  const isSent = kind === 'send';
+  switch (sent.type) {
+    case 'handshake':
+    case 'ping':
+    case 'connectRequest':
+    case 'connectResponse':
+    case 'clientRequest':
+    case 'clientReply':
+    case 'openSession':
+    case 'sessionOpened':
+    case 'ask':
+    case 'answer':
+    case 'watchEvent':
+      return null;
+    case 'notification': {
+      const { vote, round, state } = sent;
+      const params = { server, peer, vote, round, state };
+      return ['detail', { id: isSent ? 'line.sent' : 'line.received', params }];
+    }
+    default: {
+      const params = { server, peer, packet: withoutTree(sent) };
+      return ['detail', { id: isSent ? 'line.packetSent' : 'line.packetReceived', params }];
+    }
+  }
+}
+
+/** Lines are small: they carry no database. */
+function withoutTree<Sent extends Message>(sent: Sent): Sent {
+  if (sent.type !== 'snap') return sent;
+  const { type, zxid } = sent;
+  return { type, zxid } as Sent;
+}

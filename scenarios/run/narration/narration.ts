@@ -1,0 +1,101 @@
+/** What a narration remembers between rows, mostly about each process. */
+import { type QuorumSystem, neededForQuorum, totalOfQuorum } from '../../../model/index.ts';
+import { Backlog, type ProcessId, type SharedMap, type TraceRow } from '../../../sim/index.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { TellingMessage } from '../../text/tellingTypes.ts';
+import type { Measure, Tally } from '../../text/narration/words.ts';
+import type { Weight } from './line.ts';
+import type { Asking } from './asking.ts';
+import type { Awaited } from './awaited.ts';
+import type { Opening } from './opening.ts';
+import type { Expiries } from '../../../model/outcomes/expiries.ts';
+import type { Requests } from '../../../model/outcomes/requests.ts';
+
+/** The line for a row, without its time and place; null: none. */
+export type Narrated = readonly [Weight, TellingMessage] | null;
+
+/** Replaced, never edited. */
+export interface ServerNotes {
+  /** Whose votes it counts, if its `zoo.cfg` is not that of the ensemble. */
+  readonly quorum: QuorumSystem | null;
+  /** How many times the server has started. */
+  readonly life: number;
+  readonly startedUs: number;
+  /** Whether its start has been reported: together with other servers, or in its own line. */
+  readonly start: 'unreported' | 'reportedTogether' | 'reported';
+  /** The last quorum of votes that it saw. */
+  readonly tally: Tally | null;
+  /** Its last wait before a decision, and how often the wait restarted. */
+  readonly waitMs: number;
+  readonly renewals: number;
+  /** Whether a line has reported that it keeps asking. */
+  readonly isAsking: boolean;
+  /** As a leader: the highest epoch that a learner has reported. */
+  readonly highestPromise: number;
+  /** As a leader: learners whose last synchronisation was an empty DIFF. */
+  readonly emptyDiffs: readonly ProcessId[];
+  /** As a leader: learners that have accepted it. From then on syncLimit applies to them. */
+  readonly acknowledged: readonly ProcessId[];
+  /** As a learner: the leader that last synchronised it; 0: none. */
+  readonly leader: ProcessId;
+  /** As a learner: whether it has accepted its leader. From then on syncLimit applies. */
+  readonly hasAccepted: boolean;
+  /** Zxids of its narrated proposals that are not committed yet. */
+  readonly proposals: readonly number[];
+  /** Zxids of the session changes that it has proposed since its last narrated proposal. */
+  readonly sessions: Backlog<number>;
+}
+
+export interface Narration {
+  readonly scenario: ResolvedScenario;
+  readonly quorum: QuorumSystem;
+  /** Index: process. Replaced, never edited. */
+  notes: readonly (ServerNotes | undefined)[];
+  /** Epochs with a proposal in this run. Replaced, never edited. */
+  proposed: readonly number[];
+  /** The last zxid known to be committed, for each epoch. Replaced, never edited. */
+  committed: readonly number[];
+  asking: Asking;
+  /** These two include the row that is being narrated. */
+  readonly requests: Requests;
+  expiries: Expiries;
+  /** Sessions that have expired, whether or not their clients know. */
+  expired: SharedMap<true>;
+  opening: Opening;
+  awaited: readonly Awaited[];
+}
+
+export const noNotes: ServerNotes = {
+  quorum: null,
+  life: 0,
+  startedUs: 0,
+  start: 'unreported',
+  tally: null,
+  waitMs: 0,
+  renewals: 0,
+  isAsking: false,
+  highestPromise: 0,
+  emptyDiffs: [],
+  acknowledged: [],
+  leader: 0,
+  hasAccepted: false,
+  proposals: [],
+  sessions: Backlog.empty(),
+};
+
+/** @returns Whether the model made this row: an observation names its kind in its data too. Other rows are the simulator's. */
+export const isObservation = ({ kind, data }: TraceRow): boolean =>
+  (data as { readonly kind?: unknown } | null | undefined)?.kind === kind;
+
+export const notesOf = ({ notes }: Narration, process: ProcessId): ServerNotes => notes[process] ?? noNotes;
+
+/** @returns Whose votes a server counts. */
+export const quorumOf = (narration: Narration, server: ProcessId): QuorumSystem =>
+  notesOf(narration, server).quorum ?? narration.quorum;
+
+/** @returns What a quorum takes, as this server counts. */
+export function measureOf(narration: Narration, server: ProcessId): Measure {
+  const quorum = quorumOf(narration, server);
+  const unit = quorum.kind === 'majority' ? 'voters' : 'groups';
+  return { needed: neededForQuorum(quorum), total: totalOfQuorum(quorum), unit };
+}

@@ -1,0 +1,206 @@
+/** Remembers what later lines need of a row. */
+import {
+  counterOf,
+  epochOf,
+  type ClientCommand,
+  type Txn,
+  type ZabObservation,
+} from '../../../model/index.ts';
+import { Backlog, type ProcessId, type TraceRow } from '../../../sim/index.ts';
+import type { Tally } from '../../text/narration/words.ts';
+import { answered, asked, commanded, failed, isWriteReported } from './asking.ts';
+import { afterAwaited } from './awaited.ts';
+import { isObservation, measureOf, type Narration, noNotes, type ServerNotes, notesOf } from './narration.ts';
+import { afterOpening } from './opening.ts';
+import { startsSoon } from './opening.ts';
+import { startingWith } from './starting.ts';
+import { expiriesAfter } from '../../../model/outcomes/expiries.ts';
+import { noteRequests } from '../../../model/outcomes/requests.ts';
+import { seenIn } from '../../../sim/trace.ts';
+
+/** Before a row is narrated. */
+export function noteOutcomes(narration: Narration, row: TraceRow): void {
+  const seen = seenIn(row);
+  noteRequests(narration.requests, seen);
+  narration.expiries = expiriesAfter(narration.expiries, seen);
+  for (const { session } of narration.expiries.ended)
+    narration.expired = narration.expired.set(session, true);
+}
+
+export function noteRow(narration: Narration, row: TraceRow): void {
+  if (row.kind === 'roundStart') noteStart(narration, row.node);
+  const before = notesOf(narration, row.node);
+  const after = isObservation(row)
+    ? afterObservation(narration, before, row.data as ZabObservation, row.node)
+    : afterKernelRow(narration, before, row);
+  if (after !== before) setNotes(narration, row.node, after);
+  noteForAll(narration, row);
+  narration.opening = afterOpening(narration.opening, row);
+  narration.awaited = afterAwaited(narration.awaited, row);
+}
+
+/** One line reports all servers that start together. */
+function noteStart(narration: Narration, server: ProcessId): void {
+  if (notesOf(narration, server).start !== 'unreported') return;
+  for (const other of startingWith(narration, server))
+    setNotes(narration, other, { ...notesOf(narration, other), start: 'reportedTogether' });
+}
+
+function setNotes(narration: Narration, process: ProcessId, notes: ServerNotes): void {
+  const all = [...narration.notes];
+  all[process] = notes;
+  narration.notes = all;
+}
+
+function afterKernelRow(narration: Narration, before: ServerNotes, { kind, t }: TraceRow): ServerNotes {
+  if (kind !== 'start') return before;
+  const start = startsSoon(narration.scenario) ? 'unreported' : 'reported';
+  return { ...noNotes, life: before.life + 1, startedUs: t, start };
+}
+
+function afterObservation(
+  narration: Narration,
+  notes: ServerNotes,
+  observation: ZabObservation,
+  server: ProcessId,
+): ServerNotes {
+  switch (observation.kind) {
+    case 'recovered':
+      return observation.quorum === undefined ? notes : { ...notes, quorum: observation.quorum };
+    case 'roundStart':
+      return {
+        ...notes,
+        start: 'reported',
+        tally: null,
+        hasAccepted: false,
+        proposals: [],
+        sessions: Backlog.empty(),
+      };
+    case 'quorumSeen':
+      return { ...notes, tally: tallyOf(narration, observation, server) };
+    case 'finalizeWaitStart':
+      return { ...notes, waitMs: observation.ms, renewals: 0 };
+    case 'finalizeWaitRenewed':
+      return { ...notes, renewals: notes.renewals + 1 };
+    case 'finalizeWaitBroken':
+      return { ...notes, waitMs: 0, renewals: 0 };
+    case 'backOff':
+      return notes.isAsking ? notes : { ...notes, isAsking: true };
+    case 'leaderStarts':
+      return { ...notes, highestPromise: observation.acceptedEpoch, emptyDiffs: [], acknowledged: [] };
+    case 'learnerRegistered':
+      return observation.acceptedEpoch > notes.highestPromise
+        ? { ...notes, highestPromise: observation.acceptedEpoch }
+        : notes;
+    case 'syncDecided':
+      return syncDecided(notes, observation);
+    case 'syncReceived':
+      return { ...notes, leader: observation.leader };
+    case 'newLeaderAccepted':
+      return { ...notes, hasAccepted: true };
+    case 'proposed':
+      return afterProposal(narration, notes, observation);
+    case 'committed':
+      return notes.proposals.includes(observation.zxid)
+        ? { ...notes, proposals: notes.proposals.filter((zxid) => zxid !== observation.zxid) }
+        : notes;
+    default:
+      return notes;
+  }
+}
+
+function syncDecided(
+  notes: ServerNotes,
+  { learner, mode, committed, outstanding }: Extract<ZabObservation, { kind: 'syncDecided' }>,
+): ServerNotes {
+  const isEmpty = mode === 'DIFF' && committed + outstanding === 0;
+  const others = notes.emptyDiffs.filter((one) => one !== learner);
+  return {
+    ...notes,
+    emptyDiffs: isEmpty ? [...others, learner] : others,
+    acknowledged: notes.acknowledged.filter((one) => one !== learner),
+  };
+}
+
+function afterProposal(
+  { asking }: Narration,
+  notes: ServerNotes,
+  { record }: Extract<ZabObservation, { kind: 'proposed' }>,
+): ServerNotes {
+  const { zxid, cxid, txn } = record;
+  if (changesSession(txn)) return { ...notes, sessions: notes.sessions.push(zxid) };
+  if (txn.type !== 'set') return notes;
+  if (!isWriteReported(asking, cxid, txn.path))
+    return notes.sessions.length === 0 ? notes : { ...notes, sessions: Backlog.empty() };
+  return { ...notes, proposals: [...notes.proposals, zxid], sessions: Backlog.empty() };
+}
+
+function changesSession(txn: Txn): boolean {
+  const { type } = txn.type === 'service' ? txn.body : txn;
+  return type === 'createSession' || type === 'closeSession';
+}
+
+export function tallyOf(
+  narration: Narration,
+  { vote, voters, needed }: Extract<ZabObservation, { kind: 'quorumSeen' }>,
+  server: ProcessId,
+): Tally {
+  return { ...measureOf(narration, server), leader: vote.leader, voters, needed };
+}
+
+/** Notes that lines about several processes need. */
+function noteForAll(narration: Narration, { kind, node, t, data }: TraceRow): void {
+  switch (kind) {
+    case 'command':
+      narration.asking = commanded(narration.asking, node, (data as { command: ClientCommand }).command);
+      return;
+    case 'clientAsks':
+      narration.asking = asked(
+        narration.asking,
+        node,
+        t,
+        data as Extract<ZabObservation, { kind: typeof kind }>,
+      );
+      return;
+    case 'clientAnswered':
+      narration.asking = answered(narration.asking, node, (data as { cxid: number }).cxid);
+      return;
+    case 'clientFails':
+      narration.asking = failed(narration.asking, node);
+      return;
+    case 'newLeaderAccepted':
+      return noteAcceptance(narration, node, (data as { leader: number }).leader);
+    case 'proposed':
+      return noteProposed(narration, (data as { epoch: number }).epoch);
+    case 'committed':
+      return noteCommitted(narration, (data as { zxid: number }).zxid);
+    case 'leaderActive':
+      return noteCommitted(narration, (data as { zxid: number }).zxid);
+    default:
+  }
+}
+
+/** The leader reads the acknowledgement a moment later. */
+function noteAcceptance(narration: Narration, learner: ProcessId, leader: ProcessId): void {
+  const notes = notesOf(narration, leader);
+  setNotes(narration, leader, { ...notes, acknowledged: [...notes.acknowledged, learner] });
+}
+
+function noteProposed(narration: Narration, epoch: number): void {
+  if (!narration.proposed.includes(epoch)) narration.proposed = [...narration.proposed, epoch];
+}
+
+function noteCommitted(narration: Narration, zxid: number): void {
+  if (counterOf(zxid) === 0) return;
+  const others = narration.committed.filter((last) => epochOf(last) !== epochOf(zxid));
+  const before = narration.committed.find((last) => epochOf(last) === epochOf(zxid)) ?? 0;
+  narration.committed = [...others, Math.max(before, zxid)];
+}
+
+/** @returns Whether a transaction was proposed in this run, and not before it. */
+export const isProposedHere = ({ proposed }: Narration, zxid: number): boolean =>
+  proposed.includes(epochOf(zxid));
+
+/** @returns Whether a transaction is known to have been committed in this run. */
+export const isKnownCommitted = ({ committed }: Narration, zxid: number): boolean =>
+  committed.some((last) => epochOf(last) === epochOf(zxid) && zxid <= last);

@@ -1,0 +1,131 @@
+/** Lines about znodes, sessions and watches. */
+import type { Reply, ServiceRequest, SessionObservation } from '../../../model/index.ts';
+import { takesZxid } from '../../../model/outcomes/replies.ts';
+import type { RequestEvent } from '../../../model/outcomes/requests.ts';
+import type { ProcessId, TraceRow } from '../../../sim/index.ts';
+import type { Narrated, Narration } from './narration.ts';
+import { clientLabel } from './processes.ts';
+
+/** Rows that have a line of their own: those of `write` and `read` steps, and the end of a client. */
+const OF_OTHERS: readonly string[] = ['clientAsks', 'clientAnswered', 'clientFails', 'kill', 'powerOff'];
+
+/** @returns The line for what a client learns in a row, or for the commit that ends a session. */
+export function narrateOutcome(narration: Narration, { kind, node }: TraceRow): Narrated {
+  const expiry = narration.expiries.ended[0];
+  if (expiry !== undefined && expiry.zxid !== null && (kind === 'committed' || kind === 'delivered')) {
+    const { session, zxid } = expiry;
+    return [
+      'key',
+      {
+        id: 'told.expiryCommitted',
+        params: { server: node, client: holderOf(narration, session), session, zxid },
+      },
+    ];
+  }
+  const event = narration.requests.latest.at(-1);
+  return event === undefined || event.caller.client === 0 || OF_OTHERS.includes(kind)
+    ? null
+    : narrateEvent(narration, event);
+}
+
+function narrateEvent(narration: Narration, event: RequestEvent): Narrated {
+  const { scenario } = narration;
+  const client = clientLabel(scenario, event.caller.client);
+  switch (event.kind) {
+    case 'asked':
+      return null;
+    case 'answered': {
+      const { server, reply } = event.answered;
+      const request = event.answered.request as ServiceRequest;
+      if (request.type === 'ping') return null;
+      return [
+        'key',
+        {
+          id: 'told.requestAnswered',
+          params: { client, server, request, reply: withErrorOfPart(request, reply) },
+        },
+      ];
+    }
+    case 'lost': {
+      const request = event.pending.request as ServiceRequest;
+      return [
+        'key',
+        {
+          id: 'told.requestLost',
+          params: { client, server: event.caller.server, request, isWrite: takesZxid(request) },
+        },
+      ];
+    }
+    case 'notified': {
+      // The client hears of a change that it has missed. Before 3.9.0 such an event looks like any other.
+      const isLate = event.event.zxid < 0 && scenario.run.ensemble.release.startsWith('3.9.');
+      return ['key', { id: 'told.watchFired', params: { client, event: event.event, isLate } }];
+    }
+    case 'session':
+      return narrateState(narration, client, event);
+  }
+}
+
+function narrateState(
+  { expired, requests }: Narration,
+  client: number | string,
+  {
+    caller: { server, session },
+    state,
+    timeoutMs,
+    isKnown,
+  }: Extract<RequestEvent, { readonly kind: 'session' }>,
+): Narrated {
+  if (state === 'connected')
+    return ['key', { id: 'told.sessionConnected', params: { client, server, timeoutMs, isAgain: isKnown } }];
+  if (state !== 'disconnected')
+    return ['key', { id: 'told.sessionEnded', params: { client, server, state } }];
+  const hasEnded = expired.get(session ?? '') === true;
+  const writes = requests.latest.filter(
+    (one) => one.kind === 'lost' && takesZxid(one.pending.request),
+  ).length;
+  return [
+    'key',
+    { id: 'told.sessionDisconnected', params: { client, server, hasEnded, ...(writes > 0 && { writes }) } },
+  ];
+}
+
+function holderOf({ scenario, requests }: Narration, session: string): number | string | null {
+  const client = requests.clients.get(session);
+  return client === undefined ? null : clientLabel(scenario, client);
+}
+
+/** @returns The line for what a server decides about a session. */
+export function narrateSession(
+  narration: Narration,
+  server: ProcessId,
+  observation: SessionObservation,
+): Narrated {
+  if (observation.kind === 'sessionExpired') {
+    const { session, timeoutMs, silentMs, isLocal = false } = observation;
+    const client = holderOf(narration, session);
+    return [
+      'key',
+      { id: 'told.sessionExpired', params: { server, client, session, timeoutMs, silentMs, isLocal } },
+    ];
+  }
+  if (observation.kind !== 'clientAhead') return null;
+  const { client: process, lastZxidSeen: seen, zxid } = observation;
+  const outside = narration.requests.queues.findLast(
+    ({ caller }) =>
+      caller.process === process &&
+      caller.server === server &&
+      caller.claimedZxid === seen &&
+      caller.client > 0,
+  );
+  const client = clientLabel(narration.scenario, outside?.caller.client ?? process);
+  return ['key', { id: 'told.clientAhead', params: { client, server, seen, zxid } }];
+}
+
+/** The reply to a multi that has failed says OK. The first error among its parts is the reason. */
+function withErrorOfPart({ type }: { readonly type: string }, reply: Reply): Reply {
+  if (type !== 'multi' || reply.body?.type !== 'results') return reply;
+  for (const result of reply.body.results)
+    if (result.type === 'error' && result.error !== 'OK') return { ...reply, error: result.error };
+  return reply;
+}

@@ -1,0 +1,19 @@
+/** The reason of an outage, as a message. */
+import type { TellingMessage } from '../../text/tellingTypes.ts';
+import type { Outage } from './outages.ts';
+
+export function outageText({ cause, withoutQuorumUs }: Outage): TellingMessage {
+  switch (cause.kind) {
+    case 'firstElection':
+      return { id: 'outage.firstElection', params: { withoutQuorumUs } };
+    case 'leaderStopped':
+    case 'leaderPaused':
+    case 'steppedDown':
+    case 'writesWait':
+      return { id: `outage.${cause.kind}`, params: { leader: cause.leader, withoutQuorumUs } };
+    case 'quorumLost': {
+      const { leader, missing } = cause;
+      return { id: 'outage.quorumLost', params: { leader, missing, withoutQuorumUs } };
+    }
+  }
+}

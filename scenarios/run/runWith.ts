@@ -1,0 +1,119 @@
+/**
+ * The actor, the world and the plan of a story, combined into a run that checks the given properties. The page starts its first story with
+ * this module alone, so it must not import the built-in properties, nor what explains an expectation that is not met.
+ */
+import { zab, type ZabProcess, type ZabVocabulary } from '../../model/index.ts';
+import { type Actor, type Anchor, type ProcessId, type Property, Run, World } from '../../sim/index.ts';
+import { chronicleOf, chronicleProperty } from './chronicle.ts';
+import { type Instant, isMet } from './expectations/expectation.ts';
+import type {
+  Expectation,
+  GivenDecision,
+  ResolvedScenario,
+  RunDescription,
+} from '../story/resolve/resolved.ts';
+import { clientProcess } from '../story/resolve/servers.ts';
+import type { foundInstead } from './expectations/foundInstead.ts';
+import { outagesOf, outagesProperty } from './outages/outages.ts';
+import { mapped } from '../../sim/data/mapped.ts';
+
+/** A run of the protocol under a story. */
+export type ZabRun = Run<ZabProcess, ZabVocabulary, Expectation>;
+
+/** What a run is made of beside its description: for those who record and replay. */
+export interface RunParts {
+  /** The built-in one by default. */
+  readonly protocol?: (ensemble: RunDescription['ensemble']) => Actor<ZabProcess, ZabVocabulary>;
+  /** Keeps what chance decides, by meaning, and where faults happen: `world.decisions`. */
+  readonly keepsDecisions?: boolean;
+  /** Has no digest, which takes a tenth of the time: no other run is compared with it. */
+  readonly isIncomparable?: boolean;
+  /** What chance decides; by default, what the story says. */
+  readonly given?: readonly GivenDecision[];
+  /** Steps that happened in another run; they happen at the same places of this one. */
+  readonly anchors?: readonly Anchor[];
+  /** Checked besides the built-in ones. */
+  readonly properties?: readonly Property<ZabProcess>[];
+  /** Leaves out the built-in properties, which take a third of the time; outages are still recorded. */
+  readonly isUnchecked?: boolean;
+  /** Records no outages, which take a twentieth of the time. */
+  readonly skipsOutages?: boolean;
+}
+
+/** What every run keeps for its result. */
+export const recorders: readonly Property<ZabProcess>[] = [chronicleProperty, outagesProperty];
+
+/**
+ * @param properties - What the run checks, with `recorders`.
+ * @param explain - Says what was found instead of what an expectation expects; null: nothing does.
+ * @returns The run at time 0: nothing has happened yet.
+ */
+export function runWith(
+  properties: readonly Property<ZabProcess>[],
+  { run }: Pick<ResolvedScenario, 'run'>,
+  parts: Omit<RunParts, 'properties' | 'isUnchecked' | 'skipsOutages'> = {},
+  explain: typeof foundInstead | null = null,
+): ZabRun {
+  const { anchors } = parts;
+  const world = createWorld(run, parts);
+  const instantOf = (at: World<ZabProcess, ZabVocabulary>, running: ZabRun): Instant => ({
+    atUs: at.nowUs,
+    states: at.states(),
+    chronicle: chronicleOf(running),
+    verdicts: () => running.verdicts(),
+    outages: () => outagesOf(running).outages,
+  });
+  return Run.begin<ZabProcess, ZabVocabulary, Expectation>(world, {
+    plan: run.steps,
+    properties,
+    ...(run.inputs === undefined ? {} : { inputs: run.inputs }),
+    ...(anchors === undefined ? {} : { anchors }),
+    judge: (expectation, at, running) => isMet(expectation, run, instantOf(at, running)),
+    ...(explain === null
+      ? {}
+      : { describe: (expectation, at, running) => explain(expectation, run, instantOf(at, running)) }),
+  });
+}
+
+/**
+ * What the digest begins with. With and without open bugs a story is the same run until one of them acts. An ensemble that serves clients
+ * knows neither what they will do nor when it will end, and its recording has the same digest.
+ */
+function identityOf({ ensemble, inputs, ...others }: RunDescription): object {
+  const { bugs: _bugs, ...named } = ensemble;
+  const identity = { ...others, ensemble: named };
+  return inputs === undefined ? identity : { ...identity, untilUs: null };
+}
+
+/** @returns The world of a run at time 0, which nothing watches. */
+export function createWorld(run: RunDescription, parts: RunParts = {}): World<ZabProcess, ZabVocabulary> {
+  const {
+    isIncomparable = false,
+    protocol = zab,
+    keepsDecisions = false,
+    given = run.decisions ?? [],
+  } = parts;
+  const isDecided = keepsDecisions || given.length > 0;
+  const decisions = {
+    given: new Map(given.map(({ meaning, value }) => [meaning, value])),
+    isKept: keepsDecisions,
+  };
+  return World.create(protocol(run.ensemble), {
+    seed: run.seed,
+    processes: processesOf(run),
+    network: run.network,
+    disk: run.disk,
+    handOver: run.handOver,
+    ...(isIncomparable ? { digest: 'none' } : { identity: identityOf(run) }),
+    ...(isDecided ? { decisions } : {}),
+  });
+}
+
+/** The servers, and after them the clients. */
+function processesOf({ ensemble }: RunDescription): readonly ProcessId[] {
+  const servers = mapped(ensemble.servers, ({ id }) => id);
+  const clients = Array.from({ length: ensemble.clients ?? 0 }, (_, index) =>
+    clientProcess({ servers }, index + 1),
+  );
+  return [...servers, ...clients];
+}

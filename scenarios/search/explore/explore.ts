@@ -1,0 +1,99 @@
+/** Searches every order from the end of a story, and turns what breaks into a story. */
+import { digestOf, type ProcessId } from '../../../sim/index.ts';
+import { Branch, noteSeen, watch } from '../../../sim/choices/branch.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { isService } from '../../story/resolve/clients.ts';
+import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { clientProcess } from '../../story/resolve/servers.ts';
+import { beginRun } from '../../run/run.ts';
+import { VERSION } from '../../run/version.ts';
+import { type Bound, budgetOf } from './bound.ts';
+import { checked } from './checkedProperties.ts';
+import { storyOfPath } from './counterexample.ts';
+import type { ZabBranch } from './hashes.ts';
+import type { Cast } from './moves.ts';
+import { type SentTimes, timePath } from './replayPath.ts';
+import { Search, type SearchOptions } from './search.ts';
+
+/** Raise it when states get other hashes: a search that was saved with the old ones cannot be resumed. */
+const HASHES_VERSION = 3;
+
+/** Sessions count pings and keep times, so no state comes again, and a search without a limit would never end. */
+const SESSIONS_WITHIN_US = 10_000_000;
+
+export class Exploration {
+  /** How much virtual time may pass; null: any. */
+  readonly withinUs: number | null;
+  readonly search: Search;
+  private readonly story: Scenario;
+  private readonly resolved: ResolvedScenario;
+  private readonly cast: Cast;
+  private readonly budget: number;
+
+  constructor(story: Scenario, bound: Bound, options: Omit<SearchOptions, 'cast' | 'budget'> = {}) {
+    const { servers, clients } = castOf(story);
+    // A story without clients has none in its world; the search needs one that writes.
+    this.story = { ...story, ensemble: { ...story.ensemble, clients: Math.max(1, clients) } };
+    this.resolved = resolveScenario(this.story);
+    this.budget = budgetOf(bound);
+    const root = branchAtEnd(this.resolved);
+    const client = clientProcess({ servers }, 1);
+    this.cast = { servers, client, through: usedBy(client, root, servers) };
+    const hasSessions = story.steps.some(isService) || story.recorded !== undefined;
+    this.withinUs = options.withinUs ?? (hasSessions ? SESSIONS_WITHIN_US : null);
+    this.search = new Search(root, {
+      ...options,
+      withinUs: this.withinUs,
+      cast: this.cast,
+      budget: this.budget,
+    });
+  }
+
+  /** @returns The same for the same search: a saved one continues only from its own beginning. */
+  get identity(): string {
+    return digestOf({
+      version: VERSION,
+      hashes: HASHES_VERSION,
+      run: this.resolved.run,
+      budget: this.budget,
+      withinUs: this.withinUs,
+    });
+  }
+
+  /** @returns What was found, as a story, or null if no times force its order. */
+  counterexample(): Scenario | null {
+    const { found } = this.search;
+    if (found === null) return null;
+    const sent: SentTimes = new Map();
+    const root = branchAtEnd(this.resolved, sent);
+    const timed = timePath(root, sent, found.path, this.budget, this.cast);
+    return timed === null ? null : storyOfPath(this.story, timed, this.cast);
+  }
+}
+
+/** The server that the client has a session with; the last server, if it has none. */
+function usedBy(client: ProcessId, { world }: ZabBranch, servers: readonly ProcessId[]): ProcessId {
+  const state = world.stateOf(client);
+  const server = state?.kind === 'client' && state.connection !== null ? state.server : 0;
+  return state !== null && servers.includes(server) ? server : Math.max(...servers);
+}
+
+/**
+ * @param sent - Is filled for a replay.
+ * @returns The state at the end of a story, with everything that was seen up to there.
+ */
+function branchAtEnd({ run: description }: Pick<ResolvedScenario, 'run'>, sent?: SentTimes): ZabBranch {
+  const keepsDecisions = sent !== undefined;
+  const run = beginRun({ run: description }, { isIncomparable: true, isUnchecked: true, keepsDecisions });
+  const { world } = run;
+  const monitors = watch(world, checked);
+  while (run.step(description.untilUs)) {
+    noteSeen(world, monitors);
+    if (sent === undefined) continue;
+    for (const event of (world as unknown as ZabBranch['kernel']).queue.inOrder())
+      if (!sent.has(event)) sent.set(event, world.nowUs);
+  }
+  world.waitUntil(description.untilUs);
+  return Branch.from(world, monitors);
+}

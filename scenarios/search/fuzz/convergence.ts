@@ -1,0 +1,151 @@
+/** Whether the servers that get no more faults in the second act recover. */
+import { containsQuorum, counterOf, isServing, readTree, type Server } from '../../../model/index.ts';
+import { equalValues, type ProcessId } from '../../../sim/index.ts';
+import { chronicleOf } from '../../run/chronicle.ts';
+import type { Message } from '../../text/message.ts';
+import type { ZabRun } from '../../run/runWith.ts';
+import { establishedLeader, serverAt, type ZabStates } from '../../run/serverFacts.ts';
+import { FRESH } from './drawStory.ts';
+import type { Swarm } from './swarm.ts';
+
+export type Convergence =
+  /** How many virtual milliseconds after the last fault they agreed again. */
+  | { readonly kind: 'recoverable'; readonly tookMs: number }
+  | { readonly kind: 'unrecoverable'; readonly because: Message };
+
+/** When the second act begins, and for which servers. */
+type Settled = Pick<Swarm, 'busyMs' | 'core'>;
+
+/**
+ * @returns Whether a quorum of the core runs, and all that run follow one established leader and have applied
+ *   a write of the second act. A server that has ended itself does not count: nothing starts it again.
+ */
+export function hasConverged(run: ZabRun, { busyMs, core }: Settled): boolean {
+  const { world } = run;
+  if (world.nowUs <= busyMs * 1_000) return false;
+  const states = world.states();
+  const leader = leaderOf(core, states);
+  if (leader === null) return false;
+  const running = core.filter((id) => serverAt(states, id) !== null);
+  return hasQuorum(running, states) && running.every((id) => hasCaughtUp(serverAt(states, id), leader.id));
+}
+
+/** The established leader, where the core has one. */
+function leaderOf(core: readonly ProcessId[], states: ZabStates): Readonly<Server> | null {
+  const leader = establishedLeader(states);
+  return leader !== null && core.includes(leader) ? serverAt(states, leader) : null;
+}
+
+function hasCaughtUp(server: Readonly<Server> | null, leader: ProcessId): boolean {
+  if (server === null || readTree(server.database.tree, FRESH) === null) return false;
+  const { role } = server;
+  if (role.kind === 'leading') return server.id === leader;
+  if (role.kind !== 'following' && role.kind !== 'observing') return false;
+  return role.leader === leader && role.stage.kind === 'broadcasting';
+}
+
+/** @returns The verdict on a run that has ended and in which nothing broke. */
+export function convergenceOf(run: ZabRun, swarm: Settled): Convergence {
+  if (hasConverged(run, swarm))
+    return { kind: 'recoverable', tookMs: run.world.nowUs / 1_000 - swarm.busyMs };
+  return { kind: 'unrecoverable', because: reasonOf(run, swarm) };
+}
+
+/**
+ * Reasons why a quorum of ZooKeeper servers may not recover although no fault is left. The most certain
+ * reason comes first.
+ */
+function reasonOf(run: ZabRun, { core }: Settled): Message {
+  const states = run.world.states();
+  const running = core.filter((id) => serverAt(states, id) !== null);
+  return (
+    missingQuorum(run, core, running) ??
+    untrustedQuorum(running, states) ??
+    laterEpoch(running, states) ??
+    lostPacket(run, running) ??
+    differentVotes(running, states) ??
+    lateLeader(running, states) ?? { id: 'fuzz.unexplained', params: {} }
+  );
+}
+
+/** Servers that do not start, or that ended themselves when their disks failed. Nothing starts them again. */
+function missingQuorum(
+  run: ZabRun,
+  core: readonly ProcessId[],
+  running: readonly ProcessId[],
+): Message | null {
+  if (hasQuorum(running, run.world.states())) return null;
+  const down = core.filter((id) => !running.includes(id));
+  const { exits } = chronicleOf(run);
+  const refusing = down.flatMap((server) => {
+    const refusal = exits.findLast((exit) => exit.server === server)?.refusal;
+    return refusal === undefined || refusal === null ? [] : [{ server, refusal }];
+  });
+  if (refusing.length > 0) return { id: 'fuzz.refused', params: { refusing } };
+  return { id: 'fuzz.exited', params: { servers: down } };
+}
+
+/** A server with an untrusted empty database has no vote. It joins a leader, but cannot help to elect one. */
+function untrustedQuorum(running: readonly ProcessId[], states: ZabStates): Message | null {
+  const untrusted = running.filter((id) => serverAt(states, id)?.isUntrusted === true);
+  const trusted = running.filter((id) => !untrusted.includes(id));
+  return untrusted.length === 0 || hasQuorum(trusted, states)
+    ? null
+    : { id: 'fuzz.untrusted', params: { servers: untrusted } };
+}
+
+/**
+ * A server that has promised a later epoch than its leader's refuses that leader. It joins after another
+ * election at the earliest.
+ */
+function laterEpoch(running: readonly ProcessId[], states: ZabStates): Message | null {
+  const leader = leaderOf(running, states);
+  if (leader?.role.kind !== 'leading') return null;
+  const { epoch } = leader.role;
+  for (const id of running) {
+    const promised = serverAt(states, id)?.acceptedEpoch ?? 0;
+    if (promised > epoch)
+      return { id: 'fuzz.laterEpoch', params: { server: id, promised, leader: leader.id, epoch } };
+  }
+  return null;
+}
+
+/** Until 3.4.5 a server joins a leader only if a quorum names it with the same round (ZOOKEEPER-1732). */
+function differentVotes(running: readonly ProcessId[], states: ZabStates): Message | null {
+  const leader = leaderOf(running, states);
+  if (leader === null || leader.release.votesOfEpoch) return null;
+  const servers = running.filter((id) => serverAt(states, id)?.role.kind === 'looking');
+  const votes = running.filter((id) => !servers.includes(id)).map((id) => serverAt(states, id)?.currentVote);
+  if (servers.length === 0 || votes.every((vote) => equalValues(vote, leader.currentVote))) return null;
+  return { id: 'fuzz.differentVotes', params: { servers } };
+}
+
+/** A leader may use all the time that it has, and then the clients have stopped trying. */
+function lateLeader(running: readonly ProcessId[], states: ZabStates): Message | null {
+  const leader = leaderOf(running, states);
+  if (leader?.role.kind !== 'leading' || counterOf(leader.role.proposals.lastProposed) > 0) return null;
+  const areServing = running.flatMap((id) => serverAt(states, id) ?? []).every(isServing);
+  return areServing ? { id: 'fuzz.lateLeader', params: { leader: leader.id } } : null;
+}
+
+/** Only a message that was lost several times takes this long. */
+const RESENT_MS = 5_000;
+
+/**
+ * TCP doubles its wait after each loss, up to two minutes, and continues waiting after the fault has ended. What comes later on the connection
+ * waits, too.
+ */
+function lostPacket({ world }: ZabRun, running: readonly ProcessId[]): Message | null {
+  for (const { kind, atUs, process: to, peer: from } of world.inFlight()) {
+    if (kind !== 'message' || atUs === null || !running.includes(from) || !running.includes(to)) continue;
+    const inMs = (atUs - world.nowUs) / 1_000;
+    if (inMs > RESENT_MS)
+      return { id: 'fuzz.lostPacket', params: { from, to, seconds: Math.ceil(inMs / 1_000) } };
+  }
+  return null;
+}
+
+function hasQuorum(ids: readonly ProcessId[], states: ZabStates): boolean {
+  const quorum = ids.map((id) => serverAt(states, id)?.config.quorum).find((some) => some !== undefined);
+  return quorum !== undefined && containsQuorum(quorum, ids);
+}

@@ -1,0 +1,127 @@
+/**
+ * What clients with sessions do in the first act: they make znodes of every kind in a small tree, watch it, move to other servers, and sometimes
+ * are silent until their sessions expire. There are few paths, so that clients meet.
+ */
+import type { AuthoredServerList } from '../../story/authored/authoredEnsemble.ts';
+import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../../story/authored/authoredService.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { type DisturbanceContext, drawMoment, ms, thenAfter, when } from './disturbances/context.ts';
+import type { RandomChoices } from '../../run/randomChoices.ts';
+
+/** Mostly parents of others. */
+const UPPER = ['/a', '/b'] as const;
+const LOWER = ['/a/a', '/a/b', '/b/a', '/b/a/a'] as const;
+
+export function drawSessions(context: DisturbanceContext): readonly AuthoredStep[] {
+  const { choices, swarm } = context;
+  const lastMs = swarm.busyMs - 5_000; // The longest pause ends within the first act.
+  // Most other paths need these two, which may be deleted or not be there yet.
+  const first = UPPER.map(
+    (path): AuthoredStep => ({ every: ms(2_000), times: 6, create: { path, by: 1, data: '0' } }),
+  );
+  const visits = Array.from({ length: choices.between(10, 30) }, () => {
+    const by = choices.between(1, swarm.clients);
+    const moment = choices.chance(80) ? { at: ms(choices.below(lastMs)) } : drawMoment(context);
+    return [
+      when(moment, drawRequest(context, by, choices.chance(25))),
+      // Some are sent at once: the leader checks them before those in front of them are applied.
+      ...Array.from({ length: choices.pick([0, 1, 2, 5]) }, () =>
+        thenAfter(choices.pick([0, 0, 1, 20]), drawRequest(context, by, false)),
+      ),
+    ];
+  });
+  return [...first, ...visits.flat()];
+}
+
+/** In some runs sessions begin on one server only. */
+export const drawSessionSettings = (
+  choices: RandomChoices,
+): Pick<AuthoredServerList, 'localSessionsEnabled' | 'localSessionsUpgradingEnabled'> =>
+  choices.chance(15) ? { localSessionsEnabled: true, localSessionsUpgradingEnabled: choices.chance(70) } : {};
+
+const drawPath = (choices: RandomChoices): string => choices.pick(choices.chance(30) ? UPPER : LOWER);
+
+type Step = AuthoredService & { readonly for?: string };
+
+function drawRequest({ choices, swarm, ids }: DisturbanceContext, by: number, moves: boolean): Step {
+  const { tickTime } = swarm;
+  const asked = {
+    by,
+    ...(moves ? { through: choices.pick(ids) } : {}),
+    timeout: ms(tickTime * choices.pick([3, 6, 20])),
+  };
+  const path = drawPath(choices);
+  const read = {
+    path,
+    ...asked,
+    ...(choices.chance(60) ? { watch: true } : {}),
+    ...(choices.chance(20) ? { sync: true } : {}),
+  };
+  switch (choices.below(24)) {
+    case 0:
+      return { closeSession: { by } };
+    case 1:
+      return { pauseClient: { by }, for: ms(tickTime * choices.pick([1, 3, 6, 12])) };
+    case 2:
+    case 3:
+      return { watch: { path, ...asked, ...(choices.chance(50) ? { below: true } : {}) } };
+    case 4:
+    case 5:
+    case 6:
+      return { get: read };
+    case 7:
+    case 8:
+    case 9:
+      return { children: read };
+    case 10:
+    case 11:
+      return { exists: read };
+    case 12:
+    case 13: {
+      const parts = Array.from({ length: choices.between(1, 4) }, () => drawChange(choices));
+      return { multi: { ...asked, parts } };
+    }
+    default: {
+      const change = drawChange(choices);
+      if ('create' in change) return { create: { ...change.create, ...asked } };
+      if ('set' in change) return { set: { ...change.set, ...asked } };
+      return 'delete' in change ? { delete: { ...change.delete, ...asked } } : { get: read };
+    }
+  }
+}
+
+function drawChange(choices: RandomChoices): AuthoredPart {
+  const path = drawPath(choices);
+  const version = choices.pick([-1, -1, -1, 0, 1]);
+  switch (choices.below(10)) {
+    case 0:
+      return { check: { path, version } };
+    case 1:
+    case 2:
+      return { delete: { path, version } };
+    case 3:
+    case 4:
+    case 5:
+      return { set: { path, data: `${choices.below(100)}`, version } };
+    default:
+      return { create: { path, ...drawKind(choices) } };
+  }
+}
+
+type Kind = Pick<AuthoredCreate, 'ephemeral' | 'sequential' | 'container' | 'ttl'>;
+
+function drawKind(choices: RandomChoices): Kind {
+  const sequence = choices.chance(25) ? { sequential: true } : {};
+  switch (choices.below(8)) {
+    case 0:
+      return { container: true };
+    case 1:
+      return { ttl: ms(choices.pick([1, 500, 30_000])), ...sequence };
+    case 2:
+    case 3:
+    case 4:
+      return sequence;
+    default:
+      return { ephemeral: true, ...sequence };
+  }
+}

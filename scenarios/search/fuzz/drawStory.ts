@@ -1,0 +1,156 @@
+/**
+ * A story of two acts, drawn from one seed. The first act has all faults that the swarm allows: no safety
+ * property may break. In the second act a quorum gets no more faults: it must recover.
+ */
+import { recoveryBoundMs } from '../../../model/index.ts';
+import type { AuthoredServerList } from '../../story/authored/authoredEnsemble.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { applySettings } from '../../story/settings.ts';
+import { RandomChoices } from '../../run/randomChoices.ts';
+import { disturb } from './disturbances/disturbances.ts';
+import { drawSessions, drawSessionSettings } from './drawSessions.ts';
+import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
+import { priorities } from './priorities.ts';
+import type { Swarm } from './swarm.ts';
+import { drawStalls } from './disturbances/rounds.ts';
+
+/** The path that only clients of the second act write to. */
+export const FRESH = '/fresh';
+
+/** @returns The story of the run with this seed: plain data, as a person would write it. */
+export function drawStory(swarm: Swarm, seed: string): Scenario {
+  const choices = new RandomChoices(seed, 'story');
+  const ids = serversOf(swarm);
+  const context: DisturbanceContext = { choices, swarm, ids, number: 0 };
+  const story: Scenario = {
+    zablab: 1,
+    name: 'fuzz',
+    ensemble: ensembleOf(swarm, ids, new RandomChoices(seed, 'ensemble')),
+    network: { latency: swarm.latency },
+    disk: swarm.disk,
+    handOver: swarm.handOver,
+    seed,
+    bugs: swarm.bugs,
+    steps: [
+      ...starts(context),
+      ...writes(context),
+      ...(swarm.profile === 'sessions' ? drawSessions(context) : []),
+      ...disturbances(context, swarm),
+      ...(swarm.search === 'priorities' ? priorities(context) : []),
+      ...secondAct(swarm),
+    ],
+    ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
+    until: ms(swarm.busyMs + secondActMs(swarm)),
+  };
+  return swarm.settings === undefined ? story : applySettings(story, swarm.settings);
+}
+
+const serversOf = ({ servers, observers }: Swarm): readonly number[] =>
+  Array.from({ length: servers + observers }, (_, index) => index + 1);
+
+function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices): AuthoredServerList {
+  const { servers, untrusted, groups, weights, snapCount, counterMax, snapshotSizeFactor } = swarm;
+  const { tickTime, initLimit, syncLimit, cnxTimeout, maxNotificationInterval, release, variants } = swarm;
+  return {
+    servers:
+      untrusted.length === 0 ? ids.length : ids.map((id) => (untrusted.includes(id) ? { id, zxid: -1 } : id)),
+    ...(swarm.observers === 0 ? {} : { observers: ids.filter((id) => id > servers) }),
+    ...(groups === null ? {} : { groups }),
+    ...(weights === null ? {} : { weights }),
+    tickTime,
+    initLimit,
+    syncLimit,
+    cnxTimeout,
+    maxNotificationInterval,
+    ...(swarm.maxSessionTimeout === undefined ? {} : { maxSessionTimeout: swarm.maxSessionTimeout }),
+    ...(snapCount === null ? {} : { snapCount }),
+    ...(counterMax === null ? {} : { counterMax }),
+    ...(snapshotSizeFactor === null ? {} : { snapshotSizeFactor }),
+    release,
+    ...(swarm.profile === 'sessions' ? drawSessionSettings(choices) : {}),
+    variants,
+    clients: swarm.clients + freshWriters(swarm).length,
+  };
+}
+
+function starts({ choices, swarm, ids }: DisturbanceContext): readonly AuthoredStep[] {
+  if (!swarm.startsApart) return [{ at: '0s', start: 'all' }];
+  return [{ at: '0s', start: choices.shuffled(ids), apart: ms(choices.pick([1, 50, 200, 700])) }];
+}
+
+function writes(context: DisturbanceContext): readonly AuthoredStep[] {
+  const { choices, swarm, ids } = context;
+  const { steadyMs, bursts, busyMs } = swarm;
+  const steady: readonly AuthoredStep[] =
+    steadyMs === null
+      ? []
+      : [
+          {
+            every: ms(steadyMs),
+            times: Math.floor(busyMs / steadyMs),
+            write: {
+              path: '/steady',
+              value: 1,
+              through: choices.pick(['leader', 'a server', choices.pick(ids)]),
+              // With its own session, each write would be three transactions.
+              session: 'kept',
+            },
+          },
+        ];
+  return [
+    ...steady,
+    ...Array.from(
+      { length: bursts },
+      (): AuthoredStep => ({
+        at: ms(choices.below(busyMs)),
+        ...drawWrite(context, choices.chance(50) ? 'leader' : choices.pick(ids)),
+      }),
+    ),
+  ];
+}
+
+const disturbances = (
+  context: DisturbanceContext,
+  { disturbances: count, kinds }: Swarm,
+): readonly AuthoredStep[] =>
+  Array.from({ length: count }, (_, number) =>
+    disturb(context.choices.pick(kinds), { ...context, number }),
+  ).flat();
+
+/** How often clients write in the time that a quorum has to recover. */
+const TRIES = 12;
+
+function secondAct(swarm: Swarm): readonly AuthoredStep[] {
+  const { core, clients, busyMs } = swarm;
+  const everyMs = Math.ceil(boundMs(swarm) / TRIES);
+  return [
+    { at: ms(busyMs), settle: core },
+    ...freshWriters(swarm).map(
+      (through, index): AuthoredStep => ({
+        every: ms(everyMs),
+        from: ms(busyMs + 300 * (index + 1)),
+        times: TRIES,
+        write: { path: FRESH, value: index + 1, through, client: clients + index + 1 },
+      }),
+    ),
+  ];
+}
+
+/**
+ * The clients of the second act, none of which has asked before. A client of the first act may still wait for
+ * an answer of a server that lost power, and does not learn that none will come.
+ */
+const freshWriters = ({ core }: Swarm): readonly (number | 'leader')[] => ['leader', ...core.slice(0, 2)];
+
+/** Extra time for slow disk operations and messages that were under way when the faults ended. */
+const LEFT_OVER_MS = 10_000;
+
+/**
+ * There must be a leader within the bound, and an answer to a write of that moment within twice the bound.
+ */
+const secondActMs = (swarm: Swarm): number => LEFT_OVER_MS + 3 * boundMs(swarm);
+
+const boundMs = (
+  swarm: Pick<Swarm, 'tickTime' | 'initLimit' | 'syncLimit' | 'cnxTimeout' | 'maxNotificationInterval'>,
+): number => recoveryBoundMs({ ...swarm, startupMs: 0, connectToLearnerMasterLimit: swarm.initLimit });

@@ -1,0 +1,70 @@
+/** One run of a campaign: draws its story, runs it and judges the result. */
+import type { ReleaseRules } from '../../../model/index.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { type Convergence, convergenceOf, hasConverged } from './convergence.ts';
+import { EarlyEnd, lastFault } from './earlyEnd.ts';
+import { drawStory } from './drawStory.ts';
+import { type Played, type PlayOptions, playStory } from '../../run/play.ts';
+import type { ZabRun } from '../../run/runWith.ts';
+import { drawSwarm, type FuzzOptions, type Swarm } from './swarm.ts';
+
+export interface FuzzCase {
+  readonly seed: string;
+  readonly swarm: Swarm;
+  readonly story: Scenario;
+  readonly resolved: ResolvedScenario;
+  readonly played: Played;
+  /** Null when unknown: something broke before, or the run was cut short. */
+  readonly verdict: Convergence | null;
+}
+
+/** @returns The seed of run `index` of a campaign. This seed is enough to draw the run again. */
+export const seedOfCase = (campaign: string, index: number): string => `${campaign}/${index}`;
+
+/** Virtual time between two looks at a run that may end early. */
+const EARLY_EVERY_US = 100_000;
+
+export interface CaseOptions extends Pick<PlayOptions, 'eventsMax'> {
+  /** Has no digest, which takes a tenth of the time. */
+  readonly isIncomparable?: boolean;
+  /** Replace single rules of the release. The story does not record them; the resolved scenario does. */
+  readonly rules?: Partial<ReleaseRules>;
+  /** Called several times in each virtual second. */
+  readonly onLook?: (run: ZabRun) => void;
+}
+
+/** Draws and runs the story of a seed. The same options and seed give the same run everywhere. */
+export function fuzzCase(options: FuzzOptions, seed: string, playing: CaseOptions = {}): FuzzCase {
+  const swarm = drawSwarm(options, seed);
+  return playDrawn({ seed, swarm, story: drawStory(swarm, seed) }, options, playing);
+}
+
+/** Runs a story that was drawn for this configuration, and judges the result. */
+export function playDrawn(
+  { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
+  { stopsEarly }: Pick<FuzzOptions, 'stopsEarly'>,
+  playing: CaseOptions,
+): FuzzCase {
+  const { onLook, rules, isIncomparable = false, ...limits } = playing;
+  const plain = resolveScenario(story);
+  const resolved =
+    rules === undefined
+      ? plain
+      : { ...plain, run: { ...plain.run, ensemble: { ...plain.run.ensemble, rules } } };
+  const early = stopsEarly === true ? new EarlyEnd(resolved.run, swarm) : null;
+  const played = playStory(resolved, {
+    ...limits,
+    ...(early === null ? {} : { everyUs: EARLY_EVERY_US }),
+    parts: { isIncomparable, skipsOutages: true, ...(early === null ? {} : { properties: [lastFault] }) },
+    isOver(run) {
+      onLook?.(run);
+      return (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
+    },
+  });
+  const { failure, isCutShort, run } = played;
+  const verdict =
+    failure !== null || isCutShort ? null : (early?.verdictOf(run) ?? convergenceOf(run, swarm));
+  return { seed, swarm, story, resolved, played, verdict };
+}

@@ -1,0 +1,67 @@
+import type { BugMode, Release } from '../../../model/index.ts';
+import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenario.ts';
+import type { ProfileName } from './profile.ts';
+import type { SearchName } from './searchName.ts';
+
+/** The configuration of one run: all that its disturbances depend on. */
+export interface SwarmSettings {
+  readonly profile: ProfileName;
+  readonly release: Release;
+  readonly variants: readonly string[];
+  readonly bugs: BugMode;
+  /** Left out for `swarm`. */
+  readonly search?: SearchName;
+  /** How many servers vote; their ids are 1, 2, 3 … */
+  readonly servers: number;
+  /** Number of observers; their ids follow those of the voters. */
+  readonly observers: number;
+  /** Servers that do not trust their empty databases when they first start (ZOOKEEPER-261). */
+  readonly untrusted: readonly number[];
+  /** Hierarchical quorums; null: a plain majority. */
+  readonly groups: readonly (readonly number[])[] | null;
+  /** Weights of all voters; null: 1 each. */
+  readonly weights: Readonly<Record<number, number>> | null;
+  /** Milliseconds. */
+  readonly tickTime: number;
+  /** Ticks. */
+  readonly initLimit: number;
+  /** Ticks. */
+  readonly syncLimit: number;
+  /** Milliseconds. */
+  readonly cnxTimeout: number;
+  /** Milliseconds. */
+  readonly maxNotificationInterval: number;
+  /** Milliseconds; 20 ticks by default. */
+  readonly maxSessionTimeout?: number;
+  /** Transactions; null: ZooKeeper's default. The same holds for the next two. */
+  readonly snapCount: number | null;
+  readonly counterMax: number | null;
+  readonly snapshotSizeFactor: number | null;
+  readonly latency: AuthoredLatency;
+  readonly disk: AuthoredDisk;
+  readonly handOver: AuthoredLatency;
+  readonly clients: number;
+  /**
+   * Milliseconds between two writes of the client that writes all the time; null: there is no such client.
+   */
+  readonly steadyMs: number | null;
+  /** How often other clients write, and how many writes at most at once. */
+  readonly bursts: number;
+  readonly burstMax: number;
+  readonly windowMax: number;
+  /** Whether servers start at different times. */
+  readonly startsApart: boolean;
+  /** Names of the kinds of disturbances that this run draws from. */
+  readonly kinds: readonly string[];
+  /** How many disturbances it draws. */
+  readonly disturbances: number;
+  /**
+   * Percentage of disturbances that come right after a disk write or a change of role, and not at a fixed
+   * time.
+   */
+  readonly aimedPercent: number;
+  /** Length of the first act in milliseconds. */
+  readonly busyMs: number;
+  /** The quorum of servers that gets no faults in the second act. */
+  readonly core: readonly number[];
+}

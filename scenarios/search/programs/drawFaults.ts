@@ -1,0 +1,64 @@
+/** What goes wrong while a program runs, as a story drawn from a seed. Each fault ends after some seconds, so the program can always finish. */
+import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { RandomChoices } from '../../run/randomChoices.ts';
+
+/** Pauses name clients by number, in the order in which they connect. Programs rarely have more than these. */
+const CLIENTS = 4;
+/** Most programs are over after a few seconds. */
+const LAST_MS = [2_000, 5_000, 20_000] as const;
+const FIRST_MS = 300;
+/** How many writes a program may make. To open a session is one, too. */
+const WRITES = [10, 15, 25, 60] as const;
+/** About the time from a proposal to its reply. */
+const WRITE_US = 2_000;
+
+/** A seed with a slash, such as `1/17`, is a run of a campaign: it has faults. */
+const hasFaults = (seed: string): boolean => seed.includes('/');
+
+export function drawFaults(seed: string, servers = 3): Scenario {
+  const choices = new RandomChoices(seed, 'program');
+  const count = hasFaults(seed) ? choices.between(1, 6) : 0;
+  const lastMs = choices.pick(LAST_MS);
+  const writes = choices.pick(WRITES);
+  return {
+    zablab: 1,
+    name: 'program',
+    ensemble: { servers },
+    seed,
+    steps: [
+      { at: '0s', start: 'all' },
+      ...Array.from({ length: count }, () =>
+        choices.chance(45) ? drawDuringWrite(choices, servers, writes) : drawTimed(choices, servers, lastMs),
+      ),
+    ],
+    until: '1000h',
+  };
+}
+
+/** Between a write and its reply. A random time would rarely be there: programs wait much longer than they write. */
+function drawDuringWrite(choices: RandomChoices, servers: number, writes: number): AuthoredStep {
+  const moment = {
+    // A single server proposes nothing.
+    when: { event: servers === 1 ? 'appended' : 'proposed', nth: choices.between(2, writes) },
+    ...(choices.chance(50) && { wait: `${choices.between(1, WRITE_US)}us` }),
+  };
+  return { ...moment, ...drawFault(choices, servers) };
+}
+
+function drawTimed(choices: RandomChoices, servers: number, lastMs: number): AuthoredStep {
+  const at = `${choices.between(FIRST_MS, lastMs)}ms`;
+  if (choices.chance(60)) return { at, ...drawFault(choices, servers) };
+  return { at, pauseClient: { by: choices.between(1, CLIENTS) }, for: `${choices.between(1_000, 12_000)}ms` };
+}
+
+function drawFault(choices: RandomChoices, servers: number): AuthoredFault {
+  // All replies under way are lost. With a follower only those of its clients are, and the others continue.
+  if (choices.chance(30)) return { restart: servers === 1 ? 1 : 'leader' };
+  const server = choices.between(1, servers);
+  const short = `${choices.between(100, 8_000)}ms`;
+  if (choices.chance(55)) return { kill: server, for: short };
+  const others = Array.from({ length: servers }, (_, index) => index + 1).filter((id) => id !== server);
+  if (others.length > 0 && choices.chance(60)) return { partition: [[server], others], for: short };
+  return { pause: server, for: short };
+}

@@ -1,0 +1,96 @@
+/** Turns what comes from outside into faults of the kernel. While an ensemble serves and when its recording is replayed, this code is the same. */
+import { passwordOf, type RelayCommand } from '../../../model/index.ts';
+import type { Fault, ProcessId } from '../../../sim/index.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
+import { resolveSteps } from '../resolve/resolveSteps.ts';
+import { type Cast, clientProcess } from '../resolve/servers.ts';
+import { readIntervention } from '../intervention/readIntervention.ts';
+import type { LiveInput } from './liveInput.ts';
+import { WireConnection } from './wireConnection.ts';
+
+/** `jute.maxbuffer` of the servers. */
+const FRAME_BYTES_MAX = 1_048_575;
+
+/** `afterUs`: 0 for what happens at once; a fault that ends by itself has an end after some time. */
+export interface LiveFault {
+  readonly fault: Fault;
+  readonly afterUs: number;
+}
+
+/** The process that carries the connections of programs outside. It comes after the clients of the story. */
+export const relayOf = (cast: Cast): ProcessId => clientProcess(cast, cast.clients + 1);
+
+export class InputFaults {
+  private readonly cast: Cast;
+  private readonly connections = new Map<number, WireConnection>();
+  /** By name: `letGo` is valid only beside its `hold`. */
+  private readonly holds = new Map<string | undefined, AuthoredStep>();
+
+  constructor(cast: Cast) {
+    this.cast = cast;
+  }
+
+  /**
+   * @param nowUs - Virtual time.
+   * @throws ScenarioError where an intervention is not valid, or the ensemble has no such server.
+   * @throws MalformedFrame where the connection must end.
+   */
+  of(input: LiveInput, nowUs: number): readonly LiveFault[] {
+    switch (input.kind) {
+      case 'bytes': {
+        const { connection, server, bytes } = input;
+        const wire = this.connections.get(connection) ?? new WireConnection(FRAME_BYTES_MAX);
+        this.connections.set(connection, wire);
+        const messages = wire.receive(bytes);
+        return messages.map((message) => this.relay(connection, server, message));
+      }
+      case 'closed':
+        this.forget(input.connection);
+        return [this.relay(input.connection, this.cast.servers[0] ?? 0, 'close')];
+      case 'do':
+        return this.intervene(readIntervention(`0s ${input.text}`));
+      case 'expire':
+        return this.expire(input);
+      case 'tick':
+        return [];
+      case 'clocks':
+        return this.cast.servers.map((process) => ({
+          fault: { kind: 'clock', process, jumpUs: input.us - nowUs },
+          afterUs: 0,
+        }));
+    }
+  }
+
+  /** @returns What turns answers into bytes for a connection; undefined once it is forgotten. */
+  connection(connection: number): WireConnection | undefined {
+    return this.connections.get(connection);
+  }
+
+  forget(connection: number): void {
+    this.connections.delete(connection);
+  }
+
+  private intervene(step: AuthoredStep): readonly LiveFault[] {
+    const { steps } = resolveSteps([step, ...this.holds.values()], this.cast);
+    if ('hold' in step) this.holds.set(step.as, step);
+    return steps.flatMap(({ step: { action }, atUs, path: [, index] }) =>
+      action.do === 'fault' && index === 0 ? [{ fault: action.fault, afterUs: atUs ?? 0 }] : [],
+    );
+  }
+
+  /** Any client that knows the id of a session can take it over and close it. */
+  private expire({ session: id, connection, server }: Extract<LiveInput, { kind: 'expire' }>) {
+    const session = { id, password: passwordOf(id) };
+    // A client that has seen nothing may connect to any server.
+    const asked = { lastZxidSeen: 0, timeoutMs: 0, session };
+    return [
+      this.relay(connection, server, { type: 'openSession', asked }),
+      this.relay(connection, server, { type: 'ask', xid: 1, request: { type: 'closeSession' } }),
+    ];
+  }
+
+  private relay(socket: number, about: number, message: RelayCommand['message']): LiveFault {
+    const command: RelayCommand = { do: 'relay', socket, message };
+    return { fault: { kind: 'command', process: relayOf(this.cast), about, command }, afterUs: 0 };
+  }
+}

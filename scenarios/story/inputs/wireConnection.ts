@@ -1,0 +1,106 @@
+/**
+ * One connection of a real client: bytes become messages, and messages become bytes. Whatever the bytes are, only this connection suffers.
+ *
+ * Source: `NIOServerCnxn.readConnectRequest`, `ZooKeeperServer.processPacket`, `finishSessionInit`.
+ */
+import {
+  type ConnectRequest,
+  connectResponseFrame,
+  eventFrame,
+  FrameSplitter,
+  JuteReader,
+  MalformedFrame,
+  NEW_SESSION,
+  readConnectRequest,
+  readRequest,
+  refusedSession,
+  type RelayCommand,
+  replyFrame,
+  type ServiceRequest,
+  type SessionMessage,
+  typeOfOpcode,
+  isWriteRequest,
+} from '../../../model/index.ts';
+
+type Sent = Exclude<RelayCommand['message'], 'close'>;
+
+export class WireConnection {
+  private readonly frames: FrameSplitter;
+  private asked: ConnectRequest | null = null;
+  /** Requests that could not be read: their replies say so, in their order. */
+  private readonly unreadable = new Set<number>();
+
+  /** @param bytesMax - `jute.maxbuffer`. */
+  constructor(bytesMax: number) {
+    this.frames = new FrameSplitter(bytesMax);
+  }
+
+  /**
+   * @returns What to send to the simulated server.
+   * @throws MalformedFrame where the connection must end.
+   */
+  receive(bytes: Uint8Array): readonly Sent[] {
+    return this.frames.add(bytes).map((frame) => (this.asked === null ? this.open(frame) : this.ask(frame)));
+  }
+
+  /** @returns The bytes for the client. */
+  answer(message: SessionMessage): Uint8Array {
+    switch (message.type) {
+      case 'sessionOpened': {
+        const readOnly = this.asked?.readOnly === null ? null : message.readOnly === true;
+        const { session, timeoutMs } = message;
+        if (session === null) return connectResponseFrame(refusedSession(readOnly));
+        const { id, password } = session;
+        return connectResponseFrame({ timeoutMs, session: id, password: bytesOfHex(password), readOnly });
+      }
+      case 'watchEvent':
+        return eventFrame(message.event);
+      case 'answer': {
+        const { xid, reply } = message;
+        const answer = this.unreadable.delete(xid)
+          ? ({ ...reply, error: 'MARSHALLINGERROR', body: null } as const)
+          : reply;
+        return replyFrame(xid, answer);
+      }
+      default:
+        throw new MalformedFrame('a server does not ask');
+    }
+  }
+
+  private open(frame: Uint8Array): Sent {
+    const asked = readConnectRequest(frame);
+    this.asked = asked;
+    const { lastZxidSeen, timeoutMs, session: id, password } = asked;
+    const session = id === NEW_SESSION ? null : { id, password: hexOfBytes(password) };
+    const readOnly = asked.readOnly === true ? { readOnly: true } : {};
+    return { type: 'openSession', asked: { lastZxidSeen, timeoutMs, session, ...readOnly } };
+  }
+
+  private ask(frame: Uint8Array): Sent {
+    const from = new JuteReader(frame);
+    const xid = from.int();
+    const type = typeOfOpcode(from.int());
+    if (type === 'createSession') throw new MalformedFrame('only a server asks for this');
+    const request = type === undefined ? ({ type: 'unknown' } as const) : this.read(xid, type, from);
+    return { type: 'ask', xid, request };
+  }
+
+  private read(xid: number, type: Parameters<typeof readRequest>[0], from: JuteReader): ServiceRequest {
+    try {
+      return readRequest(type, from);
+    } catch (error) {
+      // An identity is read by the connection itself, which ends when it cannot be.
+      if (!(error instanceof MalformedFrame) || type === 'auth') throw error;
+      if (isWriteRequest({ type } as ServiceRequest)) return { type: 'malformed', isMulti: type === 'multi' };
+      // A ping is answered in its turn, with the zxid that the error must have.
+      this.unreadable.add(xid);
+      return { type: 'ping' };
+    }
+  }
+}
+
+const bytesOfHex = (hex: string): string =>
+  hex.replace(/../g, (digits) => String.fromCharCode(Number.parseInt(digits, 16)));
+
+const hexOfBytes = (bytes: string): string =>
+  bytes.replace(/[^]/g, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));

@@ -1,0 +1,26 @@
+/**
+ * Servers in interventions: ids, or their role at that moment as one word: `leader`, `aFollower`,
+ * `theLastToSync`.
+ */
+import type { AuthoredTarget } from '../authored/authoredStep.ts';
+import { symbolicTargets } from '../words/vocabulary.ts';
+
+const wordOf = (name: string): string =>
+  name.replace(/ ([a-z])/g, (_, letter: string) => letter.toUpperCase());
+
+const nameOf: ReadonlyMap<string, string> = new Map(symbolicTargets.map((name) => [wordOf(name), name]));
+
+/** Words for servers, in the spelling of interventions. */
+export const targetWords: readonly string[] = [...nameOf.keys()];
+
+/** As part of a regular expression. */
+export const TARGET = String.raw`0|[1-9]\d{0,2}|[a-zA-Z]+`;
+
+/** @returns Null if it is neither an id nor one of the words. */
+export function readTarget(text: string): AuthoredTarget | null {
+  if (/^(?:0|[1-9]\d{0,2})$/.test(text)) return Number(text);
+  return (nameOf.get(text) as AuthoredTarget | undefined) ?? null;
+}
+
+export const writeTarget = (target: AuthoredTarget): string =>
+  typeof target === 'number' ? String(target) : wordOf(target);

@@ -1,0 +1,33 @@
+/** A story in a link, as its author wrote it. */
+import { checkPlain, STORY_VALUES_MAX } from '../shape/checkPlain.ts';
+import { checkScenario } from '../shape/checkScenario.ts';
+import { resolveScenario } from '../resolve/resolve.ts';
+import type { Scenario } from '../authored/scenario.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { PACKED_CHARACTERS_MAX, packed, unpacked } from './packed.ts';
+
+/**
+ * A story of a dozen steps takes about 500 characters.
+ *
+ * @param scenario - A story that has been checked.
+ * @throws ScenarioError if it is too large for a link.
+ */
+export function storyToLink(scenario: Scenario): string {
+  const link = packed(scenario);
+  if (link.length > PACKED_CHARACTERS_MAX)
+    throw new ScenarioError([], {
+      id: 'error.linkTooLong',
+      params: { characters: link.length, charactersMax: PACKED_CHARACTERS_MAX },
+    });
+  return link;
+}
+
+/** @throws ScenarioError if it is not such a link, or if its story has a mistake. */
+export function storyFromLink(text: string): Scenario {
+  const value = unpacked(text);
+  if (value === undefined) throw new ScenarioError([], { id: 'error.badLink', params: {} });
+  checkPlain(value, [], STORY_VALUES_MAX);
+  const scenario = checkScenario(value);
+  resolveScenario(scenario);
+  return scenario;
+}

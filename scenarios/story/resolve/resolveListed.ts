@@ -1,0 +1,164 @@
+/** From the authored form to the canonical one, where the servers are known: defaults filled in, times in microseconds, one step for each thing that happens. */
+import type { RecordedInput } from '../../../sim/index.ts';
+import type { LocalText } from '../../text/language.ts';
+import type { AuthoredServerList } from '../authored/authoredEnsemble.ts';
+import type { AuthoredInput } from '../authored/authoredInput.ts';
+import { serviceForTests } from '../inputs/serviceForTests.ts';
+import { micros, toLatency } from '../syntax/latencyText.ts';
+import type { GivenDecision, ResolvedScenario, RunDescription } from './resolved.ts';
+import { resolveEnsemble } from './resolveEnsemble.ts';
+import { oldReleasesOf } from './resolveService.ts';
+import { bugModeOf } from './bugMode.ts';
+import { clientsOf } from './clients.ts';
+import { clientStarts, resolveSteps, stepsAtEnd, type UnfoldedStep } from './resolveSteps.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { AuthoredDisk, AuthoredNetwork, Scenario, Text } from '../authored/scenario.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import { propertyNamed } from '../words/propertyNames.ts';
+import { type Cast, memberOf, requireServer, type ZooCfgReader } from './servers.ts';
+import type { ResolvedZooCfg } from './zooCfgEnsemble.ts';
+import { merged } from '../../../sim/data/merged.ts';
+import { mapped } from '../../../sim/data/mapped.ts';
+
+/** Where a story says nothing, it continues for this long after its last step. */
+const UNTIL_AFTER_LAST_STEP_US = 5_000_000;
+
+/** A story whose servers are listed, as in built-in stories: no text has to be read. */
+export type ListedScenario = Scenario & { readonly ensemble: AuthoredServerList };
+
+/** One that leaves to chance all that is up to it. */
+export type UndecidedScenario = ListedScenario & { readonly decisions?: never; readonly recorded?: never };
+
+/** What reads texts within a story: built-in ones have none. */
+interface Readers {
+  readonly decide: (texts: readonly string[], cast: Cast) => readonly GivenDecision[];
+  readonly readRecorded: (recorded: readonly AuthoredInput[], cast: Cast) => readonly RecordedInput[];
+  readonly readZooCfg: ZooCfgReader;
+}
+
+const noReaders: Readers = {
+  decide: () => [],
+  readRecorded: () => [],
+  readZooCfg: () => {
+    throw new TypeError('a built-in story has no zoo.cfg');
+  },
+};
+
+/**
+ * As `resolveScenario`, without the code that reads a `zoo.cfg` or decisions.
+ *
+ * @param fallbackName - What a story that has no name is called.
+ * @throws ScenarioError when the story contradicts itself.
+ */
+export function resolveListed(scenario: UndecidedScenario, fallbackName = 'unnamed'): ResolvedScenario {
+  const config = resolveEnsemble(scenario.ensemble, clientsOf(scenario).clients);
+  return resolveAmong({ config, warnings: [] }, scenario, fallbackName, noReaders);
+}
+
+/** @throws ScenarioError when the story contradicts itself. */
+export function resolveAmong(
+  { config: ensemble, warnings }: ResolvedZooCfg,
+  scenario: Scenario,
+  fallbackName: string,
+  { decide, readRecorded, readZooCfg }: Readers,
+): ResolvedScenario {
+  const cast: Cast = {
+    servers: mapped(ensemble.servers, ({ id }) => id),
+    members: ensemble.servers.map(memberOf),
+    readZooCfg,
+    oldReleases: oldReleasesOf(ensemble.servers, scenario),
+    ...clientsOf(scenario),
+  };
+  const network = resolveNetwork(scenario.network ?? {}, cast);
+  const { steps, lastUs } = resolveSteps(scenario.steps, cast);
+  const untilUs = scenario.until === undefined ? lastUs + UNTIL_AFTER_LAST_STEP_US : micros(scenario.until);
+  const { recorded } = scenario;
+  // An ensemble that serves clients does not know when it will end: its recording has the same steps.
+  const isServing = recorded !== undefined;
+  if (!isServing) requireBeforeEnd(steps, untilUs);
+  const all = [
+    ...clientStarts(cast),
+    // What would end after the run does not end.
+    ...steps.filter(({ isEnd, atUs }) => isServing || !isEnd || atUs === null || atUs <= untilUs),
+    ...(isServing ? [] : stepsAtEnd(scenario.expect ?? [], cast, untilUs)),
+  ];
+  const decisions = decide(scenario.decisions ?? [], cast);
+  const run: RunDescription = {
+    zablab: 1,
+    ensemble: merged(ensemble, {
+      ...(bugModeOf(scenario) === 'fixed' ? {} : { bugs: 'as-released' as const }),
+      ...(cast.names.length === 0 ? {} : { clientNames: cast.names }),
+      ...(recorded === undefined ? {} : { clients: cast.clients + 1, service: serviceForTests }),
+      ...(scenario.steps.some(makesTtlNode) ? { extendedTypesEnabled: true } : {}),
+    }),
+    network,
+    disk: resolveDisk(scenario.disk ?? {}),
+    handOver: toLatency(scenario.handOver ?? '1us'),
+    seed: scenario.seed ?? '1',
+    steps: mapped(all, ({ step }) => step),
+    ...(decisions.length === 0 ? {} : { decisions }),
+    ...(recorded === undefined ? {} : { inputs: readRecorded(recorded, cast) }),
+    breaks: [...new Set(scenario.breaks?.map(propertyNamed))],
+    untilUs,
+  };
+  return {
+    name: scenario.name ?? fallbackName,
+    texts: {
+      title: localText(scenario.title),
+      asks: localText(scenario.asks),
+      answer: localText(scenario.answer),
+      source: scenario.source ?? null,
+      expectations: all.map(({ text }) => localText(text)),
+    },
+    run,
+    warnings,
+  };
+}
+
+/** A server makes such a znode only where it is allowed to: a story that wants one wants that too. */
+function makesTtlNode(step: AuthoredStep): boolean {
+  const changes = 'multi' in step ? step.multi.parts : [step];
+  return changes.some((change) => 'create' in change && change.create.ttl !== undefined);
+}
+
+const localText = (text: Text | undefined): LocalText | null =>
+  text === undefined ? null : typeof text === 'string' ? { en: text } : text;
+
+/** A local network in which the seed matters: with one constant latency every seed would give the same run. */
+function resolveNetwork(network: AuthoredNetwork, cast: Cast): RunDescription['network'] {
+  const links = (network.links ?? []).map(({ from, to, latency }, index) => {
+    const path = ['network', 'links', index];
+    requireServer(from, cast, [...path, 'from']);
+    requireServer(to, cast, [...path, 'to']);
+    if (from === to)
+      throw new ScenarioError([...path, 'to'], { id: 'error.sameServerTwice', params: { server: to } });
+    return { from, to, latency: toLatency(latency) };
+  });
+  return {
+    latency: toLatency(network.latency ?? '500us..1500us'),
+    // Linux gives up after 15 retransmissions.
+    giveUpUs: micros(network.giveUp ?? '924.6s'),
+    links,
+  };
+}
+
+const resolveDisk = (disk: AuthoredDisk): RunDescription['disk'] => ({
+  append: toLatency(disk.append ?? '20us'),
+  write: toLatency(disk.write ?? '100us'),
+  save: toLatency(disk.save ?? '1ms'),
+  sync: toLatency(disk.sync ?? '500us..2ms'),
+});
+
+function requireBeforeEnd(steps: readonly UnfoldedStep[], untilUs: number): void {
+  for (const { step, atUs, path, isEnd } of steps) {
+    if (isEnd || atUs === null || atUs <= untilUs) continue;
+    const { action } = step;
+    const server = action.do === 'fault' && action.fault.kind === 'start' ? action.fault.process : null;
+    throw new ScenarioError(
+      path,
+      typeof server === 'number'
+        ? { id: 'error.serverStartAfterEnd', params: { server, atUs, untilUs } }
+        : { id: 'error.stepAfterEnd', params: { atUs, untilUs } },
+    );
+  }
+}

@@ -1,0 +1,145 @@
+/** What a client does with znodes, watches and sessions, as a command to its process. */
+import { type NamedRelease, pathMistake, releaseMeant, type ServiceRequest } from '../../../model/index.ts';
+import { serviceRulesOf } from '../../../model/requests/serviceRules.ts';
+import { bytesOf } from '../../../model/wire/utf8.ts';
+import type { Fault } from '../../../sim/index.ts';
+import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../authored/authoredService.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { Scenario } from '../authored/scenario.ts';
+import { ScenarioError, type Path } from '../../text/mistakes/scenarioError.ts';
+import { readAcl } from '../syntax/aclText.ts';
+import { clip } from '../syntax/time.ts';
+import { micros } from '../syntax/latencyText.ts';
+import { serviceVerbs } from '../words/vocabulary.ts';
+import { clientIn, numberOf } from './clients.ts';
+import { type Cast, clientProcess, requireClient } from './servers.ts';
+import { targetOf } from './targets.ts';
+
+/** Two ticks of the default length. */
+const TIMEOUT_MS = 4_000;
+
+/** @throws ScenarioError when there is no such server or client. */
+export function serviceFault(step: AuthoredService & AuthoredStep, cast: Cast, path: Path): Fault {
+  const verb = serviceVerbs.find((known) => known in step) ?? 'get';
+  const named = clientIn(step) ?? 1;
+  const client = numberOf(named, cast);
+  requireClient(client, cast, [...path, verb, 'by'], named);
+  const process = clientProcess(cast, client);
+  if ('killClient' in step) return { kind: 'kill', process };
+  if ('pauseClient' in step) return { kind: 'pause', process };
+  if ('closeSession' in step)
+    return {
+      kind: 'command',
+      process,
+      command: { do: 'ask', requests: [{ type: 'closeSession' }], timeoutMs: TIMEOUT_MS },
+    };
+  const { through, timeout } = askedIn(step);
+  const timeoutMs = timeout === undefined ? TIMEOUT_MS : Math.ceil(micros(timeout) / 1_000);
+  const requests = requestsOf(step, [...path, verb]).map((request) =>
+    request.type === 'create2' && mayReachOldRelease(step, through, cast)
+      ? { ...request, type: 'create' as const }
+      : request,
+  );
+  const command = { do: 'ask', requests, timeoutMs } as const;
+  const about = through === undefined ? {} : { about: targetOf(through, cast, [...path, verb, 'through']) };
+  return { kind: 'command', process, command, ...about };
+}
+
+export function oldReleasesOf(
+  servers: readonly { readonly id: number; readonly release?: NamedRelease }[],
+  { ensemble, steps }: Pick<Scenario, 'ensemble' | 'steps'>,
+): Cast['oldReleases'] {
+  const found: Cast['oldReleases'][number][] = [];
+  for (const { id, release = ensemble.release } of servers)
+    if (lacksCreate2(release)) found.push({ servers: id, fromUs: 0 });
+  for (const step of steps)
+    if ('release' in step && lacksCreate2(step.release))
+      found.push({
+        servers: 'start' in step ? step.start : step.restart,
+        fromUs: 'at' in step ? micros(step.at) : 0,
+      });
+  return found;
+}
+
+const lacksCreate2 = (release: NamedRelease | undefined): boolean =>
+  release !== undefined && serviceRulesOf(releaseMeant(release)).unknown.includes('create2');
+
+/** A later downgrade does not count: an intervention changes nothing before it. */
+const mayReachOldRelease = (step: AuthoredStep, through: AuthoredCreate['through'], cast: Cast): boolean =>
+  cast.oldReleases.some(
+    ({ servers, fromUs }) =>
+      (!('at' in step) || micros(step.at) >= fromUs) &&
+      (typeof through !== 'number' ||
+        [servers].flat().some((one) => typeof one !== 'number' || one === through)),
+  );
+
+type Asking = Exclude<
+  AuthoredService,
+  { closeSession: unknown } | { killClient: unknown } | { pauseClient: unknown }
+>;
+
+function askedIn(step: Asking): Pick<AuthoredCreate, 'through' | 'timeout'> {
+  if ('create' in step) return step.create;
+  if ('set' in step) return step.set;
+  if ('delete' in step) return step.delete;
+  if ('get' in step) return step.get;
+  if ('exists' in step) return step.exists;
+  if ('multi' in step) return step.multi;
+  return 'watch' in step ? step.watch : step.children;
+}
+
+const everyone = [{ perms: 31, scheme: 'world', id: 'anyone' }];
+
+type PartRequest = Extract<ServiceRequest, { readonly type: 'multi' }>['parts'][number];
+
+function changeOf(step: AuthoredPart, path: Path): PartRequest {
+  if ('create' in step) return creation(step.create, path);
+  if ('set' in step) {
+    const { path: znode, data, version = -1 } = step.set;
+    return { type: 'setData', path: znode, data: bytesOf(data), version };
+  }
+  const [type, { path: znode, version = -1 }] =
+    'delete' in step ? (['delete', step.delete] as const) : (['check', step.check] as const);
+  return { type, path: znode, version };
+}
+
+function requestsOf(step: Asking, path: Path): readonly ServiceRequest[] {
+  if ('create' in step || 'set' in step || 'delete' in step) return [changeOf(step, path)];
+  if ('multi' in step) {
+    const parts = step.multi.parts.map((part, index) =>
+      changeOf(part, [...path, 'parts', index, ...Object.keys(part)]),
+    );
+    return [{ type: 'multi', parts }];
+  }
+  if ('watch' in step) {
+    const { path: znode, below = false } = step.watch;
+    return [{ type: 'addWatch', path: znode, mode: below ? 1 : 0 }];
+  }
+  const [type, asked] =
+    'get' in step
+      ? (['getData', step.get] as const)
+      : 'exists' in step
+        ? (['exists', step.exists] as const)
+        : (['getChildren', step.children] as const);
+  const { path: znode, watch = false, sync = false } = asked;
+  return [...(sync ? [{ type: 'sync', path: znode } as const] : []), { type, path: znode, watch }];
+}
+
+function creation(
+  { path, data = '', acl, ephemeral = false, sequential = false, container = false, ttl }: AuthoredCreate,
+  at: Path,
+): PartRequest {
+  const chosen = [ephemeral, container, ttl !== undefined].filter((isChosen) => isChosen);
+  if (chosen.length > 1 || (container && sequential))
+    throw new ScenarioError(at, { id: 'error.znodeKinds', params: {} });
+  if (!sequential && pathMistake(path) !== null)
+    throw new ScenarioError([...at, 'path'], { id: 'error.badZnode', params: { found: clip(path) } });
+  const refuse = (): never => {
+    throw new ScenarioError([...at, 'acl'], { id: 'error.badAcl', params: { found: clip(acl ?? '') } });
+  };
+  const made = { path, data: bytesOf(data), acl: acl === undefined ? everyone : readAcl(acl, refuse) };
+  if (ttl !== undefined)
+    return { type: 'createTTL', ...made, flags: sequential ? 6 : 5, ttlMs: Math.ceil(micros(ttl) / 1_000) };
+  if (container) return { type: 'createContainer', ...made, flags: 4 };
+  return { type: 'create2', ...made, flags: (ephemeral ? 1 : 0) + (sequential ? 2 : 0) };
+}

@@ -1,0 +1,78 @@
+/** Servers and clients that a story names must be there. */
+import type { ListedMember, OwnZooCfg } from '../../../model/index.ts';
+import type { ProcessId } from '../../../sim/index.ts';
+import type { Mistake } from '../../text/mistakes/mistakes.ts';
+import type { AuthoredTargets } from '../authored/authoredStep.ts';
+import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
+
+/** Who plays in a story. */
+export interface Cast {
+  readonly servers: readonly number[];
+  /** How many clients. */
+  readonly clients: number;
+  /** Those that are not there from the beginning, but start with the first step that names them. */
+  readonly lateClients: readonly number[];
+  /** The servers with their roles and places in the quorum system. */
+  readonly members: readonly ListedMember[];
+  /** Reads the `zoo.cfg` of a start. */
+  readonly readZooCfg: ZooCfgReader;
+  /**
+   * What the last clients are called: first those with names, in the order in which the story names them, then those that come later, which may
+   * have numbers. So a client that a user adds changes nothing before it comes.
+   */
+  readonly names: readonly string[];
+  /** Where and from when a release runs that has no `create2`. */
+  readonly oldReleases: readonly { readonly servers: AuthoredTargets; readonly fromUs: number }[];
+}
+
+/**
+ * @param zooCfg - A text, or the id of the server whose first text is meant.
+ * @throws ScenarioError when the server would not start with it.
+ */
+export type ZooCfgReader = (zooCfg: string | number, server: number, path: Path) => OwnZooCfg;
+
+/** Clients come after the servers. */
+export const clientProcess = ({ servers }: Pick<Cast, 'servers'>, client: number): ProcessId =>
+  Math.max(...servers) + client;
+
+export const serverProblem = (server: number, { servers }: Pick<Cast, 'servers'>): Mistake | null =>
+  servers.includes(server) ? null : { id: 'error.noSuchServer', params: { server, servers } };
+
+/** @throws ScenarioError when the ensemble has no such server. */
+export function requireServer(server: number, cast: Pick<Cast, 'servers'>, path: Path, key = false): void {
+  const problem = serverProblem(server, cast);
+  if (problem !== null) throw new ScenarioError(path, problem, { key });
+}
+
+/**
+ * @param client - Not a number if the story has no client with that name.
+ * @param named - As the step calls it.
+ * @throws ScenarioError when the story has no such client.
+ */
+export function requireClient(
+  client: number,
+  { clients }: Cast,
+  path: Path,
+  named: number | string = client,
+): void {
+  if (!(client >= 1 && client <= clients))
+    throw new ScenarioError(path, { id: 'error.noSuchClient', params: { client: named, clients } });
+}
+
+/** @throws ScenarioError when the ensemble has no such server. */
+export function membersNamed(
+  ids: readonly number[],
+  cast: Pick<Cast, 'servers' | 'members'>,
+  path: Path,
+): readonly ListedMember[] {
+  ids.forEach((id, index) => requireServer(id, cast, [...path, index]));
+  return cast.members.filter(({ id }) => ids.includes(id));
+}
+
+/** @returns What the lists of other servers say of this one. */
+export const memberOf = ({ id, role, group, weight }: ListedMember): ListedMember => ({
+  id,
+  role,
+  ...(group === undefined ? {} : { group }),
+  ...(weight === undefined ? {} : { weight }),
+});

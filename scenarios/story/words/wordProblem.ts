@@ -1,0 +1,22 @@
+/** A word that is not in a closed list, and what was probably meant. */
+import { nearestRelease, releaseNamed, releases } from '../../../model/index.ts';
+import type { WordKind } from '../../text/mistakes/errors.ts';
+import type { Mistake } from '../../text/mistakes/mistakes.ts';
+import { clip } from '../syntax/time.ts';
+import { suggest } from '../../text/suggest.ts';
+
+export function wordProblem(kind: WordKind, known: readonly string[], word: string): Mistake | null {
+  if (known.includes(word) || (kind === 'release' && releaseNamed(word) !== null)) return null;
+  return kind === 'release'
+    ? unknownRelease(word)
+    : {
+        id: 'error.unknownWord',
+        params: { kind, word: clip(word), suggestion: suggest(word, known), known },
+      };
+}
+
+/** @returns What is wrong with the name of a release that is not known, and which one to use. */
+export const unknownRelease = (word: string): Mistake => ({
+  id: 'error.unknownRelease',
+  params: { word: clip(word), nearest: nearestRelease(word), known: releases },
+});

@@ -1,0 +1,80 @@
+// `npm run build`: compiles the packages, and meanwhile bundles the command and the page. `build.mjs code` or `page` builds only that part.
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { finishBuild } from './finishBuild.mjs';
+
+const SHARED = ['sim', 'model', 'scenarios'];
+const SETTINGS = [
+  'package.json',
+  'package-lock.json',
+  'tsconfig.base.json',
+  'tools/build/build.mjs',
+  'tools/build/finishBuild.mjs',
+];
+
+const parts = {
+  code: {
+    sources: ['cli', ...SHARED],
+    output: 'dist/bin/main.js',
+    bundles: [
+      { configFile: 'cli/vite.config.ts' },
+      { configFile: 'cli/startFiles.config.ts', mode: 'parts' },
+      { configFile: 'cli/startFiles.config.ts', mode: 'launcher' },
+    ],
+  },
+  page: {
+    sources: ['viz', ...SHARED],
+    output: 'dist/page/zablab.html',
+    bundles: [{ configFile: 'viz/vite.config.ts' }, { configFile: 'viz/oneFile.config.ts' }],
+  },
+};
+
+const filesIn = (folder) =>
+  readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+    entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)],
+  );
+
+function hashOf(sources) {
+  const hash = createHash('sha256').update(process.env.ZABLAB_PAGE ?? '');
+  for (const file of [...SETTINGS.filter(existsSync), ...sources.flatMap(filesIn)])
+    hash.update(file).update(readFileSync(file));
+  return hash.digest('hex');
+}
+
+/** Does nothing if the part was made of the same sources. The compiler knows that by itself. */
+async function bundle(name, finish) {
+  const { sources, output, bundles } = parts[name];
+  const stamp = `dist/${name}.sources`;
+  const hash = hashOf(sources);
+  if (existsSync(output) && existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return;
+  rmSync(stamp, { force: true });
+  const { build } = await import('vite');
+  for (const config of bundles) await build({ ...config, logLevel: 'warn' });
+  await finish?.();
+  writeFileSync(stamp, hash);
+}
+
+/** Types are checked by `npm run check`. One thread does less work in all, and the bundler needs the other cores. */
+async function compile() {
+  // The compiler is written in Go, and by default spends a third of its time collecting garbage.
+  const env = { GOGC: 'off', GOMEMLIMIT: '1GiB', ...process.env };
+  // What tsc is called on Windows, only a shell can start.
+  const compiler = spawn('tsc -b tsconfig.build.json --noCheck --singleThreaded', {
+    shell: true,
+    stdio: 'inherit',
+    env,
+  });
+  const [status] = await once(compiler, 'exit');
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+const [, , only] = process.argv;
+const compiled = only === 'page' ? null : compile();
+await Promise.all([
+  compiled,
+  only === 'page' ? null : bundle('code', () => compiled.then(finishBuild)),
+  only === 'code' ? null : bundle('page'),
+]);

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type UserConfig } from 'vite';
 
@@ -59,10 +59,13 @@ const parts = (): UserConfig => ({
   },
 });
 
+/** None before a build, when knip reads this file. */
+const builtFiles = (): readonly string[] => (existsSync(outDir) ? readdirSync(outDir) : []);
+
 /** CommonJS, because Node starts it faster than a module. */
 const launcher = (): UserConfig => ({
   define: {
-    FIRST_PART: JSON.stringify(`./${readdirSync(outDir).find((name) => /^main\..*\.part\.js$/.test(name))}`),
+    FIRST_PART: JSON.stringify(`./${builtFiles().find((name) => /^main\..*\.part\.js$/.test(name))}`),
   },
   build: {
     ...build,

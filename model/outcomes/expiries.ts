@@ -6,7 +6,7 @@ import type { ProcessId, SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 
-export interface Expiry {
+interface Expiry {
   readonly session: string;
   readonly timeoutMs: number;
   readonly silentMs: number;

@@ -36,7 +36,7 @@ export interface Caller {
   readonly claimedZxid: Zxid | null;
 }
 
-export type SessionState = Of<'sessionChanged'>['state'];
+type SessionState = Of<'sessionChanged'>['state'];
 
 export type RequestEvent = { readonly caller: Caller } & (
   | { readonly kind: 'asked' | 'lost'; readonly pending: Pending }

@@ -78,6 +78,13 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
   ['imports', 'viz/plantedAcross.ts', "export * from '../cli/main.ts';\n", 'viz imports only'],
   ['imports', 'tools/plantedTest.ts', "export * from '../test/four.test.ts';\n", 'tools imports only'],
   ['imports', 'bench/plantedTest.ts', "export * from '../test/four.test.ts';\n", 'bench imports only'],
+  ['imports', 'scenarios/text/planted.ts', "export * from '../run/planted.ts';\n", 'lower layers'],
+  ['imports', 'scenarios/run/planted.ts', "export * from '../client/planted.ts';\n", 'client code'],
+  ['imports', 'scenarios/client/planted.ts', "export * from '../index.ts';\n", 'lower layers'],
+  ['imports', 'cli/files/planted.ts', "export * from '../commands/a/planted.ts';\n", 'lower layers'],
+  ['imports', 'cli/commands/a/planted.ts', "export * from '../b/planted.ts';\n", 'no other command'],
+  ['imports', 'cli/commands/b/planted.ts', "export * from '../../misc/planted.ts';\n", 'lower layers'],
+  ['imports', 'cli/misc/planted.ts', "export * from '../../model/index.ts';\n", 'is a layer'],
   ['imports', 'sim/plantedCycle.ts', "import './plantedCycleBack.ts';\n", 'no cycles'],
   ['imports', 'sim/plantedCycleBack.ts', "import './plantedCycle.ts';\n", 'no cycles'],
   [

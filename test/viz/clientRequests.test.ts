@@ -37,9 +37,10 @@ describe('a request by click', () => {
 
   it('needs the path of a znode; the root is neither created nor deleted', () => {
     const allowed = (path: string) => requestNames.filter((name) => canAsk(name, { ...form, path }));
-    expect(allowed('/a/b')).toEqual(requestNames);
+    for (const path of ['/a/b', '/host,16020,1', '/服务', '/a b'])
+      expect(allowed(path)).toEqual(requestNames);
     expect(allowed('/')).toEqual(['set', 'get', 'getAndWatch', 'syncAndGet']);
-    for (const path of ['', 'a', '/a/', '//a', '/a/../b', '/a b']) expect(allowed(path), path).toEqual([]);
+    for (const path of ['', 'a', '/a/', '//a', '/a/../b']) expect(allowed(path), path).toEqual([]);
   });
 });
 

@@ -29,8 +29,36 @@ const oneWay: IForbiddenRuleType[] = Object.entries(mayImport).map(([folder, all
   },
 }));
 
+/** The folders of `scenarios` and `cli`, lowest first. Each may import only those before it. */
+const layers: Readonly<Record<string, readonly string[]>> = {
+  scenarios: ['text', 'story', 'run', 'live', 'analysis', 'client', 'search'],
+  cli: ['terminal', 'files', 'output', 'live', 'search', 'commands', 'entries'],
+};
+
+const layered: IForbiddenRuleType[] = Object.entries(layers).flatMap(([top, names]) => [
+  ...names.map((name, index) => ({
+    name: `${top}/${name} imports only lower layers`,
+    severity: 'error' as const,
+    from: { path: `^${top}/${name}/` },
+    to: { path: `^${top}/(?!(${names.slice(0, index + 1).join('|')})/)` },
+  })),
+  {
+    name: `each folder of ${top} is a layer`,
+    severity: 'error',
+    from: { path: `^${top}/(?!(${names.join('|')})/)[^/]+/` },
+    to: {},
+  },
+]);
+
 const forbidden: IForbiddenRuleType[] = [
   ...oneWay,
+  ...layered,
+  {
+    name: 'a command imports no other command',
+    severity: 'error',
+    from: { path: '^cli/commands/([^/]+)/' },
+    to: { path: '^cli/commands/[^/]+/', pathNot: '^cli/commands/($1|arguments)/' },
+  },
   // Types too: files that import each other's types load one by one, but no reader can understand one without the other.
   { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
   { name: 'imports resolve', severity: 'error', from: {}, to: { couldNotResolve: true } },
@@ -40,11 +68,11 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: '^(sim|model|scenarios)/' },
     to: { dependencyTypes: ['core'] },
   },
-  // Recipes may use `await`, so nothing that a world can call may reach them: it could not be forked.
+  // Client code may use `await`, so nothing that a world can call may reach it: it could not be forked.
   {
-    name: 'only cli and test import recipes',
+    name: 'only cli, test and the search import client code',
     severity: 'error',
-    from: { pathNot: '^(cli|test|scenarios/client)/' },
+    from: { pathNot: '^(cli|test|scenarios/(client|search))/' },
     to: { path: '^scenarios/client/' },
   },
 ];

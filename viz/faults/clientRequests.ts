@@ -1,5 +1,5 @@
 /** Requests that a click sends, as `--do` takes them, and which client sends them. */
-import { isZnodePath } from '../../scenarios/story/syntax/znodePath.ts';
+import { pathMistake } from '../../model/requests/path.ts';
 import { writeIntervention } from '../../scenarios/story/intervention/writeIntervention.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClientView } from '../trace/clientView.ts';
@@ -46,7 +46,7 @@ const said = (step: Parameters<typeof writeIntervention>[0]): string =>
 
 /** @returns Whether the form says something that can be asked for: the root is always there, so it is not created or deleted. */
 export const canAsk = (name: RequestName, { path }: RequestForm): boolean =>
-  isZnodePath(path) || (path === '/' && name !== 'create' && name !== 'delete');
+  pathMistake(path) === null && (path !== '/' || (name !== 'create' && name !== 'delete'));
 
 /** As the stories call them. */
 const names = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];

@@ -41,8 +41,6 @@ export type RecordedAction = { readonly index: number; readonly atUs: number } &
   | { readonly do: 'exists'; readonly path: string; readonly result: readonly FoundOn[] }
 );
 
-export type ActionVerb = RecordedAction['do'];
-
 /** Whether a server found the node; null if it answered something else or nothing. */
 export interface FoundOn {
   readonly sid: number;

@@ -6,7 +6,7 @@ import { type ErrorCode, errorCodes } from '../../../model/index.ts';
 import { columnOf, parseJson } from '../../story/syntax/json.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
 import {
-  anyZnode,
+  znode,
   either,
   integer,
   listOf,
@@ -76,7 +76,7 @@ const time = { kind: 'number', min: 0, max: Number.MAX_SAFE_INTEGER } as const;
 
 const partKeys = {
   op: word('word', verbs),
-  path: anyZnode,
+  path: znode,
   value: either(text(VALUE_MAX, 0), nothing),
   ifVersion: integer(-1),
   version: integer(0),

@@ -9,7 +9,7 @@ const REQUESTS = 20;
 const PATHS = ['/a', '/b', '/a/a', '/a/b'] as const;
 
 /** Numbers are drawn as a program's `Math.random` draws them: stored seeds depend on it. */
-const RANDOM_STEPS = 2 ** 31;
+const RANDOM_STEPS = 0x8000_0000;
 
 export async function workload(client: ProgramClient, choices: RandomChoices): Promise<void> {
   const below = (bound: number): number => Math.floor((choices.below(RANDOM_STEPS) / RANDOM_STEPS) * bound);

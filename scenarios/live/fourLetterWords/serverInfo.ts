@@ -11,7 +11,7 @@ export interface OpenConnection {
   readonly sinceMs: number;
 }
 
-export interface ServerPort {
+interface ServerPort {
   readonly port: number;
   readonly connections: readonly OpenConnection[];
   /** Properties of the process that `envi` prints. */

@@ -20,7 +20,7 @@ import { requests } from '../../../model/outcomes/requests.ts';
 /** @returns A narration that has read no row yet. */
 export function beginNarration(scenario: ResolvedScenario): Narration {
   const quorum = quorumSystemOf(scenario.run.ensemble.servers);
-  return {
+  return withHolders({
     scenario,
     quorum,
     notes: [],
@@ -32,13 +32,24 @@ export function beginNarration(scenario: ResolvedScenario): Narration {
     expired: SharedMap.empty(),
     opening: openingOf(scenario),
     awaited: awaitedIn(scenario.run),
-  };
+  });
 }
 
-export const copyNarration = (narration: Narration): Narration => ({
-  ...narration,
-  requests: requests.copy(narration.requests),
-});
+export const copyNarration = (narration: Narration): Narration =>
+  withHolders({ ...narration, requests: requests.copy(narration.requests) });
+
+const holders = {
+  get(this: Narration): Narration['holders'] {
+    return [...this.requests.clients].map(([session, process]) => ({
+      session,
+      process,
+      ...(this.expired.get(session) && { hasEnded: true }),
+    }));
+  },
+};
+
+const withHolders = (narration: Omit<Narration, 'holders'>): Narration =>
+  Object.defineProperty(narration, 'holders', holders) as Narration;
 
 /**
  * Reads the next row. Rows may be skipped, but none may be read twice.

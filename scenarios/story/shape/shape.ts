@@ -77,7 +77,6 @@ export const byServer = (of: Shape, words: readonly string[] = []): Shape => ({
 export const nothing: Shape = { kind: 'nothing' };
 export const zxid: Shape = { kind: 'zxid' };
 export const znode: Shape = { kind: 'znode' };
-export const anyZnode = znode;
 /** As in ZooKeeper, it is the server that refuses what is too long. */
 export const data: Shape = { kind: 'anyText' };
 export const time: Shape = { kind: 'time', minUs: 0 };

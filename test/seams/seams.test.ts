@@ -111,7 +111,7 @@ describe.each(Object.entries(ways))('%s', (_way, ask) => {
       it('a healthy run is green, with its write and no outage', async () => {
         const { history, ...result } = await play(false);
         expect(result).toEqual({ code: 0, violated: [], outages: [] });
-        expect(history).toMatch(/"\/x".*"ok"|"ok".*"\/x"/i);
+        expect(history).toMatch(/"to":[\d.]+,"zxid":"0x\w+","op":"(write|create)","path":"\/x"/);
       });
 
       it('a run that loses an answered write is red', async () => {

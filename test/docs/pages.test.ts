@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { eventFields, eventKinds } from '../../scenarios/story/words/events.ts';
-import { fieldTexts } from '../../scenarios/story/words/eventTexts.ts';
+import { fieldTexts } from '../../tools/generate/docs/eventTexts.ts';
 import { messageFields, messageTypes } from '../../scenarios/story/words/messages.ts';
 import { pages } from '../../tools/generate/docs/pages.ts';
 

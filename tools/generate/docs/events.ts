@@ -1,9 +1,9 @@
 /** `docs/events.md`: what a story can wait for, and what it can hold back. */
 import type { FieldTable, FieldType } from '../../../scenarios/story/shape/fields.ts';
 import { eventFields, plainEventNames } from '../../../scenarios/story/words/events.ts';
-import { eventHeadings, eventTexts, fieldTexts } from '../../../scenarios/story/words/eventTexts.ts';
+import { eventHeadings, eventTexts, fieldTexts } from './eventTexts.ts';
 import { messageFields } from '../../../scenarios/story/words/messages.ts';
-import { messageTexts } from '../../../scenarios/story/words/messageTexts.ts';
+import { messageTexts } from './messageTexts.ts';
 import { table, wrap } from './markdown.ts';
 
 const values: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 /** What the events of `events.ts` and their fields mean: `docs/events.md` is made from this. An event without a text does not compile. */
-import type { EventKind } from './events.ts';
+import type { EventKind } from '../../../scenarios/story/words/events.ts';
 
 export const eventTexts: Readonly<Record<EventKind, string>> = {
   // Election

@@ -38,7 +38,7 @@ const parts = (): UserConfig => ({
   // Called only when zablab runs from its sources.
   define: { 'import.meta.resolve': 'undefined' },
   // In the bundle, their compiled code is cached too.
-  ssr: { noExternal: ['fflate', 'picocolors', 'seedrandom', 'yaml'] },
+  ssr: { noExternal: ['fflate', 'get-east-asian-width', 'picocolors', 'seedrandom', 'yaml'] },
   build: {
     ...build,
     license: { fileName: 'licenses.md' },

@@ -25,7 +25,7 @@ export { type Conformity, conformityOf } from './analysis/conformity/conform.ts'
 export type { Difference } from './analysis/conformity/difference.ts';
 export { readRecording } from './analysis/conformity/readRecording.ts';
 export type { Recording } from './analysis/conformity/recording.ts';
-export type { RecordedLine } from './analysis/conformity/shapes.ts';
+export type { RecordedLine } from './story/syntax/json.ts';
 export {
   readService,
   type RecordedService,
@@ -59,8 +59,8 @@ export { type FuzzCase, fuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
 export { ASSERTION, type Failure, failureOf } from './run/failure.ts';
 export { type KnownBug, knownBugBehind } from './search/fuzz/knownBug.ts';
 export { type Played, type PlayOptions, playStory } from './run/play.ts';
-export { type ProfileName, profileNames } from './search/fuzz/profile.ts';
-export { type SearchName, searchNames } from './search/fuzz/searchName.ts';
+export { type ProfileName, profileNames } from './search/fuzz/swarmSettings.ts';
+export { type SearchName, searchNames } from './search/fuzz/swarmSettings.ts';
 export { drawSwarm, type FuzzOptions, type Swarm } from './search/fuzz/swarm.ts';
 export { checkScenario } from './story/shape/checkScenario.ts';
 export { jsonSchema } from './story/shape/jsonSchema.ts';
@@ -186,7 +186,7 @@ export {
 export { type ResultDocument, resultDocument } from './run/resultDocument.ts';
 export { type LossReason, type LostSession, lostSessions } from './analysis/explain/lostSessions.ts';
 export { isRecorded, readRecorded, type RecordedPart } from './live/readRecorded.ts';
-export { RECORDED_BYTES_MAX } from './live/recordingVersion.ts';
+export { RECORDED_BYTES_MAX } from './story/inputs/liveInput.ts';
 export { beginRun, type RunOptions, runScenario } from './run/run.ts';
 export { breachesOf, type RunResult, resultOf, type OpenBugs, type ServerResult } from './run/runResult.ts';
 export { type RunParts, type ZabRun } from './run/runWith.ts';

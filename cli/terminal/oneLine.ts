@@ -10,9 +10,4 @@ export function oneLine(text: string): string {
   });
 }
 
-/** @returns A command line that a shell splits into these words. */
-export function shellWords(words: readonly string[]): string {
-  return words
-    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-    .join(' ');
-}
+export { shellWords } from '../../scenarios/text/shellWords.ts';

@@ -1,23 +1,17 @@
 /**
- * How long requests and replies are on the wire. Servers and clients close a connection on which a longer frame than `jute.maxbuffer` comes.
+ * How long a request is on the wire, without encoding it. A server closes a connection on which a longer frame than `jute.maxbuffer` comes.
  *
- * Source: zookeeper.jute, `BinaryOutputArchive`, `NIOServerCnxn.readLength`, `ClientCnxnSocket.readLength`.
+ * Source: zookeeper.jute, `BinaryOutputArchive`, `NIOServerCnxn.readLength`.
  */
 import type { Acl, Bytes } from '../tree/znode.ts';
-import type { PartResult, Reply, ReplyBody } from './reply.ts';
 import type { CreateRequest, Request, RequestedAcl } from './request.ts';
 
-/** Of an int, of a long, of a stat. */
 const INT = 4;
 const LONG = 8;
-const STAT = 68;
 /** Precedes each part of a multi, and ends the list of them. */
 const MULTI_HEADER = 9;
 
 export const requestBytes = (request: Request): number => 2 * INT + bodyBytes(request);
-
-export const replyBytes = ({ body }: Reply): number =>
-  2 * INT + LONG + (body === null ? 0 : replyBodyBytes(body));
 
 /** Each UTF-16 unit is encoded by itself, surrogates too. */
 function textBytes(text: string | null): number {
@@ -96,51 +90,6 @@ function bodyBytes(request: Request): number {
     case 'malformed':
     case 'sasl':
     case 'unknown':
-      return 0;
-  }
-}
-
-function replyBodyBytes(body: ReplyBody): number {
-  switch (body.type) {
-    case 'stat':
-      return STAT;
-    case 'path':
-      return textBytes(body.path);
-    case 'created':
-      return textBytes(body.path) + STAT;
-    case 'data':
-      return dataBytes(body.data) + STAT;
-    case 'children':
-      return listBytes(body.children, textBytes) + (body.stat === null ? 0 : STAT);
-    case 'acl':
-      return aclBytes(body.acl) + STAT;
-    case 'number':
-    case 'watching':
-      return INT;
-    case 'ephemerals':
-      return listBytes(body.paths, textBytes);
-    case 'who':
-      return listBytes(body.users, ({ scheme, user }) => textBytes(scheme) + textBytes(user));
-    case 'results':
-      return body.results.reduce((sum, part) => sum + MULTI_HEADER + resultBytes(part), MULTI_HEADER);
-  }
-}
-
-function resultBytes(result: PartResult): number {
-  switch (result.type) {
-    case 'error':
-      return INT;
-    case 'create':
-      return textBytes(result.path);
-    case 'create2':
-      return textBytes(result.path) + STAT;
-    case 'setData':
-      return STAT;
-    case 'getData':
-      return dataBytes(result.data) + STAT;
-    case 'getChildren':
-      return listBytes(result.children, textBytes);
-    default:
       return 0;
   }
 }

@@ -159,14 +159,3 @@ export interface ServiceSettings {
 }
 
 export const FRAME_BYTES_MAX = 1_048_575;
-
-export const defaultSettings = (release: Release): ServiceSettings => ({
-  rules: serviceRulesOf(release),
-  extendedTypes: false,
-  enforceQuota: false,
-  skipAcl: false,
-  superDigest: null,
-  reconfigEnabled: false,
-  membership: null,
-  frameBytesMax: FRAME_BYTES_MAX,
-});

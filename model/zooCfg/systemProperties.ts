@@ -41,7 +41,7 @@ export interface PropertySettings {
   readonly enforceQuota: number;
 }
 
-interface PropertyRow {
+export interface PropertyRow {
   readonly key: string;
   readonly read: (text: string) => number | null;
   readonly byDefault: number;

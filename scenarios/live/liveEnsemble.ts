@@ -10,8 +10,10 @@ import {
   type RelayObservation,
   type ServiceOptions,
   type SessionMessage,
+  type Server as ServerProcess,
+  type ZabProcess,
+  type ZabVocabulary,
 } from '../../model/index.ts';
-import type { Server as ServerProcess, ZabProcess, ZabVocabulary } from '../../model/index.ts';
 import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
 import { type Fault, type Property, Run } from '../../sim/index.ts';
 import type { Scenario } from '../story/authored/scenario.ts';

@@ -2,7 +2,7 @@
  * Reads a recording of `zablab serve --record`: one JSON object a line. A part begins with a line that names the format, the release and the
  * story; a `reset` begins another one. One line for each input follows, and the digest of the run at its end.
  */
-import { columnOf, parseJson } from '../story/syntax/json.ts';
+import { columnOf, parsed } from '../story/syntax/json.ts';
 import type { AuthoredInput } from '../story/authored/authoredInput.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
@@ -11,8 +11,7 @@ import { checkShape } from '../story/shape/checkShape.ts';
 import { inputShape } from '../story/shape/inputShape.ts';
 import { scenarioShape } from '../story/shape/scenarioShape.ts';
 import { integer, record, text } from '../story/shape/shape.ts';
-import type { RunEnd } from '../story/inputs/liveInput.ts';
-import { RECORDED_VERSION } from './recordingVersion.ts';
+import { type RunEnd, RECORDED_VERSION } from '../story/inputs/liveInput.ts';
 
 interface RecordedHeader {
   readonly recording: typeof RECORDED_VERSION;
@@ -51,15 +50,15 @@ export function readRecorded(content: string, part?: number): RecordedPart {
   const first = begins[wanted - 1];
   if (first === undefined)
     throw new ScenarioError([], { id: 'recorded.noPart', params: { part: wanted, parts } });
-  const header = readLine(lines[first] ?? '', first + 1, checkHeader);
+  const header = parsed({ text: lines[first] ?? '', line: first + 1 }, checkHeader);
   const own = lines.slice(first + 1, begins[wanted]);
   const recorded: AuthoredInput[] = [];
   let end: RunEnd | null = null;
   own.forEach((line, index) => {
     const isEnd = line.includes('"digest":');
     const number = first + 2 + index;
-    if (isEnd) end = readLine(line, number, checkEnd);
-    else recorded.push(readLine(line, number, checkInput));
+    if (isEnd) end = parsed({ text: line, line: number }, checkEnd);
+    else recorded.push(parsed({ text: line, line: number }, checkInput));
   });
   const untilUs = Math.max(1, (end as RunEnd | null)?.t ?? recorded.at(-1)?.t ?? 1);
   const { zablab, startedAt } = header;
@@ -81,20 +80,6 @@ function requireResolvable(
     const { text: line, line: number } = lineOf(Number(index));
     const position = { line: number, column: columnOf(line, path, error.atKey) };
     throw new ScenarioError(path, error.problem, { key: error.atKey, position });
-  }
-}
-
-function readLine<Read>(line: string, number: number, check: (value: unknown) => Read): Read {
-  const value = parseJson(line, number);
-  try {
-    return check(value);
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
-    const { path, problem, atKey: key } = error;
-    throw new ScenarioError(path, problem, {
-      key,
-      position: { line: number, column: columnOf(line, path, key) },
-    });
   }
 }
 

@@ -13,7 +13,7 @@ import {
   seedOfCase,
   type Swarm,
 } from '../../scenarios/index.ts';
-import { searchNames } from '../../scenarios/search/fuzz/searchName.ts';
+import { searchNames } from '../../scenarios/search/fuzz/swarmSettings.ts';
 
 interface Drawn {
   readonly swarm: Swarm;

@@ -4,8 +4,9 @@ import { say } from '../../scenarios/index.ts';
 import { clientProcess } from '../../scenarios/story/resolve/servers.ts';
 import { breachesInEnglish } from '../../scenarios/text/narration/breaches.ts';
 import { verdictsInEnglish } from '../../scenarios/text/narration/verdicts.ts';
-import { narrationInEnglish } from '../../scenarios/text/narration.ts';
-import { narrationInChinese } from '../../scenarios/text/zh-CN/narration.ts';
+import { rowsInEnglish } from '../../scenarios/text/narration/rows.ts';
+import { breachesInChinese } from '../../scenarios/text/narration/zh-CN/breaches.ts';
+import { rowsInChinese } from '../../scenarios/text/narration/zh-CN/rows.ts';
 import { beginNarration, copyNarration, narrate } from '../../scenarios/run/narration/narrate.ts';
 import type { Line } from '../../scenarios/run/narration/line.ts';
 import { clientNumber } from '../../scenarios/run/narration/processes.ts';
@@ -31,6 +32,9 @@ const lines: readonly Line[] = [
   const narration = beginNarration(scenario);
   return rows.flatMap((row) => narrate(narration, row) ?? []);
 });
+
+const narrationInEnglish = { ...rowsInEnglish, ...breachesInEnglish };
+const narrationInChinese = { ...rowsInChinese, ...breachesInChinese };
 
 const HAN = /[\u4e00-\u9fff]/;
 

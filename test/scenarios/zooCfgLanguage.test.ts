@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { readEnsemble } from '../../model/zooCfg/index.ts';
-import { tellZooCfg } from '../../scenarios/text/mistakes/tellZooCfg.ts';
 import { zooCfgInEnglish } from '../../scenarios/text/mistakes/zooCfg.ts';
 import { zooCfgInChinese } from '../../scenarios/text/mistakes/zh-CN/zooCfg.ts';
 import { ensembleExamples } from '../model/zooCfg/ensembleExamples.ts';
@@ -15,6 +14,14 @@ const problems = [...settingsExamples, ...memberExamples, ...ensembleExamples, .
     return [...errors, ...warnings];
   },
 );
+
+function tellZooCfg(
+  { id, params, file, line, column }: (typeof problems)[number],
+  language: 'en' | 'zh-CN',
+): string {
+  const sentence = (language === 'en' ? zooCfgInEnglish : zooCfgInChinese)[id] as (values: unknown) => string;
+  return `${file === 'zooCfg' ? 'zoo.cfg' : file}:${line}:${column}: ${sentence(params)}`;
+}
 
 /** @returns The messages for an additional line, line 9, of the first of three servers. */
 function messagesFor(line: string, language: 'en' | 'zh-CN'): readonly string[] {
@@ -51,8 +58,8 @@ describe('the sentences about zoo.cfg', () => {
       'zoo.cfg:9:1: 未知的键 “syncLimt”：是否想写 “syncLimit”？',
     );
     const [problem] = readEnsemble([{ ...oneOfThree(), myid: 'one' }]).errors;
-    expect(problem && tellZooCfg(problem, 'en', { myid: 'data/myid' })).toBe(
-      'data/myid:1:1: the first line of myid must be an integer without spaces, found "one"',
+    expect(problem && tellZooCfg(problem, 'en')).toBe(
+      'myid:1:1: the first line of myid must be an integer without spaces, found "one"',
     );
   });
 

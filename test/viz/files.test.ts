@@ -21,7 +21,8 @@ import type { Scenario } from '../../scenarios/index.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
 import type { Opened, RunRequest } from '../../viz/app/protocol.ts';
-import { commandLine, commandWords, shellWord } from '../../viz/files/commandLine.ts';
+import { commandLine, commandWords } from '../../viz/files/commandLine.ts';
+import { shellWords } from '../../scenarios/text/shellWords.ts';
 import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/files/memoryLink.ts';
 import { open, sizeMistake } from '../../viz/files/openFile.ts';
 import { fileName } from '../../viz/files/saving.ts';
@@ -71,7 +72,7 @@ describe('the command line of a run', () => {
     const words = fc.array(argument, { minLength: 1, maxLength: 40 });
     fc.assert(
       fc.property(words, (all) => {
-        const line = `printf '%s\\0' ${all.map(shellWord).join(' ')}`;
+        const line = `printf '%s\\0' ${shellWords(all)}`;
         expect(execFileSync('sh', ['-c', line], { encoding: 'utf8' }).split('\0').slice(0, -1)).toEqual(all);
       }),
       { numRuns: 20 },

@@ -14,7 +14,7 @@ import { equalValues, Trace } from '../../sim/index.ts';
 import { factsOf } from '../../viz/worker/factReader.ts';
 import { clientStanding, type ClientView } from '../../viz/trace/clientView.ts';
 import { execute } from '../../viz/worker/execute.ts';
-import { modeShown, noFacts, type ServerView } from '../../viz/trace/serverView.ts';
+import { noFacts, type ServerView } from '../../viz/trace/serverView.ts';
 import { oneIn } from '../support/amount.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
@@ -102,3 +102,10 @@ describe.each(runs.map((scenario) => [scenario.name, scenario] as const))('%s', 
     expect(summary.digest).toBe(run.world.digest());
   });
 });
+
+/** What `srvr` of the server would print as its mode. */
+function modeShown({ isUp, isServing, state }: ServerView): string {
+  if (!isUp || !isServing) return isUp ? 'looking' : 'down';
+  const modes: Record<string, string> = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observer' };
+  return modes[state ?? ''] ?? 'standalone';
+}

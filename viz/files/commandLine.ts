@@ -1,12 +1,6 @@
 /** The command for the current run, quoted for POSIX shells. */
 import type { RunRequest } from '../app/protocol.ts';
-
-/** What needs no quotes in any shell. */
-const BARE = /^[\w@%+:,./-][\w@%+=:,./-]*$/;
-
-/** @returns The word as a POSIX shell reads it, whatever stands in it. */
-export const shellWord = (word: string): string =>
-  BARE.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+import { shellWords } from '../../scenarios/text/shellWords.ts';
 
 /** What begins with a dash would be taken for an option: so each value stands after an equals sign there. */
 const option = (name: string, value: string): readonly string[] =>
@@ -30,4 +24,4 @@ export function commandWords(request: RunRequest, file: string): readonly string
 }
 
 export const commandLine = (request: RunRequest, file: string): string =>
-  ['npx', ...commandWords(request, file)].map(shellWord).join(' ');
+  shellWords(['npx', ...commandWords(request, file)]);

@@ -179,24 +179,6 @@ export const notStarted = (member: Pick<ServerView, 'id' | 'isObserver' | 'isSta
   ...withoutRole,
 });
 
-/** What `srvr` of the server prints as its mode; `looking` of one that does not serve. */
-export type Mode = 'leader' | 'follower' | 'observer' | 'standalone' | 'looking' | 'down';
-
-export function modeShown({ isUp, isServing, state }: ServerView): Mode {
-  if (!isUp) return 'down';
-  if (!isServing) return 'looking';
-  switch (state) {
-    case 'LEADING':
-      return 'leader';
-    case 'FOLLOWING':
-      return 'follower';
-    case 'OBSERVING':
-      return 'observer';
-    default:
-      return 'standalone';
-  }
-}
-
 export function lookOf(server: ServerView): Look {
   const { isUp, isPaused, isStandalone, lives, state } = server;
   if (!isUp) return lives === 0 ? 'ABSENT' : 'CRASHED';

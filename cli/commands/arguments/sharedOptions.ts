@@ -69,3 +69,6 @@ export const workers = valued('N', '2', [
   'worker threads (default: one per core); results do not depend on it',
   '工作线程数（默认每个核心一个）；结果与此无关',
 ]);
+
+/** The story that `npm start` runs and `zablab view` shows by default. */
+export const DEFAULT_STORY = 'fresh-five';

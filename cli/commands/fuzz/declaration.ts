@@ -1,6 +1,18 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { ensembleOptions, json, page, workers } from '../arguments/sharedOptions.ts';
-import { bugsOfZooKeeper, inventedBugs } from '../../terminal/language/bugLists.ts';
+import { bugNames } from '../../../model/index.ts';
+
+const JIRA = 'ZOOKEEPER-';
+
+/** Numbers of JIRA ids, ascending. */
+const bugsOfZooKeeper: string = bugNames
+  .filter((name) => name.startsWith(JIRA))
+  .map((name) => Number(name.slice(JIRA.length)))
+  .sort((a, b) => a - b)
+  .join(', ');
+
+/** Invented bugs: no one has reported them in ZooKeeper, but the properties must find them. */
+const inventedBugs: string = bugNames.filter((name) => !name.startsWith(JIRA)).join(', ');
 
 export const fuzzCommand = {
   name: 'fuzz',

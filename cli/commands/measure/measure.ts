@@ -22,8 +22,14 @@ import { EXIT, InputError } from '../../terminal/errors.ts';
 import { numberOf, settingsOf } from '../../files/changes.ts';
 import { AtomicFile, isSameFile } from '../../files/files.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
-import { measureLines, type Measurement, mostRoundsOf, situationText, timesOf } from './measureOutput.ts';
-import { measuredPicture } from './measuredPicture.ts';
+import {
+  measureLines,
+  type Measurement,
+  mostRoundsOf,
+  situationText,
+  timesOf,
+  measuredPicture,
+} from './measureOutput.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
 import { measureCommand } from './declaration.ts';

@@ -11,6 +11,7 @@ import type { Context } from '../../terminal/context.ts';
 import { axis, histogram, scaleOf } from '../../terminal/histogram.ts';
 import { padEnd, padStart, widthOf } from '../../terminal/width.ts';
 import { measureMessage } from './texts.ts';
+import { type Band, distributions } from './distributions.ts';
 
 export interface Measurement {
   /** The settings that differ from the first one. */
@@ -92,4 +93,23 @@ export function measureLines(
       ),
     ),
   ];
+}
+
+export function measuredPicture(measurements: readonly Measurement[], context: Context): string {
+  const bands = situations.map((situation): Band => {
+    const times = measurements.map(({ samples }) => timesOf(samples, situation));
+    return {
+      title: situationText(situation, context),
+      times: times.map((some) => some.flatMap((us) => us ?? [])),
+      medians: times.map((some) => {
+        const { medianUs } = distributionOf(some);
+        return medianUs === null ? context.text(measureMessage('measure.never')) : moment(medianUs, 2);
+      }),
+    };
+  });
+  const runs = measurements[0]?.samples.length ?? 0;
+  const settings = measurements.map(({ change }) => change ?? context.text(measureMessage('measure.asItIs')));
+  const title = context.text(measureMessage('measure.heading', { runs }));
+  const median = context.text(measureMessage('measure.median'));
+  return distributions({ title, median, settings }, bands);
 }

@@ -1,7 +1,16 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { json, storyOptions } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
-import { interventionRows } from '../../terminal/language/interventionRows.ts';
+import { formsIn } from '../../../scenarios/story/intervention/frontEnds.ts';
+import { targetWords } from '../../../scenarios/story/intervention/targets.ts';
+
+const interventionRows: readonly (readonly [string, string])[] = [
+  ...formsIn('do').map(
+    ({ name, usage, syntax }) =>
+      [name, `${usage}${syntax === 'zkCli' ? ' (zkCli)' : ''}`.slice(name.length + 1)] as const,
+  ),
+  ['SERVERS', ['3', '1,2', 'all', ...targetWords].join(' | ')],
+];
 
 export const runCommand = {
   name: 'run',

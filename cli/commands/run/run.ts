@@ -8,6 +8,8 @@ import {
   type RunResult,
   tellWarning,
   withOpenBugs,
+  HistoryRecorder,
+  type ResolvedScenario,
 } from '../../../scenarios/index.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
@@ -16,16 +18,16 @@ import { wordsOf } from '../../files/changes.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
-import { isSameFile } from '../../files/files.ts';
+import { isSameFile, AtomicFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { prepareRun, type PreparedRun } from '../../files/prepareRun.ts';
 import { findRemedy } from '../../output/remedy.ts';
 import { RunOutput } from '../../output/runOutput.ts';
-import { HistoryFile } from '../../files/historyFile.ts';
 import { TraceFile } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
 import { runMessage } from '../../output/runTexts.ts';
+import type { Io } from '../../terminal/io.ts';
 
 type RunOptions = OptionsOf<typeof runCommand>;
 
@@ -172,4 +174,29 @@ async function execute(
     io.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
   }
   return isOver ? result : null;
+}
+
+class HistoryFile {
+  private readonly file: AtomicFile;
+  private readonly recorder: HistoryRecorder;
+
+  /** @throws InputError if the file cannot be written. */
+  constructor(shown: string, scenario: ResolvedScenario, { directory }: Io) {
+    this.file = new AtomicFile(resolve(directory, shown), { option: '--history', path: shown });
+    this.recorder = new HistoryRecorder(scenario);
+  }
+
+  add(row: TraceRow): void {
+    this.recorder.add(row);
+  }
+
+  finish(): void {
+    this.file.write(this.recorder.finish());
+    this.file.finish();
+  }
+
+  /** Removes the partial file. After `finish` it does nothing. */
+  abandon(): void {
+    this.file.abandon();
+  }
 }

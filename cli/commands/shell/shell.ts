@@ -11,9 +11,9 @@ import { realClock } from '../../live/serve/realClock.ts';
 import { Network, readAddress } from '../../live/network.ts';
 import type { Place, Target } from './clients.ts';
 import { CommandLine } from './commandLine.ts';
-import { runScript } from './script.ts';
 import { prompt } from './terminal.ts';
 import type { shellCommand } from './declaration.ts';
+import { createInterface } from 'node:readline';
 
 export type ShellOptions = OptionsOf<typeof shellCommand>;
 
@@ -98,4 +98,34 @@ function welcome({ simulation }: Place, { connect = '', release }: ShellOptions,
   if (simulation === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
   const params = { servers: simulation.servers.length, release: release ?? DEFAULT_RELEASE };
   return context.text({ id: 'shell.welcomeSimulated', params });
+}
+
+/**
+ * @param script - Lines, or the arguments of one command: a single argument is a whole line, several are its words.
+ * @returns 1 if a command has failed; the others are run all the same.
+ */
+async function runScript(
+  script: Readable | readonly string[],
+  commandLine: CommandLine,
+  { io }: Context,
+): Promise<number> {
+  let isInterrupted = false;
+  const lines = Array.isArray(script) ? null : createInterface({ input: script as Readable });
+  const words = lines === null ? (script as readonly string[]) : [];
+  const stopListening = io.onInterrupt(() => {
+    isInterrupted = true;
+    lines?.close();
+    commandLine.session.interrupt();
+  });
+  try {
+    for await (const line of lines ?? [words.join(' ')]) {
+      await commandLine.type(line, words.length > 1 ? words : undefined);
+      if (commandLine.isEnded || isInterrupted) break;
+    }
+  } finally {
+    stopListening();
+    lines?.close();
+  }
+  if (isInterrupted) return EXIT.interrupted;
+  return commandLine.hasFailed ? EXIT.broken : EXIT.ok;
 }

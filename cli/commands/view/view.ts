@@ -11,7 +11,7 @@ import { pageLink, pageAddress, type PageParameters } from '../../files/link.ts'
 import { builtPage, servePage } from './servePage.ts';
 import { pageParameters } from '../../files/viewTarget.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { DEFAULT_STORY } from '../defaultStory.ts';
+import { DEFAULT_STORY } from '../arguments/sharedOptions.ts';
 import { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
 

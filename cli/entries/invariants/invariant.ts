@@ -1,15 +1,13 @@
 /** An invariant as a test: it passes if it holds in every run, and otherwise reports the shortest one found. */
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Context, languageFor } from '../../terminal/context.ts';
-import { contextOf } from '../../terminal/context.ts';
+import { type Context, languageFor, contextOf } from '../../terminal/context.ts';
 import { inputErrorLine } from '../../terminal/errors.ts';
 import type { Output } from '../../terminal/io.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
-import type { Found } from './found.ts';
-import { type InvariantOptions, RUNS } from './options.ts';
+import { type Found, type InvariantOptions, RUNS } from './options.ts';
 import { searchProgram } from './programInvariant.ts';
 import { InvariantProgress } from './progress.ts';
 import { searchStory } from './storyInvariant.ts';

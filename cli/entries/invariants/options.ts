@@ -4,6 +4,7 @@ import type { Scenario } from '../../../scenarios/index.ts';
 import type { Property } from '../../../sim/index.ts';
 import type { ProgramClient } from '../../../scenarios/client/program/programClient.ts';
 import type { EnsembleView } from './ensembleView.ts';
+import type { PageParameters } from '../../files/link.ts';
 
 interface SearchOptions {
   /** How many runs, each with other delays and faults; 100 by default. */
@@ -43,3 +44,19 @@ export interface ProgramInvariant extends SearchOptions {
 export type InvariantOptions = StoryInvariant | ProgramInvariant;
 
 export const RUNS = 100;
+
+export interface Found {
+  /** From 1. */
+  readonly run: number;
+  readonly seed: string;
+  /** Virtual time. */
+  readonly at: string;
+  /** What the code of the invariant threw; null: it returned false. */
+  readonly message: string | null;
+  /** What happened, as a story writes it. */
+  readonly steps: readonly string[];
+  /** Path of the saved run. */
+  readonly file: string;
+  /** Null if the run is too large for a link. */
+  readonly page: PageParameters | null;
+}

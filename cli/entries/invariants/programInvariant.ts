@@ -16,8 +16,7 @@ import {
 import { messageOf } from '../../../scenarios/client/program/programErrors.ts';
 import { fileWord } from '../../search/failureFolder.ts';
 import { Recorder } from '../../live/serve/recorder.ts';
-import type { Found } from './found.ts';
-import type { ProgramInvariant } from './options.ts';
+import type { Found, ProgramInvariant } from './options.ts';
 import type { InvariantProgress } from './progress.ts';
 
 interface SearchSetting {

@@ -15,6 +15,9 @@ import {
   tellWarning,
   writeCapsule,
   writeSteps,
+  type AuthoredFault,
+  type AuthoredStep,
+  duration,
 } from '../../../scenarios/index.ts';
 import { eventKinds } from '../../../scenarios/story/words/events.ts';
 import type { Property } from '../../../sim/index.ts';
@@ -22,11 +25,10 @@ import type { Context } from '../../terminal/context.ts';
 import { findStory } from '../../files/storySource.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import { ensembleView } from './ensembleView.ts';
-import type { Found } from './found.ts';
-import type { StoryInvariant } from './options.ts';
+import type { Found, StoryInvariant } from './options.ts';
 import type { InvariantProgress } from './progress.ts';
-import { withFaults } from './storyFaults.ts';
 import { unseenWarning, withUnseen } from '../../../scenarios/run/ownProperty.ts';
+import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 
 const SHRINK_ATTEMPTS_MAX = 2_000;
 
@@ -122,4 +124,26 @@ function keep(
     file: folder.keep(fileWord(name), Buffer.from(writeCapsule(capsule))),
     page: [['run', capsuleToLink(capsule)]],
   };
+}
+
+/** @param servers - Those that faults may hit; none: only the delays differ. */
+function withFaults(story: Scenario, seed: string, servers: readonly number[], untilUs: number): Scenario {
+  const choices = new RandomChoices(seed, 'invariant');
+  const count = servers.length === 0 ? 0 : choices.between(1, 5);
+  const endMs = Math.max(1, Math.floor(untilUs / 1_000));
+  const faults = Array.from({ length: count }, () => drawFault(choices, servers, endMs));
+  return { ...story, seed, steps: [...story.steps, ...faults], until: duration(untilUs) };
+}
+
+function drawFault(choices: RandomChoices, servers: readonly number[], endMs: number): AuthoredStep {
+  const at = `${choices.below(endMs)}ms`;
+  if (choices.chance(40)) return { at, restart: 'leader' };
+  const server = choices.pick(servers);
+  const others = servers.filter((id) => id !== server);
+  const fault = choices.pick<AuthoredFault>([
+    { kill: server },
+    { pause: server },
+    ...(others.length === 0 ? [] : [{ partition: [[server], others] }]),
+  ]);
+  return { at, ...fault, for: `${choices.between(100, 8_000)}ms` };
 }

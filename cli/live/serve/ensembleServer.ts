@@ -6,8 +6,8 @@ import { isFourLetterWord } from '../../../scenarios/live/fourLetterWords/words.
 import { Host, type HostNews } from '../../../scenarios/live/host.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { ClientPorts } from './clientPorts.ts';
-import { environment } from './environment.ts';
 import { realClock } from './realClock.ts';
+import { arch, homedir, release, totalmem, type, freemem } from 'node:os';
 
 /** A server that is paused answers nothing: its clients can send this much before they must wait. */
 const UNANSWERED_BYTES_MAX = 4_194_304;
@@ -148,3 +148,17 @@ export class EnsembleServer {
     });
   }
 }
+
+const environment = (): Readonly<Record<string, string>> => ({
+  'host.name': 'localhost',
+  'os.name': type(),
+  'os.arch': arch(),
+  'os.version': release(),
+  'user.home': homedir(),
+  'user.dir': process.cwd(),
+  'os.memory.free': `${megabytes(freemem())}MB`,
+  'os.memory.max': `${megabytes(totalmem())}MB`,
+  'os.memory.total': `${megabytes(process.memoryUsage.rss())}MB`,
+});
+
+const megabytes = (bytes: number): number => Math.round(bytes / 1_048_576);

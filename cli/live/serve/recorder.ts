@@ -4,13 +4,14 @@
  */
 import { closeSync, fstatSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import type { Scenario } from '../../../scenarios/index.ts';
-import type {
-  InputPlace,
-  InputRecorder,
-  LiveInput,
-  RunEnd,
+import {
+  type InputPlace,
+  type InputRecorder,
+  type LiveInput,
+  type RunEnd,
+  RECORDED_BYTES_MAX,
+  RECORDED_VERSION,
 } from '../../../scenarios/story/inputs/liveInput.ts';
-import { RECORDED_BYTES_MAX, RECORDED_VERSION } from '../../../scenarios/live/recordingVersion.ts';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import { systemCode } from '../../terminal/errors.ts';
 

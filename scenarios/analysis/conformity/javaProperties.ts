@@ -1,56 +1,31 @@
-/**
- * The system properties of a recorded JVM that affect ZooKeeper's protocol. The others make no difference
- * here.
- */
-import type { EnsembleConfig } from '../../../model/index.ts';
+/** The system properties of a recorded JVM that affect ZooKeeper's protocol. The others make no difference here. */
+import { propertyRows } from '../../../model/zooCfg/systemProperties.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 
-type Settings = Partial<
-  Pick<
-    EnsembleConfig,
-    | 'commitLogCount'
-    | 'snapCount'
-    | 'snapshotSizeFactor'
-    | 'leaderConnectDelayDuringRetryMs'
-    | 'minNotificationInterval'
-    | 'maxNotificationInterval'
-    | 'cnxTimeout'
-  >
->;
-
-/** The name of a property and the values that it may have. */
-const properties: Readonly<Record<string, { readonly setting: keyof Settings; readonly pattern: RegExp }>> = {
-  'zookeeper.commitLogCount': { setting: 'commitLogCount', pattern: /^\d{1,9}$/ },
-  'zookeeper.snapCount': { setting: 'snapCount', pattern: /^\d{1,9}$/ },
-  'zookeeper.snapshotSizeFactor': { setting: 'snapshotSizeFactor', pattern: /^-?\d{1,9}(\.\d{1,9})?$/ },
-  'zookeeper.leaderConnectDelayDuringRetryMs': {
-    setting: 'leaderConnectDelayDuringRetryMs',
-    pattern: /^\d{1,9}$/,
-  },
-  'zookeeper.fastleader.minNotificationInterval': {
-    setting: 'minNotificationInterval',
-    pattern: /^[1-9]\d{0,8}$/,
-  },
-  'zookeeper.fastleader.maxNotificationInterval': {
-    setting: 'maxNotificationInterval',
-    pattern: /^[1-9]\d{0,8}$/,
-  },
-  'zookeeper.cnxTimeout': { setting: 'cnxTimeout', pattern: /^[1-9]\d{0,8}$/ },
+const rows = {
+  commitLogCount: propertyRows.commitLogCount,
+  snapCount: propertyRows.snapCount,
+  snapshotSizeFactor: propertyRows.snapshotSizeFactor,
+  leaderConnectDelayDuringRetryMs: propertyRows.leaderConnectDelayDuringRetryMs,
+  minNotificationInterval: propertyRows.minNotificationIntervalMs,
+  maxNotificationInterval: propertyRows.maxNotificationIntervalMs,
+  cnxTimeout: propertyRows.cnxTimeoutMs,
 };
 
-/** @throws ScenarioError if one of these properties has a value that ZooKeeper would refuse. */
-export function settingsOf(java: readonly string[], path: Path = []): Settings {
+/** @throws ScenarioError if one of these properties has a value that is not a number. */
+export function settingsOf(
+  java: readonly string[],
+  path: Path = [],
+): { [Key in keyof typeof rows]?: number } {
   const settings: Record<string, number> = {};
   for (const [index, argument] of java.entries()) {
-    const [, name = '', value = ''] = /^-D([^=]+)=(.*)$/s.exec(argument) ?? [];
-    const known = Object.hasOwn(properties, name) ? properties[name] : undefined;
+    const [, name = '', text = ''] = /^-D([^=]+)=(.*)$/s.exec(argument) ?? [];
+    const known = Object.entries(rows).find(([, { key }]) => name === `zookeeper.${key}`);
     if (known === undefined) continue;
-    if (!known.pattern.test(value))
-      throw new ScenarioError([...path, index], {
-        id: 'recording.badProperty',
-        params: { name, found: value.slice(0, 40) },
-      });
-    settings[known.setting] = Number(value);
+    const value = known[1].read(text);
+    const problem = { id: 'recording.badProperty', params: { name, found: text.slice(0, 40) } } as const;
+    if (value === null) throw new ScenarioError([...path, index], problem);
+    settings[known[0]] = value;
   }
   return settings;
 }

@@ -24,13 +24,13 @@ import {
   listOf,
   object,
   orNull,
-  parsed,
   seconds,
   secondsToUs,
   text,
   type ValueOf,
   word,
 } from './shapes.ts';
+import { parsed } from '../../story/syntax/json.ts';
 
 /** ZooKeeper's own limit for a sid. */
 const SID_MAX = 255;

@@ -1,8 +1,7 @@
 /** Shapes of recorded values for the validator of stories, each with the type of what passes it. */
-import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import type { Path } from '../../text/mistakes/scenarioError.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
 import * as shape from '../../story/shape/shape.ts';
-import { columnOf, parseJson } from '../../story/syntax/json.ts';
 
 /** `value` exists only for the compiler. */
 type Typed<Value> = shape.Shape & { readonly value?: Value };
@@ -38,21 +37,3 @@ export function checked<Value>(expected: Typed<Value>, value: unknown, path: Pat
 }
 
 export const secondsToUs = (time: number): number => Math.round(time * 1_000_000);
-
-/** One line of a file, with its number from 1. */
-export interface RecordedLine {
-  readonly text: string;
-  readonly line: number;
-}
-
-/** @returns What `read` makes of the JSON on a line. @throws ScenarioError with its position. */
-export function parsed<Value>({ text: json, line }: RecordedLine, read: (value: unknown) => Value): Value {
-  const value = parseJson(json, line);
-  try {
-    return read(value);
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
-    const position = { line, column: columnOf(json, error.path, error.atKey) };
-    throw new ScenarioError(error.path, error.problem, { key: error.atKey, position });
-  }
-}

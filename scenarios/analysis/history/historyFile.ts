@@ -3,7 +3,7 @@
  * describes the rest.
  */
 import { type ErrorCode, errorCodes } from '../../../model/index.ts';
-import { columnOf, parseJson } from '../../story/syntax/json.ts';
+import { parsed } from '../../story/syntax/json.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
 import {
   znode,
@@ -127,21 +127,16 @@ export function readOwnHistory(content: string): History {
   for (const [index, line] of content.split('\n').entries()) {
     if (line.trim() === '') continue;
     const number = index + 1;
-    const value = parseJson(line, number);
-    try {
+    parsed({ text: line, line: number }, (value) => {
       if (typeof value === 'object' && value !== null && 'history' in value) {
         checkShape(headerShape, value, []);
         staleMs = (value as WrittenHeader).staleMs ?? STALE_MS;
         format = (value as WrittenHeader).history;
-        continue;
+        return;
       }
       checkShape(operationShape, withNumbers(value), []);
       operations.push(...operationsOf(value as WrittenOperation, number, sessions));
-    } catch (error) {
-      if (!(error instanceof ScenarioError)) throw error;
-      const position = { line: number, column: columnOf(line, error.path, error.atKey) };
-      throw new ScenarioError(error.path, error.problem, { key: error.atKey, position });
-    }
+    });
   }
   return historyOf(format === 1 ? besideZnodes(operations) : amongZnodes(operations), staleMs);
 }

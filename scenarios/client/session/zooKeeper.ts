@@ -89,15 +89,6 @@ export class ZooKeeper {
     await this.answer({ type: 'delete', path: valid(path), version }, path);
   }
 
-  /** Deletes all of them in one transaction, in this order. */
-  async deleteTogether(paths: readonly string[]): Promise<void> {
-    const parts = paths.map((path) => ({ type: 'delete', path, version: -1 }) as const);
-    const { results } = await this.expect('results', { type: 'multi', parts }, null);
-    for (const result of results) {
-      if (result.type === 'error' && result.error !== 'OK') throw new KeeperError(result.error, null);
-    }
-  }
-
   /**
    * Does all of them in one transaction, or none.
    *

@@ -1,7 +1,6 @@
 /** Znodes as zkCli prints them. Source: `StatPrinter`, `HexDumpOutputFormatter`. */
 import { type Bytes, type Stat, zxidAsHex } from '../../../model/index.ts';
 import { textOf as decoded } from '../../../model/wire/utf8.ts';
-import { toBase64Url } from '../../story/link/base64Url.ts';
 import { dateText } from '../../live/dateText.ts';
 import type { SessionEvent } from '../session/session.ts';
 
@@ -22,12 +21,6 @@ export const statLines = (stat: Stat): readonly string[] => [
 
 /** `null` stands for no data, and for the text. */
 export const textOf = (data: Bytes | null): string => (data === null ? 'null' : decoded(data));
-
-export const base64Of = (data: Bytes): string =>
-  toBase64Url(Uint8Array.from(data, (byte) => byte.charCodeAt(0)))
-    .replaceAll('-', '+')
-    .replaceAll('_', '/')
-    .padEnd(Math.ceil(data.length / 3) * 4, '=');
 
 const EDGE = `+--------+${'-'.repeat(49)}+${'-'.repeat(16)}+`;
 

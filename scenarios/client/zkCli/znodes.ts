@@ -6,7 +6,8 @@ import { readAcl } from '../../story/syntax/aclText.ts';
 import { dataOf, kindOf, numberOf, versionOf } from '../../story/intervention/zkCli/arguments.ts';
 import type { Commands, Shell } from './command.ts';
 import { CommandError, type Typed } from '../../story/intervention/zkCli/parse.ts';
-import { base64Of, hexDump, statLines, textOf } from './format.ts';
+import { base64 } from '../../../model/requests/sha1.ts';
+import { hexDump, statLines, textOf } from './format.ts';
 
 const OPEN: readonly Acl[] = [{ scheme: 'world', id: 'anyone', perms: 31 }];
 const BATCH = 1_000;
@@ -35,7 +36,7 @@ export const znodeCommands = {
     const { data, stat } = await shell.zooKeeper.getData(path, asksForWatch(typed, shell));
     const bytes = data ?? 'null';
     if (typed.has('x')) shell.print(hexDump(bytes));
-    else shell.print(typed.has('b') ? base64Of(bytes) : textOf(data));
+    else shell.print(typed.has('b') ? base64(bytes) : textOf(data));
     if (typed.has('s')) printStat(stat, shell);
   },
   set: async (typed, shell) => {
@@ -127,7 +128,9 @@ async function deleteAll(path: string, batch: number, zooKeeper: ZooKeeper): Pro
   }
   try {
     for (let start = 0; start < found.length; start += batch)
-      await zooKeeper.deleteTogether(found.slice(start, start + batch));
+      await zooKeeper.multi(
+        found.slice(start, start + batch).map((path) => ({ type: 'delete', path, version: -1 })),
+      );
   } catch (error) {
     if (!(error instanceof KeeperError)) throw error;
     throw new CommandError('Failed to delete some node(s) in the subtree!');

@@ -14,10 +14,7 @@ import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenari
 import { applySettings } from '../../story/settings.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
-import { deepFreeze } from './deepFreeze.ts';
-import type { ProfileName } from './profile.ts';
-import type { SearchName } from './searchName.ts';
-import type { SwarmSettings } from './swarmSettings.ts';
+import type { ProfileName, SwarmSettings, SearchName } from './swarmSettings.ts';
 
 /** The options of a campaign. */
 export interface FuzzOptions {
@@ -277,4 +274,13 @@ function drawCore(choices: RandomChoices, servers: number, observers: number): r
   const chosen = choices.shuffled(voters).slice(0, size);
   const watching = choices.some(upTo(observers), 50).map((index) => servers + index);
   return [...chosen, ...watching].sort((a, b) => a - b);
+}
+
+/** @returns The same plain data, frozen at every level. */
+function deepFreeze<T>(value: T): T {
+  if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
+    Object.freeze(value);
+    for (const part of Object.values(value)) deepFreeze(part);
+  }
+  return value;
 }

@@ -1,7 +1,5 @@
 import type { BugMode, Release } from '../../../model/index.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenario.ts';
-import type { ProfileName } from './profile.ts';
-import type { SearchName } from './searchName.ts';
 
 /** The configuration of one run: all that its disturbances depend on. */
 export interface SwarmSettings {
@@ -65,3 +63,38 @@ export interface SwarmSettings {
   /** The quorum of servers that gets no faults in the second act. */
   readonly core: readonly number[];
 }
+
+export const profileNames = [
+  'split-brain',
+  'elections',
+  'recovery',
+  'disk',
+  'network',
+  'sessions',
+  'everything',
+] as const;
+
+/**
+ * What a campaign tests:
+ * - `split-brain`: partitions and isolated leaders, with writes on all sides
+ * - `elections`: starts, clocks, held messages, few writes
+ * - `recovery`: crashes around disk writes, histories that differ
+ * - `disk`: failing disks and power failures
+ * - `network`: forgotten connections, lost packets, new addresses
+ * - `sessions`: clients with znodes, watches and sessions that move and expire, under all these faults
+ * - `everything`: any mixture of faults that ZooKeeper must survive
+ */
+export type ProfileName = (typeof profileNames)[number];
+
+/** All of them. */
+export const searchNames = ['swarm', 'random', 'priorities', 'phases'] as const;
+
+/**
+ * How faults are drawn:
+ * - `swarm`: few kinds of faults in each run and many of each, half of them right after an event
+ * - `random`: all kinds in every run, at random times
+ * - `priorities`: as `swarm`, and each link and each disk is fast or slow for most of the run, so that what
+ *   one of them delivers stays behind what another does
+ * - `phases`: servers whose histories differ, and faults in every phase of their recovery
+ */
+export type SearchName = (typeof searchNames)[number];

@@ -1,5 +1,6 @@
 /** Turns what comes from outside into faults of the kernel. While an ensemble serves and when its recording is replayed, this code is the same. */
 import { passwordOf, type RelayCommand } from '../../../model/index.ts';
+import { FRAME_BYTES_MAX } from '../../../model/requests/serviceRules.ts';
 import type { Fault, ProcessId } from '../../../sim/index.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import { resolveSteps } from '../resolve/resolveSteps.ts';
@@ -7,9 +8,6 @@ import { type Cast, clientProcess } from '../resolve/servers.ts';
 import { readIntervention } from '../intervention/readIntervention.ts';
 import type { LiveInput } from './liveInput.ts';
 import { WireConnection } from './wireConnection.ts';
-
-/** `jute.maxbuffer` of the servers. */
-const FRAME_BYTES_MAX = 1_048_575;
 
 /** `afterUs`: 0 for what happens at once; a fault that ends by itself has an end after some time. */
 export interface LiveFault {

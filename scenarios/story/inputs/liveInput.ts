@@ -48,3 +48,8 @@ export interface InputRecorder {
   end(end: RunEnd): void;
   close(): void;
 }
+
+/** Version of the format of recordings. */
+export const RECORDED_VERSION = 1;
+/** Longer recordings are neither written nor read. */
+export const RECORDED_BYTES_MAX = 104_857_600;

@@ -1,22 +1,43 @@
-/**
- * Places in JSON: where a line stops being valid and what was expected there, and in which column a value is.
- * Used only after an error was found.
- */
-import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
+/** Reads JSON. An error has its place: where the text stops being valid, or where the wrong value is. */
+import { type Path, type Position, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { JsonPart } from '../../text/mistakes/conformity.ts';
 
+/** One line of a file, with its number from 1. */
+export interface RecordedLine {
+  readonly text: string;
+  readonly line: number;
+}
+
 /**
- * @param line - Its number in the file, counted from 1.
+ * @param source - One line of a file, or a whole file.
+ * @returns What `read` makes of the JSON.
  * @throws ScenarioError with its position.
  */
-export function parseJson(text: string, line: number): unknown {
+export function parsed<Value>(source: RecordedLine | string, read: (value: unknown) => Value): Value {
+  const { text, line } = typeof source === 'string' ? { text: source, line: 1 } : source;
+  const positionAt = (offset: number): Position => {
+    const before = text.slice(0, offset).split('\n');
+    return { line: line + before.length - 1, column: (before.at(-1)?.length ?? 0) + 1 };
+  };
+  let value: unknown;
   try {
-    return JSON.parse(text) as unknown;
+    value = JSON.parse(text);
   } catch {
     const { at, expected } = syntaxFault(text);
     const found = at < text.length ? String.fromCodePoint(text.codePointAt(at) ?? 0) : null;
-    const problem = { id: 'recording.notJson', params: { expected, found } } as const;
-    throw new ScenarioError([], problem, { position: { line, column: at + 1 } });
+    const id = typeof source === 'string' ? 'capsule.notJson' : 'recording.notJson';
+    throw new ScenarioError([], { id, params: { expected, found } }, { position: positionAt(at) });
+  }
+  try {
+    return read(value);
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    const { path, problem, atKey: key, within } = error;
+    throw new ScenarioError(path, problem, {
+      key,
+      within,
+      position: positionAt(columnOf(text, path, key) - 1),
+    });
   }
 }
 
@@ -33,7 +54,7 @@ type Expecting = 'value' | 'firstEntry' | 'firstKey' | 'key' | 'colon' | 'more';
  * @returns The first place at which a text is not valid JSON. It keeps its own stack: brackets may be nested
  *   a million deep.
  */
-export function syntaxFault(text: string): Fault {
+function syntaxFault(text: string): Fault {
   const open: ('{' | '[')[] = [];
   let expecting: Expecting = 'value';
   let at = 0;

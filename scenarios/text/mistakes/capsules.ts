@@ -1,16 +1,7 @@
 /** Errors in capsules, besides those in any story: English. */
-import type { JsonPart } from './conformity.ts';
+import { type JsonPart, jsonParts } from './conformity.ts';
 
-const parts: Readonly<Record<JsonPart, string>> = {
-  value: 'a value',
-  key: 'a key in double quotes',
-  keyOrBrace: 'a key in double quotes, or "}"',
-  colon: 'a colon',
-  commaOrBrace: 'a comma, or "}"',
-  commaOrBracket: 'a comma, or "]"',
-  character: 'the rest of this text and a closing double quote',
-  end: 'the end of the file',
-};
+const parts = { ...jsonParts, end: 'the end of the file' };
 
 export const capsulesInEnglish = {
   'capsule.tooLarge': (p: { bytes: number; bytesMax: number }) =>

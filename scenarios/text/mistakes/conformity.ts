@@ -11,7 +11,7 @@ export type JsonPart =
   | 'character'
   | 'end';
 
-const parts: Readonly<Record<JsonPart, string>> = {
+export const jsonParts: Readonly<Record<JsonPart, string>> = {
   value: 'a value',
   key: 'a key in double quotes',
   keyOrBrace: 'a key in double quotes, or "}"',
@@ -24,7 +24,7 @@ const parts: Readonly<Record<JsonPart, string>> = {
 
 export const conformityInEnglish = {
   'recording.notJson': (p: { expected: JsonPart; found: string | null }) =>
-    `this is not JSON: expected ${parts[p.expected]}, found ${p.found === null ? 'the end of the line' : `"${p.found}"`}`,
+    `this is not JSON: expected ${jsonParts[p.expected]}, found ${p.found === null ? 'the end of the line' : `"${p.found}"`}`,
   'recording.empty': () => 'expected a recording with one JSON object per line, found no case',
   'recording.notText': () => 'expected a recording in UTF-8 text, gzipped or not',
   'recording.badZxid': (p: { found: string }) =>

@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { answerToWrite } from '../../../model/requests/reply.ts';
 import type { PartRequest, WriteRequest } from '../../../model/requests/request.ts';
-import { defaultSettings } from '../../../model/requests/serviceRules.ts';
-import { create, remove, setData, TestLeader } from './server.ts';
+import { defaultSettings, create, remove, setData, TestLeader } from './server.ts';
 
 const resultsOf = (leader: TestLeader, parts: readonly PartRequest[]): unknown => {
   const request: WriteRequest = { type: 'multi', parts };

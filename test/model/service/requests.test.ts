@@ -5,18 +5,19 @@ import { isAllowed, withoutDigests } from '../../../model/requests/accessControl
 import { authenticate, digestId } from '../../../model/requests/authentication.ts';
 import { type Identity, identityOfAddress, userOf } from '../../../model/requests/identity.ts';
 import { errorCodes } from '../../../model/requests/errorCode.ts';
-import { replyBytes, requestBytes } from '../../../model/requests/frameBytes.ts';
+import { type Reply, replyFrame } from '../../../model/index.ts';
+import { requestBytes } from '../../../model/requests/frameBytes.ts';
 import { isInRange } from '../../../model/requests/ipAddress.ts';
 import { withoutApplied } from '../../../model/requests/outstanding.ts';
 import { pathMistake, sequentialPathMistake } from '../../../model/requests/path.ts';
 import { unimplemented } from '../../../model/requests/reply.ts';
 import type { CreateRequest, PartRequest, WriteRequest } from '../../../model/requests/request.ts';
-import { defaultSettings, serviceRulesOf } from '../../../model/requests/serviceRules.ts';
+import { serviceRulesOf } from '../../../model/requests/serviceRules.ts';
 import { base64, sha1 } from '../../../model/requests/sha1.ts';
 import { applyTransaction } from '../../../model/tree/applyTransaction.ts';
 import type { Release } from '../../../model/release.ts';
 import type { Acl } from '../../../model/tree/znode.ts';
-import { create, everyone, remove, setData, settings, TestLeader } from './server.ts';
+import { defaultSettings, create, everyone, remove, setData, settings, TestLeader } from './server.ts';
 
 const only = (perms: number): readonly Acl[] => [{ perms, scheme: 'world', id: 'anyone' }];
 
@@ -321,10 +322,11 @@ describe('frames', () => {
     ];
     expect(frames).toEqual([51, 15, 55, 37, 8]);
     const error = { type: 'error', error: 'OK' } as const;
+    const replyFrameBytes = (reply: Reply): number => replyFrame(1, reply).length - 4;
     const replies = [
-      replyBytes({ zxid: 1, error: 'OK', body: { type: 'path', path: '/a' } }),
-      replyBytes({ zxid: 1, error: 'OK', body: { type: 'results', results: [error, error] } }),
-      replyBytes({ zxid: 1, error: 'NONODE', body: null }),
+      replyFrameBytes({ zxid: 1, error: 'OK', body: { type: 'path', path: '/a' } }),
+      replyFrameBytes({ zxid: 1, error: 'OK', body: { type: 'results', results: [error, error] } }),
+      replyFrameBytes({ zxid: 1, error: 'NONODE', body: null }),
     ];
     expect(replies).toEqual([22, 51, 16]);
   });

@@ -3,13 +3,29 @@ import type { Identity } from '../../../model/requests/identity.ts';
 import { nothingOutstanding, type Outstanding } from '../../../model/requests/outstanding.ts';
 import { prepare } from '../../../model/requests/prepare.ts';
 import type { CreateRequest, PartRequest, WriteRequest } from '../../../model/requests/request.ts';
-import { defaultSettings, type ServiceSettings } from '../../../model/requests/serviceRules.ts';
+import type { Release } from '../../../model/release.ts';
+import {
+  FRAME_BYTES_MAX,
+  serviceRulesOf,
+  type ServiceSettings,
+} from '../../../model/requests/serviceRules.ts';
 import { type Application, applyTransaction } from '../../../model/tree/applyTransaction.ts';
 import { type DataTree, emptyTree } from '../../../model/tree/dataTree.ts';
 import type { Transaction } from '../../../model/tree/transaction.ts';
 import type { Acl } from '../../../model/tree/znode.ts';
 
 export const everyone: readonly Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
+
+export const defaultSettings = (release: Release): ServiceSettings => ({
+  rules: serviceRulesOf(release),
+  extendedTypes: false,
+  enforceQuota: false,
+  skipAcl: false,
+  superDigest: null,
+  reconfigEnabled: false,
+  membership: null,
+  frameBytesMax: FRAME_BYTES_MAX,
+});
 
 export const settings: ServiceSettings = { ...defaultSettings('3.9.5'), extendedTypes: true };
 

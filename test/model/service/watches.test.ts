@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { answerRead, type Reader } from '../../../model/requests/answerRead.ts';
 import { identityOfAddress } from '../../../model/requests/identity.ts';
 import type { ReadRequest, WriteRequest } from '../../../model/requests/request.ts';
-import { defaultSettings } from '../../../model/requests/serviceRules.ts';
 import type { Release } from '../../../model/release.ts';
 import {
   type Delivery,
@@ -11,7 +10,7 @@ import {
   type Watches,
   withoutWatcher,
 } from '../../../model/watches/watches.ts';
-import { create, TestLeader } from './server.ts';
+import { defaultSettings, create, TestLeader } from './server.ts';
 
 /** A server with connections `x` and `y` that watch it. */
 class Watched {

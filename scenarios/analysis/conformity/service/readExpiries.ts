@@ -7,14 +7,13 @@ import {
   type Keyed,
   listOf,
   object,
-  parsed,
-  type RecordedLine,
   seconds,
   secondsToUs,
   text,
   type ValueOf,
   word,
 } from '../shapes.ts';
+import { parsed, type RecordedLine } from '../../../story/syntax/json.ts';
 import { INT_MAX } from './readSequence.ts';
 import { type ServerMode, serverModes } from './recordedServers.ts';
 

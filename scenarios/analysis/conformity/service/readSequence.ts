@@ -12,12 +12,11 @@ import {
   listOf,
   object,
   orNull,
-  parsed,
-  type RecordedLine,
   text,
   type ValueOf,
   word,
 } from '../shapes.ts';
+import { parsed, type RecordedLine } from '../../../story/syntax/json.ts';
 
 export interface Sequence {
   /** Number and theme. */

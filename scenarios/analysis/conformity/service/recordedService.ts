@@ -1,5 +1,6 @@
 /** Recordings of what a server showed its clients, whatever their form, and where the model differs from them. */
-import { anything, byKey, checked, parsed, type RecordedLine } from '../shapes.ts';
+import { anything, byKey, checked } from '../shapes.ts';
+import { parsed, type RecordedLine } from '../../../story/syntax/json.ts';
 import { expiryDifferences } from './expiries.ts';
 import { pathDifferences, readPath, type RecordedPath } from './paths.ts';
 import { isOfSessions, readExpiries, type RecordedExpiries } from './readExpiries.ts';

@@ -1,6 +1,6 @@
 /** All disturbances of the first act, and which profile uses them. */
 import type { AuthoredStep } from '../../../story/authored/authoredStep.ts';
-import type { ProfileName } from '../profile.ts';
+import type { ProfileName } from '../swarmSettings.ts';
 import { clockDrift, clockJump, slowDisk, failDisk, fillDisk, flipByte, loseDisk } from './clocksAndDisks.ts';
 import {
   partition,

@@ -1,18 +1,9 @@
 /** Errors in a capsule: Chinese. */
 import type { capsulesInEnglish } from '../capsules.ts';
 import type { Translation } from '../../catalogue.ts';
-import type { JsonPart } from '../conformity.ts';
+import { jsonParts } from './conformity.ts';
 
-const parts: Readonly<Record<JsonPart, string>> = {
-  value: '值',
-  key: '带双引号的键',
-  keyOrBrace: '带双引号的键或 “}”',
-  colon: '冒号',
-  commaOrBrace: '逗号或 “}”',
-  commaOrBracket: '逗号或 “]”',
-  character: '这段文本的其余部分和末尾的双引号',
-  end: '文件的末尾',
-};
+const parts = { ...jsonParts, end: '文件的末尾' };
 
 export const capsulesInChinese: Translation<typeof capsulesInEnglish> = {
   'capsule.tooLarge': (p) => `胶囊过大：${p.bytes} 字节，最多读取 ${p.bytesMax} 字节`,

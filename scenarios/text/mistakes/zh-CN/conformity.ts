@@ -2,7 +2,7 @@
 import type { Translation } from '../../catalogue.ts';
 import type { conformityInEnglish, JsonPart } from '../conformity.ts';
 
-const parts: Readonly<Record<JsonPart, string>> = {
+export const jsonParts: Readonly<Record<JsonPart, string>> = {
   value: '一个值',
   key: '双引号中的键',
   keyOrBrace: '双引号中的键，或 “}”',
@@ -15,7 +15,7 @@ const parts: Readonly<Record<JsonPart, string>> = {
 
 export const conformityInChinese: Translation<typeof conformityInEnglish> = {
   'recording.notJson': (p) =>
-    `这不是 JSON：此处应为${parts[p.expected]}，实为${p.found === null ? '行尾' : ` “${p.found}”`}`,
+    `这不是 JSON：此处应为${jsonParts[p.expected]}，实为${p.found === null ? '行尾' : ` “${p.found}”`}`,
   'recording.empty': () => '该文件没有案例：应为录制数据，每行一个 JSON 对象',
   'recording.notText': () => '应为 UTF-8 文本的录制数据（可用 gzip 压缩），实为其他内容',
   'recording.badZxid': (p) => `“${p.found}” 不是 zxid：应为十六进制数字，如 0x100000007`,

@@ -13,8 +13,8 @@ import { type Actor, assert, assertNever, type Input, type InputOf } from '../si
 import { boot, openPorts, startStandalone } from './boot.ts';
 import { handleAsClient } from './client/client.ts';
 import { copyClient, newClient } from './client/clientState.ts';
-import { dropClient, findClient, onClientAccepted } from './client/connection.ts';
-import { onClientMessage } from './client/port.ts';
+import { dropClient, findClient, onClientAccepted } from './sessions/connection.ts';
+import { onClientMessage } from './sessions/clientPort.ts';
 import {
   configurationOf,
   type EnsembleConfig,

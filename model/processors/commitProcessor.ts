@@ -5,7 +5,7 @@
  * Source: `CommitProcessor.run`, `needCommit`; `FinalRequestProcessor.processRequest`; `Leader.ToBeAppliedRequestProcessor`.
  */
 import { assert, type Backlog } from '../../sim/index.ts';
-import { reply } from '../client/port.ts';
+import { reply } from '../sessions/clientPort.ts';
 import { maxCommittedLog, refusesGap } from '../database/committedLog.ts';
 import { applied } from '../database/database.ts';
 import { type LogRecord, recordOf } from '../database/record.ts';

@@ -3,7 +3,7 @@
  *
  * Source: `FinalRequestProcessor.processRequest`, `applyRequest`; `ZooKeeperServer.processTxnInSessionTracker`.
  */
-import { dropClient, findClient } from '../client/connection.ts';
+import { dropClient, findClient } from './connection.ts';
 import type { LogRecord, ServiceTxn } from '../database/record.ts';
 import { znodesOf } from '../database/tree.ts';
 import type { Request, ServiceOperation } from '../message.ts';

@@ -1,5 +1,5 @@
 /** A story ends sessions before their timeout. Source: `ZooKeeperServer.expire`. */
-import { dropClient } from '../client/connection.ts';
+import { dropClient } from './connection.ts';
 import { isServing } from '../processors/serving.ts';
 import type { Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';

@@ -5,7 +5,7 @@
  * Source: `UpgradeableSessionTracker`, `LearnerSessionTracker`, `QuorumZooKeeperServer.checkUpgradeSession`, `setLocalSessionFlag`.
  */
 import { type ConnectionId, SharedMap } from '../../sim/index.ts';
-import { dropClient, submit } from '../client/connection.ts';
+import { dropClient, submit } from './connection.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import { isEphemeral } from '../requests/checkCreate.ts';
 import type { Request as ServiceRequest } from '../requests/request.ts';

@@ -5,7 +5,7 @@
  * `Leader.revalidateSession`.
  */
 import type { ConnectionId } from '../../sim/index.ts';
-import { changeClient, dropClient, submit, takeSessionId } from '../client/connection.ts';
+import { changeClient, dropClient, submit, takeSessionId } from './connection.ts';
 import type { PacketOf } from '../message.ts';
 import { servesClients } from '../processors/serving.ts';
 import { authenticate } from '../requests/authentication.ts';

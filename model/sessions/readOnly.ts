@@ -4,7 +4,7 @@
  *
  * Source: `QuorumPeer.run`, `ReadOnlyZooKeeperServer`.
  */
-import { dropClient } from '../client/connection.ts';
+import { dropClient } from './connection.ts';
 import type { Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { noService } from './serviceState.ts';

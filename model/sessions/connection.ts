@@ -6,7 +6,7 @@ import type { ClientConnection, Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { withoutWatcher } from '../watches/watches.ts';
-import { setService } from '../sessions/serviceState.ts';
+import { setService } from './serviceState.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
 export function onClientAccepted(self: Server, connection: ConnectionId, client: number): void {

@@ -9,14 +9,14 @@ import { assertNever } from '../../sim/index.ts';
 import type { ClientMessage, Operation, Request } from '../message.ts';
 import { servesClients } from '../processors/serving.ts';
 import type { ClientConnection, Server } from '../server.ts';
-import { onAskReadOnly } from '../sessions/askReadOnly.ts';
-import { onAsk, onOpenSession } from '../sessions/port.ts';
+import { onAskReadOnly } from './askReadOnly.ts';
+import { onAsk, onOpenSession } from './port.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { changeClient, dropClient, submit, takeSessionId } from './connection.ts';
 import { readTree, znodesOf } from '../database/tree.ts';
 import { isAllowed, permissions } from '../requests/accessControl.ts';
 import type { ErrorCode } from '../requests/errorCode.ts';
-import { settingsOf } from '../sessions/serviceState.ts';
+import { settingsOf } from './serviceState.ts';
 
 export function onClientMessage(
   self: Server,

@@ -23,8 +23,14 @@ export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
   test: {
     globalSetup: ['test/support/compile.ts'],
-    // Most tests are over before the work of inlining much pays off.
-    execArgv: ['--max-inlined-bytecode-size-cumulative=200'],
+    execArgv: [
+      // Most tests are over before the work of inlining much pays off.
+      '--max-inlined-bytecode-size-cumulative=200',
+      // Runs make much garbage that dies young, and each core has a worker already.
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+      '--single-threaded-gc',
+    ],
     include: ['test/**/*.test.ts'],
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
     setupFiles: ['test/support/propertySeed.ts'],

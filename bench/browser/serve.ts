@@ -22,7 +22,12 @@ export async function serve(folder: string): Promise<Served> {
     const path = normalize(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
     readFile(join(folder, path)).then(
       (content) =>
-        response.writeHead(200, { 'content-type': types[extname(path)] ?? 'text/plain' }).end(content),
+        response
+          .writeHead(200, {
+            'content-type': types[extname(path)] ?? 'text/plain',
+            'cache-control': 'max-age=3600',
+          })
+          .end(content),
       () => response.writeHead(404, { 'content-type': 'text/plain' }).end(`there is no ${path}`),
     );
   });

@@ -1,5 +1,5 @@
 /** axe finds no violation in any layout, theme, language and window size. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { isFull } from '../support/amount.ts';
 import { pairwise } from '../support/pairwise.ts';
 import { accessDimensions, prepare, violationsOn } from './access.ts';
@@ -14,7 +14,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 it('axe finds nothing where every two of place, run, theme, language and width meet', async () => {
   await opener.onPage('', async (page) => {

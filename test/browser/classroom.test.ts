@@ -1,13 +1,12 @@
 /** What a teacher and a class do first: Present with a remote control, links to lessons, a phone held sideways. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { drawn, follow, headline, Opener, press, shown } from './opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 /** Whether all of it is in the window, above the controls. */
 const isInView = (page: Page, selector: string): Promise<boolean> =>

@@ -7,18 +7,15 @@ import type { FromWorker, ToWorker } from '../../viz/app/protocol.ts';
 import { digestOf } from '../../viz/worker/runStory.ts';
 import { type Bundle, bundleDigests } from '../determinism/bundle.ts';
 import pinned from '../determinism/pinned.json' with { type: 'json' };
-import { launchBrowser } from '../../bench/browser/launch.ts';
+import { Opener } from './opener.ts';
 import { serve } from '../../bench/browser/serve.ts';
 
 let browser: Browser;
 let bundle: Bundle;
 beforeAll(async () => {
-  [browser, bundle] = await Promise.all([launchBrowser(), bundleDigests('bundled')]);
+  [{ browser }, bundle] = await Promise.all([Opener.start(), bundleDigests('bundled')]);
 });
-afterAll(async () => {
-  await browser.close();
-  bundle.remove();
-});
+afterAll(() => bundle.remove());
 
 it('a worker in Chromium computes the pinned digests', async () => {
   const served = await serve(bundle.folder);

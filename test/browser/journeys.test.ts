@@ -1,6 +1,6 @@
 /** What people do on the page, from end to end; what they should see is computed in Node, from the trace. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { containsQuorum } from '../../model/index.ts';
 import { readAddress } from '../../viz/app/address.ts';
 import { leadershipAt } from '../../viz/trace/leadership.ts';
@@ -28,7 +28,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 const { faults, branches } = english.rooms;
 
@@ -140,7 +139,7 @@ describe('playing', () => {
     await opener.onPage(
       '#story=fresh-five&at=0',
       async (page) => {
-        await page.clock.pauseAt(new Date('2030-01-01T00:00:00Z'));
+        await opener.pauseClock(page);
         await page.keyboard.press('Space');
         await page.clock.runFor(3_000);
         await page.keyboard.press('Space');
@@ -169,7 +168,7 @@ describe('playing', () => {
     await opener.onPage(
       '#story=fresh-five&at=0&speed=2',
       async (page) => {
-        await page.clock.pauseAt(new Date('2030-01-01T00:00:00Z'));
+        await opener.pauseClock(page);
         await page.keyboard.press('Space');
         await page.clock.runFor(400);
         expect(await rowOn(page)).toBe(0);

@@ -1,6 +1,6 @@
 /** The page fits: no window scrolls sideways, nothing is too small to be hit, nothing that has the focus is hidden. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import {
   beginRun,
   languages,
@@ -20,7 +20,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 const WIDTHS: Readonly<Record<number, number>> = { 320: 640, 390: 844, 768: 1_024, 1440: 900 };
 
@@ -276,7 +275,7 @@ it.each(languages)(
     run.advance(scenario.run.untilUs);
     const text = new Map([...narrateAll(scenario, trace.rows())].map((line) => [line.row, line]));
     await opener.onPage(`#story=fresh-five&at=${from}&lang=${language}`, async (page) => {
-      await page.clock.pauseAt(new Date('2030-01-01T00:00:00Z'));
+      await opener.pauseClock(page);
       const rows = new Set<number>();
       for (let step = 0; step < 20; step++) {
         await page.keyboard.press('ArrowRight');

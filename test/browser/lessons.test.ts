@@ -1,6 +1,6 @@
 /** Lessons in the browser: each stops at the rows that the run says, to its end; the first by keyboard alone. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { textIn } from '../../scenarios/index.ts';
 import { type Guess, type Lesson, stopsOf } from '../../viz/lessons/lesson.ts';
 import { lessons } from '../../viz/lessons/lessons.ts';
@@ -17,7 +17,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 /** Without motion the run is at the next step at once. */
 const options = { isMotionReduced: true };

@@ -1,8 +1,8 @@
 /** Links and files: those that are whole show what they hold; those that are not, or mean harm, are answered in one line, and the page lives on. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { deflateSync } from 'fflate';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { deflateRawSync as deflateSync } from 'node:zlib';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { capsuleToLink, type Scenario, storyNamed, storyToLink } from '../../scenarios/index.ts';
 import { toBase64Url } from '../../scenarios/story/link/base64Url.ts';
 import { readAddress } from '../../viz/app/address.ts';
@@ -31,7 +31,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 const capsule = capsuleNamed('half-is-a-quorum');
 const link = `#run=${capsuleToLink(capsule)}`;

@@ -4,19 +4,15 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser } from 'playwright-core';
-import { launchBrowser } from '../../bench/browser/launch.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
-import { leaderOn, press, rowOn, shown } from './opener.ts';
+import { leaderOn, Opener, press, rowOn, shown } from './opener.ts';
 
 const folder = folderWith({});
 let browser: Browser;
 beforeAll(async () => {
-  browser = await launchBrowser();
+  ({ browser } = await Opener.start());
 });
-afterAll(async () => {
-  await browser.close();
-  folder.remove();
-});
+afterAll(() => folder.remove());
 
 describe('a run in one file', () => {
   it('opens from a disk, runs, and takes a fault', async () => {

@@ -1,7 +1,7 @@
 /** The built page in a browser, for tests: open it at some address, look at it, press what is there. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { launchBrowser } from '../../bench/browser/launch.ts';
 import { type Served, serve } from '../../bench/browser/serve.ts';
 import type { Counters } from '../../viz/app/counters.ts';
@@ -14,23 +14,35 @@ export interface OpenOptions extends Pick<BrowserContextOptions, 'forcedColors'>
   readonly isMotionReduced?: boolean;
 }
 
+const newContext = (browser: Browser): Promise<BrowserContext> => browser.newContext({ locale: 'en-US' });
+
+let started: Promise<Opener> | null = null;
+
 export class Opener {
   private readonly served: Served;
-  private readonly browser: Browser;
+  readonly browser: Browser;
+  /** Pages share it for its caches of files and compiled code. What a page has stored is cleared. */
+  private context: BrowserContext;
 
-  private constructor(served: Served, browser: Browser) {
+  private constructor(served: Served, browser: Browser, context: BrowserContext) {
     this.served = served;
     this.browser = browser;
+    this.context = context;
   }
 
-  static async start(): Promise<Opener> {
+  /** The files of one worker share one browser, which ends with the worker. */
+  static start(): Promise<Opener> {
     if (!existsSync(resolve(folder, 'index.html'))) throw new Error('build the page first: npm run build');
-    return new Opener(await serve(folder), await launchBrowser());
+    started ??= Promise.all([serve(folder), launchBrowser()]).then(
+      async ([served, browser]) => new Opener(served, browser, await newContext(browser)),
+    );
+    return started;
   }
 
-  async close(): Promise<void> {
-    await this.browser.close();
-    this.served.close();
+  /** A clock belongs to a context, so later pages get a new one. */
+  async pauseClock(page: Page): Promise<void> {
+    this.context = await newContext(this.browser);
+    await page.clock.pauseAt(new Date('2030-01-01T00:00:00Z'));
   }
 
   get url(): string {
@@ -44,14 +56,18 @@ export class Opener {
   async onPage(
     hash: string,
     look: (page: Page) => Promise<void>,
-    { width = 1280, height = 800, isMotionReduced = false, ...context }: OpenOptions = {},
+    { width = 1280, height = 800, isMotionReduced = false, ...media }: OpenOptions = {},
   ): Promise<void> {
-    const page = await this.browser.newPage({
-      viewport: { width, height },
-      locale: 'en-US',
-      reducedMotion: isMotionReduced ? 'reduce' : 'no-preference',
-      ...context,
-    });
+    const page = await this.context.newPage();
+    const devTools = await this.context.newCDPSession(page);
+    await Promise.all([
+      page.setViewportSize({ width, height }),
+      page.emulateMedia({ reducedMotion: isMotionReduced ? 'reduce' : 'no-preference', ...media }),
+      devTools.send('Storage.clearDataForOrigin', {
+        origin: new URL(this.url).origin,
+        storageTypes: 'local_storage',
+      }),
+    ]);
     page.setDefaultTimeout(20_000);
     const complaints: string[] = [];
     page.on('console', (message) => {
@@ -75,7 +91,7 @@ export class Opener {
       if (complaints.length === 0) throw error;
       throw new Error(`the browser complains: ${complaints.join('; ')}`, { cause: error });
     } finally {
-      await page.close();
+      await (page.context() === this.context ? page : page.context()).close();
     }
     if (complaints.length > 0) throw new Error(`the browser complains: ${complaints.join('; ')}`);
   }

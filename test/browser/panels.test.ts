@@ -1,6 +1,6 @@
 /** Votes, logs and znodes on the page: what they show is computed in Node; they are used with the keyboard, and with a pointer. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { logView, zxidOf } from '../../viz/log/logView.ts';
 import { cellText } from '../../viz/log/cellText.ts';
@@ -14,7 +14,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 const { votes, log, data, faults } = english.rooms;
 

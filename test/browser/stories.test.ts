@@ -1,7 +1,7 @@
 /** Every story on the page is the story in Node. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { zxidAsPair } from '../../model/index.ts';
 import {
   beginRun,
@@ -20,7 +20,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 /** At this many moments of its virtual time a story is compared. */
 const MOMENTS = 5;

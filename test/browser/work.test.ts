@@ -1,6 +1,6 @@
 /** What moving costs, in exact numbers: panels drawn, and rows read again. A stopwatch would ask for luck. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { weightAt } from '../../viz/trace/columns.ts';
 import { replayAt } from './inNode.ts';
 import { countersOn, drawn, goTo, Opener, openTab, pictureOn, press, rowOn, shown } from './opener.ts';
@@ -9,7 +9,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 /** A state is kept every this many rows. */
 const EVERY_ROWS = 32;
@@ -86,7 +85,7 @@ it('between two rows only the picture moves', async () => {
     store.stateAfter(i).network.inFlight.length > 0;
   const row = [...columns.times.keys()].find(isFar) ?? -1;
   await opener.onPage(`#story=fresh-five&at=${row}&tab=votes`, async (page) => {
-    await page.clock.pauseAt(new Date('2030-01-01T00:00:00Z'));
+    await opener.pauseClock(page);
     await page.keyboard.press('Space');
     await page.clock.runFor(100);
     const before = { counters: await countersOn(page), picture: await pictureOn(page) };

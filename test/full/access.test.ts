@@ -1,5 +1,5 @@
 /** The page is accessible: axe finds nothing in any combination of layout, run, theme, language and window. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { accessDimensions, prepare, violationsOn } from '../browser/access.ts';
 import { Opener } from '../browser/opener.ts';
 import { everyCombination } from '../support/pairwise.ts';
@@ -8,7 +8,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 it.each(accessDimensions.place)('axe finds nothing in %s', async (place) => {
   await opener.onPage('', async (page) => {

@@ -1,5 +1,5 @@
 /** Links, at length: every failure that is kept opens at its breach, and a run of a thousand hours has an end. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { capsuleToLink, storyNamed } from '../../scenarios/index.ts';
 import { packed } from '../../scenarios/story/link/packed.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
@@ -11,7 +11,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 it('every failure that is kept opens at its breach', async () => {
   await opener.onPage('', async (page) => {

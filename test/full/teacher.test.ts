@@ -1,6 +1,6 @@
 /** The page in a class: comparing two runs, the console, exercises as links, and the layout for a hall. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { compareInEnglish as compare } from '../../viz/compare/words.ts';
 import { exercisesInEnglish as exercises } from '../../viz/exercises/words.ts';
 import { pageInEnglish as own } from '../../viz/words/page.ts';
@@ -11,7 +11,6 @@ let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
-afterAll(() => opener.close());
 
 const headlinesOn = (page: Page) => page.locator('.compared .verdictLine').allTextContents();
 

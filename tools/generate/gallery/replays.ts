@@ -4,6 +4,9 @@ import { type Replay, replayOf } from '../../../viz/trace/replay.ts';
 import type { ExecutedRun } from '../../../viz/worker/executeWith.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 
+/** Many tests draw the same runs. */
+const ran = new Map<string, RanRun>();
+
 /** @returns The run of a built-in story, with all windows loaded. */
 export function replayOfStory(
   story: string,
@@ -11,7 +14,10 @@ export function replayOfStory(
   interventions: RunRequest['interventions'] = [],
 ): Replay {
   const source = { kind: 'story', name: story } as const;
-  return replayOfRun(runStory({ source, seed: null, settings, interventions }));
+  const key = JSON.stringify([story, settings, interventions]);
+  const run = ran.get(key) ?? ranOf(runStory({ source, seed: null, settings, interventions }));
+  ran.set(key, run);
+  return replayOf(run);
 }
 
 export const replayOfRun = (executed: ExecutedRun): Replay => replayOf(ranOf(executed));

@@ -61,7 +61,7 @@ class StoryDriver implements SessionDriver {
   /** Gives the client a copy of the handle to change: forked worlds share the old one. */
   constructor(client: Client, handle: Readonly<Handle>, out: ZabOutbox) {
     this.transport = new KernelTransport(client, znodeStepPolicy, out);
-    this.handle = { ...handle };
+    this.handle = copyOf(handle);
     this.client = client;
     this.out = out;
     client.handle = this.handle;
@@ -91,3 +91,20 @@ class StoryDriver implements SessionDriver {
     this.out.observe({ kind: 'watchFired', server: this.handle.server, event });
   }
 }
+
+/** One literal for all copies: see `leading/leaderState.ts`. */
+const copyOf = (handle: Readonly<Handle>): Handle => ({
+  server: handle.server,
+  connection: handle.connection,
+  isConnected: handle.isConnected,
+  timeoutMs: handle.timeoutMs,
+  lastZxid: handle.lastZxid,
+  unanswered: handle.unanswered,
+  nextXid: handle.nextXid,
+  tries: handle.tries,
+  session: handle.session,
+  queue: handle.queue,
+  watchers: handle.watchers,
+  credentials: handle.credentials,
+  end: handle.end,
+});

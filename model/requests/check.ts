@@ -35,7 +35,7 @@ export const noting = (
   { outstanding, zxid }: Check,
   znodes: readonly (readonly [string, PendingZnode | null])[],
 ): Outstanding =>
-  znodes.reduce((noted, [path, znode]) => withRecord(noted, { zxid, path, znode }), outstanding);
+  znodes.reduce((noted, one) => withRecord(noted, { zxid, path: one[0], znode: one[1] }), outstanding);
 
 /** −1 stands for any version. */
 export const isExpected = (version: number, expected: number): boolean =>

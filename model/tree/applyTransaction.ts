@@ -139,11 +139,12 @@ class Applying {
     // Asked of the parent and not of the map of znodes: a replay that deletes and makes the parent again leaves the child in the map for a
     // while. 3.8.5 and 3.9.5 ask the map, and such a child is then missing among its parent's children for good.
     const isOrphan = this.bugs?.losesChildren === true && draft.nodes.get(path) !== undefined;
-    if (parent.children.get(nameOf(path)) === true || isOrphan) {
+    const children = parent.children.set(nameOf(path), true);
+    if (children === parent.children || isOrphan) {
       if (type === 'create' && isNews) putZnode(draft, parentPath, counted);
       return { type, path, error: 'NODEEXISTS' };
     }
-    putZnode(draft, parentPath, changedZnode(counted, { children: parent.children.set(nameOf(path), true) }));
+    putZnode(draft, parentPath, changedZnode(counted, { children }));
     const node = newZnode(path, data, acl, lifetimeOf(body, this.session), zxid, this.timeMs);
     putZnode(draft, path, node);
     beginQuota(draft, path);

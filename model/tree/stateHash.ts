@@ -29,7 +29,7 @@ export function contentHashOf(
 }
 
 export function znodeHash(node: Znode): HashWords {
-  const digest = new Digest(...node.contentHash);
+  const digest = new Digest(node.contentHash[0], node.contentHash[1]);
   digest.integer(node.czxid);
   digest.integer(node.mzxid);
   digest.integer(node.pzxid);

@@ -48,6 +48,7 @@ export {
   type Property,
   type PropertyDefinition,
   type PropertyVerdict,
+  HELD,
   property,
 } from './property.ts';
 export { deriveStream, drawBelow, type Stream } from './randomness/random.ts';

@@ -20,6 +20,9 @@ export interface Finding {
   readonly values: Readonly<Record<string, unknown>>;
 }
 
+/** What `observe` returns when it had something to judge, and the property held. */
+export const HELD: Finding = { rows: [], values: {} };
+
 /**
  * What several properties know together: ghost state that none of them owns. It is updated once for each observation that it
  * watches, before any property sees that observation.
@@ -45,7 +48,9 @@ export interface PropertyDefinition<Ghost, State, Known = null, Also = null> {
   readonly knows?: Knowledge<Known, State>;
   /** A second thing that it shares. */
   readonly alsoKnows?: Knowledge<Also, State>;
-  /** Takes note of one observation. @returns What it found, or null. */
+  /** Whether `observe` returns `HELD` for each case that it judges. Otherwise each observation that it watches counts as a case. */
+  readonly countsCases?: boolean;
+  /** Takes note of one observation. @returns What it found, `HELD`, or null. */
   observe(
     ghost: Ghost,
     seen: SeenObservation,
@@ -66,6 +71,7 @@ export interface Property<State> {
   copy(ghost: unknown): unknown;
   readonly knows: Knowledge<unknown, State> | null;
   readonly alsoKnows?: Knowledge<unknown, State> | null;
+  readonly countsCases?: boolean;
   observe(
     ghost: unknown,
     seen: SeenObservation,
@@ -91,6 +97,7 @@ const blankProperty = () => ({
   observe: null as unknown,
   knows: null,
   alsoKnows: null,
+  countsCases: false,
   deadlineUs: () => Number.POSITIVE_INFINITY,
 });
 
@@ -100,6 +107,8 @@ export interface PropertyVerdict {
   readonly mood: Mood;
   /** `always`: never broken. `sometimes`: reached. `eventually`: nothing owed is overdue. */
   readonly held: boolean;
+  /** How many cases it has judged, a violation included. 0: the run says nothing about it. */
+  readonly exercised: number;
   /** What decided it, if something did, and when. */
   readonly found: { readonly finding: Finding; readonly event: number; readonly atUs: number } | null;
 }

@@ -30,7 +30,7 @@ export interface ResultDocument {
   /** When several servers called themselves leader. */
   readonly rivalLeaders: readonly RivalLeadersEntry[];
   readonly expectations: readonly ExpectationEntry[];
-  readonly properties: readonly Pick<PropertyVerdict, 'name' | 'mood' | 'held'>[];
+  readonly properties: readonly Pick<PropertyVerdict, 'name' | 'mood' | 'held' | 'exercised'>[];
   readonly warnings: readonly WarningEntry[];
   /** Whether the run had the bugs that are open in every release, and the ones on which its outcome depends. */
   readonly bugs?: OpenBugs;
@@ -120,7 +120,7 @@ export function resultDocument(
       ...(found === null ? {} : { found: say(found, language) }),
       ...(unjudged === null ? {} : { unjudged: say(unjudged, language) }),
     })),
-    properties: properties.map(({ name, mood, held }) => ({ name, mood, held })),
+    properties: properties.map(({ name, mood, held, exercised }) => ({ name, mood, held, exercised })),
     warnings: result.warnings.map((warning, index) => ({
       text: tellWarning(warning, language),
       ...positions[index],

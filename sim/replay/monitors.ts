@@ -4,7 +4,7 @@
  * Tuned: each kind of observation has a linked list of its watchers. Following a link checks no bounds.
  */
 import type { ProcessStates } from '../actor.ts';
-import type { Knowledge, Property, PropertyVerdict } from '../property.ts';
+import { HELD, type Knowledge, type Property, type PropertyVerdict } from '../property.ts';
 import type { SeenObservation } from '../kernel/seenObservation.ts';
 import { mapped } from '../data/mapped.ts';
 
@@ -14,6 +14,8 @@ interface Monitor {
   readonly owner: object;
   readonly ghost: unknown;
   readonly found: PropertyVerdict['found'];
+  /** Changed in place, as the ghost is. */
+  cases: number;
 }
 
 /** What several properties know. */
@@ -30,6 +32,8 @@ interface Watcher<Who> {
   /** Index of what a property knows, −1 if it knows nothing but its ghost. */
   readonly knows: number;
   readonly alsoKnows: number;
+  /** Whether each observation is a case. */
+  readonly countsAll: boolean;
   readonly next: Watcher<Who> | null;
 }
 
@@ -74,7 +78,7 @@ export class Monitors<State> {
     const watched = watchedBy(properties);
     const begun = new Monitors<State>(
       watched,
-      mapped(properties, (property) => ({ owner, ghost: property.init(), found: null })),
+      mapped(properties, (property) => ({ owner, ghost: property.init(), found: null, cases: 0 })),
       mapped(watched.knowledge, (knowledge) => ({ owner, known: knowledge.init() })),
       mapped(watched.timed, () => Number.POSITIVE_INFINITY),
     );
@@ -105,14 +109,16 @@ export class Monitors<State> {
       one.who.note(learnt.owner === owner ? learnt.known : this.ownKnown(one, owner), seen, states, event);
     }
     for (let one = watchers.properties; one !== null; one = one.next) {
-      const monitor = this.monitors[one.index] as Monitor;
+      let monitor = this.monitors[one.index] as Monitor;
       if (monitor.found !== null) continue;
-      const ghost = monitor.owner === owner ? monitor.ghost : this.ownGhost(one, owner);
+      if (monitor.owner !== owner) monitor = this.ownMonitor(one, owner);
+      const { ghost } = monitor;
       const known = one.knows < 0 ? null : (this.learnt[one.knows] as Learnt).known;
       const also = one.alsoKnows < 0 ? null : (this.learnt[one.alsoKnows] as Learnt).known;
       const finding = one.who.observe(ghost, seen, states, known, also);
-      if (finding === null) continue;
-      this.monitors[one.index] = { owner, ghost, found: { finding, event, atUs: seen.atUs } };
+      if (finding !== null || one.countsAll) monitor.cases++;
+      if (finding === null || finding === HELD) continue;
+      this.monitors[one.index] = { ...monitor, found: { finding, event, atUs: seen.atUs } };
       if (one.who.mood !== 'sometimes') this.breachCount++;
     }
     if (watchers.timed.length > 0) this.updateDeadlines(watchers.timed);
@@ -124,12 +130,12 @@ export class Monitors<State> {
     if (this.isShared) this.copyLists();
     const { properties, timed } = this.watched;
     for (const index of timed) {
-      const { owner, ghost, found } = this.monitors[index] as Monitor;
+      const { owner, ghost, found, cases } = this.monitors[index] as Monitor;
       if (found !== null) continue;
       const deadlineUs = (properties[index] as Property<State>).deadlineUs(ghost);
       if (nowUs <= deadlineUs) continue;
       const finding = { rows: [], values: { deadlineUs } };
-      this.monitors[index] = { owner, ghost, found: { finding, event, atUs: deadlineUs } };
+      this.monitors[index] = { owner, ghost, found: { finding, event, atUs: deadlineUs }, cases: cases + 1 };
       this.breachCount++;
     }
     this.updateDeadlines([...timed.keys()]);
@@ -137,8 +143,8 @@ export class Monitors<State> {
 
   verdicts(): readonly PropertyVerdict[] {
     return this.watched.properties.map(({ name, mood }, index) => {
-      const { found } = this.monitors[index] as Monitor;
-      return { name, mood, held: mood === 'sometimes' ? found !== null : found === null, found };
+      const { found, cases: exercised } = this.monitors[index] as Monitor;
+      return { name, mood, held: mood === 'sometimes' ? found !== null : found === null, exercised, found };
     });
   }
 
@@ -176,10 +182,11 @@ export class Monitors<State> {
     return known;
   }
 
-  private ownGhost({ who, index }: Watcher<Property<State>>, owner: object): unknown {
-    const ghost = who.copy((this.monitors[index] as Monitor).ghost);
-    this.monitors[index] = { owner, ghost, found: null };
-    return ghost;
+  private ownMonitor({ who, index }: Watcher<Property<State>>, owner: object): Monitor {
+    const { ghost, cases } = this.monitors[index] as Monitor;
+    const monitor = { owner, ghost: who.copy(ghost), found: null, cases };
+    this.monitors[index] = monitor;
+    return monitor;
   }
 
   private updateDeadlines(places: readonly number[]): void {
@@ -229,7 +236,13 @@ function lookThrough<State>(properties: readonly Property<State>[]): Watched<Sta
 }
 
 const watchersOf = <
-  Who extends { readonly watches: readonly string[]; readonly knows?: unknown; readonly alsoKnows?: unknown },
+  Who extends {
+    readonly watches: readonly string[];
+    readonly knows?: unknown;
+    readonly alsoKnows?: unknown;
+    readonly countsCases?: boolean;
+    readonly mood?: string;
+  },
 >(
   kind: string,
   all: readonly Who[],
@@ -243,6 +256,7 @@ const watchersOf = <
             index,
             knows: knowledge.indexOf(who.knows),
             alsoKnows: knowledge.indexOf(who.alsoKnows),
+            countsAll: who.countsCases !== true && who.mood !== 'sometimes',
             next,
           }
         : next,

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { fileOfCaller, requireInvariant } from './invariants/invariant.ts';
 import type { InvariantOptions } from './invariants/options.ts';
 
-export type { EnsembleView, ServerView } from './invariants/ensembleView.ts';
+export type { EnsembleView, ServerView } from '../../scenarios/run/ensembleView.ts';
 export type { InvariantOptions, ProgramInvariant, StoryInvariant } from './invariants/options.ts';
 
 /** Adds a test that searches for a run in which the invariant does not hold. */

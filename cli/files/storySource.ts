@@ -44,7 +44,7 @@ export interface FoundStory {
 }
 
 /** As `openFile`, but the word may also name a built-in story. */
-export function openInput(word: string, takes: FileKinds, io: Io): Input {
+export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'directory'>): Input {
   const scenario = stories.find(({ name }) => name === word);
   if (scenario !== undefined) return { kind: 'builtIn', shown: word, scenario };
   if (looksLikePath(word) || exists(word, io)) return openFile(word, takes, io);
@@ -53,12 +53,12 @@ export function openInput(word: string, takes: FileKinds, io: Io): Input {
 }
 
 /** @throws InputError if there is no such story; StoryFileError if its file is wrong. */
-export const findStory = (word: string, io: Io): FoundStory => storyIn(openInput(word, STORY_KINDS, io));
+export const findStory = (word: string, io: Pick<Io, 'directory'>): FoundStory => storyIn(openInput(word, STORY_KINDS, io));
 
-const exists = (word: string, io: Io): boolean => word !== '' && existsSync(resolve(io.directory, word));
+const exists = (word: string, io: Pick<Io, 'directory'>): boolean => word !== '' && existsSync(resolve(io.directory, word));
 
 /** @returns Whether the word names a built-in story or an existing file. */
-export const isKnownInput = (word: string, io: Io): boolean =>
+export const isKnownInput = (word: string, io: Pick<Io, 'directory'>): boolean =>
   stories.some(({ name }) => name === word) || exists(word, io);
 
 /** @throws StoryFileError if the content is wrong. */

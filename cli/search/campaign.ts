@@ -1,12 +1,14 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
 import { performance } from 'node:perf_hooks';
-import type { FuzzOptions } from '../../scenarios/index.ts';
+import { InputError } from '../terminal/errors.ts';
 import { type ChunkResult, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
+import type { SubjectOptions } from './subjects.ts';
 import type { WorkerPool } from './pool.ts';
 import { type FailureGroup, type Summary, SummaryBuilder } from './summary.ts';
 
 export interface Campaign {
-  readonly options: FuzzOptions;
+  /** Null: the pool has the subject. */
+  readonly options: SubjectOptions | null;
   readonly seed: string;
   /** Number of the first run. */
   readonly first: number;
@@ -16,6 +18,8 @@ export interface Campaign {
   readonly forMs: number;
   /** Runs in each chunk; by default as many as fit into a moment. Constant chunks can be found again in a file of results. */
   readonly chunkRuns?: number;
+  /** Distributes no more runs once one has failed. The first failure is the same with any number of threads. */
+  readonly endsAtFailure?: boolean;
 }
 
 export interface CampaignListeners {
@@ -59,6 +63,10 @@ export async function campaign(
   }
 }
 
+/** @returns The error that ended a run in a thread, as this thread would have thrown it. */
+export const errorOf = ({ problem, name, message, stack }: WorkerError): Error =>
+  problem === undefined ? Object.assign(new Error(message), { name, stack }) : new InputError(problem);
+
 class CampaignRun {
   private readonly setting: Campaign;
   private readonly pool: WorkerPool;
@@ -76,6 +84,7 @@ class CampaignRun {
   private msPerRun = CHUNK_MS;
   private fault: WorkerError | null = null;
   private isInterrupted = false;
+  private hasEnded = false;
 
   constructor(setting: Campaign, pool: WorkerPool, listeners: CampaignListeners) {
     this.setting = setting;
@@ -127,7 +136,7 @@ class CampaignRun {
   private isWanted(): boolean {
     const { first, runs, forMs } = this.setting;
     this.checkInterruption();
-    if (this.isInterrupted || this.fault !== null) return false;
+    if (this.isInterrupted || this.fault !== null || this.hasEnded) return false;
     return this.next < first + runs && this.elapsedMs() < forMs;
   }
 
@@ -161,7 +170,10 @@ class CampaignRun {
   private count(chunk: ChunkResult): void {
     this.finished.delete(chunk.from);
     this.counted = chunk.from + chunk.runs;
+    if (this.hasEnded) return;
     this.fault ??= chunk.fault;
+    this.hasEnded = this.setting.endsAtFailure === true && chunk.failures.length > 0;
+    if (this.hasEnded) requestStop(this.stop);
     for (const group of this.builder.add(chunk)) this.listeners.onBroken(group);
   }
 }

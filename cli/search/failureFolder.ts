@@ -16,7 +16,7 @@ export class FailureFolder {
    * @param shown - As typed.
    * @throws InputError if nothing can be written there, before the campaign begins.
    */
-  constructor(shown: string, io: Io) {
+  constructor(shown: string, io: Pick<Io, 'directory'>) {
     if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
     this.shown = shown;
     this.path = resolve(io.directory, shown);
@@ -31,10 +31,10 @@ export class FailureFolder {
    * @param name - Without extension.
    * @returns The path, for messages.
    */
-  keep(name: string, bytes: Uint8Array): string {
+  keep(name: string, bytes: Uint8Array, extension = '.zsim'): string {
     this.tried(() => makeDirectory(this.path));
     for (let number = 1; ; number++) {
-      const file = `${name}${number === 1 ? '' : `-${number}`}.zsim`;
+      const file = `${name}${number === 1 ? '' : `-${number}`}${extension}`;
       const there = contentsOf(join(this.path, file));
       if (there !== null && !there.equals(bytes)) continue;
       if (there === null) writeWhole(join(this.path, file), join(this.shown, file), bytes);
@@ -42,7 +42,7 @@ export class FailureFolder {
     }
   }
 
-  /** @returns The path of a file there, in messages. Its folder exists then. */
+  /** @returns The path of a file that the caller writes, for messages. */
   pathOf(file: string): string {
     this.tried(() => makeDirectory(this.path));
     return join(this.shown, file);

@@ -1,23 +1,27 @@
 /** Everything reported about one failure of a campaign: its short story, explanation and capsule. */
+import { basename, extname } from 'node:path';
 import {
+  beginRun,
+  type Capsule,
   capsuleOf,
   capsuleToLink,
-  drawStory,
-  drawSwarm,
   explainFailure,
   type Explanation,
   type Failure,
   type KnownBug,
   knownBugBehind,
-  playStory,
-  type ResolvedScenario,
+  type Message,
   resolveScenario,
   type Scenario,
   seedOfCase,
   type Shrunk,
   type Swarm,
   writeCapsule,
+  writeStory,
 } from '../../scenarios/index.ts';
+import { answerFor } from '../../scenarios/search/added/answer.ts';
+import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
+import type { Exhibit, Subject } from '../../scenarios/search/subject.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../files/link.ts';
@@ -27,7 +31,10 @@ import type { FailureGroup } from './summary.ts';
 export interface FailureReport {
   readonly group: FailureGroup;
   readonly seed: string;
-  readonly swarm: Swarm;
+  /** Null if the ensemble was given. */
+  readonly swarm: Swarm | null;
+  /** The built-in program that ran. */
+  readonly program: string | null;
   /** Steps of the generated story. */
   readonly stepsDrawn: number;
   /** Null if it was not shrunk. */
@@ -35,6 +42,8 @@ export interface FailureReport {
   /** The shortest story found. */
   readonly story: Scenario;
   readonly failure: Failure;
+  /** For a story of the user: under which added faults it fails. */
+  readonly answer: Message | null;
   readonly explanation: Explanation;
   /** The known bug of the release that explains it; null: none does, or none was looked for. */
   readonly knownBug: KnownBug | null;
@@ -43,72 +52,65 @@ export interface FailureReport {
   /** Commands that run the generated story again, and that replay the capsule. */
   readonly again: string;
   readonly replay: string;
+  /** For a program of the user: the command that runs it with the faults that it needs. */
+  readonly rerun: string | null;
   /** Null if it would be too long. */
   readonly link: string | null;
   readonly linkCharacters: number;
 }
 
-/** The generated story of a failure, before shrinking. */
-export const drawnStory = ({ options, seed }: FuzzSetting, index: number): Scenario => {
-  const own = seedOfCase(seed, index);
-  return drawStory(drawSwarm(options, own), own);
-};
-
-export function failureReport(
+export async function failureReport(
   setting: FuzzSetting,
+  subject: Subject,
   group: FailureGroup,
   shrunk: Shrunk | null,
   kept: { readonly folder: FailureFolder; readonly page: string },
-): FailureReport {
+): Promise<FailureReport> {
   const { property, first } = group;
   const seed = seedOfCase(setting.seed, first.index);
-  const drawn = drawnStory(setting, first.index);
-  const short = shrunk === null ? null : broken(shrunk.story, property);
-  const { story, resolved, failure } = short ?? {
-    story: drawn,
-    resolved: resolveScenario(drawn),
-    failure: first.failure,
-  };
-  const capsule = capsuleOf(story, failure);
-  if (capsule === null) throw new Error('what broke once breaks again');
-  const path = kept.folder.keep(fileName(setting, group), Buffer.from(writeCapsule(capsule)));
+  const drawn = subject.draw(seed);
+  const short = shrunk === null ? null : await subject.exhibit({ ...drawn, story: shrunk.story }, property);
+  const exhibit = short ?? (await subject.exhibit(drawn, property));
+  if (exhibit === null) throw new Error('what broke once breaks again');
+  const story = short === null || shrunk === null ? drawn.story : shrunk.story;
+  const { failure, parts } = exhibit;
+  const resolved = resolveScenario(exhibit.story);
+  const capsule = capsuleOfExhibit(exhibit);
+  const name = fileName(setting, group);
+  const path = kept.folder.keep(name, Buffer.from(writeCapsule(capsule)));
   const link = pageLink(kept.page, [['run', capsuleToLink(capsule)]]);
+  const program = exhibit.story.recorded === undefined ? null : setting.file;
+  const faults = program === null ? null : kept.folder.keep(name, Buffer.from(writeStory(story)), '.yaml');
   return {
     group,
     seed,
-    swarm: drawSwarm(setting.options, seed),
-    stepsDrawn: drawn.steps.length,
+    swarm: drawn.swarm ?? null,
+    program: drawn.program ?? null,
+    stepsDrawn: drawn.story.steps.length,
     shrunk: short === null ? null : shrunk,
     story,
     failure,
-    explanation: explainFailure(resolved, failure),
-    knownBug: short === null ? null : knownBugBehind(resolved, property),
+    answer: setting.story === null || short === null ? null : answerFor(setting.story, story, property),
+    explanation: explainFailure(resolved, failure, parts && (() => beginRun(resolved, parts))),
+    knownBug: short === null || capsule.failure.own === true ? null : knownBugBehind(resolved, property),
     capsule: path,
     again: shellWords(['zablab', 'fuzz', ...setting.drawOptions, '--only', String(first.index)]),
     replay: shellWords(['zablab', 'replay', path]),
+    rerun: program === null || faults === null ? null : shellWords(['zablab', 'run', program, '--story', faults]),
     link: link.length > LINK_CHARACTERS_MAX ? null : link,
     linkCharacters: link.length,
   };
 }
 
-interface Broken {
-  readonly story: Scenario;
-  readonly resolved: ResolvedScenario;
-  readonly failure: Failure;
+export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit): Capsule {
+  const capsule = failure.own === true ? capsuleOfOwn(story, failure, failure.event) : capsuleOf(story, failure, { parts });
+  if (capsule === null) throw new Error('what broke once breaks again');
+  return capsule;
 }
 
-/** @returns Null if the story does not break the property. */
-function broken(story: Scenario, property: string): Broken | null {
-  const resolved = resolveScenario(story);
-  const { failure } = playStory(resolved, { property });
-  return failure === null ? null : { story, resolved, failure };
+/** `all-1-17-leadership-uniqueness`, with bug and release if given. Other characters than letters and digits are replaced. */
+function fileName({ options, profile, file, bug, seed }: FuzzSetting, { property, first }: FailureGroup): string {
+  const asked = [bug?.name, 'release' in options ? options.release : undefined].filter((word) => word !== undefined);
+  const subject = profile ?? basename(file ?? '', extname(file ?? ''));
+  return [subject, ...asked, seed, String(first.index), property].map(fileWord).join('-');
 }
-
-/**
- * `everything-1-17-leadership-uniqueness`, with bug and release if given. Other characters than letters and
- * digits are replaced.
- */
-const fileName = ({ options, bug, seed }: FuzzSetting, { property, first }: FailureGroup): string => {
-  const asked = [bug?.name, options.release].filter((word) => word !== undefined);
-  return [options.profile, ...asked, seed, String(first.index), property].map(fileWord).join('-');
-};

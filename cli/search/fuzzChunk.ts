@@ -1,12 +1,16 @@
-/** Executes a chunk of a campaign's runs in one thread. */
+/** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import { properties } from '../../model/index.ts';
-import { fuzzCase, type FuzzCase, type Message, seedOfCase } from '../../scenarios/index.ts';
+import { type Message, seedOfCase, type Shrunk } from '../../scenarios/index.ts';
+import type { Outcome, Subject } from '../../scenarios/search/subject.ts';
+import { InputError } from '../terminal/errors.ts';
 import {
   type ChunkResult,
   type ChunkTask,
   type FoundFailure,
   isStopped,
+  type ShrinkTask,
   type WorkerError,
+  writeProgress,
 } from './fuzzTask.ts';
 
 /** Situations that a search should reach; if it does not, it proves little. */
@@ -22,11 +26,13 @@ interface Counts {
   readonly unrecoverable: Map<string, { readonly because: Message; runs: number }>;
   cutShort: number;
   readonly reached: Record<string, number>;
+  readonly exercised: Record<string, number>;
+  requests: number;
   readonly failures: FoundFailure[];
 }
 
 /** @returns The results of the runs done before `task.stop` or an internal error. */
-export function runChunk(task: ChunkTask): ChunkResult {
+export async function runChunk(task: Omit<ChunkTask, 'options'>, given: Subject | Promise<Subject>): Promise<ChunkResult> {
   const counts: Counts = {
     events: 0,
     digests: [],
@@ -35,13 +41,16 @@ export function runChunk(task: ChunkTask): ChunkResult {
     unrecoverable: new Map(),
     cutShort: 0,
     reached: {},
+    exercised: {},
+    requests: 0,
     failures: [],
   };
   let fault: WorkerError | null = null;
   for (let index = task.from; index < task.from + task.count; index++) {
     if (isStopped(task.stop)) break;
     try {
-      count(counts, index, fuzzCase(task.options, seedOfCase(task.campaign, index)));
+      const subject = await given;
+      count(counts, index, await subject.play(subject.draw(seedOfCase(task.campaign, index))));
     } catch (error) {
       fault = faultOf(index, error);
       break;
@@ -56,14 +65,28 @@ export function runChunk(task: ChunkTask): ChunkResult {
   };
 }
 
-function count(counts: Counts, index: number, { played, verdict }: FuzzCase): void {
-  const { run, failure, isCutShort } = played;
-  counts.events += run.world.eventCount;
-  counts.digests.push(run.world.digest());
+/** @returns Null if the run does not fail in this way. */
+export const shrinkFailure = async (
+  { drawn, property, attemptsMax, stop, sharedProgress }: Omit<ShrinkTask, 'options'>,
+  subject: Pick<Subject, 'shrink'>,
+): Promise<Shrunk | null> =>
+  await subject.shrink(drawn, property, {
+    attemptsMax,
+    isOver: () => isStopped(stop),
+    onProgress: (progress) => writeProgress(sharedProgress, progress),
+  });
+
+function count(counts: Counts, index: number, outcome: Outcome): void {
+  const { failure, isCutShort, convergence: verdict } = outcome;
+  counts.events += outcome.events;
+  counts.requests += outcome.requests;
+  counts.digests.push(outcome.digest);
   if (failure !== null) counts.failures.push({ index, failure });
   if (isCutShort) counts.cutShort++;
-  for (const { name, held } of run.verdicts())
-    if (held && probeNames.includes(name)) counts.reached[name] = (counts.reached[name] ?? 0) + 1;
+  for (const { name, mood, held, exercised } of outcome.verdicts) {
+    if (mood !== 'sometimes') counts.exercised[name] = (counts.exercised[name] ?? 0) + exercised;
+    else if (held && probeNames.includes(name)) counts.reached[name] = (counts.reached[name] ?? 0) + 1;
+  }
   if (verdict?.kind === 'recoverable') {
     counts.recoverable++;
     counts.slowestMs = Math.max(counts.slowestMs, verdict.tookMs);
@@ -79,5 +102,6 @@ function countUnrecoverable({ unrecoverable }: Counts, because: Message): void {
 
 function faultOf(index: number, error: unknown): WorkerError {
   if (!(error instanceof Error)) return { index, name: 'Error', message: String(error), stack: '' };
-  return { index, name: error.name, message: error.message, stack: error.stack ?? '' };
+  const problem = error instanceof InputError ? { problem: error.problem } : {};
+  return { index, name: error.name, message: error.message, stack: error.stack ?? '', ...problem };
 }

@@ -15,6 +15,7 @@ import {
   type FuzzOptions,
   type ProfileName,
   profileNames,
+  type Scenario,
   ScenarioError,
   type SearchName,
   searchNames,
@@ -24,18 +25,28 @@ import {
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from '../files/changes.ts';
+import type { SubjectOptions } from './subjects.ts';
 import { partOf, shardOf, WHOLE } from './shard.ts';
 
 /** The options that determine a campaign, as typed. */
-type CampaignOptions = Changes & {
+export type CampaignOptions = Changes & {
   readonly [Key in 'profile' | 'runs' | 'for' | 'only' | 'shard' | 'workers' | 'bug' | 'search']?: string;
 } & { readonly full?: boolean };
 
 export interface FuzzSetting {
-  readonly options: FuzzOptions;
+  readonly options: SubjectOptions;
+  /** Null: a file is searched. */
+  readonly profile: ProfileName | 'clients' | null;
+  /** As typed; null: the model is searched. */
+  readonly file: string | null;
+  /** The story in that file, with the changes. */
+  readonly story: Scenario | null;
   readonly seed: string;
   readonly bug: Bug | null;
   readonly release: Release;
+  readonly bugs: BugMode;
+  readonly variants: readonly string[];
+  readonly settings: readonly string[];
   readonly servers: number | null;
   readonly first: number;
   /** Infinity: no limit, only `forMs` counts. */
@@ -43,7 +54,7 @@ export interface FuzzSetting {
   /** Wall time in milliseconds; Infinity: no limit. */
   readonly forMs: number;
   readonly workers: number;
-  /** The options that determine the runs, as typed, with the seed. */
+  /** The words after `zablab fuzz` that determine the runs, with the seed. */
   readonly drawOptions: readonly string[];
 }
 
@@ -54,51 +65,62 @@ const SERVERS_MAX = 9;
 export const WORKERS_MAX = 256;
 /** A run's seed is the campaign's seed, a slash and up to ten digits, and must fit into 64 characters. */
 const SEED_CHARACTERS_MAX = 53;
-const DEFAULT_PROFILE: ProfileName = 'everything';
 
-/** @throws InputError about the first wrong option. */
+/** A search of the model. @throws InputError about the first wrong option. */
 export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const typed = forGeneratedStory(options);
   const { set: settings = [] } = typed;
   const bug = typed.bug === undefined ? null : bugOf(typed.bug);
-  const profile = profileOf(typed.profile ?? bug?.profile);
+  // `all` mixes the searches. A single one belongs to a named profile.
+  const profile = profileOf(typed.profile ?? (typed.search === undefined ? 'all' : (bug?.profile ?? 'everything')));
+  if (typed.search !== undefined && (profile === 'all' || profile === 'clients'))
+    throw new InputError({ id: 'wrong.together', params: { one: `--profile ${profile}`, other: '--search' } });
   const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
-  const seed = seedOf(typed.seed);
-  const { first, runs, forMs } = runLimitsOf(typed);
+  const limits = limitsOf(typed);
   requireForEveryRun(settings, bug);
+  const bugs = typed.bugs === undefined ? null : bugModeOf(typed.bugs);
+  const variants = bug?.variants ?? [];
+  const drawn: Omit<FuzzOptions, 'profile'> = {
+    ...(settings.length === 0 ? {} : { settings }),
+    ...(servers === null ? {} : { servers }),
+    ...(release === undefined ? {} : { release }),
+    ...(bugs === null ? {} : { bugs }),
+    ...(variants.length === 0 ? {} : { variants }),
+    ...(typed.search === undefined ? {} : { search: searchOf(typed.search) }),
+    // A single run is repeated to look at it: it may have failed late, in a campaign of whole runs.
+    ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
+  };
   return {
-    options: {
-      profile,
-      ...(settings.length === 0 ? {} : { settings }),
-      ...(servers === null ? {} : { servers }),
-      ...(release === undefined ? {} : { release }),
-      ...(typed.bugs === undefined ? {} : { bugs: bugModeOf(typed.bugs) }),
-      ...(bug === null || bug.variants.length === 0 ? {} : { variants: bug.variants }),
-      ...(typed.search === undefined ? {} : { search: searchOf(typed.search) }),
-      // A single run is repeated to look at it: it may have failed late, in a campaign of whole runs.
-      ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
-    },
-    seed,
+    ...limits,
+    options: profile === 'clients' ? { profile, ...drawn } : { profile, ...drawn },
+    profile,
+    file: null,
+    story: null,
     bug,
     release: release ?? newestRelease,
+    bugs: bugs ?? 'fixed',
+    variants,
+    settings,
     servers,
-    first,
-    runs,
-    forMs,
-    workers: Math.min(numberOf('--workers', typed.workers, 1, WORKERS_MAX) ?? defaultWorkers(), runs),
-    drawOptions: drawOptions(typed, profile, bug, seed),
+    drawOptions: drawOptions(typed, profile, bug, limits.seed),
   };
+}
+
+/** Which runs are done, and by how many threads. @throws InputError about the first wrong option. */
+export function limitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'> {
+  const seed = seedOf(typed.seed);
+  const limits = runLimitsOf(typed);
+  const workers = numberOf('--workers', typed.workers, 1, WORKERS_MAX) ?? defaultWorkers();
+  return { seed, ...limits, workers: Math.min(workers, limits.runs) };
 }
 
 const newestRelease: Release = releases[releases.length - 1] ?? '3.9.5';
 
-function profileOf(word: string | undefined): ProfileName {
-  if (word === undefined) return DEFAULT_PROFILE;
-  const profile = profileNames.find((name) => name === word);
+function profileOf(word: string): ProfileName | 'clients' {
+  const known = [...profileNames, 'clients' as const];
+  const profile = known.find((name) => name === word);
   if (profile !== undefined) return profile;
-  // The runs of `clients` are programs, and have a command of their own.
-  const known = [...profileNames, 'clients'];
   throw new InputError({ id: 'wrong.profile', params: { word, suggestion: suggest(word, known), known } });
 }
 
@@ -112,7 +134,7 @@ function searchOf(word: string): SearchName {
 const PREFIX = 'ZOOKEEPER-';
 const withoutPrefix = (name: string): string => (name.startsWith(PREFIX) ? name.slice(PREFIX.length) : name);
 
-function bugOf(word: string): Bug {
+export function bugOf(word: string): Bug {
   const bug = bugNamed(word);
   if (bug !== null) return bug;
   // For a number, only the digits are compared: with their common prefix any two ids look similar.
@@ -165,7 +187,7 @@ function requireForEveryRun(settings: readonly string[], bug: Bug | null): void 
     if (key === 'variants' && bug !== null)
       throw new InputError({ id: 'wrong.together', params: { one: '--bug', other: '--set variants' } });
   }
-  drawStory(drawSwarm({ profile: DEFAULT_PROFILE, settings }, '1'), '1');
+  drawStory(drawSwarm({ profile: 'writes', settings }, '1'), '1');
 }
 
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };

@@ -1,14 +1,12 @@
 /** Prints a campaign: its options, each failure as a short story, and the summary. */
-import { fixesAfter, properties, releaseMeant } from '../../model/index.ts';
+import { fixesAfter, releaseMeant } from '../../model/index.ts';
 import {
   describeSwarm,
-  drawSwarm,
   list,
   moment,
   propertyName,
   say,
   type Scenario,
-  seedOfCase,
   type Swarm,
   writeSteps,
 } from '../../scenarios/index.ts';
@@ -22,37 +20,32 @@ import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { fullName } from '../output/propertyText.ts';
+import { knownBugTexts, openBugsFixedTexts } from '../output/releaseText.ts';
+import { heldTexts } from '../output/verdicts.ts';
+import { verdictsOf } from './summary.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 
-const YES = '✓';
 const NO = '✗';
 const NEUTRAL = '·';
 const SEPARATOR = ' · ';
 
-export function headingLines(
-  { options, bug, release, seed, servers, workers }: FuzzSetting,
-  columns: number,
-  context: Context,
-  paint: Paint,
-): readonly string[] {
-  const params = { profile: options.profile, bug: bug?.name ?? null, release, seed, servers, workers };
+export function headingLines(setting: FuzzSetting, columns: number, context: Context, paint: Paint): readonly string[] {
+  const { profile, file, story, bug, release, seed, servers, workers, settings } = setting;
+  const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers };
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
-  return wrap([...parts, ...(options.settings ?? [])].map(unbroken).join(SEPARATOR), columns).map((line) =>
-    paint.dim(line),
-  );
+  const all = [...parts, ...settings, ...openBugsFixedTexts(setting, context)];
+  const expects = story !== null && (story.expect !== undefined || story.steps.some((step) => 'expect' in step));
+  return [
+    all.map(unbroken).join(SEPARATOR),
+    ...(story === null ? [] : [label('fuzz.added', context)]),
+    ...(expects ? [label('fuzz.notJudged', context)] : []),
+  ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
 }
 
 /** The configuration drawn for a campaign of one run. */
-export function swarmLines(
-  { options, seed, first }: FuzzSetting,
-  columns: number,
-  context: Context,
-  paint: Paint,
-): readonly string[] {
-  const swarm = drawSwarm(options, seedOfCase(seed, first));
-  return table([[label('fuzz.swarm', context), swarmTexts(swarm, context)]], columns, paint);
-}
+export const swarmLines = (swarm: Swarm, columns: number, context: Context, paint: Paint): readonly string[] =>
+  table([[label('fuzz.swarm', context), swarmTexts(swarm, context)]], columns, paint);
 
 /** The configuration drawn for one run. */
 const swarmTexts = (swarm: Swarm, { language }: Context): readonly string[] =>
@@ -72,9 +65,11 @@ export function failureLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { group, swarm, stepsDrawn, shrunk, explanation, again, replay, link } = report;
+  const { group, swarm, program, answer, stepsDrawn, shrunk, explanation, again, replay, rerun, link } = report;
+  const isOfProgram = group.first.failure.own === true;
   const params = {
-    property: fullName(group.property, context),
+    property: oneLine(isOfProgram ? (group.first.failure.message ?? '') : fullName(group.property, context)),
+    isOfProgram,
     runs: group.runs,
     first: group.first.index,
     others: group.others,
@@ -97,12 +92,14 @@ export function failureLines(
   return [
     '',
     ...wrap(heading, columns, '  ').map(paint.red),
+    ...(answer === null ? [] : wrap(`  ${say(answer, context.language)}`, columns, '  ').map(paint.bold)),
     ...table(
       [
         // For a campaign of one run, the configuration has already been printed.
-        [label('fuzz.swarm', context), runs === 1 ? [] : swarmTexts(swarm, context)],
+        [label('fuzz.swarm', context), runs === 1 || swarm === null ? [] : swarmTexts(swarm, context)],
+        [label('fuzz.program', context), program === null ? [] : [program]],
         [label('fuzz.shrunk', context), [shrunkText]],
-        [label('fuzz.bug', context), knownBugTexts(report, context)],
+        [label('fuzz.bug', context), causeTexts(report, context)],
       ],
       columns,
       paint,
@@ -114,6 +111,7 @@ export function failureLines(
     ...commandLines(
       [
         [label('fuzz.again', context), again],
+        ...(rerun === null ? [] : [[label('fuzz.rerun', context), rerun] as const]),
         [label('fuzz.replay', context), replay],
         [label('fuzz.link', context), linkText],
       ],
@@ -123,13 +121,13 @@ export function failureLines(
 }
 
 /** Of a release with bugs that later ones have repaired. */
-function knownBugTexts(
-  { knownBug, shrunk, story }: Pick<FailureReport, 'knownBug' | 'shrunk' | 'story'>,
+function causeTexts(
+  { knownBug, shrunk, story, failure }: FailureReport,
   context: Context,
 ): readonly string[] {
-  if (knownBug !== null) return [context.text({ id: 'fuzz.knownBug', params: knownBug })];
+  if (knownBug !== null) return knownBugTexts(knownBug, context);
   const release = releaseMeant(story.ensemble.release);
-  const isSearched = shrunk !== null && fixesAfter(release).length > 0;
+  const isSearched = shrunk !== null && failure.own !== true && fixesAfter(release).length > 0;
   return isSearched ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [];
 }
 
@@ -153,6 +151,7 @@ export function commandLines(
 
 export function summaryLines(
   { summary, elapsedMs, cpuMs, isInterrupted }: CampaignResult,
+  { isDetailed, isOfModel }: { readonly isDetailed: boolean; readonly isOfModel: boolean },
   columns: number,
   context: Context,
   paint: Paint,
@@ -168,21 +167,23 @@ export function summaryLines(
   });
   const perCpuMinute =
     cpuMs === null ? [] : [context.text({ id: 'fuzz.perCpuMinute', params: ratesOfCpu(summary, cpuMs) })];
-  const claims = properties.filter(({ mood }) => mood !== 'sometimes');
-  const count = claims.length;
-  const verdict =
-    groups.length === 0
-      ? `${paint.green(YES)} ${context.text({ id: 'fuzz.allHeld', params: { count } })}`
-      : `${paint.red(NO)} ${paint.red(context.text({ id: 'fuzz.brokenProperties', params: { broken: groups.length, count } }))}`;
+  const verdicts = verdictsOf(summary);
+  const broken = context.text({ id: 'fuzz.brokenProperties', params: { broken: groups.length } });
+  const results = [
+    ...(groups.length === 0 ? [] : [paint.red(`${NO} ${broken}`)]),
+    ...heldTexts(verdicts, isDetailed, context, paint),
+  ];
+  const requests = summary.requests === 0 ? [] : [context.text({ id: 'fuzz.requests', params: summary })];
+  const hasRecovery = summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0;
   return [
     '',
     ...interrupted,
     ...table(
       [
-        [label('fuzz.runs', context), [size, ...perCpuMinute]],
-        [label('fuzz.verdicts', context), verdictTexts(summary, context)],
-        [label('fuzz.probes', context), probeTexts(summary, context)],
-        [label('fuzz.properties', context), [verdict]],
+        [label('fuzz.runs', context), [size, ...requests, ...perCpuMinute]],
+        [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, context) : []],
+        [label('fuzz.probes', context), Object.keys(summary.reached).length > 0 ? probeTexts(summary, isDetailed || isOfModel, context) : []],
+        [label('fuzz.properties', context), results],
         // Not printed for an interrupted campaign, whose next run would do a different number of runs.
         [label('fuzz.digest', context), isInterrupted ? [] : [digest]],
       ],
@@ -211,7 +212,7 @@ function verdictTexts(summary: CampaignResult['summary'], context: Context): rea
   ];
 }
 
-function probeTexts({ reached, runs }: CampaignResult['summary'], context: Context): readonly string[] {
+function probeTexts({ reached, runs }: CampaignResult['summary'], isListed: boolean, context: Context): readonly string[] {
   const missing = probeNames.filter((name) => reached[name] === undefined);
   const params = { reached: probeNames.length - missing.length, all: probeNames.length };
   const names = list(
@@ -221,7 +222,7 @@ function probeTexts({ reached, runs }: CampaignResult['summary'], context: Conte
   return [
     `${NEUTRAL} ${context.text({ id: 'fuzz.reached', params })}`,
     // Meaningless for a single run.
-    ...(missing.length === 0 || runs === 1
+    ...(missing.length === 0 || runs === 1 || !isListed
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.notReached', params: { names } })}`]),
   ];
@@ -230,6 +231,10 @@ function probeTexts({ reached, runs }: CampaignResult['summary'], context: Conte
 const nameOf = (property: string, { language }: Context): string => say(propertyName(property), language);
 
 type Label =
+  | 'fuzz.added'
+  | 'fuzz.notJudged'
+  | 'fuzz.program'
+  | 'fuzz.rerun'
   | 'fuzz.bug'
   | 'fuzz.swarm'
   | 'fuzz.shrunk'

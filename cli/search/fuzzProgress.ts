@@ -25,10 +25,7 @@ export class FuzzProgress {
   }
 
   show(done: Pick<Summary, 'runs' | 'events' | 'reached' | 'groups'>, elapsedMs: number): void {
-    this.showLine(this.line(done, elapsedMs), elapsedMs);
-  }
-
-  showLine(line: string, elapsedMs: number): void {
+    const line = this.line(done, elapsedMs);
     const { stderr } = this.context.io;
     if (stderr.isTTY) this.progress.show(clipped(line, stderr.columns - 1));
     else if (elapsedMs >= this.lineDueMs) {

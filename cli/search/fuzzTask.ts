@@ -1,9 +1,13 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
-import type { Failure, FuzzOptions, Message, Scenario } from '../../scenarios/index.ts';
+import type { Failure, Message } from '../../scenarios/index.ts';
+import type { Drawn } from '../../scenarios/search/subject.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
+import type { SubjectOptions } from './subjects.ts';
 
 /** Consecutive runs of a campaign. */
 export interface ChunkTask {
-  readonly options: FuzzOptions;
+  /** Null: the pool has the subject. */
+  readonly options: SubjectOptions | null;
   /** Seed of the campaign. */
   readonly campaign: string;
   /** Number of the first run. */
@@ -25,12 +29,14 @@ export interface Unrecoverable {
   readonly runs: number;
 }
 
-/** An internal error in a thread. */
+/** An error in a thread. */
 export interface WorkerError {
   readonly index: number;
   readonly name: string;
   readonly message: string;
   readonly stack: string;
+  /** If the input is wrong, such as a program that uses a timer. */
+  readonly problem?: CliMessage;
 }
 
 export interface ChunkResult {
@@ -48,13 +54,19 @@ export interface ChunkResult {
   readonly cutShort: number;
   /** In how many runs each probe was reached, by name. */
   readonly reached: Readonly<Record<string, number>>;
+  /** How many cases each property has judged, by name. Results of earlier releases lack it, and `requests`. */
+  readonly exercised?: Readonly<Record<string, number>>;
+  /** Of programs. */
+  readonly requests?: number;
   readonly failures: readonly FoundFailure[];
   readonly fault: WorkerError | null;
 }
 
 /** A story that breaks a property and is to be shrunk. */
 export interface ShrinkTask {
-  readonly story: Scenario;
+  /** Null: it is a plain story. */
+  readonly options: SubjectOptions | null;
+  readonly drawn: Drawn;
   readonly property: string;
   /** Limit of attempts; then the shortest story so far is returned. */
   readonly attemptsMax: number;

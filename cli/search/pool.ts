@@ -1,7 +1,9 @@
 /** The threads of a campaign, from a library (docs/decisions/0008). */
 import { availableParallelism } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
 import type { Shrunk } from '../../scenarios/index.ts';
-import type { ClientsChunk, ClientsTask } from './clientsRun.ts';
+import type { Subject } from '../../scenarios/search/subject.ts';
+import { runChunk, shrinkFailure } from './fuzzChunk.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
 
 export interface WorkerPool {
@@ -9,12 +11,27 @@ export interface WorkerPool {
   readonly workers: number;
   runChunk(task: ChunkTask): Promise<ChunkResult>;
   shrink(task: ShrinkTask): Promise<Shrunk | null>;
-  runClients(task: ClientsTask): Promise<ClientsChunk>;
   /** Ends all threads at once; their unfinished tasks are lost. */
   stop(): Promise<void>;
 }
 
 export const defaultWorkers = (): number => availableParallelism();
+
+/** For a subject that cannot be sent to a thread, such as a function of a test. Tasks take turns: programs share the globals. */
+export function poolOfThisThread(subject: Subject): WorkerPool {
+  let turn: Promise<unknown> = Promise.resolve();
+  const inTurn = <Result>(work: () => Promise<Result>): Promise<Result> => {
+    const done = turn.then(() => setImmediate()).then(work);
+    turn = done.catch(() => {});
+    return done;
+  };
+  return {
+    workers: 1,
+    runChunk: (task) => inTurn(() => runChunk(task, subject)),
+    shrink: (task) => inTurn(() => shrinkFailure(task, subject)),
+    stop: async () => void (await turn),
+  };
+}
 
 export function startPool(workers: number): WorkerPool {
   // The package is an ES module, which the bundled command can load only this way.
@@ -36,7 +53,6 @@ export function startPool(workers: number): WorkerPool {
     workers,
     runChunk: async (task) => (await pool).run(task, { name: 'runChunk' }) as Promise<ChunkResult>,
     shrink: async (task) => (await pool).run(task, { name: 'shrink' }) as Promise<Shrunk | null>,
-    runClients: async (task) => (await pool).run(task, { name: 'runClients' }) as Promise<ClientsChunk>,
     stop: async () => (await pool).destroy(),
   };
 }
@@ -54,7 +70,7 @@ function workerFile(): string {
   const lines = [
     `import { register } from ${JSON.stringify(tsx)};`,
     'register();',
-    `export const { runChunk, shrink, runClients } = await import(${JSON.stringify(source)});`,
+    `export const { runChunk, shrink } = await import(${JSON.stringify(source)});`,
   ];
   return `data:text/javascript,${encodeURIComponent(lines.join('\n'))}`;
 }

@@ -1,18 +1,16 @@
 /** The entry of the pool's threads: one function for each kind of task. */
-import { type Shrunk, shrinkStory } from '../../scenarios/index.ts';
-import type { ClientsChunk, ClientsTask } from './clientsRun.ts';
-import { isStopped, type ShrinkTask, writeProgress } from './fuzzTask.ts';
+import type { Shrunk } from '../../scenarios/index.ts';
+import { ofStories } from '../../scenarios/search/subjects/stories.ts';
+import { runChunk as runOf, shrinkFailure } from './fuzzChunk.ts';
+import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
+import { silentConsole, subjectOf } from './subjects.ts';
 
-export { runChunk } from './fuzzChunk.ts';
+globalThis.console = silentConsole();
 
-/** @returns Null if the story does not break the property. */
-export const shrink = ({ story, property, attemptsMax, stop, sharedProgress }: ShrinkTask): Shrunk | null =>
-  shrinkStory(story, property, {
-    attemptsMax,
-    isOver: () => isStopped(stop),
-    onProgress: (progress) => writeProgress(sharedProgress, progress),
-  });
+export function runChunk(task: ChunkTask): Promise<ChunkResult> {
+  if (task.options === null) throw new TypeError('a task for a thread names its subject');
+  return runOf(task, subjectOf(task.options));
+}
 
-/** Loaded here, because no other task needs it. */
-export const runClients = async (task: ClientsTask): Promise<ClientsChunk> =>
-  (await import('./clientsRun.ts')).runClients(task);
+export const shrink = async (task: ShrinkTask): Promise<Shrunk | null> =>
+  await shrinkFailure(task, task.options === null ? ofStories() : await subjectOf(task.options));

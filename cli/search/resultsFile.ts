@@ -63,10 +63,12 @@ export class ResultsFile {
   private readonly done = new Map<string, ChunkResult>();
 
   /** @throws InputError if the file cannot be written, or holds something else. */
-  constructor(path: string, shown: string, { drawOptions }: Pick<FuzzSetting, 'drawOptions'>) {
+  constructor(path: string, shown: string, { drawOptions, options }: Pick<FuzzSetting, 'drawOptions' | 'options'>) {
     this.path = path;
     this.shown = shown;
-    const identity = JSON.stringify([ownVersion(), ...drawOptions]);
+    // A file that has changed gives other runs under the same name.
+    const content = 'story' in options ? [options.story] : 'hash' in options ? [options.hash] : [];
+    const identity = JSON.stringify([ownVersion(), ...drawOptions, ...content]);
     this.campaign = createHash('sha256').update(identity).digest('hex').slice(0, 16);
     const text = existsSync(path) && statSync(path).isFile() ? readFileSync(path, 'utf8') : '';
     const lines = readResults(text);
@@ -74,7 +76,8 @@ export class ResultsFile {
     if (lines.length === 0 && !BEGINNING.startsWith(text.trim().slice(0, BEGINNING.length)))
       throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
     for (const line of lines)
-      if (line.type === 'chunk' && line.campaign === this.campaign)
+      // Runs without counts were checked against fewer properties, and are done again.
+      if (line.type === 'chunk' && line.campaign === this.campaign && line.exercised !== undefined)
         this.done.set(`${line.from}-${line.runs}`, line);
     // The process may have been killed while it wrote a line.
     if (endsWithinLine(path)) this.append('\n');
@@ -105,7 +108,6 @@ export class ResultsFile {
         return chunk;
       },
       shrink: (task) => pool.shrink(task),
-      runClients: (task) => pool.runClients(task),
       stop: () => pool.stop(),
     };
   }
@@ -148,7 +150,7 @@ export function readResults(text: string): readonly ResultLine[] {
     if (result === null) return [];
     const key =
       result.type === 'chunk'
-        ? `${result.campaign} ${result.from} ${result.runs}`
+        ? `${result.campaign} ${result.from} ${result.runs} ${result.exercised === undefined}`
         : result.type === 'campaign'
           ? result.campaign
           : `${result.campaign} ${result.property}`;

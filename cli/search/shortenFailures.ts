@@ -1,17 +1,19 @@
 /** Shrinks what a campaign has found: the first failure of each property. */
+import { seedOfCase } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import type { PrintedFailure } from './fuzzOutput.ts';
 import { fullName } from '../output/propertyText.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { FailureFolder } from './failureFolder.ts';
-import { drawnStory, failureReport } from './failureReport.ts';
+import { failureReport } from './failureReport.ts';
 import type { ShrinkProgress } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
+import { quietly, subjectOf } from './subjects.ts';
 
 /** Limits for one failure: executions, and milliseconds for slow machines or long stories. */
-const SHRINK_ATTEMPTS_MAX = 3_000;
+export const SHRINK_ATTEMPTS_MAX = 3_000;
 const SHRINK_MS_MAX = 60_000;
 
 interface Means {
@@ -29,11 +31,14 @@ export async function* shortenFailures(
   isInterrupted: () => boolean,
   context: Context,
 ): AsyncGenerator<PrintedFailure> {
+  if (groups.length === 0) return;
+  const { options, seed } = setting;
+  const subject = await quietly(() => subjectOf(options));
   const searches = groups.map((group) => ({
     group,
     shrinking: isStopped
       ? null
-      : startShrinking(pool, drawnStory(setting, group.first.index), group.property, SHRINK_ATTEMPTS_MAX),
+      : startShrinking(pool, { options, drawn: subject.draw(seedOfCase(seed, group.first.index)) }, group.property, SHRINK_ATTEMPTS_MAX),
   }));
   for (const [index, { group, shrinking }] of searches.entries()) {
     const params = { property: fullName(group.property, context), number: index + 1, of: groups.length };
@@ -57,6 +62,6 @@ export async function* shortenFailures(
     progress.clear();
     const isInTime = shrinking !== null && !isInterrupted();
     const why = fault !== null ? 'fault' : isInTime ? 'late' : 'interrupted';
-    yield { ...failureReport(setting, group, shrunk, kept), fault, why };
+    yield { ...(await quietly(() => failureReport(setting, subject, group, shrunk, kept))), fault, why };
   }
 }

@@ -1,7 +1,7 @@
 /** Shrinks a story in a thread, with progress and a time limit. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Scenario, Shrunk } from '../../scenarios/index.ts';
-import { newSharedProgress, newStop, readProgress, type ShrinkProgress, requestStop } from './fuzzTask.ts';
+import { newSharedProgress, newStop, readProgress, type ShrinkProgress, type ShrinkTask, requestStop } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 
 export interface Shrinking {
@@ -13,12 +13,13 @@ export interface Shrinking {
 /** @param attemptsMax - Limit of executions. */
 export function startShrinking(
   pool: WorkerPool,
-  story: Scenario,
+  failing: Scenario | Pick<ShrinkTask, 'options' | 'drawn'>,
   property: string,
   attemptsMax: number,
 ): Shrinking {
+  const what = 'drawn' in failing ? failing : { options: null, drawn: { story: failing, kept: 0 } };
   const [stop, sharedProgress] = [newStop(), newSharedProgress()];
-  const result = pool.shrink({ story, property, attemptsMax, stop, sharedProgress });
+  const result = pool.shrink({ ...what, property, attemptsMax, stop, sharedProgress });
   // It may fail before anything awaits it. The error is reported when it is awaited.
   result.catch(() => {});
   return { result, stop, sharedProgress };

@@ -3,7 +3,8 @@
  * threads.
  */
 import { createHash } from 'node:crypto';
-import type { Message } from '../../scenarios/index.ts';
+import { properties } from '../../model/index.ts';
+import type { CountedVerdict, Message } from '../../scenarios/index.ts';
 import type { ChunkResult, FoundFailure, Unrecoverable } from './fuzzTask.ts';
 
 /** Failures of one property. */
@@ -27,10 +28,27 @@ export interface Summary {
   readonly cutShort: number;
   /** In how many runs each probe was reached, by name. */
   readonly reached: Readonly<Record<string, number>>;
+  /** How many cases each property has judged, by name. */
+  readonly exercised: Readonly<Record<string, number>>;
+  readonly requests: number;
   /** In the order of their first runs. */
   readonly groups: readonly FailureGroup[];
   /** 16 hexadecimal digits, computed from the digests of all runs. */
   readonly digest: string;
+}
+
+/** @returns The result of each property that was checked, and of each other failure. */
+export function verdictsOf({
+  exercised,
+  groups,
+}: Pick<Summary, 'exercised'> & { readonly groups: readonly Pick<FailureGroup, 'property'>[] }): readonly CountedVerdict[] {
+  const violated = new Set(groups.map(({ property }) => property));
+  return [...new Set([...Object.keys(exercised), ...violated])].map((name) => ({
+    name,
+    mood: properties.find((one) => one.name === name)?.mood ?? 'always',
+    held: !violated.has(name),
+    exercised: Math.max(exercised[name] ?? 0, violated.has(name) ? 1 : 0),
+  }));
 }
 
 const OTHERS_MAX = 5;
@@ -43,6 +61,8 @@ export class SummaryBuilder {
   private cutShort = 0;
   private readonly unrecoverable = new Map<string, { readonly because: Message; runs: number }>();
   private readonly reached: Record<string, number> = {};
+  private readonly exercised = new Map<string, number>();
+  private requests = 0;
   private readonly groups = new Map<string, FailureGroup>();
   private readonly hash = createHash('sha256');
 
@@ -62,6 +82,9 @@ export class SummaryBuilder {
     }
     for (const [name, runs] of Object.entries(chunk.reached))
       this.reached[name] = (this.reached[name] ?? 0) + runs;
+    for (const [name, cases] of Object.entries(chunk.exercised ?? {}))
+      this.exercised.set(name, (this.exercised.get(name) ?? 0) + cases);
+    this.requests += chunk.requests ?? 0;
     return chunk.failures.flatMap((failure) => this.addFailure(failure));
   }
 
@@ -89,6 +112,8 @@ export class SummaryBuilder {
       slowestMs,
       cutShort,
       reached: { ...reached },
+      exercised: Object.fromEntries(this.exercised),
+      requests: this.requests,
       unrecoverable: [...this.unrecoverable.values()]
         .map(({ because, runs: times }) => ({ because, runs: times }))
         .sort((a, b) => b.runs - a.runs),

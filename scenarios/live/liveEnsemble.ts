@@ -15,7 +15,7 @@ import {
   type ZabVocabulary,
 } from '../../model/index.ts';
 import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
-import { type Fault, type Property, Run } from '../../sim/index.ts';
+import { type Fault, type Property, type PropertyVerdict, Run } from '../../sim/index.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../story/resolve/resolve.ts';
 import type { Expectation } from '../story/resolve/resolved.ts';
@@ -121,6 +121,14 @@ export class LiveEnsemble {
   /** The first property that has broken; null: none has. */
   get failure(): Failure | null {
     return failureOf(this.run);
+  }
+
+  get events(): number {
+    return this.run.world.eventCount;
+  }
+
+  get verdicts(): readonly PropertyVerdict[] {
+    return this.run.verdicts();
   }
 
   /** Whether the server takes connections of clients. */

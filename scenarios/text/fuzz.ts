@@ -1,5 +1,6 @@
 /** The setup of random runs, and why some cannot recover: English. */
 import type { BootRefusal } from '../../model/index.ts';
+import { answerInEnglish } from './answer.ts';
 import { count, list } from './format.ts';
 
 const refusals: Readonly<Record<BootRefusal, string>> = {
@@ -55,6 +56,8 @@ const disturbances = {
 };
 
 export const fuzzInEnglish = {
+  ...answerInEnglish,
+  'fuzz.ownFaults': () => 'the story itself leaves no quorum, or cuts a server off',
   'fuzz.refused': (p: { refusing: readonly { server: number; refusal: BootRefusal }[] }) =>
     list(
       p.refusing.map(({ server, refusal }) => `${server} refuses to start: ${refusals[refusal]}`),

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fileOfCaller, requireInvariant } from '../../cli/entries/invariants/invariant.ts';
-import type { EnsembleView } from '../../cli/entries/invariants/ensembleView.ts';
+import type { EnsembleView } from '../../scenarios/run/ensembleView.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import { acquireLock } from '../../scenarios/client/recipes/index.ts';
 import {

@@ -23,7 +23,12 @@ export const valued = (value: string, example: string, text: Text) =>
 export const repeated = (value: string, example: string, text: Text) =>
   ({ kind: 'repeated', value, example, text }) as const;
 
-type Option = ReturnType<typeof flag> | ReturnType<typeof valued> | ReturnType<typeof repeated>;
+/** An option that works for saved commands, and is not in the help. */
+export const unlisted = <Listed>(option: Listed) => ({ ...option, isUnlisted: true }) as const;
+
+type Option = (ReturnType<typeof flag> | ReturnType<typeof valued> | ReturnType<typeof repeated>) & {
+  readonly isUnlisted?: true;
+};
 
 export type Options = Readonly<Record<string, Option>>;
 

@@ -3,7 +3,7 @@ import { InputError } from '../../terminal/errors.ts';
 import { wallTime } from '../../search/fuzzOptions.ts';
 import { checkMessage } from './texts.ts';
 
-/** For each program, and for the random runs of the ensemble. */
+/** For each story and program, and for the random runs of the ensemble. */
 export interface Budget {
   /** Infinity: as many as fit into the time. */
   readonly runs: number;

@@ -3,7 +3,7 @@ import { applySettings, stories } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { checkCommand } from './declaration.ts';
 import type { Context } from '../../terminal/context.ts';
-import { InputError } from '../../terminal/errors.ts';
+import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import {
   type Changes,
   forGeneratedStory,
@@ -13,13 +13,14 @@ import {
 } from '../../files/changes.ts';
 import { type CheckedFile, checkedFilesOf } from './checkedFiles.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
-import { fuzzSetting } from '../../search/fuzzOptions.ts';
+import { fileSetting } from '../../search/fileSetting.ts';
+import { type CampaignOptions, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { shardOf, WHOLE } from '../../search/shard.ts';
-import { openInput } from '../../files/storySource.ts';
+import { openInput, storyIn } from '../../files/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type Budget, budgetOf } from './budget.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
-import type { Candidate } from './checkResult.ts';
+import { type Candidate, plain } from './checkResult.ts';
 import { programCandidate } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
@@ -38,9 +39,9 @@ export function selection(folder: string | null, options: SelectionOptions, cont
   const shard = options.shard === undefined ? WHOLE : shardOf(options.shard);
   const page = pageAddress(options.page, context.io.env);
   const files = folder === null ? [] : filesIn(folder, context);
-  const programs = files.filter(({ subject }) => subject === 'program').length;
+  const searched = files.filter(({ subject }) => subject !== 'capsule').length;
   const { seed = '1' } = options;
-  const budget = options.fuzz === undefined ? null : budgetOf(options.fuzz, seed, programs + 1);
+  const budget = options.fuzz === undefined ? null : budgetOf(options.fuzz, seed, searched + 1);
   // With `--fuzz`, the seed is that of the search.
   const changes = budget === null ? options : { ...options, seed: undefined };
   requireValid(changes);
@@ -48,10 +49,13 @@ export function selection(folder: string | null, options: SelectionOptions, cont
     refuseChanges(changes, files[0]?.shown ?? folder);
   const all = [
     ...builtIn(folder === null && budget === null ? changes : {}, page, context),
-    ...files.map((file) => candidateOf(file, folder ?? '', { budget, page, changes }, context)),
+    ...files.flatMap((file) => [
+      candidateOf(file, folder ?? '', { budget, page, changes }, context),
+      ...(budget === null ? [] : storySearch(file, folder ?? '', { ...changes, ...limitOf(budget) }, page, context)),
+    ]),
   ];
   const candidates = all.filter((_, index) => index % shard.count === shard.index - 1);
-  const search = budget === null ? [] : [randomRuns(budget, options, page, context)];
+  const search = budget === null ? [] : [searchCandidate(fuzzSetting({ ...options, ...limitOf(budget) }), null, page ?? LOCAL_PAGE, context)];
   return { candidates: [...candidates, ...search], files: files.map(({ path }) => path) };
 }
 
@@ -107,13 +111,32 @@ function candidateOf(
   }
 }
 
-function randomRuns(
-  { runs, ms, seed }: Budget,
-  options: SelectionOptions,
+const limitOf = ({ runs, ms, seed }: Budget): CampaignOptions => ({
+  seed,
+  ...(Number.isFinite(ms) ? { for: `${Math.max(0.001, ms / 1_000).toFixed(3)}s` } : { runs: String(runs) }),
+});
+
+/** @returns Nothing for a file that is wrong: its own run reports that. */
+function storySearch(
+  file: CheckedFile,
+  folder: string,
+  options: CampaignOptions,
   page: string | null,
   context: Context,
-): Candidate {
-  const limit = Number.isFinite(ms) ? { for: `${(ms / 1_000).toFixed(3)}s` } : { runs: String(runs) };
-  const setting = fuzzSetting({ ...options, seed, ...limit });
-  return searchCandidate(setting, page ?? LOCAL_PAGE, context);
+): readonly Candidate[] {
+  if (file.subject !== 'story') return [];
+  try {
+    const { recorded, breaks = [] } = storyIn(file.open()).scenario;
+    if (recorded === undefined && breaks.length === 0) {
+      const { shard: _shard, ...whole } = options;
+      return [searchCandidate(fileSetting(file.open(), whole), folder, page ?? LOCAL_PAGE, context)];
+    }
+    const summary = context.text(checkMessage(recorded === undefined ? 'check.breaksAnyway' : 'check.isRecorded'));
+    const ran = { ...plain, kind: 'passed', failures: [], summary, details: summary, endedAtUs: 0 } as const;
+    const run = () => Promise.resolve({ ...ran, command: ['run', file.shown] });
+    return [{ subject: 'search', shown: file.shown, folder, run }];
+  } catch (error) {
+    if (inputErrorLine(error, context.language) === null) throw error;
+    return [];
+  }
 }

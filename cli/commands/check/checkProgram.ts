@@ -1,5 +1,4 @@
 /** Runs a client program with each of its seeds twice, then with random faults. */
-import { performance } from 'node:perf_hooks';
 import { moment } from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
@@ -8,6 +7,9 @@ import { endText, placeOf } from '../../live/programs/programEnd.ts';
 import type { Program } from '../../live/programs/loadProgram.ts';
 import type { Played, ProgramEnd } from '../../live/programs/playProgram.ts';
 import { playAgain, readProgram } from '../../live/programs/readProgram.ts';
+import { ownProgramSubject } from '../../search/codeSubject.ts';
+import { firstFailure } from '../../search/firstFailure.ts';
+import { quietly } from '../../search/subjects.ts';
 import type { Budget } from './budget.ts';
 import { type Candidate, plain, type Ran } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
@@ -73,17 +75,14 @@ export function programCandidate(
         return ended('failed', { failures: [context.text(checkMessage('check.programDiffers', params))] });
       }
       if (budget === null) return ended('passed', {});
-      const endMs = performance.now() + budget.ms;
-      for (let run = 1; run <= budget.runs && performance.now() < endMs; run++) {
-        if (isInterrupted()) return null;
-        const seed = `${budget.seed}/${run}`;
-        const played = await play(seed);
-        runs++;
-        endedAtUs += played.atUs;
-        const failure = failureOf(seed, played);
-        if (failure !== null) return ended('failed', failure);
-      }
-      return ended('passed', {});
+      const subject = ownProgramSubject((story, options) => playAgain(program, story, options), changes);
+      const limits = { seed: budget.seed, runs: budget.runs, forMs: budget.ms };
+      const done = await quietly(() => firstFailure(subject, limits, { isInterrupted }));
+      if (done.isInterrupted) return null;
+      runs += done.runs;
+      if (done.found === null) return ended('passed', {});
+      const { seed = '1' } = done.found.drawn.story;
+      return ended('failed', failureOf(seed, await play(seed)) ?? {});
     },
   };
 }

@@ -1,8 +1,12 @@
 /** Random runs, as `zablab fuzz` does them. */
+import { say } from '../../../scenarios/index.ts';
+import { withKnownBugText } from '../../output/releaseText.ts';
+import { heldSummary } from '../../output/verdicts.ts';
+import { verdictsOf } from '../../search/summary.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { campaign } from '../../search/campaign.ts';
+import { campaign, errorOf } from '../../search/campaign.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { startPool } from '../../search/pool.ts';
@@ -12,11 +16,11 @@ import { checkMessage } from './texts.ts';
 
 const silent = { showText: () => {}, clear: () => {} };
 
-/** @param page - Address of the page for links. */
-export const searchCandidate = (setting: FuzzSetting, page: string, context: Context): Candidate => ({
+/** @param folder - Of the story that is searched; null: the model is. @param page - Address of the page for links. */
+export const searchCandidate = (setting: FuzzSetting, folder: string | null, page: string, context: Context): Candidate => ({
   subject: 'search',
-  shown: context.text(checkMessage('check.search')),
-  folder: null,
+  shown: setting.file ?? context.text(checkMessage('check.search')),
+  folder,
   changes: setting.drawOptions,
   run: async (isInterrupted) => {
     const kept = { folder: new FailureFolder(DEFAULT_FOLDER, context.io), page };
@@ -24,7 +28,7 @@ export const searchCandidate = (setting: FuzzSetting, page: string, context: Con
     try {
       const listeners = { onProgress: () => {}, onBroken: () => {}, isInterrupted };
       const done = await campaign(setting, pool, listeners);
-      if (done.fault !== null) throw Object.assign(new Error(done.fault.message), done.fault);
+      if (done.fault !== null) throw errorOf(done.fault);
       if (done.isInterrupted) return null;
       const means = { pool, kept, progress: silent };
       const reports: FailureReport[] = [];
@@ -35,11 +39,15 @@ export const searchCandidate = (setting: FuzzSetting, page: string, context: Con
       return {
         ...plain,
         kind: first === undefined ? 'passed' : 'failed',
-        failures: reports.map(({ group, capsule }) => {
-          const property = fullName(group.property, context);
-          return context.text(checkMessage('check.found', { property, run: group.first.index, capsule }));
+        failures: reports.map(({ group, answer, knownBug, capsule }) => {
+          const params = { property: fullName(group.property, context), run: group.first.index, capsule };
+          const found = context.text(checkMessage('check.found', params));
+          const text = answer === null ? found : `${say(answer, context.language)} · ${found}`;
+          return withKnownBugText(text, knownBug, context);
         }),
-        summary: context.text(checkMessage('check.searched', { runs, events })),
+        summary: [
+ context.text(checkMessage(setting.file === null ? 'check.searched' : 'check.searchedStory', { runs, events })),
+ heldSummary(verdictsOf(done.summary), context)].join(' · '),
         details: context.text(checkMessage('check.output', { seed: setting.seed, digest, events })),
         endedAtUs: slowestMs * 1_000,
         command: first === undefined ? ['fuzz', ...setting.drawOptions] : ['replay', first.capsule],

@@ -12,8 +12,8 @@ export const checkCommand = {
   options: {
     ...ensembleOptions,
     fuzz: valued('N|TIME', '60s', [
-      'search with random faults: N runs of each program and of the model, or for this time',
-      '用随机故障搜索：每个程序和模型各运行 N 次，或运行这么久',
+      'search with random faults: N runs of each story, each program and the model, or for this time',
+      '用随机故障搜索：每个故事、程序和模型各运行 N 次，或运行这么久',
     ]),
     shard: valued('I/N', '2/4', [
       'check only part I of N, so that N machines share the work',

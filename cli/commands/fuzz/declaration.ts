@@ -1,5 +1,6 @@
-import { type Declaration, flag, valued } from '../arguments/declaration.ts';
+import { type Declaration, flag, unlisted, valued } from '../arguments/declaration.ts';
 import { ensembleOptions, json, page, workers } from '../arguments/sharedOptions.ts';
+import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 import { bugNames } from '../../../model/index.ts';
 
 const JIRA = 'ZOOKEEPER-';
@@ -20,16 +21,21 @@ export const fuzzCommand = {
     'search for bugs: many runs with random faults, each checked against all properties',
     '带随机故障的大量运行：是否有一次破坏某条性质？',
   ],
+  argument: {
+    usage: ['[story, zoo.cfg or program]', '[故事、zoo.cfg 或程序]'],
+    max: 1,
+    takes: [...ENSEMBLE_KINDS, 'program'],
+  },
   options: {
     ...ensembleOptions,
     profile: valued('NAME', 'split-brain', [
-      'split-brain, elections, recovery, disk, network, sessions, clients or everything (default: that of the bug, or everything)',
-      'split-brain、elections、recovery、disk、network、sessions、clients 或 everything（默认：该缺陷所需的方案，否则为 everything）',
+      'only one kind of run: split-brain, elections, recovery, disk, network, sessions, clients or writes (default: all)',
+      '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients 或 writes（默认：all）',
     ]),
-    search: valued('NAME', 'phases', [
+    search: unlisted(valued('NAME', 'phases', [
       'how faults are drawn: swarm (the default), phases (of a recovery), priorities or random',
       '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
-    ]),
+    ])),
     servers: {
       ...ensembleOptions.servers,
       text: [
@@ -62,8 +68,8 @@ export const fuzzCommand = {
     ]),
     only: valued('K', '17', ['run only the run with this number', '或只运行这个序号的一次']),
     full: flag([
-      'run each story to its end (default: until all faults are over and all servers agree)',
-      '每个故事都运行到底（默认：故障全部结束且所有服务器一致时即停止）',
+      'with --profile: run each story to its end, not only until all faults are over and all servers agree',
+      '与 --profile 同用：每个故事都运行到底，而不是在故障全部结束且所有服务器一致时停止',
     ]),
     shard: valued('I/N', '2/4', [
       'run only part I of N; together the parts are the same runs',
@@ -88,12 +94,16 @@ export const fuzzCommand = {
       'append all results to this file, and continue if it has some already',
       '把全部结果追加到该文件；若其中已有结果，则继续',
     ]),
+    detail: flag(['list each property, and how many cases it has judged', '列出每条性质及其判定过的次数']),
     workers,
     page,
     json,
   },
   examples: [
     ['zablab fuzz', '1000 runs with all kinds of faults', '一千次运行，包含各种故障'],
+    ['zablab fuzz zoo.cfg', 'is your ensemble safe?', '你的集群安全吗？'],
+    ['zablab fuzz upgrade.yaml', 'your steps, with faults between them', '你的步骤，其间加入故障'],
+    ['zablab fuzz lock.ts', 'your client program or invariant', '你的客户端程序或不变式'],
     ['zablab fuzz --profile split-brain --for 60s', 'one minute of partitions', '一分钟的网络分区'],
     [
       'zablab fuzz --bug ZOOKEEPER-4643',

@@ -1,10 +1,10 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { writeSteps } from '../../../scenarios/index.ts';
+import { type Language, resolveScenario, seedOfCase, tellWarning, writeSteps } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
-import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';
+import { type Campaign, campaign, type CampaignResult, errorOf } from '../../search/campaign.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
@@ -20,12 +20,15 @@ import {
 } from '../../search/fuzzOutput.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { shownAddress } from '../../search/queue/connection.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
 import { shortenFailures } from '../../search/shortenFailures.ts';
-import type { fuzzCommand } from './declaration.ts';
+import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
+import { fileSetting } from '../../search/fileSetting.ts';
+import { quietly, subjectOf } from '../../search/subjects.ts';
+import { fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
@@ -34,11 +37,15 @@ type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 const COLUMNS_MAX = 100;
 
 /** @returns The exit code: 0 if nothing broke, 1 if something did. */
-export async function fuzz(_words: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
-  if (typed.profile === 'clients')
-    return await (await import('./fuzzClients.ts')).fuzzClients(typed, context);
+export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
   const { io, language } = context;
-  const setting = fuzzSetting(typed);
+  const input = word === undefined ? null : openInput(word, fuzzCommand.argument.takes, io);
+  const setting = input === null ? fuzzSetting(typed) : fileSetting(input, typed);
+  // A mistake in a file is reported before the heading.
+  const subject = await quietly(() => subjectOf(setting.options));
+  for (const warning of input === null || input.kind === 'program' ? [] : warningsOf(storyIn(input), language))
+    io.stderr.write(`${oneLine(warning)}
+`);
   const kept = {
     folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
@@ -59,9 +66,11 @@ export async function fuzz(_words: readonly string[], typed: FuzzCommand, contex
       const command = shellWords(['zablab', 'worker', '--queue', shownAddress(typed.queue)]);
       print([context.text(fuzzMessage('fuzz.queue', { command }))]);
     }
-    if (setting.runs === 1) print(swarmLines(setting, columns, context, paint));
+    const swarm = setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
+    if (swarm !== undefined) print(swarmLines(swarm, columns, context, paint));
     const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
     const done = await run({ ...setting, ...chunks }, pool, progress, () => interrupted, context);
+    if (done.fault?.problem !== undefined) throw errorOf(done.fault);
     const reports: PrintedFailure[] = [];
     const means = { pool, kept, progress };
     for await (const report of shortenFailures(setting, done, means, () => interrupted, context)) {
@@ -75,13 +84,14 @@ export async function fuzz(_words: readonly string[], typed: FuzzCommand, contex
       cpuMs: isAlone ? done.cpuMs : null,
       isInterrupted: done.isInterrupted || interrupted,
     };
-    print(summaryLines(whole, columns, context, paint));
+    print(summaryLines(whole, { isDetailed: typed.detail === true, isOfModel: input === null }, columns, context, paint));
     if (results !== null) {
       const command = shellWords(['zablab', 'report', results.shown]);
       print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
     }
     if (typed.json === true) printJson(fuzzDocument(setting, whole, reports, language), context);
-    if (done.fault !== null) throw faultOf(done.fault, setting);
+    if (done.fault !== null)
+ throw new InternalError(errorOf(done.fault), ['fuzz', ...setting.drawOptions, '--only', String(done.fault.index)]);
     const failed = reports.find(({ fault }) => fault !== null);
     if (failed !== undefined)
       throw new InternalError(failed.fault, [
@@ -141,9 +151,7 @@ async function run(
   return done;
 }
 
-function faultOf(fault: NonNullable<CampaignResult['fault']>, setting: FuzzSetting): InternalError {
-  const error = new Error(fault.message);
-  error.name = fault.name;
-  error.stack = fault.stack;
-  return new InternalError(error, ['fuzz', ...setting.drawOptions, '--only', String(fault.index)]);
-}
+/** What is doubtful about the story or the `zoo.cfg`. */
+const warningsOf = (found: FoundStory, language: Language): readonly string[] =>
+  found.warningsIn?.(language) ??
+  resolveScenario(found.scenario).warnings.map((warning) => tellWarning(warning, language));

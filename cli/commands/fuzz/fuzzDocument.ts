@@ -1,11 +1,12 @@
 /** The JSON document that `fuzz --json` prints. */
-import { type Explanation, type Language, moment, say, tell } from '../../../scenarios/index.ts';
+import { type Explanation, type Failure, type Language, moment, say, tell } from '../../../scenarios/index.ts';
+import { GUARANTEE } from '../../../scenarios/search/programs/builtIn.ts';
 import type { CampaignResult } from '../../search/campaign.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { ratesOfCpu } from '../../search/fuzzProgress.ts';
-import type { Summary } from '../../search/summary.ts';
+import { type Summary, verdictsOf } from '../../search/summary.ts';
 
 /**
  * Only `elapsedMs`, `cpuMs` and the rates depend on the machine; everything else is the same in each run of a
@@ -17,23 +18,27 @@ export function fuzzDocument(
   reports: readonly FailureReport[],
   language: Language,
 ): Readonly<Record<string, unknown>> {
-  const { options, bug, release, servers, seed, first } = setting;
-  const { runs, events, digest, cutShort } = summary;
+  const { profile, file, bug, release, bugs, variants, settings, servers, seed, first } = setting;
+  const { runs, events, requests, digest, cutShort } = summary;
   return {
-    profile: options.profile,
+    profile,
+    file,
     bug: bug?.name ?? null,
     release,
-    variants: options.variants ?? [],
-    settings: options.settings ?? [],
+    bugs,
+    variants,
+    settings,
     servers,
     seed,
     firstRun: first,
     runs,
     events,
+    requests,
     elapsedMs: Math.round(elapsedMs),
     ...(cpuMs === null ? {} : { cpuMs: Math.round(cpuMs), ...ratesOfCpu(summary, cpuMs) }),
     digest: isInterrupted ? null : digest,
     verdicts: { ...verdicts(summary, language), cutShort },
+    properties: verdictsOf(summary),
     probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
     failures: reports.map((report) => failureEntry(report, language)),
     ok: reports.length === 0 && !isInterrupted,
@@ -53,6 +58,9 @@ function failureEntry(report: FailureReport, language: Language) {
   const { group, seed, swarm, stepsDrawn, shrunk, story, failure, explanation } = report;
   return {
     property: group.property,
+    ...kindOf(group.first.failure),
+    answer: report.answer === null ? null : say(report.answer, language),
+    program: report.program,
     runs: group.runs,
     run: group.first.index,
     otherRuns: group.others,
@@ -77,8 +85,17 @@ function failureEntry(report: FailureReport, language: Language) {
     capsule: report.capsule,
     again: report.again,
     replay: report.replay,
+    rerun: report.rerun,
     link: report.link,
   };
+}
+
+/** A property of the servers, a guarantee that the history of the clients violates, or an error of a program. */
+function kindOf({ property, own, message }: Failure): { readonly kind: string; readonly name: string } {
+  if (own !== true || message === null) return { kind: 'property', name: property };
+  return message.startsWith(GUARANTEE)
+    ? { kind: 'guarantee', name: message.slice(GUARANTEE.length) }
+    : { kind: 'program', name: message };
 }
 
 const explanationEntry = (

@@ -7,6 +7,8 @@ import { probeNames } from '../../search/fuzzChunk.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { heldSummary, resultText } from '../../output/verdicts.ts';
+import { verdictsOf } from '../../search/summary.ts';
 import { reportMessage } from './texts.ts';
 
 export function campaignReport(results: MergedResults, context: Context): string {
@@ -15,6 +17,7 @@ export function campaignReport(results: MergedResults, context: Context): string
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
   const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
+  const verdicts = verdictsOf({ exercised: results.exercised, groups: found });
   return page(text('report.title'), context.language, [
     ...campaigns.map(({ options, zablab }) =>
       element(
@@ -28,6 +31,13 @@ export function campaignReport(results: MergedResults, context: Context): string
     ...(found.length === 0
       ? [paragraph(text('report.nothing'))]
       : found.map((one) => foundPart(one, context))),
+    ...(Object.keys(results.exercised).length === 0
+      ? []
+      : [
+          heading('report.properties'),
+          paragraph(heldSummary(verdicts, context)),
+          element('ul', {}, verdicts.map((one) => element('li', {}, escapeMarkup(resultText(one, context)))).join('')),
+        ]),
     heading('report.saturation'),
     lineChart({ points: saturation, title: text('report.saturation'), xText: grouped, yText: grouped }),
     paragraph(context.text(reportMessage('report.unseen', { seenOnce, runs }))),
@@ -70,6 +80,7 @@ export function campaignReport(results: MergedResults, context: Context): string
 type TextId =
   | 'report.title'
   | 'report.found'
+  | 'report.properties'
   | 'report.nothing'
   | 'report.saturation'
   | 'report.speed'

@@ -26,6 +26,8 @@ export interface MergedResults {
   readonly unrecoverable: readonly { readonly because: Message; readonly runs: number }[];
   /** In how many runs each situation was reached, by name. */
   readonly reached: Readonly<Record<string, number>>;
+  /** How many cases each property has judged. Results of earlier releases have no counts. */
+  readonly exercised: Readonly<Record<string, number>>;
   readonly found: readonly FoundProperty[];
   /** Distinct situations, reasons and violated properties after this many runs. */
   readonly saturation: readonly Point[];
@@ -44,6 +46,7 @@ export function mergeResults(lines: readonly ResultLine[]): MergedResults {
   );
   const failures = lines.filter((line): line is FailureLine => line.type === 'failure');
   const reached: Record<string, number> = {};
+  const exercised = new Map<string, number>();
   const reasons = new Map<string, { readonly because: Message; readonly runs: number }>();
   const seen = new Map<string, number>();
   const see = (what: string, runs: number): void => {
@@ -56,6 +59,8 @@ export function mergeResults(lines: readonly ResultLine[]): MergedResults {
       reached[name] = (reached[name] ?? 0) + times;
       see(name, times);
     }
+    for (const [name, cases] of Object.entries(chunk.exercised ?? {}))
+      exercised.set(name, (exercised.get(name) ?? 0) + cases);
     for (const { because, runs: times } of chunk.unrecoverable) {
       const key = JSON.stringify(because);
       reasons.set(key, { because, runs: (reasons.get(key)?.runs ?? 0) + times });
@@ -72,6 +77,7 @@ export function mergeResults(lines: readonly ResultLine[]): MergedResults {
     recoverable: sum(chunks, ({ recoverable }) => recoverable),
     unrecoverable: [...reasons.values()].sort((a, b) => b.runs - a.runs),
     reached,
+    exercised: Object.fromEntries(exercised),
     found: foundIn(chunks, campaigns, failures),
     saturation,
     seenOnce: [...seen.values()].filter((times) => times === 1).length,

@@ -19,6 +19,7 @@ const english = {
       ? 'Each situation was seen in several runs: more runs of this kind are unlikely to find another.'
       : `${count(p.seenOnce, 'situation')} seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
   'report.missing': (p: { names: readonly string[] }) => `Not reached: ${list(p.names, 'en')}`,
+  'report.properties': () => 'Properties',
   'report.speed': () => 'Runs per second',
   'report.outcomes': () => 'How the runs ended',
   'report.recovered': () => 'a quorum agreed again',
@@ -37,6 +38,7 @@ const chinese: Translation<typeof english> = {
       ? '每种情形都在多次运行中出现过：同类运行再多，也很难见到新的情形。'
       : `有 ${p.seenOnce} 种情形只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的情形。`,
   'report.missing': (p) => `未出现：${list(p.names, 'zh-CN')}`,
+  'report.properties': () => '性质',
   'report.speed': () => '每秒运行次数',
   'report.outcomes': () => '各次运行的结局',
   'report.recovered': () => '多数派再次达成一致',

@@ -15,9 +15,12 @@ import { endText } from '../../live/programs/programEnd.ts';
 import { newsLine } from '../../live/programs/programNews.ts';
 import { Progress } from '../../terminal/progress.ts';
 import type { Program } from '../../live/programs/loadProgram.ts';
-import type { Played, ProgramEnd } from '../../live/programs/playProgram.ts';
+import type { Played, PlayOptions, ProgramEnd } from '../../live/programs/playProgram.ts';
 import { errorText, playAgain } from '../../live/programs/readProgram.ts';
-import { reportFailure } from '../../search/reportFailure.ts';
+import { ownProgramSubject } from '../../search/codeSubject.ts';
+import { firstFailure, shortened } from '../../search/firstFailure.ts';
+import { quietly } from '../../search/subjects.ts';
+import { reportFailure } from './reportFailure.ts';
 import type { runCommand } from './declaration.ts';
 import { runMessage } from '../../output/runTexts.ts';
 
@@ -34,14 +37,13 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
   if (runs !== null && options.history !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: '--fuzz', other: '--history' } });
   const story = options.story === undefined ? undefined : findStory(options.story, context.io).scenario;
-  const storyOf = (seed: string | undefined): Scenario => programStory({ ...options, seed }, story);
   const lines = forLines(context, options);
   const { console: own } = globalThis;
   // What the program logs must not get into the document.
   if (options.json === true) globalThis.console = new Console(process.stderr);
   const outcome = await (runs === null
-    ? runOnce(program, storyOf(options.seed), options, lines)
-    : search(program, { storyOf, runs, options }, lines)
+    ? runOnce(program, programStory(options, story), options, lines)
+    : search(program, { runs, within: story }, options, lines)
   ).finally(() => {
     globalThis.console = own;
   });
@@ -81,63 +83,50 @@ async function runOnce(
   return outcomeOf(story, played);
 }
 
-interface Search {
-  readonly storyOf: (seed: string) => Scenario;
-  readonly runs: number;
-  readonly options: ProgramOptions;
-}
-
 /** Runs the program with different faults each time, until it fails. */
 async function search(
   program: Program,
-  { storyOf, runs, options }: Search,
+  { runs, within }: { readonly runs: number; readonly within: Scenario | undefined },
+  options: ProgramOptions,
   context: Context,
 ): Promise<Outcome> {
   const { io } = context;
   const progress = new Progress(io.stderr, false);
-  let isInterrupted = false;
+  let interrupted = false;
   const stopListening = io.onInterrupt(() => {
-    isInterrupted = true;
+    interrupted = true;
   });
   try {
-    for (let run = 1; run <= runs; run++) {
-      if (isInterrupted) return { ok: false, runs: run - 1, interrupted: true };
-      progress.show(context.text({ id: 'program.progress', params: { done: run - 1, runs } }));
-      const seed = `${options.seed ?? '1'}/${run}`;
-      const story = storyOf(seed);
-      const played = await playAgain(program, story);
-      if (played.end.type === 'finished') continue;
-      progress.clear();
-      io.stdout.write(`${context.text({ id: 'program.found', params: { run, runs } })}\n`);
-      const file = options.record ?? `${basename(program.shown, extname(program.shown))}-${run}.ndjson`;
-      const whole = ['zablab', 'run', program.shown, ...surroundingsOf(options), '--seed', seed];
-      await reportFailure(
-        {
-          story,
-          file,
-          failsWith: async (other) => failureText(await playAgain(program, other)) === failureText(played),
-          record: (shorter) => runOnce(program, shorter, { record: file }, context),
-          commands: (storyFile) => [
-            [shellWords(['zablab', 'run', program.shown, '--story', storyFile]), 'program.again'],
-            [shellWords(whole), 'program.whole'],
-          ],
-        },
-        context,
-      );
-      return { ...outcomeOf(story, played), runs: run, recording: file, command: shellWords(whole) };
-    }
+    const play = (story: Scenario, playing: PlayOptions) => playAgain(program, story, playing);
+    const subject = ownProgramSubject(play, { ...options, seed: undefined }, within);
+    const limits = { seed: options.seed ?? '1', runs, forMs: Number.POSITIVE_INFINITY };
+    const { found, ...done } = await quietly(() =>
+      firstFailure(subject, limits, {
+        onProgress: (soFar) => progress.show(context.text({ id: 'program.progress', params: { done: soFar, runs } })),
+        isInterrupted: () => interrupted,
+      }),
+    );
     progress.clear();
-    io.stdout.write(`${context.text({ id: 'program.survived', params: { runs } })}\n`);
-    return { ok: true, runs };
+    if (done.isInterrupted) return { ok: false, runs: done.runs, interrupted: true };
+    if (found === null) {
+      io.stdout.write(`${context.text({ id: 'program.survived', params: { runs } })}
+`);
+      return { ok: true, runs };
+    }
+    const { run, drawn } = found;
+    io.stdout.write(`${context.text({ id: 'program.found', params: { run, runs } })}
+`);
+    const file = options.record ?? `${basename(program.shown, extname(program.shown))}-${run}.ndjson`;
+    const [short, played] = await quietly(async () => [await shortened(subject, found), await play(drawn.story, {})] as const);
+    const whole = ['zablab', 'run', program.shown, ...surroundingsOf(options), '--seed', drawn.story.seed ?? '1'];
+    const record = (story: Scenario) => runOnce(program, story, { record: file }, context);
+    await reportFailure({ program: program.shown, drawn, short, file, whole, record }, context);
+    return { ...outcomeOf(drawn.story, played), runs: run, recording: file, command: shellWords(whole) };
   } finally {
     progress.clear();
     stopListening();
   }
 }
-
-/** Two runs with the same text fail for the same reason, as far as one can know. */
-const failureText = ({ end }: Played<ProgramEnd>): string =>
-  end.type === 'failed' ? errorText(end.error) : end.type;
 
 /** The options that determine a run with its seed, as typed. */
 const surroundingsOf = ({ story, ...changes }: ProgramOptions): readonly string[] => [

@@ -8,9 +8,8 @@ import { shellWords } from '../../terminal/oneLine.ts';
 import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import { type Found, type InvariantOptions, RUNS } from './options.ts';
-import { searchProgram } from './programInvariant.ts';
 import { InvariantProgress } from './progress.ts';
-import { searchStory } from './storyInvariant.ts';
+import { searchProgram, searchStory } from './searches.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant(name: string, options: InvariantOptions, path: string): Promise<void> {
@@ -21,16 +20,10 @@ export async function requireInvariant(name: string, options: InvariantOptions, 
   const progress = new InvariantProgress(name, context);
   let found: Found | null;
   try {
-    found =
-      'program' in options
-        ? await searchProgram(name, options, { runs, seed, folder, path }, progress, context)
-        : await searchStory(
-            name,
-            options,
-            { runs, seed, folder: new FailureFolder(folder, context.io) },
-            progress,
-            context,
-          );
+    const setting = { name, path, runs, seed, folder: new FailureFolder(folder, context.io) };
+    found = await ('program' in options
+      ? searchProgram(options, setting, progress, context)
+      : searchStory(options, setting, progress, context));
   } catch (error) {
     const line = inputErrorLine(error, context.language);
     throw line === null ? error : new Error(line, { cause: error });

@@ -1,10 +1,7 @@
 /** What a team may claim in its own tests. */
-import type { ZabProcess } from '../../../model/index.ts';
-import type { Scenario } from '../../../scenarios/index.ts';
-import type { Property } from '../../../sim/index.ts';
 import type { ProgramClient } from '../../../scenarios/client/program/programClient.ts';
-import type { EnsembleView } from './ensembleView.ts';
 import type { PageParameters } from '../../files/link.ts';
+import type { Invariant } from '../../search/codeSubject.ts';
 
 interface SearchOptions {
   /** How many runs, each with other delays and faults; 100 by default. */
@@ -23,17 +20,7 @@ interface SearchOptions {
 }
 
 /** A claim about the servers, whatever goes wrong. */
-export interface StoryInvariant extends SearchOptions {
-  /** A story: its file, the name of a built-in one, or its content. */
-  readonly story: string | URL | Scenario;
-  /**
-   * What must be true after each event: return false or throw if it is not. Or a property of `ownProperty`, which
-   * can remember what has happened.
-   */
-  readonly always: ((ensemble: EnsembleView) => unknown) | Property<ZabProcess>;
-  /** Adds random faults to those of the story; true by default. */
-  readonly faults?: boolean;
-}
+export interface StoryInvariant extends SearchOptions, Invariant {}
 
 /** A claim about clients: code that throws if it is not true. */
 export interface ProgramInvariant extends SearchOptions {

@@ -1,7 +1,6 @@
 /** Loads a program. Each run loads it again, so that runs share no variables. */
 import { register } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import type { Main } from '../../../scenarios/client/program/programRun.ts';
 import { surround } from './seededGlobals.ts';
 
 export interface Program {
@@ -11,10 +10,10 @@ export interface Program {
 }
 
 export interface LoadedProgram {
-  /** Null if the file exports no function. */
-  readonly main: Main | null;
+  /** A program is a function. */
+  readonly default?: unknown;
   /** What it exports as `seeds`: runs that `zablab check` repeats. */
-  readonly seeds: unknown;
+  readonly seeds?: unknown;
 }
 
 let loaded = 0;
@@ -25,10 +24,5 @@ export async function loadProgram({ path }: Program, seed: string): Promise<Load
   if (loaded === 0 && import.meta.url.endsWith('.js')) register('./programHooks.js', import.meta.url);
   const stopSurrounding = surround(seed, 'load', () => 0);
   const address = `${pathToFileURL(path).href}?run=${++loaded}`;
-  const module = (await import(address).finally(stopSurrounding)) as {
-    readonly default?: unknown;
-    readonly seeds?: unknown;
-  };
-  const main = typeof module.default === 'function' ? (module.default as Main) : null;
-  return { main, seeds: module.seeds };
+  return (await import(address).finally(stopSurrounding)) as LoadedProgram;
 }

@@ -2,7 +2,7 @@
 import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Language, Scenario } from '../../../scenarios/index.ts';
-import { loadProgram, type Program } from './loadProgram.ts';
+import { type LoadedProgram, loadProgram, type Program } from './loadProgram.ts';
 import { type Played, type PlayOptions, playProgram, type ProgramEnd } from './playProgram.ts';
 import { messageOf } from '../../../scenarios/client/program/programErrors.ts';
 import type { Main } from '../../../scenarios/client/program/programRun.ts';
@@ -16,14 +16,20 @@ interface ReadProgram {
 /** Without faults: seeds with a slash have some. */
 const SEEDS = ['1'] as const;
 
+const loaded = (program: Program, seed: string): Promise<LoadedProgram> =>
+  loadProgram(program, seed).catch((error: unknown) => {
+    throw new InputError({ id: 'wrong.programLoad', params: { path: program.shown, why: oneLine(errorText(error)) } });
+  });
+
+/** @returns The default export of a module. @throws InputError if it cannot be loaded. */
+export const exportOf = async (program: Program): Promise<unknown> => (await loaded(program, '1')).default;
+
 /** Runs the file, so that each run of the program has its own variables. @throws InputError if it is not such a program. */
 export async function readProgram(program: Program, seed = '1'): Promise<ReadProgram> {
   const { shown: path } = program;
-  const { main, seeds } = await loadProgram(program, seed).catch((error: unknown) => {
-    const why = oneLine(errorText(error));
-    throw new InputError({ id: 'wrong.programLoad', params: { path, why } });
-  });
-  if (main === null) throw new InputError({ id: 'wrong.programExport', params: { path } });
+  const { default: exported, seeds } = await loaded(program, seed);
+  if (typeof exported !== 'function') throw new InputError({ id: 'wrong.programExport', params: { path } });
+  const main = exported as Main;
   if (seeds === undefined) return { main, seeds: SEEDS };
   if (Array.isArray(seeds) && seeds.length > 0 && seeds.every(isSeed)) return { main, seeds };
   throw new InputError({ id: 'wrong.programSeeds', params: { path } });

@@ -5,6 +5,7 @@
 import { closeSync, fstatSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import type { Scenario } from '../../../scenarios/index.ts';
 import {
+  authoredInput,
   type InputPlace,
   type InputRecorder,
   type LiveInput,
@@ -57,7 +58,7 @@ export class Recorder implements InputRecorder {
   }
 
   add(input: LiveInput, place: InputPlace): void {
-    if (this.file !== null) this.write({ ...place, ...fieldsOf(input) });
+    if (this.file !== null) this.write(authoredInput(input, place));
   }
 
   end(end: RunEnd): void {
@@ -97,27 +98,5 @@ export class Recorder implements InputRecorder {
     }
     this.close();
     this.onStop(why);
-  }
-}
-
-function fieldsOf(input: LiveInput): object {
-  switch (input.kind) {
-    case 'bytes': {
-      const { connection, server, bytes } = input;
-      const { buffer, byteOffset, length } = bytes;
-      return { connection, server, bytes: Buffer.from(buffer, byteOffset, length).toString('base64url') };
-    }
-    case 'closed':
-      return { connection: input.connection, closed: true };
-    case 'do':
-      return { do: input.text };
-    case 'expire': {
-      const { connection, server, session } = input;
-      return { connection, server, expire: session };
-    }
-    case 'tick':
-      return { tick: input.us };
-    case 'clocks':
-      return { clocks: input.us };
   }
 }

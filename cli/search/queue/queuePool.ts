@@ -74,7 +74,6 @@ class QueuePool implements WorkerPool {
   }
 
   shrink: WorkerPool['shrink'] = (task) => this.local.shrink(task);
-  runClients: WorkerPool['runClients'] = (task) => this.local.runClients(task);
 
   async stop(): Promise<void> {
     this.isOpen = false;

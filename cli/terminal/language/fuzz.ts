@@ -33,6 +33,10 @@ export const fuzzInEnglish = {
     `--bugs: expected ${alternatives(p.known, 'en')}, found "${p.word}"`,
   'wrong.campaignSeed': (p: { found: number; max: number }) =>
     `--seed: expected 1 to ${p.max} characters, found ${p.found}`,
+  'wrong.fuzzRecording': (p: { path: string }) =>
+    `${p.path}: expected a story, a zoo.cfg or a program, found a recorded run, whose requests depend on its replies`,
+  'wrong.otherCode': (p: { path: string }) =>
+    `${p.path}: this file is missing, or differs from the one with which the search began`,
   'wrong.page': (p: { option: string; word: string }) =>
     `${p.option}: expected an address such as https://…, found "${p.word}"`,
   'wrong.outFile': (p: { path: string }) => `--out ${p.path}: expected a directory, found a file`,
@@ -49,7 +53,8 @@ export const fuzzInEnglish = {
 
   // A campaign
   'fuzz.heading': (p: {
-    profile: string;
+    profile: string | null;
+    file: string | null;
     bug: string | null;
     release: string;
     seed: string;
@@ -57,13 +62,15 @@ export const fuzzInEnglish = {
     workers: number;
   }) =>
     [
-      `profile ${p.profile}`,
+      p.file ?? `profile ${p.profile}`,
       ...(p.bug === null ? [] : [`bug ${p.bug}`]),
       `ZooKeeper\u00a0${p.release}`,
       ...(p.servers === null ? [] : [count(p.servers, 'server')]),
       `seed ${p.seed}`,
       count(p.workers, 'worker'),
     ].join(' · '),
+  'fuzz.added': () => 'Each run adds requests, and faults that ZooKeeper is meant to survive.',
+  'fuzz.notJudged': () => 'The expectations of the story are not judged: they were written for a run without these faults.',
   'fuzz.progress': (p: {
     runs: number;
     of: number | null;
@@ -84,13 +91,13 @@ export const fuzzInEnglish = {
     ].join(' · '),
   'fuzz.shrinking': (p: { property: string; number: number; of: number }) =>
     `shrinking ${p.number} of ${p.of}: ${p.property}`,
-  'fuzz.group': (p: { property: string; runs: number; first: number; others: readonly number[] }) => {
+  'fuzz.group': (p: { property: string; isOfProgram: boolean; runs: number; first: number; others: readonly number[] }) => {
     const more = p.runs - 1 - p.others.length;
     const also =
       p.others.length === 0
         ? ''
         : `, also in ${list([...p.others, ...(more > 0 ? [`${grouped(more)} more`] : [])], 'en')}`;
-    return `${p.property}: violated in run ${p.first}${also}`;
+    return `${p.property}: ${p.isOfProgram ? 'failed' : 'violated'} in run ${p.first}${also}`;
   },
   'fuzz.swarm': () => 'setup',
   'fuzz.shrunk': () => 'shrunk',
@@ -98,19 +105,12 @@ export const fuzzInEnglish = {
     `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (time ran out)'}`,
   'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' }) => notShrunk[p.why],
   'fuzz.bug': () => 'cause',
-  'fuzz.knownBug': (p: { names: readonly string[]; fixedIn: string | null }) => {
-    const bugs = list(
-      p.names.map((name) => (name.startsWith('ZOOKEEPER-') ? name : `rule ${name} of docs/releases.md`)),
-      'en',
-    );
-    if (p.fixedIn === null)
-      return `${bugs}, a bug that is open in every release: without it, this story violates nothing`;
-    const fix = p.names.length === 1 ? 'that fix alone' : 'these fixes';
-    return `${bugs}, fixed in ${p.fixedIn}: with ${fix}, this story violates nothing`;
-  },
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,
   'fuzz.again': () => 'repeat',
+  'fuzz.program': () => 'clients',
+  'fuzz.rerun': () => 'shortest',
+  'fuzz.requests': (p: { requests: number }) => `programs made ${grouped(p.requests)} requests`,
   'fuzz.replay': () => 'replay',
   'fuzz.link': () => 'link',
   'fuzz.linkTooLong': (p: { characters: number }) =>
@@ -138,8 +138,7 @@ export const fuzzInEnglish = {
     p.reached === p.all ? `all ${p.all} reached` : `${p.reached} of ${p.all} reached`,
   'fuzz.notReached': (p: { names: string }) => `not reached: ${p.names}`,
   'fuzz.properties': () => 'properties',
-  'fuzz.allHeld': (p: { count: number }) => `all ${p.count} held in every run`,
-  'fuzz.brokenProperties': (p: { broken: number; count: number }) => `${p.broken} of ${p.count} violated`,
+  'fuzz.brokenProperties': (p: { broken: number }) => `${p.broken} violated`,
   'fuzz.digest': () => 'digest',
   'fuzz.interrupted': (p: { runs: number }) => `Interrupted after ${runs(p.runs)}. Results so far:`,
   'capsule.holds': (p: { property: string; objection: string | null }) =>

@@ -1,5 +1,5 @@
 /** Texts about programs that `zablab run` runs: English. */
-import { count, grouped } from '../../../scenarios/index.ts';
+import { count } from '../../../scenarios/index.ts';
 
 type SessionState = 'Disconnected' | 'SyncConnected' | 'Expired' | 'AuthFailed';
 
@@ -15,7 +15,7 @@ export const programInEnglish = {
   'wrong.programExport': (p: { path: string }) =>
     `${p.path}: expected a program with "export default async function (client) { … }"`,
   'wrong.fuzzStory': (p: { option: string; word: string }) =>
-    `${p.option}: expected a program such as lock.ts, found the story ${p.word} ("zablab fuzz" searches without one)`,
+    `${p.option}: expected a program such as lock.ts, found the story ${p.word} ("zablab fuzz ${p.word}" searches a story)`,
   'program.outside': (p: { path: string; place: string }) =>
     `${p.path}:${p.place}: the program uses a timer, a file or the network: use the methods of its clients, such as client.sleep`,
   'program.outsideAwait': (p: { path: string; place: string | null }) =>
@@ -42,26 +42,4 @@ export const programInEnglish = {
   'program.whole': () => 'with all faults of that run',
   'program.view': () => 'what the servers did, in a browser',
   'program.link': () => 'the same, as a link',
-
-  // `zablab fuzz --profile clients`
-  'clients.progress': (p: { runs: number }) => count(p.runs, 'run'),
-  'clients.found': (p: {
-    kind: 'property' | 'guarantee' | 'program';
-    what: string;
-    program: string;
-    index: number;
-    runs: number;
-  }) => {
-    const text = {
-      property: `a property of the servers is violated: ${p.what} (clients: ${p.program})`,
-      guarantee: `clients saw what ZooKeeper rules out: ${p.what} is violated (clients: ${p.program})`,
-      program: p.what,
-    }[p.kind];
-    return `✗ ${text}: ${count(p.runs, 'run')}, first run ${p.index}`;
-  },
-  'clients.summary': (p: { runs: number; requests: number; broken: number }) =>
-    `${count(p.runs, 'run')} with ${grouped(p.requests)} requests: ` +
-    (p.broken === 0
-      ? '✓ all recipes, guarantees and properties held'
-      : `✗ ${count(p.broken, 'kind')} of failure`),
 };

@@ -37,10 +37,11 @@ export function traceToBreach(
 /**
  * @returns Whether the property broke. False if an assertion of the model failed, or if this is another run.
  */
-function stepTo(run: ZabRun, untilUs: number, { property, event }: Failure): boolean {
+function stepTo(run: ZabRun, untilUs: number, { property, event, own, message }: Failure): boolean {
+  const isOfProgram = own === true && message !== null;
   try {
     while (run.step(untilUs))
-      if (run.world.eventCount >= event && foundIn(run, property) !== null) return true;
+      if (run.world.eventCount >= event && (isOfProgram || foundIn(run, property) !== null)) return true;
     run.advance(untilUs);
     return true;
   } catch (error) {

@@ -4,7 +4,7 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import type { Failure } from '../../run/failure.ts';
 import { Host } from '../../live/host.ts';
 import type { InputRecorder } from '../../story/inputs/liveInput.ts';
-import type { Property } from '../../../sim/index.ts';
+import type { Property, PropertyVerdict } from '../../../sim/index.ts';
 import type { ClientHistory } from './clientHistory.ts';
 import { splitStory } from './clientPauses.ts';
 import type { Wait } from './clientProcess.ts';
@@ -35,6 +35,8 @@ export interface Played<End = ProgramEnd | OutsideEnd> {
   /** Equal for two runs in which the clients sent the same at the same times. */
   readonly digest: string;
   readonly history: ClientHistory;
+  readonly events: number;
+  readonly verdicts: readonly PropertyVerdict[];
   /** The first property that the servers violated. */
   readonly broken: Failure | null;
 }
@@ -97,7 +99,8 @@ export class ProgramRun {
           ? own
           : ({ type: 'failed', error: new PropertyError(broken.property) } as const);
       const digest = this.hasDigest ? ensemble.summary().digest : '';
-      return { end, atUs, digest, history: this.client.history, broken };
+      const { events, verdicts } = ensemble;
+      return { end, atUs, digest, history: this.client.history, broken, events, verdicts };
     } finally {
       this.host.end();
     }

@@ -5,6 +5,8 @@ import { chronicleOf } from '../../run/chronicle.ts';
 import type { Message } from '../../text/message.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../../run/serverFacts.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { micros } from '../../story/syntax/latencyText.ts';
 import { FRESH } from './drawStory.ts';
 import type { Swarm } from './swarm.ts';
 
@@ -24,10 +26,50 @@ export function hasConverged(run: ZabRun, { busyMs, core }: Settled): boolean {
   const { world } = run;
   if (world.nowUs <= busyMs * 1_000) return false;
   const states = world.states();
+  const alone = core.length === 1 ? serverAt(states, core[0] as ProcessId) : null;
+  if (alone?.role.kind === 'standalone') return readTree(alone.database.tree, FRESH) !== null;
   const leader = leaderOf(core, states);
   if (leader === null) return false;
   const running = core.filter((id) => serverAt(states, id) !== null);
   return hasQuorum(running, states) && running.every((id) => hasCaughtUp(serverAt(states, id), leader.id));
+}
+
+/** The first act of a story may end before the time that its configuration allows. */
+export function settledIn({ steps }: Scenario, { busyMs, core }: Settled): Settled {
+  const step = steps.find((one) => 'settle' in one);
+  return { busyMs: step !== undefined && 'at' in step ? micros(step.at) / 1_000 : busyMs, core };
+}
+
+/** A client that has lost its server takes this long to find another. */
+const AUDIT_US_MAX = 3_000_000;
+
+/** Ends a run when the last write has reached all servers, and the clients have the replies to their last reads. */
+export class Audit {
+  private readonly settled: Settled;
+  private convergedUs: number | null = null;
+
+  constructor(settled: Settled) {
+    this.settled = settled;
+  }
+
+  isOver(run: ZabRun): boolean {
+    const { world } = run;
+    if (this.convergedUs === null) {
+      if (hasConverged(run, this.settled)) this.convergedUs = world.nowUs;
+      return false;
+    }
+    const isWaiting = (id: ProcessId): boolean => {
+      const state = world.stateOf(id);
+      const handle = state?.kind === 'client' && !world.isPaused(id) ? state.handle : null;
+      return handle !== null && handle.queue.length + handle.unanswered.length > 0;
+    };
+    return world.nowUs - this.convergedUs > AUDIT_US_MAX || !world.ids.some(isWaiting);
+  }
+
+  verdictOf(run: ZabRun): Convergence {
+    if (this.convergedUs === null) return convergenceOf(run, this.settled);
+    return { kind: 'recoverable', tookMs: this.convergedUs / 1_000 - this.settled.busyMs };
+  }
 }
 
 /** The established leader, where the core has one. */

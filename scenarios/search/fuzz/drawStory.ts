@@ -9,7 +9,9 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { applySettings } from '../../story/settings.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import { disturb } from './disturbances/disturbances.ts';
-import { drawSessions, drawSessionSettings } from './drawSessions.ts';
+import { auditOf, drawSessions, drawSessionSettings, drawZnodeSteps } from './drawSessions.ts';
+import { micros } from '../../story/syntax/latencyText.ts';
+import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
@@ -32,7 +34,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
     handOver: swarm.handOver,
     seed,
     bugs: swarm.bugs,
-    steps: [
+    steps: swarm.profile === 'all' ? compactSteps(context, swarm) : [
       ...starts(context),
       ...writes(context),
       ...(swarm.profile === 'sessions' ? drawSessions(context) : []),
@@ -69,6 +71,7 @@ function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices
     ...(snapshotSizeFactor === null ? {} : { snapshotSizeFactor }),
     release,
     ...(swarm.profile === 'sessions' ? drawSessionSettings(choices) : {}),
+    ...swarm.ensemble,
     variants,
     clients: swarm.clients + freshWriters(swarm).length,
   };
@@ -118,6 +121,49 @@ const disturbances = (
     disturb(context.choices.pick(kinds), { ...context, number }),
   ).flat();
 
+/** Time for the faults that follow events, where no other fault has a later time. */
+const FIRST_ACT_MS_MIN = 2_500;
+
+/**
+ * The profile `all`: the first act ends with its last fault, and requests come just before faults. In the second act a write must reach all
+ * servers, and each client reads its paths.
+ */
+function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly AuthoredStep[] {
+  const { choices, ids } = context;
+  const { znodes = null, clients, core, tickTime } = swarm;
+  const faults = disturbances(context, swarm);
+  const timed = withoutThens({ zablab: 1, ensemble: { servers: ids.length }, steps: faults }).steps.flatMap((step) => {
+    const us = knownUs(step);
+    return us === null ? [] : [{ atMs: Math.ceil(us / 1_000), forMs: 'for' in step ? micros(step.for ?? '0s') / 1_000 : 0 }];
+  });
+  const lastMs = Math.max(FIRST_ACT_MS_MIN, ...timed.map(({ atMs, forMs }) => Math.ceil(atMs + forMs) + 200));
+  const busyMs = Math.min(swarm.busyMs, lastMs);
+  const drawMs = (): number =>
+    timed.length > 0 && choices.chance(50)
+      ? Math.max(300, choices.pick(timed).atMs - choices.pick([0, 1, 3, 20, 200]))
+      : choices.between(300, busyMs - 100);
+  const everyMs = Math.max(tickTime, 300);
+  const visitors = Array.from({ length: clients }, (_, index) => index + 1);
+  return [
+    ...starts(context),
+    ...writes({ ...context, swarm: { ...swarm, busyMs } }),
+    ...(znodes === null ? [] : drawZnodeSteps({ ...znodes, choices, ids, clients: visitors, tickTime }, znodes.visits, drawMs)),
+    ...faults,
+    { at: ms(busyMs), settle: core },
+    ...freshWriters(swarm).map(
+      (through, index): AuthoredStep => ({
+        every: ms(everyMs),
+        from: ms(busyMs + 1 + 100 * index),
+        times: Math.ceil(boundMs(swarm) / everyMs),
+        write: { path: FRESH, value: index + 1, through, client: clients + index + 1 },
+      }),
+    ),
+    ...(znodes === null
+      ? ids.map((through): AuthoredStep => ({ after: `clientAnswered by ${clients + 1}`, read: { path: '/a', through, client: 1 + (through % clients) } }))
+      : auditOf(visitors, znodes.paths, clients + 1)),
+  ];
+}
+
 /** How often clients write in the time that a quorum has to recover. */
 const TRIES = 12;
 
@@ -141,7 +187,8 @@ function secondAct(swarm: Swarm): readonly AuthoredStep[] {
  * The clients of the second act, none of which has asked before. A client of the first act may still wait for
  * an answer of a server that lost power, and does not learn that none will come.
  */
-const freshWriters = ({ core }: Swarm): readonly (number | 'leader')[] => ['leader', ...core.slice(0, 2)];
+const freshWriters = ({ core, profile, ensemble }: Swarm): readonly (number | 'leader' | 'a follower')[] =>
+  profile === 'all' ? [ensemble?.leaderServes === false ? 'a follower' : 'leader'] : ['leader', ...core.slice(0, 2)];
 
 /** Extra time for slow disk operations and messages that were under way when the faults ended. */
 const LEFT_OVER_MS = 10_000;

@@ -3,7 +3,7 @@ import type { ReleaseRules } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { type Convergence, convergenceOf, hasConverged } from './convergence.ts';
+import { Audit, type Convergence, hasConverged, settledIn } from './convergence.ts';
 import { EarlyEnd, lastFault } from './earlyEnd.ts';
 import { drawStory } from './drawStory.ts';
 import { type Played, type PlayOptions, playStory } from '../../run/play.ts';
@@ -53,18 +53,21 @@ export function playDrawn(
     rules === undefined
       ? plain
       : { ...plain, run: { ...plain.run, ensemble: { ...plain.run.ensemble, rules } } };
-  const early = stopsEarly === true ? new EarlyEnd(resolved.run, swarm) : null;
+  const settled = settledIn(story, swarm);
+  const isAudited = swarm.profile === 'all';
+  const early = stopsEarly === true && !isAudited ? new EarlyEnd(resolved.run, swarm) : null;
+  const audit = new Audit(settled);
   const played = playStory(resolved, {
     ...limits,
-    ...(early === null ? {} : { everyUs: EARLY_EVERY_US }),
+    ...(early === null && !isAudited ? {} : { everyUs: EARLY_EVERY_US }),
     parts: { isIncomparable, skipsOutages: true, ...(early === null ? {} : { properties: [lastFault] }) },
     isOver(run) {
       onLook?.(run);
-      return (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
+      return isAudited ? audit.isOver(run) : (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
     },
   });
   const { failure, isCutShort, run } = played;
   const verdict =
-    failure !== null || isCutShort ? null : (early?.verdictOf(run) ?? convergenceOf(run, swarm));
+    failure !== null || isCutShort ? null : (early?.verdictOf(run) ?? audit.verdictOf(run));
   return { seed, swarm, story, resolved, played, verdict };
 }

@@ -12,6 +12,7 @@ import {
 } from '../../../model/index.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenario.ts';
 import { applySettings } from '../../story/settings.ts';
+import { drawParts, OF_ROUNDS } from './drawParts.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
 import type { ProfileName, SwarmSettings, SearchName } from './swarmSettings.ts';
@@ -75,6 +76,7 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
         : upTo(servers + observers),
   };
   const { search = 'swarm' } = options;
+  if (profile === 'all') return deepFreeze(withSettings(drawParts(drawn, options.servers, seed), options));
   if (search === 'swarm') return deepFreeze(withSettings(drawn, options));
   const everyKind = { kinds: [...new Set(disturbancesOf(profile))], aimedPercent: 0 };
   const ofSearch =
@@ -138,20 +140,6 @@ function drawPhases(options: FuzzOptions, drawn: Swarm, seed: string): Partial<S
       : {}),
   };
 }
-
-/** A leader is replaced within a round, a recovery takes some ten milliseconds, and little happens besides. */
-const OF_ROUNDS: Partial<Swarm> = {
-  tickTime: 200,
-  syncLimit: 3,
-  maxNotificationInterval: 400,
-  latency: '500us..2ms',
-  disk: { append: '20us', write: '100us', save: '1ms', sync: '1ms..5ms' },
-  busyMs: 20_000,
-  disturbances: 1,
-  startsApart: false,
-  steadyMs: null,
-  bursts: 0,
-};
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 

@@ -1,4 +1,5 @@
 import type { BugMode, Release } from '../../../model/index.ts';
+import type { AuthoredServerList } from '../../story/authored/authoredEnsemble.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenario.ts';
 
 /** The configuration of one run: all that its disturbances depend on. */
@@ -60,6 +61,10 @@ export interface SwarmSettings {
   readonly aimedPercent: number;
   /** Length of the first act in milliseconds. */
   readonly busyMs: number;
+  /** Only in the profile `all`: the requests for znodes; null: there are none. */
+  readonly znodes?: { readonly paths: readonly string[]; readonly kinds: readonly number[]; readonly visits: number } | null;
+  /** Only in the profile `all`: further settings of the ensemble. */
+  readonly ensemble?: Partial<AuthoredServerList>;
   /** The quorum of servers that gets no faults in the second act. */
   readonly core: readonly number[];
 }
@@ -72,6 +77,8 @@ export const profileNames = [
   'network',
   'sessions',
   'everything',
+  'writes',
+  'all',
 ] as const;
 
 /**
@@ -82,7 +89,8 @@ export const profileNames = [
  * - `disk`: failing disks and power failures
  * - `network`: forgotten connections, lost packets, new addresses
  * - `sessions`: clients with znodes, watches and sessions that move and expire, under all these faults
- * - `everything`: any mixture of faults that ZooKeeper must survive
+ * - `writes`: `write` steps under the faults of the first three, and slow, failing and full disks; `everything` is its old name
+ * - `all`: ensemble, workload, schedule and kinds of faults are drawn independently
  */
 export type ProfileName = (typeof profileNames)[number];
 

@@ -1,6 +1,7 @@
 /** What goes wrong while a program runs, as a story drawn from a seed. Each fault ends after some seconds, so the program can always finish. */
 import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
+import { drawAddedFaults, type Timeline } from '../added/faults.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 
 /** Pauses name clients by number, in the order in which they connect. Programs rarely have more than these. */
@@ -16,7 +17,31 @@ const WRITE_US = 2_000;
 /** A seed with a slash, such as `1/17`, is a run of a campaign: it has faults. */
 const hasFaults = (seed: string): boolean => seed.includes('/');
 
+/** A seed such as `1/all/18` draws from all kinds of faults. The others keep the five kinds that stored seeds mean. */
+export const seedOfAllKinds = (seed: string): string => seed.replace(/\/(?=\d+$)/, '/all/');
+
+export const hasAllKinds = (seed: string): boolean => /\/all\/\d+$/.test(seed);
+
+/** Sessions of programs last 4 s by default, and a follower waits 10 s. */
+const TIMEOUTS_MS = [1_000, 4_000];
+
+/** @returns The story with faults of all kinds, which end before a program is given up. */
+export function withAllKinds(story: Scenario, timeline: Timeline, seed: string): Scenario {
+  const choices = new RandomChoices(seed, 'program');
+  const endMs = (timeline.stepsMs.at(-1) ?? 0) + choices.pick(LAST_MS);
+  const stepsMs = timeline.stepsMs.map((atMs) => Math.max(atMs, FIRST_MS));
+  const faults = drawAddedFaults({ ...timeline, stepsMs, endMs, timeoutsMs: TIMEOUTS_MS }, choices);
+  const pauses = choices.chance(30) ? [drawPause(choices, `${choices.between(FIRST_MS, endMs)}ms`)] : [];
+  return { ...story, seed, steps: [...story.steps, ...faults.flatMap(({ steps }) => steps), ...pauses] };
+}
+
 export function drawFaults(seed: string, servers = 3): Scenario {
+  if (hasAllKinds(seed)) {
+    const ids = Array.from({ length: servers }, (_, index) => index + 1);
+    const ups = ids.map((server) => ({ server, atMs: 0, isUp: true }));
+    const timeline = { ids, memberships: [ids], ups, stepsMs: [0], endMs: 0, timeoutsMs: [] };
+    return withAllKinds(drawFaults('1', servers), timeline, seed);
+  }
   const choices = new RandomChoices(seed, 'program');
   const count = hasFaults(seed) ? choices.between(1, 6) : 0;
   const lastMs = choices.pick(LAST_MS);
@@ -49,8 +74,14 @@ function drawDuringWrite(choices: RandomChoices, servers: number, writes: number
 function drawTimed(choices: RandomChoices, servers: number, lastMs: number): AuthoredStep {
   const at = `${choices.between(FIRST_MS, lastMs)}ms`;
   if (choices.chance(60)) return { at, ...drawFault(choices, servers) };
-  return { at, pauseClient: { by: choices.between(1, CLIENTS) }, for: `${choices.between(1_000, 12_000)}ms` };
+  return drawPause(choices, at);
 }
+
+const drawPause = (choices: RandomChoices, at: string): AuthoredStep => ({
+  at,
+  pauseClient: { by: choices.between(1, CLIENTS) },
+  for: `${choices.between(1_000, 12_000)}ms`,
+});
 
 function drawFault(choices: RandomChoices, servers: number): AuthoredFault {
   // All replies under way are lost. With a follower only those of its clients are, and the others continue.

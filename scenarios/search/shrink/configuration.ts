@@ -9,59 +9,58 @@ import { actionIn, changed, type Fields, isServerList, momentIn, stepOf, withEns
 import { isConstant } from './deliveries.ts';
 import { smaller } from './roundNumbers.ts';
 import { type Renaming, renameInStep } from './renameServers.ts';
-import type { Search } from './search.ts';
+import type { Search, Trying } from './search.ts';
 
-export function simplifyConfiguration(search: Search): void {
-  dropTexts(search);
-  dropServers(search);
-  renumber(search);
-  dropSettings(search);
-  dropVariants(search);
-  plainDisks(search);
+export function* simplifyConfiguration(search: Search): Trying {
+  (yield* dropTexts(search));
+  (yield* dropServers(search));
+  (yield* renumber(search));
+  (yield* dropSettings(search));
+  (yield* dropVariants(search));
+  (yield* plainDisks(search));
 }
 
 /** Fields that describe the original story. They do not affect the run. */
-function dropTexts(search: Search): void {
+function* dropTexts(search: Search): Trying {
   const { expect, ...story } = search.story;
-  if ((expect ?? []).length > 0) search.take(story);
+  if ((expect ?? []).length > 0) (yield* search.take(story));
 }
 
 const idsOf = (story: Scenario): readonly number[] => listServers(story.ensemble).map(({ id }) => id);
 
 /** Removes two voters first: an even number of voters behaves differently. */
-function dropServers(search: Search): void {
+function* dropServers(search: Search): Trying {
   if (!isServerList(search.story.ensemble)) return;
   const pairs = (): readonly (readonly number[])[] => {
     const ids = idsOf(search.story);
     return ids.flatMap((one, index) => ids.slice(index + 1).map((other) => [one, other]));
   };
   const single = (): readonly (readonly number[])[] => idsOf(search.story).map((one) => [one]);
-  while (idsOf(search.story).length > 2 && takeFewer(search, pairs()));
-  while (idsOf(search.story).length > 1 && takeFewer(search, single()));
+  while (idsOf(search.story).length > 2 && (yield* takeFewer(search, pairs())));
+  while (idsOf(search.story).length > 1 && (yield* takeFewer(search, single())));
 }
 
-function takeFewer(search: Search, sets: readonly (readonly number[])[]): boolean {
+function* takeFewer(search: Search, sets: readonly (readonly number[])[]): Trying<boolean> {
   const { story } = search;
-  return sets.some((gone) => {
+  for (const gone of sets) {
     const left = idsOf(story).filter((id) => !gone.includes(id));
     // With new ids the servers draw other delays, so the story may break with either.
     const fewer = withServers(story, (id) => (gone.includes(id) ? null : id));
-    if (search.take(withServers(fewer, (id) => left.indexOf(id) + 1)) || search.take(fewer)) return true;
+    if (((yield* search.take(withServers(fewer, (id) => left.indexOf(id) + 1)))) || ((yield* search.take(fewer)))) return true;
     // With random delays every change shifts all delays. Another seed may break the property when this one no
     // longer does.
     for (const seed of isConstant(story) ? [] : ['2', '3', '4'])
-      if (search.take({ ...withServers(fewer, (id) => left.indexOf(id) + 1), seed })) return true;
-    return left.some((instead) =>
-      search.take(withServers(story, (id) => (gone.includes(id) ? null : id), instead)),
-    );
-  });
+      if ((yield* search.take({ ...withServers(fewer, (id) => left.indexOf(id) + 1), seed }))) return true;
+    for (const instead of left) if ((yield* search.take(withServers(story, (id) => (gone.includes(id) ? null : id), instead)))) return true;
+  }
+  return false;
 }
 
 /** Ids without gaps, from 1. */
-function renumber(search: Search): void {
+function* renumber(search: Search): Trying {
   if (!isServerList(search.story.ensemble)) return;
   const ids = idsOf(search.story);
-  search.take(withServers(search.story, (id) => ids.indexOf(id) + 1));
+  (yield* search.take(withServers(search.story, (id) => ids.indexOf(id) + 1)));
 }
 
 /**
@@ -116,36 +115,36 @@ const LIMITS: readonly string[] = ['initLimit', 'syncLimit', 'cnxTimeout', 'maxN
 /** The time-outs of an ensemble. If one of them gets longer, all steps must come later. */
 const TICK_MS = 2_000;
 
-function dropSettings(search: Search): void {
+function* dropSettings(search: Search): Trying {
   const settings = Object.keys(search.story.ensemble).filter((key) => !KEPT.includes(key));
   const none = Object.fromEntries(settings.map((key) => [key, undefined]));
   const { tickTime } = search.story.ensemble as AuthoredServerList;
   if (tickTime !== undefined && tickTime !== TICK_MS) {
     const times = TICK_MS / tickTime;
     for (const changes of [none, { tickTime: undefined }])
-      search.take(withEnsemble(slower(search.story, times), changes), Math.max(times, 1));
+      (yield* search.take(withEnsemble(slower(search.story, times), changes), Math.max(times, 1)));
   }
-  search.take(withEnsemble(search.story, none), 2);
+  (yield* search.take(withEnsemble(search.story, none), 2));
   for (const key of settings) {
-    search.take(withEnsemble(search.story, { [key]: undefined }), 2);
+    (yield* search.take(withEnsemble(search.story, { [key]: undefined }), 2));
     // With longer default time-outs the faults must last longer.
-    if (LIMITS.includes(key)) search.take(withEnsemble(slower(search.story, 2), { [key]: undefined }), 4);
+    if (LIMITS.includes(key)) (yield* search.take(withEnsemble(slower(search.story, 2), { [key]: undefined }), 4));
     // A voter in the place of an observer.
-    if (key === 'observers') dropObservers(search);
+    if (key === 'observers') (yield* dropObservers(search));
     const value = ({ ...search.story.ensemble } as Fields)[key];
     if (typeof value === 'number' && COUNTS.includes(key))
       for (const less of smaller(value))
-        if (search.take(withEnsemble(search.story, { [key]: less }), 2)) break;
+        if ((yield* search.take(withEnsemble(search.story, { [key]: less }), 2))) break;
   }
-  search.take(withEnsemble(search.story, { groups: undefined, weights: undefined }));
-  search.take(withEnsemble(search.story, { release: undefined }));
+  (yield* search.take(withEnsemble(search.story, { groups: undefined, weights: undefined })));
+  (yield* search.take(withEnsemble(search.story, { release: undefined })));
 }
 
-function dropObservers(search: Search): void {
+function* dropObservers(search: Search): Trying {
   const { observers = [] } = search.story.ensemble as { readonly observers?: readonly number[] };
   for (const one of observers) {
     const left = observers.filter((other) => other !== one);
-    search.take(withEnsemble(search.story, { observers: left.length === 0 ? undefined : left }));
+    (yield* search.take(withEnsemble(search.story, { observers: left.length === 0 ? undefined : left })));
   }
 }
 
@@ -167,29 +166,29 @@ function slower(story: Scenario, times: number): Scenario {
 
 const TIMES: readonly string[] = ['at', 'wait', 'for', 'apart', 'every', 'from', 'down', 'up'];
 
-function dropVariants(search: Search): void {
+function* dropVariants(search: Search): Trying {
   for (const one of search.story.ensemble.variants ?? []) {
     const left = (search.story.ensemble.variants ?? []).filter((other) => other !== one);
-    search.take(withEnsemble(search.story, { variants: left.length === 0 ? undefined : left }));
+    (yield* search.take(withEnsemble(search.story, { variants: left.length === 0 ? undefined : left })));
   }
 }
 
 /** Servers with an empty disk and the release of the ensemble. */
-function plainDisks(search: Search): void {
+function* plainDisks(search: Search): Trying {
   const { ensemble } = search.story;
   if (!isServerList(ensemble)) return;
   const servers = listServers(ensemble);
-  search.take(
+  (yield* search.take(
     withEnsemble(search.story, {
       servers: shortest(servers.map(({ id, role }) => changed({ id }, { role }))),
     }),
-  );
-  servers.forEach((server, index) => {
+  ));
+  for (const [index, server] of servers.entries()) {
     for (const key of Object.keys(server).filter((one) => one !== 'id'))
-      search.take(
+      (yield* search.take(
         withEnsemble(search.story, {
           servers: shortest(servers.with(index, changed(server, { [key]: undefined }))),
         }),
-      );
-  });
+      ));
+  }
 }

@@ -5,7 +5,7 @@ import { duration } from '../../text/format.ts';
 import { changed } from './parts.ts';
 import { keepFewDelays } from './keptDelays.ts';
 import { roundedTimes } from './roundNumbers.ts';
-import type { Search } from './search.ts';
+import type { Search, Trying } from './search.ts';
 
 /** No random delays: delays that are left out are constant by default. */
 interface Deliveries {
@@ -30,24 +30,25 @@ const CONSTANTS: readonly Deliveries[] = [
 
 const SEEDS = [undefined, '2', '3', '4', '5', '6', '7', '8'] as const;
 
-export function simplifyDeliveries(search: Search): void {
-  makeConstant(search);
-  simplifyDecisions(search);
-  simplifyEach(search);
-  for (const seed of SEEDS) search.take(changed(search.story, { seed }));
+export function* simplifyDeliveries(search: Search): Trying {
+  yield* makeConstant(search);
+  yield* simplifyDecisions(search);
+  yield* simplifyEach(search);
+  for (const seed of SEEDS) yield* search.take(changed(search.story, { seed }));
 }
 
-function makeConstant(search: Search): void {
-  for (const deliveries of CONSTANTS) if (search.take(constant(search.story, deliveries))) return;
-  search.take(withoutChance(search.story));
+function* makeConstant(search: Search): Trying {
+  for (const deliveries of CONSTANTS) if (yield* search.take(constant(search.story, deliveries))) return;
+  yield* search.take(withoutChance(search.story));
 }
 
 /** If nothing else works: constant delays except for a few. */
-export function keepDelays(search: Search): void {
-  if (isConstant(search.story)) return;
+export function* keepDelays(search: Search): Trying {
+  if (search.kept > 0 || isConstant(search.story)) return;
   // A delay that is constant already is kept.
-  if (keepFewDelays(search, withoutChance(search.story))) return;
-  for (const deliveries of CONSTANTS) if (keepFewDelays(search, constant(search.story, deliveries))) return;
+  if (yield* keepFewDelays(search, withoutChance(search.story))) return;
+  for (const deliveries of CONSTANTS)
+    if (yield* keepFewDelays(search, constant(search.story, deliveries))) return;
 }
 
 /** The story with a constant in place of each random latency. */
@@ -76,18 +77,18 @@ function withoutChance(story: Scenario): Scenario {
 }
 
 /** Each single delay that the story sets. */
-function simplifyDecisions(search: Search): void {
-  const put = (decisions: readonly string[]): boolean =>
+function* simplifyDecisions(search: Search): Trying {
+  const put = (decisions: readonly string[]) =>
     search.take(changed(search.story, { decisions: decisions.length === 0 ? undefined : decisions }));
-  put([]);
+  yield* put([]);
   for (const line of search.story.decisions ?? []) {
     const now = search.story.decisions ?? [];
     const index = now.indexOf(line);
     const [meaning = '', value = ''] = line.split(': ');
     const us = readTime(value);
-    if (index < 0 || put(now.toSpliced(index, 1)) || typeof us !== 'number') continue;
+    if (index < 0 || (yield* put(now.toSpliced(index, 1))) || typeof us !== 'number') continue;
     for (const rounder of roundedTimes(us))
-      if (put(now.with(index, `${meaning}: ${duration(rounder)}`))) break;
+      if (yield* put(now.with(index, `${meaning}: ${duration(rounder)}`))) break;
   }
 }
 
@@ -108,29 +109,28 @@ function constant(story: Scenario, { latency, sync, handOver }: Deliveries): Sce
 }
 
 /** One kind of delay at a time, if not all of them can be constant. */
-function simplifyEach(search: Search): void {
-  const put = (changes: Readonly<Record<string, unknown>>): boolean =>
-    search.take(changed(search.story, changes));
+function* simplifyEach(search: Search): Trying {
+  const put = (changes: Readonly<Record<string, unknown>>) => search.take(changed(search.story, changes));
   const { network = {}, disk = {} } = search.story;
   if (network.links !== undefined) {
-    put({ network: changed(network, { links: undefined }) });
-    network.links.forEach((link) => {
+    yield* put({ network: changed(network, { links: undefined }) });
+    for (const link of network.links) {
       const now = search.story.network ?? {};
       const links = (now.links ?? []).filter((other) => other !== link);
-      put({ network: changed(now, { links: links.length === 0 ? undefined : links }) });
-    });
+      yield* put({ network: changed(now, { links: links.length === 0 ? undefined : links }) });
+    }
   }
   if (network.giveUp !== undefined)
-    put({ network: changed(search.story.network ?? {}, { giveUp: undefined }) });
+    yield* put({ network: changed(search.story.network ?? {}, { giveUp: undefined }) });
   for (const latency of ['1ms', '100us', '10ms', undefined])
-    put({ network: changed(search.story.network ?? {}, { latency }) });
-  put({ disk: { sync: '1ms' } });
-  put({ disk: undefined });
+    yield* put({ network: changed(search.story.network ?? {}, { latency }) });
+  yield* put({ disk: { sync: '1ms' } });
+  yield* put({ disk: undefined });
   for (const key of ['append', 'write', 'save', 'sync'])
     if (key in disk || key === 'sync')
       for (const value of [undefined, '1ms', '100us', '10ms', '100ms'])
-        put({ disk: changed(search.story.disk ?? {}, { [key]: value }) });
+        yield* put({ disk: changed(search.story.disk ?? {}, { [key]: value }) });
   if (search.story.handOver !== undefined)
     for (const handOver of [undefined, '1us', '10us', '100us', '1ms', '2ms', '5ms', '10ms'])
-      put({ handOver });
+      yield* put({ handOver });
 }

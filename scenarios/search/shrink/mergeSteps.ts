@@ -7,20 +7,20 @@ import { startedBy, type StartStep } from '../../story/resolve/startSteps.ts';
 import { duration } from '../../text/format.ts';
 import { knownUs } from './moments.ts';
 import { actionIn, changed, momentIn, stepOf, verbOf, withSteps } from './parts.ts';
-import type { Search } from './search.ts';
+import type { Search, Trying } from './search.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { endsOf, takes } from '../../story/words/faults.ts';
 
-export function mergeSteps(search: Search): void {
-  mergeStarts(search);
-  mergeSimilar(search);
-  mergeEnds(search);
-  endsAlone(search);
-  inOrder(search);
+export function* mergeSteps(search: Search): Trying {
+  yield* mergeStarts(search);
+  yield* mergeSimilar(search);
+  yield* mergeEnds(search);
+  yield* endsAlone(search);
+  yield* inOrder(search);
 }
 
 /** One start for all servers, at the beginning. */
-function mergeStarts(search: Search): void {
+function* mergeStarts(search: Search): Trying {
   const { story } = search;
   const { servers } = castOf(story);
   const started = new Set<number>();
@@ -38,9 +38,9 @@ function mergeStarts(search: Search): void {
     ...rest,
   ];
   const all = { at: '0s', start: 'all' } as const;
-  if (search.take(withSteps(story, start('0s', all)))) return;
+  if (yield* search.take(withSteps(story, start('0s', all)))) return;
   if (missing.length > 0 && some.length > 0)
-    search.take(
+    yield* search.take(
       withSteps(story, start('0s', { at: '0s', start: some.length === 1 ? (some[0] as number) : some })),
     );
 }
@@ -49,7 +49,7 @@ const isPlainStart = (step: StartStep): boolean =>
   'at' in step && Object.keys(step).every((key) => ['at', 'start', 'apart'].includes(key));
 
 /** Merges two steps that differ only in their servers, or in the time of a write. */
-function mergeSimilar(search: Search): void {
+function* mergeSimilar(search: Search): Trying {
   for (let first = 0; first < search.story.steps.length; first++)
     for (let second = first + 1; second < search.story.steps.length; second++) {
       const { story } = search;
@@ -57,7 +57,7 @@ function mergeSimilar(search: Search): void {
       const joined = mergedSimilar(one, other);
       if (
         joined !== null &&
-        search.take(withSteps(story, story.steps.with(first, joined).toSpliced(second, 1)))
+        (yield* search.take(withSteps(story, story.steps.with(first, joined).toSpliced(second, 1))))
       )
         second = first;
     }
@@ -81,12 +81,12 @@ function mergedSimilar(one: AuthoredStep, other: AuthoredStep): AuthoredStep | n
 }
 
 /** The end of a fault becomes its `for`. */
-function mergeEnds(search: Search): void {
+function* mergeEnds(search: Search): Trying {
   for (let end = search.story.steps.length - 1; end > 0; end--) {
     const { story, witness } = search;
     for (let begin = 0; begin < story.steps.length; begin++) {
       const joined = begin === end ? null : mergedEnd(story, witness, begin, end);
-      if (joined !== null && search.take(joined)) break;
+      if (joined !== null && (yield* search.take(joined))) break;
     }
   }
 }
@@ -106,7 +106,7 @@ function mergedEnd(story: Scenario, witness: ObservedRun, begin: number, end: nu
  * Only the end of a fault may matter: killing a server that never started, for three seconds, amounts to
  * starting it then.
  */
-function endsAlone(search: Search): void {
+function* endsAlone(search: Search): Trying {
   for (let index = 0; index < search.story.steps.length; index++) {
     const { story } = search;
     const step = story.steps[index] as AuthoredStep;
@@ -116,19 +116,19 @@ function endsAlone(search: Search): void {
     const action = actionIn(step);
     for (const verb of endsOf(verbOf(step))) {
       const object = verb === 'heal' ? 'all' : action[verbOf(step)];
-      search.take(withSteps(story, story.steps.with(index, stepOf(at, { [verb]: object }))));
+      yield* search.take(withSteps(story, story.steps.with(index, stepOf(at, { [verb]: object }))));
     }
   }
 }
 
 /** In the order in which they happen. */
-function inOrder(search: Search): void {
+function* inOrder(search: Search): Trying {
   const { story, witness } = search;
   const times = story.steps.map(
     (step, index) => knownUs(step) ?? witness.steps[index]?.[0]?.atUs ?? Infinity,
   );
   const order = times.map((_, index) => index).toSorted((a, b) => sign(times[a], times[b]) || a - b);
-  search.take(
+  yield* search.take(
     withSteps(
       story,
       order.map((index) => story.steps[index] as AuthoredStep),

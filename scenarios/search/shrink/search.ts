@@ -1,26 +1,31 @@
-/**
- * The search for a simpler story. It runs each candidate, and accepts it if it breaks the same property and
- * is easier to read.
- */
-import { properties as builtIn, type ZabProcess } from '../../../model/index.ts';
-import type { Property } from '../../../sim/index.ts';
+/** The search for a simpler story. It accepts a candidate that breaks the same property and is easier to read. */
 import { endEarly } from '../../story/resolve/endEarly.ts';
-import { micros } from '../../story/syntax/latencyText.ts';
-import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import type { Failure } from '../../run/failure.ts';
-import { playStory } from '../../run/play.ts';
 import { duration } from '../../text/format.ts';
-import type { RunParts } from '../../run/runWith.ts';
 import { complexityOf } from './complexity.ts';
 import { canonicalText } from './canonical.ts';
-import { changed } from './parts.ts';
+import { changed, verbOf } from './parts.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { endsOf } from '../../story/words/faults.ts';
 import { removeContradictions } from './removeContradictions.ts';
-import { type ObservedRun, observeRun } from './observedRun.ts';
+import type { ObservedRun } from './observedRun.ts';
+
+/** A candidate to run. */
+export interface Attempt {
+  readonly story: Scenario;
+  /** It ends when the property should have broken. */
+  readonly run: RunDescription;
+  readonly eventsMax: number | null;
+}
+
+/** Yields candidates, and gets the failure of each. */
+export type Trying<Result = void> = Generator<Attempt, Result, Failure | null>;
 
 export interface SearchOptions {
-  /** Checked besides the built-in ones. */
-  readonly properties: readonly Property<ZabProcess>[];
+  readonly kept: number;
+  readonly observe: (story: Scenario) => ObservedRun;
   /** Maximum number of runs. */
   readonly attemptsMax: number;
   /** Called before each run. */
@@ -42,6 +47,11 @@ const PATIENCE_US = 2_000_000;
 const EVENTS_TIMES = 6;
 const EVENTS_MORE = 50_000;
 
+interface Candidate {
+  readonly story: Scenario;
+  readonly resolved: ResolvedScenario;
+}
+
 export class Search {
   /** The best story so far. It ends right after the breach. */
   story: Scenario;
@@ -52,20 +62,25 @@ export class Search {
   private readonly options: SearchOptions;
   private readonly tried = new Set<string>();
   private seen: ObservedRun | null = null;
+  /** How many steps at the beginning no candidate may change. */
+  readonly kept: number;
+  private readonly keptText: string;
 
   private constructor(story: Scenario, failure: Failure, options: SearchOptions) {
     this.property = failure.property;
     this.options = options;
     this.failure = failure;
-    this.story = endedBy(story, failure);
+    this.kept = options.kept;
+    this.keptText = this.keptPartOf(story);
+    this.story = this.kept > 0 ? story : endedBy(story, failure);
     this.complexity = complexityOf(this.story);
   }
 
   /** @returns Null if the story does not break the property. */
-  static begin(story: Scenario, property: string, options: SearchOptions): Search | null {
+  static *begin(story: Scenario, property: string, options: SearchOptions): Trying<Search | null> {
     const found = removeContradictions(story);
     if (found === null) return null;
-    const { failure } = playStory(found.resolved, { property, parts: partsOf(property, options) });
+    const failure = yield { story: found.story, run: found.resolved.run, eventsMax: null };
     return failure?.property === property ? new Search(found.story, failure, options) : null;
   }
 
@@ -75,12 +90,7 @@ export class Search {
 
   /** The observed run of the best story so far. */
   get witness(): ObservedRun {
-    this.seen ??= observeRun(
-      this.story,
-      this.property,
-      micros(this.story.until ?? '0s'),
-      partsOf(this.property, this.options),
-    );
+    this.seen ??= this.options.observe(this.story);
     return this.seen;
   }
 
@@ -99,14 +109,14 @@ export class Search {
    *   grow.
    * @returns Whether it breaks the property. Then it is the best story so far.
    */
-  take(candidate: Scenario, patience = 1): boolean {
-    const found = removeContradictions(changed(candidate, { until: undefined }));
+  *take(candidate: Scenario, patience = 1): Trying<boolean> {
+    const found = this.admitted(candidate);
     if (found === null || complexityOf(found.story) >= this.complexity) return false;
     const text = canonicalText(found.story);
     if (this.tried.has(text) || this.isOver) return false;
     this.tried.add(text);
     this.attempts++;
-    const failure = this.breachOf(found.resolved, patience);
+    const failure = yield* this.breachOf(found, patience);
     if (failure !== null) this.keep(found.story, failure);
     const { story, attempts } = this;
     this.options.onProgress({ attempts, steps: story.steps.length, events: this.failure.event });
@@ -114,44 +124,49 @@ export class Search {
   }
 
   /** Runs a story without accepting it, whatever its complexity. */
-  breaks(candidate: Scenario): boolean {
-    const found = removeContradictions(changed(candidate, { until: undefined }));
+  *breaks(candidate: Scenario): Trying<boolean> {
+    const found = this.admitted(candidate);
     if (found === null || this.isOver) return false;
     this.attempts++;
-    return this.breachOf(found.resolved, 1) !== null;
+    return (yield* this.breachOf(found, 1)) !== null;
   }
 
   /** Accepts the first candidate that works. */
-  takeOne(candidates: Iterable<Scenario>): boolean {
-    for (const candidate of candidates) if (this.take(candidate)) return true;
+  *takeOne(candidates: Iterable<Scenario>): Trying<boolean> {
+    for (const candidate of candidates) if (yield* this.take(candidate)) return true;
     return false;
   }
 
-  private breachOf({ run }: ResolvedScenario, patience: number): Failure | null {
+  /** @returns Null if the candidate is not a valid story, or changes what must stay. */
+  private admitted(candidate: Scenario): Candidate | null {
+    if (this.kept === 0) return removeContradictions(changed(candidate, { until: undefined }));
+    const found = this.keptPartOf(candidate) === this.keptText ? removeContradictions(candidate) : null;
+    if (found === null || this.keptPartOf(found.story) !== this.keptText) return null;
+    // A fault without an end would be a simpler reason for a program to wait forever.
+    return found.story.steps.slice(this.kept).some(isEndless) ? null : found;
+  }
+
+  private keptPartOf(story: Scenario): string {
+    return canonicalText(changed(story, { steps: story.steps.slice(0, this.kept), seed: undefined }));
+  }
+
+  private *breachOf({ story, resolved: { run } }: Candidate, patience: number): Trying<Failure | null> {
     const { atUs, event } = this.failure;
     const breachUs = Math.ceil((atUs * patience * (100 + PATIENCE_PERCENT)) / 100) + PATIENCE_US;
     // Without `until`, a story ends five seconds after its last step.
-    const untilUs = Math.max(breachUs, run.untilUs - 5_000_000);
+    const untilUs =
+      this.kept > 0 ? Math.min(breachUs, run.untilUs) : Math.max(breachUs, run.untilUs - 5_000_000);
     const eventsMax = event * patience * EVENTS_TIMES + EVENTS_MORE;
-    const { property } = this;
-    const parts = partsOf(this.property, this.options);
-    const { failure } = playStory({ run: { ...run, untilUs } }, { property, eventsMax, parts });
-    return failure?.property === property ? failure : null;
+    const failure = yield { story, run: { ...run, untilUs }, eventsMax };
+    return failure?.property === this.property ? failure : null;
   }
 
   private keep(story: Scenario, failure: Failure): void {
     this.failure = failure;
-    this.story = endedBy(story, failure);
+    this.story = this.kept > 0 ? story : endedBy(story, failure);
     this.complexity = complexityOf(this.story);
     this.seen = null;
   }
-}
-
-/** Candidates run without a digest and with this property alone, which saves a third of the time. An assertion may be in any property. */
-function partsOf(property: string, options: SearchOptions): RunParts {
-  const wanted = [...builtIn, ...options.properties].filter(({ name }) => name === property);
-  if (wanted.length === 0) return { properties: options.properties };
-  return { properties: wanted, isUnchecked: true, skipsOutages: true, isIncomparable: true };
 }
 
 /** The story without steps after the breach; it ends right after the breach. */
@@ -165,3 +180,5 @@ function endUs(atUs: number): number {
   const roundUs = atUs < 1_000_000 ? 100_000 : atUs < 10_000_000 ? 500_000 : 1_000_000;
   return (Math.floor(atUs / roundUs) + 1) * roundUs;
 }
+
+const isEndless = (step: AuthoredStep): boolean => endsOf(verbOf(step)).length > 0 && !('for' in step);

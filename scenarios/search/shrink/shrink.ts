@@ -2,18 +2,22 @@
  * Shrinks a story that breaks a property: fewer servers, fewer steps, smaller numbers, and the same property
  * still breaks. Each candidate is run; nothing is inferred.
  */
-import type { ZabProcess } from '../../../model/index.ts';
+import { properties as builtIn, type ZabProcess } from '../../../model/index.ts';
 import { AssertionError, type Property } from '../../../sim/index.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { beginRun } from '../../run/run.ts';
+import { playStory } from '../../run/play.ts';
+import type { RunParts } from '../../run/runWith.ts';
+import { micros } from '../../story/syntax/latencyText.ts';
+import { type ObservedRun, observeRun } from './observedRun.ts';
 import { simplifyConfiguration } from './configuration.ts';
 import { dropSteps } from './deltaDebugging.ts';
 import { keepDelays, simplifyDeliveries } from './deliveries.ts';
 import { mergeSteps } from './mergeSteps.ts';
 import { withoutThens } from './moments.ts';
 import { changed, replaced, withSteps } from './parts.ts';
-import { type Progress, Search } from './search.ts';
+import { type Attempt, type Progress, Search, type Trying } from './search.ts';
 import { simplerFaults } from './simplerFaults.ts';
 import { simplifyMoments } from './simplerMoments.ts';
 
@@ -25,6 +29,8 @@ export interface ShrinkOptions {
   readonly onProgress?: (progress: Progress) => void;
   /** Properties of your own, checked besides the built-in ones. */
   readonly properties?: readonly Property<ZabProcess>[];
+  /** How many steps at the beginning stay as they are. If any do, so do the ensemble and the latencies. 0 by default. */
+  readonly kept?: number;
 }
 
 export interface Shrunk {
@@ -49,23 +55,47 @@ const ATTEMPTS_MAX = 5_000;
  * @returns Null where the story does not break the property.
  */
 export function shrinkStory(story: Scenario, property: string, options: ShrinkOptions = {}): Shrunk | null {
-  const {
-    attemptsMax = ATTEMPTS_MAX,
-    isOver = () => false,
-    onProgress = () => {},
-    properties = [],
-  } = options;
-  const search = Search.begin(beginning(story), property, {
+  const parts = partsOf(property, options.properties ?? []);
+  const observe = (best: Scenario): ObservedRun =>
+    observeRun(best, property, micros(best.until ?? '0s'), parts);
+  const attempts = shrinking(story, property, observe, options);
+  let next = attempts.next();
+  while (next.done !== true) {
+    const { run, eventsMax }: Attempt = next.value;
+    next = attempts.next(
+      playStory({ run }, { property, parts, ...(eventsMax === null ? {} : { eventsMax }) }).failure,
+    );
+  }
+  const shrunk = next.value;
+  return shrunk === null ? null : { ...shrunk, story: ending(shrunk.story, property) };
+}
+
+/** Candidates run without a digest and with this property alone, which saves a third of the time. An assertion may be in any property. */
+function partsOf(property: string, own: readonly Property<ZabProcess>[]): RunParts {
+  const wanted = [...builtIn, ...own].filter(({ name }) => name === property);
+  if (wanted.length === 0) return { properties: own };
+  return { properties: wanted, isUnchecked: true, skipsOutages: true, isIncomparable: true };
+}
+
+/** The shrinker itself. It yields each candidate, and the caller runs it: as a story, or with a program. */
+export function* shrinking(
+  story: Scenario,
+  property: string,
+  observe: (best: Scenario) => ObservedRun,
+  { attemptsMax = ATTEMPTS_MAX, isOver = () => false, onProgress = () => {}, kept = 0 }: ShrinkOptions,
+): Trying<Shrunk | null> {
+  const search = yield* Search.begin(beginning(story), property, {
     attemptsMax,
     isOver,
     onProgress,
-    properties,
+    kept,
+    observe,
   });
   if (search === null) return null;
   const eventsBefore = search.failure.event;
-  const isDone = simplify(search);
+  const isDone = yield* simplify(search);
   return {
-    story: ending(search.story, property),
+    story: search.story,
     steps: search.story.steps.length,
     attempts: search.attempts,
     eventsBefore,
@@ -92,10 +122,10 @@ function beginning(story: Scenario): Scenario {
 }
 
 /** Repeats all stages until nothing changes. @returns Whether that point was reached. */
-function simplify(search: Search): boolean {
+function* simplify(search: Search): Trying<boolean> {
   for (let isFresh = false; !search.isOver; ) {
     const before = search.story;
-    simplifyOnce(search);
+    yield* simplifyOnce(search);
     if (search.story !== before) {
       isFresh = false;
       continue;
@@ -103,25 +133,25 @@ function simplify(search: Search): boolean {
     // A candidate that failed before the last change may work now, so the last round must try all of them.
     if (isFresh) return true;
     search.forget();
-    keepDelays(search);
+    yield* keepDelays(search);
     isFresh = search.story === before;
   }
   return false;
 }
 
-function simplifyOnce(search: Search): void {
-  dropSteps(search);
-  simplifyConfiguration(search);
-  mergeSteps(search);
-  simplifyFaults(search);
-  simplifyDeliveries(search);
-  simplifyMoments(search);
-  dropPairs(search);
+function* simplifyOnce(search: Search): Trying {
+  yield* dropSteps(search);
+  yield* simplifyConfiguration(search);
+  yield* mergeSteps(search);
+  yield* simplifyFaults(search);
+  yield* simplifyDeliveries(search);
+  yield* simplifyMoments(search);
+  yield* dropPairs(search);
 }
 
-function simplifyFaults(search: Search): void {
-  for (let index = 0; index < search.story.steps.length; index++)
-    while (search.takeOne(simplerAt(search, index)));
+function* simplifyFaults(search: Search): Trying {
+  for (let index = search.kept; index < search.story.steps.length; index++)
+    while (yield* search.takeOne(simplerAt(search, index)));
 }
 
 function* simplerAt({ story, witness }: Search, index: number): Iterable<Scenario> {
@@ -136,13 +166,13 @@ function* simplerAt({ story, witness }: Search, index: number): Iterable<Scenari
 const PAIRS_OF_STEPS_MAX = 24;
 
 /** Removes pairs of steps that only need each other. */
-function dropPairs(search: Search): void {
-  for (let one = 0; one < search.story.steps.length; one++)
+function* dropPairs(search: Search): Trying {
+  for (let one = search.kept; one < search.story.steps.length; one++)
     for (let other = one + 1; other < search.story.steps.length; other++) {
       const { steps } = search.story;
-      if (steps.length > PAIRS_OF_STEPS_MAX) return;
+      if (steps.length - search.kept > PAIRS_OF_STEPS_MAX) return;
       const left = steps.filter((_, index) => index !== one && index !== other);
-      if (search.take(withSteps(search.story, left))) other = one;
+      if (yield* search.take(withSteps(search.story, left))) other = one;
     }
 }
 

@@ -13,19 +13,19 @@ import { knownUs } from './moments.ts';
 import { occurrenceText } from './occurrenceText.ts';
 import { actionIn, changed, type Fields, momentIn, replaced, stepOf, withSteps } from './parts.ts';
 import { roundedSpans, roundedTimes } from './roundNumbers.ts';
-import type { Search } from './search.ts';
+import type { Search, Trying } from './search.ts';
 import type { ObservedRun } from './observedRun.ts';
 
-export function simplifyMoments(search: Search): void {
-  compress(search);
-  roundAll(search);
+export function* simplifyMoments(search: Search): Trying {
+  yield* compress(search);
+  yield* roundAll(search);
   for (let index = 0; index < search.story.steps.length; index++) {
-    while (search.takeOne(simplerMoments(search.story, search.witness, index)));
+    while (yield* search.takeOne(simplerMoments(search.story, search.witness, index)));
   }
 }
 
 /** Shortens the time before each step. All later steps move with it. */
-function compress(search: Search): void {
+function* compress(search: Search): Trying {
   for (let index = 0; index < search.story.steps.length; index++) {
     const fromUs = knownUs(search.story.steps[index] as AuthoredStep);
     if (fromUs === null) continue;
@@ -37,7 +37,7 @@ function compress(search: Search): void {
     for (const lessUs of [gapUs, (gapUs * 3) / 4, gapUs / 2, gapUs / 4]) {
       const wholeUs =
         lessUs >= 1_000_000 ? Math.floor(lessUs / 1_000_000) * 1_000_000 : Math.floor(lessUs / 1_000) * 1_000;
-      if (wholeUs > 0 && search.take(moved(search.story, fromUs, -wholeUs))) break;
+      if (wholeUs > 0 && (yield* search.take(moved(search.story, fromUs, -wholeUs)))) break;
     }
   }
 }
@@ -55,7 +55,7 @@ function moved(story: Scenario, fromUs: number, byUs: number): Scenario {
 const atTime = (step: AuthoredStep, us: number): Fields => ({ ...momentIn(step), at: duration(us) });
 
 /** All times at once. */
-function roundAll(search: Search): void {
+function* roundAll(search: Search): Trying {
   for (const unitUs of [1_000_000, 500_000, 100_000, 50_000, 10_000, 1_000])
     for (const shiftUs of [0, unitUs / 2, unitUs - 1]) {
       const steps = search.story.steps.map((step) => {
@@ -63,7 +63,7 @@ function roundAll(search: Search): void {
         if (us === null) return step;
         return stepOf(atTime(step, Math.floor((us + shiftUs) / unitUs) * unitUs), actionIn(step));
       });
-      search.take(withSteps(search.story, steps));
+      yield* search.take(withSteps(search.story, steps));
     }
 }
 

@@ -1,4 +1,6 @@
 /** What comes from outside while an ensemble serves clients. The same inputs at the same places of a run give the same run. */
+import type { AuthoredInput } from '../authored/authoredInput.ts';
+import { toBase64Url } from '../link/base64Url.ts';
 import type { Scenario } from '../authored/scenario.ts';
 
 export type LiveInput =
@@ -53,3 +55,21 @@ export interface InputRecorder {
 export const RECORDED_VERSION = 1;
 /** Longer recordings are neither written nor read. */
 export const RECORDED_BYTES_MAX = 104_857_600;
+
+/** @returns An input as a recording and a story have it. */
+export function authoredInput(input: LiveInput, place: InputPlace): AuthoredInput {
+  switch (input.kind) {
+    case 'bytes':
+      return { ...place, connection: input.connection, server: input.server, bytes: toBase64Url(input.bytes) };
+    case 'closed':
+      return { ...place, connection: input.connection, closed: true };
+    case 'do':
+      return { ...place, do: input.text };
+    case 'expire':
+      return { ...place, connection: input.connection, server: input.server, expire: input.session };
+    case 'tick':
+      return { ...place, tick: input.us };
+    case 'clocks':
+      return { ...place, clocks: input.us };
+  }
+}

@@ -5,10 +5,9 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 export function toBase64Url(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += 3) {
-    const [first = 0, second = 0, third = 0] = bytes.subarray(at, at + 3);
-    const word = (first << 16) | (second << 8) | third;
-    const letters = [18, 12, 6, 0].map((shift) => ALPHABET[(word >> shift) & 63] ?? '');
-    text += letters.slice(0, Math.min(3, bytes.length - at) + 1).join('');
+    const word = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
+    const letters = Math.min(3, bytes.length - at) + 1;
+    for (let letter = 0; letter < letters; letter++) text += ALPHABET.charAt((word >> (18 - 6 * letter)) & 63);
   }
   return text;
 }

@@ -1,4 +1,5 @@
 /** The setup of random runs, and why some cannot recover: Chinese. */
+import { answerInChinese } from './answer.ts';
 import type { BootRefusal } from '../../../model/index.ts';
 import type { Translation } from '../catalogue.ts';
 import type { DisturbanceName } from '../fuzz.ts';
@@ -56,6 +57,8 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
 };
 
 export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
+  ...answerInChinese,
+  'fuzz.ownFaults': () => '故事本身没有留下法定人数，或隔离了某台服务器',
   'fuzz.refused': (p) =>
     p.refusing.map(({ server, refusal }) => `服务器 ${server} 拒绝启动（${refusals[refusal]}）`).join('，'),
   'fuzz.exited': (p) => `服务器 ${list(p.servers, 'zh-CN')} 已退出，且没有重新启动`,

@@ -24,6 +24,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'wrong.bugMode': (p) => `--bugs：应为 ${alternatives(p.known, 'zh-CN')}，实为 “${p.word}”`,
   'wrong.campaignSeed': (p) =>
     `--seed：应为 1 到 ${p.max} 个字符，实为 ${p.found} 个：其后还要加上运行的序号`,
+  'wrong.fuzzRecording': (p) => `${p.path}：应为故事、zoo.cfg 或程序，实为录制的运行，其中的请求取决于当时的应答`,
+  'wrong.otherCode': (p) => `${p.path}：该文件不存在，或与搜索开始时的文件不同`,
   'wrong.page': (p) => `${p.option}：应为 https://… 形式的地址，实为 “${p.word}”`,
   'wrong.outFile': (p) => `--out ${p.path}：这是一个文件，此处应为目录`,
   'wrong.outDirectory': (p) => `--out ${p.path}：无法写入该目录（${p.code}）`,
@@ -36,13 +38,15 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
 
   'fuzz.heading': (p) =>
     [
-      `方案 ${p.profile}`,
+      p.file ?? `方案 ${p.profile}`,
       ...(p.bug === null ? [] : [`缺陷 ${p.bug}`]),
       `ZooKeeper\u00a0${p.release}`,
       ...(p.servers === null ? [] : [`${p.servers} 台服务器`]),
       `种子 ${p.seed}`,
       `${p.workers} 个线程`,
     ].join(' · '),
+  'fuzz.added': () => '每次运行都会加入请求，以及 ZooKeeper 理应承受的故障。',
+  'fuzz.notJudged': () => '不判定故事中的预期：它们是为没有这些故障的运行而写的。',
   'fuzz.progress': (p) =>
     [
       p.of === null ? `${grouped(p.runs)} 次运行` : `${grouped(p.runs)} / ${grouped(p.of)} 次运行`,
@@ -59,7 +63,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
       p.others.length === 0
         ? ''
         : `，还有 ${p.others.join('、')}${more > 0 ? ` 和另外 ${grouped(more)} 次` : ''}`;
-    return `${p.property}：在运行 ${p.first} 中被破坏${also}`;
+    return `${p.property}：在运行 ${p.first} 中${p.isOfProgram ? '失败' : '被破坏'}${also}`;
   },
   'fuzz.swarm': () => '配置',
   'fuzz.shrunk': () => '缩短',
@@ -67,17 +71,12 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `从 ${p.before} 步到 ${p.after} 步，${grouped(p.events)} 个事件${p.isDone ? '' : '；时间所限，到此为止'}`,
   'fuzz.notShrunk': (p) => notShrunk[p.why],
   'fuzz.bug': () => '原因',
-  'fuzz.knownBug': (p) => {
-    const bugs = list(
-      p.names.map((name) => (name.startsWith('ZOOKEEPER-') ? name : `docs/releases.md 中的规则 ${name}`)),
-      'zh-CN',
-    );
-    if (p.fixedIn === null) return `${bugs}：所有版本中仍未修复的缺陷；没有它，该故事不违反任何性质`;
-    return `${bugs}，已在 ${p.fixedIn} 中修复：只加上${p.names.length === 1 ? '这一处' : '这几处'}修复，该故事就不违反任何性质`;
-  },
   'fuzz.noKnownBug': (p) => `未知：${p.release} 之后的修复都不能避免它`,
   'fuzz.brokenAt': (p) => `被破坏：${p.sentence}`,
   'fuzz.again': () => '再现',
+  'fuzz.program': () => '客户端',
+  'fuzz.rerun': () => '最短',
+  'fuzz.requests': (p) => `程序发出了 ${grouped(p.requests)} 个请求`,
   'fuzz.replay': () => '重放',
   'fuzz.link': () => '链接',
   'fuzz.linkTooLong': (p) => `无：会有 ${grouped(p.characters)} 个字符`,
@@ -96,8 +95,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     p.reached === p.all ? `全部 ${p.all} 个都已到达` : `到达 ${p.reached} 个，共 ${p.all} 个`,
   'fuzz.notReached': (p) => `未到达：${p.names}`,
   'fuzz.properties': () => '性质',
-  'fuzz.allHeld': (p) => `全部 ${p.count} 条在每次运行中都成立`,
-  'fuzz.brokenProperties': (p) => `${p.count} 条中有 ${p.broken} 条被破坏`,
+  'fuzz.brokenProperties': (p) => `${p.broken} 项被破坏`,
   'fuzz.digest': () => '摘要',
   'fuzz.interrupted': (p) => `完成 ${grouped(p.runs)} 次运行后被中断。到此为止：`,
   'capsule.holds': (p) =>

@@ -13,7 +13,7 @@ export const programInChinese: Translation<typeof programInEnglish> = {
   'wrong.programLoad': (p) => `${p.path}：无法加载这个程序：${p.why}`,
   'wrong.programExport': (p) => `${p.path}：程序中应有 “export default async function (client) { … }”`,
   'wrong.fuzzStory': (p) =>
-    `${p.option}：应为程序，例如 lock.ts，实际为故事 ${p.word}（“zablab fuzz” 不需要故事）`,
+    `${p.option}：应为程序，例如 lock.ts，实际为故事 ${p.word}（“zablab fuzz ${p.word}” 可搜索故事）`,
   'program.outside': (p) =>
     `${p.path}:${p.place}：程序使用了定时器、文件或网络：请改用客户端的方法，例如 client.sleep`,
   'program.outsideAwait': (p) =>
@@ -34,17 +34,4 @@ export const programInChinese: Translation<typeof programInEnglish> = {
   'program.whole': () => '包含那次运行的所有故障',
   'program.view': () => '在浏览器中查看服务器做了什么',
   'program.link': () => '同样的内容，以链接打开',
-
-  'clients.progress': (p) => `${p.runs} 次运行`,
-  'clients.found': (p) => {
-    const text = {
-      property: `服务器的一条性质被破坏：${p.what}（客户端：${p.program}）`,
-      guarantee: `客户端看到了 ZooKeeper 不允许的情况：违反 ${p.what}（客户端：${p.program}）`,
-      program: p.what,
-    }[p.kind];
-    return `✗ ${text}：${p.runs} 次运行，首次为第 ${p.index} 次`;
-  },
-  'clients.summary': (p) =>
-    `${grouped(p.runs)} 次运行，${grouped(p.requests)} 个请求：` +
-    (p.broken === 0 ? '✓ 所有配方、保证和性质都成立' : `✗ ${p.broken} 种失败`),
 };

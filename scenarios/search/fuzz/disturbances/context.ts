@@ -24,10 +24,10 @@ export interface DisturbanceContext {
  * Milliseconds that a disturbance at a fixed time may take: it begins this long before the end of the first
  * act at the latest.
  */
-const DISTURBANCE_MS = 8_000;
+export const DISTURBANCE_MS = 8_000;
 
 type MomentOf<Step> = Step extends unknown ? Omit<Step, keyof AuthoredAction> : never;
-type Moment = MomentOf<{ readonly at: string } | { readonly after: string; readonly wait: string }>;
+export type Moment = MomentOf<{ readonly at: string } | { readonly after: string; readonly wait: string }>;
 
 /** Milliseconds as the story format writes them. */
 export const ms = (milliseconds: number): string => duration(milliseconds * 1_000);

@@ -170,7 +170,9 @@ const ofProfile: Readonly<Record<ProfileName, readonly DisturbanceName[]>> = {
   disk: ofDisk,
   network: ofNetwork,
   sessions: ofSessions,
+  writes: all,
   everything: all,
+  all: [...new Set([...ofSessions, ...ofDisk])],
 };
 
 /** Of the search `phases`, whatever the profile. */

@@ -163,7 +163,7 @@ export function newAddress(context: DisturbanceContext): readonly AuthoredStep[]
   ];
 }
 
-const HELD = [
+export const HELD_MESSAGES = [
   'notification',
   'followerInfo',
   'leaderInfo',
@@ -183,7 +183,7 @@ const HELD = [
 /** One message arrives late, and with it all later messages of its connection. */
 export function hold(context: DisturbanceContext): readonly AuthoredStep[] {
   const { choices, swarm } = context;
-  const held = swarm.profile === 'elections' && choices.chance(60) ? (['notification'] as const) : HELD;
+  const held = swarm.profile === 'elections' && choices.chance(60) ? (['notification'] as const) : HELD_MESSAGES;
   return [
     when(drawMoment(context), {
       hold: drawPair(context),

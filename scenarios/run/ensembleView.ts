@@ -1,6 +1,6 @@
 /** What an invariant sees of an ensemble at one moment. */
-import { readTree } from '../../../model/index.ts';
-import { modeOf, serverAt, type ZabStates } from '../../../scenarios/index.ts';
+import { readTree } from '../../model/index.ts';
+import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
 export interface EnsembleView {
   /** Virtual milliseconds since the run began. */

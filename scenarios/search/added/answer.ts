@@ -1,0 +1,41 @@
+/** A failure of a user's story in one sentence: what goes wrong, if which faults happen between which of its steps. */
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { isRequest, isService } from '../../story/resolve/clients.ts';
+import { micros } from '../../story/syntax/latencyText.ts';
+import type { AddedCause } from '../../text/answer.ts';
+import type { Message } from '../../text/message.ts';
+import { knownUs, withoutThens } from '../shrink/moments.ts';
+import { observeRun } from '../shrink/observedRun.ts';
+import { actionIn, verbOf } from '../shrink/parts.ts';
+
+/** @param story - The steps of `own` without its expectations, then those that were added. */
+export function answerFor(own: Scenario, story: Scenario, property: string): Message {
+  const numbers = own.steps.flatMap((step, index) => ('expect' in step ? [] : [index + 1]));
+  const { steps } = withoutThens(story);
+  const happened = observeRun(story, property, micros(story.until ?? '0s')).steps;
+  const timeOf = (step: AuthoredStep, index: number): number | null =>
+    knownUs(step) ?? happened[index]?.[0]?.atUs ?? null;
+  const marks = numbers
+    .flatMap((number, index) => {
+      const step = steps[index] as AuthoredStep;
+      const us = 'every' in step ? null : timeOf(step, index);
+      return us === null ? [] : [{ number, us }];
+    })
+    .toSorted((a, b) => a.us - b.us);
+  const added = steps.map((step, index) => ({ step, us: timeOf(step, index) ?? 0 })).slice(numbers.length);
+  const causes = added
+    .filter(({ step }) => !isRequest(step) && !isService(step))
+    .toSorted((a, b) => a.us - b.us)
+    .map(({ step, us }): AddedCause => {
+      const after = marks.findLast((mark) => mark.us <= us)?.number ?? null;
+      return { ...whatOf(step), after, before: marks.find((mark) => mark.us > us)?.number ?? null };
+    });
+  return { id: 'answer.if', params: { property, causes, hasRequests: added.length > causes.length } };
+}
+
+function whatOf(step: AuthoredStep): Pick<AddedCause, 'verb' | 'servers'> {
+  const verb = verbOf(step);
+  const named = 'partition' in step ? step.partition.toSorted((a, b) => a.length - b.length)[0] : actionIn(step)[verb];
+  return { verb, servers: [named].flat().map(String) };
+}

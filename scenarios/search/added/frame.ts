@@ -1,0 +1,140 @@
+/** A story of the user as the fixed part of many runs, and the runs that are drawn around it. */
+import { isVoter, recoveryBoundMs } from '../../../model/index.ts';
+import type { ProcessId } from '../../../sim/index.ts';
+import { playStory } from '../../run/play.ts';
+import { RandomChoices } from '../../run/randomChoices.ts';
+import { serverAt } from '../../run/serverFacts.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
+import { micros } from '../../story/syntax/latencyText.ts';
+import { hasConverged } from '../fuzz/convergence.ts';
+import { ms } from '../fuzz/disturbances/context.ts';
+import { FRESH } from '../fuzz/drawStory.ts';
+import { withoutThens } from '../shrink/moments.ts';
+import { observeRun } from '../shrink/observedRun.ts';
+import { changed } from '../shrink/parts.ts';
+import { drawAddedFaults, type Timeline } from './faults.ts';
+import { drawWorkload } from './workload.ts';
+
+export interface Frame extends Timeline {
+  /** Without texts and expectations. */
+  readonly story: Scenario;
+  /** How many clients it has. */
+  readonly clients: number;
+  readonly untilMs: number;
+  /** The time in which the ensemble must recover from any fault. */
+  readonly boundMs: number;
+  /** The servers that run after its last step. */
+  readonly running: readonly ProcessId[];
+  /** Whether they agree then, without added faults. */
+  readonly recovers: boolean;
+}
+
+const NO_TEXTS = {
+  title: undefined,
+  asks: undefined,
+  answer: undefined,
+  source: undefined,
+  group: undefined,
+  expect: undefined,
+  breaks: undefined,
+};
+
+/** Runs the story once, to learn when its steps happen and which servers run then. @throws ScenarioError about it. */
+export function frameOf(own: Scenario): Frame {
+  const { run } = resolveScenario(own);
+  const { clients } = castOf(own);
+  const steps = withoutThens(own).steps.filter((step) => !('expect' in step));
+  const story = changed(own, { ...NO_TEXTS, steps, ensemble: changed(own.ensemble, { clients: undefined }) });
+  const { tickTime, initLimit, syncLimit, cnxTimeout } = run.ensemble;
+  const timeoutsMs = [syncLimit * tickTime, syncLimit * tickTime, initLimit * tickTime];
+  const lastMs = Math.ceil(resolveSteps(steps, castOf(story)).lastUs / 1_000);
+  // A story may end at once, or wait for hours.
+  const endMs = lastMs + Math.max(5_000, ...timeoutsMs);
+  const happened = observeRun({ ...story, until: ms(endMs) }, '', endMs * 1_000, { isUnchecked: true });
+  const ids = run.ensemble.servers.map(({ id }) => id);
+  const changes = happened.seen.flatMap(({ kind, process, atUs }) =>
+    ids.includes(process) && ['start', 'kill', 'powerOff', 'exit'].includes(kind)
+      ? [{ server: process, atMs: atUs / 1_000, isUp: kind === 'start' }]
+      : [],
+  );
+  const ups = changes.filter(
+    (one, index) => !changes.slice(index + 1).some(({ server, atMs }) => server === one.server && atMs === one.atMs),
+  );
+  const running = ids.filter((id) => ups.findLast(({ server }) => server === id)?.isUp === true);
+  const times = steps.flatMap((step, index) => ('every' in step ? [] : (happened.steps[index]?.[0]?.atUs ?? [])));
+  const boundMs = recoveryBoundMs({
+    tickTime,
+    initLimit,
+    syncLimit,
+    cnxTimeout,
+    startupMs: run.ensemble.startupMs ?? 0,
+    connectToLearnerMasterLimit: run.ensemble.connectToLearnerMasterLimit ?? initLimit,
+    maxNotificationInterval: run.ensemble.maxNotificationInterval ?? 60_000,
+  });
+  const frame = {
+    story,
+    clients,
+    ids,
+    ups,
+    running,
+    timeoutsMs,
+    endMs,
+    boundMs,
+    untilMs: Math.ceil(run.untilUs / 1_000),
+    stepsMs: [...new Set([0, ...times.map((us) => Math.floor(us / 1_000))])].toSorted((a, b) => a - b),
+  };
+  const settled = { busyMs: endMs, core: running };
+  const memberships = new Map<string, readonly ProcessId[]>();
+  const { run: plain } = playStory(resolveScenario(closed(frame, story, endMs)), {
+    parts: { isUnchecked: true },
+    isOver(now) {
+      for (const quorum of ids.flatMap((id) => serverAt(now.world.states(), id)?.config.quorum ?? [])) {
+        const voters = ids.filter((id) => isVoter(quorum, id));
+        memberships.set(voters.join(), voters);
+      }
+      return hasConverged(now, settled);
+    },
+  });
+  const known = [...memberships.values()].filter((voters) => voters.length > 0);
+  return { ...frame, memberships: known.length > 0 ? known : [ids], recovers: hasConverged(plain, settled) };
+}
+
+/** @returns The story of one run: the frame with this seed, and what is added to it. */
+export function addTo(frame: Frame, seed: string, added: 'workload' | 'faults' | 'delays'): Scenario {
+  const { story, untilMs } = frame;
+  if (added === 'delays') return { ...story, seed, until: ms(untilMs) };
+  const timeline = added === 'faults' ? { ...frame, endMs: Math.min(frame.endMs, untilMs) } : frame;
+  const faults = drawAddedFaults(timeline, new RandomChoices(seed, 'added faults'));
+  const steps = [...story.steps, ...faults.flatMap((fault) => fault.steps)];
+  const overMs = Math.max(timeline.endMs, ...faults.map(({ untilMs: toMs }) => toMs));
+  if (added === 'faults') return { ...story, seed, steps, until: ms(Math.max(overMs, untilMs)) };
+  const workload = drawWorkload(frame, faults, new RandomChoices(seed, 'added workload'));
+  return closed(frame, { ...story, seed, steps: [...steps, ...workload] }, overMs);
+}
+
+/** How often the last client tries to write while the ensemble recovers. */
+const TRIES = 40;
+
+/** After all faults, a new client writes until every server has its write. */
+function closed(
+  { boundMs, clients }: Pick<Frame, 'boundMs' | 'clients'>,
+  story: Scenario,
+  fromMs: number,
+): Scenario {
+  const last: AuthoredStep = {
+    every: ms(Math.ceil(boundMs / TRIES)),
+    from: ms(fromMs + 1),
+    times: TRIES,
+    write: { path: FRESH, value: 1, through: 'leader', client: clients + 1 },
+  };
+  return { ...story, steps: [...story.steps, last], until: ms(fromMs + 3 * boundMs) };
+}
+
+/** @returns When all faults of a story from `addTo` are over, in milliseconds. */
+export function closingOf({ steps }: Scenario): number {
+  const last = steps.at(-1);
+  return last !== undefined && 'every' in last ? micros(last.from ?? '0s') / 1_000 : 0;
+}

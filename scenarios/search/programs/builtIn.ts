@@ -1,0 +1,77 @@
+/** zablab's own programs as a subject: a recipe or random requests, and the check of what their clients saw. */
+import { checkHistory } from '../../analysis/history/checkHistory.ts';
+import type { Main, Played, ProgramEnd, ProgramRunOptions } from '../../client/program/programRun.ts';
+import { workload } from '../../client/program/workload.ts';
+import { trials } from '../../client/recipes/trials/all.ts';
+import { RandomChoices } from '../../run/randomChoices.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { applySettings } from '../../story/settings.ts';
+import type { CaseOptions } from '../fuzz/fuzzCase.ts';
+import type { FuzzOptions } from '../fuzz/swarm.ts';
+import type { Drawn, Subject } from '../subject.ts';
+import { modelSubject } from '../subjects/stories.ts';
+import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
+import { programSubject } from './programSubject.ts';
+
+/** Runs a program that waits for nothing but its clients. */
+export type PlayMain = (main: Main, story: Scenario, options: ProgramRunOptions) => Promise<Played<ProgramEnd>>;
+
+export type ClientsOptions = Omit<FuzzOptions, 'profile'>;
+
+const WORKLOAD = 'random requests';
+/** Random requests are more different from each other than the runs of a recipe. */
+const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
+
+/** Begins the text of a failure that the check of the history has found. */
+export const GUARANTEE = 'guarantee: ';
+
+function drawProgram({ servers, release, variants, settings, bugs = 'fixed' }: ClientsOptions, seed: string): Drawn {
+  const drawn = drawFaults(seed, servers ?? new RandomChoices(seed, 'servers').pick([3, 3, 3, 5]));
+  const ensemble = {
+    ...drawn.ensemble,
+    ...(release !== undefined && { release }),
+    ...(variants !== undefined && { variants }),
+  };
+  const story = { ...drawn, ensemble, bugs };
+  return {
+    story: settings === undefined ? story : applySettings(story, settings),
+    kept: 1,
+    program: new RandomChoices(seed, 'which program').pick(names),
+  };
+}
+
+/** `--profile clients`. */
+export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Subject =>
+  programSubject({
+    draw: (seed) => drawProgram(options, seed),
+    play({ story, program = WORKLOAD }, playing) {
+      const trial = trials[program];
+      const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
+      return playMain((client) => (trial ?? workload)(client, choices), story, playing);
+    },
+    judge({ history, end }, { program }) {
+      const { findings } = checkHistory(history.history());
+      const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
+      if (finding !== undefined) return GUARANTEE + finding.guarantee;
+      if (end.type === 'finished') return null;
+      return `${program}: ${end.type === 'failed' ? String(end.error) : end.type}`;
+    },
+  });
+
+/** Of the runs of the profile `all`. A program costs as much as several stories. */
+const PROGRAMS_PERCENT = 4;
+
+/** The model, by profile. In the profile `all` some runs are programs. */
+export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing: CaseOptions = {}): Subject {
+  const model = modelSubject(options, playing);
+  if (options.profile !== 'all' || playing.rules !== undefined) return model;
+  const clients = clientsSubject(options, playMain);
+  const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
+  return {
+    draw: (seed) =>
+      new RandomChoices(seed, 'workload').chance(PROGRAMS_PERCENT) ? clients.draw(seedOfAllKinds(seed)) : model.draw(seed),
+    play: (drawn) => of(drawn).play(drawn),
+    shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),
+    exhibit: (drawn, property) => of(drawn).exhibit(drawn, property),
+  };
+}

@@ -1,0 +1,52 @@
+/** What a search is about: the model, a story, a program or an invariant. Campaigns, shrinking and reports know nothing else of it. */
+import type { PropertyVerdict } from '../../sim/index.ts';
+import type { Failure } from '../run/failure.ts';
+import type { RunParts } from '../run/runWith.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
+import type { Convergence } from './fuzz/convergence.ts';
+import type { Swarm } from './fuzz/swarm.ts';
+import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
+
+/** One run, before it is played. Plain data. */
+export interface Drawn {
+  readonly story: Scenario;
+  /** How many steps at the beginning of the story were given and not drawn. */
+  readonly kept: number;
+  /** The configuration, if that was drawn, too. */
+  readonly swarm?: Swarm;
+  /** The built-in program that runs in the story. */
+  readonly program?: string;
+}
+
+export interface Outcome {
+  readonly failure: Failure | null;
+  readonly events: number;
+  readonly digest: string;
+  /** How many requests a program made. */
+  readonly requests: number;
+  readonly verdicts: readonly PropertyVerdict[];
+  /** Null where recovery was not checked. */
+  readonly convergence: Convergence | null;
+  readonly isCutShort: boolean;
+}
+
+/** A failing run as a story that needs no program, from which its capsule and its explanation are made. */
+export interface Exhibit {
+  readonly story: Scenario;
+  readonly failure: Failure;
+  /** What else the story is run with. */
+  readonly parts?: RunParts;
+}
+
+export interface Subject {
+  /** The same seed gives the same run everywhere. */
+  draw(seed: string): Drawn;
+  play(drawn: Drawn): Outcome | Promise<Outcome>;
+  /** @returns Null if the run does not fail in this way. */
+  shrink(drawn: Drawn, property: string, options: ShrinkOptions): Shrunk | null | Promise<Shrunk | null>;
+  /** @returns Null if the run does not fail in this way. */
+  exhibit(drawn: Drawn, property: string): Exhibit | null | Promise<Exhibit | null>;
+}
+
+/** @returns The number of a run, from its seed. */
+export const numberIn = (seed: string): number => Number(seed.slice(seed.lastIndexOf('/') + 1));

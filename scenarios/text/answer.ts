@@ -1,0 +1,62 @@
+/** Under which added faults a story of the user fails: English. */
+import { propertyTitle } from '../../model/properties/titles.ts';
+import { list } from './format.ts';
+
+export interface AddedCause {
+  readonly verb: string;
+  readonly servers: readonly string[];
+  /** Numbers of the user's steps before and after its beginning. */
+  readonly after: number | null;
+  readonly before: number | null;
+}
+
+const harms: Readonly<Record<string, string>> = {
+  'leadership uniqueness': 'Two leaders',
+  'one backed leader': 'Two leaders',
+  'nothing answered is lost': 'An answered write is lost',
+  'leader completeness': 'A committed write is lost',
+  'truncation durability': 'A committed write is lost',
+  'restart equals memory': 'A server loses a write that it has acknowledged',
+  agreement: 'Servers disagree',
+  'prefix consistency': 'Servers disagree',
+  'a leader is established': 'No leader',
+};
+
+function whatOf({ verb, servers }: AddedCause): string {
+  const who = list(servers, 'en');
+  const [is, s] = servers.length === 1 && who !== 'all' ? ['is', 's'] : ['are', ''];
+  const texts: Readonly<Record<string, string>> = {
+    partition: `${who} ${is} cut off`,
+    kill: `${who} ${s === '' ? 'crash' : 'crashes'}`,
+    powerOff: `${who} lose${s} power`,
+    restart: `${who} restart${s}`,
+    pause: `${who} ${is} paused`,
+    clock: `the clock of ${who} is wrong`,
+    slowDisk: `the disk of ${who} is slow`,
+    failDisk: `the disk of ${who} fails`,
+    fillDisk: `the disk of ${who} is full`,
+    bridge: `only ${who} reaches all servers`,
+    majoritiesRing: 'each server reaches another majority',
+    cut: `the link between ${who} is cut`,
+    flap: `the link between ${who} flaps`,
+    reset: `the connections between ${who} are reset`,
+    delay: `the link between ${who} is slow`,
+    hold: `a message between ${who} is late`,
+    dropPackets: `packets between ${who} are lost`,
+  };
+  return texts[verb] ?? `"${verb} ${who}" happens`;
+}
+
+function whenOf({ after, before }: AddedCause): string {
+  if (after !== null && before !== null) return ` between your steps ${after} and ${before}`;
+  if (after !== null) return ` after your step ${after}`;
+  return before === null ? '' : ` before your step ${before}`;
+}
+
+export const answerInEnglish = {
+  'answer.if': (p: { property: string; causes: readonly AddedCause[]; hasRequests: boolean }) => {
+    const harm = harms[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
+    if (p.causes.length > 0) return `${harm} if ${p.causes.map((one) => whatOf(one) + whenOf(one)).join(', and ')}`;
+    return `${harm} ${p.hasRequests ? 'as soon as clients make requests' : 'in the story as it is'}, without any added fault`;
+  },
+};

@@ -1,0 +1,55 @@
+/** Under which added faults a story of the user fails: Simplified Chinese. */
+import type { AddedCause, answerInEnglish } from '../answer.ts';
+import type { Translation } from '../catalogue.ts';
+import { list } from '../format.ts';
+import { propertiesInChinese } from './properties.ts';
+
+const harms: Readonly<Record<string, string>> = {
+  'leadership uniqueness': '出现两个领导者',
+  'one backed leader': '出现两个领导者',
+  'nothing answered is lost': '丢失已应答的写入',
+  'leader completeness': '丢失已提交的写入',
+  'truncation durability': '丢失已提交的写入',
+  'restart equals memory': '有服务器丢失它已确认的写入',
+  agreement: '出现服务器之间的不一致',
+  'prefix consistency': '出现服务器之间的不一致',
+  'a leader is established': '没有领导者',
+};
+
+function whatOf({ verb, servers }: AddedCause): string {
+  const who = list(servers, 'zh-CN');
+  const texts: Readonly<Record<string, string>> = {
+    partition: `${who} 被隔离`,
+    kill: `${who} 崩溃`,
+    powerOff: `${who} 断电`,
+    restart: `${who} 重启`,
+    pause: `${who} 停顿`,
+    clock: `${who} 的时钟出错`,
+    slowDisk: `${who} 的磁盘变慢`,
+    failDisk: `${who} 的磁盘出错`,
+    fillDisk: `${who} 的磁盘写满`,
+    bridge: `只有 ${who} 能连通所有服务器`,
+    majoritiesRing: '每台服务器各自连通不同的多数',
+    cut: `${who} 之间的链路中断`,
+    flap: `${who} 之间的链路时断时续`,
+    reset: `${who} 之间的连接被重置`,
+    delay: `${who} 之间的链路变慢`,
+    hold: `${who} 之间的一条消息迟到`,
+    dropPackets: `${who} 之间丢包`,
+  };
+  return texts[verb] ?? `发生 “${verb} ${who}”`;
+}
+
+function whenOf({ after, before }: AddedCause): string {
+  if (after !== null && before !== null) return `在你的第 ${after} 步与第 ${before} 步之间，`;
+  if (after !== null) return `在你的第 ${after} 步之后，`;
+  return before === null ? '' : `在你的第 ${before} 步之前，`;
+}
+
+export const answerInChinese: Translation<typeof answerInEnglish> = {
+  'answer.if': ({ property: name, causes, hasRequests }) => {
+    const harm = harms[name] ?? `违反“${propertiesInChinese['property.name']({ name })}”`;
+    if (causes.length > 0) return `如果${causes.map((one) => whenOf(one) + whatOf(one)).join('；并且')}，就会${harm}`;
+    return `不增加任何故障，${hasRequests ? '只要客户端发出请求' : '故事本身'}就会${harm}`;
+  },
+};

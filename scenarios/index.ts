@@ -57,7 +57,7 @@ export { describeSwarm } from './search/fuzz/describeSwarm.ts';
 export { drawStory } from './search/fuzz/drawStory.ts';
 export { type FuzzCase, fuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
 export { ASSERTION, type Failure, failureOf } from './run/failure.ts';
-export { type KnownBug, knownBugBehind } from './search/fuzz/knownBug.ts';
+export { type KnownBug, knownBugBehind } from './run/knownBug.ts';
 export { type Played, type PlayOptions, playStory } from './run/play.ts';
 export { type ProfileName, profileNames } from './search/fuzz/swarmSettings.ts';
 export { type SearchName, searchNames } from './search/fuzz/swarmSettings.ts';

@@ -6,9 +6,9 @@ import {
   openBugs,
   type Release,
   rulesOfFixes,
-} from '../../../model/index.ts';
-import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import { playStory } from '../../run/play.ts';
+} from '../../model/index.ts';
+import type { ResolvedScenario } from '../story/resolve/resolved.ts';
+import { playStory } from './play.ts';
 
 export interface KnownBug {
   /**

@@ -1,7 +1,7 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import { indexInChain } from './chain.ts';
-import { type Course, course } from './course.ts';
+import { comparedLength, type Course, course } from './course.ts';
 import { SERVING } from './sequences.ts';
 
 /**
@@ -13,14 +13,17 @@ import { SERVING } from './sequences.ts';
 export const agreement = property<null, ZabProcess, Course>({
   name: 'agreement',
   mood: 'always',
+  countsCases: true,
   watches: SERVING,
   init: () => null,
   copy: () => null,
   knows: course,
-  observe(_ghost, seen, _states, { delivered, sequences }) {
-    if (delivered === null || delivered.agrees || delivered.isLate) return null;
+  observe(_ghost, seen, _states, known) {
+    const { delivered, sequences } = known;
+    if (delivered === null || delivered.agrees || delivered.isLate)
+      return comparedLength(known, seen) > 0 ? HELD : null;
     const alone = delivered.records.find((record) => indexInChain(sequences.longest, record) < 0);
-    if (alone === undefined) return null;
+    if (alone === undefined) return HELD;
     return { rows: [seen.row], values: { server: delivered.server, zxid: alone.zxid } };
   },
 });

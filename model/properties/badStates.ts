@@ -1,4 +1,4 @@
-import { type DiskContents, property } from '../../sim/index.ts';
+import { type DiskContents, HELD, property } from '../../sim/index.ts';
 import type { Snapshot } from '../database/database.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ZabProcess } from '../server.ts';
@@ -27,7 +27,8 @@ interface Ghost {
 export const noBadState = property<Ghost, ZabProcess>({
   name: 'no bad state',
   mood: 'always',
-  watches: ['epochAccepted', 'snapshotTaken', 'badState'],
+  countsCases: true,
+  watches: ['epochAccepted', 'snapshotTaken', 'badState', 'newLeaderAccepted', 'committed'],
   init: () => ({ epochs: [], foreign: [] }),
   copy: ({ epochs, foreign }) => ({ epochs, foreign }),
   observe(ghost, { process, row, data }, states) {
@@ -46,6 +47,11 @@ export const noBadState = property<Ghost, ZabProcess>({
         if (what === 'truncToUnknown' && isForeign(states.diskOf(process).contents, zxid, epoch)) return null;
         return { rows: [row], values: { server: process, what, peer, zxid, expected } };
       }
+      // The servers check each message themselves. A case is an exchange that they have completed.
+      case 'newLeaderAccepted':
+        return HELD;
+      case 'committed':
+        return observation.voters.length > 1 ? HELD : null;
       default:
         return null;
     }

@@ -1,4 +1,4 @@
-import { type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates, property } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { counterOf, epochOf } from '../zxid.ts';
@@ -16,6 +16,7 @@ import { type Delivered, SERVING } from './sequences.ts';
 export const contiguity = property<null, ZabProcess, Course>({
   name: 'contiguity',
   mood: 'always',
+  countsCases: true,
   watches: [...SERVING, 'recovered'],
   init: () => null,
   copy: () => null,
@@ -24,7 +25,8 @@ export const contiguity = property<null, ZabProcess, Course>({
     const { delivered } = known;
     if (delivered === null) return null;
     const values = gap(known, delivered) ?? (delivered.begins ? hole(known, delivered, states) : null);
-    return values === null ? null : { rows: [seen.row], values };
+    if (values !== null) return { rows: [seen.row], values };
+    return delivered.at + delivered.records.length > 0 ? HELD : null;
   },
 });
 

@@ -1,5 +1,5 @@
 /** What most properties know of a run: what leaders have proposed, what is committed, and what each server has delivered. */
-import type { Knowledge } from '../../sim/index.ts';
+import type { Knowledge, SeenObservation } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import { type Committed, COMMITTING, type Lost, nothingCommitted, noteCommitted } from './committed.ts';
 import { noProposals, noteProposals, PROPOSING, type Proposals } from './proposals.ts';
@@ -42,3 +42,9 @@ export const course: Knowledge<Course, ZabProcess> = {
     course.delivered = follow(course.sequences, seen, states);
   },
 };
+
+/** @returns Length of a server's sequence, if this observation compared it with what had been delivered before; otherwise 0. */
+export function comparedLength({ delivered, sequences }: Readonly<Course>, seen: SeenObservation): number {
+  if (delivered !== null) return delivered.begins ? delivered.at : 0;
+  return seen.kind === 'delivered' ? (sequences.places[seen.process]?.length ?? 0) : 0;
+}

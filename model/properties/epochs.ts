@@ -1,4 +1,4 @@
-import { type Finding, type ProcessStates, property } from '../../sim/index.ts';
+import { type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ZabProcess } from '../server.ts';
 
@@ -30,6 +30,7 @@ const NONE: Epochs = { accepted: 0, current: 0, acceptedRow: -1, currentRow: -1 
 export const epochsNeverDecrease = property<Ghost, ZabProcess>({
   name: 'epochs never decrease',
   mood: 'always',
+  countsCases: true,
   watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],
   init: () => ({ epochs: [] }),
   copy: ({ epochs }) => ({ epochs }),
@@ -44,8 +45,9 @@ export const epochsNeverDecrease = property<Ghost, ZabProcess>({
       case 'recovered': {
         const finding = fall(ghost, process, row, observation.acceptedEpoch, observation.currentEpoch);
         if (finding !== null) return finding;
+        const held = heldIfKnown(ghost, process);
         raiseToDurable(ghost, process, row, states);
-        return null;
+        return held;
       }
       case 'epochAccepted':
         // Who finds the same promise on its disk says that it cannot give it again (-1, `Learner.registerWithLeader`); the leader does not count
@@ -82,9 +84,15 @@ function rise(
   current: number | null,
 ): Finding | null {
   const finding = fall(ghost, server, row, accepted, current);
-  if (finding === null) raise(ghost, server, row, accepted, current);
-  return finding;
+  if (finding !== null) return finding;
+  const held = heldIfKnown(ghost, server);
+  raise(ghost, server, row, accepted, current);
+  return held;
 }
+
+/** The first epoch of a server has none to be compared with. */
+const heldIfKnown = (ghost: Ghost, server: number): Finding | null =>
+  ghost.epochs[server] === undefined ? null : HELD;
 
 function fall(
   ghost: Ghost,

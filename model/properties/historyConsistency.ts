@@ -1,4 +1,4 @@
-import { type Finding, type ProcessStates, property } from '../../sim/index.ts';
+import { type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
 import { firstBeyond, newestSnapshot, type StoredRecord } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabObservation } from '../observation.ts';
@@ -44,6 +44,7 @@ interface Ghost {
 export const historyConsistency = property<Ghost, ZabProcess>({
   name: 'history consistency',
   mood: 'always',
+  countsCases: true,
   watches: [
     'epochProposed',
     'proposed',
@@ -147,7 +148,7 @@ function accept(
     logged++;
   }
   setFor(ghost.places, server, { leader, epoch, logged });
-  return null;
+  return server !== leader && logged > 0 ? HELD : null;
 }
 
 /**
@@ -176,7 +177,7 @@ function append(ghost: Ghost, server: number, record: LogRecord, row: number): F
   if (chain === undefined) return null;
   if (known !== undefined && isSameRecord(known.record, record)) {
     setFor(ghost.places, server, { leader, epoch, logged: logged + 1 });
-    return null;
+    return server === leader ? null : HELD;
   }
   const index = indexInChain(chain, record);
   if (index >= 0 && index < logged) return null; // Logged again, as some releases do.

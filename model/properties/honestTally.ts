@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { StateChanged } from '../electionObservation.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
@@ -20,6 +20,7 @@ interface Ghost {
 export const honestTally = property<Ghost, ZabProcess>({
   name: 'honest tally',
   mood: 'always',
+  countsCases: true,
   watches: ['roundStart', 'voteCompared', 'voteChanged', 'stateChanged', 'leaderActive', 'learnerActive'],
   init: () => ({ casts: [] }),
   copy: ({ casts }) => ({ casts: casts.slice() }),
@@ -48,7 +49,7 @@ export const honestTally = property<Ghost, ZabProcess>({
         if (observation.to === 'LOOKING' || observation.to === 'OBSERVING') return null;
         noteCast(ghost, process, observation.vote, observation.round);
         const liar = observation.voters.find((voter) => !hasCast(ghost.casts[voter], observation));
-        if (liar === undefined) return null;
+        if (liar === undefined) return observation.voters.length > 0 ? HELD : null;
         return { rows: [row], values: { voter: liar, vote: observation.vote, round: observation.round } };
       }
       default:

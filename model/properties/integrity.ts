@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabProcess } from '../server.ts';
 import { epochOf } from '../zxid.ts';
@@ -11,6 +11,7 @@ import { SERVING, treeOf } from './sequences.ts';
 export const integrity = property<null, ZabProcess, Course>({
   name: 'integrity',
   mood: 'always',
+  countsCases: true,
   watches: [...SERVING, ...PROPOSING],
   init: () => null,
   copy: () => null,
@@ -25,7 +26,7 @@ export const integrity = property<null, ZabProcess, Course>({
       const why = isAgain(record) ? 'again' : wrongOrigin(proposals, record);
       if (why !== null) return { rows: [seen.row], values: { server, zxid: record.zxid, why } };
     }
-    return null;
+    return records.length > 0 ? HELD : null;
   },
 });
 

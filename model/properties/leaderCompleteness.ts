@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
@@ -7,12 +7,13 @@ import { type Course, course } from './course.ts';
 export const leaderCompleteness = property<null, ZabProcess, Course>({
   name: 'leader completeness',
   mood: 'always',
+  countsCases: true,
   watches: COMMITTING,
   init: () => null,
   copy: () => null,
   knows: course,
-  observe(_ghost, _seen, _states, { lost }) {
-    if (lost === null) return null;
+  observe(_ghost, { kind }, _states, { lost, committedBefore }) {
+    if (lost === null) return kind === 'leaderActive' && committedBefore > 0 ? HELD : null;
     const { leader, epoch, zxid, rows } = lost;
     return { rows, values: { leader, epoch, zxid } };
   },

@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { containsQuorum } from '../quorum.ts';
 import { asServer, type ZabProcess } from '../server.ts';
@@ -12,6 +12,7 @@ import { asServer, type ZabProcess } from '../server.ts';
 export const leaderCountsItself = property<null, ZabProcess>({
   name: 'a leader counts itself',
   mood: 'always',
+  countsCases: true,
   watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],
   init: () => null,
   copy: () => null,
@@ -20,7 +21,7 @@ export const leaderCountsItself = property<null, ZabProcess>({
     if (server === null) return null;
     const { role } = server;
     const seen = data as ZabObservation;
-    if (seen.kind === 'epochProposed' && seen.voters.includes(process)) return null;
+    if (seen.kind === 'epochProposed' && seen.voters.includes(process)) return HELD;
     const waits =
       seen.kind === 'quorumSeen'
         ? role.kind === 'looking' &&
@@ -30,6 +31,7 @@ export const leaderCountsItself = property<null, ZabProcess>({
         : role.kind === 'leading' &&
           role.step === 'newLeaderAck' &&
           containsQuorum(server.config.quorum, role.newLeaderAcks);
-    return waits || seen.kind === 'epochProposed' ? { rows: [row], values: { server: process } } : null;
+    if (waits || seen.kind === 'epochProposed') return { rows: [row], values: { server: process } };
+    return seen.kind === 'newLeaderAcked' ? HELD : null;
   },
 });

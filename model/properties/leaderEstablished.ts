@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 
@@ -15,14 +15,18 @@ interface Ghost {
 export const leaderEstablished = property<Ghost, ZabProcess, QuietTail>({
   name: 'a leader is established',
   mood: 'eventually',
+  countsCases: true,
   watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
   init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
   copy: ({ deadlineUs }) => ({ deadlineUs }),
   knows: quietTail,
   observe(ghost, seen, states, quiet) {
-    if (quiet.calm === null || establishedLeader(quiet, states) !== null)
+    const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+    if (quiet.calm === null || establishedLeader(quiet, states) !== null) {
       ghost.deadlineUs = Number.POSITIVE_INFINITY;
-    else if (ghost.deadlineUs === Number.POSITIVE_INFINITY || isDisturbance(seen))
+      return wasOwed && quiet.calm !== null ? HELD : null;
+    }
+    if (!wasOwed || isDisturbance(seen))
       ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
     return null;
   },

@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ZabProcess } from '../server.ts';
 
@@ -24,18 +24,20 @@ interface Ghost {
 export const leadershipUniqueness = property<Ghost, ZabProcess>({
   name: 'leadership uniqueness',
   mood: 'always',
+  countsCases: true,
   watches: ['epochEstablished', 'leaderActive'],
   init: () => ({ newest: undefined }),
   copy: ({ newest }) => ({ newest }),
-  observe(ghost, { process: leader, row, data }) {
+  observe(ghost, { kind, process: leader, row, data }) {
+    const held = kind === 'leaderActive' ? HELD : null;
     const { epoch } = data as Extract<ZabObservation, { readonly kind: 'epochEstablished' | 'leaderActive' }>;
     let known = ghost.newest;
     while (known !== undefined && known.epoch !== epoch) known = known.before;
     if (known === undefined) {
       ghost.newest = { epoch, leader, row, before: ghost.newest };
-      return null;
+      return held;
     }
-    if (known.leader === leader) return null;
+    if (known.leader === leader) return held;
     return { rows: [known.row, row], values: { epoch, leaders: [known.leader, leader] } };
   },
 });

@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ZabProcess } from '../server.ts';
 
@@ -25,6 +25,7 @@ interface Ghost {
 export const newEpochIsLater = property<Ghost, ZabProcess>({
   name: 'new epoch is later',
   mood: 'always',
+  countsCases: true,
   watches: ['leaderStarts', 'learnerRegistered', 'epochProposed'],
   init: () => ({ promised: [] }),
   copy: ({ promised }) => ({ promised }),
@@ -44,7 +45,8 @@ export const newEpochIsLater = property<Ghost, ZabProcess>({
         const { epoch } = observation;
         const before = ghost.promised[leader];
         setPromised(ghost, leader, undefined);
-        if (before === undefined || epoch > before.epoch) return null;
+        if (before === undefined) return null;
+        if (epoch > before.epoch) return HELD;
         return { rows: [before.row, row], values: { leader, epoch, promised: before.epoch, by: before.by } };
       }
       default:

@@ -1,4 +1,4 @@
-import { type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { beginsWith, firstDifference, linksUpTo } from './chain.ts';
@@ -29,6 +29,7 @@ interface Ghost {
 export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
   name: 'nothing answered is lost',
   mood: 'always',
+  countsCases: true,
   watches: ['start', 'leaderActive', 'phaseChanged', ...REPLYING],
   init: () => ({ before: null, promised: 0, row: -1, epoch: -1, leader: 0, leaderRow: -1 }),
   copy: ({ before, promised, row, epoch, leader, leaderRow }) => ({
@@ -83,7 +84,8 @@ function lost(ghost: Ghost, { longest }: Sequences, states: ProcessStates<ZabPro
   if (tree === null) return null;
   const lacked = lackedOf(ghost.before ?? [], tree);
   if (lacked !== null) return { rows: [leaderRow], values: { leader, epoch, zxid: lacked } };
-  if (beginsWith(tree, longest, promised)) return null;
+  if (beginsWith(tree, longest, promised))
+    return promised > 0 || (ghost.before ?? []).length > 0 ? HELD : null;
   const zxid = longest.at(firstDifference(tree, longest))?.record.zxid;
   return { rows: [row, leaderRow], values: { leader, epoch, zxid } };
 }

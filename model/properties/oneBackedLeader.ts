@@ -1,4 +1,4 @@
-import { property, type ProcessStates } from '../../sim/index.ts';
+import { HELD, property, type ProcessStates } from '../../sim/index.ts';
 import { isQuorum } from '../election/tally.ts';
 import { backersOf } from '../leader.ts';
 import type { ZabObservation } from '../observation.ts';
@@ -23,6 +23,7 @@ interface Ghost {
 export const oneBackedLeader = property<Ghost, ZabProcess>({
   name: 'one backed leader',
   mood: 'always',
+  countsCases: true,
   watches: ['stateChanged', 'voteChanged', 'roundStart', 'roundAdopted'],
   init: () => ({ leaders: [] }),
   copy: ({ leaders }) => ({ leaders }),
@@ -32,7 +33,8 @@ export const oneBackedLeader = property<Ghost, ZabProcess>({
       const others = ghost.leaders.filter(({ id }) => id !== process);
       ghost.leaders = observation.to === 'LEADING' ? [...others, { id: process, row }] : others;
     }
-    if (ghost.leaders.length < 2) return null;
+    const held = observation.kind === 'stateChanged' && observation.to === 'LEADING' ? HELD : null;
+    if (ghost.leaders.length < 2) return held;
     const backed = ghost.leaders.filter(({ id }) => isBacked(id, states));
     for (const [index, one] of backed.entries()) {
       const other = backed.find(
@@ -45,7 +47,7 @@ export const oneBackedLeader = property<Ghost, ZabProcess>({
         values: { leaders: [one.id, other.id], round },
       };
     }
-    return null;
+    return held;
   },
 });
 

@@ -1,5 +1,5 @@
 /** A zxid stands for one transaction, wherever and whenever. */
-import { property, SharedLog } from '../../sim/index.ts';
+import { HELD, property, SharedLog } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ZabProcess } from '../server.ts';
@@ -30,12 +30,13 @@ const zxidOfEntry = ({ record }: Entry): Zxid => record.zxid;
 export const onePayloadAZxid = property<Ghost, ZabProcess>({
   name: 'one payload a zxid',
   mood: 'always',
+  countsCases: true,
   watches: ['proposed'],
   init: () => ({ newest: undefined }),
   copy: ({ newest }) => ({ newest }),
   observe(ghost, { process, row, data }) {
     const { record } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
-    return judged(ghost, process, { record, row });
+    return judged(ghost, process, { record, row }) ?? HELD;
   },
 });
 
@@ -43,6 +44,7 @@ export const onePayloadAZxid = property<Ghost, ZabProcess>({
 export const logMatching = property<Ghost, ZabProcess>({
   name: 'log matching',
   mood: 'always',
+  countsCases: true,
   watches: ['appended'],
   init: () => ({ newest: undefined }),
   copy: ({ newest }) => ({ newest }),
@@ -52,9 +54,11 @@ export const logMatching = property<Ghost, ZabProcess>({
   },
 });
 
+/** @returns Null if it is the first transaction with its zxid. */
 function judged(ghost: Ghost, server: number, entry: Entry) {
   const other = note(ghost, entry);
   if (other === null) return null;
+  if (isSameRecord(other.record, entry.record)) return HELD;
   const { zxid } = entry.record;
   return {
     rows: [other.row, entry.row],
@@ -62,7 +66,7 @@ function judged(ghost: Ghost, server: number, entry: Entry) {
   };
 }
 
-/** @returns What has the same zxid and is another transaction, or null. */
+/** @returns The earlier entry with the same zxid, or null. */
 function note(ghost: Ghost, entry: Entry): Entry | null {
   const { record } = entry;
   const epoch = epochOf(record.zxid);
@@ -70,7 +74,7 @@ function note(ghost: Ghost, entry: Entry): Entry | null {
   const entries = payloads?.entries ?? SharedLog.empty<Entry>();
   const count = countUpTo(entries, record.zxid, zxidOfEntry);
   const known = entries.at(count - 1);
-  if (known?.record.zxid === record.zxid) return isSameRecord(known.record, record) ? null : known;
+  if (known?.record.zxid === record.zxid) return known;
   if (count < entries.length) return null; // One that is logged late by a server that had it from a snapshot.
   ghost.newest = withEntries(ghost.newest, epoch, entries.append(entry));
   return null;

@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { VoteCompared } from '../electionObservation.ts';
 import type { ZabProcess } from '../server.ts';
 import { isSameVote, type Vote } from '../vote.ts';
@@ -25,6 +25,7 @@ interface Ghost {
 export const orderOfVotes = property<Ghost, ZabProcess>({
   name: 'order of votes',
   mood: 'always',
+  countsCases: true,
   watches: ['voteCompared'],
   init: () => ({ newest: undefined, count: 0, previous: undefined }),
   copy: ({ newest, count, previous }) => ({ newest, count, previous }),
@@ -33,7 +34,7 @@ export const orderOfVotes = property<Ghost, ZabProcess>({
     if (!accepted || worse === null) return null;
     for (const newest of [ghost.newest, ghost.previous]) {
       for (let known = newest; known !== undefined; known = known.before) {
-        if (isSameVote(known.better, better) && isSameVote(known.worse, worse)) return null;
+        if (isSameVote(known.better, better) && isSameVote(known.worse, worse)) return HELD;
         if (isSameVote(known.better, worse) && isSameVote(known.worse, better))
           return { rows: [known.row, row], values: { votes: [better, worse] } };
       }
@@ -42,6 +43,6 @@ export const orderOfVotes = property<Ghost, ZabProcess>({
     if (isFull) ghost.previous = ghost.newest;
     ghost.newest = { better, worse, row, before: isFull ? undefined : ghost.newest };
     ghost.count = isFull ? 1 : ghost.count + 1;
-    return null;
+    return HELD;
   },
 });

@@ -1,4 +1,4 @@
-import { type ProcessStates, property, type SharedLog } from '../../sim/index.ts';
+import { HELD, type ProcessStates, property, type SharedLog } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ZabProcess } from '../server.ts';
@@ -25,6 +25,7 @@ interface Ghost {
 export const primaryIntegrity = property<Ghost, ZabProcess, Course>({
   name: 'primary integrity',
   mood: 'always',
+  countsCases: true,
   watches: [...SERVING, 'proposed'],
   init: () => ({ newest: undefined }),
   copy: ({ newest }) => ({ newest }),
@@ -42,7 +43,8 @@ export const primaryIntegrity = property<Ghost, ZabProcess, Course>({
         values: { server: delivered.server, zxid: record.zxid, leader, epoch },
       };
     }
-    return null;
+    const [first] = delivered.records;
+    return first !== undefined && epochOf(first.zxid) < (ghost.newest?.epoch ?? 0) ? HELD : null;
   },
 });
 
@@ -60,7 +62,7 @@ function begins(
   if (tree === null) return null;
   ghost.newest = { leader: process, epoch, row, history: tree.history, older: ghost.newest };
   const owed = linksUpTo(longest, makeZxid(epoch, 0));
-  if (beginsWith(tree, longest, owed)) return null;
+  if (beginsWith(tree, longest, owed)) return owed > 0 ? HELD : null;
   const lacking = longest.at(firstDifference(tree, longest));
   const rows = lacking === undefined ? [row] : [lacking.row, row];
   return { rows, values: { leader: process, epoch, zxid: lacking?.record.zxid } };

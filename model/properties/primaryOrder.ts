@@ -1,5 +1,5 @@
 /** In which order a server delivers what leaders proposed. */
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabProcess } from '../server.ts';
 import { epochOf } from '../zxid.ts';
@@ -17,6 +17,7 @@ import { type Delivered, SERVING, treeOf } from './sequences.ts';
 export const localPrimaryOrder = property<null, ZabProcess, Course>({
   name: 'local primary order',
   mood: 'always',
+  countsCases: true,
   watches: [...SERVING, ...PROPOSING],
   init: () => null,
   copy: () => null,
@@ -26,6 +27,7 @@ export const localPrimaryOrder = property<null, ZabProcess, Course>({
     const { server, records } = delivered;
     const history = treeOf(server, states)?.history;
     let last = delivered.before;
+    let hasPair = false;
     for (const record of records) {
       const { primary, index } = proposerOf(proposals, record) ?? { primary: null, index: 0 };
       const expected = primary?.proposed.at(index - 1);
@@ -36,9 +38,10 @@ export const localPrimaryOrder = property<null, ZabProcess, Course>({
         const values = { server, zxid: record.zxid, before: expected?.zxid, last: last?.zxid };
         return { rows: [seen.row], values };
       }
+      hasPair ||= expected !== undefined;
       last = record;
     }
-    return null;
+    return hasPair ? HELD : null;
   },
 });
 
@@ -53,16 +56,24 @@ const isLater = (
 export const globalPrimaryOrder = property<null, ZabProcess, Course>({
   name: 'global primary order',
   mood: 'always',
+  countsCases: true,
   watches: SERVING,
   init: () => null,
   copy: () => null,
   knows: course,
   observe(_ghost, seen, _states, { delivered }) {
-    const late = delivered === null ? null : fromOlderEpoch(delivered);
-    if (late === null) return null;
+    if (delivered === null) return null;
+    const late = fromOlderEpoch(delivered);
+    if (late === null) return spansEpochs(delivered) ? HELD : null;
     return { rows: [seen.row], values: late };
   },
 });
+
+function spansEpochs({ before, records }: Delivered): boolean {
+  const first = before ?? records[0];
+  const last = records.at(-1);
+  return first !== undefined && last !== undefined && epochOf(first.zxid) !== epochOf(last.zxid);
+}
 
 function fromOlderEpoch({ server, before, records }: Delivered): Readonly<Record<string, unknown>> | null {
   let last = before;

@@ -1,4 +1,4 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { containsQuorum } from '../quorum.ts';
 import { asServer, type ZabProcess } from '../server.ts';
@@ -15,6 +15,7 @@ interface Ghost {
 export const quorumBehindDecision = property<Ghost, ZabProcess>({
   name: 'quorum behind a decision',
   mood: 'always',
+  countsCases: true,
   watches: ['roundStart', 'roundAdopted', 'stateChanged'],
   init: () => ({ rounds: [] }),
   copy: ({ rounds }) => ({ rounds }),
@@ -31,7 +32,7 @@ export const quorumBehindDecision = property<Ghost, ZabProcess>({
     const server = asServer(states.stateOf(process));
     if (server === null) return null;
     const ownRound = ghost.rounds[process];
-    if (round === ownRound && containsQuorum(server.config.quorum, voters)) return null;
+    if (round === ownRound && containsQuorum(server.config.quorum, voters)) return HELD;
     return { rows: [row], values: { leader: process, round, ownRound, voters } };
   },
 });

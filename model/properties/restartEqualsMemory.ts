@@ -1,4 +1,4 @@
-import { type DiskFault, type Finding, type ProcessStates, property } from '../../sim/index.ts';
+import { type DiskFault, type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
 import { newestSnapshot, type StoredRecord } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabObservation } from '../observation.ts';
@@ -40,6 +40,7 @@ const UNKNOWN: OnDisk = { checked: 0, snapshot: -1, last: undefined, acked: 0, a
 export const restartEqualsMemory = property<Ghost, ZabProcess, Course>({
   name: 'restart equals memory',
   mood: 'always',
+  countsCases: true,
   watches: [
     ...COMMITTING,
     'acked',
@@ -151,7 +152,7 @@ function lookAtLog(
   const { snapshot, last, acked, ackedRow } = disk;
   if (disk.checked !== log.length)
     setFor(ghost.disks, server, { checked: log.length, snapshot, last, acked, ackedRow });
-  return null;
+  return disk.checked < log.length ? HELD : null;
 }
 
 /** @param last - What a restart would have before it. */
@@ -202,5 +203,5 @@ function lookAtRestart(
     const values = wrong(course, history.at(index) as LogRecord, history.at(index - 1));
     if (values !== null) return { rows: [row], values: { server, ...values } };
   }
-  return null;
+  return history.length > 0 ? HELD : null;
 }

@@ -1,8 +1,8 @@
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabProcess } from '../server.ts';
 import { indexInChain, isSameRecord } from './chain.ts';
-import { type Course, course } from './course.ts';
+import { comparedLength, type Course, course } from './course.ts';
 import { SERVING } from './sequences.ts';
 
 /**
@@ -14,12 +14,17 @@ import { SERVING } from './sequences.ts';
 export const totalOrder = property<null, ZabProcess, Course>({
   name: 'total order',
   mood: 'always',
+  countsCases: true,
   watches: SERVING,
   init: () => null,
   copy: () => null,
   knows: course,
-  observe(_ghost, seen, _states, { delivered, sequences: { longest } }) {
-    if (delivered === null) return null;
+  observe(_ghost, seen, _states, known) {
+    const { delivered } = known;
+    // One transaction has no order.
+    const held = comparedLength(known, seen) > 1 ? HELD : null;
+    if (delivered === null) return held;
+    const { longest } = known.sequences;
     const { server, records, isLate } = delivered;
     let { before } = delivered;
     for (const record of records) {
@@ -31,7 +36,7 @@ export const totalOrder = property<null, ZabProcess, Course>({
       }
       before = record;
     }
-    return null;
+    return held;
   },
 });
 

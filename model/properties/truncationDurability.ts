@@ -1,4 +1,4 @@
-import { type Finding, type ProcessStates, property, SharedLog } from '../../sim/index.ts';
+import { type Finding, HELD, type ProcessStates, property, SharedLog } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import type { Zxid } from '../zxid.ts';
@@ -30,6 +30,7 @@ interface Ghost {
 export const truncationDurability = property<Ghost, ZabProcess, Course>({
   name: 'truncation durability',
   mood: 'always',
+  countsCases: true,
   watches: [
     ...COMMITTING,
     'learnerActive',
@@ -69,7 +70,7 @@ export const truncationDurability = property<Ghost, ZabProcess, Course>({
         const { mode, before, common } = observation;
         const had = Math.min(ghost.has[process] ?? 0, before);
         keepOnly(ghost, committed, process, states);
-        if (common >= had) return null;
+        if (common >= had) return mode === 'SNAP' && before > 0 ? HELD : null; // A TRUNC counts as `truncated`.
         const link = committed.at(common);
         const rows = link === undefined ? [row] : [link.row, row];
         return { rows, values: { server: process, mode, zxid: link?.record.zxid } };
@@ -125,5 +126,5 @@ function cut(
     if (isOwn || index < (ghost.has[server] ?? 0))
       return { rows: [link.row, row], values: { server, mode: 'TRUNC', zxid } };
   }
-  return null;
+  return removed.length > 0 ? HELD : null;
 }

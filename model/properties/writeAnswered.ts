@@ -1,4 +1,4 @@
-import { type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates, property } from '../../sim/index.ts';
 import { type ClientRequest, takesZxid } from '../outcomes/replies.ts';
 import {
   type Caller,
@@ -35,6 +35,7 @@ interface Ghost {
 export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
   name: 'a write is answered',
   mood: 'eventually',
+  countsCases: true,
   watches: [...DISTURBING, ...requests.watches],
   init: () => ({
     oldestUs: Number.POSITIVE_INFINITY,
@@ -56,6 +57,7 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
   alsoKnows: requests,
   observe(ghost, seen, states, quiet, { queues, latest }) {
     let hasChanged = seen.kind === 'powerOff';
+    let isAnswered = false;
     if (hasChanged)
       for (const { caller, waiting } of queues)
         if (caller.server === seen.process && waiting.length > 0)
@@ -68,16 +70,20 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
     } else if (seen.kind !== 'fault')
       for (const event of latest) {
         const { kind, caller } = event;
+        isAnswered ||= answersOwed(ghost, event);
         if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
         if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
           ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
         hasChanged ||= changesOldest(ghost, event);
       }
     if (hasChanged) findOldest(ghost, queues);
-    return null;
+    return isAnswered ? HELD : null;
   },
   deadlineUs: ({ oldestUs, sinceUs, boundUs }) => Math.max(oldestUs, sinceUs) + boundUs,
 });
+
+const answersOwed = ({ excused }: Ghost, event: RequestEvent): boolean =>
+  event.kind === 'answered' && isAwaited(event.pending.request) && !excused.includes(event.caller.id);
 
 function changesOldest({ oldestUs, oldest }: Ghost, event: RequestEvent): boolean {
   if (event.kind === 'session') return true;

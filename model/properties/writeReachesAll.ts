@@ -1,4 +1,4 @@
-import { type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import type { Zxid } from '../zxid.ts';
@@ -26,6 +26,7 @@ const NO_SERVERS: readonly ProcessId[] = [];
 export const writeReachesAll = property<Ghost, ZabProcess, QuietTail>({
   name: 'a write reaches everybody',
   mood: 'eventually',
+  countsCases: true,
   watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'epochRefused'],
   init: () => ({ lastZxid: 0, zxid: 0, lacking: NO_SERVERS, deadlineUs: Number.POSITIVE_INFINITY }),
   copy: ({ lastZxid, zxid, lacking, deadlineUs }) => ({
@@ -41,8 +42,10 @@ export const writeReachesAll = property<Ghost, ZabProcess, QuietTail>({
     if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
     else if (kind === 'epochRefused') remove(ghost, process, atUs, states, quiet);
     else if (kind === 'delivered' || kind === 'learnerActive') {
-      if (ghost.lacking.length > 0 && hasApplied(process, ghost.zxid, states))
-        remove(ghost, process, atUs, states, quiet);
+      if (ghost.lacking.length === 0 || !hasApplied(process, ghost.zxid, states)) return null;
+      const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
+      remove(ghost, process, atUs, states, quiet);
+      return isLast ? HELD : null;
     } else if (isDisturbance(seen)) follow(ghost, atUs, states, quiet);
     return null;
   },

@@ -69,7 +69,9 @@ export interface OwnPropertyDefinition<Ghost, Kind extends EventKind> {
   init(): Ghost;
   /** Copies the first level of it: runs may fork. */
   copy(ghost: Ghost): Ghost;
-  /** @returns For `always`, what breaks the property; for `sometimes`, what reaches it; otherwise null. */
+  /** Whether `observe` returns `HELD` for each case that it judges. By default each event that it watches is a case. */
+  readonly countsCases?: boolean;
+  /** @returns For `always`, what breaks the property; for `sometimes`, what reaches it; otherwise `HELD` or null. */
   observe(ghost: Ghost, event: WatchedEvent<Kind>, states: ZabStates): Finding | null;
   /** For `eventually`: virtual time by which something must have happened; Infinity if nothing is due. */
   deadlineUs?(ghost: Ghost): number;
@@ -110,7 +112,7 @@ export function withUnseen(own: Property<ZabProcess>): {
   readonly watched: Property<ZabProcess>;
   readonly unseen: ReadonlySet<string>;
 } {
-  const { name, mood, watches, knows } = own;
+  const { name, mood, watches, knows, alsoKnows = null, countsCases = false } = own;
   // A property of the mood `sometimes` reports by itself that it was not reached.
   const unseen = new Set(mood === 'sometimes' ? [] : watches);
   // Not a spread: the property may be an instance of a class.
@@ -119,12 +121,14 @@ export function withUnseen(own: Property<ZabProcess>): {
     mood,
     watches,
     knows,
+    alsoKnows,
+    countsCases,
     init: () => own.init(),
     copy: (ghost) => own.copy(ghost),
     deadlineUs: (ghost) => own.deadlineUs(ghost),
-    observe: (ghost, seen, states, shared) => {
+    observe: (ghost, seen, states, shared, also) => {
       unseen.delete(seen.kind);
-      return own.observe(ghost, seen, states, shared);
+      return own.observe(ghost, seen, states, shared, also);
     },
   };
   return { watched, unseen };

@@ -22,6 +22,7 @@ import {
   Backlog,
   type Disk,
   type Finding,
+  HELD,
   type ProcessStates,
   type Property,
   SharedLog,
@@ -104,7 +105,8 @@ export class Watch {
     if (this.property.alsoKnows?.watches.includes(kind))
       this.property.alsoKnows.note(this.also, seen, this.states());
     if (!watches.includes(kind)) return null;
-    return this.property.observe(this.ghost, seen, this.states(), this.known, this.also);
+    const finding = this.property.observe(this.ghost, seen, this.states(), this.known, this.also);
+    return finding === HELD ? null : finding;
   }
 
   // What a server has.

@@ -1,6 +1,6 @@
 /**
  * Why a run broke: the shortest causal chain from a fault to the violation, in at most twelve lines of
- * narration.
+ * narration. If servers make no progress: one turn of the loop that they are in.
  */
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { Failure } from '../../run/failure.ts';
@@ -14,12 +14,16 @@ import type { ZabRun } from '../../run/runWith.ts';
 import { pastOf, wayBack } from './causes.ts';
 import { selectRows } from './selectRows.ts';
 import { traceToBreach, type PathToBreach } from './traceToBreach.ts';
+import { lastTurn, type Loop } from './loop.ts';
+import { stateOrigins, syncOnWays } from './stateOrigins.ts';
 import { missingEventRows } from './missingEvent.ts';
 import { isAboutAnswers, rowsAbout } from './subject.ts';
 
 export interface Explanation {
   /** From fault to breach, in the order of the run. */
   readonly lines: readonly Line[];
+  /** If the servers repeated the same steps instead of making progress: the turn that `lines` end with. */
+  readonly loop: Loop | null;
   /** As a story writes it. */
   readonly property: string;
   /** The statement of the property, or the assertion of the model that failed. */
@@ -32,6 +36,8 @@ export interface Explanation {
 
 /** A longer chain is hard to read. */
 const LINES_MAX = 12;
+/** A turn has an election and its failure, on each server. */
+const LINES_WITH_LOOP_MAX = 30;
 
 /**
  * Runs the scenario again up to the breach.
@@ -51,17 +57,25 @@ export function explainFailure(
   const { property } = failure;
   const { about, removals, syncs } = rowsAbout({ property, values }, rows, pastOf(rows, ends));
   const ways = [...ends, ...removals].map((end) => wayBack(rows, end));
-  const last = retraced.breach.length > 0 || failure.message !== null ? [] : missingEventRows(rows, lines);
+  const isMissing = retraced.breach.length === 0 && failure.message === null;
+  const last = isMissing ? missingEventRows(rows, lines) : [];
+  const turn = isMissing ? lastTurn(rows, lines, failure.atUs) : null;
+  // In a loop, each server that takes part decides the same again and again.
+  const decisions =
+    turn === null ? [...ends.slice(-1), ...syncOnWays(rows, [...ways.flat(), ...syncs])] : turn.rows;
   const choice = {
     rows,
     lines,
-    ways,
-    ends: [...(last.length > 0 ? [] : ends), ...last],
+    ways: turn === null ? ways : [],
+    turn: turn?.rows ?? [],
+    ends: last.length > 0 ? last.filter((row) => row < (turn?.rows[0] ?? rows.length)) : ends,
+    origins: stateOrigins(rows, decisions),
     about: [...about, ...removals, ...syncs],
     isAboutClients: isAboutAnswers(property) || ends.some((end) => isOfClient(scenario, rows[end])),
   };
   return {
-    lines: selectRows(choice, LINES_MAX),
+    lines: selectRows(choice, turn === null ? LINES_MAX : LINES_WITH_LOOP_MAX),
+    loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
     property: failure.property,
     sentence: failure.message === null ? propertySentence(failure.property) : { en: failure.message },
     atUs: failure.atUs,

@@ -11,6 +11,10 @@ export interface Selection {
   readonly ways: readonly (readonly number[])[];
   /** Rows of the breach. */
   readonly ends: readonly number[];
+  /** Rows of one turn of a loop. */
+  readonly turn: readonly number[];
+  /** Rows that produced the state which the fatal decision read. */
+  readonly origins: readonly number[];
   /** Rows about the transaction that broke the property. */
   readonly about: readonly number[];
   /** Whether answers to clients matter for the property. */
@@ -18,7 +22,7 @@ export interface Selection {
 }
 
 /** Which lines are dropped first if there are too many: those with the highest number. */
-const RANK = { end: 0, fault: 1, about: 2, key: 3, routine: 4, packet: 5 } as const;
+const RANK = { end: 0, fault: 1, origin: 1, about: 2, key: 3, routine: 4, packet: 5 } as const;
 
 /** Steps of every election and recovery: dropped when there are too many lines. */
 const ROUTINE: ReadonlySet<string> = new Set([
@@ -50,6 +54,8 @@ export function selectRows(choice: Selection, most: number): readonly Line[] {
     if (known === undefined || known.rank > rank) ranked.set(row, { line, rank });
   };
   for (const way of choice.ways) for (const row of linesOfWay(choice, way)) add(row, rankOf(choice, row));
+  for (const row of choice.turn) add(row, rankOf(choice, row));
+  for (const row of choice.origins) add(row, RANK.origin);
   for (const row of choice.about) add(row, RANK.about);
   for (const row of choice.ends) add(row, RANK.end);
   for (const { line } of ranked.values()) addReason(choice, line, add);

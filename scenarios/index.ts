@@ -57,7 +57,7 @@ export { describeSwarm } from './search/fuzz/describeSwarm.ts';
 export { drawStory } from './search/fuzz/drawStory.ts';
 export { type FuzzCase, fuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
 export { ASSERTION, type Failure, failureOf } from './run/failure.ts';
-export { type KnownBug, knownBugBehind } from './run/knownBug.ts';
+export { knownBugBehind } from './run/knownBug.ts';
 export { type Played, type PlayOptions, playStory } from './run/play.ts';
 export { type ProfileName, profileNames } from './search/fuzz/swarmSettings.ts';
 export { type SearchName, searchNames } from './search/fuzz/swarmSettings.ts';
@@ -188,7 +188,14 @@ export { type LossReason, type LostSession, lostSessions } from './analysis/expl
 export { isRecorded, readRecorded, type RecordedPart } from './live/readRecorded.ts';
 export { RECORDED_BYTES_MAX } from './story/inputs/liveInput.ts';
 export { beginRun, type RunOptions, runScenario } from './run/run.ts';
-export { breachesOf, type RunResult, resultOf, type OpenBugs, type ServerResult } from './run/runResult.ts';
+export {
+  breachesOf,
+  type RunResult,
+  resultOf,
+  type KnownBug,
+  type OpenBugs,
+  type ServerResult,
+} from './run/runResult.ts';
 export { type RunParts, type ZabRun } from './run/runWith.ts';
 export {
   after,
@@ -259,4 +266,5 @@ export { stories, storyNamed } from './story/builtIn/stories.ts';
 export type { Story, StoryGroup, StoryTitle } from './story/builtIn/story.ts';
 export { VERSION } from './run/version.ts';
 export type { ExpectationResult } from './run/expectations/expectationResult.ts';
-export { withOpenBugs } from './run/openBugs.ts';
+export { withKnownBugs, withOpenBugs } from './run/openBugs.ts';
+export { byResult, type CountedVerdict, type PropertyResult, propertyResult } from './run/propertyResults.ts';

@@ -123,6 +123,10 @@ export class PlanProgress {
     this.findNext();
   }
 
+  isLeft(index: number): boolean {
+    return (this.counts.left[index] ?? 0) > 0;
+  }
+
   /** Some `when` may have been waiting for it. */
   observe(observation: SeenObservation): void {
     const { plan, waiting } = this.outline;

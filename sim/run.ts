@@ -18,6 +18,8 @@ export interface Judgement<Expectation> {
   readonly met: boolean;
   /** If it is not met: what was found instead, as the protocol describes it; undefined if it says nothing. */
   readonly found?: unknown;
+  /** If it is met: why that says nothing about the run, as the protocol describes it; undefined if it does say something. */
+  readonly doubt?: unknown;
   readonly atUs: number;
   /** Row of the trace. */
   readonly row: number;
@@ -45,6 +47,8 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
   judge(expectation: Expectation, world: World<State, V>, run: Run<State, V, Expectation>): boolean;
   /** Describes what was found instead of an expectation that is not met: plain data. */
   describe?(expectation: Expectation, world: World<State, V>, run: Run<State, V, Expectation>): unknown;
+  /** Describes why an expectation that is met says nothing about the run: plain data, or null. */
+  doubt?(expectation: Expectation, run: Run<State, V, Expectation>): unknown;
 }
 
 export class Run<State, V extends Vocabulary, Expectation> {
@@ -171,6 +175,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
     return this.monitors.ghostOf(name);
   }
 
+  /** The steps of the plan that have not happened yet, or not as often as they should. */
+  get stepsLeft(): Plan<Expectation> {
+    return this.setting.plan.filter((_step, index) => this.progress.isLeft(index));
+  }
+
   /** How many of the anchored steps happened where they had. */
   get faithfulSteps(): number {
     return this.anchored?.faithful ?? 0;
@@ -224,7 +233,13 @@ export class Run<State, V extends Vocabulary, Expectation> {
     const { expectation } = action;
     const met = setting.judge(expectation, world, this);
     const found = met ? undefined : setting.describe?.(expectation, world, this);
-    const judged = { expectation, met, ...(found === undefined ? {} : { found }) };
+    const doubt = met ? (setting.doubt?.(expectation, this) ?? null) : null;
+    const judged = {
+      expectation,
+      met,
+      ...(found === undefined ? {} : { found }),
+      ...(doubt === null ? {} : { doubt }),
+    };
     const row = world.addOutsideRow('expect', -1, judged);
     this.judgements = [...this.judgements, { ...judged, atUs: world.nowUs, row }];
     return false;

@@ -1,4 +1,4 @@
-/** Names the known bug that makes an old release violate a property: with its fix alone, the same story holds. */
+/** Names the known bug, fixed since or still open, that makes a release violate a property: with its fix alone, the same story holds. */
 import {
   DEFAULT_RELEASE,
   fixedIn,
@@ -6,40 +6,60 @@ import {
   openBugs,
   type Release,
   rulesOfFixes,
+  type VariantName,
 } from '../../model/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
-import { playStory } from './play.ts';
-
-export interface KnownBug {
-  /**
-   * Its JIRA id; where none is known, the name of the rule in docs/releases.md. Several where only their fixes together
-   * help.
-   */
-  readonly names: readonly string[];
-  /** The first modelled release with all of these fixes; null: none has them. */
-  readonly fixedIn: Release | null;
-}
+import { type Played, playStory } from './play.ts';
+import type { KnownBug } from './runResult.ts';
 
 /** Longer runs take too long to try some twenty fixes. */
 const EVENTS_MAX = 300_000;
 
-type Ensemble = ResolvedScenario['run']['ensemble'];
+type Story = ResolvedScenario['run'];
 
 /**
  * @param scenario - A story that violates the property, the shorter the better.
- * @returns Null if fixes of later releases do not help.
+ * @returns Null if no known fix helps, or if the story does not violate the property.
  */
-export function knownBugBehind(scenario: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
-  const { ensemble } = scenario.run;
-  const holdsWith = (change: Partial<Ensemble>, story = scenario.run): boolean => {
-    const run = { ...story, ensemble: { ...ensemble, ...change } };
-    const { failure, isCutShort } = playStory({ run }, { property, eventsMax: EVENTS_MAX });
-    return failure === null && !isCutShort;
-  };
-  const release = oldestOf(scenario);
+export function knownBugBehind({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
+  const open = openBugsIn(run);
+  if (open.length === 0 && fixesAfter(oldestOf(run)).length === 0) return null;
+  if (play(run, property).failure === null) return null;
+  const fixed = fixedBugBehind(run, property);
+  if (fixed !== null || open.length === 0 || !holds(withOpenBugsFixed(run, open), property)) return fixed;
+  return { names: openBugsBehind(run, open, (story) => holds(story, property)), fixedIn: null };
+}
+
+/** @returns Whether the story no longer violates the property once this bug is fixed. */
+export const isBehind = ({ names, fixedIn: release }: KnownBug, run: Story, property: string): boolean =>
+  holds(release === null ? withOpenBugsFixed(run, names) : withFixes(run, names), property);
+
+/**
+ * @param suspects - Open bugs that are on in the story.
+ * @param isAsIfFixed - Whether a story ends as it does with all of them fixed. With none of them fixed it does not.
+ * @returns Those that must be fixed for that.
+ */
+export const openBugsBehind = (
+  run: Story,
+  suspects: readonly VariantName[],
+  isAsIfFixed: (story: Story) => boolean,
+): readonly VariantName[] => needed(suspects, (names) => isAsIfFixed(withOpenBugsFixed(run, names)));
+
+/** A story has all open bugs, or those that it names as variants. */
+const openBugsIn = ({ ensemble }: Story): readonly VariantName[] =>
+  openBugs.filter((bug) => ensemble.bugs === 'as-released' || ensemble.variants.includes(bug));
+
+function withOpenBugsFixed(run: Story, names: readonly string[]): Story {
+  const on = new Set([...run.ensemble.variants, ...openBugsIn(run)]);
+  const variants = [...on].filter((name) => !names.includes(name));
+  return { ...run, ensemble: { ...run.ensemble, bugs: 'fixed', variants } };
+}
+
+function fixedBugBehind(run: Story, property: string): KnownBug | null {
+  const release = oldestOf(run);
   const fixes = fixesAfter(release);
-  const holdsWithFixes = (names: readonly string[]): boolean =>
-    holdsWith({ rules: rulesOfFixes(names, release) });
+  const holdsWithFixes = (names: readonly string[], story = run): boolean =>
+    holds(withFixes(story, names), property);
   const sufficient = fixes.filter((name) => holdsWithFixes([name]));
   const bugs = sufficient.filter((name) => name.startsWith('ZOOKEEPER-'));
   const candidates = bugs.length > 0 ? bugs : sufficient;
@@ -47,33 +67,44 @@ export function knownBugBehind(scenario: Pick<ResolvedScenario, 'run'>, property
   const isNecessary = (name: string): boolean => !holdsWithFixes(fixes.filter((other) => other !== name));
   // Where several hide it, its own fix is the one that holds with other delays, too.
   const safest = (): string | undefined => {
-    const stories = withOtherDelays(scenario.run);
-    const held = candidates.map(
-      (one) => stories.filter((story) => holdsWith({ rules: rulesOfFixes([one], release) }, story)).length,
-    );
+    const stories = withOtherDelays(run);
+    const held = candidates.map((one) => stories.filter((story) => holdsWithFixes([one], story)).length);
     return candidates[held.indexOf(Math.max(...held))];
   };
   const name = candidates.length < 2 ? candidates[0] : (candidates.find(isNecessary) ?? safest());
   if (name !== undefined) return { names: [name], fixedIn: fixedIn([name], release) };
-  if (fixes.length > 0 && holdsWithFixes(fixes)) {
-    const needed = fixes.reduce<readonly string[]>((left, each) => {
-      const fewer = left.filter((other) => other !== each);
-      return holdsWithFixes(fewer) ? fewer : left;
-    }, fixes);
-    return { names: needed, fixedIn: fixedIn(needed, release) };
-  }
-  if (ensemble.bugs !== 'as-released') return null;
-  const open = openBugs.find((bug) => {
-    const variants = [...ensemble.variants, ...openBugs.filter((other) => other !== bug)];
-    return holdsWith({ bugs: 'fixed', variants });
-  });
-  return open === undefined ? null : { names: [open], fixedIn: null };
+  if (fixes.length === 0 || !holdsWithFixes(fixes)) return null;
+  const names = needed(fixes, holdsWithFixes);
+  return { names, fixedIn: fixedIn(names, release) };
+}
+
+/** @returns Of fixes that are enough together, those that cannot be left out. */
+const needed = <Name>(
+  fixes: readonly Name[],
+  areEnough: (names: readonly Name[]) => boolean,
+): readonly Name[] =>
+  fixes.reduce((left, each) => {
+    const fewer = left.filter((other) => other !== each);
+    return areEnough(fewer) ? fewer : left;
+  }, fixes);
+
+const withFixes = (run: Story, names: readonly string[]): Story => ({
+  ...run,
+  ensemble: { ...run.ensemble, rules: rulesOfFixes(names, oldestOf(run)) },
+});
+
+const play = (run: Story, property: string): Played =>
+  playStory({ run }, { property, eventsMax: EVENTS_MAX });
+
+function holds(run: Story, property: string): boolean {
+  const { failure, isCutShort } = play(run, property);
+  return failure === null && !isCutShort;
 }
 
 const VARIATIONS = 24;
 
 /** @returns The story with other seeds, and with disks that take from no time to a few milliseconds. */
-const withOtherDelays = (run: ResolvedScenario['run']): readonly ResolvedScenario['run'][] =>
+const withOtherDelays = (run: Story): readonly Story[] =>
   Array.from({ length: VARIATIONS }, (_, index) => ({
     ...run,
     seed: index % 2 === 0 ? run.seed : `variation ${index}`,
@@ -81,7 +112,7 @@ const withOtherDelays = (run: ResolvedScenario['run']): readonly ResolvedScenari
   }));
 
 /** Servers may run different releases. */
-function oldestOf({ run }: Pick<ResolvedScenario, 'run'>): Release {
+function oldestOf(run: Story): Release {
   const own = run.ensemble.servers.flatMap(({ release }) => release ?? []);
   const all = [run.ensemble.release ?? DEFAULT_RELEASE, ...own];
   return all.toSorted((a, b) => fixesAfter(b).length - fixesAfter(a).length)[0] ?? DEFAULT_RELEASE;

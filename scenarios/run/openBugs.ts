@@ -1,28 +1,50 @@
 /**
- * Whether the outcome of a run depends on bugs that are open in every release of ZooKeeper: the story is run again the other way, and with each of the
- * bugs alone.
+ * Adds to the result of a run what ZooKeeper's known bugs have to do with it: the bug behind each violation, and whether the outcome depends on
+ * bugs that are open in every release. `knownBug.ts` finds the bugs, by running the story again with their fixes.
  */
-import { type BugMode, openBugs, type VariantName } from '../../model/index.ts';
+import { openBugs } from '../../model/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
+import { isBehind, knownBugBehind, openBugsBehind } from './knownBug.ts';
+import { byResult } from './propertyResults.ts';
 import { runScenario } from './run.ts';
-import { breachesOf, type OpenBugs, type RunResult } from './runResult.ts';
+import { breachesOf, type KnownBug, type OpenBugs, type RunResult } from './runResult.ts';
 
 /** Longer runs are not run again. */
 const EVENTS_MAX = 2_000_000;
 
+/** @returns The result with the known bug behind each violation that has one. */
+export function withKnownBugs(scenario: ResolvedScenario, result: RunResult): RunResult {
+  const knownBugs = new Map<string, KnownBug>();
+  for (const { name } of byResult(result.properties).violated) {
+    // One bug often violates several properties, and trying it takes one run instead of dozens.
+    const earlier = [...new Set(knownBugs.values())].find((bug) => isBehind(bug, scenario.run, name));
+    const bug = earlier ?? knownBugBehind(scenario, name);
+    if (bug !== null) knownBugs.set(name, bug);
+  }
+  return knownBugs.size === 0 ? result : { ...result, knownBugs: Object.fromEntries(knownBugs) };
+}
+
 /**
- * @param result - Of the whole run.
- * @returns The result with what is known of open bugs. A story that expects something of a release as it is, and is right, is not at fault for
+ * @param whole - Of the whole run.
+ * @returns The result with its known bugs, and with what is known of open bugs. A story that expects something of a release as it is, and is right, is not at fault for
  * properties that only a known bug of that release breaks.
  */
-export function withOpenBugs(scenario: ResolvedScenario, result: RunResult): RunResult {
+export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunResult {
+  const result = withKnownBugs(scenario, whole);
   const mode = scenario.run.ensemble.bugs ?? 'fixed';
   const same: OpenBugs = { mode, outcomeDependsOn: [] };
   if (!mayMatter(scenario, result)) return { ...result, bugs: same };
-  const other = runScenario(withBugs(scenario, mode === 'fixed' ? 'as-released' : 'fixed'));
+  const resultFor = (run: ResolvedScenario['run']): RunResult => runScenario({ ...scenario, run });
+  const ensemble = { ...scenario.run.ensemble, bugs: mode === 'fixed' ? 'as-released' : 'fixed' } as const;
+  const other = resultFor({ ...scenario.run, ensemble });
   if (outcomeOf(other) === outcomeOf(result)) return { ...result, bugs: same };
   const fixed = mode === 'fixed' ? result : other;
-  const bugs = { mode, outcomeDependsOn: bugsBehind(scenario, fixed) };
+  const outcomeDependsOn = openBugsBehind(
+    { ...scenario.run, ensemble: { ...ensemble, bugs: 'as-released' } },
+    openBugs.filter((bug) => !ensemble.variants.includes(bug)),
+    (run) => outcomeOf(resultFor(run)) === outcomeOf(fixed),
+  );
+  const bugs = { mode, outcomeDependsOn };
   if (mode === 'fixed' || result.isOk) return { ...result, bugs };
   const isOk =
     result.expectations.length > 0 &&
@@ -35,25 +57,6 @@ export function withOpenBugs(scenario: ResolvedScenario, result: RunResult): Run
 const mayMatter = ({ run }: ResolvedScenario, { events }: RunResult): boolean =>
   events <= EVENTS_MAX &&
   run.steps.some(({ action }) => action.do === 'fault' && action.fault.kind !== 'start');
-
-function withBugs(
-  scenario: ResolvedScenario,
-  bugs: BugMode,
-  alone: readonly VariantName[] = [],
-): ResolvedScenario {
-  const { run } = scenario;
-  const variants = [...run.ensemble.variants, ...alone];
-  return { ...scenario, run: { ...run, ensemble: { ...run.ensemble, variants, bugs } } };
-}
-
-/** @returns Each bug that changes the outcome by itself; all of them where only several together do. */
-function bugsBehind(scenario: ResolvedScenario, fixed: RunResult): readonly VariantName[] {
-  const outcome = outcomeOf(fixed);
-  const alone = openBugs.filter(
-    (bug) => outcomeOf(runScenario(withBugs(scenario, 'fixed', [bug]))) !== outcome,
-  );
-  return alone.length === 0 ? openBugs : alone;
-}
 
 /** Where the servers are in the end, what was expected, and what broke. */
 const outcomeOf = ({ leader, servers, expectations, properties }: RunResult): string =>

@@ -1,6 +1,6 @@
 /** The one JSON document that `run --json` prints. Other programs read it: its names are a contract. */
 import { zxidAsHex } from '../../model/index.ts';
-import type { ProcessId, PropertyVerdict } from '../../sim/index.ts';
+import type { ProcessId } from '../../sim/index.ts';
 import type { SyncEntry } from './chronicle.ts';
 import type { Position } from '../text/mistakes/scenarioError.ts';
 import type { Language } from '../text/language.ts';
@@ -8,7 +8,8 @@ import { say } from '../text/message.ts';
 import { tellWarning } from '../text/mistakes/tellError.ts';
 import type { OutageCause } from './outages/outages.ts';
 import { outageText } from './outages/outageText.ts';
-import type { OpenBugs, RunResult, ServerResult } from './runResult.ts';
+import type { CountedVerdict } from './propertyResults.ts';
+import type { KnownBug, OpenBugs, RunResult, ServerResult } from './runResult.ts';
 
 export interface ResultDocument {
   readonly scenario: string;
@@ -30,7 +31,7 @@ export interface ResultDocument {
   /** When several servers called themselves leader. */
   readonly rivalLeaders: readonly RivalLeadersEntry[];
   readonly expectations: readonly ExpectationEntry[];
-  readonly properties: readonly Pick<PropertyVerdict, 'name' | 'mood' | 'held' | 'exercised'>[];
+  readonly properties: readonly PropertyEntry[];
   readonly warnings: readonly WarningEntry[];
   /** Whether the run had the bugs that are open in every release, and the ones on which its outcome depends. */
   readonly bugs?: OpenBugs;
@@ -42,6 +43,11 @@ type ServerEntry = Omit<ServerResult, 'lastProcessedZxid' | 'lastLoggedZxid'> & 
   readonly lastProcessedZxid: string | null;
   readonly lastLoggedZxid: string | null;
 };
+
+interface PropertyEntry extends CountedVerdict {
+  /** Only of a violation that comes from a known bug of the release. */
+  readonly knownBug?: KnownBug;
+}
 
 interface OutageEntry {
   readonly fromMs: number;
@@ -120,7 +126,10 @@ export function resultDocument(
       ...(found === null ? {} : { found: say(found, language) }),
       ...(unjudged === null ? {} : { unjudged: say(unjudged, language) }),
     })),
-    properties: properties.map(({ name, mood, held, exercised }) => ({ name, mood, held, exercised })),
+    properties: properties.map(({ name, mood, held, exercised }) => {
+      const knownBug = result.knownBugs?.[name];
+      return { name, mood, held, exercised, ...(knownBug === undefined ? {} : { knownBug }) };
+    }),
     warnings: result.warnings.map((warning, index) => ({
       text: tellWarning(warning, language),
       ...positions[index],

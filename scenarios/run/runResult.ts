@@ -4,6 +4,7 @@ import {
   electedLeader,
   lastLoggedZxid,
   type Phase,
+  type Release,
   type ServerState,
   serverMode,
   type VariantName,
@@ -47,8 +48,20 @@ export interface RunResult {
   readonly warnings: readonly ScenarioWarning[];
   /** Whether the outcome depends on bugs that are open in every release, where that was looked at (`withOpenBugs`). */
   readonly bugs?: OpenBugs;
+  /** By violated property: the bug of the release behind it, where one was looked for and found (`withKnownBugs`). */
+  readonly knownBugs?: Readonly<Record<string, KnownBug>>;
   /** All expectations met, and no property broken but those that the story expects to break. */
   readonly isOk: boolean;
+}
+
+export interface KnownBug {
+  /**
+   * Its JIRA id; where none is known, the name of the rule in docs/releases.md. Several where only their fixes together
+   * help.
+   */
+  readonly names: readonly string[];
+  /** The first modelled release with all of these fixes; null: none has them. */
+  readonly fixedIn: Release | null;
 }
 
 /** Bugs that are open in every release of ZooKeeper. */

@@ -5,7 +5,7 @@
 import { zab, type ZabProcess, type ZabVocabulary } from '../../model/index.ts';
 import { type Actor, type Anchor, type ProcessId, type Property, Run, World } from '../../sim/index.ts';
 import { chronicleOf, chronicleProperty } from './chronicle.ts';
-import { type Instant, isMet } from './expectations/expectation.ts';
+import { type Instant, isMet, notExercised } from './expectations/expectation.ts';
 import type {
   Expectation,
   GivenDecision,
@@ -69,6 +69,7 @@ export function runWith(
     ...(run.inputs === undefined ? {} : { inputs: run.inputs }),
     ...(anchors === undefined ? {} : { anchors }),
     judge: (expectation, at, running) => isMet(expectation, run, instantOf(at, running)),
+    doubt: (expectation, running) => notExercised(expectation, () => running.verdicts()),
     ...(explain === null
       ? {}
       : { describe: (expectation, at, running) => explain(expectation, run, instantOf(at, running)) }),

@@ -194,5 +194,7 @@ export const expectationsInEnglish = {
   'unjudged.slowNetwork': () =>
     'messages take longer than the last wait of an election: the outcome depends on the seed',
   'unjudged.tooEarly': () => 'the election may still be running then',
+  'unjudged.notExercised': (p: { properties: readonly string[] }) =>
+    `${quoted(p.properties)} ${p.properties.length === 1 ? 'was' : 'were'} not exercised`,
   'unjudged.neverCame': () => 'the event it waits for did not happen',
 };

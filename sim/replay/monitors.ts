@@ -148,6 +148,15 @@ export class Monitors<State> {
     });
   }
 
+  /** Adds to `totals`, by index of property, the cases that were judged since this was forked from `before`. */
+  addCasesSince(before: Monitors<State>, totals: number[]): void {
+    if (this.knowsTheSame(before)) return;
+    for (let index = 0; index < this.monitors.length; index++) {
+      const cases = (this.monitors[index] as Monitor).cases - (before.monitors[index] as Monitor).cases;
+      totals[index] = (totals[index] ?? 0) + cases;
+    }
+  }
+
   /** @returns What a property knows by itself; undefined where none has this name. */
   ghostOf(name: string): unknown {
     return this.monitors[this.watched.properties.findIndex((property) => property.name === name)]?.ghost;

@@ -6,6 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { Exploration, playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import type { Bound } from '../../scenarios/index.ts';
 import type { ZabBranch } from '../../scenarios/search/explore/hashes.ts';
+import { Monitors } from '../../sim/replay/monitors.ts';
 import { searchAcknowledged } from './acknowledged.ts';
 import { zablab } from '../cli/terminal.ts';
 
@@ -14,6 +15,7 @@ const NOTHING: Bound = { crashes: 0, powerFailures: 0, partitions: 0, writes: 0 
 interface SearchOrder {
   readonly isUnreduced?: boolean;
   readonly waitingMax?: number;
+  readonly withinUs?: number;
 }
 
 const idle: Scenario = {
@@ -43,7 +45,35 @@ function explored(story: Scenario, bound: Partial<Bound>, options: SearchOrder =
 /** More than any of these has: a clock in the state would make it infinite. */
 const STATES_MAX = 10_000;
 
+const casesOf = ({ verdicts }: Exploration, property: string): number | undefined =>
+  verdicts.find(({ name }) => name === property)?.exercised;
+
 describe('a search through every order', () => {
+  it('counts the cases of its own steps, and keeps them when it is saved', () => {
+    const whole = explored(idle, { writes: 1 });
+    expect(casesOf(whole, 'agreement')).toBeGreaterThan(0);
+    expect(casesOf(whole, 'leadership uniqueness')).toBe(0);
+    const resumed = new Exploration(idle, { ...NOTHING, writes: 1 });
+    resumed.search.resume(whole.search.save());
+    expect(resumed.verdicts).toEqual(whole.verdicts);
+  });
+
+  it('fires a watch on the znode that it writes', () => {
+    const firesWatch = (path: string): boolean => {
+      const story: Scenario = {
+        ...idle,
+        steps: [...idle.steps, { at: '1.5s', exists: { path, watch: true, by: 'bob' } }],
+      };
+      const note = vi.spyOn(Monitors.prototype, 'note');
+      explored(story, { writes: 1 }, { withinUs: 1_000 });
+      const kinds = note.mock.calls.map(([{ kind }]) => kind);
+      note.mockRestore();
+      return kinds.includes('watchFired');
+    };
+    expect(firesWatch('/explored')).toBe(true);
+    expect(firesWatch('/other')).toBe(false);
+  });
+
   it('finds the same states with and without sleep sets, by levels and into the depth', () => {
     const reduced = explored(idle, { writes: 1 }).search;
     const whole = explored(idle, { writes: 1 }, { isUnreduced: true }).search;

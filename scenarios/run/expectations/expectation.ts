@@ -25,6 +25,7 @@ import {
 } from '../serverFacts.ts';
 import { JOIN_US, startTimes } from './startTimes.ts';
 import { textOf } from '../../../model/wire/utf8.ts';
+import type { ExpectationMessage } from '../../text/words.ts';
 
 /** What can be looked at when an expectation is judged. */
 export interface Instant {
@@ -207,4 +208,16 @@ function arePropertiesMet(
     const held = verdicts.find((verdict) => verdict.name === name)?.held;
     return held === (kind !== 'breaks');
   });
+}
+
+/** @returns The properties that a `holds` names and that have had no case so far; null if there are none. */
+export function notExercised(
+  expectation: Expectation,
+  verdicts: Instant['verdicts'],
+): ExpectationMessage | null {
+  if (expectation.kind !== 'holds') return null;
+  const properties = verdicts().flatMap(({ name, exercised }) =>
+    exercised === 0 && expectation.properties.includes(name) ? [name] : [],
+  );
+  return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
 }

@@ -18,9 +18,11 @@ export interface ExpectationResult {
 
 export function toldExpectation(
   scenario: ResolvedScenario,
-  { expectation, met, found, atUs }: Pick<Judgement<Expectation>, 'expectation' | 'met' | 'found' | 'atUs'>,
+  { expectation, met, found, doubt, atUs }: Omit<Judgement<Expectation>, 'row'>,
 ): ExpectationResult {
-  const { unjudged } = claimOf(expectation, scenario.run, atUs);
+  // Written by `doubt` in `runWith`.
+  const unjudged =
+    claimOf(expectation, scenario.run, atUs).unjudged ?? (doubt as Expected | undefined) ?? null;
   const text = expectationText(scenario, expectation, atUs);
   // Written by `describe` below `beginRun`.
   return { text, met, found: (found as Expected | undefined) ?? null, unjudged, atUs };

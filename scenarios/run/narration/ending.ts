@@ -1,6 +1,7 @@
 /** The last lines: properties that were broken, and those that held. Expectations have their lines at their own times. */
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { propertySentence } from '../../text/property.ts';
+import { byResult } from '../propertyResults.ts';
 import type { RunResult } from '../runResult.ts';
 import type { Line } from './line.ts';
 
@@ -24,9 +25,7 @@ export function narrateEnding(scenario: ResolvedScenario, result: RunResult): re
     const isBroken = result.properties.some((property) => property.name === name && !property.held);
     if (!isBroken) lines.push({ ...at, weight: 'key', id: 'line.notBroken', params: { name } });
   }
-  const names = result.properties.flatMap(({ name, mood, held }) =>
-    mood !== 'sometimes' && held ? [name] : [],
-  );
+  const names = byResult(result.properties).held.map(({ name }) => name);
   if (names.length > 0) lines.push({ ...at, weight: 'key', id: 'line.propertiesHeld', params: { names } });
   return lines;
 }

@@ -5,7 +5,9 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { isService } from '../../story/resolve/clients.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { clientProcess } from '../../story/resolve/servers.ts';
+import type { CountedVerdict } from '../../run/propertyResults.ts';
 import { beginRun } from '../../run/run.ts';
 import { VERSION } from '../../run/version.ts';
 import { type Bound, budgetOf } from './bound.ts';
@@ -26,6 +28,8 @@ export class Exploration {
   /** How much virtual time may pass; null: any. */
   readonly withinUs: number | null;
   readonly search: Search;
+  /** How many faults, repairs and requests of the story had not happened by its end. The search drops them. */
+  readonly stepsDropped: number;
   private readonly story: Scenario;
   private readonly resolved: ResolvedScenario;
   private readonly cast: Cast;
@@ -37,7 +41,8 @@ export class Exploration {
     this.story = { ...story, ensemble: { ...story.ensemble, clients: Math.max(1, clients) } };
     this.resolved = resolveScenario(this.story);
     this.budget = budgetOf(bound);
-    const root = branchAtEnd(this.resolved);
+    const { root, stepsDropped } = endOf(this.resolved);
+    this.stepsDropped = stepsDropped + endsAfter(this.story, this.resolved);
     const client = clientProcess({ servers }, 1);
     this.cast = { servers, client, through: usedBy(client, root, servers) };
     const hasSessions = story.steps.some(isService) || story.recorded !== undefined;
@@ -61,15 +66,31 @@ export class Exploration {
     });
   }
 
+  /** The properties that the search checks. Cases are those of its steps; what the story did before does not count. */
+  get verdicts(): readonly CountedVerdict[] {
+    const { cases, found } = this.search;
+    return checked.map(({ name, mood }, index) => {
+      const held = found?.properties.includes(name) !== true;
+      return { name, mood, held, exercised: Math.max(cases[index] ?? 0, held ? 0 : 1) };
+    });
+  }
+
   /** @returns What was found, as a story, or null if no times force its order. */
   counterexample(): Scenario | null {
     const { found } = this.search;
     if (found === null) return null;
     const sent: SentTimes = new Map();
-    const root = branchAtEnd(this.resolved, sent);
+    const { root } = endOf(this.resolved, sent);
     const timed = timePath(root, sent, found.path, this.budget, this.cast);
     return timed === null ? null : storyOfPath(this.story, timed, this.cast);
   }
+}
+
+/** @returns How many faults with `for` would end after the story. These ends are not in its plan, unless it serves clients outside. */
+function endsAfter(story: Scenario, { run }: ResolvedScenario): number {
+  if (run.inputs !== undefined) return 0;
+  const { steps } = resolveSteps(story.steps, castOf(story));
+  return steps.filter(({ isEnd, atUs }) => isEnd && atUs !== null && atUs > run.untilUs).length;
 }
 
 /** The server that the client has a session with; the last server, if it has none. */
@@ -83,7 +104,10 @@ function usedBy(client: ProcessId, { world }: ZabBranch, servers: readonly Proce
  * @param sent - Is filled for a replay.
  * @returns The state at the end of a story, with everything that was seen up to there.
  */
-function branchAtEnd({ run: description }: Pick<ResolvedScenario, 'run'>, sent?: SentTimes): ZabBranch {
+function endOf(
+  { run: description }: Pick<ResolvedScenario, 'run'>,
+  sent?: SentTimes,
+): { readonly root: ZabBranch; readonly stepsDropped: number } {
   const keepsDecisions = sent !== undefined;
   const run = beginRun({ run: description }, { isIncomparable: true, isUnchecked: true, keepsDecisions });
   const { world } = run;
@@ -95,5 +119,6 @@ function branchAtEnd({ run: description }: Pick<ResolvedScenario, 'run'>, sent?:
       if (!sent.has(event)) sent.set(event, world.nowUs);
   }
   world.waitUntil(description.untilUs);
-  return Branch.from(world, monitors);
+  const stepsDropped = run.stepsLeft.filter(({ action }) => action.do === 'fault').length;
+  return { root: Branch.from(world, monitors), stepsDropped };
 }

@@ -18,7 +18,8 @@ export interface Cast {
   readonly through: ProcessId;
 }
 
-const PATH = '/explored';
+/** The one znode that a search writes. */
+export const WRITTEN_PATH = '/explored';
 
 /** @returns The same list for the same state: a place in it names the move. */
 export function outsideMoves(
@@ -53,7 +54,14 @@ export function outsideMoves(
   const writes = leftOf(budget, 'writes');
   const about = isRunning(through) ? through : servers.find(isRunning);
   if (writes > 0 && about !== undefined) {
-    const command = { do: 'write', path: PATH, value: String(writes), count: 1, window: 1, session: 'kept' };
+    const command = {
+      do: 'write',
+      path: WRITTEN_PATH,
+      value: String(writes),
+      count: 1,
+      window: 1,
+      session: 'kept',
+    };
     moves.push({
       fault: { kind: 'command', process: client, command, about },
       budget: spent(budget, 'writes'),

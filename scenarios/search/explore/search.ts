@@ -11,7 +11,7 @@ import { isEager } from './eager.ts';
 import { Hashes, nextEvents, type ZabBranch } from './hashes.ts';
 import { type Cast, outsideMoves } from './moves.ts';
 import { rehashed, type SavedStates, States } from './states.ts';
-import { LOOKS_AT_ALL } from './checkedProperties.ts';
+import { checked, LOOKS_AT_ALL } from './checkedProperties.ts';
 import { Words } from './stateHash.ts';
 import { Symmetry } from './symmetry.ts';
 
@@ -62,6 +62,8 @@ export interface SavedSearch {
   readonly transitions: number;
   readonly isByLevel: boolean;
   readonly isSymmetric: boolean;
+  /** By name of property. Older versions did not save it. */
+  readonly cases?: Readonly<Record<string, number>>;
 }
 
 export interface Found {
@@ -90,6 +92,8 @@ export interface SearchOptions {
 export class Search {
   states = new States();
   transitions = 0;
+  /** How many cases each property has judged in these transitions, in the order of `checked`. */
+  cases: number[] = [];
   /** Of the deepest state that was expanded. */
   depth = 0;
   found: Found | null = null;
@@ -165,15 +169,17 @@ export class Search {
       transitions,
       isByLevel,
       isSymmetric: this.symmetry !== null,
+      cases: Object.fromEntries(checked.map(({ name }, index) => [name, this.cases[index] ?? 0])),
     };
   }
 
   /** Continues where a search with the same beginning and bound was saved. */
-  resume({ states, slept, waiting, transitions, isByLevel, isSymmetric }: SavedSearch): void {
+  resume({ states, slept, waiting, transitions, isByLevel, isSymmetric, cases }: SavedSearch): void {
     if (!isSymmetric) this.symmetry = null;
     this.states = States.from(this.withCurrentHashes(states));
     this.slept = [...slept];
     this.transitions = transitions;
+    this.cases = checked.map(({ name }) => cases?.[name] ?? 0);
     this.isByLevel = isByLevel;
     const nodes = waiting.map((node) => ({ ...node, world: null }));
     // Only those of the deepest level are new.
@@ -305,6 +311,7 @@ export class Search {
     sleep: readonly Sleeper[],
   ): void {
     this.transitions++;
+    branch.monitors.addCasesSince(parent.world.branch.monitors, this.cases);
     const depth = parent.depth + 1;
     if (branch.monitors.breachCount > 0) {
       const path = [...this.states.pathTo(parent.index), move];

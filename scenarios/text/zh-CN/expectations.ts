@@ -143,5 +143,6 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'unjudged.race': (p) => `服务器 ${p.server} 的选票更优，并在其他服务器作决定时启动：结果取决于种子`,
   'unjudged.slowNetwork': () => '消息比选举最后的等待更慢：结果取决于种子',
   'unjudged.tooEarly': () => '此时选举可能尚未结束',
+  'unjudged.notExercised': (p) => `性质${quoted(p.properties)}未经检验`,
   'unjudged.neverCame': () => '它等待的事件没有发生',
 };

@@ -1,0 +1,144 @@
+/** A property counts only the cases that it had to judge. */
+import { describe, expect, it } from 'vitest';
+import { properties } from '../../../model/index.ts';
+import {
+  beginRun,
+  ownProperty,
+  resolveScenario,
+  resultDocument,
+  runScenario,
+  type Scenario,
+  stories,
+} from '../../../scenarios/index.ts';
+import { HELD, type PropertyVerdict } from '../../../sim/index.ts';
+
+const claims = properties.filter(({ mood }) => mood !== 'sometimes');
+
+const counts = (verdicts: readonly PropertyVerdict[]): Readonly<Record<string, number>> =>
+  Object.fromEntries(verdicts.map(({ name, exercised }) => [name, exercised]));
+const casesIn = (story: Scenario) => counts(runScenario(resolveScenario(story)).properties);
+
+const storyOf = (...steps: Scenario['steps']): Scenario => ({
+  zablab: 1,
+  ensemble: { servers: 3 },
+  steps,
+  until: '6s',
+});
+const start = { at: '0s', start: 'all' } as const;
+const write = { at: '1s', write: { path: '/x', value: '1', through: 1 } } as const;
+const failover = { at: '2s', kill: 'leader' } as const;
+
+it('each built-in property that must hold sets countsCases', () => {
+  expect(claims.filter(({ countsCases }) => countsCases !== true).map(({ name }) => name)).toEqual([]);
+});
+
+describe('cases', () => {
+  it('a server without a quorum is owed neither a leader nor an answer', () => {
+    expect(casesIn(storyOf({ at: '0s', start: 1 }, write))).toMatchObject({
+      'a leader is established': 0,
+      'a write is answered': 0,
+      'a write reaches everybody': 0,
+      'leadership uniqueness': 0,
+      'one backed leader': 0,
+      'honest tally': 0,
+      'order of votes': 0,
+      'quorum behind a decision': 0,
+      'a leader counts itself': 0,
+      'new epoch is later': 0,
+      'epochs never decrease': 0,
+      'no bad state': 0,
+    });
+  });
+
+  it('what is owed and not due yet is not a case', () => {
+    expect(casesIn({ ...storyOf(start), until: '100ms' })['a leader is established']).toBe(0);
+  });
+
+  it('an election exercises nothing about transactions', () => {
+    expect(casesIn(storyOf(start))).toMatchObject({
+      'leadership uniqueness': 1,
+      'a leader is established': 1,
+      'honest tally': 3,
+      integrity: 0,
+      agreement: 0,
+      'total order': 0,
+      'prefix consistency': 0,
+      'local primary order': 0,
+      contiguity: 0,
+      'history consistency': 0,
+      'log matching': 0,
+      'restart equals memory': 0,
+      'a write reaches everybody': 0,
+    });
+  });
+
+  it('a write exercises nothing about recovery', () => {
+    // Three transactions (the session opens, writes and closes), each on two followers.
+    expect(casesIn(storyOf(start, write))).toMatchObject({
+      integrity: 3,
+      agreement: 6,
+      'log matching': 6,
+      'a write is answered': 1,
+      'leader completeness': 0,
+      'nothing answered is lost': 0,
+      'global primary order': 0,
+      'primary integrity': 0,
+      'truncation durability': 0,
+    });
+  });
+
+  it('the next leader is a case of recovery', () => {
+    expect(casesIn(storyOf(start, write, failover))).toMatchObject({
+      'leadership uniqueness': 2,
+      'a leader is established': 2,
+      'leader completeness': 1,
+      'nothing answered is lost': 1,
+    });
+  });
+
+  it('each property of the protocol holds with cases in some built-in story', () => {
+    const verdicts = stories.flatMap((story) => runScenario(resolveScenario(story)).properties);
+    const protocol = claims.slice(0, claims.findIndex(({ name }) => name === 'a leader counts itself') + 1);
+    const idle = protocol.filter(
+      ({ name }) => !verdicts.some((one) => one.name === name && one.held && one.exercised > 0),
+    );
+    expect(protocol).not.toEqual([]);
+    expect(idle.map(({ name }) => name)).toEqual([]);
+  });
+
+  it('a fork counts for itself', () => {
+    const run = beginRun(resolveScenario(storyOf(start, write, failover)));
+    run.advance(1_500_000);
+    const fork = run.fork();
+    fork.advance(6_000_000);
+    expect(counts(run.verdicts())['leadership uniqueness']).toBe(1);
+    expect(counts(fork.verdicts())['leadership uniqueness']).toBe(2);
+  });
+});
+
+it("a user's property counts each event that it watches, or the cases that it names", () => {
+  const own = (name: string, options: { readonly countsCases?: boolean }) =>
+    ownProperty({
+      name,
+      ...options,
+      watches: ['start'],
+      init: () => null,
+      copy: () => null,
+      observe: (_ghost, { process }) => (process === 1 ? HELD : null),
+    });
+  const result = runScenario(resolveScenario(storyOf(start)), {
+    properties: [own('events', {}), own('cases', { countsCases: true })],
+  });
+  expect(counts(result.properties)).toMatchObject({ events: 3, cases: 1 });
+});
+
+it('`holds` is met by a property that has had no case so far, and says so', () => {
+  const holds = { holds: ['leader completeness'] } as const;
+  const story = storyOf(start, write, { at: '1.5s', expect: holds }, failover, { at: '5s', expect: holds });
+  const { expectations, ok } = resultDocument(runScenario(resolveScenario(story)), 'en');
+  expect(ok).toBe(true);
+  expect(expectations.map(({ met, unjudged }) => [met, unjudged])).toEqual([
+    [true, '"leader completeness" was not exercised'],
+    [true, undefined],
+  ]);
+});

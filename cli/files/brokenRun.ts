@@ -9,7 +9,10 @@ import {
   decisionLine,
   duration,
   type Failure,
+  type KnownBug,
+  knownBugBehind,
   playStory,
+  type Replay,
   replayCapsule,
   type ResolvedScenario,
   resolveScenario,
@@ -36,6 +39,25 @@ export interface BrokenRun {
 /** @returns Null if no property is violated. */
 export const brokenRunOf = (found: FoundStory): BrokenRun | null =>
   found.capsule === undefined ? ofStory(found) : ofCapsule(found.capsule, found);
+
+/** @returns The bug of its release that makes the run fail, or null. */
+export function knownBugOf({
+  shrinkable,
+  failure,
+}: Pick<BrokenRun, 'shrinkable' | 'failure'>): KnownBug | null {
+  const story = failure.own === true ? null : shrinkable();
+  return story === null ? null : knownBugBehind(resolveScenario(story), failure.property);
+}
+
+/** @returns The same for a capsule that has been replayed; null if it no longer fails. */
+export function knownBugOfReplay(capsule: Capsule, replay: Replay): KnownBug | null {
+  const { breaks: isViolated, isExact, failure } = replay;
+  if (!isViolated || failure === null) return null;
+  return knownBugOf({
+    failure,
+    shrinkable: () => (isExact ? capsule.story : breakingStory(capsule, failure)),
+  });
+}
 
 /** If the code has changed since, a capsule may fail only with its recorded decisions. */
 function ofCapsule(capsule: Capsule, { fallbackName, path }: FoundStory): BrokenRun | null {

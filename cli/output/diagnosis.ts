@@ -4,6 +4,7 @@ import {
   type Diagnosis,
   findCause,
   findCauses,
+  type KnownBug,
   moment,
   remedyText,
   type ResolvedScenario,
@@ -18,12 +19,13 @@ import {
 } from '../../scenarios/index.ts';
 import { type Context, printJson } from '../terminal/context.ts';
 import { type Changes, wordsOf } from '../files/changes.ts';
-import { brokenRunOf } from '../files/brokenRun.ts';
+import { brokenRunOf, knownBugOf } from '../files/brokenRun.ts';
 import { withChanges } from '../files/prepareRun.ts';
 import type { FoundStory } from '../files/storySource.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { outageTexts } from './outages.ts';
+import { ensembleText, knownBugLabel, knownBugTexts } from './releaseText.ts';
 import { remedyCommand } from './remedy.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
@@ -38,6 +40,7 @@ interface Diagnosed {
   readonly isStory: boolean;
   /** The property that the run violates. */
   readonly violated: string | null;
+  readonly knownBug: KnownBug | null;
 }
 
 /** Wider lines are hard to read. */
@@ -58,19 +61,21 @@ export function printDiagnosis(
   const resolved = resolveScenario(story, found.fallbackName);
   const isStory = found.kind !== 'configuration';
   const diagnosis = diagnosisOf(story, EVENTS_MAX);
-  const violated = isStory && diagnosis !== null ? (brokenRunOf(found)?.failure.property ?? null) : null;
+  const broken = isStory && diagnosis !== null ? brokenRunOf(found) : null;
+  const violated = broken?.failure.property ?? null;
+  const knownBug = broken === null ? null : knownBugOf(broken);
   const warnings =
     found.warningsIn?.(language) ??
     resolved.warnings.map((warning) => tellWarning(warning, language, word, found.positionOf(warning)));
   for (const line of warnings) io.stderr.write(`${oneLine(line)}\n`);
-  const diagnosed = { word, changes: wordsOf(options), story, resolved, isStory, violated };
+  const diagnosed = { word, changes: wordsOf(options), story, resolved, isStory, violated, knownBug };
   if (options.json === true) printJson(documentOf(diagnosed, diagnosis, context), context);
   else io.stdout.write(`${diagnosisLines(diagnosed, diagnosis, context).join('\n')}\n`);
   return diagnosis?.remedy?.story ?? story;
 }
 
 function diagnosisLines(
-  { word, changes, story, resolved, isStory, violated }: Diagnosed,
+  { word, changes, story, resolved, isStory, violated, knownBug }: Diagnosed,
   diagnosis: Diagnosis | null,
   context: Context,
 ): readonly string[] {
@@ -80,11 +85,9 @@ function diagnosisLines(
   const columns = Math.min(stdout.columns, COLUMNS_MAX);
   const { title } = resolved.texts;
   const { ensemble, seed } = resolved.run;
-  const observers = resolved.run.ensemble.servers.filter(({ role }) => role === 'observer').length;
-  const { release, tickTime, servers } = ensemble;
   const heading = [
     oneLine(context.text({ id: 'run.heading', params: { story: resolved.name, seed } })),
-    context.text({ id: 'run.ensemble', params: { servers: servers.length, observers, release, tickTime } }),
+    ensembleText(ensemble, context),
   ].join(' · ');
   const causes = diagnosis?.hasProblem === true ? findCauses(story, diagnosis.before) : [];
   const command = remedyCommand(word, changes, diagnosis?.remedy ?? null, isStory);
@@ -126,6 +129,7 @@ function diagnosisLines(
             ? []
             : [context.text({ id: 'check.broken', params: { name: fullName(violated, context) } })],
         ],
+        [knownBugLabel(context), knownBugTexts(knownBug, context)],
       ],
       columns,
       paint,
@@ -145,7 +149,7 @@ function nextLines(
 }
 
 function documentOf(
-  { word, changes, story, resolved, isStory, violated }: Diagnosed,
+  { word, changes, story, resolved, isStory, violated, knownBug }: Diagnosed,
   diagnosis: Diagnosis | null,
   context: Context,
 ): Readonly<Record<string, unknown>> {
@@ -178,7 +182,7 @@ function documentOf(
               : {}),
             unavailableMs: remedy.after.outageUs / 1_000,
           },
-    ...(violated === null ? {} : { violated }),
+    ...(violated === null ? {} : { violated, knownBug }),
     text: say(remedyText(diagnosis, resolved.run.ensemble), language),
     next: remedyCommand(word, changes, remedy, isStory),
   };

@@ -1,11 +1,13 @@
 /** Prints a causal chain from a fault to a violated property, then what the property says. */
-import { type Explanation, say } from '../../scenarios/index.ts';
+import { type Explanation, moment, say } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { sentenceLines, outputLines } from './outputLine.ts';
+import { runMessage } from './runTexts.ts';
+import { unbroken } from '../terminal/width.ts';
 
 export function explanationLines(
-  { lines, sentence, values, atUs }: Explanation,
+  { lines, sentence, values, atUs, loop }: Explanation,
   columns: number,
   context: Context,
   paint: Paint,
@@ -16,9 +18,15 @@ export function explanationLines(
   const broken = context.text({ id: 'fuzz.brokenAt', params: { sentence: claim } });
   return [
     ...lines.flatMap((line) => outputLines(line, columns, context, paint)),
+    ...(loop === null
+      ? []
+      : sentenceLines(loop.untilUs, loopText(loop, context), columns, paint, paint.yellow)),
     ...sentenceLines(atUs, broken, columns, paint, paint.red),
   ];
 }
+
+const loopText = ({ fromUs, times }: NonNullable<Explanation['loop']>, context: Context): string =>
+  context.text(runMessage('explained.loop', { from: unbroken(moment(fromUs)), times }));
 
 const withoutStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
 

@@ -1,12 +1,23 @@
 /** The summary of a run: leader, expectations, properties, digest, and what to try next. */
 import { type EnsembleConfig, zxidAsPair } from '../../model/index.ts';
-import { breachesOf, moment, type RunResult, textIn, wrongAddresses } from '../../scenarios/index.ts';
+import {
+  breachesOf,
+  byResult,
+  list,
+  moment,
+  propertyName,
+  type RunResult,
+  say,
+  textIn,
+  wrongAddresses,
+} from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { type Paint, paintServer } from '../terminal/paint.ts';
 import { type Suggestion, suggestions, type TypedRun } from './suggestions.ts';
 import { type Block, table } from '../terminal/table.ts';
 import { outageTexts } from './outages.ts';
+import { knownBugLabel, knownBugTexts } from './releaseText.ts';
 import type { FoundRemedy } from './remedy.ts';
 import { expectationText, propertyTexts } from './verdicts.ts';
 import { padEnd, unbroken, UNBROKEN_SPACE, widthOf } from '../terminal/width.ts';
@@ -52,6 +63,7 @@ export function outcomeLines(
       context.text({ id: 'run.properties', params: {} }),
       propertyTexts(result, breachesOf(scenario.run), outcome.isDetailed, context, paint),
     ],
+    [knownBugLabel(context), violationBugTexts(result, context)],
     [context.text(runMessage('run.bugs')), openBugsTexts(result, scenario.run.ensemble, context)],
     [context.text(runMessage('run.digest')), [result.digest]],
     [context.text(runMessage('run.events')), [size, ...quiet.map(paint.dim)]],
@@ -104,6 +116,20 @@ function zxidTexts({ servers }: RunResult, context: Context): readonly string[] 
     servers: up.filter(({ lastProcessedZxid }) => lastProcessedZxid === zxid).map(({ id }) => id),
   }));
   return [context.text(runMessage('run.zxids', { groups }))];
+}
+
+/** One line for each bug. It names its properties unless it is behind all violations. */
+function violationBugTexts({ knownBugs = {}, properties }: RunResult, context: Context): readonly string[] {
+  const { violated } = byResult(properties);
+  return [...new Set(Object.values(knownBugs))].flatMap((bug) => {
+    const own = violated.filter(({ name }) => knownBugs[name] === bug);
+    const text = list(
+      own.map(({ name }) => say(propertyName(name), context.language)),
+      context.language,
+    );
+    const aside = own.length === violated.length ? '' : context.text({ id: 'text.aside', params: { text } });
+    return knownBugTexts(bug, context).map((line) => line + aside);
+  });
 }
 
 /** Only where the outcome depends on them. */

@@ -16,6 +16,7 @@ import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { outcomeLines } from './outcome.ts';
 import { outputLines, sentenceLines } from './outputLine.ts';
+import { ensembleText } from './releaseText.ts';
 import type { FoundRemedy } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import type { TypedRun } from './suggestions.ts';
@@ -53,17 +54,15 @@ export class RunOutput {
     const { paint, context } = this;
     const { scenario, settings } = this.about;
     const { title, asks } = scenario.texts;
-    const { servers, release, tickTime, variants } = scenario.run.ensemble;
-    const observers = servers.filter(({ role }) => role === 'observer').length;
+    const { ensemble } = scenario.run;
     if (title !== null) this.print(paint.bold(textIn(title, context.language)));
     const story = context.text({
       id: 'run.heading',
       params: { story: scenario.name, seed: scenario.run.seed },
     });
-    const params = { servers: servers.length, observers, release, tickTime };
-    const heading = `${oneLine(story)} · ${context.text({ id: 'run.ensemble', params })}`;
+    const heading = `${oneLine(story)} · ${ensembleText(ensemble, context)}`;
     for (const line of wrap(heading, this.columns())) this.print(paint.dim(line));
-    for (const name of variants) {
+    for (const name of ensemble.variants) {
       const bug = context.text(
         runMessage('run.variant', {
           name,

@@ -11,6 +11,8 @@ const english = {
   'run.changed': (p: { settings: string }) => `Changed for this run: ${p.settings}`,
   'run.repeats': (p: { lines: number; times: number }) =>
     `${p.lines === 1 ? 'The last line repeats' : `The last ${p.lines} lines repeat`} ${p.times === 1 ? 'once more' : `${grouped(p.times)} more times`}`,
+  'explained.loop': (p: { from: string; times: number }) =>
+    `The steps since ${p.from} begin again: they are one of ${grouped(p.times)} turns of a loop`,
   'run.quiet': (p: { lines: number }) =>
     `${grouped(p.lines)} ${p.lines === 1 ? 'line' : 'lines'} hidden; use --detail to show ${p.lines === 1 ? 'it' : 'them'}`,
   'run.answer': () => 'answer',
@@ -43,6 +45,11 @@ const english = {
   'run.events': () => 'events',
   'run.broken': (p: { sentence: string }) => `violated. ${p.sentence}`,
   'run.brokenAsExpected': () => 'violated, as this story expects',
+  'run.held': (p: { held: number; notExercised: number }) =>
+    `${p.held} held${p.notExercised === 0 ? '' : `, ${p.notExercised} not exercised`}`,
+  'result.violated': (_: { cases: number }) => 'violated',
+  'result.held': (p: { cases: number }) => `held in ${grouped(p.cases)} ${p.cases === 1 ? 'case' : 'cases'}`,
+  'result.notExercised': (_: { cases: number }) => 'not exercised',
   'run.reached': (p: { names: string }) => `reached: ${p.names}`,
   'run.othersNotReached': (p: { count: number }) =>
     `${p.count} ${p.count === 1 ? 'other was' : 'others were'} not reached: use --detail to list ${p.count === 1 ? 'it' : 'them'}`,
@@ -72,6 +79,7 @@ const chinese: Translation<typeof english> = {
   'run.variant': (p) => `已打开的缺陷：${p.title}（${p.name}）`,
   'run.changed': (p) => `本次运行改动了故事：${p.settings}`,
   'run.repeats': (p) => `以上 ${p.lines} 行又重复了 ${grouped(p.times)} 次`,
+  'explained.loop': (p) => `从 ${p.from} 起的步骤再次开始：这是循环中的一轮，共 ${grouped(p.times)} 轮`,
   'run.quiet': (p) => `略去 ${grouped(p.lines)} 行：--detail 全部讲述`,
   'run.answer': () => '答案',
   'run.leader': () => '领导者',
@@ -103,6 +111,10 @@ const chinese: Translation<typeof english> = {
   'run.events': () => '事件',
   'run.broken': (p) => `被破坏。${p.sentence}`,
   'run.brokenAsExpected': () => '被破坏，正如本故事所预期',
+  'run.held': (p) => `${p.held} 项成立${p.notExercised === 0 ? '' : `，${p.notExercised} 项未经检验`}`,
+  'result.violated': () => '被破坏',
+  'result.held': (p) => `检验 ${grouped(p.cases)} 次，均成立`,
+  'result.notExercised': () => '未经检验',
   'run.reached': (p) => `出现过：${p.names}`,
   'run.othersNotReached': (p) => `另有 ${p.count} 项未出现：--detail 逐一列出`,
   'run.notReached': (p) => `本次运行未出现：${p.names}`,

@@ -1,9 +1,12 @@
 /** The result of each expectation and property, one line each. */
 import {
+  byResult,
+  type CountedVerdict,
   type ExpectationResult,
   list,
   moment,
   propertyName,
+  propertyResult,
   propertySentence,
   type RunResult,
   say,
@@ -37,34 +40,22 @@ export function expectationText(
   return `${paint.red(NO)} ${claim}${paint.red(because(why, context))}`;
 }
 
-/**
- * Properties that broke or need an explanation, one a line; those that held, in one line; then milestones.
- */
+/** Violated properties, one a line; then those that held or were not exercised; then milestones. */
 export function propertyTexts(
-  { properties, leader }: RunResult,
+  { properties }: RunResult,
   breaks: readonly string[],
   isDetailed: boolean,
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const claims = properties.filter(({ mood }) => mood !== 'sometimes');
   const milestones = properties.filter(({ mood }) => mood === 'sometimes');
-  // "A leader is established" next to "leader none" is confusing without its conditions.
-  const isPuzzling = ({ mood, held }: PropertyVerdict): boolean =>
-    held && mood === 'eventually' && leader === null;
-  const held = claims.filter((verdict) => verdict.held && !isPuzzling(verdict));
   const reached = milestones.filter((verdict) => verdict.held);
   const notReached = milestones.filter((verdict) => !verdict.held);
   return [
-    ...claims
-      .filter((verdict) => !held.includes(verdict))
-      .map((verdict) => {
-        const said = isPuzzling(verdict) ? because(sentenceOf(verdict, context), context) : '';
-        return verdictText(verdict, breaks.includes(verdict.name), context, paint) + said;
-      }),
-    ...(isDetailed
-      ? held.map((verdict) => verdictText(verdict, false, context, paint))
-      : heldTogether(held, context, paint)),
+    ...byResult(properties).violated.map((verdict) =>
+      violationText(verdict, breaks.includes(verdict.name), context, paint),
+    ),
+    ...heldTexts(properties, isDetailed, context, paint),
     ...milestoneTexts('run.reached', reached, context),
     ...(isDetailed
       ? milestoneTexts('run.notReached', notReached, context)
@@ -72,10 +63,37 @@ export function propertyTexts(
   ];
 }
 
-function heldTogether(held: readonly PropertyVerdict[], context: Context, paint: Paint): readonly string[] {
-  if (held.length === 0) return [];
-  const names = held.map(({ name }) => say(propertyName(name), context.language));
-  return [`${paint.green(YES)} ${list(names, context.language)}`];
+/**
+ * @returns "14 held, 23 not exercised"; in detail also a line for each of them, with its count. Violated properties and those of the mood
+ *   `sometimes` are left to the caller.
+ */
+export function heldTexts(
+  verdicts: readonly CountedVerdict[],
+  isDetailed: boolean,
+  context: Context,
+  paint: Paint,
+): readonly string[] {
+  const { held, notExercised } = byResult(verdicts);
+  if (held.length + notExercised.length === 0) return [];
+  const summary = `${held.length === 0 ? NEUTRAL : paint.green(YES)} ${heldSummary(verdicts, context)}`;
+  if (!isDetailed) return [summary];
+  const lines = [...held, ...notExercised].map((verdict) => {
+    const mark = verdict.exercised === 0 ? NEUTRAL : paint.green(YES);
+    return `${mark} ${resultText(verdict, context)}`;
+  });
+  return [summary, ...lines];
+}
+
+/** @returns "14 held, 23 not exercised". */
+export function heldSummary(verdicts: readonly CountedVerdict[], context: Context): string {
+  const { held, notExercised } = byResult(verdicts);
+  return context.text(runMessage('run.held', { held: held.length, notExercised: notExercised.length }));
+}
+
+/** @returns The name of a property and its result: "integrity: held in 3 cases". */
+export function resultText(verdict: CountedVerdict, context: Context): string {
+  const result = runMessage(`result.${propertyResult(verdict)}`, { cases: verdict.exercised });
+  return fullName(verdict.name, context) + because(context.text(result), context);
 }
 
 const countedText = (count: number, context: Context): readonly string[] =>
@@ -94,15 +112,14 @@ function milestoneTexts(
   return [`${NEUTRAL} ${context.text(runMessage(id, { names: list(named, context.language) }))}`];
 }
 
-function verdictText(
+function violationText(
   verdict: PropertyVerdict,
   isExpectedToBreak: boolean,
   context: Context,
   paint: Paint,
 ): string {
-  const { held, found } = verdict;
+  const { found } = verdict;
   const name = fullName(verdict.name, context);
-  if (held) return `${paint.green(YES)} ${name}`;
   const when = found === null ? '' : paint.dim(aside(at(found.atUs), context));
   const sentence = sentenceOf(verdict, context);
   return isExpectedToBreak

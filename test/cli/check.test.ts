@@ -106,7 +106,7 @@ describe('zablab check', () => {
     expect(code).toBe(2);
     expect(linesOf(out).map((line) => line.replaceAll(/ +/g, ' '))).toEqual([
       '✗ wrong/a.yaml invalid story: line 4, column 22',
-      expect.stringMatching(/^✓ wrong\/b\.yaml \d+ events, 5\.000 s$/) as string,
+      expect.stringMatching(/^✓ wrong\/b\.yaml \d+ events, 5\.000 s; \d+ held, \d+ not exercised$/) as string,
       '✗ wrong/c.json invalid story: line 1, column 13',
       '✗ wrong/d.yaml invalid story',
     ]);

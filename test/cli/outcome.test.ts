@@ -51,11 +51,9 @@ describe('the summary of a run', () => {
   it('explains why there is no leader although a server is LEADING', async () => {
     const { out } = await zablab(['run', 'half-is-a-quorum']);
     expect(out).toMatch(/^leader +none \(2 and 4 are LEADING without the votes of a quorum\)$/m);
-    expect((await zablab(['run', 'two-of-five'])).out).toMatch(/✓ a leader is established: \w/);
   });
 
   it('prints Chinese names of properties, followed by the names that stories use', async () => {
-    expect((await zablab(['run', 'all-at-once', '--lang', 'zh-CN'])).out).toContain('✓ 领导者唯一、');
     const { out } = await zablab(['run', 'all-at-once', '--lang', 'zh-CN', '--detail']);
     expect(out).toContain('✓ 领导者唯一（leadership uniqueness）');
     expect(out).not.toContain('vote changed');

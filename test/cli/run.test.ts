@@ -72,7 +72,7 @@ describe('zablab run', () => {
     expect(out).toMatch(/^leader +server 3 \(epoch 1\)$/m);
     expect(out).toMatch(/^zxid +1\.0 on /m);
     expect(out).toMatch(/^digest +[0-9a-f]{16}$/m);
-    expect(out).toContain('✓ leadership uniqueness');
+    expect(out).toMatch(/^properties +✓ \d+ held, \d+ not exercised$/m);
     expect(out).toContain('zablab run fresh-five --set start.4=0.5s');
     expect(out).not.toContain('\u001b');
   });
@@ -202,7 +202,12 @@ describe('zablab run --json', () => {
     expect(digest).toMatch(/^[0-9a-f]{16}$/);
     expect(events).toBeGreaterThan(0);
     expect(expectations).toContainEqual({ text: '1, 2, 4 and 5 follow 3', met: true });
-    expect(properties).toContainEqual({ name: 'leadership uniqueness', mood: 'always', held: true });
+    expect(properties).toContainEqual({
+      name: 'leadership uniqueness',
+      mood: 'always',
+      held: true,
+      exercised: 1,
+    });
     expect(err).toContain('3 is LEADING');
   });
 

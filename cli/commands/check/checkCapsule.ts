@@ -4,6 +4,8 @@ import type { Context } from '../../terminal/context.ts';
 import type { CheckedFile } from './checkedFiles.ts';
 import { capsuleIn } from '../../files/storySource.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { withKnownBugText } from '../../output/releaseText.ts';
+import { knownBugOfReplay } from '../../files/brokenRun.ts';
 import { type Candidate, plain } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 
@@ -17,11 +19,16 @@ export const capsuleCandidate = (
   folder,
   run: async () => {
     const capsule = capsuleIn(open());
-    const { breaks, isExact, fidelity, failure } = replayCapsule(capsule);
+    const replayed = replayCapsule(capsule);
+    const { breaks, isExact, fidelity, failure } = replayed;
+    const knownBug = knownBugOfReplay(capsule, replayed);
     const { digest, seed, events } = capsule;
     const property = fullName(capsule.failure.property, context);
     const { percent } = fidelity;
     const endedAtUs = failure?.atUs ?? capsule.failure.atUs;
+    const summary = isExact
+      ? checkMessage('check.capsule', { property, at: moment(endedAtUs) })
+      : checkMessage('check.capsuleMatched', { property, percent });
     return {
       ...plain,
       kind: breaks ? 'passed' : 'failed',
@@ -35,9 +42,8 @@ export const capsuleCandidate = (
                   params: { property, objection: failure?.message ?? null },
                 }),
           ],
-      summary: isExact
-        ? context.text(checkMessage('check.capsule', { property, at: moment(endedAtUs) }))
-        : context.text(checkMessage('check.capsuleMatched', { property, percent })),
+      summary: withKnownBugText(context.text(summary), knownBug, context),
+      knownBug,
       details: context.text(checkMessage('check.output', { seed, digest, events })),
       endedAtUs,
       command: ['replay', shown],

@@ -1,5 +1,10 @@
 /** The JSON document that `check --json` prints. */
-import { type Language, resultDocument, type ResultDocument } from '../../../scenarios/index.ts';
+import {
+  type KnownBug,
+  type Language,
+  resultDocument,
+  type ResultDocument,
+} from '../../../scenarios/index.ts';
 import type { CheckResult, Subject } from './checkResult.ts';
 import { problemsOf } from './problems.ts';
 
@@ -25,6 +30,8 @@ interface Entry {
   readonly details: string | null;
   /** The words of a command that shows more. */
   readonly command: readonly string[] | null;
+  /** Only of a capsule: the bug of the release behind its violation. */
+  readonly knownBug?: KnownBug | null;
   /** The position of the error, if it is known. */
   readonly line?: number;
   readonly column?: number;
@@ -67,6 +74,7 @@ const entryOf = (checked: CheckResult): Entry => ({
   failures: failuresOf(checked),
   details: 'details' in checked ? checked.details : null,
   command: 'command' in checked ? ['zablab', ...checked.command] : null,
+  ...('knownBug' in checked ? { knownBug: checked.knownBug } : {}),
   ...('position' in checked ? checked.position : null),
 });
 

@@ -1,5 +1,5 @@
 /** What `zablab check` checks, and how each came out. */
-import type { Position, RunResult } from '../../../scenarios/index.ts';
+import type { KnownBug, Position, RunResult } from '../../../scenarios/index.ts';
 
 /** `search`: random runs, which have no file. */
 export type Subject = 'story' | 'program' | 'capsule' | 'search';
@@ -23,7 +23,7 @@ export interface Ran extends About {
   readonly warnings: readonly string[];
   /** What is printed if it passed. */
   readonly summary: string;
-  /** Seed, digest and size, from which the run can be identified. */
+  /** Seed, digest and size, from which the run can be identified. A story adds a line for each property. */
   readonly details: string;
   /** Virtual time. */
   readonly endedAtUs: number;
@@ -33,6 +33,8 @@ export interface Ran extends About {
   readonly command: readonly string[];
   /** The failure in the page, if it has an address. */
   readonly link: string | null;
+  /** Only of a capsule: the bug of the release behind its violation. */
+  readonly knownBug?: KnownBug | null;
   /** Only of a story. */
   readonly story: { readonly result: RunResult; readonly warnedAt: readonly (Position | null)[] } | null;
 }

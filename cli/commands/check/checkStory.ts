@@ -1,11 +1,13 @@
 /** Runs a story, and says how it came out. */
 import {
   breachesOf,
+  byResult,
   moment,
   resultOf,
   type RunResult,
   say,
   tellWarning,
+  withKnownBugs,
   withOpenBugs,
 } from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -15,9 +17,12 @@ import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
 import { type Input, storyIn } from '../../files/storySource.ts';
 import { pageParameters } from '../../files/viewTarget.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { withKnownBugText } from '../../output/releaseText.ts';
+import { resultText } from '../../output/verdicts.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../../files/link.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import { type Candidate, plain } from './checkResult.ts';
+import { resultsText } from './storyProperties.ts';
 import { checkMessage } from './texts.ts';
 
 export interface StoryOptions {
@@ -61,8 +66,19 @@ export function storyCandidate(
         warnings: result.warnings.map((warning, index) =>
           tellWarning(warning, context.language, shown, prepared.warnedAt[index]),
         ),
-        summary: context.text(checkMessage('check.story', { events, ended: moment(endedAtUs) })),
-        details: context.text(checkMessage('check.output', { seed, digest, events })),
+        summary: context.text(
+          checkMessage('check.story', {
+            events,
+            ended: moment(endedAtUs),
+            properties: propertiesText(result, context),
+          }),
+        ),
+        details: [
+          context.text(checkMessage('check.output', { seed, digest, events })),
+          ...Object.values(byResult(result.properties))
+            .flat()
+            .map((verdict) => resultText(verdict, context)),
+        ].join('\n'),
         endedAtUs,
         command: ['view', shown, ...wordsOf(changes)],
         link: page === null || failures.length === 0 ? null : linkTo(input, changes, page),
@@ -81,8 +97,15 @@ async function runOnce(
   const listeners = { onRow: null, onSlice: () => {}, isInterrupted };
   if (!(await runInSlices(run, resolved.run.untilUs, listeners))) return null;
   const whole = resultOf(resolved, run);
-  return whole.isOk ? whole : withOpenBugs(resolved, whole);
+  return whole.isOk ? withKnownBugs(resolved, whole) : withOpenBugs(resolved, whole);
 }
+
+/** Violations in a story that passed are those that it expects. */
+const propertiesText = ({ properties, knownBugs = {} }: RunResult, context: Context): string =>
+  [...new Set(Object.values(knownBugs))].reduce(
+    (line, bug) => withKnownBugText(line, bug, context),
+    resultsText(properties, context),
+  );
 
 /** @returns Null if it would be too long. */
 function linkTo(input: Input, changes: Changes, page: string): string | null {
@@ -96,7 +119,7 @@ function linkTo(input: Input, changes: Changes, page: string): string | null {
 }
 
 function failuresOf(
-  { expectations, properties }: RunResult,
+  { expectations, properties, knownBugs }: RunResult,
   expected: readonly string[],
   context: Context,
 ): readonly string[] {
@@ -112,7 +135,8 @@ function failuresOf(
     ...properties
       .filter(({ name, mood, held }) => mood !== 'sometimes' && !held && !expected.includes(name))
       .map(({ name }) => {
-        return context.text({ id: 'check.broken', params: { name: fullName(name, context) } });
+        const line = context.text({ id: 'check.broken', params: { name: fullName(name, context) } });
+        return withKnownBugText(line, knownBugs?.[name] ?? null, context);
       }),
   ];
 }

@@ -6,6 +6,7 @@ import type { CheckResult, Subject } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { problemsOf } from './problems.ts';
+import { totalTexts } from './storyProperties.ts';
 
 export function summaryText(done: readonly CheckResult[], context: Context): string {
   const of = (subject: Subject): number => done.filter((one) => one.subject === subject).length;
@@ -26,7 +27,7 @@ export function summaryText(done: readonly CheckResult[], context: Context): str
   );
 }
 
-/** @returns The summary, and an item for each failure with a command and a link. Ends with a newline. */
+/** @returns The summary, and an item for each failure with a command and a link, and the results of the properties. Ends with a newline. */
 export function markdownReport(done: readonly CheckResult[], context: Context): string {
   const failed = done.filter(({ kind }) => kind !== 'passed');
   const items = failed.flatMap((checked) => {
@@ -46,6 +47,7 @@ export function markdownReport(done: readonly CheckResult[], context: Context): 
     '',
     `${mark} ${summaryText(done, context)}`,
     ...(items.length === 0 ? [] : ['', ...items]),
+    ...totalTexts(done, context).flatMap((line) => ['', line]),
     '',
   ].join('\n');
 }

@@ -11,8 +11,12 @@ const english = {
     `${p.other} ${p.path}: ${p.one} writes the same file`,
   'wrong.budget': (p: { word: string }) =>
     `--fuzz: expected a number of runs such as 500 or a real time such as 60s, found "${p.word}"`,
-  'check.story': (p: { events: number; ended: string }) =>
-    `${grouped(p.events)} ${p.events === 1 ? 'event' : 'events'}, ${p.ended}`,
+  'check.story': (p: { events: number; ended: string; properties: string }) =>
+    `${grouped(p.events)} ${p.events === 1 ? 'event' : 'events'}, ${p.ended}; ${p.properties}`,
+  'check.violated': (p: { held: string; violated: number }) => `${p.held}, ${p.violated} violated`,
+  'check.properties': (p: { isOwn: boolean; results: string }) =>
+    `Properties in ${p.isOwn ? 'your' : 'the built-in'} stories: ${p.results}`,
+  'check.notExercised': (p: { names: string }) => `Not exercised by any of them: ${p.names}`,
   'check.program': (p: { runs: number; ended: string }) => `${runs(p.runs)}, ${p.ended}`,
   'check.capsule': (p: { property: string; at: string }) => `violated again at ${p.at}: ${p.property}`,
   'check.capsuleMatched': (p: { property: string; percent: number }) =>
@@ -74,7 +78,10 @@ const chinese: Translation<typeof english> = {
     `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
   'wrong.sameReport': (p) => `${p.other} ${p.path}：${p.one} 也写入同一个文件`,
   'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,
-  'check.story': (p) => `${grouped(p.events)} 个事件，${p.ended}`,
+  'check.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.properties}`,
+  'check.violated': (p) => `${p.held}，${p.violated} 项被破坏`,
+  'check.properties': (p) => `${p.isOwn ? '你的' : '自带的'}故事中的性质：${p.results}`,
+  'check.notExercised': (p) => `这些故事都未检验：${p.names}`,
   'check.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}`,
   'check.capsule': (p) => `在 ${p.at} 再次被破坏：${p.property}`,
   'check.capsuleMatched': (p) => `再次被破坏，与记录相符 ${p.percent} %：${p.property}`,

@@ -5,7 +5,7 @@
 import { basename, extname } from 'node:path';
 import { explainFailure, type Explanation, lostSessions, tell } from '../../../scenarios/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
-import { brokenRunOf } from '../../files/brokenRun.ts';
+import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
@@ -16,6 +16,7 @@ import { explanationLines } from '../../output/explanationOutput.ts';
 import { lostSessionLines } from './lostSessions.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
 import { findRemedy, hasOutage } from '../../output/remedy.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
@@ -68,17 +69,29 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   ];
   const remedy = findRemedy(word, wordsOf(options), story, null, context, [failure.property]);
   const command = remedy?.command ?? null;
+  const knownBug = knownBugOf(broken);
   const blocks: readonly Block[] = [
+    [knownBugLabel(context), knownBugTexts(knownBug, context)],
     [context.text({ id: 'run.remedy', params: {} }), remedy === null ? [] : [remedy.text]],
     [context.text(explainMessage('next.see')), command === null ? [] : [command]],
   ];
-  const help = remedy === null ? [] : ['', ...table(blocks, columns, paint)];
+  const help = remedy === null && knownBug === null ? [] : ['', ...table(blocks, columns, paint)];
   stdout.write(`${[...lines, ...help].join('\n')}\n`);
   if (options.json === true) {
     const { property: violated, atUs } = failure;
     const chain = chainOf(explanation.lines);
+    const turn = explanation.loop;
+    const loop = turn && { fromMs: turn.fromUs / 1_000, untilMs: turn.untilUs / 1_000, times: turn.times };
     printJson(
-      { ...params, violated, atMs: atUs / 1_000, chain, remedy: remedy && { text: remedy.text, command } },
+      {
+        ...params,
+        violated,
+        atMs: atUs / 1_000,
+        chain,
+        loop,
+        knownBug,
+        remedy: remedy && { text: remedy.text, command },
+      },
       context,
     );
   }

@@ -1,4 +1,4 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
+import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { json, storyOptions } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
 
@@ -37,6 +37,7 @@ export const exploreCommand = {
       'folder for failures (default: zablab-failures)',
       '保存所发现内容的文件夹（默认：zablab-failures）',
     ]),
+    detail: flag(['list each property with its number of cases', '逐一列出每项性质及其检验次数']),
     json,
   },
   examples: [

@@ -7,6 +7,8 @@ import {
   capsuleOf,
   EXPLORED_MAX,
   Exploration,
+  knownBugBehind,
+  resolveScenario,
   type Scenario,
   ScenarioError,
   writeCapsule,
@@ -18,6 +20,7 @@ import { EXIT, InputError } from '../../terminal/errors.ts';
 import { withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { exploredLines, type Explored } from './exploreOutput.ts';
+import { leftOutOf } from './leftOut.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import { SearchFile } from './savedSearch.ts';
@@ -66,10 +69,12 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     interchangeable: search.symmetry?.learners ?? [],
     found: search.found,
     isShortest: search.isByLevel,
-    file: keepFound(exploration, name, folder),
+    ...keepFound(exploration, name, folder),
+    properties: exploration.verdicts,
+    leftOut: leftOutOf(found.scenario, story, bound, exploration),
   };
   if (options.json === true) printJson(documentOf(explored), context);
-  else io.stdout.write(`${exploredLines(explored, context).join('\n')}\n`);
+  else io.stdout.write(`${exploredLines(explored, options, context).join('\n')}\n`);
   if (explored.found !== null) return EXIT.broken;
   if (isInterrupted) return EXIT.interrupted;
   return explored.waiting === 0 ? EXIT.ok : EXIT.incomplete;
@@ -114,12 +119,20 @@ async function searchAll(
   return isInterrupted;
 }
 
-/** @returns Path of the capsule; null if nothing was found, or if its order cannot be forced by latencies alone. */
-function keepFound(exploration: Exploration, name: string, folder: FailureFolder): string | null {
+/** @returns Path of the capsule, and the bug behind it; null if nothing was found, or if its order cannot be forced by latencies alone. */
+function keepFound(
+  exploration: Exploration,
+  name: string,
+  folder: FailureFolder,
+): Pick<Explored, 'file' | 'knownBug'> {
   const [property] = exploration.search.found?.properties ?? [];
   const story = property === undefined ? null : exploration.counterexample();
   const capsule = story === null || property === undefined ? null : capsuleOf(story, { property });
-  return capsule === null ? null : folder.keep(`${name}-explored`, Buffer.from(writeCapsule(capsule)));
+  if (capsule === null) return { file: null, knownBug: null };
+  return {
+    file: folder.keep(`${name}-explored`, Buffer.from(writeCapsule(capsule))),
+    knownBug: knownBugBehind(resolveScenario(capsule.story), capsule.failure.property),
+  };
 }
 
 /** Reads `crashes=1,writes=2`. */
@@ -162,6 +175,9 @@ const documentOf = ({
   found,
   isShortest,
   file,
+  knownBug,
+  properties,
+  leftOut,
 }: Explored): object => ({
   story,
   bound,
@@ -177,4 +193,7 @@ const documentOf = ({
   length: found?.depth ?? null,
   shortest: found !== null && isShortest,
   capsule: file,
+  knownBug,
+  properties,
+  leftOut,
 });

@@ -1,9 +1,20 @@
 /** What `zablab explore` prints. */
-import { type Bound, boundNames, duration, type Found } from '../../../scenarios/index.ts';
+import {
+  type Bound,
+  boundNames,
+  type CountedVerdict,
+  duration,
+  type Found,
+  type KnownBug,
+} from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { commandLines } from '../../search/fuzzOutput.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { knownBugLines } from '../../output/releaseText.ts';
+import { heldTexts } from '../../output/verdicts.ts';
+import { table } from '../../terminal/table.ts';
+import { type LeftOut, leftOutTexts } from './leftOut.ts';
 import { exploreMessage } from './texts.ts';
 
 export interface Explored {
@@ -24,9 +35,19 @@ export interface Explored {
   readonly isShortest: boolean;
   /** The capsule; null without one. */
   readonly file: string | null;
+  readonly knownBug: KnownBug | null;
+  readonly properties: readonly CountedVerdict[];
+  readonly leftOut: LeftOut;
 }
 
-export function exploredLines(explored: Explored, context: Context): readonly string[] {
+/** Wider lines are hard to read. */
+const COLUMNS_MAX = 100;
+
+export function exploredLines(
+  explored: Explored,
+  { detail }: { readonly detail?: boolean },
+  context: Context,
+): readonly string[] {
   const { story, bound, states, steps, depth, waiting, found, isShortest, file } = explored;
   const paint = context.paint(context.io.stdout);
   const limits = boundNames.filter((name) => bound[name] > 0).map((name) => `${name}=${bound[name]}`);
@@ -43,12 +64,20 @@ export function exploredLines(explored: Explored, context: Context): readonly st
         : paint.yellow(
             context.text(exploreMessage('explore.incomplete', { states, expected: explored.expected })),
           );
-    return [...lines, verdict];
+    const blocks = [
+      [
+        context.text({ id: 'run.properties', params: {} }),
+        heldTexts(explored.properties, detail === true, context, paint),
+      ],
+      [context.text(exploreMessage('left.label')), leftOutTexts(explored.leftOut, context)],
+    ] as const;
+    return [...lines, verdict, '', ...table(blocks, Math.min(context.io.stdout.columns, COLUMNS_MAX), paint)];
   }
   for (const name of found.properties) {
     const params = { property: fullName(name, context), steps: found.depth, isShortest };
     lines.push(paint.red(context.text(exploreMessage('explore.found', params))));
   }
+  lines.push(...knownBugLines(explored.knownBug, context));
   if (file === null) return [...lines, context.text(exploreMessage('explore.noCapsule'))];
   const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text(exploreMessage(id));
   return [

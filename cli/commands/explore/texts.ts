@@ -1,5 +1,5 @@
 /** Texts that only `zablab explore` prints. */
-import { count, grouped, type Translation } from '../../../scenarios/index.ts';
+import { count, grouped, list, type Translation } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
@@ -20,6 +20,19 @@ const english = {
     p.isShortest
       ? `"${p.property}" is violated after ${count(p.steps, 'step')} (the shortest path)`
       : `"${p.property}" is violated after ${count(p.steps, 'step')} (a shorter path may exist)`,
+  'left.label': () => 'left out',
+  'left.steps': (p: { steps: number }) =>
+    `${count(p.steps, 'later step')} of the story ("zablab run" takes all steps)`,
+  'left.expectations': () => 'the expectations of the story',
+  'left.progress': (p: { names: string }) => `progress is not checked: ${p.names}`,
+  'left.notExercised': (p: { count: number }) =>
+    `${count(p.count, 'property', 'properties')} that no step exercised (--detail lists all)`,
+  'left.faults': (p: { notTried: readonly string[] }) =>
+    `${p.notTried.length === 0 ? '' : `${list(p.notTried, 'en')} (0 in --bound), and `}all other kinds of faults`,
+  'left.requests': (p: { path: string | null }) =>
+    p.path === null ? 'new requests of clients' : `new requests other than writes to ${p.path}`,
+  'left.timeouts': () => 'timeouts that expire while a message or a disk operation can still complete',
+  'left.time': (p: { within: string }) => `all that comes more than ${p.within} after the end of the story`,
   'explore.noCapsule': () => 'no capsule: latencies alone do not force this order in a normal run',
   'explore.bound': (p: { found: string; known: readonly string[]; most: number }) =>
     `--bound: expected NAME=NUMBER with ${p.known.join(', ')} and numbers up to ${p.most}, found "${p.found}"`,
@@ -45,6 +58,16 @@ const chinese: Translation<typeof english> = {
     p.isShortest
       ? `${p.steps} 步之后违反，没有更短的路径：${p.property}`
       : `${p.steps} 步之后违反，也许有更短的路径：${p.property}`,
+  'left.label': () => '未涵盖',
+  'left.steps': (p) => `故事中之后的 ${p.steps} 个步骤（“zablab run” 会执行全部步骤）`,
+  'left.expectations': () => '故事的预期',
+  'left.progress': (p) => `不检查活性：${p.names}`,
+  'left.notExercised': (p) => `${p.count} 项性质未经任何一步检验（--detail 逐一列出）`,
+  'left.faults': (p) =>
+    `${p.notTried.length === 0 ? '' : `${p.notTried.join('、')}（在 --bound 中为 0），以及`}其他各类故障`,
+  'left.requests': (p) => (p.path === null ? '客户端的新请求' : `写入 ${p.path} 以外的新请求`),
+  'left.timeouts': () => '消息或磁盘操作仍可完成时就到期的超时',
+  'left.time': (p) => `故事结束 ${p.within} 之后的一切`,
   'explore.noCapsule': () => '没有胶囊：在普通运行中，仅靠延迟不能强制这一顺序',
   'explore.bound': (p) =>
     `--bound：应为 名称=数字，名称为 ${p.known.join('、')}，数字最大 ${p.most}，实为 “${p.found}”`,

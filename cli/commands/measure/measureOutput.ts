@@ -7,6 +7,7 @@ import {
   type Situation,
   situations,
 } from '../../../scenarios/index.ts';
+import { ensembleText } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { axis, histogram, scaleOf } from '../../terminal/histogram.ts';
 import { padEnd, padStart, widthOf } from '../../terminal/width.ts';
@@ -70,17 +71,10 @@ export function measureLines(
   const taken = widths.reduce((sum, width) => sum + width + GAP.length, 0);
   const columns = Math.max(PICTURE_MIN, Math.min(PICTURE_MAX, stdout.columns - taken));
   const scale = scaleOf([...times, 1_000_000], columns);
-  const { servers, release, tickTime } = ensemble;
-  const observers = servers.filter(({ role }) => role === 'observer').length;
   const runs = measurements[0]?.samples.length ?? 0;
   return [
     paint.bold(context.text(measureMessage('measure.heading', { runs }))),
-    paint.dim(
-      context.text({
-        id: 'run.ensemble',
-        params: { servers: servers.length, observers, release, tickTime },
-      }),
-    ),
+    paint.dim(ensembleText(ensemble, context)),
     '',
     paint.dim(lineOf(header, axis(scale))),
     ...rows.map(({ cells, lasted }) =>

@@ -5,6 +5,7 @@ import {
   type Capsule,
   decisionLine,
   duration,
+  type KnownBug,
   moment,
   type RecordedDecision,
   type Replay,
@@ -17,6 +18,8 @@ import { openFile, wrongKind } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Paint } from '../../terminal/paint.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
+import { knownBugOfReplay } from '../../files/brokenRun.ts';
 import { capsuleIn, isKnownInput } from '../../files/storySource.ts';
 import { table } from '../../terminal/table.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
@@ -24,6 +27,8 @@ import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
+
+type Replayed = Replay & { readonly knownBug: KnownBug | null };
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -36,7 +41,8 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
     throw wrongKind(word, 'story', takes);
   const capsule = capsuleIn(openFile(word, takes, io));
   try {
-    const replayed = replayCapsule(capsule);
+    const played = replayCapsule(capsule);
+    const replayed = { ...played, knownBug: knownBugOfReplay(capsule, played) };
     const output = options.json === true ? io.stderr : io.stdout;
     const columns = Math.min(output.columns, COLUMNS_MAX);
     output.write(
@@ -54,7 +60,7 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
 function replayLines(
   word: string,
   capsule: Capsule,
-  replayed: Replay,
+  replayed: Replayed,
   columns: number,
   context: Context,
   paint: Paint,
@@ -76,6 +82,7 @@ function replayLines(
     ...wrap(`${mark} ${outcome}`, columns, '  '),
     ...table(
       [
+        [knownBugLabel(context), knownBugTexts(replayed.knownBug, context)],
         [context.text(replayMessage('capsule.fidelity')), [fidelityText]],
         [context.text(replayMessage('capsule.difference')), differenceTexts(capsule, replayed, context)],
       ],
@@ -129,7 +136,7 @@ function decisionText(decision: RecordedDecision | null, capsule: Capsule): stri
   return unbroken(oneLine(isFault ? `${meaning} @${duration(atUs)}` : decisionLine(decision, capsule)));
 }
 
-function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Replay) {
+function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Replayed) {
   return {
     version: ownVersion(),
     capsule: { version: zablab, seed, digest, failure },
@@ -140,6 +147,7 @@ function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Re
     firstDifference: replayed.firstDifference,
     parting: replayed.parting,
     failure: replayed.failure,
+    knownBug: replayed.knownBug,
     ok: replayed.breaks,
   };
 }

@@ -7,6 +7,7 @@ import {
   resultOf,
   type RunResult,
   tellWarning,
+  withKnownBugs,
   withOpenBugs,
   HistoryRecorder,
   type ResolvedScenario,
@@ -157,7 +158,7 @@ async function execute(
   });
   progress.clear();
   const whole = resultOf(resolved, running);
-  const result = isOver && !isCapsule ? withOpenBugs(resolved, whole) : whole;
+  const result = isOver ? (isCapsule ? withKnownBugs : withOpenBugs)(resolved, whole) : whole;
   if (isOver)
     trace?.finish({ digest: result.digest, events: result.events, endedAtMs: result.endedAtUs / 1_000 });
   if (isOver) history?.finish();

@@ -1,9 +1,11 @@
 /** `zablab shell`: the commands of zkCli, to simulated servers or to real ones. */
 import type { Readable } from 'node:stream';
-import { DEFAULT_RELEASE } from '../../../model/index.ts';
+import type { EnsembleConfig } from '../../../model/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { liveOptions } from '../arguments/sharedOptions.ts';
+import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { openBugsFixedTexts } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { liveStory, recorderOf } from '../../live/liveStory.ts';
@@ -29,7 +31,7 @@ export async function shell(
 ): Promise<number> {
   const [first] = words;
   const isForPerson = first === undefined && input.isTTY === true && context.io.stdout.isTTY;
-  const { place, target, release } = await placeOf(options, context, isForPerson);
+  const { place, target, ensemble } = await placeOf(options, context, isForPerson);
   let print = (text: string): void => context.io.stdout.write(text);
   const commandLine = new CommandLine({
     place,
@@ -47,7 +49,7 @@ export async function shell(
       throw new InputError({ id: 'shell.noServer', params });
     }
     if (!isForPerson) return await runScript(first === undefined ? input : words, commandLine, context);
-    context.io.stdout.write(`${welcome(place, { ...options, ...(release && { release }) }, context)}\n`);
+    context.io.stdout.write(`${welcome(ensemble, options, context)}\n`);
     await prompt(commandLine, context, (how) => {
       print = how;
     });
@@ -62,14 +64,18 @@ async function placeOf(
   options: ShellOptions,
   context: Context,
   isForPerson: boolean,
-): Promise<{ readonly place: Place; readonly target: Target; readonly release?: string | undefined }> {
+): Promise<{ readonly place: Place; readonly target: Target; readonly ensemble: EnsembleConfig | null }> {
   const { connect } = options;
   if (connect !== undefined) {
     const option = Object.keys(liveOptions).find((key) => key in options);
     if (option !== undefined) throw new InputError({ id: 'shell.either', params: { option: `--${option}` } });
     const target = realTarget(connect);
     if (target === null) throw new InputError({ id: 'shell.address', params: { found: connect } });
-    return { place: { surroundings: new Network(), simulation: null, targetOf: realTarget }, target };
+    return {
+      place: { surroundings: new Network(), simulation: null, targetOf: realTarget },
+      target,
+      ensemble: null,
+    };
   }
   const story = await liveStory(options.story, options, context);
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
@@ -83,7 +89,7 @@ async function placeOf(
   return {
     place: { surroundings: simulation, simulation, targetOf },
     target: { servers, root: '/' },
-    release: story.ensemble.release,
+    ensemble: resolveScenario(story).run.ensemble,
   };
 }
 
@@ -94,9 +100,12 @@ function realTarget(text: string): Target | null {
   return servers.every((server) => readAddress(server) !== null) ? { servers, root } : null;
 }
 
-function welcome({ simulation }: Place, { connect = '', release }: ShellOptions, context: Context): string {
-  if (simulation === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
-  const params = { servers: simulation.servers.length, release: release ?? DEFAULT_RELEASE };
+function welcome(ensemble: EnsembleConfig | null, { connect = '' }: ShellOptions, context: Context): string {
+  if (ensemble === null) return context.text({ id: 'shell.welcomeReal', params: { server: connect } });
+  const asides = openBugsFixedTexts(ensemble, context).map((text) =>
+    context.text({ id: 'text.aside', params: { text } }),
+  );
+  const params = { servers: ensemble.servers.length, release: ensemble.release + asides.join('') };
   return context.text({ id: 'shell.welcomeSimulated', params });
 }
 

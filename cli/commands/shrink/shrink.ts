@@ -1,6 +1,15 @@
 /** `zablab shrink`: makes a failing story as short as possible. */
 import { basename, dirname, extname, resolve } from 'node:path';
-import { capsuleOf, type Scenario, type Shrunk, writeCapsule, writeStory } from '../../../scenarios/index.ts';
+import {
+  capsuleOf,
+  type KnownBug,
+  knownBugBehind,
+  resolveScenario,
+  type Scenario,
+  type Shrunk,
+  writeCapsule,
+  writeStory,
+} from '../../../scenarios/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type BrokenRun, brokenRunOf } from '../../files/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
@@ -14,6 +23,7 @@ import { commandLines, stepsOf } from '../../search/fuzzOutput.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { knownBugLines } from '../../output/releaseText.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
 import { clipped, wrap } from '../../terminal/width.ts';
@@ -58,8 +68,9 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     progress.clear();
     if (shrunk === null) return EXIT.interrupted;
     const file = keep(shrunk.story);
-    printShrunk(broken, shrunk, file, interrupted, forLines(context, options));
-    if (options.json === true) printJson({ property, file, ...shrunk, interrupted }, context);
+    const knownBug = interrupted ? null : knownBugBehind(resolveScenario(shrunk.story), property);
+    printShrunk(broken, { ...shrunk, knownBug }, file, interrupted, forLines(context, options));
+    if (options.json === true) printJson({ property, file, ...shrunk, knownBug, interrupted }, context);
     return interrupted ? EXIT.interrupted : EXIT.ok;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
@@ -108,7 +119,7 @@ function bytesOf(story: Scenario, property: string, extension: string): Uint8Arr
 
 function printShrunk(
   { story, resolved, failure, path }: BrokenRun,
-  shrunk: Shrunk,
+  shrunk: Shrunk & { readonly knownBug: KnownBug | null },
   written: string,
   isInterrupted: boolean,
   context: Context,
@@ -141,7 +152,7 @@ function printShrunk(
     ...(isInterrupted ? [paint.yellow(context.text(shrinkMessage('shrink.interrupted')))] : []),
     ...stepsOf(shrunk.story),
     '',
-    ...wrap(done, columns),
+    ...[done, ...knownBugLines(shrunk.knownBug, context)].flatMap((line) => wrap(line, columns)),
     '',
     ...commandLines(
       [

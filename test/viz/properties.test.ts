@@ -46,9 +46,18 @@ describe('in a run in which all is well', () => {
   });
 
   it('what must come true is not due before the end, and holds there', () => {
-    const eventually = (i: number) => itemsAt(replay, i).filter(({ mood }) => mood === 'eventually');
-    expect(eventually(0).every(({ now, ever }) => now === 'pending' && ever === 'holds')).toBe(true);
-    expect(eventually(lastRow).every(({ now }) => now === 'holds')).toBe(true);
+    const eventually = (i: number) =>
+      itemsAt(replay, i).find(({ name }) => name === 'a leader is established');
+    expect(eventually(0)).toMatchObject({ now: 'pending', ever: 'holds' });
+    expect(eventually(lastRow)).toMatchObject({ now: 'holds', exercised: 1 });
+  });
+
+  it('what had nothing to judge is not exercised', () => {
+    for (const property of ['a write is answered', 'leader completeness'])
+      expect(itemsAt(replay, lastRow).find(({ name }) => name === property)).toMatchObject({
+        now: 'notExercised',
+        ever: 'notExercised',
+      });
   });
 
   it('a place is reached from the row on that shows it', () => {
@@ -62,7 +71,8 @@ describe('in a run in which all is well', () => {
 
   it('as many hold as held, and as many places are reached as were', () => {
     const items = itemsAt(replay, lastRow);
-    const count = (mood: string) => summary.properties.filter((one) => one.mood === mood && one.held).length;
+    const count = (mood: string) =>
+      summary.properties.filter((one) => one.mood === mood && one.held && one.exercised > 0).length;
     expect(items.filter(({ now }) => now === 'reached').length).toBe(count('sometimes'));
     expect(items.filter(({ now }) => now === 'holds').length).toBe(count('always') + count('eventually'));
   });

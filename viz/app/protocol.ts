@@ -141,6 +141,8 @@ export interface PropertyOutcome {
   readonly name: string;
   readonly mood: Mood;
   readonly held: boolean;
+  /** How many cases it has judged in the whole run. */
+  readonly exercised: number;
   /** When it broke, or was reached; null: neither. */
   readonly foundAtUs: number | null;
   /** Rows that show it. */

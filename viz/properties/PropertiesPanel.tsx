@@ -1,6 +1,7 @@
 /** The state of each property, at the cursor and in the whole run. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { byResult } from '../../scenarios/run/propertyResults.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { propertySentence } from '../../scenarios/text/property.ts';
 import { propertyLabel } from '../app/propertyLabel.ts';
@@ -35,13 +36,20 @@ function Groups({ lab, shown }: GroupsProps): JSX.Element {
   const own = lab.words.value.rooms.properties;
   const outcomes = useMemo(() => placed(summary, columns), [summary, columns]);
   const groups = propertyGroups(outcomes, { i, isOver: i >= lastRow, isCutShort: summary.isCutShort });
-  const claims = outcomes.filter(({ mood }) => mood !== 'sometimes');
+  const { held, notExercised, violated } = byResult(outcomes);
   const places = outcomes.filter(({ mood }) => mood === 'sometimes');
-  const held = claims.filter((claim) => claim.held).length;
   const reached = places.filter((place) => place.held).length;
   return (
     <>
-      <p>{own.summary({ held, broken: claims.length - held, reached, places: places.length })}</p>
+      <p>
+        {own.summary({
+          held: held.length,
+          notExercised: notExercised.length,
+          broken: violated.length,
+          reached,
+          places: places.length,
+        })}
+      </p>
       {groups.map((group) => (
         <Group lab={lab} group={group} key={group.name} />
       ))}
@@ -77,14 +85,17 @@ function Group({ lab, group }: { readonly lab: Lab; readonly group: PropertyGrou
 function Item({ lab, item }: { readonly lab: Lab; readonly item: PropertyItem }): JSX.Element {
   const { words, speech, act } = lab;
   const own = words.value.rooms.properties;
-  const { name, now, ever, row, foundAtUs } = item;
+  const { name, now, ever, exercised, row, foundAtUs } = item;
   return (
     <tr>
       <td>
         <Mark standing={now} word={own.standings[now]} />
       </td>
       <td>
-        <Mark standing={ever} word={own.standings[ever]} />
+        <Mark
+          standing={ever}
+          word={ever === 'holds' ? own.heldIn({ cases: exercised }) : own.standings[ever]}
+        />
       </td>
       <th scope="row">
         <span class="name">{propertyLabel(name, speech.value)}</span>
@@ -105,6 +116,7 @@ const signs: Readonly<Record<Standing, string>> = {
   broken: 'M5 5l14 14M19 5L5 19',
   pending: 'M4 12h2M11 12h2M18 12h2',
   notReached: 'M6 12h12',
+  notExercised: 'M5 12a7 7 0 1 0 14 0a7 7 0 1 0-14 0',
 };
 
 const Mark = ({ standing, word }: { readonly standing: Standing; readonly word: string }): JSX.Element => (

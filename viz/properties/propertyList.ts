@@ -1,16 +1,19 @@
 /** The state of each property, at the cursor and in the whole run. */
 import type { Mood } from '../../sim/index.ts';
+import { propertyResult } from '../../scenarios/run/propertyResults.ts';
 import type { PropertyOutcome, RunSummary } from '../app/protocol.ts';
 import { type Columns, timeAt } from '../trace/columns.ts';
 
 /** `pending`: what should come true is not overdue yet. */
-export type Standing = 'holds' | 'broken' | 'pending' | 'reached' | 'notReached';
+export type Standing = 'holds' | 'broken' | 'notExercised' | 'pending' | 'reached' | 'notReached';
 
 export interface PropertyItem {
   readonly name: string;
   readonly mood: Mood;
   readonly now: Standing;
   readonly ever: Standing;
+  /** How many cases it has judged in the whole run. */
+  readonly exercised: number;
   /** Where it broke, or was first reached; null: neither. */
   readonly row: number | null;
   readonly foundAtUs: number | null;
@@ -63,17 +66,20 @@ export interface At {
 }
 
 function itemOf(
-  { name, mood, held, foundAtUs, row }: PlacedOutcome,
+  { name, mood, held, exercised, foundAtUs, row }: PlacedOutcome,
   { i, isOver, isCutShort }: At,
 ): PropertyItem {
   const isPast = row !== null && row <= i;
-  const item = { name, mood, row, foundAtUs };
+  const item = { name, mood, exercised, row, foundAtUs };
   if (mood === 'sometimes')
     return {
       ...item,
       now: isPast ? 'reached' : 'notReached',
       ever: foundAtUs === null ? 'notReached' : 'reached',
     };
+  const mayBeOwed = mood === 'eventually' && isCutShort;
+  if (!mayBeOwed && propertyResult({ held, exercised }) === 'notExercised')
+    return { ...item, now: 'notExercised', ever: 'notExercised' };
   const isBroken = !held && foundAtUs !== null;
   // A run that was cut short does not show what would have become true later.
   const ever = isBroken ? 'broken' : mood === 'eventually' && (isCutShort || !held) ? 'pending' : 'holds';

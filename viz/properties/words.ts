@@ -1,14 +1,18 @@
 /** Words about properties and about what broke: English. */
+import { grouped } from '../../scenarios/text/format.ts';
+
 export const propertiesInEnglish = {
   now: 'Now',
   wholeRun: 'Whole run',
   standings: {
     holds: 'holds',
     broken: 'violated',
+    notExercised: 'not exercised',
     pending: 'not due yet',
     reached: 'reached',
     notReached: 'not reached',
   },
+  heldIn: (p: { cases: number }) => `held in ${grouped(p.cases)} ${p.cases === 1 ? 'case' : 'cases'}`,
   groups: {
     broken: 'Violated',
     always: 'Always',
@@ -20,8 +24,8 @@ export const propertiesInEnglish = {
     eventually: 'becomes true in time',
     sometimes: 'may happen; a run that never reaches it has not tested it',
   },
-  summary: (p: { held: number; broken: number; reached: number; places: number }) =>
-    `${p.held} of ${p.held + p.broken} properties hold in this run. It reaches ${p.reached} of ${p.places} situations.`,
+  summary: (p: { held: number; notExercised: number; broken: number; reached: number; places: number }) =>
+    `Properties in this run: ${p.held} held, ${p.notExercised} not exercised, ${p.broken} violated. It reaches ${p.reached} of ${p.places} situations.`,
   jumpToBreach: 'Go to the violation',
   jumpTo: (p: { time: string }) => `Go to ${p.time}`,
   stepBack: 'Previous step',

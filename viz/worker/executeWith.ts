@@ -130,10 +130,11 @@ function summaryOf(
     overview: overview.read(),
     occurrences: occurrences.read(),
     outages: result.outages,
-    properties: result.properties.map(({ name, mood, held, found }) => ({
+    properties: result.properties.map(({ name, mood, held, exercised, found }) => ({
       name,
       mood,
       held,
+      exercised,
       foundAtUs: found?.atUs ?? null,
       rows: found?.finding.rows ?? [],
     })),

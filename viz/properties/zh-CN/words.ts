@@ -1,4 +1,5 @@
 /** Words about properties and about what broke: Chinese. */
+import { grouped } from '../../../scenarios/text/format.ts';
 import type { propertiesInEnglish } from '../words.ts';
 
 export const propertiesInChinese: typeof propertiesInEnglish = {
@@ -7,18 +8,20 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
   standings: {
     holds: '成立',
     broken: '被破坏',
+    notExercised: '未经检验',
     pending: '尚未到期',
     reached: '遇到',
     notReached: '没有遇到',
   },
+  heldIn: ({ cases }) => `成立（检验 ${grouped(cases)} 次）`,
   groups: { broken: '被破坏', always: '始终成立', eventually: '终将成立', reached: '运行可能遇到的情形' },
   moods: {
     always: '每一刻都成立',
     eventually: '在期限内成立',
     sometimes: '可能出现：从未遇到它的运行，并没有检验过它',
   },
-  summary: ({ held, broken, reached, places }) =>
-    `这次运行中 ${held + broken} 个性质有 ${held} 个成立；${places} 种情形中遇到了 ${reached} 种。`,
+  summary: ({ held, notExercised, broken, reached, places }) =>
+    `这次运行中 ${held} 个性质成立，${notExercised} 个未经检验，${broken} 个被破坏；${places} 种情形中遇到了 ${reached} 种。`,
   jumpToBreach: '跳到被破坏的时刻',
   jumpTo: ({ time }) => `跳到 ${time}`,
   stepBack: '上一步',

@@ -47,9 +47,9 @@ const english = {
   'run.brokenAsExpected': () => 'violated, as this story expects',
   'run.held': (p: { held: number; notExercised: number }) =>
     `${p.held} held${p.notExercised === 0 ? '' : `, ${p.notExercised} not exercised`}`,
-  'result.violated': (_: { cases: number }) => 'violated',
+  'result.violated': () => 'violated',
   'result.held': (p: { cases: number }) => `held in ${grouped(p.cases)} ${p.cases === 1 ? 'case' : 'cases'}`,
-  'result.notExercised': (_: { cases: number }) => 'not exercised',
+  'result.notExercised': () => 'not exercised',
   'run.reached': (p: { names: string }) => `reached: ${p.names}`,
   'run.othersNotReached': (p: { count: number }) =>
     `${p.count} ${p.count === 1 ? 'other was' : 'others were'} not reached: use --detail to list ${p.count === 1 ? 'it' : 'them'}`,

@@ -92,7 +92,9 @@ export function heldSummary(verdicts: readonly CountedVerdict[], context: Contex
 
 /** @returns The name of a property and its result: "integrity: held in 3 cases". */
 export function resultText(verdict: CountedVerdict, context: Context): string {
-  const result = runMessage(`result.${propertyResult(verdict)}`, { cases: verdict.exercised });
+  const kind = propertyResult(verdict);
+  const result =
+    kind === 'held' ? runMessage('result.held', { cases: verdict.exercised }) : runMessage(`result.${kind}`);
   return fullName(verdict.name, context) + because(context.text(result), context);
 }
 

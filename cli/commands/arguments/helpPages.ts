@@ -97,7 +97,7 @@ export function commandPage(declared: Declaration): Page {
 }
 
 const optionRows = (options: Options): readonly Row[] =>
-  Object.entries(options).map(([key, option]) => [
+  Object.entries(options).filter(([, option]) => option.isUnlisted !== true).map(([key, option]) => [
     optionName(key) + (option.kind === 'flag' ? '' : ` ${option.value}`),
     ...option.text,
   ]);

@@ -14,6 +14,8 @@ export interface CheckDocument {
   readonly capsules: readonly Entry[];
   /** Random runs; null without `--fuzz`. */
   readonly search: Entry | null;
+  /** With `--fuzz`: the search of each story in the folder. */
+  readonly storySearches: readonly Entry[];
   /** Of all of these. */
   readonly passed: number;
   readonly failed: number;
@@ -51,13 +53,15 @@ interface StoryEntry {
 export function checkDocument(done: readonly CheckResult[], language: Language): CheckDocument {
   const passed = done.filter(({ kind }) => kind === 'passed').length;
   const wrong = done.filter(({ kind }) => kind === 'wrong').length;
+  const searches = done.filter(({ subject }) => subject === 'search');
   const entriesOf = (subject: Subject): readonly Entry[] =>
     done.filter((one) => one.subject === subject).map(entryOf);
   return {
     stories: done.filter(({ subject }) => subject === 'story').map((one) => storyEntryOf(one, language)),
     programs: entriesOf('program'),
     capsules: entriesOf('capsule'),
-    search: entriesOf('search')[0] ?? null,
+    search: searches.filter(({ folder }) => folder === null).map(entryOf)[0] ?? null,
+    storySearches: searches.filter(({ folder }) => folder !== null).map(entryOf),
     passed,
     failed: done.length - passed - wrong,
     wrong,

@@ -1,7 +1,7 @@
 /** What `zablab check` checks, and how each came out. */
 import type { KnownBug, Position, RunResult } from '../../../scenarios/index.ts';
 
-/** `search`: random runs, which have no file. */
+/** `search`: random runs of the model, or of a story in the folder. */
 export type Subject = 'story' | 'program' | 'capsule' | 'search';
 
 interface About {

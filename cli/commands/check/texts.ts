@@ -23,6 +23,10 @@ const english = {
     `violated again, ${p.percent} % as recorded: ${p.property}`,
   'check.search': () => 'random runs',
   'check.searched': (p: { runs: number; events: number }) => `${runs(p.runs)}, ${grouped(p.events)} events`,
+  'check.searchedStory': (p: { runs: number; events: number }) =>
+    `${runs(p.runs)} with added faults, ${grouped(p.events)} events`,
+  'check.breaksAnyway': () => 'not searched: the story violates a property on purpose',
+  'check.isRecorded': () => 'not searched: it is a recorded run',
   'check.found': (p: { property: string; run: number; capsule: string }) =>
     `violated: ${p.property} (run ${p.run}, saved as ${p.capsule})`,
   'check.seed': (p: { seed: string; text: string }) => `seed ${p.seed}: ${p.text}`,
@@ -87,6 +91,9 @@ const chinese: Translation<typeof english> = {
   'check.capsuleMatched': (p) => `再次被破坏，与记录相符 ${p.percent} %：${p.property}`,
   'check.search': () => '随机运行',
   'check.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
+  'check.searchedStory': (p) => `${grouped(p.runs)} 次加入故障的运行，${grouped(p.events)} 个事件`,
+  'check.breaksAnyway': () => '未搜索：该故事有意破坏某条性质',
+  'check.isRecorded': () => '未搜索：这是录制的运行',
   'check.found': (p) => `被破坏：${p.property}（运行 ${p.run}，已存为 ${p.capsule}）`,
   'check.seed': (p) => `种子 ${p.seed}：${p.text}`,
   'check.differs': (p) => `种子相同的两次运行不一致：摘要为 ${p.digests.join(' 和 ')}`,

@@ -316,6 +316,9 @@ const stateOfRole = {
   standalone: 'LEADING',
 } as const;
 
+/** A standalone server has no epochs and elects no leader. */
+export const isStandalone = (state: Readonly<ZabProcess> | null): boolean => asServer(state)?.role.kind === 'standalone';
+
 export const isParticipant = (server: Readonly<Server>): boolean => isVoter(server.config.quorum, server.id);
 
 /** @returns Whether this server counts the votes of `sid` and lets others vote for it (`FastLeaderElection.validVoter`). */

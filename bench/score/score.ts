@@ -1,78 +1,54 @@
 /**
- * `npm run score -- --minutes 10 [BUG…] [--way NAME]`: searches for each bug in several ways, continues what
- * earlier calls have found out (`results.ndjson`), and writes the tables of `docs/museum.md`.
- *
- * Each way to search for a bug gets the same CPU time, so easy bugs have many seeds and hard ones few.
+ * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug, and how soon a plain rotation of the named profiles does.
+ * `npm run score -- --mutations`: how many generated mutations of the model it finds. Without names, both write `docs/museum.md`.
  */
 import { parseArgs } from 'node:util';
-import { compared, type Exhibit, exhibits, runsMax } from './exhibits.ts';
-import { Ledger, type Trial, type Way, ways } from './ledger.ts';
-import { writeTables } from './tables.ts';
-import { cpuMs, search, shorten, warmUp } from './trial.ts';
-
-const SEEDS_MAX = 20;
-/** Long enough that a slice finds most easy bugs. */
-const SLICE_MS = 2_000;
-
-interface Cell {
-  readonly exhibit: Exhibit;
-  readonly way: Way;
-}
+import { Tinypool } from 'tinypool';
+import { exhibits } from './exhibits.ts';
+import { scoreMutations } from './mutants.ts';
+import { bugTables, isFound, RUNS, type Scored, SEEDS, writePart } from './tables.ts';
+import type { Task, Trial } from './trial.ts';
 
 const { values, positionals } = parseArgs({
-  options: { minutes: { type: 'string', default: '10' }, way: { type: 'string', multiple: true } },
+  options: { mutations: { type: 'boolean' }, seconds: { type: 'string', default: '20' } },
   allowPositionals: true,
 });
-const budgetMs = Number(values.minutes) * 60_000;
-if (!(budgetMs >= 0)) throw new Error(`--minutes: expected a number, found ${values.minutes}`);
-const unknown = [
-  ...positionals.filter((word) => !exhibits.some(({ name }) => name === word)),
-  ...(values.way ?? []).filter((word) => !ways.some((way) => way === word)),
-];
+/** The CPU time that the rotation gets for one bug. */
+const rotationMs = Number(values.seconds) * 1_000;
+if (!(rotationMs > 0)) throw new Error(`--seconds: expected a number, found ${values.seconds}`);
+const unknown = positionals.filter((word) => !exhibits.some(({ name }) => name === word));
 if (unknown.length > 0) throw new Error(`unknown: ${unknown.join(', ')}`);
 
-const ledger = new Ledger();
-const cells: readonly Cell[] = exhibits
-  .filter(
-    ({ name, never }) => never === undefined && (positionals.length === 0 || positionals.includes(name)),
-  )
-  .flatMap((exhibit) => ways.map((way) => ({ exhibit, way })))
-  .filter(({ way }) => values.way === undefined || values.way.includes(way))
-  .filter(({ exhibit, way }) => way !== 'whole' || compared.includes(exhibit.name));
+const RUNS_MAX = 20_000;
 
-const isOver = ({ exhibit }: Cell, { runs, property }: Trial): boolean =>
-  property !== null || runs >= runsMax[exhibit.difficulty];
-
-/** @returns The search to continue or to begin; null: all seeds are done. */
-function nextTrial(cell: Cell): Trial | null {
-  const trials = ledger.trialsOf(cell.exhibit.name, cell.way);
-  const open = trials.find((trial) => !isOver(cell, trial));
-  if (open !== undefined) return open;
-  if (trials.length >= SEEDS_MAX) return null;
-  const seed = trials.length;
-  return { bug: cell.exhibit.name, way: cell.way, seed, runs: 0, cpuMs: 0, property: null, violated: [] };
+async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promise<Scored> {
+  const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
+  const own = await Promise.all(seeds.map((seed) => run({ bug, search: 'default', seed, from: 0, runsMax: RUNS })));
+  for (let runsMax = 2 * RUNS; runsMax <= RUNS_MAX && !isFound(own, RUNS_MAX); runsMax += RUNS)
+    for (const [index, before] of own.entries()) {
+      if (before.property !== null || isFound(own, RUNS_MAX)) continue;
+      const more = await run({ ...before, from: before.runs, runsMax });
+      own[index] = { ...more, cpuMs: before.cpuMs + more.cpuMs };
+    }
+  const rotation: Trial[] = [];
+  for (const seed of seeds) {
+    const cpuMsMax = rotation.reduce((left, { cpuMs }) => left - cpuMs, rotationMs);
+    if (cpuMsMax > 0) rotation.push(await run({ bug, search: 'rotation', seed, from: 0, runsMax: RUNS_MAX, cpuMsMax }));
+  }
+  console.error(`${bug}: ${own.map(({ runs, property }) => (property === null ? '-' : runs)).join(' ')}`);
+  return { bug, own, rotation };
 }
 
-const spentOn = ({ exhibit, way }: Cell): number =>
-  ledger.trialsOf(exhibit.name, way).reduce((sum, trial) => sum + trial.cpuMs, 0);
-
-// The first runs of a process are slow: the engine compiles what they use.
-if (budgetMs > 0) warmUp();
-const beganMs = cpuMs();
-while (cpuMs() - beganMs < budgetMs) {
-  const open = cells.flatMap((cell) => {
-    const trial = nextTrial(cell);
-    return trial === null ? [] : [{ cell, trial, spentMs: spentOn(cell) }];
-  });
-  const next = open.toSorted((a, b) => a.spentMs - b.spentMs)[0];
-  if (next === undefined) break;
-  const { exhibit } = next.cell;
-  const { trial, failed } = search(exhibit, next.trial, SLICE_MS);
-  ledger.add(trial);
-  const found = trial.property ?? 'nothing yet';
-  console.log(`${trial.bug}, ${trial.way}, seed ${trial.seed}: ${found} after ${trial.runs} runs`);
-  if (failed === null || ledger.stories.has(exhibit.name)) continue;
-  const short = shorten(exhibit, failed);
-  if (short !== null) ledger.add(short);
+async function scoreBugs(): Promise<string> {
+  // Processes, because each measures its own CPU time.
+  const filename = new URL('./trial.js', import.meta.url).href;
+  const pool = new Tinypool({ filename, name: 'trial', runtime: 'child_process', idleTimeout: 60_000 });
+  const names = exhibits.map(({ name }) => name).filter((name) => positionals.length === 0 || positionals.includes(name));
+  const scored = await Promise.all(names.map((name) => scoreBug(name, (task) => pool.run(task) as Promise<Trial>)));
+  await pool.destroy();
+  return bugTables(scored);
 }
-writeTables(ledger);
+
+const text = values.mutations === true ? await scoreMutations() : await scoreBugs();
+console.log(text);
+if (positionals.length === 0) writePart(values.mutations === true ? 'mutations' : 'score', text);

@@ -80,7 +80,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const limits = limitsOf(typed);
   requireForEveryRun(settings, bug);
   const bugs = typed.bugs === undefined ? null : bugModeOf(typed.bugs);
-  const variants = bug?.variants ?? [];
+  const variants = [...(bug?.variants ?? []), ...(profile === 'all' && bug?.needs !== undefined ? [bug.needs] : [])];
   const drawn: Omit<FuzzOptions, 'profile'> = {
     ...(settings.length === 0 ? {} : { settings }),
     ...(servers === null ? {} : { servers }),

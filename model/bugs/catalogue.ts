@@ -29,20 +29,16 @@ export interface BugRecord<Name = VariantName> {
   /** The newest release has it. The model fixes it, except with `bugs: as-released`. */
   readonly isOpen?: true;
   readonly fix?: Fix;
-  /** The variant has no effect in the default release. */
-  readonly needsRelease?: true;
+  /** The bug whose fix also fixed this one. */
+  readonly fixedWith?: string;
   /** Another bug, without which it cannot occur. */
   readonly needs?: Name;
-  /** The profile that draws the requests or faults that it needs; by default, `everything`. */
+  /** With `--search`: the profile that draws the requests or faults that it needs; by default, `writes`. */
   readonly profile?: 'sessions' | 'disk';
-  /** For a bug without a variant: the rules that bring it into the default release, where it is scored. */
-  readonly rules?: Partial<Rules>;
-  /** It needs a fault within a certain phase (`medium`), or between two writes (`hard`). By default it is easy to find. */
-  readonly difficulty?: 'medium' | 'hard';
+  /** It has no variant, and is part of the score. */
+  readonly isScored?: true;
   /** It violates no property, but this situation never occurs with it. */
   readonly never?: string;
-  /** The score compares its search with a search of whole runs. */
-  readonly isCompared?: true;
 }
 
 const records = {
@@ -58,79 +54,72 @@ const records = {
   'ignore-higher-rounds': {},
   'no-finalize-wait': { never: 'finalize wait renewed' },
   'ignore-decided-servers': {},
-  'keep-every-connection': { never: 'challenge lost', difficulty: 'medium' },
+  'keep-every-connection': { never: 'challenge lost' },
 
   // Epochs and discovery.
-  'ZOOKEEPER-335': { ids: [1081, 1082], isCompared: true },
+  'ZOOKEEPER-335': { ids: [1081, 1082] },
   'ZOOKEEPER-1343': {},
-  'ZOOKEEPER-1192': { difficulty: 'medium', isCompared: true },
+  'ZOOKEEPER-1192': {},
   'ZOOKEEPER-2959': {
     release: '3.4.9',
     fix: { order: 14, rules: ['observersJoinEpoch', 'observersAckHistory'] },
-    isCompared: true,
   },
   'ZOOKEEPER-1144': {},
   'ZOOKEEPER-1270': {},
   'ZOOKEEPER-596': { profile: 'disk' },
-  'forget-accepted-epoch': { ids: [1291], difficulty: 'medium' },
-  'forget-current-epoch': { difficulty: 'medium' },
+  'forget-accepted-epoch': { ids: [1291] },
+  'forget-current-epoch': {},
   'epoch-is-round': {},
   'bump-zxid-before-quorum': { ids: [790] },
   'vote-ignores-zxid': {},
   'vote-by-id': {},
 
   // Synchronisation.
-  'ZOOKEEPER-2845': { isCompared: true },
+  'ZOOKEEPER-2845': {},
   'ZOOKEEPER-3911': {
     release: '3.5.9',
     fix: { order: 7, rules: ['newLeaderSteps'], from: ['3.4.14', '3.5.9'] },
-    isCompared: true,
   },
-  'ZOOKEEPER-4643': { ids: [4785], release: '3.8.0', difficulty: 'medium' },
-  'ZOOKEEPER-4646': { release: '3.8.0', difficulty: 'medium', isCompared: true },
-  'ZOOKEEPER-1282': { difficulty: 'medium', isCompared: true },
-  'log-writer-first': { ids: [4685], release: '3.8.0', needsRelease: true },
+  'ZOOKEEPER-4643': { ids: [4785], release: '3.8.0', fixedWith: 'ZOOKEEPER-4785' },
+  'ZOOKEEPER-4646': { release: '3.8.0', fixedWith: 'ZOOKEEPER-4785' },
+  'ZOOKEEPER-1282': {},
+  'log-writer-first': { ids: [4685], release: '3.8.0' },
   'ZOOKEEPER-4394': {
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
-    isCompared: true,
   },
   'ZOOKEEPER-3023': {},
   'ZOOKEEPER-4712': {
     ids: [4541],
     release: '3.8.5',
     fix: { order: 10, rules: ['databaseAtEnd'] },
-    isCompared: true,
   },
   'ZOOKEEPER-3642': {
     release: '3.5.9',
     fix: { order: 5, rules: ['halfSnapshotKept'] },
-    difficulty: 'medium',
   },
-  'ZOOKEEPER-2355': { release: '3.4.9', fix: { order: 1, rules: ['zxidSetAtDiff'] }, isCompared: true },
-  'ZOOKEEPER-962': { isCompared: true },
-  'ZOOKEEPER-1154': { isCompared: true },
-  'ZOOKEEPER-1156': { isCompared: true },
-  'ack-outlives-log': { isOpen: true, difficulty: 'medium' },
-  'ZOOKEEPER-4882': { isOpen: true, difficulty: 'medium' },
+  'ZOOKEEPER-2355': { release: '3.4.9', fix: { order: 1, rules: ['zxidSetAtDiff'] } },
+  'ZOOKEEPER-962': {},
+  'ZOOKEEPER-1154': {},
+  'ZOOKEEPER-1156': {},
+  'ack-outlives-log': { isOpen: true },
+  'ZOOKEEPER-4882': { isOpen: true },
   'ZOOKEEPER-4541': { renamedTo: 'ZOOKEEPER-4882' },
-  'ZOOKEEPER-5094': { isOpen: true, needs: 'trunc-of-committed', difficulty: 'hard' },
-  'trunc-of-committed': { isOpen: true, difficulty: 'medium' },
-  'ZOOKEEPER-1549': { ids: [4837, 1558], isOpen: true, difficulty: 'medium' },
-  'trunc-keeps-next': { isOpen: true, difficulty: 'hard' },
+  'ZOOKEEPER-5094': { isOpen: true, needs: 'trunc-of-committed' },
+  'trunc-of-committed': { isOpen: true },
+  'ZOOKEEPER-1549': { ids: [4837, 1558], isOpen: true },
+  'trunc-keeps-next': { isOpen: true },
   'ZOOKEEPER-1319': {},
-  'ZOOKEEPER-2099': { isOpen: true, difficulty: 'medium' },
+  'ZOOKEEPER-2099': { isOpen: true },
   // Only the form that 3.4 has is fixed: a SNAP to a server that has logged more.
   'snap-keeps-log': {
     ids: [2832, 2846],
     isOpen: true,
     fix: { order: 3, rules: ['diskSync'], from: ['3.4.14'] },
-    difficulty: 'medium',
   },
   'ZOOKEEPER-1136': {},
   'ZOOKEEPER-1551': {
     release: '3.4.5',
-    needsRelease: true,
     fix: { order: 13, rules: ['observersMissCommits'] },
   },
   'no-trunc': {},
@@ -139,22 +128,22 @@ const records = {
   // Broadcast.
   'ack-before-sync': {},
   'commit-out-of-order': {},
-  'observers-count': { difficulty: 'medium' },
+  'observers-count': {},
   'no-rollover': { ids: [1277] },
   'epoch-not-in-zxid': {},
   'no-step-down': {},
   'ZOOKEEPER-2247': { profile: 'disk' },
   'deliver-at-proposal': {},
-  'commit-queue-survives': { difficulty: 'medium' },
+  'commit-queue-survives': {},
   'apply-twice': {},
 
   // Sessions and watches.
   'ZOOKEEPER-1208': { profile: 'sessions' },
   'ZOOKEEPER-1367': { profile: 'sessions' },
   'ZOOKEEPER-1412': { profile: 'sessions' },
-  'ZOOKEEPER-1496': { profile: 'sessions', difficulty: 'medium' },
-  'ZOOKEEPER-3125': { profile: 'sessions', difficulty: 'medium' },
-  'ZOOKEEPER-3145': { profile: 'sessions', difficulty: 'medium' },
+  'ZOOKEEPER-1496': { profile: 'sessions' },
+  'ZOOKEEPER-3125': { profile: 'sessions' },
+  'ZOOKEEPER-3145': { profile: 'sessions' },
   'replay-one-more': { ids: [882], profile: 'sessions' },
   'learners-expire': { profile: 'sessions' },
   'local-sync': { profile: 'sessions' },
@@ -165,7 +154,7 @@ const records = {
   'ignore-zxid-seen': { profile: 'sessions' },
   'answer-before-event': { profile: 'sessions' },
   'watch-gap': { profile: 'sessions' },
-  'child-lost-in-replay': { isOpen: true, profile: 'sessions', difficulty: 'medium' },
+  'child-lost-in-replay': { isOpen: true, profile: 'sessions' },
 } as const satisfies Record<string, BugRecord<string>>;
 
 export type VariantName = keyof typeof records;
@@ -179,13 +168,12 @@ export const releaseBugs: Readonly<Record<string, BugRecord>> = {
   'ZOOKEEPER-1732': {
     release: '3.4.5',
     fix: { order: 15, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
-    rules: { wholeVotesCompared: true, votesOfEpoch: false },
+    isScored: true,
   },
   'ZOOKEEPER-3104': {
     release: '3.4.9',
     fix: { order: 2, rules: ['newLeaderBeforeSnapshot'] },
-    rules: { newLeaderBeforeSnapshot: true },
-    difficulty: 'medium',
+    isScored: true,
   },
   'ZOOKEEPER-2418': { release: '3.5.9', fix: { order: 4, rules: ['diskSync'], from: ['3.5.9'] } },
   'ZOOKEEPER-4785': {

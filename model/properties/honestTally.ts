@@ -1,6 +1,7 @@
 import { HELD, property } from '../../sim/index.ts';
 import type { StateChanged } from '../electionObservation.ts';
 import type { ZabObservation } from '../observation.ts';
+import { isVoter, type QuorumSystem } from '../quorum.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { isSameVote, type Vote } from '../vote.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
@@ -14,22 +15,30 @@ interface Cast {
 
 interface Ghost {
   readonly casts: ByProcess<Cast>;
+  /** The configuration with which each server first looked for a leader. */
+  readonly quorums: ByProcess<QuorumSystem>;
 }
 
-/** Observers are exempt: a looking voter answers them with its last decision and its present round, and they may well count that. */
+/**
+ * Observers are exempt, and so are servers that a voter's configuration lacks: a looking voter answers them with its last decision and
+ * its present round, and they may well count that.
+ */
 export const honestTally = property<Ghost, ZabProcess>({
   name: 'honest tally',
   mood: 'always',
   countsCases: true,
   watches: ['roundStart', 'voteCompared', 'voteChanged', 'stateChanged', 'leaderActive', 'learnerActive'],
-  init: () => ({ casts: [] }),
-  copy: ({ casts }) => ({ casts: casts.slice() }),
+  init: () => ({ casts: [], quorums: [] }),
+  copy: ({ casts, quorums }) => ({ casts: casts.slice(), quorums: quorums.slice() }),
   observe(ghost, { process, row, data }, states) {
     const observation = data as ZabObservation;
     switch (observation.kind) {
-      case 'roundStart':
+      case 'roundStart': {
+        const quorum = ghost.quorums[process] ?? asServer(states.stateOf(process))?.config.quorum;
+        if (quorum !== undefined) setFor(ghost.quorums, process, quorum);
         noteCast(ghost, process, observation.vote, observation.round);
         return null;
+      }
       case 'voteCompared': {
         if (observation.against === 'proposal') return null;
         const { accepted, mine, theirs, logicalClock } = observation; // The first proposal in an adopted round.
@@ -48,7 +57,9 @@ export const honestTally = property<Ghost, ZabProcess>({
       case 'stateChanged': {
         if (observation.to === 'LOOKING' || observation.to === 'OBSERVING') return null;
         noteCast(ghost, process, observation.vote, observation.round);
-        const liar = observation.voters.find((voter) => !hasCast(ghost.casts[voter], observation));
+        const liar = observation.voters.find(
+(voter) => !hasCast(ghost.casts[voter], observation) && isKnown(process, ghost.quorums[voter]),
+);
         if (liar === undefined) return observation.voters.length > 0 ? HELD : null;
         return { rows: [row], values: { voter: liar, vote: observation.vote, round: observation.round } };
       }
@@ -57,6 +68,8 @@ export const honestTally = property<Ghost, ZabProcess>({
     }
   },
 });
+
+const isKnown = (id: number, quorum: QuorumSystem | undefined): boolean => quorum === undefined || isVoter(quorum, id);
 
 function noteCast(ghost: Ghost, sid: number, vote: Vote | null, round: number): void {
   const before = ghost.casts[sid];

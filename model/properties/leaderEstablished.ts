@@ -1,5 +1,5 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import { isStandalone, type ZabProcess } from '../server.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 
 interface Ghost {
@@ -22,9 +22,13 @@ export const leaderEstablished = property<Ghost, ZabProcess, QuietTail>({
   knows: quietTail,
   observe(ghost, seen, states, quiet) {
     const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
-    if (quiet.calm === null || establishedLeader(quiet, states) !== null) {
+    if (quiet.calm === null || isStandalone(states.stateOf(quiet.calm[0] ?? 0))) {
       ghost.deadlineUs = Number.POSITIVE_INFINITY;
-      return wasOwed && quiet.calm !== null ? HELD : null;
+      return null;
+    }
+    if (establishedLeader(quiet, states) !== null) {
+      ghost.deadlineUs = Number.POSITIVE_INFINITY;
+      return wasOwed ? HELD : null;
     }
     if (!wasOwed || isDisturbance(seen))
       ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;

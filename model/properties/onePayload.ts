@@ -1,8 +1,8 @@
-/** A zxid stands for one transaction, wherever and whenever. */
+/** A zxid stands for one transaction, wherever and whenever. Only a standalone server reuses the zxid of one that it lost in a crash. */
 import { HELD, property, SharedLog } from '../../sim/index.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabObservation } from '../observation.ts';
-import type { ZabProcess } from '../server.ts';
+import { isStandalone, type ZabProcess } from '../server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { countUpTo, isSameRecord } from './chain.ts';
 
@@ -34,7 +34,8 @@ export const onePayloadAZxid = property<Ghost, ZabProcess>({
   watches: ['proposed'],
   init: () => ({ newest: undefined }),
   copy: ({ newest }) => ({ newest }),
-  observe(ghost, { process, row, data }) {
+  observe(ghost, { process, row, data }, states) {
+    if (isStandalone(states.stateOf(process))) return null;
     const { record } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
     return judged(ghost, process, { record, row }) ?? HELD;
   },
@@ -48,7 +49,8 @@ export const logMatching = property<Ghost, ZabProcess>({
   watches: ['appended'],
   init: () => ({ newest: undefined }),
   copy: ({ newest }) => ({ newest }),
-  observe(ghost, { process, row, data }) {
+  observe(ghost, { process, row, data }, states) {
+    if (isStandalone(states.stateOf(process))) return null;
     const { record } = data as Extract<ZabObservation, { readonly kind: 'appended' }>;
     return judged(ghost, process, { record, row });
   },

@@ -2,9 +2,10 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { campaign, type Campaign, type CampaignListeners } from '../../cli/search/campaign.ts';
-import { runChunk } from '../../cli/search/fuzzChunk.ts';
-import { newStop, requestStop } from '../../cli/search/fuzzTask.ts';
+import { runChunk as runOf } from '../../cli/search/fuzzChunk.ts';
+import { type ChunkTask, newStop, requestStop } from '../../cli/search/fuzzTask.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
+import { type SubjectOptions, subjectOf } from '../../cli/search/subjects.ts';
 import { SummaryBuilder } from '../../cli/search/summary.ts';
 import { repository } from './host.ts';
 
@@ -20,6 +21,7 @@ const setting: Campaign = {
   runs: 24,
   forMs: Number.POSITIVE_INFINITY,
 };
+const runChunk = (task: ChunkTask) => runOf(task, subjectOf(task.options as SubjectOptions));
 const quiet: CampaignListeners = { onProgress: () => {}, onBroken: () => {}, isInterrupted: () => false };
 
 /** A pool without threads, whose chunks finish in an order that the test chooses. */
@@ -30,7 +32,6 @@ const poolWithoutThreads = (delayMs: (from: number) => number = () => 0): Worker
       setTimeout(() => settle(runChunk(task)), delayMs(task.from));
     }),
   shrink: () => Promise.resolve(null),
-  runClients: () => Promise.reject(new Error('these runs are stories')),
   stop: () => Promise.resolve(),
 });
 
@@ -69,7 +70,7 @@ describe('campaign', () => {
     const other = await campaign({ ...setting, seed: 'other', runs: 3 }, pool, quiet);
     expect(other.summary.digest).not.toBe(all.summary.digest);
     const alone = await campaign({ ...setting, first: 2, runs: 1 }, pool, quiet);
-    const third = runChunk({ ...chunkOf(setting), from: 2, count: 1 });
+    const third = await runChunk({ ...chunkOf(setting), from: 2, count: 1 });
     expect(alone.summary.events).toBe(third.events);
     expect(alone.summary.groups[0]?.first.index).toBe(2);
   });
@@ -100,8 +101,19 @@ describe('campaign', () => {
     expect(done.summary.digest).toMatch(/^[0-9a-f]{16}$/);
   });
 
+  it('can end at its first failure, which is the same with any order of chunks', async () => {
+    const options = { profile: 'writes', servers: 3, variants: ['no-trunc'] } as const;
+    const ending = { ...setting, options, runs: 5_000, endsAtFailure: true };
+    const [ofTwo, late] = [
+      await campaign(ending, two, quiet),
+      await campaign(ending, poolWithoutThreads((from) => (from % 2 === 0 ? 30 : 0)), quiet),
+    ];
+    expect(ofTwo.summary.runs).toBeLessThan(5_000);
+    expect(ofTwo.summary.groups[0]?.first).toEqual(late.summary.groups[0]?.first ?? 'none');
+  });
+
   it('stops at an internal error, and reports the run', async () => {
-    const wrong = { ...setting, options: { ...setting.options, variants: ['no such variant'] } };
+    const wrong = { ...setting, options: { profile: 'writes', variants: ['no such variant'] } } as const;
     const { fault, summary } = await campaign(wrong, poolWithoutThreads(), quiet);
     expect(fault).toMatchObject({ index: 0, message: expect.stringMatching(/variant/) as string });
     expect(summary.runs).toBe(0);
@@ -117,23 +129,23 @@ const chunkOf = ({ options, seed }: Campaign) => ({
 });
 
 describe('runChunk', () => {
-  it('returns plain data that can be sent between threads', () => {
-    const chunk = runChunk(chunkOf(setting));
+  it('returns plain data that can be sent between threads', async () => {
+    const chunk = await runChunk(chunkOf(setting));
     expect(structuredClone(chunk)).toEqual(chunk);
     expect(chunk).toMatchObject({ from: 0, runs: 4, fault: null });
   });
 
-  it('stops after the current run when asked to', () => {
+  it('stops after the current run when asked to', async () => {
     const task = chunkOf(setting);
     requestStop(task.stop);
-    expect(runChunk(task)).toMatchObject({ runs: 0, events: 0, digests: [] });
+    expect(await runChunk(task)).toMatchObject({ runs: 0, events: 0, digests: [] });
   });
 });
 
 describe('SummaryBuilder', () => {
-  it('keeps the first failure of each property and the numbers of a few more', () => {
+  it('keeps the first failure of each property and the numbers of a few more', async () => {
     const builder = new SummaryBuilder();
-    const chunk = { ...runChunk({ ...chunkOf(setting), count: 0 }), runs: 100, digests: [] };
+    const chunk = { ...(await runChunk({ ...chunkOf(setting), count: 0 })), runs: 100, digests: [] };
     const failureIn = (index: number) => ({
       index,
       failure: { property: 'total order', event: 7, atUs: 1, message: null },

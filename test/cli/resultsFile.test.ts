@@ -28,6 +28,7 @@ const chunkOf = ({ from, count }: Pick<ChunkTask, 'from' | 'count'>): ChunkResul
     failures: indices
       .filter((index) => index % 10 === 7)
       .map((index) => ({ index, failure: { property: 'agreement', event: 1, atUs: 1, message: null } })),
+    exercised: {},
     fault: null,
   };
 };
@@ -41,14 +42,13 @@ function countingPool(): { readonly pool: WorkerPool; readonly asked: number[] }
       return Promise.resolve(chunkOf(task));
     },
     shrink: () => Promise.resolve(null),
-    runClients: () => Promise.reject(new Error('not used')),
     stop: () => Promise.resolve(),
   };
   return { pool, asked };
 }
 
 const open = (seed = '1'): ResultsFile =>
-  new ResultsFile(path, 'results.ndjson', { drawOptions: ['--seed', seed] });
+  new ResultsFile(path, 'results.ndjson', { drawOptions: ['--seed', seed], options: { profile: 'all' } });
 const task = (from: number): ChunkTask => ({
   options: {} as never,
   campaign: '1',

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { fuzzSetting } from '../../cli/search/fuzzOptions.ts';
-import { drawStory, drawSwarm, stories } from '../../scenarios/index.ts';
+import { drawStory, drawSwarm,
+  type FuzzOptions, stories } from '../../scenarios/index.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 
 const folder = folderWith({
@@ -76,7 +77,7 @@ it('diagnose repeats the options in the commands that it prints', async () => {
 
 it('a campaign draws stories with the settings, and names them in its commands', () => {
   const { options, drawOptions } = fuzzSetting({ set: ['tickTime=700', 'forceSync=no', 'servers=4'] });
-  const swarm = drawSwarm(options, '1/1');
+  const swarm = drawSwarm(options as FuzzOptions, '1/1');
   expect(swarm).toMatchObject({ tickTime: 700, servers: 4 });
   expect(drawStory(swarm, '1/1').ensemble).toMatchObject({ tickTime: 700, forceSync: false });
   expect(drawOptions.join(' ')).toContain('--servers 4 --set tickTime=700 --set forceSync=no');

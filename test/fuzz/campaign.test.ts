@@ -6,23 +6,25 @@ import {
   type FuzzCase,
   fuzzCase,
   type ProfileName,
-  profileNames,
   seedOfCase,
 } from '../../scenarios/index.ts';
 import { isFull } from '../support/amount.ts';
 
-const RUNS: Readonly<Record<ProfileName, number>> = {
+/** `everything` is another name of `writes`, and `all` has its own tests. */
+type Named = Exclude<ProfileName, 'everything' | 'all'>;
+
+const RUNS: Readonly<Record<Named, number>> = {
   'split-brain': 40,
   elections: 60,
   recovery: 80,
   disk: 60,
   network: 60,
   sessions: 60,
-  everything: 200,
+  writes: 200,
 };
 
 /** For each profile, states that a few dozen runs reach. */
-const PLACES: Readonly<Record<ProfileName, readonly string[]>> = {
+const PLACES: Readonly<Record<Named, readonly string[]>> = {
   'split-brain': [
     'two are LEADING',
     'two are established',
@@ -40,7 +42,7 @@ const PLACES: Readonly<Record<ProfileName, readonly string[]>> = {
   disk: ['snapshot by count', 'logged transactions applied', 'elected in vain', 'synchronised by SNAP'],
   sessions: ['stepped down', 'observer up to date', 'synchronised by DIFF', 'synchronised by SNAP'],
   network: ['vote changed', 'stepped down', 'elected in vain', 'synchronised by DIFF'],
-  everything: [
+  writes: [
     'two are LEADING',
     'two are established',
     'counter rolled over',
@@ -68,7 +70,7 @@ describe('a case', () => {
   });
 });
 
-describe.each(profileNames)('a campaign of %s', (profile) => {
+describe.each(Object.keys(RUNS) as Named[])('a campaign of %s', (profile) => {
   it('breaks nothing, reaches the interesting states, and always knows why a server did not recover', {
     timeout: 120_000,
   }, () => {

@@ -75,7 +75,7 @@ describe.each(profileNames)('stories of %s', (profile) => {
 });
 
 /** Steps that each profile must draw. */
-const vocabulary: Readonly<Record<ProfileName, readonly string[]>> = {
+const vocabulary: Readonly<Record<Exclude<ProfileName, 'everything' | 'all'>, readonly string[]>> = {
   'split-brain': ['partition', 'bridge', 'ring', 'majoritiesRing', 'cut', 'flap', 'pause', 'reset', 'settle'],
   elections: ['restart', 'kill', 'pause', 'clock', 'hold', 'delay', 'cut', 'flap', 'reset', 'settle'],
   recovery: ['kill', 'powerOff', 'restart', 'partition', 'hold', 'reset', 'settle'],
@@ -105,7 +105,7 @@ const vocabulary: Readonly<Record<ProfileName, readonly string[]>> = {
     'disk',
     'settle',
   ],
-  everything: [
+  writes: [
     'partition',
     'bridge',
     'ring',
@@ -132,7 +132,8 @@ describe('the disturbances', () => {
         resolved.run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action.fault.kind] : [])),
       ),
     );
-    expect(vocabulary[profile].filter((kind) => !used.has(kind as never))).toEqual([]);
+    const wanted = profile === 'all' ? Object.values(vocabulary).flat() : vocabulary[profile === 'everything' ? 'writes' : profile];
+    expect(wanted.filter((kind) => !used.has(kind as never))).toEqual([]);
   });
 
   it('of disks: all profiles have slow, failing and full disks, only some have damaged ones', () => {

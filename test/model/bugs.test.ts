@@ -46,9 +46,10 @@ describe('a bug', () => {
     expect(bugNamed(id)).toMatchObject({ name, release });
   });
 
-  it('chooses its profile, unless one is given', () => {
+  it('needs no profile; with a single search it chooses its own', () => {
     const typed = [{ bug: '1208' }, { bug: '596' }, { bug: '335' }, { bug: '1208', profile: 'network' }];
-    expect(typed.map((one) => fuzzSetting(one).options.profile)).toEqual([
+    expect(typed.map((one) => fuzzSetting(one).profile)).toEqual(['all', 'all', 'all', 'network']);
+    expect(typed.map((one) => fuzzSetting({ ...one, search: 'phases' }).profile)).toEqual([
       'sessions',
       'disk',
       'everything',

@@ -1,12 +1,16 @@
 /** Recipes under faults, each with what must hold. */
 import { describe, expect, it } from 'vitest';
-import { playClients } from '../../cli/search/clientsRun.ts';
+import { subjectOf } from '../../cli/search/subjects.ts';
+import type { Scenario } from '../../scenarios/index.ts';
 import { drawFaults } from '../../scenarios/search/programs/drawFaults.ts';
 import { playProgram } from '../../cli/live/programs/playProgram.ts';
 import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
 import { acquireLock, AtMostOne, Fenced, OnlyOnce, Together } from '../../scenarios/client/recipes/index.ts';
 import { again, isError } from '../../scenarios/client/recipes/client.ts';
 import { trials } from '../../scenarios/client/recipes/trials/all.ts';
+
+const playClients = async (program: string, story: Scenario) =>
+  await (await subjectOf({ profile: 'clients' })).play({ story, program, kept: 1 });
 
 it.each(Object.keys(trials))('%s: holds under faults', async (name) => {
   expect(await playClients(name, drawFaults(`${name}/1`))).toMatchObject({ failure: null });

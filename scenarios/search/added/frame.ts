@@ -30,6 +30,8 @@ export interface Frame extends Timeline {
   readonly running: readonly ProcessId[];
   /** Whether they agree then, without added faults. */
   readonly recovers: boolean;
+  /** A run with more events is stopped: its servers are in a loop that takes almost no time. */
+  readonly eventsMax: number;
 }
 
 const NO_TEXTS = {
@@ -99,7 +101,7 @@ export function frameOf(own: Scenario): Frame {
     },
   });
   const known = [...memberships.values()].filter((voters) => voters.length > 0);
-  return { ...frame, memberships: known.length > 0 ? known : [ids], recovers: hasConverged(plain, settled) };
+  return { ...frame, memberships: known.length > 0 ? known : [ids], recovers: hasConverged(plain, settled), eventsMax: 100_000 + 10 * plain.world.eventCount };
 }
 
 /** @returns The story of one run: the frame with this seed, and what is added to it. */

@@ -98,13 +98,13 @@ function drawZnodes(choices: RandomChoices): NonNullable<Parts['znodes']> {
 
 function drawSettings(choices: RandomChoices, ids: readonly number[], servers: number): Partial<AuthoredServerList> {
   // What a quorum has logged before the run is committed; a single server may have more.
-  const logged = choices.between(1, 5);
+  // A leader keeps 500 transactions in memory.
+  const logged = choices.between(1, 5) + (choices.chance(5) ? 495 : 0);
   const ahead = choices.pick(ids);
   const disks = ids.map((id) => ({ id, zxid: `1.${logged + (id === ahead && id <= servers ? choices.below(3) : 0)}` }));
   return {
     ...(ids.length === 1 && choices.chance(70) && { standalone: true }),
     ...(servers > 1 && choices.chance(10) && { servers: disks }),
-    ...(choices.chance(20) && { commitLogCount: choices.pick([1, 2, 5]) }),
     ...(servers > 2 && choices.chance(4) && { leaderServes: false }),
     ...(choices.chance(8) && { startup: choices.pick(['20ms', '300ms']) }),
   };

@@ -26,6 +26,9 @@ export const seedOfCase = (campaign: string, index: number): string => `${campai
 /** Virtual time between two looks at a run that may end early. */
 const EARLY_EVERY_US = 100_000;
 
+/** A hundred times the events of a typical run. */
+const AUDITED_EVENTS_MAX = 200_000;
+
 export interface CaseOptions extends Pick<PlayOptions, 'eventsMax'> {
   /** Has no digest, which takes a tenth of the time. */
   readonly isIncomparable?: boolean;
@@ -58,6 +61,7 @@ export function playDrawn(
   const early = stopsEarly === true && !isAudited ? new EarlyEnd(resolved.run, swarm) : null;
   const audit = new Audit(settled);
   const played = playStory(resolved, {
+    ...(isAudited && { eventsMax: AUDITED_EVENTS_MAX }),
     ...limits,
     ...(early === null && !isAudited ? {} : { everyUs: EARLY_EVERY_US }),
     parts: { isIncomparable, skipsOutages: true, ...(early === null ? {} : { properties: [lastFault] }) },

@@ -64,7 +64,7 @@ const PROGRAMS_PERCENT = 4;
 /** The model, by profile. In the profile `all` some runs are programs. */
 export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing: CaseOptions = {}): Subject {
   const model = modelSubject(options, playing);
-  if (options.profile !== 'all' || playing.rules !== undefined) return model;
+  if (options.profile !== 'all') return model;
   const clients = clientsSubject(options, playMain);
   const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
   return {

@@ -56,6 +56,7 @@ export function storySubject(own: Scenario): Subject {
     play({ story }) {
       const audit = new Audit({ busyMs: closingOf(story), core: frame.running });
       const played = playStory(resolveScenario(story), {
+        eventsMax: frame.eventsMax,
         parts: { skipsOutages: true },
         isOver: (run) => audit.isOver(run),
       });
@@ -84,6 +85,6 @@ export function invariantSubject(
     ...ofStories(parts),
     draw: (seed) => ({ story: numberIn(seed) === 1 ? own : addTo(frame, seed, added), kept: 0 }),
     play: ({ story }) =>
-      outcomeOf(playStory(resolveScenario(story), { property: invariant.name, parts }), null),
+      outcomeOf(playStory(resolveScenario(story), { property: invariant.name, parts, eventsMax: frame.eventsMax }), null),
   };
 }

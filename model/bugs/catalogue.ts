@@ -138,6 +138,7 @@ const records = {
 
   // Broadcast.
   'ack-before-sync': {},
+  'own-ack-at-proposal': {},
   'commit-out-of-order': {},
   'observers-count': { difficulty: 'medium' },
   'no-rollover': { ids: [1277] },
@@ -165,6 +166,11 @@ const records = {
   'ignore-zxid-seen': { profile: 'sessions' },
   'answer-before-event': { profile: 'sessions' },
   'watch-gap': { profile: 'sessions' },
+  'version-of-applied-znode': { profile: 'sessions' },
+  'first-touch-only': { profile: 'sessions' },
+  'ephemerals-not-indexed': { profile: 'sessions', difficulty: 'hard' },
+  'watch-fires-again': { profile: 'sessions' },
+  'moved-session-writes': { profile: 'sessions', difficulty: 'hard' },
   'child-lost-in-replay': { isOpen: true, profile: 'sessions', difficulty: 'medium' },
 } as const satisfies Record<string, BugRecord<string>>;
 

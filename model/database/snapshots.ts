@@ -1,11 +1,12 @@
 /** Writing a snapshot. Source: `ZooKeeperServer.takeSnapshot`, `FileTxnSnapLog.save`. */
-import type { Ticket } from '../../sim/index.ts';
+import { SharedMap, type Ticket } from '../../sim/index.ts';
 import type { Server } from '../server.ts';
+import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { newestSnapshot, type Snapshot, snapshotFile } from './database.ts';
 import { takeRandom } from '../random.ts';
 import { isOutdated, writtenMeanwhile } from './fuzzySnapshot.ts';
-import { znodesOf } from './tree.ts';
+import { withZnodes, znodesOf } from './tree.ts';
 
 /**
  * @param durable - `atNextSync`, or `whenWrittenBack`: no sync of the server covers the file.
@@ -34,10 +35,16 @@ export function saveRest(self: Server, out: ZabOutbox): Ticket | null {
   const begun = newestSnapshot(self.snapshots);
   const { tree } = self.database;
   if (begun === null || !isOutdated(begun, tree)) return null;
-  const snapshot = writtenMeanwhile(begun, tree, takeRandom(self, znodesOf(begun.tree).nodes.size, out));
+  const whole = writtenMeanwhile(begun, tree, takeRandom(self, znodesOf(begun.tree).nodes.size, out));
+  const snapshot = isOn(self.config, 'ephemerals-not-indexed') ? withoutIndex(whole) : whole;
   keep(self, snapshot);
   return out.save(snapshotFile(snapshot.zxid), snapshot);
 }
+
+const withoutIndex = (snapshot: Snapshot): Snapshot => ({
+  ...snapshot,
+  tree: withZnodes(snapshot.tree, { ...znodesOf(snapshot.tree), ephemerals: SharedMap.empty() }),
+});
 
 /** @returns Whether a log without a snapshot is read from its beginning. Source: `FileTxnSnapLog.restore`. */
 export const trustsEmptySnapshot = ({ config, release }: Pick<Server, 'config' | 'release'>): boolean =>

@@ -26,6 +26,8 @@ export interface Tree {
   readonly history: SharedLog<LogRecord>;
   /** 64 bits over the history in its order: equal for equal histories. */
   readonly historyHash: HashWords;
+  /** Whether its znodes were rebuilt from a snapshot. No hash covers their indexes, so it is never exchanged for an equal tree. */
+  readonly isLoaded: boolean;
 }
 
 export const emptyTree = (): Tree => ({
@@ -34,6 +36,7 @@ export const emptyTree = (): Tree => ({
   hash: [0, 0],
   history: SharedLog.empty<LogRecord>(),
   historyHash: [0, 0],
+  isLoaded: false,
 });
 
 /** One application: what was made of a tree and a transaction. */
@@ -51,6 +54,7 @@ const applications: (Application | undefined)[] = Array.from({ length: 256 }, ()
 
 /** @returns The tree after one more transaction. One that is applied again changes nothing but what it writes. */
 export function applyToTree(tree: Tree, record: LogRecord): Tree {
+  if (tree.isLoaded) return withTransaction(tree, record);
   const place = record.zxid & (applications.length - 1);
   const known = applications[place];
   if (known !== undefined && known.record === record && isSameTree(known.before, tree)) return known.after;
@@ -112,14 +116,14 @@ export function withTransaction(tree: Tree, record: LogRecord, bugs?: ReplayBugs
       break;
     }
   }
-  return { sessions, service, hash, history, historyHash };
+  return { sessions, service, hash, history, historyHash, isLoaded: tree.isLoaded };
 }
 
 const noZnodes: DataTree = emptyDataTree();
 
 export const znodesOf = ({ service }: Tree): DataTree => service?.tree ?? noZnodes;
 
-/** @returns The same tree with other znodes. */
+/** @returns The same tree with znodes that were loaded from a snapshot. */
 export function withZnodes(tree: Tree, znodes: DataTree): Tree {
   const before = znodesOf(tree).hash;
   const { hash } = tree;
@@ -128,6 +132,7 @@ export function withZnodes(tree: Tree, znodes: DataTree): Tree {
     ...tree,
     service,
     hash: [hash[0] ^ before[0] ^ znodes.hash[0], hash[1] ^ before[1] ^ znodes.hash[1]],
+    isLoaded: true,
   };
 }
 

@@ -18,6 +18,8 @@ import { withChanges } from '../withChanges.ts';
 export interface Pending {
   readonly request: ClientRequest;
   readonly atUs: number;
+  /** The number that a client outside gave it. */
+  readonly xid?: number;
 }
 
 /** Where a client's requests go. Replaced, never edited. */
@@ -115,9 +117,8 @@ function eventsIn(view: Requests, row: SeenObservation): readonly RequestEvent[]
       const { server, operation } = data as Of<typeof kind>;
       const queue = queueOf(view, ofWrites(process), process);
       const isSame = queue.caller.server === server && queue.caller.connectedUs !== null;
-      return [
-        ask(view, isSame ? queue : changed(queue, { server, connectedUs: atUs }), requestOf(operation), atUs),
-      ];
+      const pending = { request: requestOf(operation), atUs };
+      return [ask(view, isSame ? queue : changed(queue, { server, connectedUs: atUs }), pending)];
     }
     case 'clientAnswered':
       return answer(view, queueOf(view, ofWrites(process), process), row);
@@ -179,7 +180,7 @@ function onRelayCommand(
 ): readonly RequestEvent[] {
   if (message === 'close') return disconnect(view, queue);
   if (message.type === 'ask') {
-    const asked = ask(view, queue, message.request, atUs);
+    const asked = ask(view, queue, { request: message.request, atUs, xid: message.xid });
     // The server may have closed the connection while the request was on its way.
     const { id, process, claimedZxid } = queue.caller;
     return claimedZxid === null ? [asked, ...loseAll(view, queueOf(view, id, process))] : [asked];
@@ -228,8 +229,7 @@ function disconnect(view: Requests, queue: Queue): readonly RequestEvent[] {
   return [...lost, { kind: 'session', caller, state: 'disconnected', timeoutMs: 0, isKnown: true }];
 }
 
-function ask(view: Requests, { caller, waiting }: Queue, request: ClientRequest, atUs: number): RequestEvent {
-  const pending = { request, atUs };
+function ask(view: Requests, { caller, waiting }: Queue, pending: Pending): RequestEvent {
   keep(view, { caller, waiting: waiting.push(pending) });
   return { kind: 'asked', caller, pending };
 }

@@ -100,7 +100,8 @@ function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
   const { outstanding } = proposals;
   proposals.hzxid = record.zxid;
   proposals.lastProposed = record.zxid;
-  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks: NONE });
+  const acks = isOn(self.config, 'own-ack-at-proposal') ? [self.id] : NONE;
+  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks });
   out.observe({ kind: 'proposed', record, epoch: role.epoch });
   const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
   for (const handler of role.handlers)

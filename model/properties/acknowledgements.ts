@@ -1,5 +1,5 @@
 /** What a server acknowledges is on its disk, whatever happens to its power; and in its memory before it serves. */
-import { type Disk, type Finding, type ProcessStates, property } from '../../sim/index.ts';
+import { type Disk, type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../database/database.ts';
 import type { ZabObservation } from '../observation.ts';
 import type { ReleaseRules } from '../release.ts';
@@ -14,6 +14,7 @@ export const acknowledgedIsSynced = property<null, ZabProcess>({
   name: 'acknowledged is synced',
   mood: 'always',
   watches: ['acked', 'ackCounted'],
+  countsCases: true,
   init: () => null,
   copy: () => null,
   observe(_ghost, { process, row, data }, states) {
@@ -22,7 +23,7 @@ export const acknowledgedIsSynced = property<null, ZabProcess>({
     if (asServer(states.stateOf(process))?.config.forceSync === false) return null; // As its `zoo.cfg` has it.
     if (observation.kind === 'ackCounted' && observation.learner !== process) return null; // Judged where it was sent.
     const disk = states.diskOf(process);
-    if (lastLogged(disk) >= zxid) return null;
+    if (lastLogged(disk) >= zxid) return HELD;
     return { rows: [row], values: { server: process, zxid, synced: lastLogged(disk) } };
   },
 });
@@ -48,6 +49,7 @@ export const historyBeforeNewLeader = property<Ghost, ZabProcess>({
   name: 'history before NEWLEADER',
   mood: 'always',
   watches: ['syncDecided', 'newLeaderAccepted'],
+  countsCases: true,
   init: () => ({ owed: [] }),
   copy: ({ owed }) => ({ owed: owed.slice() }),
   observe(ghost, { process, row, data }, states) {
@@ -72,6 +74,7 @@ export const historyBeforeServing = property<Ghost, ZabProcess>({
   name: 'history is applied before serving',
   mood: 'always',
   watches: ['syncDecided', 'learnerActive'],
+  countsCases: true,
   init: () => ({ owed: [] }),
   copy: ({ owed }) => ({ owed: owed.slice() }),
   observe(ghost, { process, row, data }, states) {
@@ -84,7 +87,8 @@ export const historyBeforeServing = property<Ghost, ZabProcess>({
     const owed = ghost.owed[process];
     if (server?.role.kind !== 'following' || owed?.leader !== observation.leader) return null;
     const applied = server.database.lastProcessedZxid;
-    if (applied >= owed.zxid || lastLoggedZxid(server) < owed.zxid) return null;
+    if (applied >= owed.zxid) return HELD;
+    if (lastLoggedZxid(server) < owed.zxid) return null;
     if (!stepsOf(server).includes('logCommitted')) return null;
     return { rows: [owed.row, row], values: { server: process, zxid: owed.zxid, applied } };
   },
@@ -112,9 +116,9 @@ function lacking(
   const disk = states.diskOf(server);
   const stored = disk.durable.cells['currentEpoch'];
   if (stored !== epoch) return { rows: [row], values: { server, leader, epoch, stored } };
-  if (owed === undefined || owed.leader !== leader) return null;
+  if (owed === undefined || owed.leader !== leader) return HELD;
   const synced = lastKept(disk, state.release);
-  if (synced >= owed.zxid) return null;
+  if (synced >= owed.zxid) return HELD;
   return { rows: [owed.row, row], values: { server, leader, epoch, zxid: owed.zxid, synced } };
 }
 

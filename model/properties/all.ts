@@ -3,8 +3,10 @@ import type { Property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader, historyBeforeServing } from './acknowledgements.ts';
 import { agreement } from './agreement.ts';
+import { eventsAsPredicted, repliesAsPredicted, writesInClientOrder } from './asPredicted.ts';
 import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
+import { committedOnDisks } from './committedOnDisks.ts';
 import { contiguity } from './contiguity.ts';
 import { currentAnswers } from './currentAnswers.ts';
 import { epochsNeverDecrease } from './epochs.ts';
@@ -17,6 +19,7 @@ import { leaderCompleteness } from './leaderCompleteness.ts';
 import { leaderCountsItself } from './leaderCountsItself.ts';
 import { leaderEstablished } from './leaderEstablished.ts';
 import { leadershipUniqueness } from './leadershipUniqueness.ts';
+import { liveSessionsStay } from './liveSessions.ts';
 import {
   challengeLost,
   counterRolledOver,
@@ -58,8 +61,10 @@ import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
+import { silentSessionsEnd } from './silentSessions.ts';
 import { totalOrder } from './totalOrder.ts';
 import { truncationDurability } from './truncationDurability.ts';
+import { watchFires } from './watchFires.ts';
 import { writeAnswered } from './writeAnswered.ts';
 import { writeReachesAll } from './writeReachesAll.ts';
 
@@ -83,6 +88,7 @@ export const properties: readonly Property<ZabProcess>[] = [
   epochsNeverDecrease,
   newEpochIsLater,
   acknowledgedIsSynced,
+  committedOnDisks,
   historyBeforeNewLeader,
   historyBeforeServing,
   noBadState,
@@ -93,14 +99,20 @@ export const properties: readonly Property<ZabProcess>[] = [
   leaderCountsItself,
   equalTrees,
   noOrphans,
+  liveSessionsStay,
   leaderExpires,
   timeoutsRestart,
   noOlderState,
   eventFirst,
   currentAnswers,
+  repliesAsPredicted,
+  eventsAsPredicted,
+  writesInClientOrder,
   leaderEstablished,
   writeAnswered,
   writeReachesAll,
+  watchFires,
+  silentSessionsEnd,
   voteChanged,
   roundAdopted,
   finalizeWaitRenewed,

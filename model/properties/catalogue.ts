@@ -105,6 +105,10 @@ const texts = {
     title: 'proposals are synced before their ACK',
     sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
   },
+  'committed is on a quorum of disks': {
+    mood: 'always',
+    sentence: 'When a leader commits a proposal, the disks of a quorum have it, synced.',
+  },
   'history before NEWLEADER': {
     mood: 'always',
     title: 'history is synced before the ACK of NEWLEADER',
@@ -157,6 +161,11 @@ const texts = {
     mood: 'always',
     sentence: 'Once a server has applied the end of a session, it has no ephemeral znode of that session.',
   },
+  'a live session does not expire': {
+    mood: 'always',
+    sentence:
+      'A session does not expire while its client is connected and pings, and its server reaches the leader.',
+  },
   'only a leader expires sessions': {
     mood: 'always',
     sentence: 'Only a leader that serves ends the session of a silent client.',
@@ -179,6 +188,21 @@ const texts = {
     sentence:
       'The zxid of an answer covers the znode that it shows; that of a sync covers what the leader of its epoch had committed when the client asked.',
   },
+  'replies match the reference': {
+    mood: 'always',
+    sentence:
+      'Each reply is that of one server that executes the committed requests in their order, up to the zxid of the reply.',
+  },
+  'events match the reference': {
+    mood: 'always',
+    sentence:
+      'A client gets exactly the events that its watches and the committed requests call for, in order, and before any reply from a later state.',
+  },
+  'writes keep their client order': {
+    mood: 'always',
+    sentence:
+      'The writes of a session take effect in the order in which its client sent them, even across connections.',
+  },
 
   // Liveness
   'a leader is established': {
@@ -196,6 +220,15 @@ const texts = {
     title: 'a write reaches every server',
     sentence:
       'Once faults have ended, each server applies every committed transaction in time, unless it has accepted a later epoch than its leader has.',
+  },
+  'a watch fires': {
+    mood: 'eventually',
+    sentence:
+      'Once faults have ended, a connected client is notified in time when a znode that it watches has changed.',
+  },
+  'a silent session expires': {
+    mood: 'eventually',
+    sentence: 'Once faults have ended, the end of a session whose client is silent is committed in time.',
   },
 
   // Situations in an election

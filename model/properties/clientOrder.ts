@@ -1,5 +1,5 @@
 /** In which order a client sees what happens. */
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import { OF_SESSIONS, type Requests, requests } from '../outcomes/requests.ts';
 import type { ZabProcess } from '../server.ts';
 import type { Zxid } from '../zxid.ts';
@@ -13,10 +13,12 @@ export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProce
   name: 'no client sees an older state',
   mood: 'always',
   watches: OF_SESSIONS,
+  countsCases: true,
   init: () => ({ answers: [] }),
   copy: ({ answers }) => ({ answers: answers.slice() }),
   knows: requests,
   observe({ answers }, { row }, _states, { latest }) {
+    let isJudged = false;
     for (const event of latest) {
       const { client, claimedZxid } = event.caller;
       const last = answers[client];
@@ -29,8 +31,9 @@ export const noOlderState = property<{ readonly answers: LastAnswers }, ZabProce
       const before = Math.min(last?.zxid ?? 0, claimedZxid ?? Number.POSITIVE_INFINITY);
       if (last !== undefined && zxid < before)
         return { rows: [last.row, row], values: { client, before, zxid } };
+      isJudged ||= last !== undefined;
       setFor(answers, client, { zxid, row });
     }
-    return null;
+    return isJudged ? HELD : null;
   },
 });

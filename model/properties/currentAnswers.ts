@@ -1,4 +1,4 @@
-import { type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates, property } from '../../sim/index.ts';
 import { type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { counterOf, epochOf, type Zxid } from '../zxid.ts';
@@ -27,10 +27,12 @@ export const currentAnswers = property<Ghost, ZabProcess, Requests>({
   name: 'answers are current',
   mood: 'always',
   watches: requests.watches,
+  countsCases: true,
   init: () => ({ syncs: [] }),
   copy: ({ syncs }) => ({ syncs }),
   knows: requests,
   observe(ghost, { row }, states, { latest }) {
+    let isJudged = false;
     for (const event of latest) {
       if (event.kind === 'session' || event.kind === 'notified') continue;
       const { id, client } = event.caller;
@@ -48,7 +50,8 @@ export const currentAnswers = property<Ghost, ZabProcess, Requests>({
       // `/zookeeper/config` has the mzxid 1.0, also on a follower that is still at 0.
       if (zxid < expected && counterOf(expected) > 0)
         return { rows: [row], values: { client, zxid, expected } };
+      isJudged ||= sync !== undefined || body?.type === 'data' || body?.type === 'stat';
     }
-    return null;
+    return isJudged ? HELD : null;
   },
 });

@@ -1,4 +1,4 @@
-import { property, SharedLog } from '../../sim/index.ts';
+import { HELD, property, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import type { ZabProcess } from '../server.ts';
 import type { Zxid } from '../zxid.ts';
@@ -22,6 +22,7 @@ export const equalTrees = property<Ghost, ZabProcess>({
   name: 'equal trees',
   mood: 'always',
   watches: ['treeChanged'],
+  countsCases: true,
   init: () => ({ trees: SharedLog.empty() }),
   copy: ({ trees }) => ({ trees }),
   observe(ghost, { data, process, row }) {
@@ -30,7 +31,7 @@ export const equalTrees = property<Ghost, ZabProcess>({
     const place = placeOf(zxid, trees);
     const first = trees.at(place);
     if (first?.zxid === zxid)
-      return first.hash === hash ? null : { rows: [first.row, row], values: { server: process, zxid } };
+      return first.hash === hash ? HELD : { rows: [first.row, row], values: { server: process, zxid } };
     const tree = { zxid, hash, row };
     ghost.trees =
       first === undefined ? trees.append(tree) : SharedLog.from(trees.toJSON().toSpliced(place, 0, tree));

@@ -1,5 +1,5 @@
 /** The event of a watch comes before any answer that shows the change. */
-import { type Finding, property, SharedMap } from '../../sim/index.ts';
+import { type Finding, HELD, property, SharedMap } from '../../sim/index.ts';
 import type { Answered, ClientRequest } from '../outcomes/replies.ts';
 import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
 import type { ZabProcess } from '../server.ts';
@@ -97,17 +97,19 @@ function onAnswered(
   const { zxid } = answered.reply;
   const found = foundIn(answered);
   let watched = watchedAfter(before, answered.request);
+  let isJudged = false;
   if (found !== null) {
     const { about, path, state } = found;
     const known = watched.size === 0 ? undefined : watched.get(about + path);
     if (known !== undefined && known.state !== state)
       return { rows: [known.row, row], values: { client, path } };
+    isJudged = known !== undefined;
     if (known === undefined && setsWatch(answered, found))
       watched = watched.replace(about + path, { state, row });
   }
   const { caller, last, former } = before;
   setFor(clients, client, { caller, last: zxid > 0 ? { zxid, row } : last, watched, former });
-  return null;
+  return isJudged ? HELD : null;
 }
 
 function onNotified(
@@ -120,7 +122,8 @@ function onNotified(
   const { caller, last } = before;
   const watched = without(before.watched, path, endedBy[type]);
   setFor(clients, client, { caller, last, watched, former: without(before.former, path, endedBy[type]) });
-  if (last === null || zxid <= 0 || zxid > last.zxid) return null;
+  if (last === null || zxid <= 0) return null;
+  if (zxid > last.zxid) return HELD;
   return { rows: [last.row, row], values: { client, answered: last.zxid, zxid } };
 }
 
@@ -151,14 +154,17 @@ export const eventFirst = property<Ghost, ZabProcess, Requests>({
   name: 'an event comes before the data',
   mood: 'always',
   watches: [...OF_SESSIONS, 'command'],
+  countsCases: true,
   init: () => ({ clients: [] }),
   copy: ({ clients }) => ({ clients: clients.slice() }),
   knows: requests,
   observe(ghost, { row }, _states, { latest }) {
+    let result: Finding | null = null;
     for (const event of latest) {
       const finding = onEvent(ghost, event, row);
-      if (finding !== null) return finding;
+      if (finding !== null && finding !== HELD) return finding;
+      result ??= finding;
     }
-    return null;
+    return result;
   },
 });

@@ -1,28 +1,43 @@
 /** How sessions end: by a transaction that the leader proposes, and with all that they own. */
-import { property } from '../../sim/index.ts';
+import { HELD, property } from '../../sim/index.ts';
 import { znodesOf } from '../database/tree.ts';
 import { isServing } from '../processors/serving.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
 import { elapsedMs } from '../sessions/serviceState.ts';
+import { type Predictions, predictions } from './predictions.ts';
+import { stepAt } from './reference/order.ts';
 
 type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
 
-/** Source: ZOOKEEPER-1208. */
-export const noOrphans = property<null, ZabProcess>({
+/**
+ * Looks at znodes. The server's index of ephemerals can be wrong, so the paths also come from the reference server, and from what the
+ * transaction has changed.
+ *
+ * Source: ZOOKEEPER-1208.
+ */
+export const noOrphans = property<null, ZabProcess, Predictions>({
   name: 'no ephemeral outlives its session',
   mood: 'always',
   watches: ['treeChanged'],
+  countsCases: true,
   init: () => null,
   copy: () => null,
-  observe(_ghost, { data, process, row }, states) {
-    const server = asServer(states.stateOf(process));
-    if (server === null) return null;
+  knows: predictions,
+  observe(_ghost, { data, process, row }, states, { steps }) {
+    const tree = asServer(states.stateOf(process))?.database.tree;
+    if (tree === undefined) return null;
     const { session, zxid } = data as Of<'treeChanged'>;
-    const { ephemerals, sessions } = znodesOf(server.database.tree);
-    const left = ephemerals.get(session)?.size ?? 0;
-    if (left === 0 || sessions.get(session) !== undefined) return null;
-    return { rows: [row], values: { server: process, zxid, left } };
+    const { nodes, ephemerals, sessions } = znodesOf(tree);
+    if (sessions.get(session) !== undefined) return null;
+    const changes = [...(stepAt(steps, zxid)?.changes ?? []), ...(tree.service?.changes ?? [])];
+    const paths = new Set([...changes.map(({ path }) => path), ...(ephemerals.get(session)?.keys() ?? [])]);
+    const left = [...paths].filter((path) => {
+      const lifetime = nodes.get(path)?.lifetime;
+      return lifetime?.type === 'ephemeral' && lifetime.session === session;
+    }).length;
+    if (left > 0) return { rows: [row], values: { server: process, zxid, left } };
+    return paths.size > 0 && tree.service?.result.type === 'closeSession' ? HELD : null;
   },
 });
 
@@ -30,13 +45,14 @@ export const leaderExpires = property<null, ZabProcess>({
   name: 'only a leader expires sessions',
   mood: 'always',
   watches: ['sessionExpired'],
+  countsCases: true,
   init: () => null,
   copy: () => null,
   observe(_ghost, { data, process, row }, states) {
     const server = asServer(states.stateOf(process));
     if ((data as Of<'sessionExpired'>).isLocal === true) return null;
     const leads = server?.role.kind === 'leading' || server?.role.kind === 'standalone';
-    if (server !== null && leads && isServing(server)) return null;
+    if (server !== null && leads && isServing(server)) return HELD;
     return { rows: [row], values: { server: process } };
   },
 });
@@ -46,14 +62,16 @@ export const timeoutsRestart = property<null, ZabProcess>({
   name: 'a new leader restarts each session timeout',
   mood: 'always',
   watches: ['leaderActive'],
+  countsCases: true,
   init: () => null,
   copy: () => null,
   observe(_ghost, { process, row }, states) {
     const server = asServer(states.stateOf(process));
     if (server === null || !isServing(server)) return null;
-    for (const [session] of znodesOf(server.database.tree).sessions)
+    const { sessions } = znodesOf(server.database.tree);
+    for (const [session] of sessions)
       if (server.service.tracker?.sessions.get(session)?.heardMs !== elapsedMs(server))
         return { rows: [row], values: { server: process } };
-    return null;
+    return sessions.size > 0 ? HELD : null;
   },
 });

@@ -77,7 +77,8 @@ function checkSetData(check: Check, { path, data, version }: SetDataRequest): Ou
   const dataLength = data?.length ?? 0;
   const bytes = dataLength - znode.dataLength;
   if (exceedsQuota(tree, settings, path, { nodes: 0, bytes })) return 'QUOTAEXCEEDED';
-  if (!isExpected(znode.version, version)) return 'BADVERSION';
+  const compared = settings.ignoresPendingVersion === true ? (tree.nodes.get(path) ?? znode) : znode;
+  if (!isExpected(compared.version, version)) return 'BADVERSION';
   const next = nextVersion(znode.version);
   return {
     body: { type: 'setData', path, data, version: next },

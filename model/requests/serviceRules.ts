@@ -156,6 +156,8 @@ export interface ServiceSettings {
   readonly membership: Membership | null;
   /** `jute.maxbuffer`: no frame may be longer. */
   readonly frameBytesMax: number;
+  /** Only with the variant `version-of-applied-znode`. */
+  readonly ignoresPendingVersion?: boolean;
 }
 
 export const FRAME_BYTES_MAX = 1_048_575;

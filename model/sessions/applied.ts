@@ -42,7 +42,7 @@ function fireWatches(self: Server, application: Application, out: ZabOutbox): vo
   const idsOf = (name: string) =>
     clients.find(({ connection }) => String(connection) === name)?.holder?.ids ?? [];
   const { watches, deliveries } = fire(service.watches, application, { settings: settingsOf(self), idsOf });
-  setService(self, { watches });
+  if (!isOn(self.config, 'watch-fires-again')) setService(self, { watches });
   for (const { connection, event } of deliveries) out.send(Number(connection), { type: 'watchEvent', event });
 }
 

@@ -122,6 +122,7 @@ const mayBeLocal = (self: Server, session: SessionId): boolean =>
 function refusalOf(self: Server, session: SessionId, server: number, out: ZabOutbox): Check['refused'] {
   const claimed = claim(trackerOf(self, out), session, server);
   if (claimed === 'SESSIONEXPIRED' && isOn(self.config, 'ZOOKEEPER-1208')) return null;
+  if (claimed === 'SESSIONMOVED' && isOn(self.config, 'moved-session-writes')) return null;
   if (typeof claimed === 'string') return claimed;
   setService(self, { tracker: claimed });
   return null;
@@ -138,7 +139,7 @@ export function checkedRead(self: Server, request: Request, out: ZabOutbox): Req
 /** A learner has heard of these sessions. */
 export function touchAll(self: Server, touched: readonly Touch[], out: ZabOutbox): void {
   let tracker = trackerOf(self, out);
-  for (const [session, timeoutMs] of touched)
+  for (const [session, timeoutMs] of isOn(self.config, 'first-touch-only') ? touched.slice(0, 1) : touched)
     tracker = touch(tracker, session, timeoutMs, elapsedMs(self)) ?? tracker;
   setService(self, { tracker });
 }

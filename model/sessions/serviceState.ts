@@ -124,4 +124,5 @@ export const settingsOf = ({ release, config }: Pick<Serving, 'release' | 'confi
   enforceQuota: config.enforceQuota,
   skipAcl: config.skipACL,
   frameBytesMax: FRAME_BYTES_MAX,
+  ignoresPendingVersion: isOn(config, 'version-of-applied-znode'),
 });

@@ -59,6 +59,13 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: '^cli/commands/([^/]+)/' },
     to: { path: '^cli/commands/[^/]+/', pathNot: '^cli/commands/($1|arguments)/' },
   },
+  // A mistake in shared code would be in the prediction too.
+  {
+    name: 'the reference server imports only types and sim/data',
+    severity: 'error',
+    from: { path: '^model/properties/reference/' },
+    to: { pathNot: '^(model/properties/reference|sim/data)/', dependencyTypesNot: ['type-only'] },
+  },
   // Types too: files that import each other's types load one by one, but no reader can understand one without the other.
   { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
   { name: 'imports resolve', severity: 'error', from: {}, to: { couldNotResolve: true } },

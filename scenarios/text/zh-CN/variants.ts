@@ -58,6 +58,7 @@ const titles: Readonly<Record<VariantName, string>> = {
   'no-trunc': '学习者从不截断日志',
   'skip-initial-history': '不发送以前纪元的历史',
   'ack-before-sync': '落盘前就确认提议',
+  'own-ack-at-proposal': '领导者落盘前就计入自己的确认',
   'commit-out-of-order': '提议不按顺序提交',
   'observers-count': '观察者的确认也计入',
   'no-rollover': '计数器用尽后领导者不退位',
@@ -83,6 +84,11 @@ const titles: Readonly<Record<VariantName, string>> = {
   'ignore-zxid-seen': '接受见过更新状态的客户端',
   'answer-before-event': '回复先于监视事件',
   'watch-gap': '监视漏掉重新设置之前的变化',
+  'version-of-applied-znode': 'setData 忽略尚未应用的版本',
+  'first-touch-only': '一次心跳只续期一个会话',
+  'ephemerals-not-indexed': '加载的快照没有临时节点索引',
+  'watch-fires-again': '一次性监视触发后仍然保留',
+  'moved-session-writes': '领导者接受会话原服务器转发的写入',
   'child-lost-in-replay': '重启后父节点可能缺少一个子节点',
 };
 

@@ -1,0 +1,134 @@
+/**
+ * A session does not expire while its client is heard. The leader's own record of when it last heard of the session is what is checked, so
+ * this judges by the client: it was connected and pinging for a whole timeout, and nothing kept its pings from the leader.
+ *
+ * Source: "Sessions" of ZooKeeper's Programmer's Guide.
+ */
+import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { type Caller, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
+import { asServer, type Server, type ZabProcess } from '../server.ts';
+import type { SessionObservation } from '../sessions/observation.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
+import { isNear } from './nearClients.ts';
+import { type QuietTail, quietTail } from './quietTail.ts';
+
+/** Since when a client has sent something at least every half timeout, and when it last did. The pings of stories are no rows. */
+interface Activity {
+  readonly caller: number;
+  readonly timeoutMs: number;
+  readonly sinceUs: number;
+  readonly lastUs: number;
+}
+
+interface Ghost {
+  readonly clients: ByProcess<Activity>;
+  /** Processes whose timeouts are not those of the others. */
+  wrongClocks: readonly ProcessId[];
+  /** When packets of a client may last have been lost or held. Its connection can stall long after that. */
+  stalledUs: number;
+  isHeld: boolean;
+}
+
+const TRUE_RATE_PPM = 1_000_000;
+/** A ping and its report cross two links, each within this part of the timeout. */
+const PART_OF_TIMEOUT = 20;
+
+export const liveSessionsStay = property<Ghost, ZabProcess, Requests, QuietTail>({
+  name: 'a live session does not expire',
+  mood: 'always',
+  watches: ['sessionChanged', 'relayed', 'sessionExpired', 'clockChange', 'fault', 'linkCut'],
+  countsCases: true,
+  init: () => ({ clients: [], wrongClocks: [], stalledUs: -1, isHeld: false }),
+  copy: (ghost) => ({ ...ghost, clients: ghost.clients.slice() }),
+  knows: requests,
+  alsoKnows: quietTail,
+  observe(ghost, seen, states, view, quiet) {
+    const { kind, process, atUs, row, data } = seen;
+    if (kind === 'sessionChanged' || kind === 'relayed')
+      for (const event of view.latest) noteActivity(ghost, event, atUs);
+    else if (kind !== 'sessionExpired') noteFault(ghost, seen, quiet, states);
+    else {
+      const expiry = data as Extract<SessionObservation, { readonly kind: 'sessionExpired' }>;
+      if ('isForced' in expiry) return null;
+      const live = view.queues.find(
+        ({ caller }) => caller.session === expiry.session && isHeard(ghost, caller, seen, quiet, states),
+      );
+      return live === undefined
+        ? HELD
+        : { rows: [row], values: { server: process, client: live.caller.client } };
+    }
+    return null;
+  },
+});
+
+function noteActivity({ clients }: Ghost, event: RequestEvent, atUs: number): void {
+  const { id: caller, client } = event.caller;
+  const before = clients[client];
+  if (event.kind === 'session' && event.state === 'connected') {
+    const lastUs = caller < 0 ? Number.POSITIVE_INFINITY : atUs;
+    setFor(clients, client, { caller, timeoutMs: event.timeoutMs, sinceUs: atUs, lastUs });
+  } else if (before?.caller !== caller) return;
+  else if (event.kind === 'session') setFor(clients, client, undefined);
+  else if (event.kind === 'answered' && event.answered.reply.zxid > 0) {
+    const { timeoutMs } = before;
+    const lastUs = event.pending.atUs;
+    const sinceUs = lastUs - before.lastUs > timeoutMs * 500 ? lastUs : before.sinceUs;
+    setFor(clients, client, { caller, timeoutMs, sinceUs, lastUs });
+  }
+}
+
+function noteFault(
+  ghost: Ghost,
+  { kind, process, atUs, data }: SeenObservation,
+  { held }: Readonly<QuietTail>,
+  states: ProcessStates<ZabProcess>,
+): void {
+  if (kind === 'clockChange') {
+    const { ratePpm = TRUE_RATE_PPM, jumpUs } = data as {
+      readonly ratePpm?: number;
+      readonly jumpUs?: number;
+    };
+    const mindsJump = jumpUs !== 0 && asServer(states.stateOf(process))?.release.waitsByWallClock === true;
+    if ((ratePpm !== TRUE_RATE_PPM || mindsJump) && !ghost.wrongClocks.includes(process))
+      ghost.wrongClocks = [...ghost.wrongClocks, process];
+  } else if (kind === 'linkCut') {
+    const { from, to } = data as { readonly from: ProcessId; readonly to: ProcessId };
+    if (states.stateOf(from)?.kind === 'client' || states.stateOf(to)?.kind === 'client')
+      ghost.stalledUs = atUs;
+  } else {
+    if (ghost.isHeld || held.length > 0) ghost.stalledUs = atUs;
+    ghost.isHeld = held.length > 0;
+  }
+}
+
+/** @returns Whether the server that expires a session in this row must have heard of its client within the timeout. */
+function isHeard(
+  { clients, wrongClocks, stalledUs }: Ghost,
+  caller: Caller,
+  { process: leader, atUs }: SeenObservation,
+  quiet: Readonly<QuietTail>,
+  states: ProcessStates<ZabProcess>,
+): boolean {
+  const { id, client, process, connectedUs } = caller;
+  const activity = clients[client];
+  const server = asServer(states.stateOf(caller.server));
+  if (activity?.caller !== id || server === null || connectedUs === null || connectedUs <= stalledUs)
+    return false;
+  if (!isNear(caller, quiet, states) || !reportsTo(server, leader) || quiet.calm?.includes(leader) !== true)
+    return false;
+  if ([process, server.id, leader].some((one) => wrongClocks.includes(one))) return false;
+  const { tickTime, syncLimit } = (asServer(states.stateOf(leader)) ?? server).config;
+  const timeoutUs = activity.timeoutMs * 1_000;
+  const latencyUs = Math.max(
+    states.latencyBoundUs(process, server.id),
+    server.id === leader ? 0 : states.latencyBoundUs(server.id, leader),
+  );
+  if (activity.timeoutMs < 2 * tickTime || latencyUs * PART_OF_TIMEOUT > timeoutUs) return false;
+  // After a fault, a connection between two servers can stall until one of them gives it up.
+  const flowsUs =
+    connectedUs > quiet.sinceUs ? connectedUs : quiet.sinceUs + (syncLimit + 1) * tickTime * 1_000;
+  return atUs - Math.max(activity.sinceUs, flowsUs) >= timeoutUs && atUs - activity.lastUs <= timeoutUs / 2;
+}
+
+const reportsTo = ({ id, role }: Readonly<Server>, leader: ProcessId): boolean =>
+  id === leader || ((role.kind === 'following' || role.kind === 'observing') && role.leader === leader);

@@ -1,0 +1,249 @@
+/** What the reference server predicts, compared with what clients receive in each row. Several properties read the result. */
+import {
+  Backlog,
+  type Finding,
+  HELD,
+  type Knowledge,
+  type ProcessStates,
+  type SeenObservation,
+} from '../../sim/index.ts';
+import type { RelayObservation } from '../client/relayMessages.ts';
+import { type Answered, answeredIn, takesZxid } from '../outcomes/replies.ts';
+import {
+  type Caller,
+  noteRequests,
+  OF_SESSIONS,
+  type RequestEvent,
+  type Requests,
+  requests,
+} from '../outcomes/requests.ts';
+import { withLost } from '../outcomes/sent.ts';
+import type { Request } from '../requests/request.ts';
+import type { ZabProcess } from '../server.ts';
+import { textOf } from '../wire/utf8.ts';
+import { type CommittedOrder, noteOrder, ORDERING } from './committedOrder.ts';
+import { indexAfter, type Step, stepAt } from './reference/order.ts';
+import { type Judgement, judgeRead, judgeWrite } from './reference/replies.ts';
+import { isOrdinary } from './reference/state.ts';
+import {
+  advanced,
+  type Judged,
+  newWatcher,
+  onEvent,
+  onReply,
+  reconnected,
+  resumed,
+  type Watcher,
+} from './reference/watcher.ts';
+import { kindSetBy } from './reference/watches.ts';
+
+/** A client that has set a watch, or whose server is read-only. */
+interface Watching {
+  readonly caller: Caller;
+  /** Null: its events are not predicted. */
+  readonly watcher: Watcher | null;
+  /** Its server has no leader, and may have a tree that no leader had. */
+  readonly isReadOnly: boolean;
+  /** Since when it has waited for its next event; Infinity if none is due. */
+  readonly dueUs: number;
+}
+
+export interface Predictions extends CommittedOrder {
+  /** Of znode requests. One knowledge cannot read another, so this is a second instance of the view. */
+  readonly view: Requests;
+  watching: readonly Watching[];
+  /** The results of the last row: a violation, `HELD`, or null. */
+  readonly latest: { reply: Finding | null; event: Finding | null; order: Finding | null };
+}
+
+const OF_ZNODES = [...OF_SESSIONS, 'command', 'requestLost', 'relayClosed', 'kill', 'powerOff'] as const;
+
+export const predictions: Knowledge<Predictions, ZabProcess> = {
+  watches: [...ORDERING, ...OF_ZNODES, 'clientAnswered'],
+  init: () => ({
+    steps: Backlog.empty(),
+    isBroken: false,
+    committedZxid: 0,
+    leader: -1,
+    epoch: -1,
+    modesCoexist: true,
+    expiring: [],
+    lostWrites: Backlog.empty(),
+    view: requests.init(),
+    watching: [],
+    latest: { reply: null, event: null, order: null },
+  }),
+  copy: (known) => ({ ...known, view: requests.copy(known.view), latest: { ...known.latest } }),
+  note(known, seen, states) {
+    const { latest, view } = known;
+    latest.reply = null;
+    latest.event = null;
+    latest.order = null;
+    switch (seen.kind) {
+      case 'delivered':
+      case 'proposed':
+      case 'phaseChanged':
+      case 'sessionExpired':
+        return onOrdering(known, seen, states);
+      case 'clientAnswered':
+        return onStepAnswered(known, answeredIn(seen) as Answered, seen);
+      default:
+        noteRequests(view, seen);
+        if (seen.kind === 'kill' || seen.kind === 'powerOff')
+          known.watching = known.watching.filter(({ caller }) => caller.process !== seen.process);
+        if (!known.isBroken) for (const event of view.latest) onRequestEvent(known, event, seen);
+    }
+  },
+};
+
+function findingOf(judgement: Judgement, client: number, zxid: number, row: number): Finding | null {
+  if (judgement === null) return null;
+  return judgement === 'held' ? HELD : { rows: [row], values: { client, zxid, ...judgement } };
+}
+
+function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessStates<ZabProcess>): void {
+  const before = known.committedZxid;
+  noteOrder(known, seen, known.view, states);
+  const { steps, committedZxid, latest, watching } = known;
+  if (known.isBroken) known.watching = [];
+  if (known.isBroken || (committedZxid === before && seen.kind !== 'phaseChanged')) return;
+  for (let index = indexAfter(steps, before); index < steps.length; index++) {
+    const { zxid, record, changes, isOvertaken } = steps.at(index) as Step;
+    if (zxid > committedZxid) break;
+    if (isOvertaken) latest.order = { rows: [seen.row], values: { server: seen.process, zxid } };
+    else if (record?.txn.type === 'service' && record.cxid !== 0 && changes.length > 0) latest.order ??= HELD;
+  }
+  if (watching.length === 0) return;
+  known.watching = watching.map((one) => {
+    const watcher = one.watcher === null ? null : advanced(one.watcher, known);
+    return watcher === one.watcher ? one : withWatcher(one, watcher, Math.min(one.dueUs, seen.atUs));
+  });
+}
+
+const withWatcher = (
+  { caller, isReadOnly }: Omit<Watching, 'watcher' | 'dueUs'>,
+  watcher: Watcher | null,
+  sinceUs: number,
+): Watching => ({
+  caller,
+  watcher,
+  isReadOnly,
+  dueUs: watcher === null || watcher.due.length === 0 ? Number.POSITIVE_INFINITY : sinceUs,
+});
+
+/** The reply to a `write` or `read` step. */
+function onStepAnswered(
+  { steps, latest }: Predictions,
+  answered: Answered,
+  { process, row }: SeenObservation,
+): void {
+  const { request, reply, xid, value } = answered;
+  const step = request.type === 'set' || request.type === 'get' ? stepAt(steps, reply.zxid) : null;
+  if (step === null) return;
+  let judgement: Judgement = null;
+  if (request.type === 'set') {
+    const txn = step.record?.txn;
+    const isOwn = txn?.type === 'set' && txn.path === request.path && txn.value === request.value;
+    judgement = isOwn
+      ? judgeWrite(step, null, xid, reply)
+      : { expected: 'its own zxid', got: String(reply.zxid) };
+  } else if (request.type === 'get' && reply.error === 'OK' && isOrdinary(request.path)) {
+    const data = step.state.nodes.get(request.path)?.data ?? null;
+    const expected = data === null ? null : textOf(data);
+    judgement = expected === value ? 'held' : { expected: String(expected), got: String(value) };
+  }
+  latest.reply = findingOf(judgement, process, reply.zxid, row);
+}
+
+function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObservation): void {
+  const { caller } = event;
+  const watching = known.watching.find((one) => one.caller.id === caller.id);
+  const watcher = watching === undefined ? newWatcher : watching.watcher;
+  switch (event.kind) {
+    case 'asked': {
+      const { request } = event.pending;
+      if (watcher === null || (request.type !== 'setWatches' && request.type !== 'setWatches2')) return;
+      const next = caller.id < 0 ? null : resumed(watcher, request);
+      return keep(known, caller, next === null ? null : advanced(next, known), seen);
+    }
+    case 'lost':
+      known.lostWrites = withLost(known.lostWrites, caller, event.pending, seen);
+      return caller.id < 0 ? undefined : forget(known, caller);
+    case 'session':
+      return onSession(known, event, watching, seen);
+    case 'notified':
+      if (watcher !== null)
+        judged(known, caller, onEvent(watcher, event.event, known), event.event.zxid, seen);
+      return;
+    case 'answered':
+      if (watching?.isReadOnly !== true) onAnswered(known, caller, event.answered, watcher, seen);
+  }
+}
+
+function onSession(
+  known: Predictions,
+  { caller, state, isKnown }: Extract<RequestEvent, { readonly kind: 'session' }>,
+  watching: Watching | undefined,
+  seen: SeenObservation,
+): void {
+  const isOutside = caller.id >= 0;
+  if (isOutside && state === 'connected') {
+    const { message } = seen.data as Extract<RelayObservation, { readonly kind: 'relayed' }>;
+    if (watching !== undefined) keep(known, caller, watching.watcher, seen);
+    if (message.type !== 'sessionOpened' || message.readOnly !== true) return;
+    forget(known, caller);
+    known.watching = [...known.watching, withWatcher({ caller, isReadOnly: true }, null, seen.atUs)];
+  } else if (isOutside || !isKnown || state === 'expired' || state === 'closed') forget(known, caller);
+  else if (watching !== undefined && watching.watcher !== null)
+    keep(known, caller, advanced(reconnected(watching.watcher), known), seen);
+}
+
+function onAnswered(
+  known: Predictions,
+  caller: Caller,
+  answered: Answered,
+  watcher: Watcher | null,
+  seen: SeenObservation,
+): void {
+  const { xid, reply } = answered;
+  const request = answered.request as Request;
+  // The connection answers these at once, without a zxid.
+  if (request.type === 'auth' || request.type === 'sasl' || request.type === 'unknown') return;
+  const step = stepAt(known.steps, reply.zxid);
+  if (step !== null && request.type !== 'closeSession' && request.type !== 'createSession') {
+    const judgement = takesZxid(request)
+      ? judgeWrite(step, caller.session, xid, reply)
+      : judgeRead(step, caller.session ?? '', request, reply);
+    known.latest.reply = findingOf(judgement, caller.client, reply.zxid, seen.row);
+  }
+  if (watcher === null) return;
+  const setsWatch = kindSetBy(request, reply.error) !== 0;
+  if (watcher === newWatcher && !setsWatch) return;
+  // It was sent before a `setWatches` that is still unanswered.
+  const isEarly =
+    caller.id >= 0 && watcher.resuming > 0 && request.type !== 'setWatches' && request.type !== 'setWatches2';
+  if (step === null || isEarly) return keep(known, caller, null, seen);
+  judged(known, caller, onReply(watcher, request, reply, step, known), reply.zxid, seen);
+}
+
+function judged(
+  known: Predictions,
+  caller: Caller,
+  [watcher, judgement]: Judged,
+  zxid: number,
+  seen: SeenObservation,
+): void {
+  known.latest.event = findingOf(judgement, caller.client, zxid, seen.row);
+  keep(known, caller, watcher, seen);
+}
+
+function keep(known: Predictions, caller: Caller, watcher: Watcher | null, { atUs }: SeenObservation): void {
+  forget(known, caller);
+  const isIdle = watcher?.watches.size === 0 && watcher.resuming === 0;
+  if (!isIdle)
+    known.watching = [...known.watching, withWatcher({ caller, isReadOnly: false }, watcher, atUs)];
+}
+
+function forget(known: Predictions, { id }: Caller): void {
+  known.watching = known.watching.filter(({ caller }) => caller.id !== id);
+}

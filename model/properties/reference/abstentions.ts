@@ -1,0 +1,81 @@
+/**
+ * Which writes the reference server decides, and which it leaves to the leader. For the others it predicts no reply, and repeats what the
+ * leader's transaction does, so that it can predict the requests after them.
+ */
+import type { ErrorCode } from '../../requests/errorCode.ts';
+import type { PartRequest } from '../../requests/request.ts';
+import type { TransactionBody } from '../../tree/transaction.ts';
+import { isOrdinary, type State } from './state.ts';
+import { allowsAll, type Write } from './writes.ts';
+
+/** @returns Whether paths and flags are such that every release treats them alike. */
+export function isPredictable(write: Write): boolean {
+  if (write.type === 'multi') return write.parts.every(isPredictable);
+  if (!('path' in write)) return true;
+  if (write.type === 'delete' && (write.path === '/' || write.path === '/zookeeper')) return false;
+  if (!('flags' in write)) return isOrdinary(write.path);
+  const { type, path, flags } = write;
+  const known = type === 'createTTL' ? [5, 6] : type === 'createContainer' ? [4] : [0, 1, 2, 3];
+  return known.includes(flags) && isOrdinary([2, 3, 6].includes(flags) ? `${path}0` : path);
+}
+
+/** @returns Why the leader has refused a write or a part of it; null if it has not. */
+export function refusalIn(body: TransactionBody): ErrorCode | null {
+  if (body.type === 'error') return body.error;
+  return body.type === 'multi' ? (body.bodies.find((part) => part.type === 'error')?.error ?? null) : null;
+}
+
+/** @returns Whether a refusal can depend on what the reference server does not know: identities, settings, quotas and connections. */
+export function mayBeRefused(state: State, write: Write, error: ErrorCode): boolean {
+  const parts = write.type === 'multi' ? write.parts : [write];
+  switch (error) {
+    case 'SESSIONMOVED':
+    case 'EPHEMERALONLOCALSESSION':
+    case 'QUOTAEXCEEDED':
+      return true;
+    case 'NOAUTH':
+      return state.access !== 'open' || parts.some(hasOwnAcl);
+    case 'INVALIDACL':
+    case 'MARSHALLINGERROR':
+      return parts.some(hasOwnAcl);
+    case 'BADARGUMENTS':
+    case 'UNIMPLEMENTED':
+      return parts.some(({ type }) => type === 'createTTL');
+    // A leader counts the ephemerals of a closed session as children until it has applied all pending changes of their parent.
+    case 'NOTEMPTY':
+      return parts.some(
+        (part) => part.type === 'delete' && state.nodes.get(part.path)?.children.hasLostEphemeral === true,
+      );
+    default:
+      return false;
+  }
+}
+
+const hasOwnAcl = (write: Write): boolean =>
+  'acl' in write && !(write.acl?.length === 1 && allowsAll(write.acl, 31));
+
+const NOTHING: Write = { type: 'multi', parts: [] };
+
+/** @returns A write that does what a transaction does. */
+export function writeOf(body: TransactionBody): Write {
+  if (refusalIn(body) !== null) return NOTHING;
+  switch (body.type) {
+    case 'createSession':
+    case 'closeSession':
+      return body;
+    case 'setACL':
+      return { ...body, version: -1 };
+    default:
+      return { type: 'multi', parts: partsOf(body) };
+  }
+}
+
+function partsOf(body: TransactionBody): readonly PartRequest[] {
+  if (body.type === 'multi') return body.bodies.flatMap(partsOf);
+  if (body.type === 'setData') return [{ type: 'setData', path: body.path, data: body.data, version: -1 }];
+  if (body.type === 'delete' || body.type === 'deleteContainer')
+    return [{ type: 'delete', path: body.path, version: -1 }];
+  if (!('parentCreations' in body)) return [];
+  const { path, data, acl } = body;
+  return [{ type: 'create', path, data, acl, flags: 'isEphemeral' in body && body.isEphemeral ? 1 : 0 }];
+}

@@ -1,0 +1,129 @@
+/**
+ * The order of writes, with the state of the reference server after each. A write is executed when the current leader proposes it; the next
+ * leader takes back what is not in its history. Replaced, never edited.
+ */
+import { Backlog } from '../../../sim/data/backlog.ts';
+import type { LogRecord } from '../../database/record.ts';
+import { isPredictable, mayBeRefused, refusalIn, writeOf } from './abstentions.ts';
+import { initialState, type State } from './state.ts';
+import { type Change, type Expected, execute, refusal, type Write } from './writes.ts';
+
+export interface Step {
+  /** That of its record, or the one with which an epoch begins. */
+  readonly zxid: number;
+  /** The length of the history up to here, and its last record. */
+  readonly length: number;
+  readonly record: LogRecord | null;
+  readonly state: State;
+  /** Null: not predicted. */
+  readonly reply: Expected | null;
+  readonly changes: readonly Change[];
+  /** Whether it succeeds after a write that its client sent later. */
+  readonly isOvertaken: boolean;
+}
+
+/** In the order of their zxids. */
+export type Steps = Backlog<Step>;
+
+/** Nothing is predicted for a server that is further behind the leader's last proposal. */
+const STEPS_KEPT = 2_000;
+
+const NO_CHANGES: readonly Change[] = [];
+
+const unchanged = (
+  { length, state }: Pick<Step, 'length' | 'state'>,
+  zxid: number,
+  record: Step['record'],
+): Step => ({
+  zxid,
+  length,
+  record,
+  state,
+  reply: null,
+  changes: NO_CHANGES,
+  isOvertaken: false,
+});
+
+export const firstSteps = (): Steps => Backlog.from([unchanged({ length: 0, state: initialState }, 0, null)]);
+
+/** @returns The index of the first step beyond a zxid. */
+export function indexAfter(steps: Steps, zxid: number): number {
+  const guess = steps.length - ((steps.last()?.zxid ?? 0) - zxid);
+  if (guess > 0 && guess <= steps.length && steps.at(guess - 1)?.zxid === zxid) return guess;
+  let low = 0;
+  for (let high = steps.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if ((steps.at(middle) as Step).zxid <= zxid) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function stepAt(steps: Steps, zxid: number): Step | null {
+  const step = steps.at(indexAfter(steps, zxid) - 1);
+  return step?.zxid === zxid ? step : null;
+}
+
+/** @returns The steps of a leader with a history of this length, whose replies have `zxid` until its first commit. */
+export function takenOver(steps: Steps, length: number, zxid: number): Steps {
+  const isAllKept = (steps.last() as Step).length <= length;
+  const kept = isAllKept ? steps : steps.filter((step) => step.length <= length);
+  const last = kept.last() as Step;
+  return zxid > last.zxid ? pushed(kept, unchanged(last, zxid, last.record)) : kept;
+}
+
+const pushed = (steps: Steps, step: Step): Steps =>
+  (steps.length < STEPS_KEPT ? steps : steps.rest()).push(step);
+
+/** What a client has asked for. */
+export interface Asked {
+  readonly write: Write;
+  /** `unsure`: it may be a local session, or one whose expiry is decided and not yet proposed. */
+  readonly session: 'global' | 'unsure';
+  /** Whether the numbers of its client's requests rise across connections. */
+  readonly isNumbered: boolean;
+}
+
+/** @param asked - Null if no client asked, or the request is unknown. */
+export function withProposal(steps: Steps, record: LogRecord, asked: Asked | null): Steps {
+  const last = steps.last() as Step;
+  const { zxid, cxid, txn } = record;
+  const length = last.length + 1;
+  const skipped = unchanged({ length, state: last.state }, zxid, record);
+  if (txn.type !== 'set' && txn.type !== 'service') return pushed(steps, skipped);
+  const { session, body, timeMs = 0 } = txn;
+  const known = last.state.sessions.get(session);
+  const isDecided =
+    asked !== null && decides(last.state, asked, body === undefined ? null : refusalIn(body), session);
+  const write = isDecided ? asked.write : body === undefined ? null : writeOf(body);
+  if (write === null) return pushed(steps, skipped);
+  if (isDecided && asked.session === 'global' && known === undefined)
+    return pushed(steps, { ...skipped, reply: write.type === 'multi' ? null : refusal('SESSIONEXPIRED') });
+  const { state, reply, changes } = execute(last.state, write, session, { zxid, timeMs });
+  const isNumbered = asked?.isNumbered === true && known !== undefined && changes.length > 0;
+  return pushed(steps, {
+    zxid,
+    length,
+    record,
+    state: isNumbered ? withXid(state, session, cxid) : state,
+    reply: isDecided ? reply : null,
+    changes,
+    isOvertaken: isNumbered && cxid <= known.xid,
+  });
+}
+
+function decides(state: State, asked: Asked, error: Expected['error'] | null, session: string): boolean {
+  const { write } = asked;
+  if (!isPredictable(write)) return false;
+  if (error === 'SESSIONEXPIRED')
+    return asked.session === 'global' && state.sessions.get(session) !== undefined;
+  return error === null || !mayBeRefused(state, write, error);
+}
+
+function withXid(state: State, session: string, xid: number): State {
+  const { nodes, sessions, access } = state;
+  const known = sessions.get(session);
+  if (known === undefined) return state;
+  const { timeoutMs, ephemerals } = known;
+  return { nodes, sessions: sessions.replace(session, { timeoutMs, ephemerals, xid }), access };
+}

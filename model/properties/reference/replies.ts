@@ -1,0 +1,65 @@
+/** Compares a reply with that of the reference server at the same zxid. */
+import { equalValues } from '../../../sim/data/equalValues.ts';
+import type { ErrorCode } from '../../requests/errorCode.ts';
+import type { PartResult, Reply, ReplyBody } from '../../requests/reply.ts';
+import type { Request } from '../../requests/request.ts';
+import type { Step } from './order.ts';
+import { read } from './reads.ts';
+import type { Expected } from './writes.ts';
+
+/** Null: nothing is predicted. */
+export type Judgement = 'held' | { readonly expected: string; readonly got: string } | null;
+
+/** A write gets these only from its transaction. Its server can refuse it at once for other reasons. */
+const OF_TRANSACTIONS: readonly ErrorCode[] = [
+  'OK',
+  'NONODE',
+  'NODEEXISTS',
+  'BADVERSION',
+  'NOTEMPTY',
+  'NOCHILDRENFOREPHEMERALS',
+];
+
+/** @param step - At the zxid of the reply. @param session - Null if it is unknown. */
+export function judgeWrite(step: Step, session: string | null, xid: number, reply: Reply): Judgement {
+  const { record } = step;
+  const isOwn = record?.cxid === xid && (session === null || record.txn.session === session);
+  if (!isOwn)
+    return OF_TRANSACTIONS.includes(reply.error)
+      ? { expected: 'its own zxid', got: String(reply.zxid) }
+      : null;
+  return step.reply === null ? null : compared(step.reply, reply);
+}
+
+export function judgeRead({ state }: Step, session: string, request: Request, reply: Reply): Judgement {
+  const { error, body } = reply;
+  if (error === 'SESSIONEXPIRED' || error === 'NOTREADONLY') return null;
+  const isDenied = error === 'NOAUTH' || (body?.type === 'results' && body.results.some(isDeniedPart));
+  if (isDenied && state.access === 'restricted') return null;
+  const expected = read(state, request, session);
+  return expected === null ? null : compared(expected, reply);
+}
+
+const isDeniedPart = (part: PartResult): boolean => part.type === 'error' && part.error === 'NOAUTH';
+
+function compared(expected: Expected, { error, body }: Reply): Judgement {
+  if (expected.error !== error) return { expected: expected.error, got: error };
+  if (isSameBody(expected.body, body)) return 'held';
+  return { expected: JSON.stringify(expected.body), got: JSON.stringify(body) };
+}
+
+function isSameBody(expected: ReplyBody | null, got: ReplyBody | null): boolean {
+  if (expected?.type === 'acl' && got?.type === 'acl') return equalValues(expected.stat, got.stat);
+  if (expected?.type !== 'results' || got?.type !== 'results') return equalValues(expected, got);
+  const { results } = got;
+  return (
+    results.length === expected.results.length &&
+    expected.results.every((part, index) => isSamePart(part, results[index]))
+  );
+}
+
+/** Before 3.8.2 a `create2` in a multi is answered without its stat. */
+const isSamePart = (expected: PartResult, got: PartResult | undefined): boolean =>
+  expected.type === 'create2' && got?.type === 'create'
+    ? expected.path === got.path
+    : equalValues(expected, got);

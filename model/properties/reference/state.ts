@@ -1,0 +1,103 @@
+/**
+ * The state of the reference server: one sequential ZooKeeper without replication, pending changes or snapshots. This folder takes only types
+ * from the rest of the model, so a mistake there is not repeated here.
+ *
+ * Source: "Data Model" of ZooKeeper's Programmer's Guide.
+ */
+import { SharedMap } from '../../../sim/data/sharedMap.ts';
+import type { Stat } from '../../tree/znode.ts';
+
+/** The place of a write in the order, and the leader's clock at that moment. */
+export interface Stamp {
+  readonly zxid: number;
+  readonly timeMs: number;
+}
+
+export interface Node {
+  readonly data: string | null;
+  readonly created: Stamp;
+  readonly modified: Stamp;
+  readonly version: number;
+  readonly aversion: number;
+  /** Of an ephemeral znode. */
+  readonly session: string | null;
+  readonly children: Children;
+}
+
+interface Children {
+  readonly names: SharedMap<true>;
+  readonly pzxid: number;
+  readonly cversion: number;
+  /** The number of the next sequential child. */
+  readonly sequence: number;
+  /** Whether the end of a session has ever deleted one. */
+  readonly hasLostEphemeral: boolean;
+}
+
+export interface Session {
+  readonly timeoutMs: number;
+  readonly ephemerals: SharedMap<true>;
+  /** The client's number of its last successful write. */
+  readonly xid: number;
+}
+
+export interface State {
+  readonly nodes: SharedMap<Node>;
+  readonly sessions: SharedMap<Session>;
+  /** Whether every ACL so far has allowed everything to every client, at least reading, or less. */
+  readonly access: 'open' | 'readable' | 'restricted';
+}
+
+export const newNode = (data: string | null, stamp: Stamp, session: string | null): Node => ({
+  data,
+  created: stamp,
+  modified: stamp,
+  version: 0,
+  aversion: 0,
+  session,
+  children: {
+    names: SharedMap.empty(),
+    pzxid: stamp.zxid,
+    cversion: 0,
+    sequence: 0,
+    hasLostEphemeral: false,
+  },
+});
+
+/** The children that a server starts with were never created, and `cversion` is lower by their number. */
+function builtIn(...names: readonly string[]): Node {
+  const node = newNode('', { zxid: 0, timeMs: 0 }, null);
+  const all = names.reduce((some, name) => some.set(name, true), node.children.names);
+  return { ...node, children: { ...node.children, names: all, cversion: 0 - names.length } };
+}
+
+export const initialState: State = {
+  nodes: SharedMap.empty<Node>()
+    .set('/', builtIn('zookeeper'))
+    .set('/zookeeper', builtIn('config', 'quota'))
+    .set('/zookeeper/config', builtIn())
+    .set('/zookeeper/quota', builtIn()),
+  sessions: SharedMap.empty(),
+  access: 'open',
+};
+
+export const statOf = ({ data, created, modified, version, aversion, session, children }: Node): Stat => ({
+  czxid: created.zxid,
+  mzxid: modified.zxid,
+  ctimeMs: created.timeMs,
+  mtimeMs: modified.timeMs,
+  version,
+  cversion: children.cversion,
+  aversion,
+  ephemeralOwner: session,
+  dataLength: data?.length ?? 0,
+  numChildren: children.names.size,
+  pzxid: children.pzxid,
+});
+
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+
+const ORDINARY = /^(?!\/zookeeper\/)(?:\/(?!\.\.?(?:\/|$))[ -.0-~\u00a0-\ud7ff]+)+$/;
+
+/** @returns Whether a path is valid and not below `/zookeeper`, where servers write by themselves. Nothing is predicted for other paths. */
+export const isOrdinary = (path: string): boolean => path === '/' || ORDINARY.test(path);

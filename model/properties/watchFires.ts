@@ -1,0 +1,35 @@
+import { HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { type Caller, OF_SESSIONS } from '../outcomes/requests.ts';
+import type { ZabProcess } from '../server.ts';
+import { isNear } from './nearClients.ts';
+import { type Predictions, predictions } from './predictions.ts';
+import { DISTURBING, type QuietTail, quietTail } from './quietTail.ts';
+
+/** A client outside may keep a connection on which a past fault still delays packets. That of a story gives it up. */
+function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>): boolean {
+  const { id, connectedUs } = caller;
+  return connectedUs !== null && (id < 0 || connectedUs > quiet.sinceUs) && isNear(caller, quiet, states);
+}
+
+/** Also for a client that sends nothing but pings. `events match the reference` notices a missing event only at the next reply. */
+export const watchFires = property<{ deadlineUs: number }, ZabProcess, Predictions, QuietTail>({
+  name: 'a watch fires',
+  mood: 'eventually',
+  watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
+  countsCases: true,
+  init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+  copy: ({ deadlineUs }) => ({ deadlineUs }),
+  knows: predictions,
+  alsoKnows: quietTail,
+  observe(ghost, { kind }, states, { watching, view }, quiet) {
+    const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+    if (!wasOwed && watching.length === 0) return null;
+    ghost.deadlineUs = Number.POSITIVE_INFINITY;
+    for (const { caller, dueUs } of watching)
+      if (dueUs !== Number.POSITIVE_INFINITY && canReceive(caller, quiet, states))
+        ghost.deadlineUs = Math.min(ghost.deadlineUs, Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs);
+    const isReceived = kind === 'watchFired' || kind === 'relayed';
+    return wasOwed && isReceived && view.latest[0]?.kind === 'notified' ? HELD : null;
+  },
+  deadlineUs: ({ deadlineUs }) => deadlineUs,
+});

@@ -171,6 +171,7 @@ const records = {
   'ephemerals-not-indexed': { profile: 'sessions', difficulty: 'hard' },
   'watch-fires-again': { profile: 'sessions' },
   'moved-session-writes': { profile: 'sessions', difficulty: 'hard' },
+  'ended-session-resumes': { profile: 'sessions' },
   'child-lost-in-replay': { isOpen: true, profile: 'sessions', difficulty: 'medium' },
 } as const satisfies Record<string, BugRecord<string>>;
 

@@ -342,6 +342,7 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
   'ephemerals-not-indexed': ['a loaded snapshot has no index of ephemerals', 'A server that loads a fuzzy snapshot does not index its ephemeral znodes, so as leader it does not delete them with their session.'],
   'watch-fires-again': ['a one-time watch stays after its event', 'A server keeps a one-time watch that has fired, and reports later changes too.'],
   'moved-session-writes': ['a leader accepts writes from the former server of a session', 'A leader accepts a write that a server forwards after its client has moved, so it can take effect after a later write.'],
+  'ended-session-resumes': ['a client can resume a session that has ended', 'A leader tells a returning client that its session is open, although it has expired.'],
   'child-lost-in-replay': [
     'a restart can lose a child of its parent',
     'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent (3.8.5, 3.9.4 and later).',

@@ -60,6 +60,7 @@ import { primaryIntegrity } from './primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
+import { onlyOpenSessionsResume } from './resumedSessions.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
 import { silentSessionsEnd } from './silentSessions.ts';
 import { totalOrder } from './totalOrder.ts';
@@ -100,6 +101,7 @@ export const properties: readonly Property<ZabProcess>[] = [
   equalTrees,
   noOrphans,
   liveSessionsStay,
+  onlyOpenSessionsResume,
   leaderExpires,
   timeoutsRestart,
   noOlderState,

@@ -166,6 +166,11 @@ const texts = {
     sentence:
       'A session does not expire while its client is connected and pings, and its server reaches the leader.',
   },
+  'a session resumes if it is open': {
+    mood: 'always',
+    sentence:
+      'A client that connects again keeps its session if that is open, and learns that it has expired if it has ended.',
+  },
   'only a leader expires sessions': {
     mood: 'always',
     sentence: 'Only a leader that serves ends the session of a silent client.',

@@ -99,7 +99,7 @@ export function reopen(
   out: ZabOutbox,
 ): boolean {
   const touched = touch(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
-  if (touched === null) return false;
+  if (touched === null) return isOn(self.config, 'ended-session-resumes');
   setService(self, { tracker: withOwner(touched, session, server) });
   return true;
 }

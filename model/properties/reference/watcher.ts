@@ -80,7 +80,7 @@ export function advanced(
   // A watch ends without an event if its client may not read the znode.
   if (last === null || last.state.access === 'restricted' || (watcher.mixesModes && !modesCoexist))
     return null;
-  if (watches.size === 0) return watcher;
+  if (watches.size === 0) return watcher.due.length === 0 ? watcher : { ...watcher, due: [] };
   if (stepAt(steps, resuming > 0 ? seen : checked) === null) return null;
   if (resuming > 0) return { ...watcher, due: missed(watcher, last) };
   if (watcher.due.length > 0) return watcher;

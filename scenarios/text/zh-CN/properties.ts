@@ -97,6 +97,7 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '服务器应用了会话的结束之后，不再有该会话的临时节点。',
   ],
   'a live session does not expire': ['活跃的会话不会过期', '只要客户端保持连接并发送心跳，且其服务器能联系到领导者，会话就不会过期。'],
+  'a session resumes if it is open': ['会话未结束才能恢复', '客户端重新连接时，会话若未结束则继续有效，若已结束则客户端得知它已过期。'],
   'only a leader expires sessions': [
     '只有领导者使会话过期',
     '只有正在服务的领导者才会结束沉默客户端的会话。',

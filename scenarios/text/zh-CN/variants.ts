@@ -89,6 +89,7 @@ const titles: Readonly<Record<VariantName, string>> = {
   'ephemerals-not-indexed': '加载的快照没有临时节点索引',
   'watch-fires-again': '一次性监视触发后仍然保留',
   'moved-session-writes': '领导者接受会话原服务器转发的写入',
+  'ended-session-resumes': '客户端可以恢复已结束的会话',
   'child-lost-in-replay': '重启后父节点可能缺少一个子节点',
 };
 

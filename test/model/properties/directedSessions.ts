@@ -6,7 +6,7 @@ import { CLIENT } from './playedStory.ts';
 import { after, atMs, cuts, heal, kill, parts, story, when, writes } from './storyVerbs.ts';
 
 /** The client asks this server; it has one session for all of it. */
-const asks = (server: number, request: ServiceRequest): Fault => ({
+export const asks = (server: number, request: ServiceRequest): Fault => ({
   kind: 'command',
   process: CLIENT + 1,
   about: server,
@@ -14,18 +14,18 @@ const asks = (server: number, request: ServiceRequest): Fault => ({
 });
 
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
-const creates = (path: string, flags = 0): ServiceRequest => ({
+export const creates = (path: string, flags = 0): ServiceRequest => ({
   type: 'create2',
   path,
   data: '',
   acl,
   flags,
 });
-const sets = (path: string): ServiceRequest => ({ type: 'setData', path, data: 'v', version: -1 });
+export const sets = (path: string): ServiceRequest => ({ type: 'setData', path, data: 'v', version: -1 });
 
-const deletes = (path: string): ServiceRequest => ({ type: 'delete', path, version: -1 });
+export const deletes = (path: string): ServiceRequest => ({ type: 'delete', path, version: -1 });
 
-const slowsSnapshots = (process: number, ms: number): Fault => ({
+export const slowsSnapshots = (process: number, ms: number): Fault => ({
   kind: 'disk',
   process,
   disk: { kind: 'slow', operations: ['save'], latency: { kind: 'constant', us: ms * 1_000 } },

@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { properties, type Release, type VariantName, variants } from '../../../model/index.ts';
 import { applySettings, readStory, resolveScenario, runScenario } from '../../../scenarios/index.ts';
 import { directedLeaders } from './directedLeaders.ts';
+import { directedPromises } from './directedPromises.ts';
 import { directedSessions } from './directedSessions.ts';
 import { directedRecovery } from './directedStories.ts';
 import { type Outcome, outcomeOf, type PlayedStory } from './playedStory.ts';
@@ -63,7 +64,7 @@ const exhibited: readonly Searched[] = [
   { variant: 'ZOOKEEPER-3145', kills: ['equal trees'] },
 ];
 
-const directed = [...directedLeaders, ...directedRecovery, ...directedSessions];
+const directed = [...directedLeaders, ...directedRecovery, ...directedSessions, ...directedPromises];
 
 /** Beyond this many stories a variant counts as one that breaks nothing. */
 const STORIES_MAX = 60;

@@ -1,5 +1,6 @@
 /** `docs/properties.md`: what each property says. */
 import { propertyCatalogue, propertyTitle } from '../../../model/index.ts';
+import type { PropertyName } from '../../../model/properties/catalogue.ts';
 import type { Mood } from '../../../sim/index.ts';
 import { table } from './markdown.ts';
 
@@ -9,6 +10,33 @@ const rows = (mood: Mood): readonly (readonly string[])[] =>
     .map(([name, { sentence }]) => [propertyTitle(name), name, sentence]);
 
 const head = ['title', 'name', 'meaning'];
+
+type Promised = readonly [promise: string, forbids: readonly PropertyName[], demands: readonly PropertyName[]];
+
+const REPLIES = 'replies match the reference';
+const EVENTS = 'events match the reference';
+
+/** In the order of the guide: sessions, watches, consistency. */
+const promises: readonly Promised[] = [
+  ['A session lasts while its client is heard, and no longer', ['a live session does not expire'], ['a silent session expires']],
+  ['The ensemble decides about expiry, and an election does not shorten a timeout', ['only a leader expires sessions'], ['a new leader restarts each session timeout']],
+  ['Ephemeral znodes exist exactly as long as their session', [REPLIES], ['no ephemeral outlives its session']],
+  ['A returning client keeps an open session, and learns of an expired one', ['a session resumes if it is open'], ['a session resumes if it is open']],
+  ['After a move, the former server cannot write for the session', ['writes keep their client order'], [REPLIES]],
+  ['A one-time watch reports one change, and a persistent watch each change', [EVENTS], [EVENTS, 'a watch fires']],
+  ['Events come in the order of the changes, and before the new data', [EVENTS, 'an event comes before the data'], [EVENTS]],
+  ['Watches survive a reconnection, and report what was missed', [EVENTS], [EVENTS, 'a watch fires']],
+  ['A removed watch reports nothing', [EVENTS], [EVENTS]],
+  ["Sequential consistency: a client's writes take effect in its order", ['writes keep their client order'], ['a write is answered']],
+  ['Atomicity: a write takes effect completely or not at all', [REPLIES], [REPLIES]],
+  ['Single system image: no server shows a session an older state', ['no client sees an older state', 'equal trees'], [REPLIES]],
+  ['Reliability: what a client has seen is never taken back', ['nothing answered is lost', 'leader completeness'], ['committed is on a quorum of disks']],
+  ['Timeliness: each server catches up within a bound, and `sync` waits for it', ['answers are current'], ['a write reaches everybody']],
+];
+
+const titles = (names: readonly PropertyName[]): string => names.map(propertyTitle).join('; ');
+
+const promiseRows = promises.map(([promise, forbids, demands]) => [promise, titles(forbids), titles(demands)]);
 
 export const propertiesPage = `# Properties
 
@@ -31,6 +59,43 @@ ${table(head, rows('always'))}
 These are judged when a run continues long enough after its last fault.
 
 ${table(head, rows('eventually'))}
+
+## Promises to clients
+
+These are the promises of "Sessions", "Watches" and "Consistency Guarantees" in
+[ZooKeeper's Programmer's Guide](https://zookeeper.apache.org/doc/r3.10.0/developer/programmers-guide/).
+
+${table(['promise', 'nothing forbidden happens', 'what must happen does'], promiseRows)}
+
+Sessions are judged by their clients, not by the leader's record of them. An expiry is a violation
+only if the client was connected and active for a whole timeout, with no fault in that time, true
+clocks, and a timeout of at least two ticks. A silent session must end within two timeouts and
+\`initLimit + syncLimit + 1\` ticks under one leader. What a returning client learns is judged for
+clients of stories, under the newest leader, without local sessions. The order of writes across
+connections is judged for clients of stories too.
+
+## The reference server
+
+\`model/properties/reference/\` is a sequential ZooKeeper that imports only types from the rest of
+the model. It executes the requests that clients sent, in the order of their zxids, and predicts
+each reply (error, path, data, stat, children, results of a multi) and each event. From the leader it
+takes the order and the time of each write. This covers \`write\` and \`read\` steps, znode steps,
+programs and real clients.
+
+Where it cannot predict, it abstains, and the reply or event does not count as a case:
+
+| situation | what it does |
+|---|---|
+| a write is refused because of an ACL, a quota, a TTL setting, or a session that is local, has moved or is expiring | accepts the refusal; it does not check permissions or the lists that \`getACL\` returns |
+| NOTEMPTY for a znode that has lost an ephemeral child with its session | accepts it: a leader counts such a child while changes of the parent are pending |
+| invalid paths or flags, paths below \`/zookeeper\`, \`reconfig\`, the start and end of sessions, the deletion of containers and TTL znodes | repeats what the transaction does, and predicts later requests |
+| the request of a transaction is unknown: its client was killed, or used the number twice | the same |
+| disks have transactions before the run | starts from the history of the first leader |
+| servers disagree about the order, or a committed write is lost | predicts nothing more; other properties report this |
+| a server is read-only, or more than 2,000 transactions behind | predicts nothing for its replies, and no more events for that client |
+| an ACL has kept a znode from some readers | predicts no more events, and accepts NOAUTH for reads |
+| a client sets its watches again on a new connection | until the next reply, each event needs a watch and a change; persistent watches, and watches for a znode that came and went, may miss changes |
+| before 3.9.0, a client mixes kinds of watches on one path, or removes a persistent watch | predicts no more events for that client |
 
 ## Situations
 

@@ -1,0 +1,84 @@
+/**
+ * What a client of a story learns when it connects again. Only the answers of the newest leader are judged: one that has been replaced knows
+ * neither the newest sessions nor their ends.
+ *
+ * Source: "Sessions" of ZooKeeper's Programmer's Guide.
+ */
+import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { isServing } from '../processors/serving.ts';
+import { asServer, type ZabProcess } from '../server.ts';
+import type { SessionObservation } from '../sessions/observation.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
+import { type Predictions, predictions } from './predictions.ts';
+import { stepAt } from './reference/order.ts';
+
+interface Holder {
+  readonly session: string;
+  /** When the client last lost its connection, or the session ended. */
+  readonly sinceUs: number;
+  /** Once the end of the session is committed: the connection of that moment, on which an earlier answer can still arrive. */
+  readonly ended: { readonly connection: number | null } | null;
+}
+
+interface Ghost {
+  readonly holders: ByProcess<Holder>;
+  /** When each server last began or ended a phase. */
+  readonly phaseUs: ByProcess<number>;
+}
+
+type Of<Kind> = Extract<SessionObservation, { readonly kind: Kind }>;
+
+function connectionOf(client: ProcessId, states: ProcessStates<ZabProcess>): number | null {
+  const state = states.stateOf(client);
+  return state?.kind === 'client' ? (state.handle?.connection ?? null) : null;
+}
+
+export const onlyOpenSessionsResume = property<Ghost, ZabProcess, Predictions>({
+  name: 'a session resumes if it is open',
+  mood: 'always',
+  watches: ['sessionChanged', 'treeChanged', 'phaseChanged'],
+  countsCases: true,
+  init: () => ({ holders: [], phaseUs: [] }),
+  copy: ({ holders, phaseUs }) => ({ holders: holders.slice(), phaseUs: phaseUs.slice() }),
+  knows: predictions,
+  observe(ghost, seen, states, known) {
+    const { kind, process, atUs, row, data } = seen;
+    if (kind === 'phaseChanged') setFor(ghost.phaseUs, process, atUs);
+    else if (kind === 'treeChanged') noteEnd(ghost, seen, known, states);
+    if (kind !== 'sessionChanged') return null;
+    const { state, session, server } = data as Of<'sessionChanged'>;
+    const before = ghost.holders[process];
+    const ended = before?.session === session ? before.ended : null;
+    const isOver = session === null || state === 'expired' || state === 'closed';
+    setFor(ghost.holders, process, isOver ? undefined : { session, sinceUs: atUs, ended });
+    if (before?.session !== session || (state !== 'connected' && state !== 'expired')) return null;
+    if (!isCurrent(server, known, states) || (ghost.phaseUs[server] ?? atUs) >= before.sinceUs) return null;
+    const isWrong =
+      state === 'connected'
+        ? ended !== null && ended.connection !== connectionOf(process, states)
+        : known.steps.last()?.state.sessions.get(session) !== undefined && !known.expiring.includes(session);
+    return isWrong ? { rows: [row], values: { client: process, server } } : HELD;
+  },
+});
+
+function noteEnd(
+  { holders }: Ghost,
+  { atUs, data }: SeenObservation,
+  { steps, committedZxid }: Readonly<Predictions>,
+  states: ProcessStates<ZabProcess>,
+): void {
+  const { session, zxid } = data as Of<'treeChanged'>;
+  const txn = zxid > committedZxid ? undefined : stepAt(steps, zxid)?.record?.txn;
+  if (txn?.type !== 'service' || txn.body.type !== 'closeSession') return;
+  const client = holders.findIndex((one) => one?.session === session && one.ended === null);
+  if (client >= 0)
+    holders[client] = { session, sinceUs: atUs, ended: { connection: connectionOf(client, states) } };
+}
+
+/** @returns Whether a server serves under the newest leader, and has no sessions of its own. */
+function isCurrent(id: ProcessId, known: Readonly<Predictions>, states: ProcessStates<ZabProcess>): boolean {
+  const server = asServer(states.stateOf(id));
+  if (known.isBroken || server === null || !isServing(server) || server.config.localSessionsEnabled)
+    return false;
+  return server.role.kind === 'standalone' ? id === known.leader : server.currentEpoch === known.epoch;
+}

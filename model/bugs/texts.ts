@@ -234,7 +234,10 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'proposals are acknowledged before they are synced',
     'A server acknowledges a proposal when it is appended to the log, before it is durable.',
   ],
-  'own-ack-at-proposal': ['a leader counts its own ACK before it has synced', 'A leader counts its own acknowledgement when it proposes, before the proposal is on its disk.'],
+  'own-ack-at-proposal': [
+    'a leader counts its own ACK before it has synced',
+    'A leader counts its own acknowledgement when it proposes, before the proposal is on its disk.',
+  ],
   'commit-out-of-order': [
     'proposals are committed out of order',
     'An acknowledgement counts for the newest proposal, and a proposal does not wait for earlier ones.',
@@ -337,12 +340,30 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'a watch misses what changed before it was set again',
     'A server that sets the watches of a returning client does not report what has changed since that client read.',
   ],
-  'version-of-applied-znode': ['setData ignores pending versions', 'A leader compares the version of a setData with the applied znode and not with pending changes, so two writes that expect the same version both succeed.'],
-  'first-touch-only': ['a ping renews only one session', 'A leader renews only the first of the sessions that a learner reports, so the sessions of live clients expire.'],
-  'ephemerals-not-indexed': ['a loaded snapshot has no index of ephemerals', 'A server that loads a fuzzy snapshot does not index its ephemeral znodes, so as leader it does not delete them with their session.'],
-  'watch-fires-again': ['a one-time watch stays after its event', 'A server keeps a one-time watch that has fired, and reports later changes too.'],
-  'moved-session-writes': ['a leader accepts writes from the former server of a session', 'A leader accepts a write that a server forwards after its client has moved, so it can take effect after a later write.'],
-  'ended-session-resumes': ['a client can resume a session that has ended', 'A leader tells a returning client that its session is open, although it has expired.'],
+  'version-of-applied-znode': [
+    'setData ignores pending versions',
+    'A leader compares the version of a setData with the applied znode and not with pending changes, so two writes that expect the same version both succeed.',
+  ],
+  'first-touch-only': [
+    'a ping renews only one session',
+    'A leader renews only the first of the sessions that a learner reports, so the sessions of live clients expire.',
+  ],
+  'ephemerals-not-indexed': [
+    'a loaded snapshot has no index of ephemerals',
+    'A server that loads a fuzzy snapshot does not index its ephemeral znodes, so as leader it does not delete them with their session.',
+  ],
+  'watch-fires-again': [
+    'a one-time watch stays after its event',
+    'A server keeps a one-time watch that has fired, and reports later changes too.',
+  ],
+  'moved-session-writes': [
+    'a leader accepts writes from the former server of a session',
+    'A leader accepts a write that a server forwards after its client has moved, so it can take effect after a later write.',
+  ],
+  'ended-session-resumes': [
+    'a client can resume a session that has ended',
+    'A leader tells a returning client that its session is open, although it has expired.',
+  ],
   'child-lost-in-replay': [
     'a restart can lose a child of its parent',
     'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent (3.8.5, 3.9.4 and later).',

@@ -159,6 +159,8 @@ function onCommand(view: Requests, { process, atUs, data }: SeenObservation): re
     return onRelayCommand(view, queueOf(view, command.socket, process), command, peer, atUs);
   if (command.do !== 'ask') return NOTHING;
   const { caller, waiting: before } = queueOf(view, ofZnodes(process), process);
+  // A client without a session ignores such a command, with all its requests.
+  if (caller.session === null && command.requests[0]?.type === 'closeSession') return NOTHING;
   const events: RequestEvent[] = [];
   let waiting = before;
   for (const request of command.requests) {

@@ -16,7 +16,12 @@ export interface Sent {
 const LOST_KEPT = 1_000;
 
 /** @returns The lost writes with one more, if the request that is lost in this row is one and was sent. */
-export function withLost(lost: Backlog<Sent>, { session, id }: Caller, pending: Pending, row: SeenObservation): Backlog<Sent> {
+export function withLost(
+  lost: Backlog<Sent>,
+  { session, id }: Caller,
+  pending: Pending,
+  row: SeenObservation,
+): Backlog<Sent> {
   const xid = row.kind === 'requestLost' ? (row.data as { readonly xid: number }).xid : (pending.xid ?? 0);
   if (session === null || xid === 0 || !takesZxid(pending.request)) return lost;
   const sent = { session, xid, request: pending.request as Request, isNumbered: id < 0 };

@@ -2,10 +2,12 @@
 import { type Finding, HELD, property, SharedMap } from '../../sim/index.ts';
 import type { Answered, ClientRequest } from '../outcomes/replies.ts';
 import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
+import { permissions } from '../requests/accessControl.ts';
 import type { ZabProcess } from '../server.ts';
 import type { WatchEvent } from '../watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { allowsAll } from './reference/writes.ts';
 
 /** What an answer says of the data or the children at a path. */
 interface Found {
@@ -26,10 +28,14 @@ interface Watching {
   readonly watched: Watched;
   /** Of a client outside: the watches of its last connection. Not every library sets them again. */
   readonly former: Watched;
+  /** Before 3.9.0 a persistent watch replaces a one-shot watch on its path. `events match the reference` judges such clients. */
+  readonly hasPersistent: boolean;
 }
 
 interface Ghost {
   readonly clients: ByProcess<Watching>;
+  /** A watch ends without an event while its client may not read the znode. */
+  hidesZnodes: boolean;
 }
 
 const NONE: Watched = SharedMap.empty();
@@ -87,15 +93,22 @@ function watchedAfter({ watched, former }: Watching, request: ClientRequest): Wa
   }, watched);
 }
 
+function hidesZnode(request: ClientRequest): boolean {
+  if (request.type === 'multi') return request.parts.some(hidesZnode);
+  return 'acl' in request && !allowsAll(request.acl, permissions.read);
+}
+
 function onAnswered(
-  { clients }: Ghost,
+  { clients, hidesZnodes }: Ghost,
   client: number,
   before: Watching,
   answered: Answered,
   row: number,
 ): Finding | null {
   const { zxid } = answered.reply;
-  const found = foundIn(answered);
+  const { type } = answered.request;
+  const hasPersistent = before.hasPersistent || type === 'addWatch' || type === 'setWatches2';
+  const found = hidesZnodes || hasPersistent ? null : foundIn(answered);
   let watched = watchedAfter(before, answered.request);
   let isJudged = false;
   if (found !== null) {
@@ -108,7 +121,7 @@ function onAnswered(
       watched = watched.replace(about + path, { state, row });
   }
   const { caller, last, former } = before;
-  setFor(clients, client, { caller, last: zxid > 0 ? { zxid, row } : last, watched, former });
+  setFor(clients, client, { caller, last: zxid > 0 ? { zxid, row } : last, watched, former, hasPersistent });
   return isJudged ? HELD : null;
 }
 
@@ -119,9 +132,9 @@ function onNotified(
   { zxid, type, path }: WatchEvent,
   row: number,
 ): Finding | null {
-  const { caller, last } = before;
+  const { last } = before;
   const watched = without(before.watched, path, endedBy[type]);
-  setFor(clients, client, { caller, last, watched, former: without(before.former, path, endedBy[type]) });
+  setFor(clients, client, { ...before, watched, former: without(before.former, path, endedBy[type]) });
   if (last === null || zxid <= 0) return null;
   if (zxid > last.zxid) return HELD;
   return { rows: [last.row, row], values: { client, answered: last.zxid, zxid } };
@@ -134,13 +147,9 @@ function onEvent(ghost: Ghost, event: RequestEvent, row: number): Finding | null
   if (event.kind === 'session' && event.state === 'connected') {
     const kept = event.isKnown ? (before?.watched ?? NONE) : NONE;
     const [watched, former] = claimedZxid === null ? [kept, NONE] : [NONE, kept];
-    setFor(clients, client, { caller, last: null, watched, former });
-  } else if (event.kind === 'asked' && event.pending.request.type === 'setACL') {
-    // A watch ends without an event while its client may not read the znode.
-    const { path } = event.pending.request;
-    for (const [other, one] of clients.entries())
-      if (one !== undefined) clients[other] = { ...one, watched: without(one.watched, path) };
-  }
+    const hasPersistent = event.isKnown && before?.hasPersistent === true;
+    setFor(clients, client, { caller, last: null, watched, former, hasPersistent });
+  } else if (event.kind === 'asked') ghost.hidesZnodes ||= hidesZnode(event.pending.request);
   if (before?.caller !== caller) return null;
   if (event.kind === 'answered') return onAnswered(ghost, client, before, event.answered, row);
   return event.kind === 'notified' ? onNotified(ghost, client, before, event.event, row) : null;
@@ -155,8 +164,8 @@ export const eventFirst = property<Ghost, ZabProcess, Requests>({
   mood: 'always',
   watches: [...OF_SESSIONS, 'command'],
   countsCases: true,
-  init: () => ({ clients: [] }),
-  copy: ({ clients }) => ({ clients: clients.slice() }),
+  init: () => ({ clients: [], hidesZnodes: false }),
+  copy: ({ clients, hidesZnodes }) => ({ clients: clients.slice(), hidesZnodes }),
   knows: requests,
   observe(ghost, { row }, _states, { latest }) {
     let result: Finding | null = null;

@@ -99,7 +99,12 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
     "import type { There } from './plantedTypes.ts';\n\nexport type Back = There[];\n",
     'no cycles',
   ],
-  ['imports', 'model/properties/reference/planted.ts', "export { four } from '../../index.ts';\n", 'only types and sim/data'],
+  [
+    'imports',
+    'model/properties/reference/planted.ts',
+    "export { four } from '../../index.ts';\n",
+    'only types and sim/data',
+  ],
   ['imports', 'model/plantedNode.ts', "export { readFileSync } from 'node:fs';\n", 'no node module'],
 
   ['lint', 'sim/plantedDate.ts', 'export const now = (): number => Date.now();\n', 'no-restricted-globals'],

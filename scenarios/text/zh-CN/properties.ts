@@ -62,7 +62,10 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '领导者提出的纪元，高于它自己承诺过的纪元，也高于在此之前前来的每台服务器所告知的已承诺纪元。',
   ],
   'acknowledged is synced': ['先落盘后确认', '服务器只有在提案已写入磁盘并同步之后，才会确认它。'],
-  'committed is on a quorum of disks': ['提交的事务已在法定人数的磁盘上', '领导者提交提案时，该提案已同步到构成法定人数的服务器的磁盘上。'],
+  'committed is on a quorum of disks': [
+    '提交的事务已在法定人数的磁盘上',
+    '领导者提交提案时，该提案已同步到构成法定人数的服务器的磁盘上。',
+  ],
   'history before NEWLEADER': [
     '历史落盘后才确认 NEWLEADER',
     '跟随者只有在纪元和领导者的全部历史都已写入磁盘并同步之后，才会确认 NEWLEADER。',
@@ -96,8 +99,14 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '临时节点不比会话更长久',
     '服务器应用了会话的结束之后，不再有该会话的临时节点。',
   ],
-  'a live session does not expire': ['活跃的会话不会过期', '只要客户端保持连接并发送心跳，且其服务器能联系到领导者，会话就不会过期。'],
-  'a session resumes if it is open': ['会话未结束才能恢复', '客户端重新连接时，会话若未结束则继续有效，若已结束则客户端得知它已过期。'],
+  'a live session does not expire': [
+    '活跃的会话不会过期',
+    '只要客户端保持连接并发送心跳，且其服务器能联系到领导者，会话就不会过期。',
+  ],
+  'a session resumes if it is open': [
+    '会话未结束才能恢复',
+    '客户端重新连接时，会话若未结束则继续有效，若已结束则客户端得知它已过期。',
+  ],
   'only a leader expires sessions': [
     '只有领导者使会话过期',
     '只有正在服务的领导者才会结束沉默客户端的会话。',
@@ -120,9 +129,18 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '回复不落后',
     '回复的 zxid 不低于其中节点的 zxid；sync 的回复涵盖客户端请求时该纪元的领导者已提交的事务。',
   ],
-  'replies match the reference': ['回复与参考服务器一致', '每个回复都与单台服务器按顺序执行已提交的请求、直到该回复的 zxid 时给出的回复相同。'],
-  'events match the reference': ['事件与参考服务器一致', '客户端收到的事件恰好是其监视和已提交的请求所应产生的事件，顺序一致，且先于来自更新状态的任何回复。'],
-  'writes keep their client order': ['写入保持客户端的顺序', '一个会话的写入按客户端发送的顺序生效，即使更换了连接也是如此。'],
+  'replies match the reference': [
+    '回复与参考服务器一致',
+    '每个回复都与单台服务器按顺序执行已提交的请求、直到该回复的 zxid 时给出的回复相同。',
+  ],
+  'events match the reference': [
+    '事件与参考服务器一致',
+    '客户端收到的事件恰好是其监视和已提交的请求所应产生的事件，顺序一致，且先于来自更新状态的任何回复。',
+  ],
+  'writes keep their client order': [
+    '写入保持客户端的顺序',
+    '一个会话的写入按客户端发送的顺序生效，即使更换了连接也是如此。',
+  ],
   'a leader is established': [
     '确立领导者',
     '彼此连通、不再受干扰且构成法定人数的服务器，会及时确立一个领导者，并始终保有领导者。',
@@ -135,8 +153,14 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '写入到达每台服务器',
     '在不再受干扰的集群中提交的事务，会及时应用到其中每台服务器；只有承诺过比领导者更晚纪元的服务器例外。',
   ],
-  'a watch fires': ['监视会触发', '故障结束后，只要被监视的 znode 发生了变化，保持连接的客户端就会及时收到事件。'],
-  'a silent session expires': ['沉默的会话会过期', '故障结束后，客户端保持沉默的会话会及时结束，且其结束会被提交。'],
+  'a watch fires': [
+    '监视会触发',
+    '故障结束后，只要被监视的 znode 发生了变化，保持连接的客户端就会及时收到事件。',
+  ],
+  'a silent session expires': [
+    '沉默的会话会过期',
+    '故障结束后，客户端保持沉默的会话会及时结束，且其结束会被提交。',
+  ],
   // Situations in an election
   'vote changed': ['改投选票', '一台服务器放弃自己的选票，改投更优的选票。'],
   'round adopted': ['采用更高的轮次', '一台服务器得知更高的轮次，并在其中重新开始。'],

@@ -44,7 +44,12 @@ function drawRequest(choices: RandomChoices, hasAcls: boolean): ServiceRequest {
     { type: 'getEphemerals', prefix: path },
     { type: 'addWatch', path, mode: choices.between(0, 1) },
     { type: choices.pick(['checkWatches', 'removeWatches'] as const), path, kind: choices.between(1, 5) },
-    { type: 'setACL', path, acl: everyone(hasAcls ? choices.between(16, 31) : 31), version: choices.pick([-1, 0]) },
+    {
+      type: 'setACL',
+      path,
+      acl: everyone(hasAcls ? choices.between(16, 31) : 31),
+      version: choices.pick([-1, 0]),
+    },
   ]);
 }
 
@@ -57,12 +62,27 @@ function drawFault(choices: RandomChoices, servers: readonly number[]): readonly
   return choices.pick<readonly [Fault, Fault]>([
     [{ kind: 'kill', process }, starts(process)],
     [{ kind: 'powerOff', process, unsynced: 'prefix' }, starts(process)],
-    [{ kind: 'pause', process }, { kind: 'resume', process }],
+    [
+      { kind: 'pause', process },
+      { kind: 'resume', process },
+    ],
     [{ kind: 'cut', ...link, ways }, heal],
-    [{ kind: 'loss', ...link, ways, lossPpm: 400_000 }, { kind: 'loss', ...link, ways, lossPpm: 0 }],
-    [{ kind: 'delay', ...link, ways, latency }, { kind: 'delay', ...link, ways, latency: null }],
-    [{ kind: 'clock', process, ratePpm: choices.pick([200_000, 5_000_000]) }, { kind: 'clock', process, ratePpm: 1_000_000 }],
-    [{ kind: 'clock', process, jumpUs: 9_000_000 }, { kind: 'clock', process, jumpUs: -9_000_000 }],
+    [
+      { kind: 'loss', ...link, ways, lossPpm: 400_000 },
+      { kind: 'loss', ...link, ways, lossPpm: 0 },
+    ],
+    [
+      { kind: 'delay', ...link, ways, latency },
+      { kind: 'delay', ...link, ways, latency: null },
+    ],
+    [
+      { kind: 'clock', process, ratePpm: choices.pick([200_000, 5_000_000]) },
+      { kind: 'clock', process, ratePpm: 1_000_000 },
+    ],
+    [
+      { kind: 'clock', process, jumpUs: 9_000_000 },
+      { kind: 'clock', process, jumpUs: -9_000_000 },
+    ],
   ]);
 }
 
@@ -85,7 +105,16 @@ export function randomRequests(number: number, release: Release = '3.9.5'): Play
     if (choices.chance(85)) steps.push(atMs(ms + choices.between(10, 4_000), end));
   }
   const localSessionsEnabled = choices.chance(15);
-  const settings = { release, clients: 3, snapCount: 20, localSessionsEnabled, localSessionsUpgradingEnabled: true };
-  const drawn = story(Math.min(3, servers.length), servers.length === 4 ? 1 : 0, steps, { ...settings, untilMs: 60_000 });
+  const settings = {
+    release,
+    clients: 3,
+    snapCount: 20,
+    localSessionsEnabled,
+    localSessionsUpgradingEnabled: true,
+  };
+  const drawn = story(Math.min(3, servers.length), servers.length === 4 ? 1 : 0, steps, {
+    ...settings,
+    untilMs: 60_000,
+  });
   return { ...drawn, seed: String(number) };
 }

@@ -13,8 +13,16 @@ import { randomRequests } from './randomRequests.ts';
 
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const create = (path: string, flags = 0) => ({ type: 'create', path, data: '', acl, flags }) as const;
-const created = (path: string, isEphemeral = false): TransactionBody => ({ type: 'create', path, data: '', acl, parentCreations: -1, isEphemeral });
-const record = (zxid: number, body: TransactionBody) => recordOf(zxid, zxid, { type: 'service', session: 's', timeMs: 0, body });
+const created = (path: string, isEphemeral = false): TransactionBody => ({
+  type: 'create',
+  path,
+  data: '',
+  acl,
+  parentCreations: -1,
+  isEphemeral,
+});
+const record = (zxid: number, body: TransactionBody) =>
+  recordOf(zxid, zxid, { type: 'service', session: 's', timeMs: 0, body });
 const asked = (write: Write) => ({ write, session: 'unsure', isNumbered: false }) as const;
 
 function stepOf(steps: ReturnType<typeof firstSteps>, zxid: number) {
@@ -37,7 +45,10 @@ describe('the reference server', () => {
   it('decides by the request, whatever the transaction says', () => {
     const two = withProposal(one, record(2, created('/a')), asked(create('/a')));
     expect(judgeWrite(stepOf(two, 1), 's', 1, { zxid: 1, ...ok })).toBe('held');
-    expect(judgeWrite(stepOf(two, 2), 's', 2, { zxid: 2, ...ok })).toEqual({ expected: 'NODEEXISTS', got: 'OK' });
+    expect(judgeWrite(stepOf(two, 2), 's', 2, { zxid: 2, ...ok })).toEqual({
+      expected: 'NODEEXISTS',
+      got: 'OK',
+    });
   });
 
   it('accepts a refusal for a quota, and none for an ACL while all are open', () => {
@@ -50,11 +61,21 @@ describe('the reference server', () => {
     const step = stepOf(withProposal(firstSteps(), record(1, created('/a')), null), 1);
     const missing = { zxid: 1, error: 'NONODE', body: null } as const;
     expect(judgeWrite(step, 's', 1, { zxid: 1, ...ok })).toBe(null);
-    expect(judgeRead(step, 's', { type: 'exists', path: '/a', watch: false }, missing)).toEqual({ expected: 'OK', got: 'NONODE' });
+    expect(judgeRead(step, 's', { type: 'exists', path: '/a', watch: false }, missing)).toEqual({
+      expected: 'OK',
+      got: 'NONODE',
+    });
   });
 
   it('takes back what the next leader lacks', () => {
-    expect(takenOver(one, 0, 2 ** 32).toJSON().map(({ zxid, state }) => [zxid, state])).toEqual([[0, initialState], [2 ** 32, initialState]]);
+    expect(
+      takenOver(one, 0, 2 ** 32)
+        .toJSON()
+        .map(({ zxid, state }) => [zxid, state]),
+    ).toEqual([
+      [0, initialState],
+      [2 ** 32, initialState],
+    ]);
   });
 
   it('keeps a bounded number of steps', () => {
@@ -73,7 +94,10 @@ describe('the reference server', () => {
     expect(onEvent(watcher, { ...event, zxid: 2 }, committed)[1]).toEqual({ expected: '1', got: '2' });
     expect(onEvent(newWatcher, event, committed)[1]).toEqual({ expected: 'no event', got: 'NodeCreated /a' });
     const pong = { zxid: 1, error: 'OK', body: null } as const;
-    expect(onReply(watcher, { type: 'ping' }, pong, stepOf(one, 1), committed)[1]).toEqual({ expected: 'NodeCreated /a', got: 'a reply' });
+    expect(onReply(watcher, { type: 'ping' }, pong, stepOf(one, 1), committed)[1]).toEqual({
+      expected: 'NodeCreated /a',
+      got: 'a reply',
+    });
   });
 });
 
@@ -95,7 +119,11 @@ it('all kinds of requests under faults violate nothing, and give each promise ca
     'a watch fires',
   ]) {
     const own = verdicts.filter(({ name }) => name === wanted);
-    expect([wanted, own.every(({ held }) => held), own.some(({ exercised }) => exercised > 0)]).toEqual([wanted, true, true]);
+    expect([wanted, own.every(({ held }) => held), own.some(({ exercised }) => exercised > 0)]).toEqual([
+      wanted,
+      true,
+      true,
+    ]);
   }
 });
 

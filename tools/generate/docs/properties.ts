@@ -11,32 +11,84 @@ const rows = (mood: Mood): readonly (readonly string[])[] =>
 
 const head = ['title', 'name', 'meaning'];
 
-type Promised = readonly [promise: string, forbids: readonly PropertyName[], demands: readonly PropertyName[]];
+type Promised = readonly [
+  promise: string,
+  forbids: readonly PropertyName[],
+  demands: readonly PropertyName[],
+];
 
 const REPLIES = 'replies match the reference';
 const EVENTS = 'events match the reference';
 
 /** In the order of the guide: sessions, watches, consistency. */
 const promises: readonly Promised[] = [
-  ['A session lasts while its client is heard, and no longer', ['a live session does not expire'], ['a silent session expires']],
-  ['The ensemble decides about expiry, and an election does not shorten a timeout', ['only a leader expires sessions'], ['a new leader restarts each session timeout']],
-  ['Ephemeral znodes exist exactly as long as their session', [REPLIES], ['no ephemeral outlives its session']],
-  ['A returning client keeps an open session, and learns of an expired one', ['a session resumes if it is open'], ['a session resumes if it is open']],
-  ['After a move, the former server cannot write for the session', ['writes keep their client order'], [REPLIES]],
-  ['A one-time watch reports one change, and a persistent watch each change', [EVENTS], [EVENTS, 'a watch fires']],
-  ['Events come in the order of the changes, and before the new data', [EVENTS, 'an event comes before the data'], [EVENTS]],
+  [
+    'A session lasts while its client is heard, and no longer',
+    ['a live session does not expire'],
+    ['a silent session expires'],
+  ],
+  [
+    'The ensemble decides about expiry, and an election does not shorten a timeout',
+    ['only a leader expires sessions'],
+    ['a new leader restarts each session timeout'],
+  ],
+  [
+    'Ephemeral znodes exist exactly as long as their session',
+    [REPLIES],
+    ['no ephemeral outlives its session'],
+  ],
+  [
+    'A returning client keeps an open session, and learns of an expired one',
+    ['a session resumes if it is open'],
+    ['a session resumes if it is open'],
+  ],
+  [
+    'After a move, the former server cannot write for the session',
+    ['writes keep their client order'],
+    [REPLIES],
+  ],
+  [
+    'A one-time watch reports one change, and a persistent watch each change',
+    [EVENTS],
+    [EVENTS, 'a watch fires'],
+  ],
+  [
+    'Events come in the order of the changes, and before the new data',
+    [EVENTS, 'an event comes before the data'],
+    [EVENTS],
+  ],
   ['Watches survive a reconnection, and report what was missed', [EVENTS], [EVENTS, 'a watch fires']],
   ['A removed watch reports nothing', [EVENTS], [EVENTS]],
-  ["Sequential consistency: a client's writes take effect in its order", ['writes keep their client order'], ['a write is answered']],
+  [
+    "Sequential consistency: a client's writes take effect in its order",
+    ['writes keep their client order'],
+    ['a write is answered'],
+  ],
   ['Atomicity: a write takes effect completely or not at all', [REPLIES], [REPLIES]],
-  ['Single system image: no server shows a session an older state', ['no client sees an older state', 'equal trees'], [REPLIES]],
-  ['Reliability: what a client has seen is never taken back', ['nothing answered is lost', 'leader completeness'], ['committed is on a quorum of disks']],
-  ['Timeliness: each server catches up within a bound, and `sync` waits for it', ['answers are current'], ['a write reaches everybody']],
+  [
+    'Single system image: no server shows a session an older state',
+    ['no client sees an older state', 'equal trees'],
+    [REPLIES],
+  ],
+  [
+    'Reliability: what a client has seen is never taken back',
+    ['nothing answered is lost', 'leader completeness'],
+    ['committed is on a quorum of disks'],
+  ],
+  [
+    'Timeliness: each server catches up within a bound, and `sync` waits for it',
+    ['answers are current'],
+    ['a write reaches everybody'],
+  ],
 ];
 
 const titles = (names: readonly PropertyName[]): string => names.map(propertyTitle).join('; ');
 
-const promiseRows = promises.map(([promise, forbids, demands]) => [promise, titles(forbids), titles(demands)]);
+const promiseRows = promises.map(([promise, forbids, demands]) => [
+  promise,
+  titles(forbids),
+  titles(demands),
+]);
 
 export const propertiesPage = `# Properties
 

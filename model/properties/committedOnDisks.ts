@@ -1,4 +1,11 @@
-import { type Disk, type DiskFault, HELD, type ProcessId, property } from '../../sim/index.ts';
+import {
+  type Disk,
+  type DiskFault,
+  HELD,
+  type ProcessId,
+  type ProcessStates,
+  property,
+} from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../database/database.ts';
 import type { ZabObservation } from '../observation.ts';
 import { containsQuorum } from '../quorum.ts';
@@ -10,15 +17,20 @@ interface Ghost {
   exempt: readonly ProcessId[];
 }
 
+const isInLog = ({ durable }: Disk<unknown>, zxid: Zxid): boolean =>
+  ((durable.log.last() as StoredRecord | undefined)?.record.zxid ?? 0) >= zxid;
+
 /** A learner of a later leader may have replaced its log with a snapshot since it acknowledged. */
-function holds({ durable }: Disk<unknown>, zxid: Zxid): boolean {
-  if (((durable.log.last() as StoredRecord | undefined)?.record.zxid ?? 0) >= zxid) return true;
-  return Object.values(durable.files).some(
-    (file) => ((file as Snapshot).tree.history.last()?.zxid ?? 0) >= zxid,
-  );
+const isInSnapshot = ({ durable }: Disk<unknown>, zxid: Zxid): boolean =>
+  Object.values(durable.files).some((file) => ((file as Snapshot).tree.history.last()?.zxid ?? 0) >= zxid);
+
+function areInLogs(servers: readonly ProcessId[], zxid: Zxid, states: ProcessStates<ZabProcess>): boolean {
+  for (let index = 0; index < servers.length; index++)
+    if (!isInLog(states.diskOf(servers[index] as ProcessId), zxid)) return false;
+  return true;
 }
 
-/** Reads the disks, and not the acknowledgements that the leader has counted. Source: step l.3.2 of the Zab paper. */
+/** Reads the disks, and does not trust the acknowledgements that the leader has counted. Source: step l.3.2 of the Zab paper. */
 export const committedOnDisks = property<Ghost, ZabProcess>({
   name: 'committed is on a quorum of disks',
   mood: 'always',
@@ -38,11 +50,13 @@ export const committedOnDisks = property<Ghost, ZabProcess>({
       return null;
     }
     if (config === undefined) return null;
-    const { zxid } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
+    const { zxid, voters } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
     const { quorum } = config;
-    const synced: ProcessId[] = [];
-    for (const id of quorum.voters)
-      if (states.ids.includes(id) && holds(states.diskOf(id), zxid)) synced.push(id);
+    // Nearly always the logs of those that the leader has counted are enough.
+    if (areInLogs(voters, zxid, states) && containsQuorum(quorum, voters)) return HELD;
+    const synced = states.ids.filter(
+      (id) => isInLog(states.diskOf(id), zxid) || isInSnapshot(states.diskOf(id), zxid),
+    );
     if (containsQuorum(quorum, synced)) return HELD;
     if (containsQuorum(quorum, [...new Set([...synced, ...exempt])])) return null;
     return { rows: [row], values: { server: process, zxid, voters: synced } };

@@ -49,14 +49,14 @@ export function noteOrder(
   view: Requests,
   states: ProcessStates<ZabProcess>,
 ): void {
+  if (order.isBroken || (kind === 'phaseChanged' && (data as Of<typeof kind>).phase !== 'broadcast')) return;
   const server = asServer(states.stateOf(process));
-  if (order.isBroken || server === null) return;
+  if (server === null) return;
   if (kind === 'delivered') {
     const { record, at } = data as Of<typeof kind>;
     if (isServing(server)) noteApplied(order, record, at + 1);
-  } else if (kind === 'phaseChanged') {
-    if ((data as Of<typeof kind>).phase === 'broadcast') noteServing(order, server);
-  } else if (process !== order.leader) return;
+  } else if (kind === 'phaseChanged') noteServing(order, server);
+  else if (process !== order.leader) return;
   else if (kind === 'proposed') noteProposal(order, (data as Of<typeof kind>).record, server, view, states);
   else if ((data as Of<'sessionExpired'>).isLocal !== true)
     order.expiring = [...order.expiring, (data as Of<'sessionExpired'>).session];

@@ -4,11 +4,17 @@
  *
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
-import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import {
+  HELD,
+  type ProcessId,
+  type ProcessStates,
+  property,
+  type SeenObservation,
+  SharedMap,
+} from '../../sim/index.ts';
 import { type Caller, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
-import { type ByProcess, setFor } from './byProcess.ts';
 import { isNear } from './nearClients.ts';
 import { type QuietTail, quietTail } from './quietTail.ts';
 
@@ -21,7 +27,8 @@ interface Activity {
 }
 
 interface Ghost {
-  readonly clients: ByProcess<Activity>;
+  /** Those that are connected. */
+  clients: SharedMap<Activity>;
   /** Processes whose timeouts are not those of the others. */
   wrongClocks: readonly ProcessId[];
   /** When packets of a client may last have been lost or held. Its connection can stall long after that. */
@@ -36,17 +43,26 @@ const PART_OF_TIMEOUT = 20;
 export const liveSessionsStay = property<Ghost, ZabProcess, Requests, QuietTail>({
   name: 'a live session does not expire',
   mood: 'always',
-  watches: ['sessionChanged', 'relayed', 'sessionExpired', 'clockChange', 'fault', 'linkCut'],
+  watches: [
+    'sessionChanged',
+    'relayed',
+    'relayClosed',
+    'command',
+    'sessionExpired',
+    'clockChange',
+    'fault',
+    'linkCut',
+  ],
   countsCases: true,
-  init: () => ({ clients: [], wrongClocks: [], stalledUs: -1, isHeld: false }),
-  copy: (ghost) => ({ ...ghost, clients: ghost.clients.slice() }),
+  init: () => ({ clients: SharedMap.empty(), wrongClocks: [], stalledUs: -1, isHeld: false }),
+  copy: (ghost) => ({ ...ghost }),
   knows: requests,
   alsoKnows: quietTail,
   observe(ghost, seen, states, view, quiet) {
     const { kind, process, atUs, row, data } = seen;
-    if (kind === 'sessionChanged' || kind === 'relayed')
-      for (const event of view.latest) noteActivity(ghost, event, atUs);
-    else if (kind !== 'sessionExpired') noteFault(ghost, seen, quiet, states);
+    if (kind === 'clockChange' || kind === 'fault' || kind === 'linkCut')
+      noteFault(ghost, seen, quiet, states);
+    else if (kind !== 'sessionExpired') for (const event of view.latest) noteActivity(ghost, event, atUs);
     else {
       const expiry = data as Extract<SessionObservation, { readonly kind: 'sessionExpired' }>;
       if ('isForced' in expiry) return null;
@@ -61,19 +77,24 @@ export const liveSessionsStay = property<Ghost, ZabProcess, Requests, QuietTail>
   },
 });
 
-function noteActivity({ clients }: Ghost, event: RequestEvent, atUs: number): void {
-  const { id: caller, client } = event.caller;
-  const before = clients[client];
+function noteActivity(ghost: Ghost, event: RequestEvent, atUs: number): void {
+  const { clients } = ghost;
+  const caller = event.caller.id;
+  const client = String(event.caller.client);
+  const before = clients.get(client);
   if (event.kind === 'session' && event.state === 'connected') {
+    // Two processes that share a session renew it with different timeouts, and either can count. 0 is never judged.
+    const isShared = caller >= 0 && before !== undefined && before.timeoutMs !== event.timeoutMs;
+    const timeoutMs = isShared ? 0 : event.timeoutMs;
     const lastUs = caller < 0 ? Number.POSITIVE_INFINITY : atUs;
-    setFor(clients, client, { caller, timeoutMs: event.timeoutMs, sinceUs: atUs, lastUs });
+    ghost.clients = clients.replace(client, { caller, timeoutMs, sinceUs: atUs, lastUs });
   } else if (before?.caller !== caller) return;
-  else if (event.kind === 'session') setFor(clients, client, undefined);
+  else if (event.kind === 'session') ghost.clients = clients.delete(client);
   else if (event.kind === 'answered' && event.answered.reply.zxid > 0) {
     const { timeoutMs } = before;
     const lastUs = event.pending.atUs;
     const sinceUs = lastUs - before.lastUs > timeoutMs * 500 ? lastUs : before.sinceUs;
-    setFor(clients, client, { caller, timeoutMs, sinceUs, lastUs });
+    ghost.clients = clients.replace(client, { caller, timeoutMs, sinceUs, lastUs });
   }
 }
 
@@ -110,7 +131,7 @@ function isHeard(
   states: ProcessStates<ZabProcess>,
 ): boolean {
   const { id, client, process, connectedUs } = caller;
-  const activity = clients[client];
+  const activity = clients.get(String(client));
   const server = asServer(states.stateOf(caller.server));
   if (activity?.caller !== id || server === null || connectedUs === null || connectedUs <= stalledUs)
     return false;

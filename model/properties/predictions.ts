@@ -102,11 +102,11 @@ function findingOf(judgement: Judgement, client: number, zxid: number, row: numb
 }
 
 function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessStates<ZabProcess>): void {
-  const before = known.committedZxid;
+  const { committedZxid: before, modesCoexist } = known;
   noteOrder(known, seen, known.view, states);
   const { steps, committedZxid, latest, watching } = known;
   if (known.isBroken) known.watching = [];
-  if (known.isBroken || (committedZxid === before && seen.kind !== 'phaseChanged')) return;
+  if (known.isBroken || (committedZxid === before && known.modesCoexist === modesCoexist)) return;
   for (let index = indexAfter(steps, before); index < steps.length; index++) {
     const { zxid, record, changes, isOvertaken } = steps.at(index) as Step;
     if (zxid > committedZxid) break;

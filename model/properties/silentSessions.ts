@@ -128,12 +128,13 @@ function leaderOf(
 
 /** @returns The sessions of clients of a story that run and can reach a server. */
 function pingingSessions(states: ProcessStates<ZabProcess>): readonly string[] {
-  return states.ids.flatMap((id) => {
+  const sessions: string[] = [];
+  for (const id of states.ids) {
     const client = states.stateOf(id);
-    if (client?.kind !== 'client' || states.isPaused(id)) return [];
+    if (client?.kind !== 'client' || states.isPaused(id)) continue;
     const session = client.handle?.session?.id;
-    return session !== undefined && client.servers.some((server) => states.isLinked(id, server))
-      ? [session]
-      : [];
-  });
+    if (session !== undefined && client.servers.some((server) => states.isLinked(id, server)))
+      sessions.push(session);
+  }
+  return sessions;
 }

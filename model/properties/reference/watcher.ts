@@ -82,15 +82,21 @@ export function advanced(
     return null;
   if (watches.size === 0) return watcher.due.length === 0 ? watcher : { ...watcher, due: [] };
   if (stepAt(steps, resuming > 0 ? seen : checked) === null) return null;
-  if (resuming > 0) return { ...watcher, due: missed(watcher, last) };
+  if (resuming > 0) return withDue(watcher, checked, missed(watcher, last));
   if (watcher.due.length > 0) return watcher;
   for (let index = indexAfter(steps, checked); index < steps.length; index++) {
     const { zxid, changes } = steps.at(index) as Step;
     if (zxid > committedZxid) break;
     const due = eventsOf(watches, changes);
-    if (due.length > 0) return { ...watcher, checked: zxid, due };
+    if (due.length > 0) return withDue(watcher, zxid, due);
   }
-  return { ...watcher, checked: Math.max(checked, committedZxid) };
+  return committedZxid > checked ? withDue(watcher, committedZxid, watcher.due) : watcher;
+}
+
+/** Tuned: this runs for each client at each commit, and a spread is several times slower than a literal. */
+function withDue(watcher: Watcher, checked: number, due: readonly Change[]): Watcher {
+  const { watches, seen, resuming, deletedTwice, mixesModes } = watcher;
+  return { watches, seen, checked, due, resuming, deletedTwice, mixesModes };
 }
 
 const missed = ({ watches, seen }: Watcher, { state }: Step): readonly Change[] =>
@@ -185,7 +191,15 @@ export function onReply(
   if (resuming > 1) return [{ ...watcher, resuming: resuming - 1 }, null];
   const [late] = resuming === 1 ? missed(watcher, step) : checked <= zxid ? watcher.due : [];
   if (late !== undefined) return [null, { expected: textOf(late), got: 'a reply' }];
-  const next = { ...watcher, seen: zxid, checked: zxid, due: [], resuming: 0, deletedTwice: [] };
+  const next = {
+    watches,
+    seen: zxid,
+    checked: zxid,
+    due: [],
+    resuming: 0,
+    deletedTwice: [],
+    mixesModes: watcher.mixesModes,
+  };
   const held = watches.size > 0 ? 'held' : null;
   if (!('path' in request) || !isOrdinary(request.path)) return [advanced(next, committed), held];
   if (request.type !== 'removeWatches' && request.type !== 'checkWatches') {

@@ -97,7 +97,8 @@ class Execution {
   }
 
   private put(path: string, data: string | null): PartResult {
-    if (this.nodes.get(path) !== undefined) return this.part({ type: 'setData', path, data, version: -1 });
+    const node = this.nodes.get(path);
+    if (node !== undefined) return this.setData(path, node, data);
     const parent = parentOf(path);
     const above = this.nodes.get(parent) === undefined ? this.put(parent, null) : null;
     return above?.type === 'error' ? above : this.create({ type: 'create', path, data, acl: OPEN, flags: 0 });
@@ -115,7 +116,24 @@ class Execution {
       this.remove(path, 'delete');
       return { type: 'delete' };
     }
-    const changed = { ...node, data: part.data, modified: this.stamp, version: node.version + 1 };
+    return this.setData(path, node, part.data);
+  }
+
+  /** Tuned: here and in `changeParent` a literal makes the copy. A spread is several times slower. */
+  private setData(
+    path: string,
+    { created, version, aversion, session, children }: Node,
+    data: string | null,
+  ): PartResult {
+    const changed = {
+      data,
+      created,
+      modified: this.stamp,
+      version: version + 1,
+      aversion,
+      session,
+      children,
+    };
     this.nodes = this.nodes.replace(path, changed);
     this.changes.push({ type: 'NodeDataChanged', path });
     return { type: 'setData', stat: statOf(changed) };
@@ -166,7 +184,8 @@ class Execution {
       sequence: cause === 'create' ? sequence + 1 : sequence,
       hasLostEphemeral: hasLostEphemeral || cause === 'close',
     };
-    this.nodes = this.nodes.replace(path, { ...parent, children });
+    const { data, created, modified, version, aversion, session } = parent;
+    this.nodes = this.nodes.replace(path, { data, created, modified, version, aversion, session, children });
     this.changes.push({ type: 'NodeChildrenChanged', path });
   }
 

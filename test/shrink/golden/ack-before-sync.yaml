@@ -9,3 +9,4 @@ steps:
 until: 1.5s
 breaks:
   - acknowledged is synced
+  - committed is on a quorum of disks

@@ -1,9 +1,9 @@
 /** Plays the runs of plain `zablab fuzz` with each mutation of the model, until one fails. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
-import { join, relative, sep } from 'node:path';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { build } from 'esbuild';
+import ts from 'typescript';
 import type { RunReport } from './mutantRuns.ts';
 import { type Mutation, sampleMutations } from './mutations.ts';
 import { RUNS, table } from './tables.ts';
@@ -68,12 +68,11 @@ function marksOf({ id, path, kind, start, end }: Mutation): readonly Edit[] {
 
 /** @returns A report for each run up to the first failure. An error of the model or a run that never ends is one, too. */
 async function play(edits: readonly Edit[], runs: readonly number[]): Promise<readonly RunReport[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'zablab-mutant-'));
-  const outfile = join(folder, 'runs.mjs');
-  await bundle(edits, outfile);
+  const folder = mkdtempSync(resolve('dist/mutant-'));
+  writeEdited(edits, folder);
   const reports: RunReport[] = [];
   const fail = (failure: string): number => reports.push({ run: -1, digest: '', failure, reached: [] });
-  const worker = new Worker(outfile, { workerData: runs, resourceLimits: { maxOldGenerationSizeMb: 1_024, maxYoungGenerationSizeMb: 96 } });
+  const worker = new Worker(`${folder}/bench/score/mutantRuns.js`, { workerData: runs, resourceLimits: { maxOldGenerationSizeMb: 1_024, maxYoungGenerationSizeMb: 96 } });
   const timer = setTimeout(() => {
     fail('never ends');
     void worker.terminate();
@@ -89,26 +88,16 @@ async function play(edits: readonly Edit[], runs: readonly number[]): Promise<re
   return reports;
 }
 
-async function bundle(edits: readonly Edit[], outfile: string): Promise<void> {
-  const edited = (file: string): string =>
-    edits
-      .filter(({ path }) => path === relative('.', file).replaceAll(sep, '/'))
+/** Compiles the edited sources into a copy of the build. */
+function writeEdited(edits: readonly Edit[], folder: string): void {
+  for (const part of ['sim', 'model', 'scenarios', 'bench'])
+    cpSync(`dist/${part}`, `${folder}/${part}`, { recursive: true, filter: (path) => !/\.(?:ts|map)$/.test(path) });
+  for (const file of new Set(edits.map(({ path }) => path))) {
+    const source = edits
+      .filter(({ path }) => path === file)
       .toSorted((a, b) => b.start - a.start)
-      .reduce((source, { start, end, text }) => source.slice(0, start) + text + source.slice(end), readFileSync(file, 'utf8'));
-  await build({
-    entryPoints: ['bench/score/mutantRuns.ts'],
-    bundle: true,
-    format: 'esm',
-    platform: 'node',
-    packages: 'bundle',
-    banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
-    outfile,
-    logLevel: 'error',
-    plugins: [
-      {
-        name: 'edits',
-        setup: (builder) => builder.onLoad({ filter: /[\\/]model[\\/].*\.ts$/ }, ({ path }) => ({ contents: edited(path), loader: 'ts' })),
-      },
-    ],
-  });
+      .reduce((whole, { start, end, text }) => whole.slice(0, start) + text + whole.slice(end), readFileSync(file, 'utf8'));
+    const compilerOptions = { target: ts.ScriptTarget.ES2023, verbatimModuleSyntax: true, rewriteRelativeImportExtensions: true };
+    writeFileSync(`${folder}/${file.replace(/ts$/, 'js')}`, ts.transpileModule(source, { compilerOptions }).outputText);
+  }
 }

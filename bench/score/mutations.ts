@@ -17,7 +17,7 @@ export interface Mutation {
 }
 
 /** What a server does. Properties, clients, settings and texts are not its rules. */
-const RULES = /^model\/(?:election|leading|learning|synchronization|sessions|watches|requests|tree|database)\//;
+const RULES = /^model\/(?:election|leading|learning|synchronization|processors|sessions|watches|requests|tree|database)\//;
 
 /** @returns The same sample for the same seed, with as many of each kind as the code has in proportion. */
 export function sampleMutations(seed: string, count: number): readonly Mutation[] {

@@ -127,6 +127,7 @@ const records = {
 
   // Broadcast.
   'ack-before-sync': {},
+  'own-ack-at-proposal': {},
   'commit-out-of-order': {},
   'observers-count': {},
   'no-rollover': { ids: [1277] },
@@ -154,6 +155,12 @@ const records = {
   'ignore-zxid-seen': { profile: 'sessions' },
   'answer-before-event': { profile: 'sessions' },
   'watch-gap': { profile: 'sessions' },
+  'version-of-applied-znode': { profile: 'sessions' },
+  'first-touch-only': { profile: 'sessions' },
+  'ephemerals-not-indexed': { profile: 'sessions' },
+  'watch-fires-again': { profile: 'sessions' },
+  'moved-session-writes': { profile: 'sessions' },
+  'ended-session-resumes': { profile: 'sessions' },
   'child-lost-in-replay': { isOpen: true, profile: 'sessions' },
 } as const satisfies Record<string, BugRecord<string>>;
 

@@ -4,7 +4,7 @@ import type { LogRecord } from '../database/record.ts';
 import type { ZabObservation } from '../observation.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { epochOf } from '../zxid.ts';
-import { indexOfRecord } from './chain.ts';
+import { countUpTo, indexOfRecord } from './chain.ts';
 import { treeOf } from './sequences.ts';
 
 /** One server as leader of one epoch: the primary of the paper. A list, the newest first. */
@@ -41,12 +41,15 @@ export function noteProposals(
   if (kind !== 'proposed') return;
   const { record, epoch } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
   const isAlone = asServer(states.stateOf(process))?.role.kind === 'standalone';
-  notePrimary(ghost, process, isAlone ? epochOf(record.zxid) : epoch, record);
+  notePrimary(ghost, process, isAlone ? epochOf(record.zxid) : epoch, record, isAlone);
 }
 
-function notePrimary(ghost: Proposals, leader: number, epoch: number, record: LogRecord): void {
+function notePrimary(ghost: Proposals, leader: number, epoch: number, record: LogRecord, isAlone: boolean): void {
   const known = primaryOf(ghost.newest, leader, epoch);
-  const proposed = (known?.proposed ?? SharedLog.empty<LogRecord>()).append(record);
+  const before = known?.proposed ?? SharedLog.empty<LogRecord>();
+  // A standalone server continues after the last transaction that a crash has left.
+  const kept = isAlone ? before.truncate(countUpTo(before, record.zxid - 1, ({ zxid }) => zxid)) : before;
+  const proposed = kept.append(record);
   const older = known === undefined ? ghost.newest : without(ghost.newest, known);
   ghost.newest = { leader, epoch, proposed, older };
 }

@@ -49,6 +49,7 @@ const disturbances = {
   newAddress: 'new address',
   changingMajorities: 'a different majority in each round',
   rejoinsDuringWrites: 'restarts during slow writes',
+  successions: 'leaders that follow each other quickly',
   shortSessions: 'short sessions on servers that lag',
   clientAheadOfServer: 'clients that move to a server that is behind',
   faultInPhase: 'fault during recovery',

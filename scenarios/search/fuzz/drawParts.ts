@@ -75,7 +75,7 @@ function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, has
   const kind = choices.pick<DisturbanceName>(
     hasZnodes && choices.chance(60)
       ? ['clientAheadOfServer', 'shortSessions']
-      : ['changingMajorities', 'changingMajorities', 'rejoinsDuringWrites'],
+      : ['changingMajorities', 'successions', 'successions', 'rejoinsDuringWrites'],
   );
   const isOfClients = kind === 'clientAheadOfServer' || kind === 'shortSessions';
   return {

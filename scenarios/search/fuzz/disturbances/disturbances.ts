@@ -34,6 +34,7 @@ import {
   privateWrites,
 } from './processes.ts';
 import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSessions } from './rounds.ts';
+import { successions } from './successions.ts';
 
 const disturbances = {
   partition,
@@ -74,6 +75,7 @@ const disturbances = {
   rejoinsDuringWrites,
   clientAheadOfServer,
   shortSessions,
+  successions,
 } as const satisfies Readonly<Record<string, (context: DisturbanceContext) => readonly AuthoredStep[]>>;
 
 export type DisturbanceName = keyof typeof disturbances;

@@ -1,0 +1,64 @@
+import {
+  type Disk,
+  type DiskFault,
+  HELD,
+  type ProcessId,
+  type ProcessStates,
+  property,
+} from '../../sim/index.ts';
+import type { Snapshot, StoredRecord } from '../database/database.ts';
+import type { ZabObservation } from '../observation.ts';
+import { containsQuorum } from '../quorum.ts';
+import { asServer, type ZabProcess } from '../server.ts';
+import type { Zxid } from '../zxid.ts';
+
+interface Ghost {
+  /** Servers that count as having every proposal: they do not sync, or their disk has lost what they may have acknowledged. */
+  exempt: readonly ProcessId[];
+}
+
+const isInLog = ({ durable }: Disk<unknown>, zxid: Zxid): boolean =>
+  ((durable.log.last() as StoredRecord | undefined)?.record.zxid ?? 0) >= zxid;
+
+/** A learner of a later leader may have replaced its log with a snapshot since it acknowledged. */
+const isInSnapshot = ({ durable }: Disk<unknown>, zxid: Zxid): boolean =>
+  Object.values(durable.files).some((file) => ((file as Snapshot).tree.history.last()?.zxid ?? 0) >= zxid);
+
+function areInLogs(servers: readonly ProcessId[], zxid: Zxid, states: ProcessStates<ZabProcess>): boolean {
+  for (let index = 0; index < servers.length; index++)
+    if (!isInLog(states.diskOf(servers[index] as ProcessId), zxid)) return false;
+  return true;
+}
+
+/** Reads the disks, and does not trust the acknowledgements that the leader has counted. Source: step l.3.2 of the Zab paper. */
+export const committedOnDisks = property<Ghost, ZabProcess>({
+  name: 'committed is on a quorum of disks',
+  mood: 'always',
+  watches: ['committed', 'recovered', 'diskFault'],
+  countsCases: true,
+  init: () => ({ exempt: [] }),
+  copy: ({ exempt }) => ({ exempt }),
+  observe(ghost, { kind, process, row, data }, states) {
+    const config = asServer(states.stateOf(process))?.config;
+    const { exempt } = ghost;
+    if (kind !== 'committed') {
+      const isExempt =
+        kind === 'recovered'
+          ? config?.forceSync === false
+          : ['wipe', 'flip'].includes((data as DiskFault).kind);
+      if (isExempt && !exempt.includes(process)) ghost.exempt = [...exempt, process];
+      return null;
+    }
+    if (config === undefined) return null;
+    const { zxid, voters } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
+    const { quorum } = config;
+    // Nearly always the logs of those that the leader has counted are enough.
+    if (areInLogs(voters, zxid, states) && containsQuorum(quorum, voters)) return HELD;
+    const synced = states.ids.filter(
+      (id) => isInLog(states.diskOf(id), zxid) || isInSnapshot(states.diskOf(id), zxid),
+    );
+    if (containsQuorum(quorum, synced)) return HELD;
+    if (containsQuorum(quorum, [...new Set([...synced, ...exempt])])) return null;
+    return { rows: [row], values: { server: process, zxid, voters: synced } };
+  },
+});

@@ -17,7 +17,7 @@ const playMain: PlayMain = async (main, story, options) => {
   return { ...played, end: end.type === 'outside' ? { type: 'endless' } : end };
 };
 
-type Options = Pick<FuzzOptions, 'release' | 'variants'>;
+type Options = Pick<FuzzOptions, 'release' | 'variants' | 'isAlsoInNewest'>;
 
 /** Of ten runs: two of `writes`, four with phases, one of `sessions`, one with phases, one of `disk` and one of `clients`. */
 function rotation(options: Options): Subject {

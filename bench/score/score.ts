@@ -24,7 +24,8 @@ const RUNS_MAX = 20_000;
 async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promise<Scored> {
   const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
   const own = await Promise.all(seeds.map((seed) => run({ bug, search: 'default', seed, from: 0, runsMax: RUNS })));
-  for (let runsMax = 2 * RUNS; runsMax <= RUNS_MAX && !isFound(own, RUNS_MAX); runsMax += RUNS)
+  const canFailAlone = exhibits.some(({ name, needs }) => name === bug && needs === undefined);
+  for (let runsMax = 2 * RUNS; canFailAlone && runsMax <= RUNS_MAX && !isFound(own, RUNS_MAX); runsMax += RUNS)
     for (const [index, before] of own.entries()) {
       if (before.property !== null || isFound(own, RUNS_MAX)) continue;
       const more = await run({ ...before, from: before.runs, runsMax });

@@ -1,6 +1,7 @@
 /** Searches for one bug from one seed, in a process of the pool. */
-import { fixesAfter, rulesOfFixes } from '../../model/index.ts';
+import { fixesAfter, releaseMeant, rulesOfFixes } from '../../model/index.ts';
 import { playStory, resolveScenario, seedOfCase } from '../../scenarios/index.ts';
+import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
 import type { Drawn, Subject } from '../../scenarios/search/subject.ts';
 import { type Exhibit, exhibits, searches, type SearchName } from './exhibits.ts';
 
@@ -31,8 +32,7 @@ let isWarm = false;
 
 export async function trial(task: Task): Promise<Trial> {
   const exhibit = exhibits.find(({ name }) => name === task.bug) as Exhibit;
-  const { release, variants, others } = exhibit;
-  const subject = searches[task.search]({ release, variants: [...variants, ...others] });
+  const subject = searches[task.search](optionsOfBug(exhibit));
   // The first runs of a process are slow: the engine compiles what they use.
   for (let run = 0; run < WARM_UP_RUNS && !isWarm; run++) await subject.play(subject.draw(seedOfCase('warm-up', run)));
   isWarm = true;
@@ -51,7 +51,8 @@ export async function trial(task: Task): Promise<Trial> {
 
 /** An old release has other bugs, too. */
 async function passesWithout(bug: Exhibit, subject: Subject, drawn: Drawn, property: string): Promise<boolean> {
-  const { name, release, others, fixedWith } = bug;
+  const { name, others, fixedWith } = bug;
+  const release = releaseMeant(drawn.story.ensemble.release);
   const fixes = fixesAfter(release).filter((fix) => fix === name || fix === fixedWith);
   const story = { ...drawn.story, ensemble: { ...drawn.story.ensemble, variants: others } };
   if (fixes.length === 0) return (await subject.play({ ...drawn, story })).failure === null;

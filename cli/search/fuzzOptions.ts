@@ -22,6 +22,7 @@ import {
   suggest,
   unknownRelease,
 } from '../../scenarios/index.ts';
+import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from '../files/changes.ts';
@@ -80,11 +81,13 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const limits = limitsOf(typed);
   requireForEveryRun(settings, bug);
   const bugs = typed.bugs === undefined ? null : bugModeOf(typed.bugs);
-  const variants = [...(bug?.variants ?? []), ...(profile === 'all' && bug?.needs !== undefined ? [bug.needs] : [])];
+  const ofBug = profile === 'all' && bug !== null ? optionsOfBug(bug) : null;
+  const variants = ofBug?.variants ?? bug?.variants ?? [];
   const drawn: Omit<FuzzOptions, 'profile'> = {
     ...(settings.length === 0 ? {} : { settings }),
     ...(servers === null ? {} : { servers }),
     ...(release === undefined ? {} : { release }),
+    ...(ofBug?.isAlsoInNewest === true && typed.release === undefined && { isAlsoInNewest: true }),
     ...(bugs === null ? {} : { bugs }),
     ...(variants.length === 0 ? {} : { variants }),
     ...(typed.search === undefined ? {} : { search: searchOf(typed.search) }),

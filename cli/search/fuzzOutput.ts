@@ -1,5 +1,5 @@
 /** Prints a campaign: its options, each failure as a short story, and the summary. */
-import { fixesAfter, releaseMeant } from '../../model/index.ts';
+import { DEFAULT_RELEASE, fixesAfter, releaseMeant } from '../../model/index.ts';
 import {
   describeSwarm,
   list,
@@ -28,6 +28,7 @@ import { unbroken, wrap } from '../terminal/width.ts';
 
 const NO = '✗';
 const NEUTRAL = '·';
+const REASONS_MAX = 3;
 const SEPARATOR = ' · ';
 
 export function headingLines(setting: FuzzSetting, columns: number, context: Context, paint: Paint): readonly string[] {
@@ -38,6 +39,7 @@ export function headingLines(setting: FuzzSetting, columns: number, context: Con
   const expects = story !== null && (story.expect !== undefined || story.steps.some((step) => 'expect' in step));
   return [
     all.map(unbroken).join(SEPARATOR),
+    ...('isAlsoInNewest' in setting.options ? [context.text({ id: 'fuzz.alsoInNewest', params: { release: DEFAULT_RELEASE } })] : []),
     ...(story === null ? [] : [label('fuzz.added', context)]),
     ...(expects ? [label('fuzz.notJudged', context)] : []),
   ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
@@ -181,7 +183,7 @@ export function summaryLines(
     ...table(
       [
         [label('fuzz.runs', context), [size, ...requests, ...perCpuMinute]],
-        [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, context) : []],
+        [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, isDetailed, context) : []],
         [label('fuzz.probes', context), Object.keys(summary.reached).length > 0 ? probeTexts(summary, isDetailed || isOfModel, context) : []],
         [label('fuzz.properties', context), results],
         // Not printed for an interrupted campaign, whose next run would do a different number of runs.
@@ -193,16 +195,19 @@ export function summaryLines(
   ];
 }
 
-function verdictTexts(summary: CampaignResult['summary'], context: Context): readonly string[] {
+function verdictTexts(summary: CampaignResult['summary'], isDetailed: boolean, context: Context): readonly string[] {
   const { recoverable, slowestMs, unrecoverable, cutShort, groups } = summary;
   const undecided = groups.reduce((sum, group) => sum + group.runs, 0);
+  const listed = isDetailed || unrecoverable.length <= REASONS_MAX + 1 ? unrecoverable : unrecoverable.slice(0, REASONS_MAX);
+  const others = unrecoverable.slice(listed.length).reduce((sum, { runs }) => sum + runs, 0);
   const slowest = unbroken(moment(slowestMs * 1_000, 1));
   return [
     `${NEUTRAL} ${context.text({ id: 'fuzz.recoverable', params: { runs: recoverable, slowest } })}`,
-    ...unrecoverable.map(({ because, runs }) => {
+    ...listed.map(({ because, runs }) => {
       const params = { runs, because: say(because, context.language) };
       return `${NEUTRAL} ${context.text({ id: 'fuzz.unrecoverable', params })}`;
     }),
+    ...(others === 0 ? [] : [`${NEUTRAL} ${context.text({ id: 'fuzz.otherReasons', params: { runs: others } })}`]),
     ...(cutShort === 0
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.cutShort', params: { runs: cutShort } })}`]),

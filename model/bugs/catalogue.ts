@@ -29,6 +29,8 @@ export interface BugRecord<Name = VariantName> {
   /** The newest release has it. The model fixes it, except with `bugs: as-released`. */
   readonly isOpen?: true;
   readonly fix?: Fix;
+  /** The variant has no effect in the default release. */
+  readonly needsRelease?: true;
   /** The bug whose fix also fixed this one. */
   readonly fixedWith?: string;
   /** Another bug, without which it cannot occur. */
@@ -83,7 +85,7 @@ const records = {
   'ZOOKEEPER-4643': { ids: [4785], release: '3.8.0', fixedWith: 'ZOOKEEPER-4785' },
   'ZOOKEEPER-4646': { release: '3.8.0', fixedWith: 'ZOOKEEPER-4785' },
   'ZOOKEEPER-1282': {},
-  'log-writer-first': { ids: [4685], release: '3.8.0' },
+  'log-writer-first': { ids: [4685], release: '3.8.0', needsRelease: true },
   'ZOOKEEPER-4394': {
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
@@ -119,6 +121,7 @@ const records = {
   },
   'ZOOKEEPER-1136': {},
   'ZOOKEEPER-1551': {
+    needsRelease: true,
     release: '3.4.5',
     fix: { order: 13, rules: ['observersMissCommits'] },
   },

@@ -4,7 +4,7 @@ import { type VariantName, variantNames } from '../variants.ts';
 import { type BugRecord, releaseBugs, variantBugs } from './catalogue.ts';
 
 /** What to switch on for a bug to show. */
-export interface Bug extends Pick<BugRecord, 'profile' | 'needs'> {
+export interface Bug extends Pick<BugRecord, 'profile' | 'needs' | 'needsRelease'> {
   /** Its variant, or its JIRA id where the release alone has it. */
   readonly name: string;
   readonly release: Release;
@@ -42,6 +42,6 @@ export function bugNamed(word: string): Bug | null {
   const record =
     searchable.find(({ name }) => isWanted(name)) ?? searchable.find(({ jiraIds }) => jiraIds.some(isWanted));
   if (record === undefined) return null;
-  const { name, release = DEFAULT_RELEASE, variants, profile, needs } = record;
-  return { name, release, variants, ...(profile === undefined ? {} : { profile }), ...(needs === undefined ? {} : { needs }) };
+  const { name, release = DEFAULT_RELEASE, variants, profile, needs, needsRelease } = record;
+  return { name, release, variants, ...(profile === undefined ? {} : { profile }), ...(needs === undefined ? {} : { needs }), ...(needsRelease && { needsRelease }) };
 }

@@ -100,6 +100,8 @@ export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
   assert(flushing !== null, 'a flush that completes was begun');
   editSyncProcessor(self).flushing = null;
   if (failed && self.release.exitsWithoutLog) return out.exit(11);
+  // Its main thread waits for this error, and then ends the process (`ZooKeeperServerShutdownHandler`).
+  if (failed && self.role.kind === 'standalone' && !isOn(self.config, 'ZOOKEEPER-2247')) return out.exit(11);
   out.resume('sync');
   if (failed) breakDown(self, out);
   else {

@@ -69,6 +69,8 @@ export const fuzzInEnglish = {
       `seed ${p.seed}`,
       count(p.workers, 'worker'),
     ].join(' · '),
+  'fuzz.alsoInNewest': (p: { release: string }) => `That release has other bugs, too, so half of the runs have ${p.release} with only this one.`,
+  'fuzz.otherReasons': (p: { runs: number }) => `${grouped(p.runs)} could not recover for other reasons (--detail lists them)`,
   'fuzz.added': () => 'Each run adds requests, and faults that ZooKeeper is meant to survive.',
   'fuzz.notJudged': () => 'The expectations of the story are not judged: they were written for a run without these faults.',
   'fuzz.progress': (p: {

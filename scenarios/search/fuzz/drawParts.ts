@@ -27,14 +27,34 @@ const upTo = (count: number): readonly number[] => Array.from({ length: count },
 /** Large ensembles cost much and seldom show what three servers do not. */
 const SIZES = [...Array<number>(38).fill(3), 1, 2, 4, 4, 4, 5, 5, 5, 5, 5, 5, 7];
 
+/** Of 100 runs: faults at drawn times and after events, in each phase of a recovery, or in rounds that build on each other. */
+const SHARES = {
+  timed: 20,
+  phases: 8,
+  comeback: 19,
+  changingMajorities: 18,
+  rejoinsDuringWrites: 12,
+  changesDuringSnapshots: 11,
+  movingClients: 5,
+  shortSessions: 4,
+  clientAheadOfServer: 3,
+} as const;
+
+type Schedule = keyof typeof SHARES;
+
+const SCHEDULES = Object.entries(SHARES).flatMap(([name, share]) => Array<Schedule>(share).fill(name as Schedule));
+const OF_CLIENTS: readonly Schedule[] = ['changesDuringSnapshots', 'movingClients', 'shortSessions', 'clientAheadOfServer'];
+
 /** @param drawn - Its latencies, limits and kinds of faults are kept. @param given - The number of voters, if it is not drawn. */
 export function drawParts(drawn: Parts, given: number | undefined, seed: string): Parts {
   const choices = new RandomChoices(seed, 'parts');
   const servers = given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(SIZES));
   const isSame = servers === drawn.servers;
-  const observers = servers > 1 && choices.chance(20) ? 1 : 0;
-  const hasZnodes = choices.chance(50);
-  const schedule = drawSchedule(choices, drawn, servers, hasZnodes);
+  const way = servers < 3 ? 'timed' : choices.pick(SCHEDULES);
+  const isOfClients = OF_CLIENTS.includes(way);
+  const observers = servers > 1 && choices.chance(isOfClients ? 10 : way === 'comeback' ? 75 : 30) ? 1 : 0;
+  const hasZnodes = isOfClients || choices.chance(way === 'timed' ? 55 : way === 'phases' ? 35 : 10);
+  const schedule = drawSchedule(choices, drawn, servers, way);
   const ids = upTo(servers + observers);
   const isWeighted = isSame && schedule.search === undefined && drawn.groups !== null;
   return {
@@ -45,9 +65,9 @@ export function drawParts(drawn: Parts, given: number | undefined, seed: string)
     weights: isWeighted ? drawn.weights : null,
     core: !isWeighted && servers > 2 && choices.chance(15) ? others(ids, choices.between(1, servers)) : ids,
     clients: hasZnodes ? choices.between(2, 4) : drawn.clients,
-    znodes: hasZnodes ? drawZnodes(choices) : null,
+    znodes: hasZnodes ? drawZnodes(choices, isOfClients ? [0, 4] : [4, 16]) : null,
     ensemble: {
-      ...drawSettings(choices, ids, servers),
+      ...drawSettings(choices, ids, servers, way === 'comeback'),
       ...(hasZnodes ? drawSessionSettings(choices) : {}),
     },
     ...schedule,
@@ -56,47 +76,45 @@ export function drawParts(drawn: Parts, given: number | undefined, seed: string)
 
 const others = (ids: readonly number[], without: number): readonly number[] => ids.filter((id) => id !== without);
 
-/** Faults at drawn times and after events, in each phase of a recovery, or in rounds that build on each other. */
-function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, hasZnodes: boolean): Partial<Parts> {
+function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way: Schedule): Partial<Parts> {
   // With fewer than three servers, no quorum has what a damaged log has lost.
   const kinds = drawn.kinds.filter((kind) => servers > 2 || (kind !== 'flipByte' && kind !== 'loseDisk'));
-  const way = servers < 3 ? 0 : choices.below(100);
   const brief = {
-    busyMs: DISTURBANCE_MS + choices.pick([1_500, 3_000, 5_000]),
+    busyMs: DISTURBANCE_MS + choices.pick([1_000, 2_000, 4_000]),
     tickTime: choices.pick([200, 200, 400]),
     initLimit: choices.between(3, 5),
     syncLimit: choices.between(2, 3),
   };
-  if (way < 25) return { ...brief, kinds: kinds.length > 0 ? kinds : ['restart'] };
-  const snapCount = choices.pick(hasZnodes ? [null, 6, 15] : [null, null, 6, 15]);
-  const ofPhases = { search: 'phases', snapCount, snapshotSizeFactor: choices.pick([null, null, -1, 100]) } as const;
-  if (way < 45)
+  // A server that crashes hides that its disk has failed, so some runs have nothing else.
+  if (way === 'timed' && choices.chance(15)) return { ...brief, kinds: ['failDisk', 'fillDisk', 'slowDisk'], aimedPercent: 30 };
+  if (way === 'timed') return { ...brief, kinds: kinds.length > 0 ? kinds : ['restart'] };
+  const snapCount = choices.pick([null, null, 2, 6, 15]);
+  const ofPhases = { search: 'phases', snapCount, snapshotSizeFactor: choices.pick([null, -1, 1, 1]) } as const;
+  if (way === 'phases')
     return { ...brief, ...ofPhases, kinds: [...disturbancesOfPhases, ...choices.some(kinds, 30)], disturbances: choices.between(3, 8) };
-  const kind = choices.pick<DisturbanceName>(
-    hasZnodes && choices.chance(60)
-      ? ['clientAheadOfServer', 'shortSessions']
-      : ['changingMajorities', 'successions', 'successions', 'rejoinsDuringWrites'],
-  );
-  const isOfClients = kind === 'clientAheadOfServer' || kind === 'shortSessions';
   return {
     ...ofPhases,
     ...OF_ROUNDS,
-    kinds: [kind],
-    ...(isOfClients && { snapCount: choices.pick([6, 15]), busyMs: 10_000 }),
+    kinds: [way],
+    ...(OF_CLIENTS.includes(way) && { snapCount: choices.pick([2, 6, 15]), busyMs: 8_000 }),
+    ...(way === 'changesDuringSnapshots' && { snapCount: choices.pick([4, 8, 12]) }),
+    ...(way === 'comeback' && { snapCount: choices.pick([null, null, null, 6]), counterMax: null, snapshotSizeFactor: choices.pick([null, 1, 1, -1]) }),
+    ...(way === 'movingClients' && choices.chance(40) && { syncLimit: 12, maxSessionTimeout: 1_200 }),
+    ...(way === 'rejoinsDuringWrites' && { busyMs: 14_000 }),
     // A leader outlasts a delay that a session does not.
-    ...(kind === 'shortSessions' && { syncLimit: 8, maxSessionTimeout: choices.pick([400, 1_000, 4_000]) }),
+    ...(way === 'shortSessions' && { syncLimit: 8, maxSessionTimeout: choices.pick([400, 400, 1_000]) }),
   };
 }
 
 /** Few paths and few kinds of requests, so that the same ones meet again and again. */
-function drawZnodes(choices: RandomChoices): NonNullable<Parts['znodes']> {
+function drawZnodes(choices: RandomChoices, visits: readonly [min: number, max: number]): NonNullable<Parts['znodes']> {
   const paths = choices.pick([['/a'], ['/a', '/a/a'], ['/a', '/a/a', '/a/b'], ['/a', '/b', '/a/a']]);
   const all = upTo(REQUEST_KINDS).map((number) => number - 1);
   const kinds = choices.some(all, choices.pick([30, 60, 100]));
-  return { paths, kinds: kinds.length > 0 ? kinds : all, visits: choices.between(4, 20) };
+  return { paths, kinds: kinds.length > 0 ? kinds : all, visits: choices.between(...visits) };
 }
 
-function drawSettings(choices: RandomChoices, ids: readonly number[], servers: number): Partial<AuthoredServerList> {
+function drawSettings(choices: RandomChoices, ids: readonly number[], servers: number, isFresh: boolean): Partial<AuthoredServerList> {
   // What a quorum has logged before the run is committed; a single server may have more.
   // A leader keeps 500 transactions in memory.
   const logged = choices.between(1, 5) + (choices.chance(5) ? 495 : 0);
@@ -104,7 +122,7 @@ function drawSettings(choices: RandomChoices, ids: readonly number[], servers: n
   const disks = ids.map((id) => ({ id, zxid: `1.${logged + (id === ahead && id <= servers ? choices.below(3) : 0)}` }));
   return {
     ...(ids.length === 1 && choices.chance(70) && { standalone: true }),
-    ...(servers > 1 && choices.chance(10) && { servers: disks }),
+    ...(servers > 1 && !isFresh && choices.chance(12) && { servers: disks }),
     ...(servers > 2 && choices.chance(4) && { leaderServes: false }),
     ...(choices.chance(8) && { startup: choices.pick(['20ms', '300ms']) }),
   };

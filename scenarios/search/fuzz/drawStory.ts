@@ -122,7 +122,7 @@ const disturbances = (
   ).flat();
 
 /** Time for the faults that follow events, where no other fault has a later time. */
-const FIRST_ACT_MS_MIN = 2_500;
+const FIRST_ACT_MS_MIN = 2_000;
 
 /**
  * The profile `all`: the first act ends with its last fault, and requests come just before faults. In the second act a write must reach all
@@ -148,6 +148,7 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
     ...starts(context),
     ...writes({ ...context, swarm: { ...swarm, busyMs } }),
     ...(znodes === null ? [] : drawZnodeSteps({ ...znodes, choices, ids, clients: visitors, tickTime }, znodes.visits, drawMs)),
+    ...(swarm.search === undefined ? timed : []).flatMap(({ atMs }) => writesAround(context, atMs, busyMs)),
     ...faults,
     { at: ms(busyMs), settle: core },
     ...freshWriters(swarm).map(
@@ -162,6 +163,13 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
       ? ids.map((through): AuthoredStep => ({ after: `clientAnswered by ${clients + 1}`, read: { path: '/a', through, client: 1 + (through % clients) } }))
       : auditOf(visitors, znodes.paths, clients + 1)),
   ];
+}
+
+/** A fault often matters only to a write that is under way. */
+function writesAround(context: DisturbanceContext, atMs: number, busyMs: number): readonly AuthoredStep[] {
+  const { choices, ids } = context;
+  const at = ms(Math.max(1, Math.min(busyMs, atMs + choices.between(-6, 3))));
+  return choices.chance(35) ? [{ at, ...drawWrite(context, choices.pick(ids)) }] : [];
 }
 
 /** How often clients write in the time that a quorum has to recover. */

@@ -4,6 +4,7 @@
  * (swarm testing).
  */
 import {
+  type Bug,
   type BugMode,
   containsQuorum,
   DEFAULT_RELEASE,
@@ -24,6 +25,8 @@ export interface FuzzOptions {
   readonly servers?: number;
   /** 3.9.5 by default. */
   readonly release?: Release;
+  /** Half of the runs have the newest release instead, where the variants are the only bugs. */
+  readonly isAlsoInNewest?: boolean;
   /** Bugs that every run has. */
   readonly variants?: readonly string[];
   /** Whether the bugs that are open in every release are fixed, so that a violated property is news. They are by default. */
@@ -48,7 +51,8 @@ export interface Swarm extends SwarmSettings {
 /** @returns The configuration of the run with this seed: the same for the same options. */
 export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
   const choices = new RandomChoices(seed, 'swarm');
-  const { profile, release = DEFAULT_RELEASE, variants = [], bugs = 'fixed' } = options;
+  const release = releaseOf(options, seed);
+  const { profile, variants = [], bugs = 'fixed' } = options;
   const servers = options.servers ?? choices.pick([3, 3, 3, 3, 4, 5, 5, 7]);
   const observers = choices.chance(25) ? choices.between(1, 2) : 0;
   const voters = upTo(servers);
@@ -83,6 +87,18 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
     search === 'random' ? everyKind : search === 'phases' ? drawPhases(options, drawn, seed) : {};
   return deepFreeze(withSettings({ ...drawn, search, ...ofSearch }, options));
 }
+
+export const releaseOf = (
+  { release = DEFAULT_RELEASE, isAlsoInNewest }: Pick<FuzzOptions, 'release' | 'isAlsoInNewest'>,
+  seed: string,
+): Release => (isAlsoInNewest === true && new RandomChoices(seed, 'release').chance(50) ? DEFAULT_RELEASE : release);
+
+/** @returns What `--bug` alone means for a search. */
+export const optionsOfBug = ({ release, variants, needs, needsRelease }: Bug): Pick<FuzzOptions, 'release' | 'variants' | 'isAlsoInNewest'> => ({
+  release,
+  variants: needs === undefined ? variants : [...variants, needs],
+  isAlsoInNewest: release !== DEFAULT_RELEASE && variants.length > 0 && needsRelease !== true,
+});
 
 /** The length of faults and the time allowed for recovery follow from the swarm, so it gets the values that are set. */
 function withSettings(drawn: Swarm, { settings }: FuzzOptions): Swarm {

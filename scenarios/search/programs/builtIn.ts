@@ -7,7 +7,7 @@ import { RandomChoices } from '../../run/randomChoices.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { applySettings } from '../../story/settings.ts';
 import type { CaseOptions } from '../fuzz/fuzzCase.ts';
-import type { FuzzOptions } from '../fuzz/swarm.ts';
+import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
 import type { Drawn, Subject } from '../subject.ts';
 import { modelSubject } from '../subjects/stories.ts';
 import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
@@ -25,11 +25,12 @@ const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
 /** Begins the text of a failure that the check of the history has found. */
 export const GUARANTEE = 'guarantee: ';
 
-function drawProgram({ servers, release, variants, settings, bugs = 'fixed' }: ClientsOptions, seed: string): Drawn {
+function drawProgram(options: ClientsOptions, seed: string): Drawn {
+  const { servers, release, variants, settings, bugs = 'fixed' } = options;
   const drawn = drawFaults(seed, servers ?? new RandomChoices(seed, 'servers').pick([3, 3, 3, 5]));
   const ensemble = {
     ...drawn.ensemble,
-    ...(release !== undefined && { release }),
+    ...(release !== undefined && { release: releaseOf(options, seed) }),
     ...(variants !== undefined && { variants }),
   };
   const story = { ...drawn, ensemble, bugs };

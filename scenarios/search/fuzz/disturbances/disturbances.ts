@@ -34,7 +34,8 @@ import {
   privateWrites,
 } from './processes.ts';
 import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSessions } from './rounds.ts';
-import { successions } from './successions.ts';
+import { changesDuringSnapshots, movingClients } from './clientRounds.ts';
+import { comeback } from './comeback.ts';
 
 const disturbances = {
   partition,
@@ -75,7 +76,9 @@ const disturbances = {
   rejoinsDuringWrites,
   clientAheadOfServer,
   shortSessions,
-  successions,
+  comeback,
+  movingClients,
+  changesDuringSnapshots,
 } as const satisfies Readonly<Record<string, (context: DisturbanceContext) => readonly AuthoredStep[]>>;
 
 export type DisturbanceName = keyof typeof disturbances;

@@ -30,8 +30,13 @@ const unexecuted = result
     return [...new Set(named.map(({ functionName }) => `${file} ${functionName}`))];
   })
   .toSorted();
+function covers(place: string, name: string): boolean {
+  const [files = '', wanted] = place.split(' ');
+  const [file = '', found] = name.split(' ');
+  return file.startsWith(files.replace('*', '')) && (wanted === undefined || wanted === found);
+}
 const reasonOf = (name: string): string | undefined =>
-  reasons.find(([, places]) => places.some((place) => name === place || name.startsWith(place.endsWith('/') ? place : `${place} `)))?.[0];
+  reasons.find(([, places]) => places.some((place) => covers(place, name)))?.[0];
 for (const reason of [...reasons.map(([text]) => text), undefined]) {
   const names = unexecuted.filter((name) => reasonOf(name) === reason);
   if (names.length > 0) console.log(`${reason ?? 'Without a reason: add a workload, or a reason to bench/score/unexecuted.json'}\n${names.map((name) => `  ${name}\n`).join('')}`);

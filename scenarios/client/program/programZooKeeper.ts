@@ -1,7 +1,7 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
 import type { Acl, PartRequest, Stat } from '../../../model/index.ts';
 import { bytesOf, textOf } from '../../../model/wire/utf8.ts';
-import type { SessionEvent, SessionOptions } from '../session/session.ts';
+import type { Session, SessionEvent, SessionOptions } from '../session/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../session/zooKeeper.ts';
 import type { ClientProcess } from './clientProcess.ts';
 import { ArgumentError } from './programErrors.ts';
@@ -43,6 +43,11 @@ export class ProgramZooKeeper {
       onEvent,
       onAsk: (request) => onAsk(this.session, request),
     });
+  }
+
+  /** For requests that programs of users cannot make. */
+  static sessionOf(zk: ProgramZooKeeper): Session {
+    return zk.inner.session;
   }
 
   /** @returns Whether it has a session. */

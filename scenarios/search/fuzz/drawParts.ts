@@ -31,8 +31,8 @@ const SIZES = [...Array<number>(38).fill(3), 1, 2, 4, 4, 4, 5, 5, 5, 5, 5, 5, 7]
 const SHARES = {
   timed: 20,
   phases: 8,
-  comeback: 19,
-  changingMajorities: 18,
+  comeback: 24,
+  changingMajorities: 13,
   rejoinsDuringWrites: 12,
   changesDuringSnapshots: 11,
   movingClients: 5,

@@ -49,7 +49,10 @@ export function drawZnodeSteps(visiting: Visiting, visits: number, drawMs: () =>
     const moment = at();
     return clients.map((by) => when(moment, drawRequest(visiting, by, false)));
   };
+  // Sessions on one server share its pings to the leader.
+  const first = { path: '/a', through: choices.pick(visiting.ids), timeout: ms(4 * visiting.tickTime) };
   return [
+    ...(choices.chance(30) ? clients.map((by) => ({ at: '400ms', exists: { ...first, by } })) : []),
     ...(paths.length > 1 ? [{ every: '700ms', times: 3, create: { path: '/a', by: 1, data: '0' } }] : []),
     ...Array.from({ length: visits }, () => (choices.chance(25) ? together() : drawVisit(visiting, at))).flat(),
     ...(choices.chance(20) ? [when(at(), { killClient: { by: choices.pick(clients) } })] : []),

@@ -1,6 +1,7 @@
 /** zablab's own programs as a subject: a recipe or random requests, and the check of what their clients saw. */
 import { checkHistory } from '../../analysis/history/checkHistory.ts';
 import type { Main, Played, ProgramEnd, ProgramRunOptions } from '../../client/program/programRun.ts';
+import { rareRequests } from '../../client/program/rareRequests.ts';
 import { workload } from '../../client/program/workload.ts';
 import { trials } from '../../client/recipes/trials/all.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
@@ -19,6 +20,7 @@ export type PlayMain = (main: Main, story: Scenario, options: ProgramRunOptions)
 export type ClientsOptions = Omit<FuzzOptions, 'profile'>;
 
 const WORKLOAD = 'random requests';
+const RARE = 'rare requests';
 /** Random requests are more different from each other than the runs of a recipe. */
 const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
 
@@ -46,12 +48,13 @@ export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Sub
   programSubject({
     draw: (seed) => drawProgram(options, seed),
     play({ story, program = WORKLOAD }, playing) {
-      const trial = trials[program];
+      const trial = program === RARE ? rareRequests : trials[program];
       const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
       return playMain((client) => (trial ?? workload)(client, choices), story, playing);
     },
     judge({ history, end }, { program }) {
-      const { findings } = checkHistory(history.history());
+      // The check of histories does not know these requests; the reference server does.
+      const findings = program === RARE ? [] : checkHistory(history.history()).findings;
       const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
       if (finding !== undefined) return GUARANTEE + finding.guarantee;
       if (end.type === 'finished') return null;
@@ -60,7 +63,7 @@ export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Sub
   });
 
 /** Of the runs of the profile `all`. A program costs as much as several stories. */
-const PROGRAMS_PERCENT = 4;
+const PROGRAMS_PERCENT = 5;
 
 /** The model, by profile. In the profile `all` some runs are programs. */
 export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing: CaseOptions = {}): Subject {
@@ -69,8 +72,11 @@ export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing
   const clients = clientsSubject(options, playMain);
   const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
   return {
-    draw: (seed) =>
-      new RandomChoices(seed, 'workload').chance(PROGRAMS_PERCENT) ? clients.draw(seedOfAllKinds(seed)) : model.draw(seed),
+    draw(seed) {
+      const choices = new RandomChoices(seed, 'workload');
+      if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
+      return { ...clients.draw(seedOfAllKinds(seed)), ...(choices.chance(40) && { program: RARE }) };
+    },
     play: (drawn) => of(drawn).play(drawn),
     shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),
     exhibit: (drawn, property) => of(drawn).exhibit(drawn, property),

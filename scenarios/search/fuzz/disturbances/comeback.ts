@@ -27,8 +27,14 @@ export function comeback(context: DisturbanceContext): readonly AuthoredStep[] {
   const write = (through: number): AuthoredAction => drawWrite(context, through);
 
   add(85, 0, write(first));
-  add(100, 120, only(rest), ...rest.map((id) => ({ restart: id })));
-  add(75, 1, write(first));
+  add(100, 120, only(rest));
+  add(80, 1, write(first));
+  // It wins an election with what only it has, and is cut off again before it has followers.
+  if (add(15, 30, { heal: 'all' }, { restart: ids })) {
+    steps.push({ after: `2nd leaderStarts by ${first}`, ...only(rest) });
+    nowMs += 300;
+  }
+  add(100, 1, { restart: rest });
   nowMs += RECOVERY_MS;
   add(75, 0, write(second));
   if (add(75, 120, { restart: second })) nowMs += RECOVERY_MS;

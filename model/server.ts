@@ -317,7 +317,8 @@ const stateOfRole = {
 } as const;
 
 /** A standalone server has no epochs and elects no leader. */
-export const isStandalone = (state: Readonly<ZabProcess> | null): boolean => asServer(state)?.role.kind === 'standalone';
+export const isStandalone = (state: Readonly<ZabProcess> | null): boolean =>
+  asServer(state)?.role.kind === 'standalone';
 
 export const isParticipant = (server: Readonly<Server>): boolean => isVoter(server.config.quorum, server.id);
 

@@ -7,13 +7,23 @@ import { clientsSubject, type PlayMain, profileSubject } from '../../scenarios/s
 import { numberIn, type Subject } from '../../scenarios/search/subject.ts';
 
 export const exhibits = bugRecords
-  .filter(({ variants, isScored, renamedTo, never }) => (renamedTo ?? never) === undefined && (variants.length > 0 || isScored))
-  .map((bug) => ({ ...bug, release: bug.release ?? DEFAULT_RELEASE, others: bug.needs === undefined ? [] : [bug.needs] }));
+  .filter(
+    ({ variants, isScored, renamedTo, never }) =>
+      (renamedTo ?? never) === undefined && (variants.length > 0 || isScored),
+  )
+  .map((bug) => ({
+    ...bug,
+    release: bug.release ?? DEFAULT_RELEASE,
+    others: bug.needs === undefined ? [] : [bug.needs],
+  }));
 
 export type Exhibit = (typeof exhibits)[number];
 
 const playMain: PlayMain = async (main, story, options) => {
-  const { end, ...played } = await new ProgramRun(story, options).play(main, { idle: () => setImmediate(), outside: null });
+  const { end, ...played } = await new ProgramRun(story, options).play(main, {
+    idle: () => setImmediate(),
+    outside: null,
+  });
   return { ...played, end: end.type === 'outside' ? { type: 'endless' } : end };
 };
 
@@ -21,7 +31,8 @@ type Options = Pick<FuzzOptions, 'release' | 'variants' | 'isAlsoInNewest'>;
 
 /** Of ten runs: two of `writes`, four with phases, one of `sessions`, one with phases, one of `disk` and one of `clients`. */
 function rotation(options: Options): Subject {
-  const of = (more: FuzzOptions): Subject => profileSubject({ ...options, ...more, stopsEarly: true }, playMain);
+  const of = (more: FuzzOptions): Subject =>
+    profileSubject({ ...options, ...more, stopsEarly: true }, playMain);
   const [swarm, phases] = [of({ profile: 'writes' }), of({ profile: 'writes', search: 'phases' })];
   const clients = clientsSubject(options, playMain);
   const sessions = [of({ profile: 'sessions' }), of({ profile: 'sessions', search: 'phases' })];
@@ -37,7 +48,8 @@ function rotation(options: Options): Subject {
 
 export const searches = {
   /** As `zablab fuzz` without options, or with only `--bug`. */
-  default: (options: Options): Subject => profileSubject({ ...options, profile: 'all', stopsEarly: true }, playMain),
+  default: (options: Options): Subject =>
+    profileSubject({ ...options, profile: 'all', stopsEarly: true }, playMain),
   rotation,
 };
 

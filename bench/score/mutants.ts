@@ -25,7 +25,10 @@ export async function scoreMutations(): Promise<string> {
   const mutations = sampleMutations(SAMPLE.seed, SAMPLE.count);
   const labels = JSON.parse(readFileSync('bench/score/survivors.json', 'utf8')) as Labels;
   // A run that does not execute the place of a mutation is the same with it, and need not be played.
-  const sound = await play(mutations.flatMap(marksOf), Array.from({ length: RUNS }, (_, run) => run));
+  const sound = await play(
+    mutations.flatMap(marksOf),
+    Array.from({ length: RUNS }, (_, run) => run),
+  );
   const alarm = sound.find(({ failure }) => failure !== null);
   if (alarm !== undefined) throw new Error(`without a mutation, run ${alarm.run} fails: ${alarm.failure}`);
   const waiting = [...mutations];
@@ -38,7 +41,9 @@ export async function scoreMutations(): Promise<string> {
       const failure = reports.at(-1)?.failure ?? null;
       const changed = reports.filter(({ run, digest }) => digest !== sound[run]?.digest).length;
       const seen = `${changed} of ${runs.length}`;
-      console.error(`${id} ${path}:${mutation.line} ${mutation.kind}: ${failure ?? `survives, changes ${seen}`}`);
+      console.error(
+        `${id} ${path}:${mutation.line} ${mutation.kind}: ${failure ?? `survives, changes ${seen}`}`,
+      );
       if (failure === null) survivors.push({ mutation, seen });
     }
   };
@@ -49,11 +54,20 @@ export async function scoreMutations(): Promise<string> {
   const rows = survivors.map(({ mutation: { id, path, line, kind, before }, seen }) => {
     const [verdict, reason] = labels[id] ?? ['gap', `no label for ${id}`];
     const code = before.replaceAll(/\s+/g, ' ').replaceAll('|', '\\|').replaceAll('`', "'");
-    return [verdict, `${path.slice('model/'.length)}:${line}`, `${kind}: \`${code.slice(0, 60).replace(/\\$/, '')}\``, seen, reason];
+    return [
+      verdict,
+      `${path.slice('model/'.length)}:${line}`,
+      `${kind}: \`${code.slice(0, 60).replace(/\\$/, '')}\``,
+      seen,
+      reason,
+    ];
   });
   return [
     `Of ${mutations.length} mutations, ${found} are found and ${harmless} are harmless (model-labelled). That is ${Math.round((100 * found) / harmful)} % of the ${harmful} harmful ones.`,
-    table(['survivor', 'place', 'mutation', 'runs changed, of those that reach it', 'reason (model-labelled)'], rows.toSorted((a, b) => (a.join() < b.join() ? -1 : 1))),
+    table(
+      ['survivor', 'place', 'mutation', 'runs changed, of those that reach it', 'reason (model-labelled)'],
+      rows.toSorted((a, b) => (a.join() < b.join() ? -1 : 1)),
+    ),
   ].join('\n\n');
 }
 
@@ -72,7 +86,10 @@ async function play(edits: readonly Edit[], runs: readonly number[]): Promise<re
   writeEdited(edits, folder);
   const reports: RunReport[] = [];
   const fail = (failure: string): number => reports.push({ run: -1, digest: '', failure, reached: [] });
-  const worker = new Worker(`${folder}/bench/score/mutantRuns.js`, { workerData: runs, resourceLimits: { maxOldGenerationSizeMb: 1_024, maxYoungGenerationSizeMb: 96 } });
+  const worker = new Worker(`${folder}/bench/score/mutantRuns.js`, {
+    workerData: runs,
+    resourceLimits: { maxOldGenerationSizeMb: 1_024, maxYoungGenerationSizeMb: 96 },
+  });
   const timer = setTimeout(() => {
     fail('never ends');
     void worker.terminate();
@@ -91,13 +108,26 @@ async function play(edits: readonly Edit[], runs: readonly number[]): Promise<re
 /** Compiles the edited sources into a copy of the build. */
 function writeEdited(edits: readonly Edit[], folder: string): void {
   for (const part of ['sim', 'model', 'scenarios', 'bench'])
-    cpSync(`dist/${part}`, `${folder}/${part}`, { recursive: true, filter: (path) => !/\.(?:ts|map)$/.test(path) });
+    cpSync(`dist/${part}`, `${folder}/${part}`, {
+      recursive: true,
+      filter: (path) => !/\.(?:ts|map)$/.test(path),
+    });
   for (const file of new Set(edits.map(({ path }) => path))) {
     const source = edits
       .filter(({ path }) => path === file)
       .toSorted((a, b) => b.start - a.start)
-      .reduce((whole, { start, end, text }) => whole.slice(0, start) + text + whole.slice(end), readFileSync(file, 'utf8'));
-    const compilerOptions = { target: ts.ScriptTarget.ES2023, verbatimModuleSyntax: true, rewriteRelativeImportExtensions: true };
-    writeFileSync(`${folder}/${file.replace(/ts$/, 'js')}`, ts.transpileModule(source, { compilerOptions }).outputText);
+      .reduce(
+        (whole, { start, end, text }) => whole.slice(0, start) + text + whole.slice(end),
+        readFileSync(file, 'utf8'),
+      );
+    const compilerOptions = {
+      target: ts.ScriptTarget.ES2023,
+      verbatimModuleSyntax: true,
+      rewriteRelativeImportExtensions: true,
+    };
+    writeFileSync(
+      `${folder}/${file.replace(/ts$/, 'js')}`,
+      ts.transpileModule(source, { compilerOptions }).outputText,
+    );
   }
 }

@@ -17,11 +17,14 @@ export interface Mutation {
 }
 
 /** What a server does. Properties, clients, settings and texts are not its rules. */
-const RULES = /^model\/(?:election|leading|learning|synchronization|processors|sessions|watches|requests|tree|database)\//;
+const RULES =
+  /^model\/(?:election|leading|learning|synchronization|processors|sessions|watches|requests|tree|database)\//;
 
 /** @returns The same sample for the same seed, with as many of each kind as the code has in proportion. */
 export function sampleMutations(seed: string, count: number): readonly Mutation[] {
-  const { config } = ts.readConfigFile('model/tsconfig.json', (path) => ts.sys.readFile(path)) as { config: unknown };
+  const { config } = ts.readConfigFile('model/tsconfig.json', (path) => ts.sys.readFile(path)) as {
+    config: unknown;
+  };
   const { fileNames, options } = ts.parseJsonConfigFileContent(config, ts.sys, ts.sys.resolvePath('model'));
   const program = ts.createProgram(fileNames, options);
   const checker = program.getTypeChecker();
@@ -41,13 +44,27 @@ function mutationsIn(file: ts.SourceFile, path: string, checker: ts.TypeChecker)
     const [start, end, before] = [node.getStart(), node.getEnd(), node.getText()];
     const nth = found.filter((other) => other.kind === kind && other.before === before).length;
     const id = hashOf([path, kind, before, nth].join()).slice(0, 8);
-    found.push({ id, path, line: file.getLineAndCharacterOfPosition(start).line + 1, kind, start, end, before, after });
+    found.push({
+      id,
+      path,
+      line: file.getLineAndCharacterOfPosition(start).line + 1,
+      kind,
+      start,
+      end,
+      before,
+      after,
+    });
   };
   const visit = (node: ts.Node): void => {
     // Assertions and observations check and describe the rules.
-    if (ts.isExpressionStatement(node) && /^(?:assert\w*|super|[\w.]*observe\w*)\(/.test(node.getText())) return;
+    if (ts.isExpressionStatement(node) && /^(?:assert\w*|super|[\w.]*observe\w*)\(/.test(node.getText()))
+      return;
     if (ts.isExpressionStatement(node)) add('dropped', node, ';');
-    const condition = ts.isIfStatement(node) ? node.expression : ts.isConditionalExpression(node) ? node.condition : null;
+    const condition = ts.isIfStatement(node)
+      ? node.expression
+      : ts.isConditionalExpression(node)
+        ? node.condition
+        : null;
     if (condition !== null) add('negated', condition, `!(${condition.getText()})`);
     const neighbour = ts.isPropertyAccessExpression(node) ? neighbourOf(node, checker) : null;
     if (neighbour !== null) add('neighbour', node, node.getText().replace(/\w+$/, neighbour));
@@ -61,7 +78,10 @@ function mutationsIn(file: ts.SourceFile, path: string, checker: ts.TypeChecker)
 function neighbourOf(node: ts.PropertyAccessExpression, checker: ts.TypeChecker): string | null {
   const { parent } = node;
   const isWritten =
-    (ts.isBinaryExpression(parent) && parent.left === node && parent.operatorToken.kind >= ts.SyntaxKind.FirstAssignment && parent.operatorToken.kind <= ts.SyntaxKind.LastAssignment) ||
+    (ts.isBinaryExpression(parent) &&
+      parent.left === node &&
+      parent.operatorToken.kind >= ts.SyntaxKind.FirstAssignment &&
+      parent.operatorToken.kind <= ts.SyntaxKind.LastAssignment) ||
     ts.isPostfixUnaryExpression(parent) ||
     (ts.isPrefixUnaryExpression(parent) && parent.operator !== ts.SyntaxKind.MinusToken);
   if (isWritten) return null;

@@ -23,9 +23,15 @@ const RUNS_MAX = 20_000;
 
 async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promise<Scored> {
   const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
-  const own = await Promise.all(seeds.map((seed) => run({ bug, search: 'default', seed, from: 0, runsMax: RUNS })));
+  const own = await Promise.all(
+    seeds.map((seed) => run({ bug, search: 'default', seed, from: 0, runsMax: RUNS })),
+  );
   const canFailAlone = exhibits.some(({ name, needs }) => name === bug && needs === undefined);
-  for (let runsMax = 2 * RUNS; canFailAlone && runsMax <= RUNS_MAX && !isFound(own, RUNS_MAX); runsMax += RUNS)
+  for (
+    let runsMax = 2 * RUNS;
+    canFailAlone && runsMax <= RUNS_MAX && !isFound(own, RUNS_MAX);
+    runsMax += RUNS
+  )
     for (const [index, before] of own.entries()) {
       if (before.property !== null || isFound(own, RUNS_MAX)) continue;
       const more = await run({ ...before, from: before.runs, runsMax });
@@ -34,7 +40,8 @@ async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promi
   const rotation: Trial[] = [];
   for (const seed of seeds) {
     const cpuMsMax = rotation.reduce((left, { cpuMs }) => left - cpuMs, rotationMs);
-    if (cpuMsMax > 0) rotation.push(await run({ bug, search: 'rotation', seed, from: 0, runsMax: RUNS_MAX, cpuMsMax }));
+    if (cpuMsMax > 0)
+      rotation.push(await run({ bug, search: 'rotation', seed, from: 0, runsMax: RUNS_MAX, cpuMsMax }));
   }
   console.error(`${bug}: ${own.map(({ runs, property }) => (property === null ? '-' : runs)).join(' ')}`);
   return { bug, own, rotation };
@@ -44,8 +51,12 @@ async function scoreBugs(): Promise<string> {
   // Processes, because each measures its own CPU time.
   const filename = new URL('./trial.js', import.meta.url).href;
   const pool = new Tinypool({ filename, name: 'trial', runtime: 'child_process', idleTimeout: 60_000 });
-  const names = exhibits.map(({ name }) => name).filter((name) => positionals.length === 0 || positionals.includes(name));
-  const scored = await Promise.all(names.map((name) => scoreBug(name, (task) => pool.run(task) as Promise<Trial>)));
+  const names = exhibits
+    .map(({ name }) => name)
+    .filter((name) => positionals.length === 0 || positionals.includes(name));
+  const scored = await Promise.all(
+    names.map((name) => scoreBug(name, (task) => pool.run(task) as Promise<Trial>)),
+  );
   await pool.destroy();
   return bugTables(scored);
 }

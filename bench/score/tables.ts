@@ -30,11 +30,17 @@ const findsIn = (trials: readonly Trial[], runsMax = Number.POSITIVE_INFINITY): 
   trials.filter(({ property, runs }) => property !== null && runs <= runsMax);
 
 /** By most seeds. */
-export const isFound = (trials: readonly Trial[], runsMax: number): boolean => findsIn(trials, runsMax).length > SEEDS / 2;
+export const isFound = (trials: readonly Trial[], runsMax: number): boolean =>
+  findsIn(trials, runsMax).length > SEEDS / 2;
 
 /** All CPU time, divided by the finds. Without a find it is only a lower bound. */
 const secondsPerFind = (trials: readonly Trial[]): number =>
-  Math.max(1, trials.reduce((sum, { cpuMs }) => sum + cpuMs, 0)) / 1_000 / Math.max(1, findsIn(trials).length);
+  Math.max(
+    1,
+    trials.reduce((sum, { cpuMs }) => sum + cpuMs, 0),
+  ) /
+  1_000 /
+  Math.max(1, findsIn(trials).length);
 
 const secondsText = (trials: readonly Trial[]): string =>
   `${findsIn(trials).length === 0 ? 'over ' : ''}${secondsPerFind(trials).toFixed(2)} s`;
@@ -46,14 +52,18 @@ export function bugTables(scored: readonly Scored[]): string {
   const hardest = sorted.slice(0, HARDEST);
   const logs = hardest.map(({ own, rotation }) => Math.log(secondsPerFind(own) / secondsPerFind(rotation)));
   const ratio = Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length);
-  const found = (runsMax: number): string => `${scored.filter(({ own }) => isFound(own, runsMax)).length} of ${scored.length}`;
+  const found = (runsMax: number): string =>
+    `${scored.filter(({ own }) => isFound(own, runsMax)).length} of ${scored.length}`;
   return [
     table(
       ['', 'result'],
       [
         ['bugs found within 1,000 runs, by most seeds', found(RUNS)],
         ['within 20,000 runs', found(20_000)],
-        [`CPU time for the ${hardest.length} hardest, against the rotation (geometric mean)`, ratio.toFixed(2)],
+        [
+          `CPU time for the ${hardest.length} hardest, against the rotation (geometric mean)`,
+          ratio.toFixed(2),
+        ],
       ],
     ),
     table(

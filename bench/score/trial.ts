@@ -34,7 +34,8 @@ export async function trial(task: Task): Promise<Trial> {
   const exhibit = exhibits.find(({ name }) => name === task.bug) as Exhibit;
   const subject = searches[task.search](optionsOfBug(exhibit));
   // The first runs of a process are slow: the engine compiles what they use.
-  for (let run = 0; run < WARM_UP_RUNS && !isWarm; run++) await subject.play(subject.draw(seedOfCase('warm-up', run)));
+  for (let run = 0; run < WARM_UP_RUNS && !isWarm; run++)
+    await subject.play(subject.draw(seedOfCase('warm-up', run)));
   isWarm = true;
   let spentMs = 0;
   let runs = task.from;
@@ -50,7 +51,12 @@ export async function trial(task: Task): Promise<Trial> {
 }
 
 /** An old release has other bugs, too. */
-async function passesWithout(bug: Exhibit, subject: Subject, drawn: Drawn, property: string): Promise<boolean> {
+async function passesWithout(
+  bug: Exhibit,
+  subject: Subject,
+  drawn: Drawn,
+  property: string,
+): Promise<boolean> {
   const { name, others, fixedWith } = bug;
   const release = releaseMeant(drawn.story.ensemble.release);
   const fixes = fixesAfter(release).filter((fix) => fix === name || fix === fixedWith);

@@ -53,9 +53,11 @@ export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'director
 }
 
 /** @throws InputError if there is no such story; StoryFileError if its file is wrong. */
-export const findStory = (word: string, io: Pick<Io, 'directory'>): FoundStory => storyIn(openInput(word, STORY_KINDS, io));
+export const findStory = (word: string, io: Pick<Io, 'directory'>): FoundStory =>
+  storyIn(openInput(word, STORY_KINDS, io));
 
-const exists = (word: string, io: Pick<Io, 'directory'>): boolean => word !== '' && existsSync(resolve(io.directory, word));
+const exists = (word: string, io: Pick<Io, 'directory'>): boolean =>
+  word !== '' && existsSync(resolve(io.directory, word));
 
 /** @returns Whether the word names a built-in story or an existing file. */
 export const isKnownInput = (word: string, io: Pick<Io, 'directory'>): boolean =>

@@ -35,7 +35,8 @@ export interface Invariant {
 /** @throws InputError if the module exports neither a program nor an invariant. */
 export async function codeSubject(code: Program, changes: Changes): Promise<Subject> {
   const exported = await exportOf(code);
-  if (!isInvariant(exported)) return ownProgramSubject((story, options) => playAgain(code, story, options), changes);
+  if (!isInvariant(exported))
+    return ownProgramSubject((story, options) => playAgain(code, story, options), changes);
   const story = applySettings(storyOf(exported, dirname(code.path)), settingsOf(changes));
   return subjectOfInvariant(story, propertyOf(code.shown, exported, story), exported);
 }
@@ -61,13 +62,18 @@ export function ownProgramSubject(
     play: ({ story }, options) => play(story, options),
     judge({ end, atUs }) {
       if (end.type === 'finished') return null;
-      return end.type === 'failed' ? errorText(end.error) : tell({ id: 'program.endless', params: { at: moment(atUs) } }, 'en');
+      return end.type === 'failed'
+        ? errorText(end.error)
+        : tell({ id: 'program.endless', params: { at: moment(atUs) } }, 'en');
     },
   });
 }
 
-export const subjectOfInvariant = (story: Scenario, property: Property<ZabProcess>, { faults }: Invariant): Subject =>
-  invariantSubject(story, property, faults === false ? 'delays' : 'faults');
+export const subjectOfInvariant = (
+  story: Scenario,
+  property: Property<ZabProcess>,
+  { faults }: Invariant,
+): Subject => invariantSubject(story, property, faults === false ? 'delays' : 'faults');
 
 export function storyOf({ story }: Invariant, directory: string): Scenario {
   if (story instanceof URL) return findStory(fileURLToPath(story), { directory }).scenario;
@@ -75,7 +81,11 @@ export function storyOf({ story }: Invariant, directory: string): Scenario {
 }
 
 /** Every event may change what an invariant is about. */
-export function propertyOf(name: string, { always: holds }: Invariant, story: Scenario): Property<ZabProcess> {
+export function propertyOf(
+  name: string,
+  { always: holds }: Invariant,
+  story: Scenario,
+): Property<ZabProcess> {
   if (typeof holds !== 'function') return holds;
   const { servers } = castOf(story);
   return ownProperty({
@@ -86,7 +96,8 @@ export function propertyOf(name: string, { always: holds }: Invariant, story: Sc
     observe: (_ghost, { row, atUs }, states) => {
       try {
         const result: unknown = holds(ensembleView(states, servers, atUs));
-        if (result instanceof Promise) throw new TypeError(tell({ id: 'invariant.wrongAsync', params: {} }, 'en'));
+        if (result instanceof Promise)
+          throw new TypeError(tell({ id: 'invariant.wrongAsync', params: {} }, 'en'));
         return result === false ? { rows: [row], values: {} } : null;
       } catch (error) {
         // A mistake in the invariant itself must not count as the violation that a canary expects.

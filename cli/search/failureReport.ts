@@ -96,21 +96,28 @@ export async function failureReport(
     capsule: path,
     again: shellWords(['zablab', 'fuzz', ...setting.drawOptions, '--only', String(first.index)]),
     replay: shellWords(['zablab', 'replay', path]),
-    rerun: program === null || faults === null ? null : shellWords(['zablab', 'run', program, '--story', faults]),
+    rerun:
+      program === null || faults === null ? null : shellWords(['zablab', 'run', program, '--story', faults]),
     link: link.length > LINK_CHARACTERS_MAX ? null : link,
     linkCharacters: link.length,
   };
 }
 
 export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit): Capsule {
-  const capsule = failure.own === true ? capsuleOfOwn(story, failure, failure.event) : capsuleOf(story, failure, { parts });
+  const capsule =
+    failure.own === true ? capsuleOfOwn(story, failure, failure.event) : capsuleOf(story, failure, { parts });
   if (capsule === null) throw new Error('what broke once breaks again');
   return capsule;
 }
 
 /** `all-1-17-leadership-uniqueness`, with bug and release if given. Other characters than letters and digits are replaced. */
-function fileName({ options, profile, file, bug, seed }: FuzzSetting, { property, first }: FailureGroup): string {
-  const asked = [bug?.name, 'release' in options ? options.release : undefined].filter((word) => word !== undefined);
+function fileName(
+  { options, profile, file, bug, seed }: FuzzSetting,
+  { property, first }: FailureGroup,
+): string {
+  const asked = [bug?.name, 'release' in options ? options.release : undefined].filter(
+    (word) => word !== undefined,
+  );
   const subject = profile ?? basename(file ?? '', extname(file ?? ''));
   return [subject, ...asked, seed, String(first.index), property].map(fileWord).join('-');
 }

@@ -45,7 +45,10 @@ export async function shortened(
   { drawn, failure }: FirstFailure,
   onSteps: (steps: number) => void = () => {},
 ): Promise<Drawn> {
-  const options = { attemptsMax: SHRINK_ATTEMPTS_MAX, onProgress: ({ steps }: { steps: number }) => onSteps(steps) };
+  const options = {
+    attemptsMax: SHRINK_ATTEMPTS_MAX,
+    onProgress: ({ steps }: { steps: number }) => onSteps(steps),
+  };
   const shrunk = await subject.shrink(drawn, failure.property, options);
   return shrunk === null ? drawn : { ...drawn, story: shrunk.story };
 }

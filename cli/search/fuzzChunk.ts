@@ -32,7 +32,10 @@ interface Counts {
 }
 
 /** @returns The results of the runs done before `task.stop` or an internal error. */
-export async function runChunk(task: Omit<ChunkTask, 'options'>, given: Subject | Promise<Subject>): Promise<ChunkResult> {
+export async function runChunk(
+  task: Omit<ChunkTask, 'options'>,
+  given: Subject | Promise<Subject>,
+): Promise<ChunkResult> {
   const counts: Counts = {
     events: 0,
     digests: [],

@@ -73,9 +73,14 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const { set: settings = [] } = typed;
   const bug = typed.bug === undefined ? null : bugOf(typed.bug);
   // `all` mixes the searches. A single one belongs to a named profile.
-  const profile = profileOf(typed.profile ?? (typed.search === undefined ? 'all' : (bug?.profile ?? 'everything')));
+  const profile = profileOf(
+    typed.profile ?? (typed.search === undefined ? 'all' : (bug?.profile ?? 'everything')),
+  );
   if (typed.search !== undefined && (profile === 'all' || profile === 'clients'))
-    throw new InputError({ id: 'wrong.together', params: { one: `--profile ${profile}`, other: '--search' } });
+    throw new InputError({
+      id: 'wrong.together',
+      params: { one: `--profile ${profile}`, other: '--search' },
+    });
   const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
   const limits = limitsOf(typed);
@@ -111,7 +116,9 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
 }
 
 /** Which runs are done, and by how many threads. @throws InputError about the first wrong option. */
-export function limitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'> {
+export function limitsOf(
+  typed: CampaignOptions,
+): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'> {
   const seed = seedOf(typed.seed);
   const limits = runLimitsOf(typed);
   const workers = numberOf('--workers', typed.workers, 1, WORKERS_MAX) ?? defaultWorkers();

@@ -31,23 +31,35 @@ const NEUTRAL = '·';
 const REASONS_MAX = 3;
 const SEPARATOR = ' · ';
 
-export function headingLines(setting: FuzzSetting, columns: number, context: Context, paint: Paint): readonly string[] {
+export function headingLines(
+  setting: FuzzSetting,
+  columns: number,
+  context: Context,
+  paint: Paint,
+): readonly string[] {
   const { profile, file, story, bug, release, seed, servers, workers, settings } = setting;
   const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers };
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
   const all = [...parts, ...settings, ...openBugsFixedTexts(setting, context)];
-  const expects = story !== null && (story.expect !== undefined || story.steps.some((step) => 'expect' in step));
+  const expects =
+    story !== null && (story.expect !== undefined || story.steps.some((step) => 'expect' in step));
   return [
     all.map(unbroken).join(SEPARATOR),
-    ...('isAlsoInNewest' in setting.options ? [context.text({ id: 'fuzz.alsoInNewest', params: { release: DEFAULT_RELEASE } })] : []),
+    ...('isAlsoInNewest' in setting.options
+      ? [context.text({ id: 'fuzz.alsoInNewest', params: { release: DEFAULT_RELEASE } })]
+      : []),
     ...(story === null ? [] : [label('fuzz.added', context)]),
     ...(expects ? [label('fuzz.notJudged', context)] : []),
   ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
 }
 
 /** The configuration drawn for a campaign of one run. */
-export const swarmLines = (swarm: Swarm, columns: number, context: Context, paint: Paint): readonly string[] =>
-  table([[label('fuzz.swarm', context), swarmTexts(swarm, context)]], columns, paint);
+export const swarmLines = (
+  swarm: Swarm,
+  columns: number,
+  context: Context,
+  paint: Paint,
+): readonly string[] => table([[label('fuzz.swarm', context), swarmTexts(swarm, context)]], columns, paint);
 
 /** The configuration drawn for one run. */
 const swarmTexts = (swarm: Swarm, { language }: Context): readonly string[] =>
@@ -67,7 +79,8 @@ export function failureLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { group, swarm, program, answer, stepsDrawn, shrunk, explanation, again, replay, rerun, link } = report;
+  const { group, swarm, program, answer, stepsDrawn, shrunk, explanation, again, replay, rerun, link } =
+    report;
   const isOfProgram = group.first.failure.own === true;
   const params = {
     property: oneLine(isOfProgram ? (group.first.failure.message ?? '') : fullName(group.property, context)),
@@ -184,7 +197,12 @@ export function summaryLines(
       [
         [label('fuzz.runs', context), [size, ...requests, ...perCpuMinute]],
         [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, isDetailed, context) : []],
-        [label('fuzz.probes', context), Object.keys(summary.reached).length > 0 ? probeTexts(summary, isDetailed || isOfModel, context) : []],
+        [
+          label('fuzz.probes', context),
+          Object.keys(summary.reached).length > 0
+            ? probeTexts(summary, isDetailed || isOfModel, context)
+            : [],
+        ],
         [label('fuzz.properties', context), results],
         // Not printed for an interrupted campaign, whose next run would do a different number of runs.
         [label('fuzz.digest', context), isInterrupted ? [] : [digest]],
@@ -195,10 +213,17 @@ export function summaryLines(
   ];
 }
 
-function verdictTexts(summary: CampaignResult['summary'], isDetailed: boolean, context: Context): readonly string[] {
+function verdictTexts(
+  summary: CampaignResult['summary'],
+  isDetailed: boolean,
+  context: Context,
+): readonly string[] {
   const { recoverable, slowestMs, unrecoverable, cutShort, groups } = summary;
   const undecided = groups.reduce((sum, group) => sum + group.runs, 0);
-  const listed = isDetailed || unrecoverable.length <= REASONS_MAX + 1 ? unrecoverable : unrecoverable.slice(0, REASONS_MAX);
+  const listed =
+    isDetailed || unrecoverable.length <= REASONS_MAX + 1
+      ? unrecoverable
+      : unrecoverable.slice(0, REASONS_MAX);
   const others = unrecoverable.slice(listed.length).reduce((sum, { runs }) => sum + runs, 0);
   const slowest = unbroken(moment(slowestMs * 1_000, 1));
   return [
@@ -207,7 +232,9 @@ function verdictTexts(summary: CampaignResult['summary'], isDetailed: boolean, c
       const params = { runs, because: say(because, context.language) };
       return `${NEUTRAL} ${context.text({ id: 'fuzz.unrecoverable', params })}`;
     }),
-    ...(others === 0 ? [] : [`${NEUTRAL} ${context.text({ id: 'fuzz.otherReasons', params: { runs: others } })}`]),
+    ...(others === 0
+      ? []
+      : [`${NEUTRAL} ${context.text({ id: 'fuzz.otherReasons', params: { runs: others } })}`]),
     ...(cutShort === 0
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.cutShort', params: { runs: cutShort } })}`]),
@@ -217,7 +244,11 @@ function verdictTexts(summary: CampaignResult['summary'], isDetailed: boolean, c
   ];
 }
 
-function probeTexts({ reached, runs }: CampaignResult['summary'], isListed: boolean, context: Context): readonly string[] {
+function probeTexts(
+  { reached, runs }: CampaignResult['summary'],
+  isListed: boolean,
+  context: Context,
+): readonly string[] {
   const missing = probeNames.filter((name) => reached[name] === undefined);
   const params = { reached: probeNames.length - missing.length, all: probeNames.length };
   const names = list(

@@ -63,7 +63,11 @@ export class ResultsFile {
   private readonly done = new Map<string, ChunkResult>();
 
   /** @throws InputError if the file cannot be written, or holds something else. */
-  constructor(path: string, shown: string, { drawOptions, options }: Pick<FuzzSetting, 'drawOptions' | 'options'>) {
+  constructor(
+    path: string,
+    shown: string,
+    { drawOptions, options }: Pick<FuzzSetting, 'drawOptions' | 'options'>,
+  ) {
     this.path = path;
     this.shown = shown;
     // A file that has changed gives other runs under the same name.
@@ -75,8 +79,8 @@ export class ResultsFile {
     // Its first line may be incomplete.
     if (lines.length === 0 && !BEGINNING.startsWith(text.trim().slice(0, BEGINNING.length)))
       throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
+    // Runs without counts were checked against fewer properties, and are done again.
     for (const line of lines)
-      // Runs without counts were checked against fewer properties, and are done again.
       if (line.type === 'chunk' && line.campaign === this.campaign && line.exercised !== undefined)
         this.done.set(`${line.from}-${line.runs}`, line);
     // The process may have been killed while it wrote a line.

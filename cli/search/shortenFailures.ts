@@ -38,7 +38,12 @@ export async function* shortenFailures(
     group,
     shrinking: isStopped
       ? null
-      : startShrinking(pool, { options, drawn: subject.draw(seedOfCase(seed, group.first.index)) }, group.property, SHRINK_ATTEMPTS_MAX),
+      : startShrinking(
+          pool,
+          { options, drawn: subject.draw(seedOfCase(seed, group.first.index)) },
+          group.property,
+          SHRINK_ATTEMPTS_MAX,
+        ),
   }));
   for (const [index, { group, shrinking }] of searches.entries()) {
     const params = { property: fullName(group.property, context), number: index + 1, of: groups.length };

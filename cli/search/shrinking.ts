@@ -1,7 +1,14 @@
 /** Shrinks a story in a thread, with progress and a time limit. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Scenario, Shrunk } from '../../scenarios/index.ts';
-import { newSharedProgress, newStop, readProgress, type ShrinkProgress, type ShrinkTask, requestStop } from './fuzzTask.ts';
+import {
+  newSharedProgress,
+  newStop,
+  readProgress,
+  type ShrinkProgress,
+  type ShrinkTask,
+  requestStop,
+} from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 
 export interface Shrinking {

@@ -5,7 +5,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import type { FuzzOptions, Scenario } from '../../scenarios/index.ts';
-import { type ClientsOptions, clientsSubject, type PlayMain, profileSubject } from '../../scenarios/search/programs/builtIn.ts';
+import {
+  type ClientsOptions,
+  clientsSubject,
+  type PlayMain,
+  profileSubject,
+} from '../../scenarios/search/programs/builtIn.ts';
 import type { Subject } from '../../scenarios/search/subject.ts';
 import { storySubject } from '../../scenarios/search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
@@ -27,7 +32,8 @@ export type SubjectOptions =
   | { readonly story: Scenario }
   | CodeOptions;
 
-const hashOf = (path: string): string => createHash('sha256').update(readFileSync(path)).digest('hex').slice(0, 16);
+const hashOf = (path: string): string =>
+  createHash('sha256').update(readFileSync(path)).digest('hex').slice(0, 16);
 
 export const codeOptions = ({ shown, path }: Program, changes: Changes): CodeOptions => ({
   code: { shown, path },
@@ -53,7 +59,9 @@ export function subjectOf(options: SubjectOptions): Promise<Subject> {
 async function newSubject(options: SubjectOptions): Promise<Subject> {
   if ('story' in options) return storySubject(options.story);
   if ('profile' in options)
-    return options.profile === 'clients' ? clientsSubject(options, playMain) : profileSubject(options, playMain);
+    return options.profile === 'clients'
+      ? clientsSubject(options, playMain)
+      : profileSubject(options, playMain);
   const { code, hash, changes } = options;
   const path = [code.path, resolve(code.shown)].find((one) => existsSync(one) && hashOf(one) === hash);
   if (path === undefined) throw new InputError({ id: 'wrong.otherCode', params: { path: code.shown } });
@@ -61,7 +69,8 @@ async function newSubject(options: SubjectOptions): Promise<Subject> {
 }
 
 /** A program would print in each of thousands of runs. */
-export const silentConsole = (): Console => new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
+export const silentConsole = (): Console =>
+  new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
 
 export async function quietly<Result>(work: () => Promise<Result>): Promise<Result> {
   const { console: own } = globalThis;

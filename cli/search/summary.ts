@@ -41,7 +41,9 @@ export interface Summary {
 export function verdictsOf({
   exercised,
   groups,
-}: Pick<Summary, 'exercised'> & { readonly groups: readonly Pick<FailureGroup, 'property'>[] }): readonly CountedVerdict[] {
+}: Pick<Summary, 'exercised'> & {
+  readonly groups: readonly Pick<FailureGroup, 'property'>[];
+}): readonly CountedVerdict[] {
   const violated = new Set(groups.map(({ property }) => property));
   return [...new Set([...Object.keys(exercised), ...violated])].map((name) => ({
     name,

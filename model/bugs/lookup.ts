@@ -43,5 +43,12 @@ export function bugNamed(word: string): Bug | null {
     searchable.find(({ name }) => isWanted(name)) ?? searchable.find(({ jiraIds }) => jiraIds.some(isWanted));
   if (record === undefined) return null;
   const { name, release = DEFAULT_RELEASE, variants, profile, needs, needsRelease } = record;
-  return { name, release, variants, ...(profile === undefined ? {} : { profile }), ...(needs === undefined ? {} : { needs }), ...(needsRelease && { needsRelease }) };
+  return {
+    name,
+    release,
+    variants,
+    ...(profile === undefined ? {} : { profile }),
+    ...(needs === undefined ? {} : { needs }),
+    ...(needsRelease && { needsRelease }),
+  };
 }

@@ -105,6 +105,15 @@ function readEarlyPacket(self: Server, handler: LearnerHandler, packet: QuorumPa
   }
 }
 
+/**
+ * Whether the learner is being synchronised again on a newer connection. A late acknowledgement on this one is as outdated as those that
+ * `withdrawAcks` takes back. ZooKeeper counts it: see docs/decisions/0005.
+ */
+function isSuperseded(self: Server, { sid, connection }: LearnerHandler): boolean {
+  const newest = leaderRole(self).handlers.findLast((other) => other.sid === sid && other.isForwarding);
+  return newest !== undefined && newest.connection !== connection && !isOn(self.config, 'ack-outlives-log');
+}
+
 /** Of a learner that serves. Any packet shows that the learner is alive. */
 function readServingPacket(
   self: Server,
@@ -117,7 +126,7 @@ function readServingPacket(
   switch (packet.type) {
     case 'ack':
       noteAck(self, handler, packet.zxid);
-      return processAck(self, sid, packet.zxid, out);
+      return isSuperseded(self, handler) ? undefined : processAck(self, sid, packet.zxid, out);
     case 'ping':
       return packet.touched === undefined ? undefined : touchAll(self, packet.touched, out);
     case 'revalidate': {

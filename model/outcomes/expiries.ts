@@ -10,6 +10,8 @@ interface Expiry {
   readonly session: string;
   readonly timeoutMs: number;
   readonly silentMs: number;
+  /** By `expire`, before its timeout. */
+  readonly isForced: boolean;
   /** The server that decided, and the row in which it did. */
   readonly server: ProcessId;
   readonly row: number;
@@ -48,8 +50,17 @@ export function expiriesAfter(
   if (decided.length === 0 && kind !== 'sessionExpired') return noExpiries;
   switch (kind) {
     case 'sessionExpired': {
-      const { session, timeoutMs, silentMs, isLocal = false } = data as Of<typeof kind>;
-      const expiry = { session, timeoutMs, silentMs, server: process, row, zxid: null, isAlone: false };
+      const { session, timeoutMs, silentMs, isLocal = false, isForced = false } = data as Of<typeof kind>;
+      const expiry = {
+        session,
+        timeoutMs,
+        silentMs,
+        isForced,
+        server: process,
+        row,
+        zxid: null,
+        isAlone: false,
+      };
       if (isLocal) return { decided, ended: [expiry] };
       const others = decided.filter(
         (one) => one.session !== session || one.zxid !== null || one.server !== process,

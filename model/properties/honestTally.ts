@@ -58,8 +58,8 @@ export const honestTally = property<Ghost, ZabProcess>({
         if (observation.to === 'LOOKING' || observation.to === 'OBSERVING') return null;
         noteCast(ghost, process, observation.vote, observation.round);
         const liar = observation.voters.find(
-(voter) => !hasCast(ghost.casts[voter], observation) && isKnown(process, ghost.quorums[voter]),
-);
+          (voter) => !hasCast(ghost.casts[voter], observation) && isKnown(process, ghost.quorums[voter]),
+        );
         if (liar === undefined) return observation.voters.length > 0 ? HELD : null;
         return { rows: [row], values: { voter: liar, vote: observation.vote, round: observation.round } };
       }
@@ -69,7 +69,8 @@ export const honestTally = property<Ghost, ZabProcess>({
   },
 });
 
-const isKnown = (id: number, quorum: QuorumSystem | undefined): boolean => quorum === undefined || isVoter(quorum, id);
+const isKnown = (id: number, quorum: QuorumSystem | undefined): boolean =>
+  quorum === undefined || isVoter(quorum, id);
 
 function noteCast(ghost: Ghost, sid: number, vote: Vote | null, round: number): void {
   const before = ghost.casts[sid];

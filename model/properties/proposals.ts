@@ -44,7 +44,13 @@ export function noteProposals(
   notePrimary(ghost, process, isAlone ? epochOf(record.zxid) : epoch, record, isAlone);
 }
 
-function notePrimary(ghost: Proposals, leader: number, epoch: number, record: LogRecord, isAlone: boolean): void {
+function notePrimary(
+  ghost: Proposals,
+  leader: number,
+  epoch: number,
+  record: LogRecord,
+  isAlone: boolean,
+): void {
   const known = primaryOf(ghost.newest, leader, epoch);
   const before = known?.proposed ?? SharedLog.empty<LogRecord>();
   // A standalone server continues after the last transaction that a crash has left.

@@ -40,6 +40,8 @@ export type SessionObservation =
       readonly silentMs: number;
       /** Only this server knew of the session, and it is not the leader's business. */
       readonly isLocal?: true;
+      /** By `expire`, before its timeout. */
+      readonly isForced?: true;
     }
   /** A server has applied a transaction on znodes or sessions. */
   | {

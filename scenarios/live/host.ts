@@ -222,7 +222,7 @@ export class Host implements Surroundings {
 
   /** Ends a session, or `all`. Their clients learn it now or when they connect again. @returns How many. */
   expire(session: string): number {
-    return this.atOnce(() => this.ensemble.expire(session, () => ++this.connectionCount));
+    return this.atOnce(() => this.ensemble.expire(session));
   }
 
   /** New servers with an empty tree. Clients are disconnected, and their sessions are gone. */

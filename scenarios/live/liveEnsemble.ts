@@ -3,6 +3,7 @@
  * The same calls at the same times give the same run.
  */
 import {
+  type Server,
   forgetOld,
   isServing,
   servesClients,
@@ -216,42 +217,26 @@ export class LiveEnsemble {
   /**
    * Ends a session, or `all`, and lets time pass until they have ended.
    *
-   * @param newConnection - Returns a number that no connection has.
    * @returns How many there were.
    * @throws ScenarioError if no leader can commit the end of one.
    */
-  expire(wanted: string, newConnection: () => number): number {
+  expire(wanted: string): number {
     const isWanted = (session: string): boolean => wanted === 'all' || BigInt(session) === BigInt(wanted);
+    const globalOf = ({ database }: Readonly<Server>) =>
+      znodesOf(database.tree).sessions.keys().filter(isWanted);
     const { leader, running } = this;
-    const global =
-      leader === undefined ? [] : znodesOf(leader.database.tree).sessions.keys().filter(isWanted);
-    const local = running.flatMap(({ id, service }) =>
-      (service.local?.sessions.keys() ?? []).filter(isWanted).map((session) => ({ session, id })),
-    );
-    for (const { session, id } of local) this.closeThrough(id, session, newConnection());
-    for (const session of global) this.expireGlobal(session, newConnection);
-    return global.length + local.length;
-  }
-
-  /** Through the leader first: the server of the client may be cut off. */
-  private expireGlobal(session: string, newConnection: () => number): void {
-    const hasEnded = (): boolean => {
-      const { leader } = this;
-      return leader !== undefined && znodesOf(leader.database.tree).sessions.get(session) === undefined;
-    };
-    for (const id of [this.leader?.id ?? [], this.servers].flat())
-      if (!hasEnded() && this.isServing(id)) this.closeThrough(id, session, newConnection());
-    if (!hasEnded()) throw new ScenarioError([], { id: 'intervention.noLeader', params: {} });
-  }
-
-  private closeThrough(server: number, session: string, connection: number): void {
-    this.give({ kind: 'expire', session, server, connection });
+    const global = leader === undefined ? [] : globalOf(leader);
+    const local = running.flatMap(({ service }) => (service.local?.sessions.keys() ?? []).filter(isWanted));
+    if (global.length + local.length === 0) return 0;
+    this.give({ kind: 'do', text: `expire ${wanted}` });
+    const haveEnded = (): boolean =>
+      this.leader !== undefined && !globalOf(this.leader).some((session) => global.includes(session));
     const endUs = this.nowUs + ANSWER_US;
-    const isLast = ({ connection: other, message }: Received): boolean =>
-      other === connection && (message === 'closed' || message.type === 'answer');
-    while (!this.received.some(isLast) && this.step(endUs));
-    this.received = this.received.filter((received) => received.connection !== connection);
+    while (!haveEnded() && this.step(endUs));
     this.settle();
+    if (global.length > 0 && !haveEnded())
+      throw new ScenarioError([], { id: 'intervention.notCommitted', params: {} });
+    return global.length + local.length;
   }
 
   /** @returns What clients have received since the last call, in that order. */
@@ -310,8 +295,8 @@ export class LiveEnsemble {
     for (const seen of this.run.world.seen) {
       const { kind, process, data } = seen;
       this.expiries = expiriesAfter(this.expiries, seen);
-      for (const { session, silentMs } of this.expiries.ended)
-        this.news.push({ kind: 'expired', session, silentMs });
+      for (const { session, silentMs, isForced } of this.expiries.ended)
+        if (!isForced) this.news.push({ kind: 'expired', session, silentMs });
       if (kind === 'relayed') {
         const relayed = data as Extract<RelayObservation, { readonly kind: 'relayed' }>;
         const { socket: connection, message } = relayed;

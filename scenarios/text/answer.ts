@@ -56,7 +56,8 @@ function whenOf({ after, before }: AddedCause): string {
 export const answerInEnglish = {
   'answer.if': (p: { property: string; causes: readonly AddedCause[]; hasRequests: boolean }) => {
     const harm = harms[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
-    if (p.causes.length > 0) return `${harm} if ${p.causes.map((one) => whatOf(one) + whenOf(one)).join(', and ')}`;
+    if (p.causes.length > 0)
+      return `${harm} if ${p.causes.map((one) => whatOf(one) + whenOf(one)).join(', and ')}`;
     return `${harm} ${p.hasRequests ? 'as soon as clients make requests' : 'in the story as it is'}, without any added fault`;
   },
 };

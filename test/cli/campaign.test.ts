@@ -106,7 +106,11 @@ describe('campaign', () => {
     const ending = { ...setting, options, runs: 5_000, endsAtFailure: true };
     const [ofTwo, late] = [
       await campaign(ending, two, quiet),
-      await campaign(ending, poolWithoutThreads((from) => (from % 2 === 0 ? 30 : 0)), quiet),
+      await campaign(
+        ending,
+        poolWithoutThreads((from) => (from % 2 === 0 ? 30 : 0)),
+        quiet,
+      ),
     ];
     expect(ofTwo.summary.runs).toBeLessThan(5_000);
     expect(ofTwo.summary.groups[0]?.first).toEqual(late.summary.groups[0]?.first ?? 'none');

@@ -34,7 +34,7 @@ describe('zablab fuzz, with a failure', () => {
   it('exits with 1 and prints the failure as a short story', () => {
     expect(found.code).toBe(1);
     expect(found.out).toMatch(
-      /^profile everything · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers ·\nseed a b · \d+ workers?\n/,
+      /^profile all · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers · seed a b ·\n\d+ workers? · open bugs fixed\n/,
     );
     expect(found.out).toMatch(/✗ quorum behind a decision: violated in run \d+/);
     expect(found.out).toMatch(/setup {3}· 4 servers/);
@@ -59,7 +59,7 @@ describe('zablab fuzz, with a failure', () => {
     expect(found.out).toMatch(/^ +per CPU minute: [\d,.]+ runs, [\d,.]+ of them failures$/m);
     expect(found.out).toMatch(/recovered/);
     expect(found.out).toMatch(/^probes {6}· \d+ of \d+ reached$/m);
-    expect(found.out).toMatch(/^properties {2}✗ \d+ of \d+ violated$/m);
+    expect(found.out).toMatch(/^properties {2}✗ \d+ violated\n +✓ \d+ held, \d+ not exercised$/m);
     expect(found.out).toMatch(/^digest {6}[0-9a-f]{16}$/m);
   });
 
@@ -112,7 +112,7 @@ describe('zablab fuzz, with a failure', () => {
     expect(elapsedMs).toBeGreaterThan(0);
     expect(rest).toMatchObject({
       version: '0.1.0',
-      profile: 'everything',
+      profile: 'all',
       bug: 'half-is-a-quorum',
       release: '3.9.5',
       variants: ['half-is-a-quorum'],

@@ -132,7 +132,10 @@ describe('the disturbances', () => {
         resolved.run.steps.flatMap(({ action }) => (action.do === 'fault' ? [action.fault.kind] : [])),
       ),
     );
-    const wanted = profile === 'all' ? Object.values(vocabulary).flat() : vocabulary[profile === 'everything' ? 'writes' : profile];
+    const wanted =
+      profile === 'all'
+        ? Object.values(vocabulary).flat()
+        : vocabulary[profile === 'everything' ? 'writes' : profile];
     expect(wanted.filter((kind) => !used.has(kind as never))).toEqual([]);
   });
 

@@ -35,13 +35,19 @@ const { createClient } = createRequire(import.meta.url)('node-zookeeper-client')
   createClient(connectString: string): RealClient;
 };
 
-const withStep = (step: object) => (story: Scenario) =>
-  Promise.resolve(saved({ ...story, steps: [...story.steps, { at: '4s', ...step }] }));
+/** The observer, where there is one. */
+const lastServer = ({ ensemble }: Scenario): number =>
+  'servers' in ensemble && Array.isArray(ensemble.servers) ? 4 : 1;
+
+const withStep = (verb: string, request: object) => (story: Scenario) => {
+  const step = { at: '4s', [verb]: { ...request, through: lastServer(story) } };
+  return Promise.resolve(saved({ ...story, steps: [...story.steps, step] }));
+};
 
 /** Each creates `/x` before 10 s, and returns the file that repeats the run. */
 const ways: Readonly<Record<string, (story: Scenario, isLost: boolean) => Promise<string>>> = {
-  write: withStep({ write: { path: '/x', value: '1' } }),
-  'znode step': withStep({ create: { path: '/x', data: '1' } }),
+  write: withStep('write', { path: '/x', value: '1' }),
+  'znode step': withStep('create', { path: '/x', data: '1' }),
   async program(story, isLost) {
     const { code, out } = await zablab(
       'run',
@@ -57,7 +63,7 @@ const ways: Readonly<Record<string, (story: Scenario, isLost: boolean) => Promis
   async 'real client'(story) {
     const recorder = new Recorder(join(folder.path, 'run.ndjson'), (why) => expect.fail(why));
     const server = await EnsembleServer.start(story, { port: 0, host: '127.0.0.1', recorder });
-    const client = createClient(server.connectString);
+    const client = createClient(server.connectString.split(',')[lastServer(story) - 1] ?? '');
     client.connect();
     try {
       expect(await new Promise((done) => client.create('/x', Buffer.from('1'), done))).toBeNull();
@@ -80,6 +86,8 @@ const powerFailure = [
   { at: '10s', powerOff: 'all', unsynced: 'lost' },
   { at: '11s', start: 'all' },
 ];
+
+const ANSWERED = /"to":[\d.]+,"zxid":"0x\w+","op":"(write|create)","path":"\/x"/;
 
 interface Result {
   readonly outages: readonly { readonly cause: string }[];
@@ -111,11 +119,12 @@ describe.each(Object.entries(ways))('%s', (_way, ask) => {
       it('a healthy run is green, with its write and no outage', async () => {
         const { history, ...result } = await play(false);
         expect(result).toEqual({ code: 0, violated: [], outages: [] });
-        expect(history).toMatch(/"to":[\d.]+,"zxid":"0x\w+","op":"(write|create)","path":"\/x"/);
+        expect(history).toMatch(ANSWERED);
       });
 
       it('a run that loses an answered write is red', async () => {
-        const { code, violated } = await play(true);
+        const { code, violated, history } = await play(true);
+        expect(history).toMatch(ANSWERED);
         expect(violated).toContain('nothing answered is lost');
         expect(code).toBe(1);
       });

@@ -1,6 +1,7 @@
 /** A line of the console, in the words of `zablab shell`: what it does to the run, or to the console. */
 import type { AuthoredStep } from '../../scenarios/story/authored/authoredStep.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { isService } from '../../scenarios/story/resolve/clients.ts';
 import { checkShape } from '../../scenarios/story/shape/checkShape.ts';
 import { formsIn, namesOf, requireVerb, usagesOf } from '../../scenarios/story/intervention/frontEnds.ts';
 import { readIntervention } from '../../scenarios/story/intervention/readIntervention.ts';
@@ -38,7 +39,9 @@ export function commandIn(line: string, speaker: Speaker): Command {
   }
   const command = commandNamed(name);
   try {
-    return command === null ? doing(line.trim()) : commandOf(readTyped(command, words), speaker);
+    return command === null
+      ? doing(bySpeaker(line.trim(), speaker))
+      : commandOf(readTyped(command, words), speaker);
   } catch (error) {
     throw new ScenarioError([], problemOf(error));
   }
@@ -52,6 +55,14 @@ function commandOf(typed: Typed, { client, through }: Speaker): Command {
   const [verb, fields] = stepOf(typed);
   const step = { at: '0s', [verb]: { ...fields, by: client, through: through ?? undefined } };
   return doing(writeIntervention(step as unknown as AuthoredStep).slice('0s '.length));
+}
+
+/** A request in the words of a story is one of the chosen client, unless it names another. */
+function bySpeaker(words: string, { client }: Speaker): string {
+  const step = readIntervention(`0s ${words}`);
+  const isAnonymous =
+    isService(step) && !Object.values(step).some((part) => typeof part === 'object' && 'by' in part);
+  return isAnonymous && client !== '1' ? `${words} by ${client}` : words;
 }
 
 function doing(words: string): Command {

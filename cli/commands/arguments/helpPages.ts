@@ -97,10 +97,12 @@ export function commandPage(declared: Declaration): Page {
 }
 
 const optionRows = (options: Options): readonly Row[] =>
-  Object.entries(options).filter(([, option]) => option.isUnlisted !== true).map(([key, option]) => [
-    optionName(key) + (option.kind === 'flag' ? '' : ` ${option.value}`),
-    ...option.text,
-  ]);
+  Object.entries(options)
+    .filter(([, option]) => option.isUnlisted !== true)
+    .map(([key, option]) => [
+      optionName(key) + (option.kind === 'flag' ? '' : ` ${option.value}`),
+      ...option.text,
+    ]);
 
 const textIn = (text: string | Text, language: Language): string =>
   typeof text === 'string' ? text : text[language === 'en' ? 0 : 1];

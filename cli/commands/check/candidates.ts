@@ -51,11 +51,16 @@ export function selection(folder: string | null, options: SelectionOptions, cont
     ...builtIn(folder === null && budget === null ? changes : {}, page, context),
     ...files.flatMap((file) => [
       candidateOf(file, folder ?? '', { budget, page, changes }, context),
-      ...(budget === null ? [] : storySearch(file, folder ?? '', { ...changes, ...limitOf(budget) }, page, context)),
+      ...(budget === null
+        ? []
+        : storySearch(file, folder ?? '', { ...changes, ...limitOf(budget) }, page, context)),
     ]),
   ];
   const candidates = all.filter((_, index) => index % shard.count === shard.index - 1);
-  const search = budget === null ? [] : [searchCandidate(fuzzSetting({ ...options, ...limitOf(budget) }), null, page ?? LOCAL_PAGE, context)];
+  const search =
+    budget === null
+      ? []
+      : [searchCandidate(fuzzSetting({ ...options, ...limitOf(budget) }), null, page ?? LOCAL_PAGE, context)];
   return { candidates: [...candidates, ...search], files: files.map(({ path }) => path) };
 }
 
@@ -131,7 +136,9 @@ function storySearch(
       const { shard: _shard, ...whole } = options;
       return [searchCandidate(fileSetting(file.open(), whole), folder, page ?? LOCAL_PAGE, context)];
     }
-    const summary = context.text(checkMessage(recorded === undefined ? 'check.breaksAnyway' : 'check.isRecorded'));
+    const summary = context.text(
+      checkMessage(recorded === undefined ? 'check.breaksAnyway' : 'check.isRecorded'),
+    );
     const ran = { ...plain, kind: 'passed', failures: [], summary, details: summary, endedAtUs: 0 } as const;
     const run = () => Promise.resolve({ ...ran, command: ['run', file.shown] });
     return [{ subject: 'search', shown: file.shown, folder, run }];

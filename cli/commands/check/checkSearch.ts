@@ -17,7 +17,12 @@ import { checkMessage } from './texts.ts';
 const silent = { showText: () => {}, clear: () => {} };
 
 /** @param folder - Of the story that is searched; null: the model is. @param page - Address of the page for links. */
-export const searchCandidate = (setting: FuzzSetting, folder: string | null, page: string, context: Context): Candidate => ({
+export const searchCandidate = (
+  setting: FuzzSetting,
+  folder: string | null,
+  page: string,
+  context: Context,
+): Candidate => ({
   subject: 'search',
   shown: setting.file ?? context.text(checkMessage('check.search')),
   folder,
@@ -46,8 +51,11 @@ export const searchCandidate = (setting: FuzzSetting, folder: string | null, pag
           return withKnownBugText(text, knownBug, context);
         }),
         summary: [
- context.text(checkMessage(setting.file === null ? 'check.searched' : 'check.searchedStory', { runs, events })),
- heldSummary(verdictsOf(done.summary), context)].join(' · '),
+          context.text(
+            checkMessage(setting.file === null ? 'check.searched' : 'check.searchedStory', { runs, events }),
+          ),
+          heldSummary(verdictsOf(done.summary), context),
+        ].join(' · '),
         details: context.text(checkMessage('check.output', { seed: setting.seed, digest, events })),
         endedAtUs: slowestMs * 1_000,
         command: first === undefined ? ['fuzz', ...setting.drawOptions] : ['replay', first.capsule],

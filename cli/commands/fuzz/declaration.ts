@@ -32,10 +32,12 @@ export const fuzzCommand = {
       'only one kind of run: split-brain, elections, recovery, disk, network, sessions, clients or writes (default: all)',
       '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients 或 writes（默认：all）',
     ]),
-    search: unlisted(valued('NAME', 'phases', [
-      'how faults are drawn: swarm (the default), phases (of a recovery), priorities or random',
-      '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
-    ])),
+    search: unlisted(
+      valued('NAME', 'phases', [
+        'how faults are drawn: swarm (the default), phases (of a recovery), priorities or random',
+        '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
+      ]),
+    ),
     servers: {
       ...ensembleOptions.servers,
       text: [

@@ -1,7 +1,13 @@
 /** `zablab fuzz`: runs many random stories, and reports each failure as a short story. */
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Language, resolveScenario, seedOfCase, tellWarning, writeSteps } from '../../../scenarios/index.ts';
+import {
+  type Language,
+  resolveScenario,
+  seedOfCase,
+  tellWarning,
+  writeSteps,
+} from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
 import { type Campaign, campaign, type CampaignResult, errorOf } from '../../search/campaign.ts';
@@ -43,7 +49,9 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
   const setting = input === null ? fuzzSetting(typed) : fileSetting(input, typed);
   // A mistake in a file is reported before the heading.
   const subject = await quietly(() => subjectOf(setting.options));
-  for (const warning of input === null || input.kind === 'program' ? [] : warningsOf(storyIn(input), language))
+  for (const warning of input === null || input.kind === 'program'
+    ? []
+    : warningsOf(storyIn(input), language))
     io.stderr.write(`${oneLine(warning)}
 `);
   const kept = {
@@ -66,7 +74,8 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
       const command = shellWords(['zablab', 'worker', '--queue', shownAddress(typed.queue)]);
       print([context.text(fuzzMessage('fuzz.queue', { command }))]);
     }
-    const swarm = setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
+    const swarm =
+      setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
     if (swarm !== undefined) print(swarmLines(swarm, columns, context, paint));
     const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
     const done = await run({ ...setting, ...chunks }, pool, progress, () => interrupted, context);
@@ -84,14 +93,27 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
       cpuMs: isAlone ? done.cpuMs : null,
       isInterrupted: done.isInterrupted || interrupted,
     };
-    print(summaryLines(whole, { isDetailed: typed.detail === true, isOfModel: input === null }, columns, context, paint));
+    print(
+      summaryLines(
+        whole,
+        { isDetailed: typed.detail === true, isOfModel: input === null },
+        columns,
+        context,
+        paint,
+      ),
+    );
     if (results !== null) {
       const command = shellWords(['zablab', 'report', results.shown]);
       print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
     }
     if (typed.json === true) printJson(fuzzDocument(setting, whole, reports, language), context);
     if (done.fault !== null)
- throw new InternalError(errorOf(done.fault), ['fuzz', ...setting.drawOptions, '--only', String(done.fault.index)]);
+      throw new InternalError(errorOf(done.fault), [
+        'fuzz',
+        ...setting.drawOptions,
+        '--only',
+        String(done.fault.index),
+      ]);
     const failed = reports.find(({ fault }) => fault !== null);
     if (failed !== undefined)
       throw new InternalError(failed.fault, [

@@ -1,5 +1,12 @@
 /** The JSON document that `fuzz --json` prints. */
-import { type Explanation, type Failure, type Language, moment, say, tell } from '../../../scenarios/index.ts';
+import {
+  type Explanation,
+  type Failure,
+  type Language,
+  moment,
+  say,
+  tell,
+} from '../../../scenarios/index.ts';
 import { GUARANTEE } from '../../../scenarios/search/programs/builtIn.ts';
 import type { CampaignResult } from '../../search/campaign.ts';
 import type { FailureReport } from '../../search/failureReport.ts';

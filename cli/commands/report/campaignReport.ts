@@ -36,7 +36,11 @@ export function campaignReport(results: MergedResults, context: Context): string
       : [
           heading('report.properties'),
           paragraph(heldSummary(verdicts, context)),
-          element('ul', {}, verdicts.map((one) => element('li', {}, escapeMarkup(resultText(one, context)))).join('')),
+          element(
+            'ul',
+            {},
+            verdicts.map((one) => element('li', {}, escapeMarkup(resultText(one, context)))).join(''),
+          ),
         ]),
     heading('report.saturation'),
     lineChart({ points: saturation, title: text('report.saturation'), xText: grouped, yText: grouped }),

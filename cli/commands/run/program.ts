@@ -102,7 +102,8 @@ async function search(
     const limits = { seed: options.seed ?? '1', runs, forMs: Number.POSITIVE_INFINITY };
     const { found, ...done } = await quietly(() =>
       firstFailure(subject, limits, {
-        onProgress: (soFar) => progress.show(context.text({ id: 'program.progress', params: { done: soFar, runs } })),
+        onProgress: (soFar) =>
+          progress.show(context.text({ id: 'program.progress', params: { done: soFar, runs } })),
         isInterrupted: () => interrupted,
       }),
     );
@@ -117,8 +118,17 @@ async function search(
     io.stdout.write(`${context.text({ id: 'program.found', params: { run, runs } })}
 `);
     const file = options.record ?? `${basename(program.shown, extname(program.shown))}-${run}.ndjson`;
-    const [short, played] = await quietly(async () => [await shortened(subject, found), await play(drawn.story, {})] as const);
-    const whole = ['zablab', 'run', program.shown, ...surroundingsOf(options), '--seed', drawn.story.seed ?? '1'];
+    const [short, played] = await quietly(
+      async () => [await shortened(subject, found), await play(drawn.story, {})] as const,
+    );
+    const whole = [
+      'zablab',
+      'run',
+      program.shown,
+      ...surroundingsOf(options),
+      '--seed',
+      drawn.story.seed ?? '1',
+    ];
     const record = (story: Scenario) => runOnce(program, story, { record: file }, context);
     await reportFailure({ program: program.shown, drawn, short, file, whole, record }, context);
     return { ...outcomeOf(drawn.story, played), runs: run, recording: file, command: shellWords(whole) };

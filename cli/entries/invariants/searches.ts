@@ -1,6 +1,15 @@
 /** The searches of an invariant in a test. Each returns its first failure, shrunk and saved, or null. */
 import { resolve } from 'node:path';
-import { capsuleToLink, moment, playStory, resolveScenario, type Scenario, tellWarning, writeCapsule, writeSteps } from '../../../scenarios/index.ts';
+import {
+  capsuleToLink,
+  moment,
+  playStory,
+  resolveScenario,
+  type Scenario,
+  tellWarning,
+  writeCapsule,
+  writeSteps,
+} from '../../../scenarios/index.ts';
 import { messageOf } from '../../../scenarios/client/program/programErrors.ts';
 import { unseenWarning, withUnseen } from '../../../scenarios/run/ownProperty.ts';
 import { type Drawn, numberIn, type Subject } from '../../../scenarios/search/subject.ts';
@@ -57,7 +66,9 @@ export async function searchStory(
   const parts = { properties: [property], isUnchecked: true };
   const { run, failure } = playStory(resolveScenario(found.short.story), { property: property.name, parts });
   if (failure === null) throw new Error('a run that failed once fails again');
-  const message = run.verdicts().find((one) => one.name === failure.property)?.found?.finding.values['message'];
+  const message = run.verdicts().find((one) => one.name === failure.property)?.found?.finding.values[
+    'message'
+  ];
   const capsule = capsuleOfExhibit({ story: found.short.story, failure, parts });
   return {
     ...found,
@@ -88,12 +99,18 @@ export async function searchProgram(
   };
   const subject = ownProgramSubject(play, {});
   // The first run has no faults.
-  const draw = (own: string): Drawn => (numberIn(own) === 1 ? { story: programStory({ seed }), kept: 1 } : subject.draw(own));
+  const draw = (own: string): Drawn =>
+    numberIn(own) === 1 ? { story: programStory({ seed }), kept: 1 } : subject.draw(own);
   const found = await search({ ...subject, draw }, setting, progress);
   if (found === null) return null;
   const file = folder.pathOf(`${fileWord(name)}.ndjson`);
-  const played = await play(found.short.story, { recorder: new Recorder(resolve(context.io.directory, file), () => {}) });
+  const played = await play(found.short.story, {
+    recorder: new Recorder(resolve(context.io.directory, file), () => {}),
+  });
   const error = played.end.type === 'failed' ? played.end.error : null;
-  const message = error instanceof Error ? messageOf(error, context.language) : endText({ shown: path, path }, played, context);
+  const message =
+    error instanceof Error
+      ? messageOf(error, context.language)
+      : endText({ shown: path, path }, played, context);
   return { ...found, at: moment(played.atUs), message, file, page: viewTarget(file, [], [], context.io) };
 }

@@ -18,7 +18,10 @@ const SEEDS = ['1'] as const;
 
 const loaded = (program: Program, seed: string): Promise<LoadedProgram> =>
   loadProgram(program, seed).catch((error: unknown) => {
-    throw new InputError({ id: 'wrong.programLoad', params: { path: program.shown, why: oneLine(errorText(error)) } });
+    throw new InputError({
+      id: 'wrong.programLoad',
+      params: { path: program.shown, why: oneLine(errorText(error)) },
+    });
   });
 
 /** @returns The default export of a module. @throws InputError if it cannot be loaded. */

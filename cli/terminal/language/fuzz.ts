@@ -69,10 +69,13 @@ export const fuzzInEnglish = {
       `seed ${p.seed}`,
       count(p.workers, 'worker'),
     ].join(' · '),
-  'fuzz.alsoInNewest': (p: { release: string }) => `That release has other bugs, too, so half of the runs have ${p.release} with only this one.`,
-  'fuzz.otherReasons': (p: { runs: number }) => `${grouped(p.runs)} could not recover for other reasons (--detail lists them)`,
+  'fuzz.alsoInNewest': (p: { release: string }) =>
+    `That release has other bugs, too, so half of the runs have ${p.release} with only this one.`,
+  'fuzz.otherReasons': (p: { runs: number }) =>
+    `${grouped(p.runs)} could not recover for other reasons (--detail lists them)`,
   'fuzz.added': () => 'Each run adds requests, and faults that ZooKeeper is meant to survive.',
-  'fuzz.notJudged': () => 'The expectations of the story are not judged: they were written for a run without these faults.',
+  'fuzz.notJudged': () =>
+    'The expectations of the story are not judged: they were written for a run without these faults.',
   'fuzz.progress': (p: {
     runs: number;
     of: number | null;
@@ -93,7 +96,13 @@ export const fuzzInEnglish = {
     ].join(' · '),
   'fuzz.shrinking': (p: { property: string; number: number; of: number }) =>
     `shrinking ${p.number} of ${p.of}: ${p.property}`,
-  'fuzz.group': (p: { property: string; isOfProgram: boolean; runs: number; first: number; others: readonly number[] }) => {
+  'fuzz.group': (p: {
+    property: string;
+    isOfProgram: boolean;
+    runs: number;
+    first: number;
+    others: readonly number[];
+  }) => {
     const more = p.runs - 1 - p.others.length;
     const also =
       p.others.length === 0

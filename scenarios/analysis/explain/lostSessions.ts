@@ -9,7 +9,6 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import type { Line } from '../../run/narration/line.ts';
 import { narrateAll } from '../../run/narration/narrate.ts';
 import { beginRun } from '../../run/run.ts';
-import type { LogRecord } from '../../../model/index.ts';
 
 export interface LostSession {
   readonly session: string;
@@ -56,7 +55,7 @@ export function lostSessions(story: Scenario): readonly LostSession[] {
   const rows = [...trace.rows()];
   const recorded = story.recorded ?? [];
   const ticks = recorded.flatMap((input) => ('tick' in input ? [input] : []));
-  // The last attempt counts, and only if the session was closed: a leader without a quorum cannot do that.
+  // In recordings of earlier releases, `expire` closes the session as a client. Its last attempt counts, if that was answered.
   const closed = closedIn(rows);
   const attempts = new Map(
     recorded.flatMap((input) => ('expire' in input ? [[input.expire, input.t] as const] : [])),
@@ -78,7 +77,7 @@ export function lostSessions(story: Scenario): readonly LostSession[] {
   return [...expired, ...lost].toSorted((a, b) => a.atUs - b.atUs);
 }
 
-/** @returns The sessions whose end was delivered; for a local one, which has no transaction, answered. */
+/** @returns The sessions whose `closeSession` was answered. */
 function closedIn(rows: readonly TraceRow[]): ReadonlySet<string | null> {
   const view = requests.init();
   const closed = new Set<string | null>();
@@ -86,8 +85,6 @@ function closedIn(rows: readonly TraceRow[]): ReadonlySet<string | null> {
     noteRequests(view, seenIn(row));
     for (const event of view.latest)
       if (event.kind === 'session' && event.state === 'closed') closed.add(event.caller.session);
-    const txn = row.kind === 'delivered' ? (row.data as { readonly record: LogRecord }).record.txn : null;
-    if (txn?.type === 'service' && txn.body.type === 'closeSession') closed.add(txn.session);
   }
   return closed;
 }
@@ -112,9 +109,13 @@ function lossesIn(
     if (row.kind === 'sessionExpired')
       decisions.set(row.i, clients.get((row.data as { session: string }).session));
     expiries = expiriesAfter(expiries, seenIn(row));
-    for (const { session, timeoutMs, server: leader, row: decided } of expiries.ended) {
+    for (const { session, timeoutMs, server: leader, row: decided, isForced } of expiries.ended) {
       const known = decisions.get(decided);
       if (known === undefined) continue;
+      if (isForced) {
+        losses.push({ session, atUs: row.t, why: { kind: 'expired' }, shown: [] });
+        continue;
+      }
       const { server, sentUs, leftUs } = known;
       const decidedUs = (rows[decided] as TraceRow).t;
       const why = ((): LossReason => {

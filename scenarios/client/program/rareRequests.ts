@@ -18,13 +18,20 @@ const QUOTA = [
   ['/zookeeper/quota/a/zookeeper_stats', 'count=0,bytes=0'],
 ] as const;
 
-const create = (path: string, data: string, flags = 0): Asked => ({ type: 'create', path, data: bytesOf(data), acl: OPEN, flags });
+const create = (path: string, data: string, flags = 0): Asked => ({
+  type: 'create',
+  path,
+  data: bytesOf(data),
+  acl: OPEN,
+  flags,
+});
 
 export async function rareRequests(client: ProgramClient, choices: RandomChoices): Promise<void> {
   const work = async (_: unknown, index: number): Promise<void> => {
     const zk = await client.connect({ timeout: 20_000 });
     const session = ProgramZooKeeper.sessionOf(zk);
-    if (index > 0) await session.ask({ type: 'auth', scheme: 'digest', auth: bytesOf(`user${index}:secret`) });
+    if (index > 0)
+      await session.ask({ type: 'auth', scheme: 'digest', auth: bytesOf(`user${index}:secret`) });
     else if (choices.chance(40)) for (const [path, data] of QUOTA) await session.ask(create(path, data));
     for (let count = 0; count < REQUESTS; count++) {
       await session.ask(drawRequest(choices));
@@ -38,8 +45,15 @@ function drawRequest(choices: RandomChoices): Asked {
   const path = choices.pick(PATHS);
   const data = 'x'.repeat(choices.below(4));
   const version = choices.pick([-1, -1, 0, 1]);
-  const [scheme, id] = choices.pick([['world', 'anyone'], ['auth', ''], ['ip', '127.0.0.0/8']] as const);
-  const acl = [{ perms: choices.pick([31, 31, 17, 30]), scheme, id }, ...(choices.chance(50) ? [{ ...OPEN[0], perms: 7 }] : [])];
+  const [scheme, id] = choices.pick([
+    ['world', 'anyone'],
+    ['auth', ''],
+    ['ip', '127.0.0.0/8'],
+  ] as const);
+  const acl = [
+    { perms: choices.pick([31, 31, 17, 30]), scheme, id },
+    ...(choices.chance(50) ? [{ ...OPEN[0], perms: 7 }] : []),
+  ];
   return choices.pick<Asked>([
     create(path, data),
     create(path, data, path === '/a' ? 0 : 1),
@@ -49,7 +63,13 @@ function drawRequest(choices: RandomChoices): Asked {
     { type: 'getACL', path },
     { type: 'getAllChildrenNumber', path },
     { type: 'getEphemerals', prefix: path },
-    { type: 'multiRead', parts: [{ type: 'getData', path }, { type: 'getChildren', path: '/a' }] },
+    {
+      type: 'multiRead',
+      parts: [
+        { type: 'getData', path },
+        { type: 'getChildren', path: '/a' },
+      ],
+    },
     { type: choices.pick(['exists', 'getData', 'getChildren2'] as const), path, watch: true },
     { type: 'addWatch', path, mode: choices.below(2) },
     { type: choices.pick(['checkWatches', 'removeWatches'] as const), path, kind: choices.between(1, 5) },

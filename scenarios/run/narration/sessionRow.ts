@@ -104,6 +104,8 @@ export function narrateSession(
   if (observation.kind === 'sessionExpired') {
     const { session, timeoutMs, silentMs, isLocal = false } = observation;
     const client = holderOf(narration, session);
+    if (observation.isForced === true)
+      return ['key', { id: 'told.expiryForced', params: { server, client, session } }];
     return [
       'key',
       { id: 'told.sessionExpired', params: { server, client, session, timeoutMs, silentMs, isLocal } },

@@ -36,6 +36,7 @@ export function answerFor(own: Scenario, story: Scenario, property: string): Mes
 
 function whatOf(step: AuthoredStep): Pick<AddedCause, 'verb' | 'servers'> {
   const verb = verbOf(step);
-  const named = 'partition' in step ? step.partition.toSorted((a, b) => a.length - b.length)[0] : actionIn(step)[verb];
+  const named =
+    'partition' in step ? step.partition.toSorted((a, b) => a.length - b.length)[0] : actionIn(step)[verb];
   return { verb, servers: [named].flat().map(String) };
 }

@@ -76,7 +76,9 @@ const ofLinks: readonly Draw[] = [
   ({ choices, timeline, lasting }) => [{ majoritiesRing: choices.shuffled(timeline.ids), ...lasting }],
   (context) => [{ reset: pair(context) }],
   (context) => {
-    const period = ms(Math.ceil(context.choices.pick(context.timeline.timeoutsMs) / context.choices.pick([1, 4, 20])));
+    const period = ms(
+      Math.ceil(context.choices.pick(context.timeline.timeoutsMs) / context.choices.pick([1, 4, 20])),
+    );
     return [{ flap: pair(context), down: period, up: period, ...context.lasting }];
   },
   (context) => {
@@ -84,7 +86,12 @@ const ofLinks: readonly Draw[] = [
     return [{ delay: pair(context), latency, ways: ways(context), ...context.lasting }];
   },
   (context) => [
-    { dropPackets: pair(context), percent: context.choices.pick([1, 5, 20]), ways: ways(context), ...context.lasting },
+    {
+      dropPackets: pair(context),
+      percent: context.choices.pick([1, 5, 20]),
+      ways: ways(context),
+      ...context.lasting,
+    },
   ],
   (context) => {
     const message = { type: context.choices.pick(HELD_MESSAGES) };
@@ -93,8 +100,19 @@ const ofLinks: readonly Draw[] = [
 ];
 
 const powerOff: Draw = (context) => [
-  { powerOff: victims(context), unsynced: context.choices.pick(['lost', 'prefix', 'torn']), ...context.lasting },
+  {
+    powerOff: victims(context),
+    unsynced: context.choices.pick(['lost', 'prefix', 'torn']),
+    ...context.lasting,
+  },
 ];
+
+/** A learner with a full disk joins its leader and fails again without a pause, so this fault is short. */
+const fillDisk: Draw = ({ choices, up, lasting }) => {
+  const server = choices.pick(up);
+  return [{ fillDisk: server, ...lasting }, { restart: server }];
+};
+const FULL_MS_MAX = 600;
 
 const ofServers: readonly Draw[] = [
   powerOff,
@@ -105,7 +123,10 @@ const ofServers: readonly Draw[] = [
   ({ choices, up }) => [{ clock: choices.pick(up), jump: choices.pick(['-60m', '-10s', '10s', '60m']) }],
   ({ choices, up }) => {
     const clock = choices.pick(up);
-    return [{ clock, rate: choices.pick([0.5, 0.9, 1.1, 2]) }, { clock, rate: 1 }];
+    return [
+      { clock, rate: choices.pick([0.5, 0.9, 1.1, 2]) },
+      { clock, rate: 1 },
+    ];
   },
   ({ choices, up, lasting }) => [
     { slowDisk: choices.pick(up), latency: choices.pick(['20ms', '300ms', '1500ms']), ...lasting },
@@ -115,10 +136,7 @@ const ofServers: readonly Draw[] = [
     const server = choices.pick(up);
     return [{ failDisk: server, failures: 1, ...lasting }, { restart: server }];
   },
-  ({ choices, up, lasting }) => {
-    const server = choices.pick(up);
-    return [{ fillDisk: server, ...lasting }, { restart: server }];
-  },
+  fillDisk,
 ];
 
 /** @returns One to six faults, of one to three kinds. */
@@ -127,7 +145,7 @@ export function drawAddedFaults(timeline: Timeline, choices: RandomChoices): rea
   const kinds = choices.shuffled(possible).slice(0, choices.between(1, 3));
   return Array.from({ length: choices.between(1, 6) }, (_, number): readonly AddedFault[] => {
     const draw = choices.pick(kinds);
-    const lastingMs = drawLastingMs(timeline, choices);
+    const lastingMs = Math.min(drawLastingMs(timeline, choices), draw === fillDisk ? FULL_MS_MAX : Infinity);
     const atMs = drawTimeMs(timeline, lastingMs, choices);
     const untilMs = atMs + lastingMs + 1;
     const up = timeline.ids.filter((id) => isUpThroughout(timeline, id, atMs, untilMs));
@@ -144,7 +162,14 @@ export function drawAddedFaults(timeline: Timeline, choices: RandomChoices): rea
 
 function drawLastingMs({ timeoutsMs }: Timeline, choices: RandomChoices): number {
   const timeoutMs = choices.pick(timeoutsMs);
-  const percent = choices.between(...choices.pick<[number, number]>([[0, 2], [2, 90], [90, 130], [130, 300]]));
+  const percent = choices.between(
+    ...choices.pick<[number, number]>([
+      [0, 2],
+      [2, 90],
+      [90, 130],
+      [130, 300],
+    ]),
+  );
   return 1 + Math.floor((timeoutMs * percent) / 100);
 }
 
@@ -158,7 +183,10 @@ function drawTimeMs({ stepsMs, endMs }: Timeline, lastingMs: number, choices: Ra
 
 function drawEvent(choices: RandomChoices): { readonly after: string; readonly wait: string } {
   const { event, nth } = drawWindow(choices);
-  return { after: `${nth === 1 ? '' : `${ordinal(nth)} `}${event}`, wait: choices.pick(['0s', '0s', '1ms', '20ms']) };
+  return {
+    after: `${nth === 1 ? '' : `${ordinal(nth)} `}${event}`,
+    wait: choices.pick(['0s', '0s', '1ms', '20ms']),
+  };
 }
 
 function isUpThroughout({ ups }: Timeline, id: ProcessId, fromMs: number, toMs: number): boolean {

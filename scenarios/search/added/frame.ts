@@ -11,7 +11,7 @@ import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { hasConverged } from '../fuzz/convergence.ts';
 import { ms } from '../fuzz/disturbances/context.ts';
-import { FRESH } from '../fuzz/drawStory.ts';
+import { FRESH, lastWriterOf } from '../fuzz/drawStory.ts';
 import { withoutThens } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
 import { changed } from '../shrink/parts.ts';
@@ -23,6 +23,7 @@ export interface Frame extends Timeline {
   readonly story: Scenario;
   /** How many clients it has. */
   readonly clients: number;
+  readonly lastWriter: ReturnType<typeof lastWriterOf>;
   readonly untilMs: number;
   /** The time in which the ensemble must recover from any fault. */
   readonly boundMs: number;
@@ -63,10 +64,13 @@ export function frameOf(own: Scenario): Frame {
       : [],
   );
   const ups = changes.filter(
-    (one, index) => !changes.slice(index + 1).some(({ server, atMs }) => server === one.server && atMs === one.atMs),
+    (one, index) =>
+      !changes.slice(index + 1).some(({ server, atMs }) => server === one.server && atMs === one.atMs),
   );
   const running = ids.filter((id) => ups.findLast(({ server }) => server === id)?.isUp === true);
-  const times = steps.flatMap((step, index) => ('every' in step ? [] : (happened.steps[index]?.[0]?.atUs ?? [])));
+  const times = steps.flatMap((step, index) =>
+    'every' in step ? [] : (happened.steps[index]?.[0]?.atUs ?? []),
+  );
   const boundMs = recoveryBoundMs({
     tickTime,
     initLimit,
@@ -79,6 +83,7 @@ export function frameOf(own: Scenario): Frame {
   const frame = {
     story,
     clients,
+    lastWriter: lastWriterOf(run.ensemble, ids),
     ids,
     ups,
     running,
@@ -101,7 +106,12 @@ export function frameOf(own: Scenario): Frame {
     },
   });
   const known = [...memberships.values()].filter((voters) => voters.length > 0);
-  return { ...frame, memberships: known.length > 0 ? known : [ids], recovers: hasConverged(plain, settled), eventsMax: 100_000 + 10 * plain.world.eventCount };
+  return {
+    ...frame,
+    memberships: known.length > 0 ? known : [ids],
+    recovers: hasConverged(plain, settled),
+    eventsMax: 100_000 + 10 * plain.world.eventCount,
+  };
 }
 
 /** @returns The story of one run: the frame with this seed, and what is added to it. */
@@ -122,7 +132,7 @@ const TRIES = 40;
 
 /** After all faults, a new client writes until every server has its write. */
 function closed(
-  { boundMs, clients }: Pick<Frame, 'boundMs' | 'clients'>,
+  { boundMs, clients, lastWriter }: Pick<Frame, 'boundMs' | 'clients' | 'lastWriter'>,
   story: Scenario,
   fromMs: number,
 ): Scenario {
@@ -130,7 +140,7 @@ function closed(
     every: ms(Math.ceil(boundMs / TRIES)),
     from: ms(fromMs + 1),
     times: TRIES,
-    write: { path: FRESH, value: 1, through: 'leader', client: clients + 1 },
+    write: { path: FRESH, value: 1, through: lastWriter, client: clients + 1 },
   };
   return { ...story, steps: [...story.steps, last], until: ms(fromMs + 3 * boundMs) };
 }

@@ -27,7 +27,11 @@ export function drawWorkload(
   const visitors = Array.from({ length: VISITORS }, (_, index) => clients + 2 + WRITERS + index);
   // A session lasts some ticks, as a follower does.
   const setting = { choices, ids, clients: visitors, tickTime: Math.ceil((timeoutsMs[0] ?? 0) / 5) };
-  const visits = times.flatMap((atMs) => drawVisit(setting, () => ({ at: ms(Math.max(1, atMs - choices.below(500))) })));
-  const parents = UPPER.map((path): AuthoredStep => ({ at: ms(Math.min(...times)), write: { path, value: 0, client: clients + 2 } }));
+  const visits = times.flatMap((atMs) =>
+    drawVisit(setting, () => ({ at: ms(Math.max(1, atMs - choices.below(500))) })),
+  );
+  const parents = UPPER.map(
+    (path): AuthoredStep => ({ at: ms(Math.min(...times)), write: { path, value: 0, client: clients + 2 } }),
+  );
   return [...writes, ...parents, ...visits, ...auditOf(visitors, PATHS, clients + 1)];
 }

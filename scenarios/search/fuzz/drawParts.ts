@@ -42,13 +42,21 @@ const SHARES = {
 
 type Schedule = keyof typeof SHARES;
 
-const SCHEDULES = Object.entries(SHARES).flatMap(([name, share]) => Array<Schedule>(share).fill(name as Schedule));
-const OF_CLIENTS: readonly Schedule[] = ['changesDuringSnapshots', 'movingClients', 'shortSessions', 'clientAheadOfServer'];
+const SCHEDULES = Object.entries(SHARES).flatMap(([name, share]) =>
+  Array<Schedule>(share).fill(name as Schedule),
+);
+const OF_CLIENTS: readonly Schedule[] = [
+  'changesDuringSnapshots',
+  'movingClients',
+  'shortSessions',
+  'clientAheadOfServer',
+];
 
 /** @param drawn - Its latencies, limits and kinds of faults are kept. @param given - The number of voters, if it is not drawn. */
 export function drawParts(drawn: Parts, given: number | undefined, seed: string): Parts {
   const choices = new RandomChoices(seed, 'parts');
-  const servers = given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(SIZES));
+  const servers =
+    given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(SIZES));
   const isSame = servers === drawn.servers;
   const way = servers < 3 ? 'timed' : choices.pick(SCHEDULES);
   const isOfClients = OF_CLIENTS.includes(way);
@@ -74,7 +82,8 @@ export function drawParts(drawn: Parts, given: number | undefined, seed: string)
   };
 }
 
-const others = (ids: readonly number[], without: number): readonly number[] => ids.filter((id) => id !== without);
+const others = (ids: readonly number[], without: number): readonly number[] =>
+  ids.filter((id) => id !== without);
 
 function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way: Schedule): Partial<Parts> {
   // With fewer than three servers, no quorum has what a damaged log has lost.
@@ -86,19 +95,33 @@ function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way
     syncLimit: choices.between(2, 3),
   };
   // A server that crashes hides that its disk has failed, so some runs have nothing else.
-  if (way === 'timed' && choices.chance(15)) return { ...brief, kinds: ['failDisk', 'fillDisk', 'slowDisk'], aimedPercent: 30 };
+  if (way === 'timed' && choices.chance(15))
+    return { ...brief, kinds: ['failDisk', 'fillDisk', 'slowDisk'], aimedPercent: 30 };
   if (way === 'timed') return { ...brief, kinds: kinds.length > 0 ? kinds : ['restart'] };
   const snapCount = choices.pick([null, null, 2, 6, 15]);
-  const ofPhases = { search: 'phases', snapCount, snapshotSizeFactor: choices.pick([null, -1, 1, 1]) } as const;
+  const ofPhases = {
+    search: 'phases',
+    snapCount,
+    snapshotSizeFactor: choices.pick([null, -1, 1, 1]),
+  } as const;
   if (way === 'phases')
-    return { ...brief, ...ofPhases, kinds: [...disturbancesOfPhases, ...choices.some(kinds, 30)], disturbances: choices.between(3, 8) };
+    return {
+      ...brief,
+      ...ofPhases,
+      kinds: [...disturbancesOfPhases, ...choices.some(kinds, 30)],
+      disturbances: choices.between(3, 8),
+    };
   return {
     ...ofPhases,
     ...OF_ROUNDS,
     kinds: [way],
     ...(OF_CLIENTS.includes(way) && { snapCount: choices.pick([2, 6, 15]), busyMs: 8_000 }),
     ...(way === 'changesDuringSnapshots' && { snapCount: choices.pick([4, 8, 12]) }),
-    ...(way === 'comeback' && { snapCount: choices.pick([null, null, null, 6]), counterMax: null, snapshotSizeFactor: choices.pick([null, 1, 1, -1]) }),
+    ...(way === 'comeback' && {
+      snapCount: choices.pick([null, null, null, 6]),
+      counterMax: null,
+      snapshotSizeFactor: choices.pick([null, 1, 1, -1]),
+    }),
     ...(way === 'movingClients' && choices.chance(40) && { syncLimit: 12, maxSessionTimeout: 1_200 }),
     ...(way === 'rejoinsDuringWrites' && { busyMs: 14_000 }),
     // A leader outlasts a delay that a session does not.
@@ -107,19 +130,30 @@ function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way
 }
 
 /** Few paths and few kinds of requests, so that the same ones meet again and again. */
-function drawZnodes(choices: RandomChoices, visits: readonly [min: number, max: number]): NonNullable<Parts['znodes']> {
+function drawZnodes(
+  choices: RandomChoices,
+  visits: readonly [min: number, max: number],
+): NonNullable<Parts['znodes']> {
   const paths = choices.pick([['/a'], ['/a', '/a/a'], ['/a', '/a/a', '/a/b'], ['/a', '/b', '/a/a']]);
   const all = upTo(REQUEST_KINDS).map((number) => number - 1);
   const kinds = choices.some(all, choices.pick([30, 60, 100]));
   return { paths, kinds: kinds.length > 0 ? kinds : all, visits: choices.between(...visits) };
 }
 
-function drawSettings(choices: RandomChoices, ids: readonly number[], servers: number, isFresh: boolean): Partial<AuthoredServerList> {
+function drawSettings(
+  choices: RandomChoices,
+  ids: readonly number[],
+  servers: number,
+  isFresh: boolean,
+): Partial<AuthoredServerList> {
   // What a quorum has logged before the run is committed; a single server may have more.
   // A leader keeps 500 transactions in memory.
   const logged = choices.between(1, 5) + (choices.chance(5) ? 495 : 0);
   const ahead = choices.pick(ids);
-  const disks = ids.map((id) => ({ id, zxid: `1.${logged + (id === ahead && id <= servers ? choices.below(3) : 0)}` }));
+  const disks = ids.map((id) => ({
+    id,
+    zxid: `1.${logged + (id === ahead && id <= servers ? choices.below(3) : 0)}`,
+  }));
   return {
     ...(ids.length === 1 && choices.chance(70) && { standalone: true }),
     ...(servers > 1 && !isFresh && choices.chance(12) && { servers: disks }),

@@ -5,7 +5,14 @@
 import type { AuthoredServerList } from '../../story/authored/authoredEnsemble.ts';
 import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../../story/authored/authoredService.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
-import { type DisturbanceContext, drawMoment, type Moment, ms, thenAfter, when } from './disturbances/context.ts';
+import {
+  type DisturbanceContext,
+  drawMoment,
+  type Moment,
+  ms,
+  thenAfter,
+  when,
+} from './disturbances/context.ts';
 import type { RandomChoices } from '../../run/randomChoices.ts';
 
 /** Mostly parents of others. */
@@ -42,7 +49,11 @@ export function drawVisit(visiting: Visiting, drawWhen: () => Moment): readonly 
 }
 
 /** The requests of the profile `all`. Some come from all clients at once, and in some runs a client dies. */
-export function drawZnodeSteps(visiting: Visiting, visits: number, drawMs: () => number): readonly AuthoredStep[] {
+export function drawZnodeSteps(
+  visiting: Visiting,
+  visits: number,
+  drawMs: () => number,
+): readonly AuthoredStep[] {
   const { choices, clients, paths = PATHS } = visiting;
   const at = (): Moment => ({ at: ms(drawMs()) });
   const together = (): readonly AuthoredStep[] => {
@@ -54,16 +65,25 @@ export function drawZnodeSteps(visiting: Visiting, visits: number, drawMs: () =>
   return [
     ...(choices.chance(30) ? clients.map((by) => ({ at: '400ms', exists: { ...first, by } })) : []),
     ...(paths.length > 1 ? [{ every: '700ms', times: 3, create: { path: '/a', by: 1, data: '0' } }] : []),
-    ...Array.from({ length: visits }, () => (choices.chance(25) ? together() : drawVisit(visiting, at))).flat(),
+    ...Array.from({ length: visits }, () =>
+      choices.chance(25) ? together() : drawVisit(visiting, at),
+    ).flat(),
     ...(choices.chance(20) ? [when(at(), { killClient: { by: choices.pick(clients) } })] : []),
   ];
 }
 
 /** When the last writer has its first reply, each client reads the data and the children of all paths. */
-export const auditOf = (clients: readonly number[], paths: readonly string[], writer: number): readonly AuthoredStep[] =>
+export const auditOf = (
+  clients: readonly number[],
+  paths: readonly string[],
+  writer: number,
+): readonly AuthoredStep[] =>
   clients.flatMap((by): readonly AuthoredStep[] => [
     { after: `clientAnswered by ${writer}`, children: { path: '/', by, sync: true } },
-    ...paths.flatMap((path) => [thenAfter(0, { get: { path, by } }), thenAfter(0, { children: { path, by } })]),
+    ...paths.flatMap((path) => [
+      thenAfter(0, { get: { path, by } }),
+      thenAfter(0, { children: { path, by } }),
+    ]),
   ]);
 
 export function drawSessions(context: DisturbanceContext): readonly AuthoredStep[] {
@@ -87,7 +107,8 @@ export const drawSessionSettings = (
 ): Pick<AuthoredServerList, 'localSessionsEnabled' | 'localSessionsUpgradingEnabled'> =>
   choices.chance(15) ? { localSessionsEnabled: true, localSessionsUpgradingEnabled: choices.chance(70) } : {};
 
-const drawPath = ({ choices, paths }: Visiting): string => choices.pick(paths ?? (choices.chance(30) ? UPPER : LOWER));
+const drawPath = ({ choices, paths }: Visiting): string =>
+  choices.pick(paths ?? (choices.chance(30) ? UPPER : LOWER));
 
 type Step = AuthoredService & { readonly for?: string };
 

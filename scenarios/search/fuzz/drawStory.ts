@@ -34,14 +34,17 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
     handOver: swarm.handOver,
     seed,
     bugs: swarm.bugs,
-    steps: swarm.profile === 'all' ? compactSteps(context, swarm) : [
-      ...starts(context),
-      ...writes(context),
-      ...(swarm.profile === 'sessions' ? drawSessions(context) : []),
-      ...disturbances(context, swarm),
-      ...(swarm.search === 'priorities' ? priorities(context) : []),
-      ...secondAct(swarm),
-    ],
+    steps:
+      swarm.profile === 'all'
+        ? compactSteps(context, swarm)
+        : [
+            ...starts(context),
+            ...writes(context),
+            ...(swarm.profile === 'sessions' ? drawSessions(context) : []),
+            ...disturbances(context, swarm),
+            ...(swarm.search === 'priorities' ? priorities(context) : []),
+            ...secondAct(swarm),
+          ],
     ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
   };
@@ -132,10 +135,14 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
   const { choices, ids } = context;
   const { znodes = null, clients, core, tickTime } = swarm;
   const faults = disturbances(context, swarm);
-  const timed = withoutThens({ zablab: 1, ensemble: { servers: ids.length }, steps: faults }).steps.flatMap((step) => {
-    const us = knownUs(step);
-    return us === null ? [] : [{ atMs: Math.ceil(us / 1_000), forMs: 'for' in step ? micros(step.for ?? '0s') / 1_000 : 0 }];
-  });
+  const timed = withoutThens({ zablab: 1, ensemble: { servers: ids.length }, steps: faults }).steps.flatMap(
+    (step) => {
+      const us = knownUs(step);
+      return us === null
+        ? []
+        : [{ atMs: Math.ceil(us / 1_000), forMs: 'for' in step ? micros(step.for ?? '0s') / 1_000 : 0 }];
+    },
+  );
   const lastMs = Math.max(FIRST_ACT_MS_MIN, ...timed.map(({ atMs, forMs }) => Math.ceil(atMs + forMs) + 200));
   const busyMs = Math.min(swarm.busyMs, lastMs);
   const drawMs = (): number =>
@@ -147,7 +154,9 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
   return [
     ...starts(context),
     ...writes({ ...context, swarm: { ...swarm, busyMs } }),
-    ...(znodes === null ? [] : drawZnodeSteps({ ...znodes, choices, ids, clients: visitors, tickTime }, znodes.visits, drawMs)),
+    ...(znodes === null
+      ? []
+      : drawZnodeSteps({ ...znodes, choices, ids, clients: visitors, tickTime }, znodes.visits, drawMs)),
     ...(swarm.search === undefined ? timed : []).flatMap(({ atMs }) => writesAround(context, atMs, busyMs)),
     ...faults,
     { at: ms(busyMs), settle: core },
@@ -160,7 +169,12 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
       }),
     ),
     ...(znodes === null
-      ? ids.map((through): AuthoredStep => ({ after: `clientAnswered by ${clients + 1}`, read: { path: '/a', through, client: 1 + (through % clients) } }))
+      ? ids.map(
+          (through): AuthoredStep => ({
+            after: `clientAnswered by ${clients + 1}`,
+            read: { path: '/a', through, client: 1 + (through % clients) },
+          }),
+        )
       : auditOf(visitors, znodes.paths, clients + 1)),
   ];
 }
@@ -196,7 +210,14 @@ function secondAct(swarm: Swarm): readonly AuthoredStep[] {
  * an answer of a server that lost power, and does not learn that none will come.
  */
 const freshWriters = ({ core, profile, ensemble }: Swarm): readonly (number | 'leader' | 'a follower')[] =>
-  profile === 'all' ? [ensemble?.leaderServes === false ? 'a follower' : 'leader'] : ['leader', ...core.slice(0, 2)];
+  profile === 'all' ? [lastWriterOf(ensemble ?? {}, core)] : ['leader', ...core.slice(0, 2)];
+
+/** @returns The server through which the last write of a run goes. */
+export const lastWriterOf = (
+  { standalone, leaderServes }: { readonly standalone?: boolean; readonly leaderServes?: boolean },
+  [first = 1]: readonly number[],
+): number | 'leader' | 'a follower' =>
+  standalone === true ? first : leaderServes === false ? 'a follower' : 'leader';
 
 /** Extra time for slow disk operations and messages that were under way when the faults ended. */
 const LEFT_OVER_MS = 10_000;

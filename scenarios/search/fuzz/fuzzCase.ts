@@ -67,11 +67,12 @@ export function playDrawn(
     parts: { isIncomparable, skipsOutages: true, ...(early === null ? {} : { properties: [lastFault] }) },
     isOver(run) {
       onLook?.(run);
-      return isAudited ? audit.isOver(run) : (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
+      return isAudited
+        ? audit.isOver(run)
+        : (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
     },
   });
   const { failure, isCutShort, run } = played;
-  const verdict =
-    failure !== null || isCutShort ? null : (early?.verdictOf(run) ?? audit.verdictOf(run));
+  const verdict = failure !== null || isCutShort ? null : (early?.verdictOf(run) ?? audit.verdictOf(run));
   return { seed, swarm, story, resolved, played, verdict };
 }

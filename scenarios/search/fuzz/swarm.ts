@@ -91,10 +91,16 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
 export const releaseOf = (
   { release = DEFAULT_RELEASE, isAlsoInNewest }: Pick<FuzzOptions, 'release' | 'isAlsoInNewest'>,
   seed: string,
-): Release => (isAlsoInNewest === true && new RandomChoices(seed, 'release').chance(50) ? DEFAULT_RELEASE : release);
+): Release =>
+  isAlsoInNewest === true && new RandomChoices(seed, 'release').chance(50) ? DEFAULT_RELEASE : release;
 
 /** @returns What `--bug` alone means for a search. */
-export const optionsOfBug = ({ release, variants, needs, needsRelease }: Bug): Pick<FuzzOptions, 'release' | 'variants' | 'isAlsoInNewest'> => ({
+export const optionsOfBug = ({
+  release,
+  variants,
+  needs,
+  needsRelease,
+}: Bug): Pick<FuzzOptions, 'release' | 'variants' | 'isAlsoInNewest'> => ({
   release,
   variants: needs === undefined ? variants : [...variants, needs],
   isAlsoInNewest: release !== DEFAULT_RELEASE && variants.length > 0 && needsRelease !== true,

@@ -62,7 +62,11 @@ export interface SwarmSettings {
   /** Length of the first act in milliseconds. */
   readonly busyMs: number;
   /** Only in the profile `all`: the requests for znodes; null: there are none. */
-  readonly znodes?: { readonly paths: readonly string[]; readonly kinds: readonly number[]; readonly visits: number } | null;
+  readonly znodes?: {
+    readonly paths: readonly string[];
+    readonly kinds: readonly number[];
+    readonly visits: number;
+  } | null;
   /** Only in the profile `all`: further settings of the ensemble. */
   readonly ensemble?: Partial<AuthoredServerList>;
   /** The quorum of servers that gets no faults in the second act. */

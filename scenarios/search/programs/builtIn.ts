@@ -15,7 +15,11 @@ import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
 import { programSubject } from './programSubject.ts';
 
 /** Runs a program that waits for nothing but its clients. */
-export type PlayMain = (main: Main, story: Scenario, options: ProgramRunOptions) => Promise<Played<ProgramEnd>>;
+export type PlayMain = (
+  main: Main,
+  story: Scenario,
+  options: ProgramRunOptions,
+) => Promise<Played<ProgramEnd>>;
 
 export type ClientsOptions = Omit<FuzzOptions, 'profile'>;
 

@@ -31,7 +31,15 @@ export function programSubject(runner: ProgramRunner): Subject {
       const played = await runner.play(drawn, {});
       const { events, digest, history, verdicts } = played;
       const failure = failureOf(played, drawn);
-      return { failure, events, digest, requests: history.length, verdicts, convergence: null, isCutShort: false };
+      return {
+        failure,
+        events,
+        digest,
+        requests: history.length,
+        verdicts,
+        convergence: null,
+        isCutShort: false,
+      };
     },
     async shrink(drawn, property, options) {
       // When a step happens depends on the program, so the shrinker does not learn it from a run of the story.
@@ -40,7 +48,9 @@ export function programSubject(runner: ProgramRunner): Subject {
       let next = attempts.next();
       while (next.done !== true) {
         const candidate = { ...drawn, story: next.value.story };
-        const played = isPlayable(candidate.story) ? await runner.play(candidate, { isIncomparable: true }) : null;
+        const played = isPlayable(candidate.story)
+          ? await runner.play(candidate, { isIncomparable: true })
+          : null;
         next = attempts.next(played === null ? null : failureOf(played, candidate));
       }
       return next.value;
@@ -48,13 +58,16 @@ export function programSubject(runner: ProgramRunner): Subject {
     async exhibit(drawn, property) {
       const recorder = new StoryRecorder();
       const failure = failureOf(await runner.play(drawn, { recorder }), drawn);
-      return failure?.property === property && recorder.story !== null ? { story: recorder.story, failure } : null;
+      return failure?.property === property && recorder.story !== null
+        ? { story: recorder.story, failure }
+        : null;
     },
   };
 }
 
 /** A program makes the requests, and can be paused only at a known time. */
-const isPlayable = ({ steps }: Scenario): boolean => steps.every((step) => !('pauseClient' in step) || 'at' in step);
+const isPlayable = ({ steps }: Scenario): boolean =>
+  steps.every((step) => !('pauseClient' in step) || 'at' in step);
 
 /** Keeps a run as a story with its inputs. */
 class StoryRecorder implements InputRecorder {
@@ -70,7 +83,8 @@ class StoryRecorder implements InputRecorder {
   };
 
   end: InputRecorder['end'] = ({ t }) => {
-    if (this.story !== null) this.story = { ...this.story, recorded: this.recorded, until: `${Math.max(1, t)}us` };
+    if (this.story !== null)
+      this.story = { ...this.story, recorded: this.recorded, until: `${Math.max(1, t)}us` };
   };
 
   keep(): void {}

@@ -12,18 +12,18 @@ import { type Renaming, renameInStep } from './renameServers.ts';
 import type { Search, Trying } from './search.ts';
 
 export function* simplifyConfiguration(search: Search): Trying {
-  (yield* dropTexts(search));
-  (yield* dropServers(search));
-  (yield* renumber(search));
-  (yield* dropSettings(search));
-  (yield* dropVariants(search));
-  (yield* plainDisks(search));
+  yield* dropTexts(search);
+  yield* dropServers(search);
+  yield* renumber(search);
+  yield* dropSettings(search);
+  yield* dropVariants(search);
+  yield* plainDisks(search);
 }
 
 /** Fields that describe the original story. They do not affect the run. */
 function* dropTexts(search: Search): Trying {
   const { expect, ...story } = search.story;
-  if ((expect ?? []).length > 0) (yield* search.take(story));
+  if ((expect ?? []).length > 0) yield* search.take(story);
 }
 
 const idsOf = (story: Scenario): readonly number[] => listServers(story.ensemble).map(({ id }) => id);
@@ -46,12 +46,15 @@ function* takeFewer(search: Search, sets: readonly (readonly number[])[]): Tryin
     const left = idsOf(story).filter((id) => !gone.includes(id));
     // With new ids the servers draw other delays, so the story may break with either.
     const fewer = withServers(story, (id) => (gone.includes(id) ? null : id));
-    if (((yield* search.take(withServers(fewer, (id) => left.indexOf(id) + 1)))) || ((yield* search.take(fewer)))) return true;
+    if ((yield* search.take(withServers(fewer, (id) => left.indexOf(id) + 1))) || (yield* search.take(fewer)))
+      return true;
     // With random delays every change shifts all delays. Another seed may break the property when this one no
     // longer does.
     for (const seed of isConstant(story) ? [] : ['2', '3', '4'])
-      if ((yield* search.take({ ...withServers(fewer, (id) => left.indexOf(id) + 1), seed }))) return true;
-    for (const instead of left) if ((yield* search.take(withServers(story, (id) => (gone.includes(id) ? null : id), instead)))) return true;
+      if (yield* search.take({ ...withServers(fewer, (id) => left.indexOf(id) + 1), seed })) return true;
+    for (const instead of left)
+      if (yield* search.take(withServers(story, (id) => (gone.includes(id) ? null : id), instead)))
+        return true;
   }
   return false;
 }
@@ -60,7 +63,7 @@ function* takeFewer(search: Search, sets: readonly (readonly number[])[]): Tryin
 function* renumber(search: Search): Trying {
   if (!isServerList(search.story.ensemble)) return;
   const ids = idsOf(search.story);
-  (yield* search.take(withServers(search.story, (id) => ids.indexOf(id) + 1)));
+  yield* search.take(withServers(search.story, (id) => ids.indexOf(id) + 1));
 }
 
 /**
@@ -122,29 +125,30 @@ function* dropSettings(search: Search): Trying {
   if (tickTime !== undefined && tickTime !== TICK_MS) {
     const times = TICK_MS / tickTime;
     for (const changes of [none, { tickTime: undefined }])
-      (yield* search.take(withEnsemble(slower(search.story, times), changes), Math.max(times, 1)));
+      yield* search.take(withEnsemble(slower(search.story, times), changes), Math.max(times, 1));
   }
-  (yield* search.take(withEnsemble(search.story, none), 2));
+  yield* search.take(withEnsemble(search.story, none), 2);
   for (const key of settings) {
-    (yield* search.take(withEnsemble(search.story, { [key]: undefined }), 2));
+    yield* search.take(withEnsemble(search.story, { [key]: undefined }), 2);
     // With longer default time-outs the faults must last longer.
-    if (LIMITS.includes(key)) (yield* search.take(withEnsemble(slower(search.story, 2), { [key]: undefined }), 4));
+    if (LIMITS.includes(key))
+      yield* search.take(withEnsemble(slower(search.story, 2), { [key]: undefined }), 4);
     // A voter in the place of an observer.
-    if (key === 'observers') (yield* dropObservers(search));
+    if (key === 'observers') yield* dropObservers(search);
     const value = ({ ...search.story.ensemble } as Fields)[key];
     if (typeof value === 'number' && COUNTS.includes(key))
       for (const less of smaller(value))
-        if ((yield* search.take(withEnsemble(search.story, { [key]: less }), 2))) break;
+        if (yield* search.take(withEnsemble(search.story, { [key]: less }), 2)) break;
   }
-  (yield* search.take(withEnsemble(search.story, { groups: undefined, weights: undefined })));
-  (yield* search.take(withEnsemble(search.story, { release: undefined })));
+  yield* search.take(withEnsemble(search.story, { groups: undefined, weights: undefined }));
+  yield* search.take(withEnsemble(search.story, { release: undefined }));
 }
 
 function* dropObservers(search: Search): Trying {
   const { observers = [] } = search.story.ensemble as { readonly observers?: readonly number[] };
   for (const one of observers) {
     const left = observers.filter((other) => other !== one);
-    (yield* search.take(withEnsemble(search.story, { observers: left.length === 0 ? undefined : left })));
+    yield* search.take(withEnsemble(search.story, { observers: left.length === 0 ? undefined : left }));
   }
 }
 
@@ -169,7 +173,7 @@ const TIMES: readonly string[] = ['at', 'wait', 'for', 'apart', 'every', 'from',
 function* dropVariants(search: Search): Trying {
   for (const one of search.story.ensemble.variants ?? []) {
     const left = (search.story.ensemble.variants ?? []).filter((other) => other !== one);
-    (yield* search.take(withEnsemble(search.story, { variants: left.length === 0 ? undefined : left })));
+    yield* search.take(withEnsemble(search.story, { variants: left.length === 0 ? undefined : left }));
   }
 }
 
@@ -178,17 +182,17 @@ function* plainDisks(search: Search): Trying {
   const { ensemble } = search.story;
   if (!isServerList(ensemble)) return;
   const servers = listServers(ensemble);
-  (yield* search.take(
+  yield* search.take(
     withEnsemble(search.story, {
       servers: shortest(servers.map(({ id, role }) => changed({ id }, { role }))),
     }),
-  ));
+  );
   for (const [index, server] of servers.entries()) {
     for (const key of Object.keys(server).filter((one) => one !== 'id'))
-      (yield* search.take(
+      yield* search.take(
         withEnsemble(search.story, {
           servers: shortest(servers.with(index, changed(server, { [key]: undefined }))),
         }),
-      ));
+      );
   }
 }

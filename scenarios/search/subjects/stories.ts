@@ -64,7 +64,10 @@ export function storySubject(own: Scenario): Subject {
       if (failure !== null || isCutShort) return outcomeOf(played, null);
       const verdict = audit.verdictOf(run);
       const isOwn = verdict.kind === 'unrecoverable' && !frame.recovers;
-      return outcomeOf(played, isOwn ? { ...verdict, because: { id: 'fuzz.ownFaults', params: {} } } : verdict);
+      return outcomeOf(
+        played,
+        isOwn ? { ...verdict, because: { id: 'fuzz.ownFaults', params: {} } } : verdict,
+      );
     },
   };
 }
@@ -85,6 +88,9 @@ export function invariantSubject(
     ...ofStories(parts),
     draw: (seed) => ({ story: numberIn(seed) === 1 ? own : addTo(frame, seed, added), kept: 0 }),
     play: ({ story }) =>
-      outcomeOf(playStory(resolveScenario(story), { property: invariant.name, parts, eventsMax: frame.eventsMax }), null),
+      outcomeOf(
+        playStory(resolveScenario(story), { property: invariant.name, parts, eventsMax: frame.eventsMax }),
+        null,
+      ),
   };
 }

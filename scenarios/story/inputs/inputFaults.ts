@@ -76,7 +76,7 @@ export class InputFaults {
     );
   }
 
-  /** Any client that knows the id of a session can take it over and close it. */
+  /** As recordings of earlier releases have it: another client takes the session over and closes it. */
   private expire({ session: id, connection, server }: Extract<LiveInput, { kind: 'expire' }>) {
     const session = { id, password: passwordOf(id) };
     // A client that has seen nothing may connect to any server.

@@ -60,7 +60,12 @@ export const RECORDED_BYTES_MAX = 104_857_600;
 export function authoredInput(input: LiveInput, place: InputPlace): AuthoredInput {
   switch (input.kind) {
     case 'bytes':
-      return { ...place, connection: input.connection, server: input.server, bytes: toBase64Url(input.bytes) };
+      return {
+        ...place,
+        connection: input.connection,
+        server: input.server,
+        bytes: toBase64Url(input.bytes),
+      };
     case 'closed':
       return { ...place, connection: input.connection, closed: true };
     case 'do':

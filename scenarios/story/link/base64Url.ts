@@ -7,7 +7,8 @@ export function toBase64Url(bytes: Uint8Array): string {
   for (let at = 0; at < bytes.length; at += 3) {
     const word = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
     const letters = Math.min(3, bytes.length - at) + 1;
-    for (let letter = 0; letter < letters; letter++) text += ALPHABET.charAt((word >> (18 - 6 * letter)) & 63);
+    for (let letter = 0; letter < letters; letter++)
+      text += ALPHABET.charAt((word >> (18 - 6 * letter)) & 63);
   }
   return text;
 }

@@ -89,6 +89,8 @@ export const interventionsInEnglish = {
   'intervention.binary': () => 'data that is not UTF-8 works only in zablab shell',
   'intervention.noSession': (p: { session: string }) => `there is no session ${p.session}`,
   'intervention.noLeader': () => 'no session can end while there is no leader',
+  'intervention.notCommitted': () =>
+    'the leader has not committed the end of the session yet: it lacks a quorum, or disks are slow',
   'intervention.portInUse': (p: { server: number; port: number }) =>
     `clients cannot reach server ${p.server}: another process uses its port ${p.port}`,
   'intervention.unknownVerb': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>

@@ -120,7 +120,7 @@ export const requestsInEnglish = {
   'told.requestAnswered': (p: { client: Client; server: number; request: ServiceRequest; reply: Reply }) =>
     p.reply.error === 'OK'
       ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${found(p.reply)} (server at ${zxid(p.reply.zxid)})`
-      : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error} (server at ${zxid(p.reply.zxid)})`,
+      : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error}${p.reply.zxid < 0 ? '' : ` (server at ${zxid(p.reply.zxid)})`}`,
   'told.requestLost': (p: { client: Client; server: number; request: ServiceRequest; isWrite: boolean }) =>
     `${subject(p.client)} gets no answer from server ${p.server}: ${requestText(p.request)}${p.isWrite ? '; it may or may not have been applied' : ''}`,
   'told.watchFired': (p: { client: Client; event: WatchEvent; isLate: boolean }) =>
@@ -144,6 +144,8 @@ export const requestsInEnglish = {
     isLocal: boolean;
   }) =>
     `${p.isLocal ? 'Server' : 'Leader'} ${p.server} ${p.isLocal ? 'ends' : 'decides to end'} ${ofClient(p.client, p.session)}: it has heard nothing for ${duration(p.silentMs * 1_000)}, and the timeout is ${duration(p.timeoutMs * 1_000)}`,
+  'told.expiryForced': (p: { server: number; client: Holder; session: string }) =>
+    `Server ${p.server} is made to end ${ofClient(p.client, p.session)} before its timeout`,
   'told.expiryCommitted': (p: { server: number; client: Holder; session: string; zxid: number }) =>
     `Server ${p.server} commits ${zxid(p.zxid)}: ${ofClient(p.client, p.session)} has expired`,
   'told.clientAhead': (p: { client: Client; server: number; seen: number; zxid: number }) =>

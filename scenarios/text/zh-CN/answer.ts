@@ -49,7 +49,8 @@ function whenOf({ after, before }: AddedCause): string {
 export const answerInChinese: Translation<typeof answerInEnglish> = {
   'answer.if': ({ property: name, causes, hasRequests }) => {
     const harm = harms[name] ?? `违反“${propertiesInChinese['property.name']({ name })}”`;
-    if (causes.length > 0) return `如果${causes.map((one) => whenOf(one) + whatOf(one)).join('；并且')}，就会${harm}`;
+    if (causes.length > 0)
+      return `如果${causes.map((one) => whenOf(one) + whatOf(one)).join('；并且')}，就会${harm}`;
     return `不增加任何故障，${hasRequests ? '只要客户端发出请求' : '故事本身'}就会${harm}`;
   },
 };

@@ -15,7 +15,10 @@ function inRounds(
   ];
 }
 
-function drawChange({ choices }: DisturbanceContext, asked: { by: number; through?: number }): AuthoredAction {
+function drawChange(
+  { choices }: DisturbanceContext,
+  asked: { by: number; through?: number },
+): AuthoredAction {
   const path = choices.pick(PATHS);
   return choices.pick<AuthoredAction>([
     { create: { path, ...asked } },
@@ -42,7 +45,12 @@ export function movingClients(context: DisturbanceContext): readonly AuthoredSte
     // With a short session, the client gives up on a server that still has its request.
     const isLong = swarm.maxSessionTimeout !== undefined && slow === from;
     const lags = others(ids, [slow]).map((id) =>
-      thenAfter(0, isLong ? { delay: [slow, id], ways: 'one', latency: '1100ms', for: '20ms' } : { delay: [id, slow], latency: '60ms', for: '200ms' }),
+      thenAfter(
+        0,
+        isLong
+          ? { delay: [slow, id], ways: 'one', latency: '1100ms', for: '20ms' }
+          : { delay: [id, slow], latency: '60ms', for: '200ms' },
+      ),
     );
     return [
       { at, ...read(from, true) },
@@ -69,7 +77,15 @@ export function changesDuringSnapshots(context: DisturbanceContext): readonly Au
       return choices.chance(15) ? { closeSession: { by } } : drawChange(context, { by, through });
     });
     return [
-      ...slow.map((id): AuthoredStep => ({ at, slowDisk: id, latency: ms(latency), operations: ['save'], for: '300ms' })),
+      ...slow.map(
+        (id): AuthoredStep => ({
+          at,
+          slowDisk: id,
+          latency: ms(latency),
+          operations: ['save'],
+          for: '300ms',
+        }),
+      ),
       ...changes.map((change) => thenAfter(choices.below(15), change)),
       thenAfter(2 * latency + choices.below(100), { restart: choices.chance(50) ? slow : ids }),
     ];

@@ -23,7 +23,9 @@ export function comeback(context: DisturbanceContext): readonly AuthoredStep[] {
     return true;
   };
   const only = (some: readonly number[]): AuthoredAction =>
-    some.length === ids.length ? { heal: 'all' } : { partition: [some, ...others(ids, some).map((id) => [id])] };
+    some.length === ids.length
+      ? { heal: 'all' }
+      : { partition: [some, ...others(ids, some).map((id) => [id])] };
   const write = (through: number): AuthoredAction => drawWrite(context, through);
 
   add(85, 0, write(first));
@@ -62,9 +64,18 @@ export function comeback(context: DisturbanceContext): readonly AuthoredStep[] {
 /** The first leader was not synchronised before, so its first event of each kind is the one of its return. */
 function interruption(context: DisturbanceContext, learner: number, leader: number): readonly AuthoredStep[] {
   const { choices, ids } = context;
-  const event = choices.pick(['epochAccepted', 'syncReceived', 'syncReceived', 'syncReceived', 'newLeaderAcked']);
+  const event = choices.pick([
+    'epochAccepted',
+    'syncReceived',
+    'syncReceived',
+    'syncReceived',
+    'newLeaderAcked',
+  ]);
   const nth = event === 'epochAccepted' ? '2nd ' : '';
-  const moment = { after: `${nth}${event} by ${learner}`, wait: `${choices.chance(60) ? 0 : choices.below(8_000)}us` };
+  const moment = {
+    after: `${nth}${event} by ${learner}`,
+    wait: `${choices.chance(60) ? 0 : choices.below(8_000)}us`,
+  };
   const fault = choices.pick<AuthoredAction>([
     { reset: [learner, leader] },
     { reset: [learner, leader] },
@@ -74,7 +85,13 @@ function interruption(context: DisturbanceContext, learner: number, leader: numb
   ]);
   // Packets of a synchronisation are sent together, so a fault falls between two only if the later one is held.
   const message = { type: choices.pick(['commit', 'newLeader', 'newLeader'] as const) };
-  const held = { after: `2nd epochAccepted by ${learner}`, hold: [leader, learner], message, as: 'return', for: '30ms' } as const;
+  const held = {
+    after: `2nd epochAccepted by ${learner}`,
+    hold: [leader, learner],
+    message,
+    as: 'return',
+    for: '30ms',
+  } as const;
   return [
     ...(event === 'syncReceived' && choices.chance(50) ? [held] : []),
     { ...moment, ...fault },

@@ -183,7 +183,8 @@ export const HELD_MESSAGES = [
 /** One message arrives late, and with it all later messages of its connection. */
 export function hold(context: DisturbanceContext): readonly AuthoredStep[] {
   const { choices, swarm } = context;
-  const held = swarm.profile === 'elections' && choices.chance(60) ? (['notification'] as const) : HELD_MESSAGES;
+  const held =
+    swarm.profile === 'elections' && choices.chance(60) ? (['notification'] as const) : HELD_MESSAGES;
   return [
     when(drawMoment(context), {
       hold: drawPair(context),

@@ -17,20 +17,23 @@ export class CommandError extends Error {
   }
 }
 
+/** As in Java, only ASCII spaces separate words. */
+const unindented = (text: string): string => text.replace(/^[ \t-\r]+/, '');
+
 /** Quotes, single or double, keep a word together where they begin it; elsewhere they are characters like any other. */
 export function wordsOf(line: string): readonly string[] {
   const words: string[] = [];
-  let rest = line.trimStart();
+  let rest = unindented(line);
   while (rest !== '') {
     const quote = rest.startsWith('"') || rest.startsWith("'") ? rest.charAt(0) : '';
-    const end = quote === '' ? rest.search(/\s/) : rest.indexOf(quote, 1);
+    const end = quote === '' ? rest.search(/[ \t-\r]/) : rest.indexOf(quote, 1);
     if (quote !== '' && end === -1) {
       // A quote that is never closed is dropped.
-      rest = rest.slice(1).trimStart();
+      rest = unindented(rest.slice(1));
       continue;
     }
     words.push(rest.slice(quote.length, end === -1 ? undefined : end));
-    rest = end === -1 ? '' : rest.slice(end + quote.length).trimStart();
+    rest = end === -1 ? '' : unindented(rest.slice(end + quote.length));
   }
   return words;
 }

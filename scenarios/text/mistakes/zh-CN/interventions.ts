@@ -54,6 +54,7 @@ export const interventionsInChinese: Translation<typeof interventionsInEnglish> 
   'intervention.binary': () => '非 UTF-8 的数据只能用于 zablab shell',
   'intervention.noSession': (p) => `没有会话 ${p.session}`,
   'intervention.noLeader': () => '没有领导者时，会话无法结束',
+  'intervention.notCommitted': () => '领导者尚未提交会话的结束：它没有法定人数，或磁盘很慢',
   'intervention.portInUse': (p) => `客户端无法连接服务器 ${p.server}：端口 ${p.port} 已被其他进程占用`,
   'intervention.unknownVerb': (p) =>
     p.suggestion === null

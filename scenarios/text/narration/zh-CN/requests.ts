@@ -118,7 +118,7 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
   'told.requestAnswered': (p) =>
     p.reply.error === 'OK'
       ? `服务器 ${p.server} 答复${amid(clientText(p.client))}：${requestText(p.request)}${found(p.reply)}（服务器在 ${zxid(p.reply.zxid)}）`
-      : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}（服务器在 ${zxid(p.reply.zxid)}）`,
+      : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : `（服务器在 ${zxid(p.reply.zxid)}）`}`,
   'told.requestLost': (p) =>
     `${after(clientText(p.client))}没有得到服务器 ${p.server} 的答复：${requestText(p.request)}${p.isWrite ? '；它可能已执行，也可能没有' : ''}`,
   'told.watchFired': (p) =>
@@ -135,6 +135,8 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
       : `服务器 ${p.server} 告诉${amid(clientText(p.client))}：它的会话已过期`,
   'told.sessionExpired': (p) =>
     `${p.isLocal ? '服务器' : '领导者'} ${p.server} ${p.isLocal ? '结束' : '决定结束'}${amid(ofClient(p.client, p.session))}：已有 ${duration(p.silentMs * 1_000)} 没有收到消息，超时为 ${duration(p.timeoutMs * 1_000)}`,
+  'told.expiryForced': (p) =>
+    `服务器 ${p.server} 被要求在超时之前结束${amid(ofClient(p.client, p.session))}`.trimEnd(),
   'told.expiryCommitted': (p) =>
     `服务器 ${p.server} 提交 ${zxid(p.zxid)}：${ofClient(p.client, p.session)}${p.client === null ? ' ' : ''}已过期`,
   'told.clientAhead': (p) =>

@@ -1,0 +1,105 @@
+/** The search without options: what it draws, what it checks, and what it has found in the model itself. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { runChunk } from '../../cli/search/fuzzChunk.ts';
+import { fuzzSetting } from '../../cli/search/fuzzOptions.ts';
+import { newStop } from '../../cli/search/fuzzTask.ts';
+import { subjectOf } from '../../cli/search/subjects.ts';
+import { properties } from '../../model/index.ts';
+import { fuzzCase, playStory, readStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { isFull } from '../support/amount.ts';
+
+const subjectFor = (typed: Parameters<typeof fuzzSetting>[0]) => subjectOf(fuzzSetting(typed).options);
+const chunkOf = (typed: Parameters<typeof fuzzSetting>[0], count: number) =>
+  runChunk({ campaign: '1', from: 0, count, stop: newStop() }, subjectFor(typed));
+
+it('exercises every property, and violates none', async () => {
+  const { failures, fault, exercised = {} } = await chunkOf({}, isFull ? 1_000 : 100);
+  expect({ failures, fault }).toEqual({ failures: [], fault: null });
+  const idle = properties.filter(({ name, mood }) => mood !== 'sometimes' && !((exercised[name] ?? 0) > 0));
+  expect(idle.map(({ name }) => name)).toEqual([]);
+});
+
+it('draws each schedule, programs, znodes and single servers', async () => {
+  const subject = await subjectFor({});
+  const drawn = Array.from({ length: 300 }, (_, index) => subject.draw(`1/${index}`));
+  const seen = drawn.flatMap(({ swarm, program, story }) => [
+    program,
+    ...(swarm?.kinds ?? []),
+    swarm?.znodes && 'znodes',
+    'standalone' in story.ensemble && 'standalone',
+  ]);
+  const schedules = [
+    'comeback',
+    'changingMajorities',
+    'rejoinsDuringWrites',
+    'movingClients',
+    'changesDuringSnapshots',
+    'fork',
+  ];
+  const others = ['flipByte', 'dropPackets', 'znodes', 'standalone', 'random requests', 'rare requests'];
+  expect([...schedules, ...others].filter((name) => !seen.includes(name))).toEqual([]);
+});
+
+it.each([
+  ['1208', 'no ephemeral outlives its session'],
+  ['4394', 'no bad state'],
+])('--bug %s needs no other option', async (bug, property) => {
+  expect((await chunkOf({ bug }, 25)).failures.map(({ failure }) => failure.property)).toContain(property);
+});
+
+it('searches for the variant of an old release in the newest release, too, unless a release is given', async () => {
+  const releasesOf = async (typed: Parameters<typeof fuzzSetting>[0]) => {
+    const subject = await subjectFor(typed);
+    return new Set(
+      Array.from({ length: 20 }, (_, index) => subject.draw(`1/${index}`).story.ensemble.release),
+    );
+  };
+  expect(await releasesOf({ bug: '4643' })).toEqual(new Set(['3.8.0', '3.9.5']));
+  expect(await releasesOf({ bug: '4643', release: '3.8.0' })).toEqual(new Set(['3.8.0']));
+  expect(await releasesOf({ bug: '3104' })).toEqual(new Set(['3.4.9']));
+});
+
+it('`everything` is another name of `writes`', () => {
+  const digestOf = (profile: 'writes' | 'everything') =>
+    fuzzCase({ profile }, '1/3').played.run.world.digest();
+  expect(digestOf('everything')).toBe(digestOf('writes'));
+});
+
+describe('stories that it has found in the sound model', () => {
+  const violatedBy = (story: Omit<Scenario, 'zablab'>) =>
+    playStory(resolveScenario({ zablab: 1, ...story })).failure?.property ?? null;
+  const ensemble = { servers: 1, standalone: true };
+  const start = { at: '0s', start: 'all' } as const;
+  const write = (at: string) => ({ at, write: { path: '/x', value: '1', through: 1 } });
+
+  it('a standalone server owes no leader', () => {
+    expect(violatedBy({ ensemble, steps: [start], until: '10m' })).toBeNull();
+  });
+
+  it('a standalone server uses the zxid of a lost transaction again', () => {
+    const steps = [start, write('0s'), write('0s'), { after: 'proposed', restart: 1 }, write('3s')];
+    expect(violatedBy({ ensemble, steps, until: '10s' })).toBeNull();
+  });
+
+  it('a standalone server ends when it cannot write its log, except with ZOOKEEPER-2247', () => {
+    const kept = (at: string) => ({ at, write: { ...write(at).write, session: 'kept' as const } });
+    const steps: Scenario['steps'] = [
+      start,
+      kept('0s'),
+      { at: '1s', failDisk: 1, operations: ['sync'], failures: 1 },
+      kept('1s'),
+    ];
+    expect(violatedBy({ ensemble, steps, until: '20m' })).toBeNull();
+    expect(violatedBy({ ensemble: { ...ensemble, variants: ['ZOOKEEPER-2247'] }, steps, until: '20m' })).toBe(
+      'a write is answered',
+    );
+  });
+
+  it('a late acknowledgement on an old connection does not count', () => {
+    const { scenario } = readStory(readFileSync('test/fuzz/lateAcknowledgement.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+    const withBug = { ...scenario, ensemble: { ...scenario.ensemble, variants: ['ack-outlives-log'] } };
+    expect(violatedBy(withBug)).toBe('truncation durability');
+  });
+});

@@ -189,7 +189,8 @@ export function summaryLines(
     ...heldTexts(verdicts, isDetailed, context, paint),
   ];
   const requests = summary.requests === 0 ? [] : [context.text({ id: 'fuzz.requests', params: summary })];
-  const hasRecovery = summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0;
+  // Runs of programs and invariants have no second part.
+  const hasRecovery = summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 || (isOfModel && summary.requests === 0);
   return [
     '',
     ...interrupted,

@@ -229,7 +229,7 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
     ['fuzz', '--page', 'example'],
     /^zablab: --page: expected an address such as https:\/\/…, found "example"$/,
   ],
-  [['fuzz', 'everything'], /unexpected argument "everything": "zablab fuzz" takes only options/],
+  [['fuzz', 'everything'], /no story and no file is named "everything"/],
   [['fuzz', '--profile'], /^zablab: "--profile" needs a value: --profile split-brain$/],
   [['replay'], /^zablab: missing capsule: give one/],
   [

@@ -154,7 +154,7 @@ describe('a capsule file', () => {
     readdirSync(join(folder.path, 'zablab-failures')).filter((name) => name.endsWith('.zsim'));
 
   it('is saved under a descriptive name, and only once', () => {
-    expect(capsules()[0]).toMatch(/^everything-half-is-a-quorum-3-9-5-a-b-\d-[a-z-]+\.zsim$/);
+    expect(capsules()[0]).toMatch(/^all-half-is-a-quorum-3-9-5-a-b-\d-[a-z-]+\.zsim$/);
     // The same campaign has been run several times by now.
     expect(capsules().filter((name) => name.endsWith('-2.zsim'))).toEqual([]);
     expect(
@@ -280,7 +280,7 @@ describe('a capsule as a story', () => {
 });
 
 it('shrinks a story that ends earlier after steps are removed', async () => {
-  const { code, out } = await type(['fuzz', '--bug', 'deliver-at-proposal', '--only', '47']);
+  const { code, out } = await type(['fuzz', '--bug', 'deliver-at-proposal', '--profile', 'writes', '--only', '47']);
   expect(code).toBe(1);
   expect(out).toMatch(/^shrunk {2}from \d+ steps to \d/m);
 });
@@ -329,7 +329,7 @@ describe('zablab fuzz, without a failure', () => {
   it('exits with 0, and creates no folder', async () => {
     const { code, out, err } = await type(['fuzz', '--runs', '2', '--servers', '3', '--out', 'nothing']);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toMatch(/^properties {2}✓ all \d+ held in every run$/m);
+    expect(out).toMatch(/^properties {2}✓ \d+ held(, \d+ not exercised)?$/m);
     expect(existsSync(join(folder.path, 'nothing'))).toBe(false);
   });
 

@@ -42,7 +42,8 @@ describe('help pages', () => {
   it.each(commands)('the page of $name describes its options', async ({ name: command, options }) => {
     for (const lang of ['en', 'zh-CN']) {
       const { out } = await zablab(['help', command, '--lang', lang]);
-      for (const option of Object.keys(options).map(optionName)) expect(out).toContain(`  ${option}`);
+      for (const [key, option] of Object.entries(options))
+        expect(out.includes(`  ${optionName(key)}`), key).toBe(!('isUnlisted' in option));
     }
   });
 

@@ -99,7 +99,7 @@ describe.concurrent('the command', () => {
     child.stderr.once('data', () => child.kill('SIGINT'));
     const code = await new Promise((settle) => child.on('close', settle));
     expect(code).toBe(130);
-    expect(JSON.parse(out)).toMatchObject({ profile: 'everything', interrupted: true, ok: false });
+    expect(JSON.parse(out)).toMatchObject({ profile: 'all', interrupted: true, ok: false });
     expect(readdirSync(folder.path)).not.toContain('zablab-failures');
   });
 

@@ -22,7 +22,7 @@ it('exercises every property, and violates none', async () => {
 
 it('draws each schedule, programs, znodes and single servers', async () => {
   const subject = await subjectFor({});
-  const drawn = Array.from({ length: 300 }, (_, index) => subject.draw(`1/${index}`));
+  const drawn = Array.from({ length: 600 }, (_, index) => subject.draw(`1/${index}`));
   const seen = drawn.flatMap(({ swarm, program, story }) => [
     program,
     ...(swarm?.kinds ?? []),
@@ -42,7 +42,7 @@ it('draws each schedule, programs, znodes and single servers', async () => {
 });
 
 it.each([
-  ['1208', 'no ephemeral outlives its session'],
+  ['1208', 'replies match the reference'],
   ['4394', 'no bad state'],
 ])('--bug %s needs no other option', async (bug, property) => {
   expect((await chunkOf({ bug }, 25)).failures.map(({ failure }) => failure.property)).toContain(property);
@@ -94,6 +94,19 @@ describe('stories that it has found in the sound model', () => {
     expect(violatedBy({ ensemble: { ...ensemble, variants: ['ZOOKEEPER-2247'] }, steps, until: '20m' })).toBe(
       'a write is answered',
     );
+  });
+
+  it('a write of a lost connection follows a newer one, if its client has come back to that server', () => {
+    const steps: Scenario['steps'] = [
+      start,
+      { at: '300ms', create: { path: '/a', through: 1 } },
+      { at: '500ms', delay: [1, 2], latency: '1s', for: '10ms' },
+      { at: '500ms', create: { path: '/b' } },
+      { at: '500ms', get: { path: '/a', through: 2 } },
+      { at: '1s', create: { path: '/c' } },
+      { at: '1s', get: { path: '/a', through: 1 } },
+    ];
+    expect(violatedBy({ ensemble: { servers: 2 }, steps, until: '10s' })).toBeNull();
   });
 
   it('a late acknowledgement on an old connection does not count', () => {

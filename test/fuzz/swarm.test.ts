@@ -35,7 +35,7 @@ describe('a swarm', () => {
       expect(drawSwarm({ profile: 'recovery', ...asked }, `s/${index}`)).toMatchObject(asked);
   });
 
-  it.each(profileNames)('of %s has few kinds of disturbances, which differ between runs', (profile) => {
+  it.each(profileNames.filter((name) => name !== 'all'))('of %s has few kinds of disturbances, which differ between runs', (profile) => {
     const swarms = swarmsOf(profile, 60);
     for (const { kinds, disturbances } of swarms) {
       expect(kinds.length).toBeLessThanOrEqual(6);

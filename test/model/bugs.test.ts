@@ -27,6 +27,7 @@ describe('a bug', () => {
       name: 'log-writer-first',
       release: '3.8.0',
       variants: ['log-writer-first'],
+      needsRelease: true,
     });
   });
 

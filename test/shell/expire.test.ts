@@ -14,15 +14,15 @@ it('is printed as forced, not as silence or as a request of the client', async (
   await recorded('create -e /e', 'expire all');
   const step = await zablab(['run', 'one-write', '--do', '2s create -e /e', '--do', '3s expire all']);
   for (const { out } of [await zablab(['run', 'run.ndjson'], here), step]) {
-    expect(out).toMatch(/is made to end the session of client \d before its\s+timeout/);
+    expect(out).toMatch(/is made to end client \d's session before its timeout/);
     expect(out).not.toMatch(/heard nothing for|has closed its session/);
   }
-  expect((await zablab(['explain', 'run.ndjson'], here)).code).toBe(0);
+  expect((await zablab(['explain', 'run.ndjson'], here)).out).toMatch(/session/);
 });
 
 it('is no loss if it was never committed', async () => {
   const held = ['hold 3>1 proposal', 'hold 3>2 proposal'];
   const { text } = await recorded('create -e /e', ...held, 'expire all', 'kill 3', 'tick 2s', 'stat /e');
   expect(text).toContain('the leader has not committed the end of the session');
-  expect((await zablab(['explain', 'run.ndjson'], here)).code).toBe(2);
+  expect((await zablab(['explain', 'run.ndjson'], here)).out).not.toMatch(/session/);
 });

@@ -114,6 +114,8 @@ function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way
   return {
     ...ofPhases,
     ...OF_ROUNDS,
+    // Rounds have time for a sync that is slow now and then, not for disks that are always slow.
+    ...(typeof drawn.disk.sync === 'object' && { disk: { ...OF_ROUNDS.disk, sync: drawn.disk.sync } }),
     kinds: [way],
     ...(OF_CLIENTS.includes(way) && { snapCount: choices.pick([2, 6, 15]), busyMs: 8_000 }),
     ...(way === 'changesDuringSnapshots' && { snapCount: choices.pick([4, 8, 12]) }),

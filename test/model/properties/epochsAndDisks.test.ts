@@ -1,6 +1,5 @@
 /** Properties of epochs, zxids and acknowledgements, with observations written by hand. */
 import { describe, expect, it } from 'vitest';
-import { HELD } from '../../../sim/index.ts';
 import { type LogRecord, makeZxid, type ZabProcess } from '../../../model/index.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader } from '../../../model/properties/acknowledgements.ts';
 import { noBadState } from '../../../model/properties/badStates.ts';
@@ -130,7 +129,7 @@ describe.each([
 describe('acknowledged is synced', () => {
   it('finds an ACK of what is not on disk, and a leader that counts itself too soon', () => {
     const watch = new Watch(acknowledgedIsSynced).stores(1, a).stores(3, a);
-    expect(watch.tell(1, acks(a))).toBe(HELD);
+    expect(watch.tell(1, acks(a))).toBeNull();
     expect(watch.tell(1, acks(b))).toEqual({
       rows: [1],
       values: { server: 1, zxid: b.zxid, synced: a.zxid },
@@ -159,8 +158,8 @@ describe('history before NEWLEADER', () => {
   });
 
   it('is content with a log or a snapshot, and with what a release does not promise', () => {
-    expect(begun().storesEpoch(1, 2).stores(1, a, b).tell(1, acceptsLeader(2))).toBe(HELD);
-    expect(begun().storesEpoch(1, 2).snapshots(1, a, b).tell(1, acceptsLeader(2))).toBe(HELD);
+    expect(begun().storesEpoch(1, 2).stores(1, a, b).tell(1, acceptsLeader(2))).toBeNull();
+    expect(begun().storesEpoch(1, 2).snapshots(1, a, b).tell(1, acceptsLeader(2))).toBeNull();
     const old = begun();
     old.server(1).release = {
       ...old.server(1).release,

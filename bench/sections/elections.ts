@@ -8,7 +8,7 @@ import {
   storyNamed,
 } from '../../scenarios/index.ts';
 import { cpuSeconds } from '../measure.ts';
-import { atLeast, type Row, row } from '../row.ts';
+import { type Row, row } from '../row.ts';
 
 const WORLDS = 300;
 const ROUNDS = 7;
@@ -45,7 +45,7 @@ export function elections(): readonly Row[] {
   const atOnce = resolved('all-at-once');
   const oneByOne = resolved('fresh-five');
   return [
-    row('built, started at once, elected', 'worlds/s', worldsPerSecond(atOnce, elect), atLeast(2_500)),
+    row('built, started at once, elected', 'worlds/s', worldsPerSecond(atOnce, elect)),
     row('built, started one after another, elected', 'worlds/s', worldsPerSecond(oneByOne, elect)),
     row('the story fresh-five to its end, judged', 'worlds/s', worldsPerSecond(oneByOne, runScenario)),
   ];

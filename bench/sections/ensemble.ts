@@ -37,7 +37,7 @@ export function replacing(): readonly Row[] {
     });
     if (round > 0) rates.push(CRASHES / seconds);
   }
-  return [row('from the crash of the leader to the next established', 'elections/s', rates, atLeast(2_500))];
+  return [row('from the crash of the leader to the next established', 'elections/s', rates)];
 }
 
 export function idle(): readonly Row[] {

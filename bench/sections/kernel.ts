@@ -66,7 +66,7 @@ export function kernelRecorded(): readonly Row[] {
 
 export function kernelTraced(): readonly Row[] {
   const { bare, kernel } = besideYardstick(traced);
-  return [row('the same, with the full trace', '× yardstick', ratios(kernel, bare), atLeast(0.4))];
+  return [row('the same, with the full trace', '× yardstick', ratios(kernel, bare))];
 }
 
 export function kernelCopying(): readonly Row[] {

@@ -55,7 +55,10 @@ export function sentAs(
     const one = lost.at(index);
     if (one?.xid !== xid || one.session !== session) continue;
     // A leader knows only which server has a session. If the client has come back to this one, its old write may follow newer ones.
-    const isBack = queues.some(({ caller }) => caller.session === session && caller.server === one.server);
+    const isBack = queues.some(({ caller }) => {
+      const client = caller.session === session ? states.stateOf(caller.process) : null;
+      return client?.kind === 'client' && client.handle?.server === one.server;
+    });
     found.push(isBack ? { ...one, isNumbered: false } : one);
   }
   return found.length === 1 ? (found[0] ?? null) : null;

@@ -103,7 +103,7 @@ describe('stories that it has found in the sound model', () => {
       { at: '500ms', delay: [1, 2], latency: '1s', for: '10ms' },
       { at: '500ms', create: { path: '/b' } },
       { at: '500ms', get: { path: '/a', through: 2 } },
-      { at: '1s', create: { path: '/c' } },
+      { at: '500ms', create: { path: '/c' } },
       { at: '1s', get: { path: '/a', through: 1 } },
     ];
     expect(violatedBy({ ensemble: { servers: 2 }, steps, until: '10s' })).toBeNull();

@@ -17,12 +17,12 @@ it('is printed as forced, not as silence or as a request of the client', async (
     expect(out).toMatch(/is made to end client \d's session before its timeout/);
     expect(out).not.toMatch(/heard nothing for|has closed its session/);
   }
-  expect((await zablab(['explain', 'run.ndjson'], here)).out).toMatch(/session/);
+  expect((await zablab(['explain', 'run.ndjson'], here)).out).toMatch(/^Session \w+ was lost/);
 });
 
 it('is no loss if it was never committed', async () => {
   const held = ['hold 3>1 proposal', 'hold 3>2 proposal'];
   const { text } = await recorded('create -e /e', ...held, 'expire all', 'kill 3', 'tick 2s', 'stat /e');
   expect(text).toContain('the leader has not committed the end of the session');
-  expect((await zablab(['explain', 'run.ndjson'], here)).out).not.toMatch(/session/);
+  expect((await zablab(['explain', 'run.ndjson'], here)).out).not.toMatch(/was lost at/);
 });

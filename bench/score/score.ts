@@ -10,7 +10,7 @@ import { bugTables, isFound, RUNS, type Scored, SEEDS, writePart } from './table
 import type { Task, Trial } from './trial.ts';
 
 const { values, positionals } = parseArgs({
-  options: { mutations: { type: 'boolean' }, seconds: { type: 'string', default: '20' } },
+  options: { mutations: { type: 'boolean' }, seconds: { type: 'string', default: '10' } },
   allowPositionals: true,
 });
 /** The CPU time that the rotation gets for one bug. */

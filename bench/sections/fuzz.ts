@@ -43,10 +43,7 @@ export function fuzzEverything(): readonly Row[] {
     });
     return (EVERYTHING_RUNS * 60) / spent;
   });
-  return [
-    row('the first 500 runs', 'runs/min', [first]),
-    row('later runs', 'runs/min', later),
-  ];
+  return [row('the first 500 runs', 'runs/min', [first]), row('later runs', 'runs/min', later)];
 }
 
 const WORKERS_ROUNDS = 3;

@@ -28,7 +28,8 @@ export async function firstFailure(
     onProgress: ({ runs }) => onProgress(runs),
     onBroken: () => {},
     isInterrupted,
-  }).finally(() => pool.stop());
+  });
+  await pool.stop();
   const first = done.summary.groups[0]?.first;
   if (first === undefined) {
     if (done.fault !== null) throw errorOf(done.fault);

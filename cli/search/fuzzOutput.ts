@@ -190,7 +190,9 @@ export function summaryLines(
   ];
   const requests = summary.requests === 0 ? [] : [context.text({ id: 'fuzz.requests', params: summary })];
   // Runs of programs and invariants have no second part.
-  const hasRecovery = summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 || (isOfModel && summary.requests === 0);
+  const hasRecovery =
+    summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
+    (isOfModel && summary.requests === 0);
   return [
     '',
     ...interrupted,

@@ -42,7 +42,7 @@ export const codeOptions = ({ shown, path }: Program, changes: Changes): CodeOpt
 });
 
 /** zablab's own programs wait for nothing but clients. */
-export const playMain: PlayMain = async (main, story, options) => {
+const playMain: PlayMain = async (main, story, options) => {
   const { end, ...played } = await playProgram(null, main, story, options);
   return { ...played, end: end.type === 'outside' ? { type: 'endless' } : end };
 };

@@ -12,7 +12,6 @@ export type {
   WarningId,
   WarningParams,
   ZooCfgError,
-  ZooCfgFile,
   ZooCfgWarning,
 } from './problem.ts';
 export { propertyNames } from './propertyNames.ts';

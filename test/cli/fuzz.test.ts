@@ -280,7 +280,15 @@ describe('a capsule as a story', () => {
 });
 
 it('shrinks a story that ends earlier after steps are removed', async () => {
-  const { code, out } = await type(['fuzz', '--bug', 'deliver-at-proposal', '--profile', 'writes', '--only', '47']);
+  const { code, out } = await type([
+    'fuzz',
+    '--bug',
+    'deliver-at-proposal',
+    '--profile',
+    'writes',
+    '--only',
+    '47',
+  ]);
   expect(code).toBe(1);
   expect(out).toMatch(/^shrunk {2}from \d+ steps to \d/m);
 });

@@ -34,11 +34,14 @@ const folder = folderWith({
 });
 afterAll(() => folder.remove());
 
+type Found = Record<'answer' | 'link' | 'replay' | 'rerun' | 'capsule', string> & { story: { steps: unknown[] } };
+type Document = { digest: string; properties: unknown[]; failures: [Found] };
+
 const program = await builtProgram();
 const zablab = (line: string) => answerOf(program, line.split(' '), { directory: folder.path });
 const fuzz = async (line: string) => {
   const answer = await zablab(`fuzz ${line} --workers 1 --json`);
-  return { ...answer, document: JSON.parse(answer.out) };
+  return { ...answer, document: JSON.parse(answer.out) as Document };
 };
 const typed = (command: string) => zablab(command.replace(/^zablab /, ''));
 
@@ -81,10 +84,10 @@ describe('a story', () => {
       readFileSync('test/shrink/golden/ack-before-sync.yaml'),
     );
     const { code, out } = await zablab('check all --fuzz 2 --json');
-    const { storySearches, search } = JSON.parse(out);
+    const { storySearches, search } = JSON.parse(out) as Record<string, unknown>;
     expect(code).toBe(1);
     expect(storySearches).toMatchObject([
-      { file: 'all/known.yaml', ok: true, details: expect.stringContaining('not searched') },
+      { file: 'all/known.yaml', ok: true, details: expect.stringContaining('not searched') as string },
       { file: 'all/unsafe.yaml', ok: false },
     ]);
     expect(search).toMatchObject({ file: 'random runs', ok: true });
@@ -99,7 +102,7 @@ describe('a zoo.cfg', () => {
       name: 'agreement',
       mood: 'always',
       held: true,
-      exercised: expect.any(Number),
+      exercised: expect.any(Number) as number,
     });
     expect((await fuzz('zoo.cfg --runs 20 --results results.ndjson')).document.digest).toBe(document.digest);
     await zablab('report results.ndjson --out report.html');
@@ -121,7 +124,7 @@ describe('code', () => {
     expect(code).toBe(1);
     expect(err).not.toContain('printed in each run');
     const [failure] = document.failures;
-    expect(failure).toMatchObject({ kind: 'program', name: expect.stringContaining('KeeperError') });
+    expect(failure).toMatchObject({ kind: 'program', name: expect.stringContaining('KeeperError') as string });
     expect(failure.story.steps.length).toBeLessThan(4);
     expect((await typed(failure.replay)).out).toContain('violated as recorded');
     expect((await typed(`${failure.rerun} --json`)).code).toBe(1);

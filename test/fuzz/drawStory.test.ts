@@ -29,7 +29,10 @@ function draw(profile: ProfileName, index: number): Drawn {
 }
 
 const drawn = Object.fromEntries(
-  profileNames.map((profile) => [profile, Array.from({ length: profile === 'all' ? 400 : 150 }, (_, index) => draw(profile, index))]),
+  profileNames.map((profile) => [
+    profile,
+    Array.from({ length: profile === 'all' ? 400 : 150 }, (_, index) => draw(profile, index)),
+  ]),
 );
 const of = (profile: ProfileName): readonly Drawn[] => drawn[profile] ?? [];
 

@@ -35,14 +35,17 @@ describe('a swarm', () => {
       expect(drawSwarm({ profile: 'recovery', ...asked }, `s/${index}`)).toMatchObject(asked);
   });
 
-  it.each(profileNames.filter((name) => name !== 'all'))('of %s has few kinds of disturbances, which differ between runs', (profile) => {
-    const swarms = swarmsOf(profile, 60);
-    for (const { kinds, disturbances } of swarms) {
-      expect(kinds.length).toBeLessThanOrEqual(6);
-      expect(disturbances).toBeGreaterThanOrEqual(kinds.length);
-    }
-    expect(new Set(swarms.map(({ kinds }) => kinds.toSorted().join())).size).toBeGreaterThan(30);
-  });
+  it.each(profileNames.filter((name) => name !== 'all'))(
+    'of %s has few kinds of disturbances, which differ between runs',
+    (profile) => {
+      const swarms = swarmsOf(profile, 60);
+      for (const { kinds, disturbances } of swarms) {
+        expect(kinds.length).toBeLessThanOrEqual(6);
+        expect(disturbances).toBeGreaterThanOrEqual(kinds.length);
+      }
+      expect(new Set(swarms.map(({ kinds }) => kinds.toSorted().join())).size).toBeGreaterThan(30);
+    },
+  );
 
   it('has any size, observers, weights, small snapshots and small epochs in some runs', () => {
     const swarms = swarmsOf('everything', 200);

@@ -32,7 +32,7 @@ interface RealClient {
   close(): void;
 }
 const { createClient } = createRequire(import.meta.url)('node-zookeeper-client') as {
-  createClient(connectString: string): RealClient;
+  createClient: (connectString: string) => RealClient;
 };
 
 /** The observer, where there is one. */

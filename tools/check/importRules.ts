@@ -77,9 +77,9 @@ const forbidden: IForbiddenRuleType[] = [
   },
   // Client code may use `await`, so nothing that a world can call may reach it: it could not be forked.
   {
-    name: 'only cli, test and the search import client code',
+    name: 'only cli, test, the search and its score import client code',
     severity: 'error',
-    from: { pathNot: '^(cli|test|scenarios/(client|search))/' },
+    from: { pathNot: '^(cli|test|bench/score|scenarios/(client|search))/' },
     to: { path: '^scenarios/client/' },
   },
 ];

@@ -92,7 +92,7 @@ export class Reports {
 export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_ACTIONS'] === 'true';
 
 /** @returns A workflow command for each failure and each warning. */
-export function annotations(done: readonly CheckResult[], context: Context): readonly string[] {
+function annotations(done: readonly CheckResult[], context: Context): readonly string[] {
   return done.flatMap((checked) => {
     const { shown, folder, subject } = checked;
     const file = folder === null ? {} : { file: repositoryPath(shown, context.io) };

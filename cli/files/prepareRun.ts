@@ -14,6 +14,7 @@ import {
   type Setting,
   type ZabRun,
 } from '../../scenarios/index.ts';
+import { InputError } from '../terminal/errors.ts';
 import { type Changes, settingsOf, wordsOf } from './changes.ts';
 import type { FoundStory } from './storySource.ts';
 
@@ -41,8 +42,15 @@ export function prepareRun(found: FoundStory, changes: Changes): PreparedRun {
 /** A changed story is no longer the run that its capsule or recording describes. */
 export function withChanges(found: FoundStory, changes: Changes): FoundStory {
   if (wordsOf(changes).length === 0) return found;
+  refuseServers(found.kind, changes);
   const { capsule: _capsule, recorded: _recorded, ...rest } = found;
   return { ...rest, scenario: applyChanges(found.scenario, settingsOf(changes), changes.do ?? []) };
+}
+
+/** @throws InputError for a `zoo.cfg`, which lists its servers itself. */
+export function refuseServers(kind: FoundStory['kind'], { servers }: Changes): void {
+  if (kind === 'configuration' && servers !== undefined)
+    throw new InputError({ id: 'wrong.together', params: { one: 'zoo.cfg', other: '--servers' } });
 }
 
 /** Begins the recorded run; with the recorded decisions if the code has changed since. */

@@ -15,6 +15,9 @@ import type { Property } from '../../sim/index.ts';
 import { type Changes, settingsOf } from '../files/changes.ts';
 import { findStory } from '../files/storySource.ts';
 import type { Program } from '../live/programs/loadProgram.ts';
+import { placeOf } from '../live/programs/programEnd.ts';
+import { InputError } from '../terminal/errors.ts';
+import { oneLine } from '../terminal/oneLine.ts';
 import { programStory } from '../live/programs/programStory.ts';
 import { errorText, exportOf, playAgain } from '../live/programs/readProgram.ts';
 import { tell } from '../terminal/language/message.ts';
@@ -37,12 +40,20 @@ export async function codeSubject(code: Program, changes: Changes): Promise<Subj
   const exported = await exportOf(code);
   if (!isInvariant(exported))
     return ownProgramSubject((story, options) => playAgain(code, story, options), changes);
+  const { always, story: given } = exported as Partial<Invariant>;
+  if (given === undefined || !(typeof always === 'function' || Array.isArray(always?.watches)))
+    throw new InputError({ id: 'wrong.invariantExport', params: { path: code.shown } });
   const story = applySettings(storyOf(exported, dirname(code.path)), settingsOf(changes));
-  return subjectOfInvariant(story, propertyOf(code.shown, exported, story), exported);
+  const mistake = (error: Error): Error =>
+    new InputError({
+      id: 'wrong.invariant',
+      params: { path: code.shown, place: placeOf(code, error), why: oneLine(error.message) },
+    });
+  return subjectOfInvariant(story, propertyOf(code.shown, exported, story, mistake), exported);
 }
 
 const isInvariant = (value: unknown): value is Invariant =>
-  typeof value === 'object' && value !== null && 'story' in value && 'always' in value;
+  typeof value === 'object' && value !== null && ('story' in value || 'always' in value);
 
 /**
  * Every other run has faults of all kinds; the others have those that are aimed at writes.
@@ -80,11 +91,12 @@ export function storyOf({ story }: Invariant, directory: string): Scenario {
   return typeof story === 'string' ? findStory(story, { directory }).scenario : story;
 }
 
-/** Every event may change what an invariant is about. */
+/** Every event may change what an invariant is about. @param mistake - What is thrown for an error in its code. */
 export function propertyOf(
   name: string,
   { always: holds }: Invariant,
   story: Scenario,
+  mistake = (error: Error): Error => error,
 ): Property<ZabProcess> {
   if (typeof holds !== 'function') return holds;
   const { servers } = castOf(story);
@@ -101,7 +113,7 @@ export function propertyOf(
         return result === false ? { rows: [row], values: {} } : null;
       } catch (error) {
         // A mistake in the invariant itself must not count as the violation that a canary expects.
-        if (error instanceof TypeError || error instanceof ReferenceError) throw error;
+        if (error instanceof TypeError || error instanceof ReferenceError) throw mistake(error);
         return { rows: [row], values: { message: error instanceof Error ? error.message : String(error) } };
       }
     },

@@ -2,6 +2,7 @@
 import { releaseMeant } from '../../model/index.ts';
 import { applySettings, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import { type Changes, forGeneratedStory, keyAndValue, settingsOf, wordsOf } from '../files/changes.ts';
+import { refuseServers } from '../files/prepareRun.ts';
 import { type Input, storyIn } from '../files/storySource.ts';
 import { programStory } from '../live/programs/programStory.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -14,6 +15,7 @@ export function fileSetting(input: Input, options: CampaignOptions): FuzzSetting
   const other = (['profile', 'search'] as const).find((name) => typed[name] !== undefined);
   if (other !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: input.shown, other: `--${other}` } });
+  refuseServers(input.kind, typed);
   const bug = typed.bug === undefined ? null : bugOf(typed.bug);
   const limits = limitsOf(typed);
   const { servers, release, bugs, set = [] } = typed;

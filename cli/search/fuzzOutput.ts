@@ -42,7 +42,8 @@ export function headingLines(
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
   const all = [...parts, ...settings, ...openBugsFixedTexts(setting, context)];
   const expects =
-    story !== null && (story.expect !== undefined || story.steps.some((step) => 'expect' in step));
+    story !== null &&
+    ((story.expect ?? story.breaks) !== undefined || story.steps.some((step) => 'expect' in step));
   return [
     all.map(unbroken).join(SEPARATOR),
     ...('isAlsoInNewest' in setting.options

@@ -30,6 +30,7 @@ function whatOf({ verb, servers }: AddedCause): string {
     kill: `${who} ${s === '' ? 'crash' : 'crashes'}`,
     powerOff: `${who} lose${s} power`,
     restart: `${who} restart${s}`,
+    start: `${who} start${s}`,
     pause: `${who} ${is} paused`,
     clock: `the clock of ${who} is wrong`,
     slowDisk: `the disk of ${who} is slow`,
@@ -53,11 +54,21 @@ function whenOf({ after, before }: AddedCause): string {
   return before === null ? '' : ` before your step ${before}`;
 }
 
+/** @returns Each text once, with how often it occurs. */
+export const counted = (texts: readonly string[], timesText: (times: number) => string): readonly string[] =>
+  [...new Set(texts)].map((text) => {
+    const times = texts.filter((other) => other === text).length;
+    return times === 1 ? text : text + timesText(times);
+  });
+
 export const answerInEnglish = {
   'answer.if': (p: { property: string; causes: readonly AddedCause[]; hasRequests: boolean }) => {
     const harm = harms[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
     if (p.causes.length > 0)
-      return `${harm} if ${p.causes.map((one) => whatOf(one) + whenOf(one)).join(', and ')}`;
+      return `${harm} if ${counted(
+        p.causes.map((one) => whatOf(one) + whenOf(one)),
+        (times) => (times === 2 ? ', twice' : `, ${times} times`),
+      ).join(', and ')}`;
     return `${harm} ${p.hasRequests ? 'as soon as clients make requests' : 'in the story as it is'}, without any added fault`;
   },
 };

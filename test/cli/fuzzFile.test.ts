@@ -29,12 +29,16 @@ const folder = folderWith({
     console.log('printed in each run');
     for (let i = 0; i < 10; i++) await zk.create('/' + i).catch(() => zk.sleep(3000).then(() => zk.create('/' + i)));
   }`,
+  'typo.mjs': `export default { story: 'one.yaml', always: ({ servers }) => servers.foo.bar };`,
+  'five.mjs': `export default { story: 'one.yaml', always: 5 };`,
   'timer.mjs': 'export default async function (client) { await new Promise((done) => setTimeout(done, 1)); }',
   'epoch.mjs': `export default { story: 'one.yaml', always: ({ servers }) => servers.every(({ epoch }) => epoch < 2) };`,
 });
 afterAll(() => folder.remove());
 
-type Found = Record<'answer' | 'link' | 'replay' | 'rerun' | 'capsule', string> & { story: { steps: unknown[] } };
+type Found = Record<'answer' | 'link' | 'replay' | 'rerun' | 'capsule', string> & {
+  story: { steps: unknown[] };
+};
 type Document = { digest: string; properties: unknown[]; failures: [Found] };
 
 const program = await builtProgram();
@@ -64,6 +68,8 @@ describe('a story', () => {
     for (const [line, error] of [
       ['one.yaml --profile disk', 'one.yaml and --profile cannot be combined'],
       ['one.yaml --set until=5s', 'until'],
+      ['zoo.cfg --servers 5', 'zoo.cfg and --servers cannot be combined'],
+      ['five.mjs', 'expected an invariant'],
       ['run.ndjson', 'found a recorded run'],
       ['--profile all --search phases', '--profile all and --search cannot be combined'],
     ] as const) {
@@ -124,7 +130,10 @@ describe('code', () => {
     expect(code).toBe(1);
     expect(err).not.toContain('printed in each run');
     const [failure] = document.failures;
-    expect(failure).toMatchObject({ kind: 'program', name: expect.stringContaining('KeeperError') as string });
+    expect(failure).toMatchObject({
+      kind: 'program',
+      name: expect.stringContaining('KeeperError') as string,
+    });
     expect(failure.story.steps.length).toBeLessThan(4);
     expect((await typed(failure.replay)).out).toContain('violated as recorded');
     expect((await typed(`${failure.rerun} --json`)).code).toBe(1);
@@ -135,6 +144,12 @@ describe('code', () => {
     const { code, err } = await zablab('fuzz timer.mjs --workers 1');
     expect(code).toBe(2);
     expect(err).toMatch(/timer\.mjs:1:\d+: the program uses a timer/);
+  });
+
+  it('so is a mistake in an invariant', async () => {
+    const { code, err } = await zablab('fuzz typo.mjs --workers 1');
+    expect(code).toBe(2);
+    expect(err).toMatch(/typo\.mjs:1:\d+: error in the invariant: Cannot read/);
   });
 
   it('an invariant is the only property of its search', async () => {

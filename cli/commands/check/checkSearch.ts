@@ -40,6 +40,10 @@ export const searchCandidate = (
       for await (const report of shortenFailures(setting, done, means, isInterrupted, context))
         reports.push(report);
       const { runs, events, digest, slowestMs } = done.summary;
+      const unfinished = done.summary.unrecoverable.reduce(
+        (sum, one) => sum + one.runs,
+        done.summary.cutShort,
+      );
       const [first] = reports;
       return {
         ...plain,
@@ -55,6 +59,9 @@ export const searchCandidate = (
             checkMessage(setting.file === null ? 'check.searched' : 'check.searchedStory', { runs, events }),
           ),
           heldSummary(verdictsOf(done.summary), context),
+          ...(unfinished === 0
+            ? []
+            : [context.text(checkMessage('check.notRecovered', { runs: unfinished }))]),
         ].join(' · '),
         details: context.text(checkMessage('check.output', { seed: setting.seed, digest, events })),
         endedAtUs: slowestMs * 1_000,

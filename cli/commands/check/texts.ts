@@ -25,6 +25,7 @@ const english = {
   'check.searched': (p: { runs: number; events: number }) => `${runs(p.runs)}, ${grouped(p.events)} events`,
   'check.searchedStory': (p: { runs: number; events: number }) =>
     `${runs(p.runs)} with added faults, ${grouped(p.events)} events`,
+  'check.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,
   'check.breaksAnyway': () => 'not searched: the story violates a property on purpose',
   'check.isRecorded': () => 'not searched: it is a recorded run',
   'check.found': (p: { property: string; run: number; capsule: string }) =>
@@ -92,6 +93,7 @@ const chinese: Translation<typeof english> = {
   'check.search': () => '随机运行',
   'check.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
   'check.searchedStory': (p) => `${grouped(p.runs)} 次加入故障的运行，${grouped(p.events)} 个事件`,
+  'check.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,
   'check.breaksAnyway': () => '未搜索：该故事有意破坏某条性质',
   'check.isRecorded': () => '未搜索：这是录制的运行',
   'check.found': (p) => `被破坏：${p.property}（运行 ${p.run}，已存为 ${p.capsule}）`,

@@ -74,6 +74,8 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
       const command = shellWords(['zablab', 'worker', '--queue', shownAddress(typed.queue)]);
       print([context.text(fuzzMessage('fuzz.queue', { command }))]);
     }
+    if (results !== null && results.runs > 0)
+      print([context.text(fuzzMessage('fuzz.continued', { runs: results.runs, path: results.shown }))]);
     const swarm =
       setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
     if (swarm !== undefined) print(swarmLines(swarm, columns, context, paint));

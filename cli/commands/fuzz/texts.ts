@@ -1,16 +1,19 @@
 /** Texts that only `zablab fuzz` prints. */
-import type { Translation } from '../../../scenarios/index.ts';
+import { count, type Translation } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
   'fuzz.results': (p: { path: string; command: string }) =>
     `All results are in ${p.path}. "${p.command}" shows them as a page.`,
+  'fuzz.continued': (p: { runs: number; path: string }) =>
+    `${p.path} has the results of ${count(p.runs, 'run')} already.`,
   'fuzz.queue': (p: { command: string }) => `Run "${p.command}" on each machine that takes part.`,
   'fuzz.brokenNow': (p: { property: string; run: number }) => `run ${p.run} violates: ${p.property}`,
 };
 
 const chinese: Translation<typeof english> = {
   'fuzz.results': (p) => `全部结果在 ${p.path} 中，“${p.command}” 把它们显示为网页。`,
+  'fuzz.continued': (p) => `${p.path} 中已有 ${p.runs} 次运行的结果。`,
   'fuzz.queue': (p) => `请在每台参与的机器上运行 “${p.command}”。`,
   'fuzz.brokenNow': (p) => `运行 ${p.run} 破坏：${p.property}`,
 };

@@ -57,7 +57,10 @@ export async function searchStory(
   const { name, folder } = setting;
   const story = storyOf(invariant, context.io.directory);
   const { watched: property, unseen } = withUnseen(propertyOf(name, invariant, story));
-  const found = await search(subjectOfInvariant(story, property, invariant), setting, progress);
+  const subject = subjectOfInvariant(story, property, invariant);
+  // A test reports the shortest run, so the steps of its story are shrunk, too.
+  const draw = (seed: string): Drawn => ({ ...subject.draw(seed), kept: 0 });
+  const found = await search({ ...subject, draw }, setting, progress);
   if (found === null) {
     for (const kind of typeof invariant.always === 'function' ? [] : unseen)
       context.io.stderr.write(`${tellWarning(unseenWarning(name, kind), context.language)}\n`);

@@ -14,6 +14,10 @@ export const programInEnglish = {
   'wrong.programLoad': (p: { path: string; why: string }) => `${p.path}: cannot load this program: ${p.why}`,
   'wrong.programExport': (p: { path: string }) =>
     `${p.path}: expected a program with "export default async function (client) { … }"`,
+  'wrong.invariantExport': (p: { path: string }) =>
+    `${p.path}: expected an invariant with "export default { story, always: (ensemble) => … }"`,
+  'wrong.invariant': (p: { path: string; place: string | null; why: string }) =>
+    `${p.path}${p.place === null ? '' : `:${p.place}`}: error in the invariant: ${p.why}`,
   'wrong.fuzzStory': (p: { option: string; word: string }) =>
     `${p.option}: expected a program such as lock.ts, found the story ${p.word} ("zablab fuzz ${p.word}" searches a story)`,
   'program.outside': (p: { path: string; place: string }) =>

@@ -2,6 +2,7 @@
  * Why a run broke: the shortest causal chain from a fault to the violation, in at most twelve lines of
  * narration. If servers make no progress: one turn of the loop that they are in.
  */
+import { properties } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { Failure } from '../../run/failure.ts';
 import { propertySentence } from '../../text/property.ts';
@@ -77,7 +78,10 @@ export function explainFailure(
     lines: selectRows(choice, turn === null ? LINES_MAX : LINES_WITH_LOOP_MAX),
     loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
     property: failure.property,
-    sentence: failure.message === null ? propertySentence(failure.property) : { en: failure.message },
+    sentence:
+      failure.message === null && properties.some(({ name }) => name === property)
+        ? propertySentence(property)
+        : { en: failure.message ?? property },
     atUs: failure.atUs,
     values: valuesText(values),
   };

@@ -7,13 +7,15 @@ import type { AddedCause } from '../../text/answer.ts';
 import type { Message } from '../../text/message.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
+import { lastingMsOf } from './ownFaults.ts';
 import { actionIn, verbOf } from '../shrink/parts.ts';
 
 /** @param story - The steps of `own` without its expectations, then those that were added. */
 export function answerFor(own: Scenario, story: Scenario, property: string): Message {
   const numbers = own.steps.flatMap((step, index) => ('expect' in step ? [] : [index + 1]));
   const { steps } = withoutThens(story);
-  const happened = observeRun(story, property, micros(story.until ?? '0s')).steps;
+  // It continues after the violation, so that later steps have their times, too.
+  const happened = observeRun(story, '', micros(story.until ?? '0s'), { isUnchecked: true }).steps;
   const timeOf = (step: AuthoredStep, index: number): number | null =>
     knownUs(step) ?? happened[index]?.[0]?.atUs ?? null;
   const marks = numbers
@@ -29,7 +31,12 @@ export function answerFor(own: Scenario, story: Scenario, property: string): Mes
     .toSorted((a, b) => a.us - b.us)
     .map(({ step, us }): AddedCause => {
       const after = marks.findLast((mark) => mark.us <= us)?.number ?? null;
-      return { ...whatOf(step), after, before: marks.find((mark) => mark.us > us)?.number ?? null };
+      // The fault lies between the two steps from its beginning to its end.
+      return {
+        ...whatOf(step),
+        after,
+        before: marks.find((mark) => mark.us > us + lastingMsOf(step) * 1_000)?.number ?? null,
+      };
     });
   return { id: 'answer.if', params: { property, causes, hasRequests: added.length > causes.length } };
 }

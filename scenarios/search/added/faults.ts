@@ -8,6 +8,7 @@ import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredS
 import { ms, others } from '../fuzz/disturbances/context.ts';
 import { HELD_MESSAGES } from '../fuzz/disturbances/links.ts';
 import { drawWindow } from '../fuzz/disturbances/windows.ts';
+import { familiesOf, type OwnFault } from './ownFaults.ts';
 import { ordinal } from '../../text/format.ts';
 
 /** What the given steps do, as far as added faults depend on it. */
@@ -17,6 +18,7 @@ export interface Timeline {
   readonly memberships: readonly (readonly ProcessId[])[];
   /** When servers start and stop, in order. */
   readonly ups: readonly { readonly server: ProcessId; readonly atMs: number; readonly isUp: boolean }[];
+  readonly ownFaults?: readonly OwnFault[];
   /** When steps happen, in order. */
   readonly stepsMs: readonly number[];
   /** Faults begin before this time. */
@@ -151,9 +153,14 @@ export function drawAddedFaults(timeline: Timeline, choices: RandomChoices): rea
     const up = timeline.ids.filter((id) => isUpThroughout(timeline, id, atMs, untilMs));
     if (up.length === 0 && ofServers.includes(draw)) return [];
     const [fault, last] = draw({ choices, timeline, up, lasting: { for: ms(lastingMs) }, number });
+    const related = (timeline.ownFaults ?? []).filter(({ family }) =>
+      familiesOf({ at: '0s', ...fault }).includes(family),
+    );
+    if (related.some(({ fromMs, toMs }) => fromMs <= untilMs && toMs >= atMs)) return [];
     // The time of an event is not known, so neither is which servers run then.
     const isAlwaysUp = timeline.ups.every(({ atMs: changeMs }) => changeMs === 0) && up.length > 0;
-    const mayFollowEvent = last === undefined && (isAlwaysUp || ofLinks.includes(draw));
+    const mayFollowEvent =
+      last === undefined && related.length === 0 && (isAlwaysUp || ofLinks.includes(draw));
     const moment = mayFollowEvent && choices.chance(25) ? drawEvent(choices) : { at: ms(atMs) };
     const steps = [{ ...moment, ...fault }, ...(last === undefined ? [] : [{ at: ms(untilMs), ...last }])];
     return [{ steps, atMs, untilMs }];

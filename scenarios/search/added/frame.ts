@@ -12,10 +12,11 @@ import { micros } from '../../story/syntax/latencyText.ts';
 import { hasConverged } from '../fuzz/convergence.ts';
 import { ms } from '../fuzz/disturbances/context.ts';
 import { FRESH, lastWriterOf } from '../fuzz/drawStory.ts';
-import { withoutThens } from '../shrink/moments.ts';
+import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
 import { changed } from '../shrink/parts.ts';
 import { drawAddedFaults, type Timeline } from './faults.ts';
+import { lastingMsOf, ownFaultsIn } from './ownFaults.ts';
 import { drawWorkload } from './workload.ts';
 
 export interface Frame extends Timeline {
@@ -25,11 +26,11 @@ export interface Frame extends Timeline {
   readonly clients: number;
   readonly lastWriter: ReturnType<typeof lastWriterOf>;
   readonly untilMs: number;
+  /** The longest time from an event to the end of a step that follows it. */
+  readonly waitMs: number;
   /** The time in which the ensemble must recover from any fault. */
   readonly boundMs: number;
-  /** The servers that run after its last step. */
-  readonly running: readonly ProcessId[];
-  /** Whether they agree then, without added faults. */
+  /** Whether the servers that run after its last step agree, without added faults. */
   readonly recovers: boolean;
   /** A run with more events is stopped: its servers are in a loop that takes almost no time. */
   readonly eventsMax: number;
@@ -53,10 +54,23 @@ export function frameOf(own: Scenario): Frame {
   const story = changed(own, { ...NO_TEXTS, steps, ensemble: changed(own.ensemble, { clients: undefined }) });
   const { tickTime, initLimit, syncLimit, cnxTimeout } = run.ensemble;
   const timeoutsMs = [syncLimit * tickTime, syncLimit * tickTime, initLimit * tickTime];
-  const lastMs = Math.ceil(resolveSteps(steps, castOf(story)).lastUs / 1_000);
+  const untilMs = Math.ceil(run.untilUs / 1_000);
+  const timedMs = Math.max(
+    resolveSteps(steps, castOf(story)).lastUs / 1_000,
+    ...steps.map((step) => (knownUs(step) ?? 0) / 1_000 + lastingMsOf(step)),
+  );
+  const waitsMs = steps.map((step) =>
+    'after' in step || 'when' in step ? micros(step.wait ?? '0s') / 1_000 + lastingMsOf(step) : 0,
+  );
+  const waitMs = Math.ceil(Math.min(untilMs, Math.max(0, ...waitsMs)));
   // A story may end at once, or wait for hours.
-  const endMs = lastMs + Math.max(5_000, ...timeoutsMs);
-  const happened = observeRun({ ...story, until: ms(endMs) }, '', endMs * 1_000, { isUnchecked: true });
+  const tailMs = Math.max(5_000, ...timeoutsMs);
+  const seenMs = Math.ceil(timedMs) + waitMs + tailMs;
+  const happened = observeRun({ ...story, until: ms(seenMs) }, '', seenMs * 1_000, { isUnchecked: true });
+  const endsMs = steps.map(
+    (step, index) => (happened.steps[index]?.[0]?.atUs ?? 0) / 1_000 + lastingMsOf(step),
+  );
+  const endMs = Math.ceil(Math.max(timedMs, ...endsMs)) + tailMs;
   const ids = run.ensemble.servers.map(({ id }) => id);
   const changes = happened.seen.flatMap(({ kind, process, atUs }) =>
     ids.includes(process) && ['start', 'kill', 'powerOff', 'exit'].includes(kind)
@@ -67,7 +81,6 @@ export function frameOf(own: Scenario): Frame {
     (one, index) =>
       !changes.slice(index + 1).some(({ server, atMs }) => server === one.server && atMs === one.atMs),
   );
-  const running = ids.filter((id) => ups.findLast(({ server }) => server === id)?.isUp === true);
   const times = steps.flatMap((step, index) =>
     'every' in step ? [] : (happened.steps[index]?.[0]?.atUs ?? []),
   );
@@ -86,14 +99,15 @@ export function frameOf(own: Scenario): Frame {
     lastWriter: lastWriterOf(run.ensemble, ids),
     ids,
     ups,
-    running,
     timeoutsMs,
     endMs,
     boundMs,
-    untilMs: Math.ceil(run.untilUs / 1_000),
+    untilMs,
+    waitMs,
+    ownFaults: ownFaultsIn(steps),
     stepsMs: [...new Set([0, ...times.map((us) => Math.floor(us / 1_000))])].toSorted((a, b) => a - b),
   };
-  const settled = { busyMs: endMs, core: running };
+  const settled = { busyMs: endMs, core: ids };
   const memberships = new Map<string, readonly ProcessId[]>();
   const { run: plain } = playStory(resolveScenario(closed(frame, story, endMs)), {
     parts: { isUnchecked: true },
@@ -121,7 +135,8 @@ export function addTo(frame: Frame, seed: string, added: 'workload' | 'faults' |
   const timeline = added === 'faults' ? { ...frame, endMs: Math.min(frame.endMs, untilMs) } : frame;
   const faults = drawAddedFaults(timeline, new RandomChoices(seed, 'added faults'));
   const steps = [...story.steps, ...faults.flatMap((fault) => fault.steps)];
-  const overMs = Math.max(timeline.endMs, ...faults.map(({ untilMs: toMs }) => toMs));
+  // A fault can delay the event that a step waits for.
+  const overMs = Math.max(timeline.endMs, ...faults.map(({ untilMs: toMs }) => toMs + frame.waitMs));
   if (added === 'faults') return { ...story, seed, steps, until: ms(Math.max(overMs, untilMs)) };
   const workload = drawWorkload(frame, faults, new RandomChoices(seed, 'added workload'));
   return closed(frame, { ...story, seed, steps: [...steps, ...workload] }, overMs);

@@ -54,7 +54,7 @@ export function storySubject(own: Scenario): Subject {
     ...ofStories(),
     draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),
     play({ story }) {
-      const audit = new Audit({ busyMs: closingOf(story), core: frame.running });
+      const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
       const played = playStory(resolveScenario(story), {
         eventsMax: frame.eventsMax,
         parts: { skipsOutages: true },
@@ -86,7 +86,10 @@ export function invariantSubject(
   const parts = { properties: [invariant], isUnchecked: true };
   return {
     ...ofStories(parts),
-    draw: (seed) => ({ story: numberIn(seed) === 1 ? own : addTo(frame, seed, added), kept: 0 }),
+    draw: (seed) =>
+      numberIn(seed) === 1
+        ? { story: own, kept: own.steps.length }
+        : { story: addTo(frame, seed, added), kept: frame.story.steps.length },
     play: ({ story }) =>
       outcomeOf(
         playStory(resolveScenario(story), { property: invariant.name, parts, eventsMax: frame.eventsMax }),

@@ -1,5 +1,5 @@
 /** Under which added faults a story of the user fails: Simplified Chinese. */
-import type { AddedCause, answerInEnglish } from '../answer.ts';
+import { type AddedCause, type answerInEnglish, counted } from '../answer.ts';
 import type { Translation } from '../catalogue.ts';
 import { list } from '../format.ts';
 import { propertiesInChinese } from './properties.ts';
@@ -23,6 +23,7 @@ function whatOf({ verb, servers }: AddedCause): string {
     kill: `${who} 崩溃`,
     powerOff: `${who} 断电`,
     restart: `${who} 重启`,
+    start: `${who} 启动`,
     pause: `${who} 停顿`,
     clock: `${who} 的时钟出错`,
     slowDisk: `${who} 的磁盘变慢`,
@@ -50,7 +51,10 @@ export const answerInChinese: Translation<typeof answerInEnglish> = {
   'answer.if': ({ property: name, causes, hasRequests }) => {
     const harm = harms[name] ?? `违反“${propertiesInChinese['property.name']({ name })}”`;
     if (causes.length > 0)
-      return `如果${causes.map((one) => whenOf(one) + whatOf(one)).join('；并且')}，就会${harm}`;
+      return `如果${counted(
+        causes.map((one) => whenOf(one) + whatOf(one)),
+        (times) => ` ${times} 次`,
+      ).join('；并且')}，就会${harm}`;
     return `不增加任何故障，${hasRequests ? '只要客户端发出请求' : '故事本身'}就会${harm}`;
   },
 };

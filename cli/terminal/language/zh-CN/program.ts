@@ -12,6 +12,9 @@ const sessionStates = {
 export const programInChinese: Translation<typeof programInEnglish> = {
   'wrong.programLoad': (p) => `${p.path}：无法加载这个程序：${p.why}`,
   'wrong.programExport': (p) => `${p.path}：程序中应有 “export default async function (client) { … }”`,
+  'wrong.invariantExport': (p) =>
+    `${p.path}：应为不变式，形如 “export default { story, always: (ensemble) => … }”`,
+  'wrong.invariant': (p) => `${p.path}${p.place === null ? '' : `:${p.place}`}：不变式中有错误：${p.why}`,
   'wrong.fuzzStory': (p) =>
     `${p.option}：应为程序，例如 lock.ts，实际为故事 ${p.word}（“zablab fuzz ${p.word}” 可搜索故事）`,
   'program.outside': (p) =>

@@ -21,8 +21,13 @@ interface Edit {
   readonly text: string;
 }
 
-export async function scoreMutations(): Promise<string> {
-  const mutations = sampleMutations(SAMPLE.seed, SAMPLE.count);
+/** @param only - Ids; none: the whole sample. */
+export async function scoreMutations(only: readonly string[]): Promise<string> {
+  const mutations = sampleMutations(SAMPLE.seed, SAMPLE.count).filter(
+    ({ id }) => only.length === 0 || only.includes(id),
+  );
+  if (mutations.length < only.length)
+    throw new Error(`not all of these are in the sample: ${only.join(', ')}`);
   const labels = JSON.parse(readFileSync('bench/score/survivors.json', 'utf8')) as Labels;
   // A run that does not execute the place of a mutation is the same with it, and need not be played.
   const sound = await play(

@@ -1,6 +1,6 @@
 /**
  * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug, and how soon a plain rotation of the named profiles does.
- * `npm run score -- --mutations`: how many generated mutations of the model it finds. Without names, both write `docs/museum.md`.
+ * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds. Without names, both write `docs/museum.md`.
  */
 import { parseArgs } from 'node:util';
 import { Tinypool } from 'tinypool';
@@ -17,7 +17,7 @@ const { values, positionals } = parseArgs({
 const rotationMs = Number(values.seconds) * 1_000;
 if (!(rotationMs > 0)) throw new Error(`--seconds: expected a number, found ${values.seconds}`);
 const unknown = positionals.filter((word) => !exhibits.some(({ name }) => name === word));
-if (unknown.length > 0) throw new Error(`unknown: ${unknown.join(', ')}`);
+if (unknown.length > 0 && values.mutations !== true) throw new Error(`unknown: ${unknown.join(', ')}`);
 
 const RUNS_MAX = 20_000;
 
@@ -61,6 +61,6 @@ async function scoreBugs(): Promise<string> {
   return bugTables(scored);
 }
 
-const text = values.mutations === true ? await scoreMutations() : await scoreBugs();
+const text = values.mutations === true ? await scoreMutations(positionals) : await scoreBugs();
 console.log(text);
 if (positionals.length === 0) writePart(values.mutations === true ? 'mutations' : 'score', text);

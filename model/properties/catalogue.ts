@@ -218,7 +218,7 @@ const texts = {
   'a write is answered': {
     mood: 'eventually',
     sentence:
-      'Once faults have ended, each write is committed and answered in time, unless the server refuses it or disconnects the client.',
+      'Once faults have ended, each write is committed and answered in time, unless the server refuses it or disconnects the client. A client that keeps trying gets a reply.',
   },
   'a write reaches everybody': {
     mood: 'eventually',

@@ -10,6 +10,7 @@ import {
 } from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import { type Retries, withRetry } from './retriedWrites.ts';
 
 interface Ghost {
   /** When the oldest write that is owed a reply was sent, and by which caller. */
@@ -22,6 +23,7 @@ interface Ghost {
   /** Since when nothing disturbs, and how long an answer may take from then on, in microseconds. */
   sinceUs: number;
   boundUs: number;
+  retries: readonly Retries[];
 }
 
 /**
@@ -36,7 +38,7 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
   name: 'a write is answered',
   mood: 'eventually',
   countsCases: true,
-  watches: [...DISTURBING, ...requests.watches],
+  watches: [...DISTURBING, ...requests.watches, 'stateChanged'],
   init: () => ({
     oldestUs: Number.POSITIVE_INFINITY,
     oldest: 0,
@@ -44,8 +46,10 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
     stranded: [],
     sinceUs: 0,
     boundUs: 0,
+    retries: [],
   }),
-  copy: ({ oldestUs, oldest, excused, stranded, sinceUs, boundUs }) => ({
+  copy: ({ oldestUs, oldest, excused, stranded, sinceUs, boundUs, retries }) => ({
+    retries,
     oldestUs,
     oldest,
     excused,
@@ -56,6 +60,15 @@ export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
   knows: quietTail,
   alsoKnows: requests,
   observe(ghost, seen, states, quiet, { queues, latest }) {
+    if (seen.kind === 'stateChanged' || isDisturbance(seen)) ghost.retries = [];
+    if (seen.kind === 'stateChanged') return null;
+    if (seen.kind === 'clientAnswered')
+      ghost.retries = ghost.retries.filter(({ client }) => client !== seen.process);
+    if (seen.kind === 'command') {
+      const retries = withRetry(ghost.retries, seen, quiet, states);
+      if ('rows' in retries) return retries;
+      ghost.retries = retries;
+    }
     let hasChanged = seen.kind === 'powerOff';
     let isAnswered = false;
     if (hasChanged)

@@ -76,7 +76,7 @@ function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices
     ...(swarm.profile === 'sessions' ? drawSessionSettings(choices) : {}),
     ...swarm.ensemble,
     variants,
-    clients: swarm.clients + freshWriters(swarm).length,
+    clients: swarm.clients + (swarm.profile === 'all' ? 1 : freshWriters(swarm).length),
   };
 }
 
@@ -160,14 +160,18 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
     ...(swarm.search === undefined ? timed : []).flatMap(({ atMs }) => writesAround(context, atMs, busyMs)),
     ...faults,
     { at: ms(busyMs), settle: core },
-    ...freshWriters(swarm).map(
-      (through, index): AuthoredStep => ({
-        every: ms(everyMs),
-        from: ms(busyMs + 1 + 100 * index),
-        times: Math.ceil(boundMs(swarm) / everyMs),
-        write: { path: FRESH, value: index + 1, through, client: clients + index + 1 },
-      }),
-    ),
+    {
+      every: ms(everyMs),
+      from: ms(busyMs + 1),
+      times: Math.ceil((2.5 * boundMs(swarm)) / everyMs),
+      write: {
+        path: FRESH,
+        value: 1,
+        through:
+          swarm.servers > 1 && choices.chance(50) ? 'a follower' : lastWriterOf(swarm.ensemble ?? {}, core),
+        client: clients + 1,
+      },
+    },
     ...(znodes === null
       ? ids.map(
           (through): AuthoredStep => ({
@@ -209,8 +213,7 @@ function secondAct(swarm: Swarm): readonly AuthoredStep[] {
  * The clients of the second act, none of which has asked before. A client of the first act may still wait for
  * an answer of a server that lost power, and does not learn that none will come.
  */
-const freshWriters = ({ core, profile, ensemble }: Swarm): readonly (number | 'leader' | 'a follower')[] =>
-  profile === 'all' ? [lastWriterOf(ensemble ?? {}, core)] : ['leader', ...core.slice(0, 2)];
+const freshWriters = ({ core }: Swarm): readonly (number | 'leader')[] => ['leader', ...core.slice(0, 2)];
 
 /** @returns The server through which the last write of a run goes. */
 export const lastWriterOf = (

@@ -147,7 +147,7 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
   ],
   'a write is answered': [
     '写入得到答复',
-    '在不再受干扰的集群中向服务器发出的写入，会及时提交并得到答复，除非该服务器拒绝它或断开客户端。',
+    '在不再受干扰的集群中向服务器发出的写入，会及时提交并得到答复，除非该服务器拒绝它或断开客户端。不断重试的客户端终会得到答复。',
   ],
   'a write reaches everybody': [
     '写入到达每台服务器',

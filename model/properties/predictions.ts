@@ -151,7 +151,8 @@ function onStepAnswered(
     const data = step.state.nodes.get(request.path)?.data ?? null;
     const expected = data === null ? null : textOf(data);
     judgement = expected === value ? 'held' : { expected: String(expected), got: String(value) };
-  }
+  } else if (reply.error === 'NOAUTH' && step.state.access !== 'restricted')
+    judgement = { expected: 'OK', got: reply.error };
   latest.reply = findingOf(judgement, process, reply.zxid, row);
 }
 

@@ -61,7 +61,7 @@ export default defineConfig({
   root: here('.'),
   base: './',
   publicDir: false,
-  resolve: { alias: [{ find: './startWorker.ts', replacement: here('oneFile/startWorker.ts') }] },
+  resolve: { alias: [{ find: './startWorker.ts', replacement: here('app/oneFile/startWorker.ts') }] },
   plugins: [firstRunAsData(), intoOneFile()],
   build: {
     outDir: here('../dist/page'),
@@ -72,7 +72,7 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       experimental: { lazyBarrel: true },
-      input: here('oneFile/main.ts'),
+      input: here('app/oneFile/main.ts'),
       output: { codeSplitting: false },
     },
   },

@@ -11,8 +11,8 @@ const FIRST_RUN = here('worker/firstRun.ts');
 /** Both languages need them. */
 const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/text/narration/words.ts')];
 /** They are loaded together, and have many words in common: as one file they weigh less. */
-const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/text/first.ts')];
-const CHINESE = [here('words/zh-CN/coreWords.ts'), here('../scenarios/text/zh-CN/first.ts')];
+const ENGLISH = [here('app/words/coreWords.ts'), here('../scenarios/text/first.ts')];
+const CHINESE = [here('app/words/zh-CN/coreWords.ts'), here('../scenarios/text/zh-CN/first.ts')];
 
 /**
  * Modules of the page that the first picture needs are one file: apart, by who else needs them, they are forty small ones, which weigh eight kilobytes
@@ -69,6 +69,7 @@ const withItsAddress = (): Plugin => ({
 export default defineConfig({
   root: ROOT,
   base: './',
+  publicDir: here('app/public'),
   plugins: [withItsAddress()],
   worker: {
     format: 'es',

@@ -10,7 +10,7 @@ import { explainBreach } from '../../viz/worker/breach.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { chinese } from '../../tools/generate/gallery/allWords.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
-import { loadSpeech } from '../../viz/words/speech.ts';
+import { loadSpeech } from '../../viz/app/words/speech.ts';
 import { oneIn } from '../support/amount.ts';
 import { capsuleNamed, textOf } from '../capsules/capsules.ts';
 import { replayAt, requestIn } from './inNode.ts';

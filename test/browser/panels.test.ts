@@ -2,9 +2,9 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { known, rowAt } from '../../viz/trace/rows.ts';
-import { logView, zxidOf } from '../../viz/log/logView.ts';
-import { cellText } from '../../viz/log/cellText.ts';
-import { votesView } from '../../viz/votes/votesView.ts';
+import { logView, zxidOf } from '../../viz/tables/log/logView.ts';
+import { cellText } from '../../viz/tables/log/cellText.ts';
+import { votesView } from '../../viz/tables/votes/votesView.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { prepare, violationsHere } from './access.ts';
 import { digestOf, replayAt } from './inNode.ts';

@@ -14,7 +14,7 @@ import {
 import { namesOf, verbTable } from '../../scenarios/story/intervention/frontEnds.ts';
 import type { FrontEnd } from '../../scenarios/text/mistakes/interventions.ts';
 import { Host } from '../../scenarios/live/host.ts';
-import { commandIn } from '../../viz/console/command.ts';
+import { commandIn } from '../../viz/experiment/console/command.ts';
 import { typed } from '../shell/typed.ts';
 
 const story: Scenario = {

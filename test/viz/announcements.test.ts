@@ -4,8 +4,13 @@ import { moment, tell } from '../../scenarios/index.ts';
 import type { Shown } from '../../viz/app/lab.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
-import { passedBreach, announcementAt, verdictAnnouncement, whereAmI } from '../../viz/why/announcements.ts';
-import { loadSpeech } from '../../viz/words/speech.ts';
+import {
+  passedBreach,
+  announcementAt,
+  verdictAnnouncement,
+  whereAmI,
+} from '../../viz/tables/why/announcements.ts';
+import { loadSpeech } from '../../viz/app/words/speech.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const english = await loadSpeech('en', true);

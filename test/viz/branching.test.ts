@@ -4,11 +4,15 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Address, INTERVENTIONS_MAX, readAddress } from '../../viz/app/address.ts';
 import { AddressBar } from '../../viz/app/addressBar.ts';
 import type { Shown } from '../../viz/app/lab.ts';
-import { branchActions, type BranchContext, type RunOptions } from '../../viz/branches/branching.ts';
-import { nothingDone, planIn } from '../../viz/branches/plan.ts';
+import {
+  branchActions,
+  type BranchContext,
+  type RunOptions,
+} from '../../viz/experiment/branches/branching.ts';
+import { nothingDone, planIn } from '../../viz/experiment/branches/plan.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
-import type { Words } from '../../viz/words/words.ts';
+import type { Words } from '../../viz/app/words/words.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 

@@ -7,7 +7,7 @@ import {
   newClientName,
   requestNames,
   requestWords,
-} from '../../viz/faults/clientRequests.ts';
+} from '../../viz/experiment/faults/clientRequests.ts';
 import { idleClient } from '../../viz/trace/clientView.ts';
 
 const form = { client: 'alice', path: '/a=b', data: 'two "words"', isEphemeral: false };

@@ -1,9 +1,9 @@
 /** Two runs side by side: what is compared, and where they part. */
 import { describe, expect, it } from 'vitest';
 import type { Line } from '../../scenarios/index.ts';
-import { planIn } from '../../viz/branches/plan.ts';
-import { besideIn, requestBeside } from '../../viz/compare/beside.ts';
-import { divergenceOf } from '../../viz/compare/divergence.ts';
+import { planIn } from '../../viz/experiment/branches/plan.ts';
+import { besideIn, requestBeside } from '../../viz/bugs/compare/beside.ts';
+import { divergenceOf } from '../../viz/bugs/compare/divergence.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const shown = {

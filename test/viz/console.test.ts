@@ -1,6 +1,6 @@
 /** The console takes the words of the shell, and does what the buttons do. */
 import { describe, expect, it } from 'vitest';
-import { commandIn } from '../../viz/console/command.ts';
+import { commandIn } from '../../viz/experiment/console/command.ts';
 
 const alice = { client: 'alice', through: null };
 

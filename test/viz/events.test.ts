@@ -1,10 +1,10 @@
 /** The list of events: what is typed, which rows pass, and which of them are drawn. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { families, familyTest } from '../../viz/events/families.ts';
-import { type Filter, filterRows, placeIn } from '../../viz/events/filterRows.ts';
-import { emptyQuery, isMistake, type Query, queryKeys, readQuery } from '../../viz/events/query.ts';
-import { rowText, since, textsOf } from '../../viz/events/rowText.ts';
+import { families, familyTest } from '../../viz/tables/events/families.ts';
+import { type Filter, filterRows, placeIn } from '../../viz/tables/events/filterRows.ts';
+import { emptyQuery, isMistake, type Query, queryKeys, readQuery } from '../../viz/tables/events/query.ts';
+import { rowText, since, textsOf } from '../../viz/tables/events/rowText.ts';
 import {
   drawnRows,
   placeAfterKey,
@@ -13,11 +13,11 @@ import {
   scrollHeightPx,
   scrollToSee,
   topOf,
-} from '../../viz/events/windowed.ts';
+} from '../../viz/tables/events/windowed.ts';
 import { conesOf, relationTo } from '../../viz/trace/cones.ts';
 import { kindAt, nodeAt, timeAt, weightAt } from '../../viz/trace/columns.ts';
 import { TraceStore } from '../../viz/trace/traceStore.ts';
-import { loadSpeech } from '../../viz/words/speech.ts';
+import { loadSpeech } from '../../viz/app/words/speech.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';

@@ -1,7 +1,7 @@
 /** Exercises: the page marks what was done to the run, and no run without a change is a solution. */
 import { expect, it } from 'vitest';
 import type { RunRequest } from '../../viz/app/protocol.ts';
-import { exerciseNamed, exercises, type Mark, markOf } from '../../viz/exercises/exercises.ts';
+import { exerciseNamed, exercises, type Mark, markOf } from '../../viz/learn/exercises/exercises.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 function markOfRun(name: string, changes: Partial<RunRequest>): Mark {

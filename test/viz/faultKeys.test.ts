@@ -3,8 +3,8 @@ import { signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Selection } from '../../viz/app/address.ts';
 import type { Shown } from '../../viz/app/lab.ts';
-import { isPartitionOpen, whyNot } from '../../viz/faults/menuState.ts';
-import { runKeyAction } from '../../viz/faults/faultKeys.ts';
+import { isPartitionOpen, whyNot } from '../../viz/experiment/faults/menuState.ts';
+import { runKeyAction } from '../../viz/experiment/faults/faultKeys.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const replay = replayOfStory('fresh-five');

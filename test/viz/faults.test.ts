@@ -18,9 +18,9 @@ import {
   newAddress,
   partition,
   processActions,
-} from '../../viz/faults/faultActions.ts';
-import { messageName } from '../../viz/cluster/messageLook.ts';
-import { firstSides, membersOf, namesIn, type Sides, sideText } from '../../viz/faults/sides.ts';
+} from '../../viz/experiment/faults/faultActions.ts';
+import { messageName } from '../../viz/picture/messageLook.ts';
+import { firstSides, membersOf, namesIn, type Sides, sideText } from '../../viz/experiment/faults/sides.ts';
 import type { ClusterState } from '../../viz/trace/clusterState.ts';
 import { lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { manyTroubles } from './manyTroubles.ts';

@@ -1,7 +1,7 @@
 /** In a partition the servers of each side come together, and move as little as that takes. */
 import { describe, expect, it } from 'vitest';
-import { gathered } from '../../viz/cluster/gathered.ts';
-import { seatsOf } from '../../viz/cluster/ring.ts';
+import { gathered } from '../../viz/picture/gathered.ts';
+import { seatsOf } from '../../viz/picture/ring.ts';
 
 const servers = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ id: at + 1, isObserver: false }));

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { applyToTree, emptyTree, type Tree } from '../../model/database/tree.ts';
 import { asServer, makeZxid, recordOf, znodesOf, zxidAsPair } from '../../model/index.ts';
-import { dataText } from '../../viz/data/dataText.ts';
-import type { Inspection, InspectionAsked, NodeLine } from '../../viz/data/inspection.ts';
-import { nodeTexts } from '../../viz/data/nodeTexts.ts';
-import { treeStep } from '../../viz/data/treeStep.ts';
+import { dataText } from '../../viz/tables/data/dataText.ts';
+import type { Inspection, InspectionAsked, NodeLine } from '../../viz/tables/data/inspection.ts';
+import { nodeTexts } from '../../viz/tables/data/nodeTexts.ts';
+import { treeStep } from '../../viz/tables/data/treeStep.ts';
 import { kindAt } from '../../viz/trace/columns.ts';
 import type { ExecutedRun } from '../../viz/worker/executeWith.ts';
 import { inspect } from '../../viz/worker/inspect/inspect.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { tell } from '../../scenarios/index.ts';
 import { isFull } from '../support/amount.ts';
-import { type Lesson, stopsOf } from '../../viz/lessons/lesson.ts';
-import { lessons, placeIn, textOf } from '../../viz/lessons/lessons.ts';
+import { type Lesson, stopsOf } from '../../viz/learn/lesson.ts';
+import { lessons, placeIn, textOf } from '../../viz/learn/lessons.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 const SEEDS = [null, '2', 'another', '4', '5', '6', '7', '8', '9', '10'];

@@ -3,15 +3,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LeadingSpan } from '../../viz/trace/overview.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
-import { runTextOf } from '../../viz/minimap/runText.ts';
+import { runTextOf } from '../../viz/timeline/runText.ts';
 import {
   brokenRows,
   type MinimapScene,
   minimapScene,
   type Run,
   sectionsOf,
-} from '../../viz/minimap/minimapScene.ts';
-import { loadSpeech } from '../../viz/words/speech.ts';
+} from '../../viz/timeline/minimapScene.ts';
+import { loadSpeech } from '../../viz/app/words/speech.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';

@@ -1,13 +1,13 @@
 /** The gallery of bugs: each story breaks with its bug, and holds without it. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { exhibits } from '../../viz/museum/exhibits.ts';
+import { exhibits } from '../../viz/bugs/museum/exhibits.ts';
 import { applySettings, resolveScenario, runScenario, storyFromLink } from '../../scenarios/index.ts';
 import { exhibitsFile } from '../../tools/generate/gallery/exhibitsFile.ts';
 import { bugNames } from '../../model/index.ts';
 
 it('the gallery is up to date: npm run gallery', () => {
-  const written = readFileSync(new URL('../../viz/museum/exhibits.ts', import.meta.url), 'utf8');
+  const written = readFileSync(new URL('../../viz/bugs/museum/exhibits.ts', import.meta.url), 'utf8');
   expect(written === exhibitsFile()).toBe(true);
 });
 

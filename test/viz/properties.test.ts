@@ -1,7 +1,7 @@
 /** How properties stand: at the cursor, where a breach counts from its row on, and in the whole run. */
 import { describe, expect, it } from 'vitest';
 import type { Replay } from '../../viz/trace/replay.ts';
-import { placed, type PropertyItem, propertyGroups } from '../../viz/properties/propertyList.ts';
+import { placed, type PropertyItem, propertyGroups } from '../../viz/tables/properties/propertyList.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const groupsAt = ({ summary, columns, lastRow }: Replay, i: number) =>

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { causeAt, kindAt } from '../../viz/trace/columns.ts';
 import { cursorAtRow } from '../../viz/trace/replay.ts';
-import { whyAt } from '../../viz/why/why.ts';
+import { whyAt } from '../../viz/tables/why/why.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const replay = replayOfStory('fresh-five', {}, [

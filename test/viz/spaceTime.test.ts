@@ -1,15 +1,15 @@
 /** Lifelines and messages: one page of a run, as it is drawn. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { bandsOf } from '../../viz/spaceTime/bandMarks.ts';
-import { focusMoveOf, eventNear, moveFocus } from '../../viz/spaceTime/moves.ts';
-import { pageAround, scales, zooms } from '../../viz/spaceTime/page.ts';
-import { arrowPaths, bandPaths, eventPaths } from '../../viz/spaceTime/paths.ts';
-import type { Point } from '../../viz/spaceTime/arrowMarks.ts';
-import { type ViewOptions, spaceTimeScene } from '../../viz/spaceTime/spaceTimeScene.ts';
-import { compare, hopsOf } from '../../viz/spaceTime/eventText.ts';
-import { litByDefault, viewOf } from '../../viz/spaceTime/view.ts';
-import { spaceTimeInEnglish } from '../../viz/spaceTime/words.ts';
+import { bandsOf } from '../../viz/tables/spaceTime/bandMarks.ts';
+import { focusMoveOf, eventNear, moveFocus } from '../../viz/tables/spaceTime/moves.ts';
+import { pageAround, scales, zooms } from '../../viz/tables/spaceTime/page.ts';
+import { arrowPaths, bandPaths, eventPaths } from '../../viz/tables/spaceTime/paths.ts';
+import type { Point } from '../../viz/tables/spaceTime/arrowMarks.ts';
+import { type ViewOptions, spaceTimeScene } from '../../viz/tables/spaceTime/spaceTimeScene.ts';
+import { compare, hopsOf } from '../../viz/tables/spaceTime/eventText.ts';
+import { litByDefault, viewOf } from '../../viz/tables/spaceTime/view.ts';
+import { spaceTimeInEnglish } from '../../viz/tables/spaceTime/words.ts';
 import { kindAt, nodeAt } from '../../viz/trace/columns.ts';
 import { conesOf } from '../../viz/trace/cones.ts';
 import { eventIndexAt, processEventsOf } from '../../viz/trace/processEvents.ts';

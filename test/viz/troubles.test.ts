@@ -8,8 +8,8 @@ import { momentOf } from '../../viz/trace/moments.ts';
 import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { execute } from '../../viz/worker/execute.ts';
-import * as extras from '../../viz/cluster/extras.ts';
-import { type Scene, sceneAt, stageOf } from '../../viz/cluster/scene.ts';
+import * as extras from '../../viz/picture/extras.ts';
+import { type Scene, sceneAt, stageOf } from '../../viz/picture/scene.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { storyTitles } from '../../scenarios/index.ts';
 import { groupsOf } from '../../viz/app/storyGroups.ts';
 import { changesIn, typedFrom } from '../../viz/app/variation.ts';
-import { pageInEnglish } from '../../viz/words/page.ts';
-import { pageInChinese } from '../../viz/words/zh-CN/page.ts';
+import { pageInEnglish } from '../../viz/app/words/page.ts';
+import { pageInChinese } from '../../viz/app/words/zh-CN/page.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 const source = { kind: 'story', name: 'fresh-five' } as const;

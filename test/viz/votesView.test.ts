@@ -6,9 +6,9 @@ import { beginRun, resolveScenario, serverAt, storyNamed } from '../../scenarios
 import { Trace } from '../../sim/index.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import type { Compared } from '../../viz/trace/serverView.ts';
-import { comparisonNear } from '../../viz/votes/comparisons.ts';
-import { ladderOf } from '../../viz/votes/ladder.ts';
-import { votesView } from '../../viz/votes/votesView.ts';
+import { comparisonNear } from '../../viz/tables/votes/comparisons.ts';
+import { ladderOf } from '../../viz/tables/votes/ladder.ts';
+import { votesView } from '../../viz/tables/votes/votesView.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const names = [

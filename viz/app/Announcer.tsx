@@ -14,11 +14,11 @@ import {
   announcementAt,
   verdictAnnouncement,
   whereAmI,
-} from '../why/announcements.ts';
+} from '../tables/why/announcements.ts';
 import { summaryRequests } from './panelRequests.ts';
 import type { Lab, Shown } from './lab.ts';
 import type { RunSummary } from './protocol.ts';
-import type { Speech } from '../words/speech.ts';
+import type { Speech } from './words/speech.ts';
 import { verbosity } from './preferences.ts';
 
 const REST_MS = 300;
@@ -101,7 +101,7 @@ function announceRuns({ replay, shown, speech }: Lab, { say, alert }: Voice): ()
 
 /** The card of the breach needs the same code, and reports it if it cannot be loaded. */
 const announceBreach = async (summary: RunSummary, speech: Speech): Promise<string> => {
-  const { breachAnnouncement, breachTexts } = await import('../properties/breachTexts.ts');
+  const { breachAnnouncement, breachTexts } = await import('../tables/properties/breachTexts.ts');
   const texts = breachTexts(summary, null, speech);
   return texts === null ? '' : breachAnnouncement(texts, speech);
 };

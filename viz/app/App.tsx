@@ -1,12 +1,12 @@
 /** The page: which panels are where, by layout and window size. */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { ClusterPanel } from '../cluster/ClusterPanel.tsx';
-import { listenToDrops } from '../files/dropping.ts';
-import { Offer } from '../lessons/Offer.tsx';
-import { askedTerm } from '../terms/Terms.tsx';
-import { Caption } from '../why/Caption.tsx';
-import { Verdict } from '../why/Verdict.tsx';
+import { ClusterPanel } from '../picture/ClusterPanel.tsx';
+import { listenToDrops } from '../experiment/files/dropping.ts';
+import { Offer } from '../learn/Offer.tsx';
+import { askedTerm } from '../learn/terms/Terms.tsx';
+import { Caption } from '../tables/why/Caption.tsx';
+import { Verdict } from '../tables/why/Verdict.tsx';
 import { Announcer } from './Announcer.tsx';
 import { Guard } from './Guard.tsx';
 import type { Lab } from './lab.ts';
@@ -20,14 +20,18 @@ import { Tabs } from './Tabs.tsx';
 import { TopBar } from './TopBar.tsx';
 import { Transport } from './Transport.tsx';
 
-const BrokenCard = lazy(() => import('../properties/BreachCard.tsx').then(({ BreachCard }) => BreachCard));
+const BrokenCard = lazy(() =>
+  import('../tables/properties/BreachCard.tsx').then(({ BreachCard }) => BreachCard),
+);
 
-const TermSheet = lazy(() => import('../terms/TermSheet.tsx').then((sheet) => sheet.TermSheet));
-const LessonCard = lazy(() => import('../lessons/LessonCard.tsx').then((card) => card.LessonCard));
+const TermSheet = lazy(() => import('../learn/terms/TermSheet.tsx').then((sheet) => sheet.TermSheet));
+const LessonCard = lazy(() => import('../learn/LessonCard.tsx').then((card) => card.LessonCard));
 
-const Comparison = lazy(() => import('../compare/Comparison.tsx').then((file) => file.Comparison));
+const Comparison = lazy(() => import('../bugs/compare/Comparison.tsx').then((file) => file.Comparison));
 
-const DriftNotice = lazy(() => import('../branches/DriftNotice.tsx').then((file) => file.DriftNotice));
+const DriftNotice = lazy(() =>
+  import('../experiment/branches/DriftNotice.tsx').then((file) => file.DriftNotice),
+);
 
 /** Of a run in which something broke, or might have. */
 const BreachCard = ({ lab }: { readonly lab: Lab }): JSX.Element | null => {

@@ -2,12 +2,12 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { isPartitionOpen } from '../faults/menuState.ts';
+import { isPartitionOpen } from '../experiment/faults/menuState.ts';
 import type { Lab } from './lab.ts';
 import { lazy } from './lazy.tsx';
 import { whenDrawn } from './whenDrawn.ts';
 
-const Faults = lazy(() => import('../faults/FaultMenu.tsx').then(({ FaultMenu }) => FaultMenu));
+const Faults = lazy(() => import('../experiment/faults/FaultMenu.tsx').then(({ FaultMenu }) => FaultMenu));
 
 export function FaultMenuButton({ lab }: { readonly lab: Lab }): JSX.Element {
   const isPressed = useSignal(false);

@@ -1,7 +1,7 @@
 /** Story, settings and files. In narrow windows most of them are in a menu; help is always last. */
 import type { JSX } from 'preact';
 import { languages } from '../../scenarios/text/language.ts';
-import { Sheet } from '../faults/Sheet.tsx';
+import { Sheet } from '../experiment/faults/Sheet.tsx';
 import { presets, themes, type Theme } from './address.ts';
 import type { Lab } from './lab.ts';
 import { lazy } from './lazy.tsx';
@@ -9,9 +9,9 @@ import { layout } from './layout.ts';
 import { StoryChoice } from './StoryChoice.tsx';
 import './topBar.css';
 
-const Files = lazy(() => import('../files/FilesMenu.tsx').then(({ FilesMenu }) => FilesMenu));
+const Files = lazy(() => import('../experiment/files/FilesMenu.tsx').then(({ FilesMenu }) => FilesMenu));
 const LessonList = lazy<{ readonly lab: Lab; readonly close: () => void }>(() =>
-  import('../lessons/LessonList.tsx').then((list) => list.LessonList),
+  import('../learn/LessonList.tsx').then((list) => list.LessonList),
 );
 const WhatIf = lazy(() => import('./WhatIf.tsx').then((room) => room.WhatIf));
 

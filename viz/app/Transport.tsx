@@ -1,8 +1,8 @@
 /** Playback controls: buttons, speed, timeline and scrubber. */
 import type { JSX } from 'preact';
 import { moment } from '../../scenarios/text/format.ts';
-import { Minimap } from '../minimap/Minimap.tsx';
-import type { Words } from '../words/words.ts';
+import { Minimap } from '../timeline/Minimap.tsx';
+import type { Words } from './words/words.ts';
 import { speeds } from './address.ts';
 import { countDrawing } from './counters.ts';
 import type { Direction, Lab, Move } from './lab.ts';

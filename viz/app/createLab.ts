@@ -1,8 +1,8 @@
 /** Creates the state of the page, and connects it to the worker and the address. */
 import { computed, effect, untracked } from '@preact/signals';
-import type { BranchActions, BranchContext } from '../branches/branching.ts';
-import { undone } from '../branches/plan.ts';
-import { loadSpeech } from '../words/speech.ts';
+import type { BranchActions, BranchContext } from '../experiment/branches/branching.ts';
+import { undone } from '../experiment/branches/plan.ts';
+import { loadSpeech } from './words/speech.ts';
 import { type Address, readAddress, writeAddress } from './address.ts';
 import { AddressBar } from './addressBar.ts';
 import { drawings } from './counters.ts';
@@ -155,7 +155,9 @@ function actsOn(state: LabState, runs: Runs): Act & Pick<ReturnType<typeof playe
 function lazyBranchActions({ notice, words }: LabState, context: BranchContext): BranchActions {
   let loading: Promise<BranchActions> | null = null;
   const load = (): Promise<BranchActions> =>
-    (loading ??= import('../branches/branching.ts').then(({ branchActions }) => branchActions(context)));
+    (loading ??= import('../experiment/branches/branching.ts').then(({ branchActions }) =>
+      branchActions(context),
+    ));
   const act = (use: (actions: BranchActions) => void): void => {
     load().then(use, () => {
       loading = null;

@@ -31,7 +31,7 @@ function press(key: string, lab: Lab, event: KeyboardEvent): void {
   // The selection may change while the code is loading.
   const selection = lab.selection.peek();
   if (/^[cspxz]$/i.test(key))
-    import('../faults/faultKeys.ts').then(
+    import('../experiment/faults/faultKeys.ts').then(
       ({ runKeyAction }) => runKeyAction(event, selection, lab),
       () => reportNotLoaded(lab),
     );

@@ -7,15 +7,15 @@ import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
 import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
-import type { Plan } from '../branches/plan.ts';
+import type { Plan } from '../experiment/branches/plan.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import type { Instant } from '../trace/instants.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Drift } from '../trace/trail.ts';
 import type { Explained } from './protocol.ts';
 import type { WhatIf } from './protocol.ts';
-import type { Words } from '../words/words.ts';
-import type { Speech } from '../words/speech.ts';
+import type { Words } from './words/words.ts';
+import type { Speech } from './words/speech.ts';
 import type { Preset, Selection, Speed, Tab, Theme } from './address.ts';
 import type { Asked, Mistake, Query, Reply, RunRequest, Source } from './protocol.ts';
 

@@ -1,6 +1,6 @@
 /** Entry point of the page. */
 import { render } from 'preact';
-import { paletteCss } from '../style/palette.ts';
+import { paletteCss } from './style/palette.ts';
 import { App } from './App.tsx';
 import { createLab } from './createLab.ts';
 

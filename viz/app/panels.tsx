@@ -1,7 +1,7 @@
 /** The panels, by the names of their tabs. */
 import type { JSX } from 'preact';
-import { VotesPanel } from '../votes/VotesPanel.tsx';
-import { WhyPanel } from '../why/WhyPanel.tsx';
+import { VotesPanel } from '../tables/votes/VotesPanel.tsx';
+import { WhyPanel } from '../tables/why/WhyPanel.tsx';
 import { type Tab, tabs } from './address.ts';
 import { Guard } from './Guard.tsx';
 import type { Lab } from './lab.ts';
@@ -12,15 +12,17 @@ import type { Layout } from './layout.ts';
 const panels: Readonly<Record<Tab, PanelComponent>> = {
   why: WhyPanel,
   votes: VotesPanel,
-  log: lazy(() => import('../log/LogPanel.tsx').then(({ LogPanel }) => LogPanel)),
-  time: lazy(() => import('../spaceTime/SpaceTimePanel.tsx').then(({ SpaceTimePanel }) => SpaceTimePanel)),
-  servers: lazy(() => import('../servers/ServersPanel.tsx').then(({ ServersPanel }) => ServersPanel)),
-  data: lazy(() => import('../data/DataPanel.tsx').then(({ DataPanel }) => DataPanel)),
-  properties: lazy(() =>
-    import('../properties/PropertiesPanel.tsx').then(({ PropertiesPanel }) => PropertiesPanel),
+  log: lazy(() => import('../tables/log/LogPanel.tsx').then(({ LogPanel }) => LogPanel)),
+  time: lazy(() =>
+    import('../tables/spaceTime/SpaceTimePanel.tsx').then(({ SpaceTimePanel }) => SpaceTimePanel),
   ),
-  events: lazy(() => import('../events/EventsPanel.tsx').then(({ EventsPanel }) => EventsPanel)),
-  about: lazy(() => import('../about/AboutPanel.tsx').then(({ AboutPanel }) => AboutPanel)),
+  servers: lazy(() => import('../tables/servers/ServersPanel.tsx').then(({ ServersPanel }) => ServersPanel)),
+  data: lazy(() => import('../tables/data/DataPanel.tsx').then(({ DataPanel }) => DataPanel)),
+  properties: lazy(() =>
+    import('../tables/properties/PropertiesPanel.tsx').then(({ PropertiesPanel }) => PropertiesPanel),
+  ),
+  events: lazy(() => import('../tables/events/EventsPanel.tsx').then(({ EventsPanel }) => EventsPanel)),
+  about: lazy(() => import('../tables/about/AboutPanel.tsx').then(({ AboutPanel }) => AboutPanel)),
 };
 
 export function panelOf(tab: Tab, lab: Lab): JSX.Element {

@@ -1,6 +1,6 @@
 /** What a property is called on the page. */
 import { propertyName } from '../../scenarios/text/property.ts';
-import type { Speech } from '../words/speech.ts';
+import type { Speech } from './words/speech.ts';
 
 /** @returns Its title; in Chinese followed by the English one, which stories accept. */
 export function propertyLabel(name: string, { tell, englishTitle }: Speech): string {

@@ -11,7 +11,7 @@ import type {
   Words,
 } from '../../scenarios/index.ts';
 import type { Mood, ProcessId } from '../../sim/index.ts';
-import type { Inspection, InspectionAsked } from '../data/inspection.ts';
+import type { Inspection, InspectionAsked } from '../tables/data/inspection.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import type { Columns } from '../trace/columns.ts';
 import type { Overview } from '../trace/overview.ts';

@@ -1,12 +1,19 @@
 /** Requests runs from the worker and shows them, or shows why they failed. */
 import { batch } from '@preact/signals';
 import { moment } from '../../scenarios/text/format.ts';
-import type { InitialRow, RunOptions } from '../branches/branching.ts';
-import { fieldsOf, nothingDone, type Plan, planIn, type Undoing, withShown } from '../branches/plan.ts';
-import { isMemoryLink } from '../files/memoryLink.ts';
+import type { InitialRow, RunOptions } from '../experiment/branches/branching.ts';
+import {
+  fieldsOf,
+  nothingDone,
+  type Plan,
+  planIn,
+  type Undoing,
+  withShown,
+} from '../experiment/branches/plan.ts';
+import { isMemoryLink } from '../experiment/files/memoryLink.ts';
 import { cursorAtRow, type Replay, replayOf } from '../trace/replay.ts';
 import type { WhatIf } from './protocol.ts';
-import { mistakeText } from '../words/speech.ts';
+import { mistakeText } from './words/speech.ts';
 import { type Address, readAddress } from './address.ts';
 import type { AddressBar } from './addressBar.ts';
 import type { Act } from './lab.ts';

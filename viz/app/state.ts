@@ -1,12 +1,12 @@
 /** The signals of the page, and the values derived from them. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
-import { nothingDone, planIn, type Undoing } from '../branches/plan.ts';
+import { nothingDone, planIn, type Undoing } from '../experiment/branches/plan.ts';
 import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Explained } from './protocol.ts';
 import type { WhatIf } from './protocol.ts';
-import type { Speech } from '../words/speech.ts';
+import type { Speech } from './words/speech.ts';
 import type { Address } from './address.ts';
 import type { Direction, Linked, Shown } from './lab.ts';
 import type { Drift } from '../trace/trail.ts';

@@ -1,6 +1,6 @@
 /** What is wrong with typed input or an opened file, in the current language of the page. */
 import { useEffect, useState } from 'preact/hooks';
-import { mistakeText } from '../words/speech.ts';
+import { mistakeText } from './words/speech.ts';
 import type { Lab } from './lab.ts';
 import type { Mistake } from './protocol.ts';
 

@@ -13,7 +13,7 @@ import {
 } from '../../scenarios/index.ts';
 import { readStory } from '../../scenarios/story/syntax/readStory.ts';
 import type { Opened } from '../app/protocol.ts';
-import { LINK_CHARACTERS_MAX } from '../files/memoryLink.ts';
+import { LINK_CHARACTERS_MAX } from '../experiment/files/memoryLink.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
 
 /**

@@ -4,7 +4,7 @@ import { bugNamed, bugRecords, DEFAULT_RELEASE, fixedIn } from '../../../model/i
 import { applySettings, readStory, type Scenario, storyToLink } from '../../../scenarios/index.ts';
 import { variantsInEnglish } from '../../../scenarios/text/variants.ts';
 import { variantsInChinese } from '../../../scenarios/text/zh-CN/variants.ts';
-import type { Exhibit } from '../../../viz/museum/exhibit.ts';
+import type { Exhibit } from '../../../viz/bugs/museum/exhibit.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 
 type Source = Pick<Exhibit, 'name' | 'title' | 'fix'> & { readonly story: Scenario };

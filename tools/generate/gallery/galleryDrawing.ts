@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { parseHTML } from 'linkedom';
 import type { Cursor } from '../../../viz/trace/pace.ts';
 import type { Replay } from '../../../viz/trace/replay.ts';
-import { drawWhole, pictureIn } from '../../../viz/cluster/painter.ts';
-import { markWordsOf } from '../../../viz/cluster/markWords.ts';
-import * as extras from '../../../viz/cluster/extras.ts';
-import { plain, type SceneOptions, sceneAt, stageOf } from '../../../viz/cluster/scene.ts';
-import { paletteCss, type Theme } from '../../../viz/style/palette.ts';
+import { drawWhole, pictureIn } from '../../../viz/picture/painter.ts';
+import { markWordsOf } from '../../../viz/picture/markWords.ts';
+import * as extras from '../../../viz/picture/extras.ts';
+import { plain, type SceneOptions, sceneAt, stageOf } from '../../../viz/picture/scene.ts';
+import { paletteCss, type Theme } from '../../../viz/app/style/palette.ts';
 import { english } from './allWords.ts';
 import { replayOfStory } from './replays.ts';
 
@@ -99,7 +99,7 @@ export function clusterEntry(
     story,
     row: cursor.i,
     themes: more.themes ?? ['light'],
-    styles: ['viz/cluster/picture.css'],
+    styles: ['viz/picture/picture.css'],
     draw(svg) {
       const scene = sceneAt(stageOf(replay, extras), cursor, { ...plain, ...more.options });
       drawWhole(pictureIn(svg), scene, markWordsOf(english));

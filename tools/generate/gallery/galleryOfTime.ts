@@ -1,11 +1,11 @@
 /** Pictures of a run in time for the documents: its lifelines, and its lanes. The page's own components, without the page around them. */
 import { h } from 'preact';
-import type { Theme } from '../../../viz/style/palette.ts';
-import { Lanes, lanesFor } from '../../../viz/minimap/Lanes.tsx';
-import { minimapScene } from '../../../viz/minimap/minimapScene.ts';
-import { acrossPath, Picture } from '../../../viz/spaceTime/Picture.tsx';
-import type { ViewOptions } from '../../../viz/spaceTime/spaceTimeScene.ts';
-import { viewOf } from '../../../viz/spaceTime/view.ts';
+import type { Theme } from '../../../viz/app/style/palette.ts';
+import { Lanes, lanesFor } from '../../../viz/timeline/Lanes.tsx';
+import { minimapScene } from '../../../viz/timeline/minimapScene.ts';
+import { acrossPath, Picture } from '../../../viz/tables/spaceTime/Picture.tsx';
+import type { ViewOptions } from '../../../viz/tables/spaceTime/spaceTimeScene.ts';
+import { viewOf } from '../../../viz/tables/spaceTime/view.ts';
 import { english } from './allWords.ts';
 import type { GalleryEntry, Moment } from './galleryDrawing.ts';
 import { replayOfStory } from './replays.ts';
@@ -42,7 +42,7 @@ export function spaceTimeEntry(
     story,
     row: i,
     themes: more.themes ?? ['light'],
-    styles: ['viz/spaceTime/spaceTime.css'],
+    styles: ['viz/tables/spaceTime/spaceTime.css'],
     draw(svg) {
       const { scene } = viewOf(replay, outlook, i);
       svg.setAttribute('viewBox', `0 0 ${scene.width} ${scene.height}`);
@@ -64,7 +64,7 @@ export function minimapEntry(
     story,
     row: replay.lastRow,
     themes,
-    styles: ['viz/minimap/minimap.css'],
+    styles: ['viz/timeline/minimap.css'],
     draw(svg) {
       const scene = minimapScene(replay, WIDTH);
       const places = lanesFor(scene, false);

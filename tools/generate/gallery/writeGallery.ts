@@ -6,4 +6,4 @@ import { galleryFiles } from './gallery.ts';
 const folder = new URL('../../../docs/gallery/', import.meta.url);
 mkdirSync(folder, { recursive: true });
 for (const { file, svg } of galleryFiles()) writeFileSync(new URL(file, folder), svg);
-writeFileSync(new URL('../../../viz/museum/exhibits.ts', import.meta.url), exhibitsFile());
+writeFileSync(new URL('../../../viz/bugs/museum/exhibits.ts', import.meta.url), exhibitsFile());

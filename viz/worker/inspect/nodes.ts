@@ -3,7 +3,7 @@ import { type Tree, znodesOf } from '../../../model/index.ts';
 import { isSameHash } from '../../../model/database/tree.ts';
 import { znodeHash } from '../../../model/tree/stateHash.ts';
 import { statOf, type Znode } from '../../../model/tree/znode.ts';
-import type { NodeFields } from '../../data/inspection.ts';
+import type { NodeFields } from '../../tables/data/inspection.ts';
 
 export const nodeAt = (tree: Tree, path: string): Znode | null => znodesOf(tree).nodes.get(path) ?? null;
 

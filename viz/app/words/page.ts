@@ -1,0 +1,203 @@
+/** Words of the headline, the controls and the tabs: English. */
+import { list } from '../../../scenarios/text/format.ts';
+import type { Measure } from '../../trace/tally.ts';
+
+const names = (servers: readonly number[]): string => list(servers, 'en');
+
+function measure({ needed, total, unit }: Measure): string {
+  if (unit === 'voters') return `${needed} of ${total} make a quorum`;
+  const weight = 'more than half of the weight';
+  return total === 1 ? `${weight} is a quorum` : `${weight} in ${needed} of ${total} groups is a quorum`;
+}
+
+export const pageInEnglish = {
+  title: 'zablab: how a ZooKeeper ensemble agrees',
+  subtitle: 'How a ZooKeeper ensemble agrees',
+  languageName: 'Language',
+  story: 'Story',
+  seed: 'Seed',
+  starts: 'What if? Change the seed, start times or settings',
+  changes: (p: { shown: readonly string[]; more: number }) =>
+    `Changed: ${p.shown.join('; ')}${p.more === 0 ? '' : `; and ${p.more} more`}.`,
+  startsAt: (p: { server: string; time: string }) => `${p.server} starts at ${p.time}`,
+  withoutBugs: 'no bug switched on',
+  resetChanges: 'Reset',
+  compare: 'Compare',
+  startOf: (p: { server: number }) => `Server ${p.server}`,
+  whatIf: 'What if?',
+  files: 'Files',
+  fileGone:
+    'This address refers to an opened file that was too large for a link. Open the file again. The first story is shown instead.',
+  menu: 'Menu',
+  help: 'Help',
+  lessons: 'Lessons',
+  offer: 'New here? In ten minutes you can say why server 3 won, and what a quorum is for.',
+  startLesson: 'Start the first lesson',
+  close: 'Close',
+  storyGroups: {
+    elections: 'Elections',
+    recovery: 'Who leads after a crash',
+    writes: 'Writes',
+    catchingUp: 'Catching up',
+    sessions: 'Sessions and watches',
+    quorums: 'Quorums',
+    trouble: 'Faults',
+    operation: 'Operations',
+    corners: 'Corner cases',
+  },
+  run: 'Run again',
+  ourFault: (p: { message: string }) => `The simulator stopped because of an internal error: ${p.message}`,
+
+  // What broke, and links to it.
+  broken: (p: { property: string }) => `Violated: ${p.property}`,
+  brokenAsExpected: (p: { property: string }) => `Violated, as this story expects: ${p.property}`,
+  brokenHere: (p: { property: string }) => `Violated here: ${p.property}`,
+  brokenAt: (p: { time: string; event: number }) => `At ${p.time}, event ${p.event}`,
+  tooLong: (p: { time: string }) =>
+    `This run has more events than the page can hold. It is shown up to ${p.time}.`,
+  oneAfterTheOther: (sentences: readonly string[]) =>
+    sentences.map((sentence) => `${sentence.replace(/\.$/, '')}.`).join(' '),
+  opened: (p: { what: string }) => `Opened: ${p.what}`,
+  noLink:
+    'This link is incomplete or not a zablab link. Copy the whole link and try again. The first story is shown instead.',
+  badLink: (p: { why: string }) => `This link cannot be opened: ${p.why}. The first story is shown instead.`,
+
+  // Who leads.
+  leads: (p: { leader: number; epoch: number }) => `Server ${p.leader} leads epoch ${p.epoch}`,
+  leadsBecause: (p: { followers: readonly number[] } & Measure) =>
+    `${p.followers.length === 0 ? 'No server follows it.' : `Followed by ${names(p.followers)}.`} It can commit writes: ${measure(p)}.`,
+  /** Established, but without a quorum now. */
+  leadsCutOff: (p: { leader: number; epoch: number }) =>
+    `Server ${p.leader} leads epoch ${p.epoch} but cannot commit writes`,
+  cutOffBecause: (p: { followers: readonly number[] } & Measure) =>
+    `It reaches ${p.followers.length === 0 ? 'no follower' : `only ${names(p.followers)}`}, but ${measure(p)}. It steps down if no quorum answers in time.`,
+  notLoggedBecause: 'No quorum logs what it proposes: disks hang, or messages do not arrive.',
+  pausedBecause: 'It is paused. Its followers look for a new leader if the pause lasts too long.',
+  splitBrain: (p: { leaders: readonly number[] }) =>
+    `Split brain: ${names(p.leaders)} ${p.leaders.length === 2 ? 'both' : 'all'} lead`,
+  splitBrainBecause: (p: {
+    leaders: readonly { readonly leader: number; readonly followers: readonly number[] }[];
+  }) =>
+    p.leaders
+      .map(({ leader, followers }) =>
+        followers.length === 0
+          ? `${leader} can commit writes alone.`
+          : `${leader} can commit writes with ${names(followers)}.`,
+      )
+      .join(' '),
+  elected: (p: { leader: number }) => `Server ${p.leader} is elected, not yet established`,
+  electedBecause: (p: { voters: readonly number[]; round: number } & Measure) =>
+    `Elected by ${names(p.voters)} in round ${p.round} (${measure(p)}). `,
+  nextEpoch: 'Next, a quorum must promise to follow its new epoch. Until then it serves no clients.',
+  nextHistory: (p: { epoch: number }) =>
+    `A quorum has promised to follow epoch ${p.epoch}. Next, a quorum must receive its history. Until then it serves no clients.`,
+  stillBelieve: (p: { leaders: readonly number[] }) =>
+    ` ${names(p.leaders)} still ${p.leaders.length === 1 ? 'acts as leader' : 'act as leaders'}, but cannot commit writes.`,
+  electedAlone: (p: Measure) => `Too few of the servers that voted for it still support it: ${measure(p)}.`,
+  runsAlone: (p: { server: number }) => `Server ${p.server} runs alone`,
+  runsAloneBecause: 'Standalone mode: there is no election, and it serves clients as soon as it has started.',
+  noLeader: 'No leader yet',
+  ledLast: 'No leader now',
+  ledUntilNow: (p: { leader: number } & Measure) =>
+    `${p.leader} was the last leader. The servers must elect a new one: ${measure(p)}.`,
+  tooFew: (p: { running: number } & Measure) =>
+    `Too few voters are running to elect a leader: ${measure(p)}. Start ${p.needed - p.running} more.`,
+  noVotes: (p: Measure) => `No server has voted yet: ${measure(p)}.`,
+  mostVotes: (p: { candidate: number; voters: readonly number[]; counted: number } & Measure) =>
+    `${names(p.voters)} ${p.voters.length === 1 ? 'votes' : 'vote'} for ${p.candidate}. ${
+      p.unit === 'groups'
+        ? `${measure(p)}.`
+        : p.counted >= p.needed
+          ? 'That is a quorum; they wait briefly for a better vote.'
+          : p.voters.length >= p.needed
+            ? `No server has counted more than ${p.counted} of these votes yet; ${p.needed} are needed.`
+            : `${p.needed} votes are needed.`
+    }`,
+  beforeAll: 'Nothing has happened yet.',
+
+  // Tables.
+  picture: 'The ensemble',
+  servers: 'Servers',
+  server: 'Server',
+  state: 'State',
+  phase: 'Phase',
+  epoch: 'Epoch',
+  phaseNames: {
+    election: 'election',
+    discovery: 'discovery',
+    synchronization: 'synchronisation',
+    broadcast: 'broadcast',
+  },
+  leavesRole: 'leaves its role',
+  disks: { slow: 'slow disk', failing: 'failing disk', full: 'full disk' },
+  clients: 'Clients',
+
+  panelFailed: (p: { failure: string }) =>
+    `This panel failed because of an internal error: ${p.failure}. The address of the page reproduces it. The rest of the page still works.`,
+  notLoaded:
+    'A part of the page could not be loaded. Check that its server is still running, then try again or reload the page.',
+  injectFault: 'Inject a fault: kill, pause, cut, partition …',
+  /** Until the user gives a branch a name. */
+  branchName: (p: { what: string; time: string }) => `${p.what} at ${p.time}`,
+  tooManyBranches: 'Too many branches, or too many changes in one branch. Delete some first.',
+  computing: 'Computing …',
+  dismiss: 'Dismiss',
+  notNow: 'Not now',
+  panels: 'Panels',
+  presets: { explore: 'Explore', lab: 'Lab', present: 'Present', embed: 'Embed' },
+  preset: 'Layout',
+  theme: 'Theme',
+  themes: { system: 'System', light: 'Light', dark: 'Dark' },
+  tabs: {
+    why: 'Why',
+    votes: 'Votes',
+    log: 'Log',
+    time: 'Space-time',
+    servers: 'Servers',
+    data: 'Data',
+    properties: 'Properties',
+    events: 'Events',
+    about: 'About',
+  },
+
+  // Moving.
+  skipToControls: 'Skip to the controls',
+  toStart: 'To the start (Home)',
+  previousKey: 'Previous key moment (Shift+Left arrow)',
+  stepBack: 'One step back (Left arrow)',
+  playBackwards: 'Play backwards',
+  play: 'Play',
+  playFromStart: 'Play from the start',
+  pause: 'Pause',
+  stepForward: 'One step forward (Right arrow)',
+  nextKey: 'Next key moment (Shift+Right arrow)',
+  toEnd: 'To the end (End)',
+  position: 'Position in the run',
+  positionText: (p: { row: number; rows: number; time: string; text: string }) =>
+    `row ${p.row} of ${p.rows}, ${p.time}, ${p.text}`,
+  speed: 'Speed',
+  moments: 'Key moments, about 15 s',
+  rowOf: (p: { row: number; rows: number; event: number; events: number }) =>
+    `row ${p.row} of ${p.rows} · event ${p.event} of ${p.events}`,
+
+  // The picture.
+  side: (p: { name: string; running: number; total: number; hasQuorum: boolean }) => [
+    `side ${p.name}: ${p.running} of ${p.total}`,
+    p.hasQuorum ? 'quorum' : 'no quorum',
+  ],
+  client: 'client',
+  sessionExpired: 'expired',
+  weight: (p: { weight: number }) => `weight ${p.weight}`,
+  phases: { discovery: 'discovery', synchronization: 'sync', leaving: 'leaving' },
+  looks: {
+    LOOKING: 'LOOKING: no leader known',
+    FOLLOWING: 'FOLLOWING',
+    LEADING: 'LEADING',
+    OBSERVING: 'OBSERVING: receives all writes, does not vote',
+    STANDALONE: 'standalone',
+    CRASHED: 'down',
+    PAUSED: 'paused',
+    ABSENT: 'not started',
+  },
+  legend: 'What the signs mean',
+};

@@ -1,0 +1,37 @@
+/** Faults on a client, and the requests that it can send. */
+import type { JSX } from 'preact';
+import type { Lab, Shown } from '../../app/lab.ts';
+import type { ClientView } from '../../trace/clientView.ts';
+import { ActionButton } from './ActionButton.tsx';
+import { RequestForm } from './RequestForm.tsx';
+import { Sheet } from './Sheet.tsx';
+
+/** Longer than the timeout that clients ask for: the session expires meanwhile. */
+const PAUSE = ' for 10s';
+
+interface ClientActionsProps {
+  readonly lab: Lab;
+  readonly at: Shown;
+  readonly client: ClientView;
+}
+
+export function ClientActions({ lab, at, client }: ClientActionsProps): JSX.Element {
+  const own = lab.words.value.rooms.faults;
+  const { label, condition, session } = client;
+  if (condition === 'dead') return <p class="quiet">{own.clientIsDead}</p>;
+  const act = (verb: string, text: string, more = ''): JSX.Element => (
+    <ActionButton lab={lab} action={{ words: `${verb} by ${label}${more}`, reason: null }} label={text} />
+  );
+  return (
+    <>
+      {typeof label === 'string' ? (
+        <Sheet name="request" label={own.request} title={own.requestBy({ client: label })}>
+          {(close) => <RequestForm lab={lab} at={at} clients={[label]} through={null} close={close} />}
+        </Sheet>
+      ) : null}
+      {act('killClient', own.kill)}
+      {condition === 'paused' ? null : act('pauseClient', own.pauseClient, PAUSE)}
+      {session?.state === 'connected' ? act('closeSession', own.closeSession) : null}
+    </>
+  );
+}

@@ -1,0 +1,118 @@
+/** A client by click: what it asks for, and through which server. */
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { ProcessId } from '../../../sim/index.ts';
+import type { Lab, Shown } from '../../app/lab.ts';
+import { picked } from '../../tables/data/picked.ts';
+import type { ClientLabel } from '../../app/words/clientText.ts';
+import {
+  canAsk,
+  newClientName,
+  type RequestForm as Form,
+  requestNames,
+  requestWords,
+} from './clientRequests.ts';
+
+interface RequestFormProps {
+  readonly lab: Lab;
+  readonly at: Shown;
+  /** To choose from; the first is proposed. */
+  readonly clients: readonly ClientLabel[];
+  /** The server to use; null: the one that the client is connected to. */
+  readonly through: ProcessId | null;
+  readonly close: () => void;
+}
+
+/** Who wants less motion steps through the run instead. */
+const hasMotion = (): boolean => !matchMedia('(prefers-reduced-motion: reduce)').matches;
+
+/** A znode that no story has. */
+const FIRST_PATH = '/test';
+
+export function RequestForm({ lab, at, clients, through, close }: RequestFormProps): JSX.Element {
+  const own = lab.words.value.rooms.faults;
+  const [form, setForm] = useState<Form>(() => ({
+    client: clients[0] ?? 1,
+    path: picked.peek()?.replace(/^=/u, '') ?? FIRST_PATH,
+    data: '1',
+    isEphemeral: false,
+  }));
+  const change = (fields: Partial<Form>): void => setForm({ ...form, ...fields });
+  const newClient = newClientName(at.state.clients);
+  const isReady = canAsk('get', form);
+  return (
+    <div class="requestForm">
+      <div class="choices">
+        {clients.length < 2 ? null : (
+          <label class="field">
+            <span>{own.client}</span>{' '}
+            <select
+              value={String(form.client)}
+              onChange={({ currentTarget: { value } }) =>
+                change({ client: clients.find((one) => String(one) === value) ?? value })
+              }
+            >
+              {clients.map((client) => (
+                <option value={String(client)} key={client}>
+                  {client === newClient ? own.newClient({ name: newClient }) : client}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <TextField label={own.path} value={form.path} size={14} set={(path) => change({ path })} />
+        <TextField label={own.data} value={form.data} size={8} set={(data) => change({ data })} />
+        <label class="field">
+          <input
+            type="checkbox"
+            checked={form.isEphemeral}
+            onChange={({ currentTarget }) => change({ isEphemeral: currentTarget.checked })}
+          />{' '}
+          <span>{own.ephemeral}</span>
+        </label>
+      </div>
+      {isReady ? null : (
+        <small class="reason" role="alert">
+          {own.badPath}
+        </small>
+      )}
+      <div class="actions">
+        {requestNames.map((name) => (
+          <button
+            type="button"
+            key={name}
+            aria-disabled={!canAsk(name, form)}
+            onClick={() => {
+              if (!canAsk(name, form)) return;
+              close();
+              void lab.act.interveneHere(requestWords(name, form, through), { plays: hasMotion() });
+            }}
+          >
+            {own.requests[name]}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+interface TextFieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly size: number;
+  readonly set: (value: string) => void;
+}
+
+const TextField = ({ label, value, size, set }: TextFieldProps): JSX.Element => (
+  <label class="field">
+    <span>{label}</span>{' '}
+    <input
+      size={size}
+      maxLength={200}
+      autocomplete="off"
+      spellcheck={false}
+      value={value}
+      onInput={({ currentTarget }) => set(currentTarget.value)}
+    />
+  </label>
+);

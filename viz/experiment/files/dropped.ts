@@ -1,0 +1,17 @@
+/** Opens a file that was dropped on the page. */
+import type { Lab } from '../../app/lab.ts';
+import { loadSpeech, mistakeText } from '../../app/words/speech.ts';
+import { opened, openFile } from './openFile.ts';
+
+/** Reports the outcome in the notice, because no form is open. */
+export async function openDropped(lab: Lab, file: File): Promise<void> {
+  await openFile(lab, file);
+  const outcome = opened.peek();
+  if (outcome === null) return;
+  const { name } = outcome;
+  const language = lab.language.peek();
+  const own = (await loadSpeech(language, true)).words.rooms.files;
+  if (outcome.kind === 'unreadable') lab.notice.value = own.unreadable({ name });
+  else if (outcome.kind === 'wrong') lab.notice.value = await mistakeText(outcome.mistake, language, name);
+  else if (!outcome.isLinkable) lab.notice.value = own.openedInMemory({ name });
+}

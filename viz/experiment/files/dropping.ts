@@ -1,0 +1,21 @@
+/** Opens files that are dropped on the page. */
+import type { Lab } from '../../app/lab.ts';
+
+/** @returns A function that stops listening. */
+export function listenToDrops(lab: Lab): () => void {
+  const onOver = (event: DragEvent): void => {
+    if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
+  };
+  const onDrop = (event: DragEvent): void => {
+    const [file] = event.dataTransfer?.files ?? [];
+    if (file === undefined) return;
+    event.preventDefault(); // Else the browser would leave the page and show the file.
+    void import('./dropped.ts').then(({ openDropped }) => openDropped(lab, file));
+  };
+  document.addEventListener('dragover', onOver);
+  document.addEventListener('drop', onDrop);
+  return () => {
+    document.removeEventListener('dragover', onOver);
+    document.removeEventListener('drop', onDrop);
+  };
+}

@@ -1,0 +1,28 @@
+/** Words of the menu Files: English. */
+import { grouped } from '../../../scenarios/text/format.ts';
+
+export const filesInEnglish = {
+  open: 'Open a file',
+  chooseFile: 'Story (.yaml, .json) or failure (.zsim)',
+  openHelp: 'You can also drop the file on the page. It is not uploaded.',
+  opened: (p: { name: string }) => `Opened ${p.name}.`,
+  openedInMemory: (p: { name: string }) =>
+    `Opened ${p.name}. It is too large for a link, so it is lost when you close the page.`,
+  unreadable: (p: { name: string }) => `${p.name} cannot be read.`,
+  keep: 'Save or share this run',
+  link: 'Link to this row',
+  noLink: 'This run is too large for a link. Save it as a story.',
+  command: 'Command for this run',
+  saveFirst: (p: { file: string }) => `First save the story as ${p.file}.`,
+  copy: 'Copy',
+  copied: 'Copied.',
+  selected: 'Selected. Press Ctrl+C to copy.',
+  saveStory: 'Save as a story (YAML)',
+  saveTrace: 'Save the trace (NDJSON)',
+  working: 'Working …',
+  failed: 'Nothing to save.',
+  saved: (p: { name: string }) => `Saved as ${p.name}, including the injected faults.`,
+  savedRows: (p: { rows: number }) => `Saved ${grouped(p.rows)} rows.`,
+  savedFirstRows: (p: { rows: number }) =>
+    `Saved the first ${grouped(p.rows)} rows. The whole trace is too large for a browser; use the command with --trace.`,
+};

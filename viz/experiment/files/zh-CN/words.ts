@@ -1,0 +1,28 @@
+/** Words of the menu Files: Chinese. */
+import { grouped } from '../../../../scenarios/text/format.ts';
+import type { filesInEnglish } from '../words.ts';
+
+export const filesInChinese: typeof filesInEnglish = {
+  open: '打开文件',
+  chooseFile: '故事（.yaml、.json）或故障记录（.zsim）',
+  openHelp: '也可以把文件拖到页面上。文件不会上传。',
+  opened: ({ name }) => `已打开 ${name}。`,
+  openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,
+  unreadable: ({ name }) => `${name} 无法读取。`,
+  keep: '保存或分享这次运行',
+  link: '指向这一行的链接',
+  noLink: '这次运行太大，放不进链接。请保存为故事。',
+  command: '在命令行中重现这次运行',
+  saveFirst: ({ file }) => `请先把故事保存为 ${file}。`,
+  copy: '复制',
+  copied: '已复制。',
+  selected: '已选中：请按 Ctrl+C。',
+  saveStory: '保存为故事（YAML）',
+  saveTrace: '保存轨迹（NDJSON）',
+  working: '正在处理 …',
+  failed: '没有可以保存的内容。',
+  saved: ({ name }) => `已保存为 ${name}，包括注入的故障。`,
+  savedRows: ({ rows }) => `已保存：${grouped(rows)} 行。`,
+  savedFirstRows: ({ rows }) =>
+    `已保存前 ${grouped(rows)} 行。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,
+};

@@ -1,0 +1,97 @@
+/** The explanation of a word that was pressed: one sentence, its value now, and the panel that shows more. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { zxidAsPair } from '../../../model/zxid.ts';
+import type { Tab } from '../../app/address.ts';
+import type { Lab, Shown } from '../../app/lab.ts';
+import { measureOf } from '../../trace/tally.ts';
+import { askedTerm } from './Terms.tsx';
+import type { termsInEnglish } from './words.ts';
+import '../../experiment/faults/sheet.css';
+
+type Term = keyof (typeof termsInEnglish)['sentences'];
+
+const terms: readonly { readonly term: Term; readonly chinese: string; readonly tab: Tab }[] = [
+  { term: 'quorum', chinese: '法定人数', tab: 'votes' },
+  { term: 'epoch', chinese: '纪元', tab: 'servers' },
+  { term: 'zxid', chinese: 'zxid', tab: 'log' },
+  { term: 'round', chinese: '轮次', tab: 'votes' },
+  { term: 'session', chinese: '会话', tab: 'data' },
+  { term: 'watch', chinese: '监视', tab: 'data' },
+];
+
+export function TermSheet({ lab }: { readonly lab: Lab }): JSX.Element | null {
+  const sheet = useRef<HTMLDivElement>(null);
+  const asked = askedTerm.value;
+  useLayoutEffect(() => {
+    if (asked === null || sheet.current === null) return;
+    const { bottom, left } = asked.button.getBoundingClientRect();
+    const { style } = sheet.current;
+    sheet.current.showPopover();
+    const { width, height } = sheet.current.getBoundingClientRect();
+    style.setProperty('--sheet-top', `${Math.max(6, Math.min(bottom + 6, innerHeight - height - 6))}px`);
+    style.setProperty('--sheet-left', `${Math.max(6, Math.min(left, innerWidth - width - 6))}px`);
+    sheet.current.focus();
+  }, [asked]);
+  const found = terms.find(
+    ({ term, chinese }) => asked !== null && [term, chinese].some((word) => asked.word.startsWith(word)),
+  );
+  if (asked === null || found === undefined) return null;
+  const { term, tab } = found;
+  const own = lab.words.value.rooms.terms;
+  const shown = lab.shown.value;
+  const close = (): void => {
+    askedTerm.value = null;
+    asked.button.focus();
+  };
+  return (
+    <div
+      class="sheet termSheet"
+      popover="auto"
+      role="dialog"
+      aria-label={asked.word}
+      tabIndex={-1}
+      ref={sheet}
+      onToggle={({ newState }) => {
+        if (newState === 'closed') close();
+      }}
+    >
+      <p>
+        <b>{asked.word}</b> {own.sentences[term]}
+      </p>
+      {shown === null ? null : <p>{nowText(term, shown, own)}</p>}
+      <button
+        type="button"
+        onClick={() => {
+          close();
+          lab.act.setPreset('explore');
+          lab.act.openTab(tab);
+        }}
+      >
+        {own.show({ tab: lab.words.value.tabs[tab] })}
+      </button>
+    </div>
+  );
+}
+
+/** @returns The value of what the word names, or nothing where there is no single one. */
+function nowText(term: Term, { state, replay }: Shown, { now }: typeof termsInEnglish): string {
+  const memories = state.servers.flatMap(({ facts }) => facts.memory ?? []);
+  switch (term) {
+    case 'quorum': {
+      const { needed, total, unit } = measureOf(replay.summary.cast.config);
+      return unit === 'voters' ? now.quorum({ needed, total }) : '';
+    }
+    case 'epoch':
+      return now.epoch({ epoch: Math.max(0, ...memories.map(({ currentEpoch }) => currentEpoch)) });
+    case 'zxid':
+      return now.zxid({
+        zxid: zxidAsPair(Math.max(0, ...memories.map(({ lastProcessedZxid }) => lastProcessedZxid))),
+      });
+    case 'round':
+      return now.round({ round: Math.max(0, ...state.servers.map(({ round }) => round)) });
+    case 'session':
+    case 'watch':
+      return '';
+  }
+}

@@ -1,0 +1,101 @@
+/** Controls of the diagram: page, zoom, time scale, causality. */
+import type { JSX } from 'preact';
+import { mainRowOf } from '../../trace/processEvents.ts';
+import { type Scale, scales, zooms } from './page.ts';
+import { type Place, zoomOf } from './diagramOptions.ts';
+
+const icons = {
+  earlier: 'M15 5l-8 7 8 7',
+  later: 'M9 5l8 7-8 7',
+  wider: 'M5 12h14',
+  closer: 'M5 12h14M12 5v14',
+} as const;
+
+export function Tools(props: Place): JSX.Element {
+  const { lab, diagramOptions, isVertical } = props;
+  const own = lab.words.value.rooms.spaceTime;
+  const zoom = zoomOf(diagramOptions, isVertical);
+  const zoomBy = (by: number): void => {
+    diagramOptions.zoom.value = Math.max(0, Math.min(zooms.length - 1, zoom + by));
+  };
+  return (
+    <div class="timeTools">
+      <IconButton icon="earlier" name={own.earlier} onClick={() => turn(props, -1)} />
+      <IconButton icon="later" name={own.later} onClick={() => turn(props, 1)} />
+      <IconButton icon="closer" name={own.closer} isUseless={zoom === 0} onClick={() => zoomBy(-1)} />
+      <IconButton
+        icon="wider"
+        name={own.wider}
+        isUseless={zoom === zooms.length - 1}
+        onClick={() => zoomBy(1)}
+      />
+      <select
+        aria-label={own.scale}
+        value={diagramOptions.scale.value}
+        onChange={({ currentTarget }) => {
+          diagramOptions.scale.value = currentTarget.value as Scale;
+        }}
+      >
+        {scales.map((scale) => (
+          <option value={scale} key={scale}>
+            {own.scales[scale]}
+          </option>
+        ))}
+      </select>
+      <button
+        type="button"
+        aria-pressed={diagramOptions.hasCones.value}
+        title={own.conesHelp}
+        onClick={() => {
+          diagramOptions.hasCones.value = !diagramOptions.hasCones.value;
+        }}
+      >
+        {own.cones}
+      </button>
+      <button
+        type="button"
+        aria-pressed={diagramOptions.quiet.value === 'shown'}
+        title={own.quietHelp}
+        onClick={() => {
+          diagramOptions.quiet.value = diagramOptions.quiet.value === 'shown' ? 'folded' : 'shown';
+        }}
+      >
+        {own.quiet}
+      </button>
+    </div>
+  );
+}
+
+/** Half a page on, or back; the cursor stays where it is. */
+function turn({ diagramOptions, shown, view }: Place, by: 1 | -1): void {
+  if (view === null) return;
+  const { first, end } = view.scene.page;
+  const middle = (first + end) / 2 + by * ((end - first) / 2);
+  const to = Math.round(Math.max(0, Math.min(view.processEvents.count - 1, middle)));
+  diagramOptions.turned.value = {
+    row: mainRowOf(shown.replay.columns, view.processEvents, to),
+    cursor: shown.i,
+  };
+}
+
+interface IconButtonProps {
+  readonly icon: keyof typeof icons;
+  readonly name: string;
+  readonly isUseless?: boolean;
+  readonly onClick: () => void;
+}
+
+const IconButton = ({ icon, name, isUseless = false, onClick }: IconButtonProps): JSX.Element => (
+  <button
+    type="button"
+    class="icon"
+    title={name}
+    aria-label={name}
+    aria-disabled={isUseless}
+    onClick={onClick}
+  >
+    <svg viewBox="0 0 24 24" aria-hidden="true">
+      <path d={icons[icon]} />
+    </svg>
+  </button>
+);

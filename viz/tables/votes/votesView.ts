@@ -1,0 +1,150 @@
+/** The state of the election: votes, received votes, quorum, timers. */
+import { totalOfQuorum } from '../../../model/quorum.ts';
+import { isSameVote, type Vote } from '../../../model/vote.ts';
+import type { ProcessId } from '../../../sim/index.ts';
+import type { Look } from '../../app/style/palette.ts';
+import type { ClusterState, Election } from '../../trace/clusterState.ts';
+import {
+  ballotCastBy,
+  type Compared,
+  lookOf,
+  type OutsideVote,
+  type ServerView,
+} from '../../trace/serverView.ts';
+import { type QuorumConfig, tallyOf } from '../../trace/tally.ts';
+import { type Ladder, ladderOf } from './ladder.ts';
+
+export interface VotesView {
+  readonly rows: readonly VoteRow[];
+  readonly standing: Standing;
+  /** Of the selected server, else the latest of all; null: no comparison yet. */
+  readonly ladder: Ladder | null;
+}
+
+export type Standing =
+  /** These look for a leader. */
+  | { readonly kind: 'looking'; readonly servers: readonly ProcessId[] }
+  /** No server does. */
+  | { readonly kind: 'decided'; readonly election: Election }
+  | { readonly kind: 'nothing' };
+
+export interface VoteRow {
+  readonly id: ProcessId;
+  readonly look: Look;
+  readonly isObserver: boolean;
+  readonly round: number | null;
+  /** An observer casts none. */
+  readonly vote: Vote | null;
+  /** While it looks, and afterwards until the next election. */
+  readonly heard: readonly HeardChip[];
+  readonly tally: TallyShown | null;
+  readonly waitsFor: Wait | null;
+  readonly outside: readonly OutsideVote[];
+}
+
+interface HeardChip {
+  readonly from: ProcessId;
+  readonly leader: ProcessId;
+  /** It is the very vote of this server. */
+  readonly agrees: boolean;
+}
+
+export interface TallyShown {
+  readonly count: number;
+  readonly total: number;
+  readonly needed: number;
+  readonly unit: 'voters' | 'groups';
+  /** Of a hierarchy: how much of the weight of each group agrees. */
+  readonly groups: readonly { readonly group: number; readonly weight: number; readonly total: number }[];
+  readonly isQuorum: boolean;
+}
+
+/** `better`: it has a quorum, and waits for a better vote. `votes`: for more votes; then it resends its own. */
+interface Wait {
+  readonly for: 'better' | 'votes';
+  /** Virtual microseconds. */
+  readonly untilUs: number;
+}
+
+export const votesView = (
+  { servers, lastElection }: ClusterState,
+  config: QuorumConfig,
+  selected: ProcessId | null,
+): VotesView => ({
+  rows: servers.map((server) => rowOf(server, config)),
+  standing: standingOf(servers, lastElection),
+  ladder: ladderIn(servers, selected),
+});
+
+function rowOf(server: ServerView, config: QuorumConfig): VoteRow {
+  const { id, isObserver, isUp, isStandalone, state, round, heard, outside } = server;
+  const isIn = isUp && state !== null && !isStandalone;
+  const vote = isIn ? ballotCastBy(server) : null;
+  return {
+    id,
+    look: lookOf(server),
+    isObserver,
+    round: isIn && round > 0 ? round : null,
+    vote,
+    heard: isIn
+      ? heard.map((one) => ({
+          from: one.from,
+          leader: one.vote.leader,
+          agrees: isSameVote(one.vote, server.vote),
+        }))
+      : [],
+    tally: isIn ? tallyShown(server, config) : null,
+    waitsFor: isIn ? waitOf(server) : null,
+    outside: isIn ? outside : [],
+  };
+}
+
+function tallyShown(server: ServerView, config: QuorumConfig): TallyShown | null {
+  const { quorum } = config;
+  const tally = tallyOf(server, config);
+  if (tally === null) return null;
+  const { voters, count, needed } = tally;
+  const groups =
+    quorum.kind === 'majority'
+      ? []
+      : quorum.groups.map(({ group, members }) => ({
+          group,
+          weight: weightIn(members.filter(({ sid }) => voters.includes(sid))),
+          total: weightIn(members),
+        }));
+  return {
+    count,
+    needed,
+    total: totalOfQuorum(quorum),
+    unit: quorum.kind === 'majority' ? 'voters' : 'groups',
+    groups,
+    isQuorum: count >= needed,
+  };
+}
+
+const weightIn = (members: readonly { readonly weight: number }[]): number =>
+  members.reduce((sum, { weight }) => sum + weight, 0);
+
+function waitOf({ state, isFinalizing, timers }: ServerView): Wait | null {
+  if (state !== 'LOOKING') return null;
+  const name = isFinalizing ? 'finalize' : 'poll';
+  const timer = timers.find((one) => one.name === name);
+  return timer === undefined ? null : { for: isFinalizing ? 'better' : 'votes', untilUs: timer.dueUs };
+}
+
+function standingOf(servers: readonly ServerView[], election: Election | null): Standing {
+  const looking = servers.filter(
+    ({ isUp, state, isStandalone }) => isUp && state === 'LOOKING' && !isStandalone,
+  );
+  if (looking.length > 0) return { kind: 'looking', servers: looking.map(({ id }) => id) };
+  return election === null ? { kind: 'nothing' } : { kind: 'decided', election };
+}
+
+function ladderIn(servers: readonly ServerView[], selected: ProcessId | null): Ladder | null {
+  const isWanted = ({ id }: ServerView): boolean => selected === null || id === selected;
+  const asked = servers.some(isWanted) ? servers.filter(isWanted) : servers;
+  let last: { readonly id: ProcessId; readonly compared: Compared } | null = null;
+  for (const { id, compared } of asked)
+    if (compared !== null && compared.row > (last?.compared.row ?? -1)) last = { id, compared };
+  return last === null ? null : ladderOf(last.id, last.compared);
+}

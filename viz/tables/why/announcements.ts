@@ -1,0 +1,57 @@
+/** Announcements for screen readers, with the same sentences as on the page. */
+import { moment } from '../../../scenarios/text/format.ts';
+import { propertyLabel } from '../../app/propertyLabel.ts';
+import type { Shown } from '../../app/lab.ts';
+import type { Replay } from '../../trace/replay.ts';
+import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
+import type { Speech } from '../../app/words/speech.ts';
+import { verdictOf } from './verdict.ts';
+
+/** @returns The sentence of a row with its time, and what broke there. */
+export function announcementAt(shown: Shown, speech: Speech): string {
+  const { words } = speech;
+  const broken = brokenAt(shown, speech);
+  const sentences = [linesAt(shown, speech), ...(broken === null ? [] : [broken])];
+  const text = sentences.length === 1 ? (sentences[0] ?? '') : words.oneAfterTheOther(sentences);
+  return words.rooms.why.announced({ time: moment(shown.row.t), text });
+}
+
+/** @returns What broke at that very row; null: nothing did. */
+export function brokenAt({ replay, i }: Pick<Shown, 'replay' | 'i'>, speech: Speech): string | null {
+  const { breach } = replay.summary;
+  if (breach === null || breach.row !== i) return null;
+  return speech.words.brokenHere({ property: propertyLabel(breach.property, speech) });
+}
+
+/** @returns −1: nothing broke. */
+export const breachRow = ({ summary }: Replay): number => summary.breach?.row ?? -1;
+
+/** @returns Whether the cursor went over the breach, forwards, by one row or many. */
+export function passedBreach(from: number, { replay, i }: Pick<Shown, 'replay' | 'i'>): boolean {
+  const row = breachRow(replay);
+  return row >= 0 && from < row && row <= i;
+}
+
+/** @returns Who leads and why, the last event, and how many messages are in flight. */
+export function whereAmI(shown: Shown, speech: Speech): string {
+  const { words } = speech;
+  const { headline, because } = verdictAt(shown, speech);
+  const messages = words.rooms.why.inFlight({ messages: shown.state.network.inFlight.length });
+  return words.oneAfterTheOther([headline, because, announcementAt(shown, speech), messages]);
+}
+
+/** @returns Who leads and why: what is heard of a run that has just come. */
+export function verdictAnnouncement(shown: Shown, speech: Speech): string {
+  const { headline, because } = verdictAt(shown, speech);
+  return speech.words.oneAfterTheOther([headline, because]);
+}
+
+function verdictAt({ replay, i, state }: Shown, { words }: Speech): { headline: string; because: string } {
+  const { cast, leaders } = replay.summary;
+  return verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
+}
+
+function linesAt({ replay, i }: Shown, { tell, words }: Speech): string {
+  const line = replay.store.linesAt(i).detail;
+  return line === null ? words.beforeAll : tell(line);
+}

@@ -4,20 +4,17 @@
  */
 import { flagNames } from '../../model/flags.ts';
 import { fileKeyOf, fileValueOf, settingOfFileKey } from '../../model/zooCfg/index.ts';
-import { duration } from '../text/format.ts';
 import { checkShape } from './shape/checkShape.ts';
 import { endEarly } from './resolve/endEarly.ts';
 import { resolveScenario } from './resolve/resolve.ts';
 import { listServers } from './resolve/listServers.ts';
 import type { AuthoredEnsemble, AuthoredServerList } from './authored/authoredEnsemble.ts';
-import type { AuthoredStep } from './authored/authoredStep.ts';
 import type { Scenario } from './authored/scenario.ts';
 import { type Path, ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { scenarioShape } from './shape/scenarioShape.ts';
-import { requireServer } from './resolve/servers.ts';
-import { startAlone, startedBy } from './resolve/startSteps.ts';
+import { serverFacts, serverKeyIn, withServerSettings } from './serverSettings.ts';
 import { suggest } from '../text/suggest.ts';
-import { clip, readTimeFrom } from './syntax/time.ts';
+import { clip } from './syntax/time.ts';
 
 /** One change: `KEY=VALUE` as people type it, or a key and a value from an option of its own, such as `--seed`. */
 export type Setting = string | { readonly option: string; readonly key: SettingKey; readonly value: string };
@@ -67,9 +64,6 @@ const places = {
 
 export type SettingKey = keyof typeof places;
 
-/** `start.4` moves the start of server 4. */
-const START = 'start.';
-
 const integers: readonly SettingKey[] = [
   'tickTime',
   'initLimit',
@@ -89,26 +83,34 @@ const integers: readonly SettingKey[] = [
 ];
 
 /** What can be set, in the words of `--set`. */
-export const settingKeys: readonly string[] = [...Object.keys(places), 'start.N'];
+export const settingKeys: readonly string[] = [
+  ...serverFacts.map((fact) => `${fact}.N`),
+  ...Object.keys(places),
+];
 
 /**
  * @param scenario - A story that has been checked.
- * @returns The story with every change made, in their order.
+ * @returns The story with every change made.
  * @throws ScenarioError whose path begins with the option that is to blame.
  */
 export function applySettings(scenario: Scenario, settings: readonly Setting[]): Scenario {
   const parsed = settings.map(parseSetting);
-  const changed = parsed.reduce(change, scenario);
-  const error = contradictionOf(changed);
+  const changed = withAll(scenario, parsed);
+  const error = contradictionOf(() => changed);
   if (error === null) return changed;
   // To blame is the first change without which the story would be all right.
   const culprit = parsed.find(
     (setting) =>
-      contradictionOf(parsed.filter((other) => other !== setting).reduce(change, scenario)) === null,
+      contradictionOf(() =>
+        withAll(
+          scenario,
+          parsed.filter((other) => other !== setting),
+        ),
+      ) === null,
   );
   if (culprit === undefined) throw error;
   // Where a start was moved, indices of steps are no longer those of the story.
-  const path = culprit.key.startsWith(START) ? [] : error.path;
+  const path = serverKeyIn(culprit.key) === null ? error.path : [];
   throw new ScenarioError([culprit.option, ...path], error.problem);
 }
 
@@ -116,6 +118,16 @@ interface ParsedSetting {
   readonly option: string;
   readonly key: string;
   readonly value: string;
+}
+
+/** The settings of single servers come last: `servers=7` may have added them. */
+function withAll(scenario: Scenario, settings: readonly ParsedSetting[]): Scenario {
+  const ofServers = settings.flatMap(({ option, key, value }) => {
+    const about = serverKeyIn(key);
+    return about === null ? [] : [{ option, value, ...about }];
+  });
+  const others = settings.filter(({ key }) => serverKeyIn(key) === null);
+  return withServerSettings(others.reduce(change, scenario), ofServers);
 }
 
 function parseSetting(setting: Setting): ParsedSetting {
@@ -127,9 +139,9 @@ function parseSetting(setting: Setting): ParsedSetting {
   return { option: `--set ${key}`, key, value: setting.slice(equals + 1).trim() };
 }
 
-function contradictionOf(scenario: Scenario): ScenarioError | null {
+function contradictionOf(scenario: () => Scenario): ScenarioError | null {
   try {
-    resolveScenario(scenario);
+    resolveScenario(scenario());
     return null;
   } catch (error) {
     if (error instanceof ScenarioError) return error;
@@ -140,12 +152,11 @@ function contradictionOf(scenario: Scenario): ScenarioError | null {
 function change(scenario: Scenario, { option, key: word, value }: ParsedSetting): Scenario {
   // `snapshot.trust.empty` works, too, as in a `zoo.cfg`.
   const key = settingOfFileKey(word) ?? word;
-  if (key.startsWith(START)) return moveStart(scenario, key.slice(START.length), value, [option]);
   if (!isSettingKey(key)) {
     const params = {
       kind: 'setting',
       word: clip(key),
-      suggestion: suggest(key, settingKeys),
+      suggestion: suggest(key.replace(/^(start|zxid|epoch|round|role)\b.*/, '$1.N'), settingKeys),
       known: settingKeys,
     } as const;
     throw new ScenarioError(['--set'], { id: 'error.unknownWord', params });
@@ -209,36 +220,4 @@ function withValue(scenario: unknown, [key, ...rest]: Path, value: unknown): unk
   if (key === undefined) return value;
   const fields = (scenario ?? {}) as Readonly<Record<string, unknown>>;
   return { ...fields, [key]: withValue(fields[key], rest, value) };
-}
-
-/** Server `id` starts at `value`, whether the story started it elsewhere, with others, or not at all. */
-function moveStart(scenario: Scenario, id: string, value: string, path: Path): Scenario {
-  const servers = listServers(scenario.ensemble).map((server) => server.id);
-  const server = /^\d{1,9}$/.test(id) ? Number(id) : Number.NaN;
-  if (Number.isNaN(server)) {
-    const params = {
-      kind: 'setting',
-      word: clip(START + id),
-      suggestion: 'start.N',
-      known: settingKeys,
-    } as const;
-    throw new ScenarioError(['--set'], { id: 'error.unknownWord', params });
-  }
-  requireServer(server, { servers }, path);
-  const us = readTimeFrom(value, 0);
-  if (typeof us !== 'number') throw new ScenarioError(path, us);
-  const moved: AuthoredStep = { at: duration(us), start: server };
-  const steps: AuthoredStep[] = [];
-  let isMoved = false;
-  for (const step of scenario.steps) {
-    if (isMoved || !('start' in step) || !startedBy(step, servers).includes(server)) {
-      steps.push(step);
-      continue;
-    }
-    isMoved = true;
-    startedBy(step, servers).forEach((other, position) =>
-      steps.push(other === server ? moved : startAlone(step, other, position)),
-    );
-  }
-  return { ...scenario, steps: isMoved ? steps : [...steps, moved] };
 }

@@ -9,9 +9,11 @@ import {
   ScenarioError,
   type Setting,
   settingKeys,
+  storyNamed,
   tellError,
   thenAfter,
 } from '../../scenarios/index.ts';
+import { zxidAsPair } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { good, withLine } from './errorOf.ts';
 
@@ -218,5 +220,52 @@ expect:
     const whole = upTo(story);
     expect(whole.length).toBeGreaterThan(100);
     expect(upTo(endingAt('3s'))).toEqual(whole);
+  });
+});
+
+describe('the facts of one server', () => {
+  const allAtOnce = storyNamed('all-at-once');
+  const run = (...settings) => runScenario(resolveScenario(applySettings(allAtOnce, settings)));
+  const disks = (...settings) =>
+    resolveScenario(applySettings(allAtOnce, settings)).run.ensemble.servers.map(
+      ({ disk }) => `${disk.currentEpoch}/${zxidAsPair(disk.zxid)}`,
+    );
+
+  it('a zxid implies its epoch unless one is given, in either order', () => {
+    expect(disks('zxid.2=1.9', 'epoch.1=2').slice(0, 3)).toEqual(['2/0.0', '1/1.9', '0/0.0']);
+    expect(disks('epoch.1=3', 'zxid.1=2.4')[0]).toBe('3/2.4');
+    expect(disks('zxid.1=8', 'zxid.2=8', 'epoch.2=4').slice(0, 2)).toEqual(['1/1.8', '4/4.8']);
+  });
+
+  it.each([
+    [1, ['zxid.2=1.9', 'epoch.1=2']],
+    [2, ['zxid.1=8', 'zxid.2=8', 'zxid.3=8', 'zxid.4=7', 'zxid.5=7', 'start.3=never', 'start.5=never']],
+    [4, ['role.5=observer']],
+    [4, ['role.5=none']],
+    [6, ['role.5=none', 'role.6=voter']],
+    [5, ['round.1=7']],
+    [null, ['start.1=never', 'start.2=never', 'start.3=never']],
+  ])('%s leads with %j, and the expectations of the built-in story are dropped', (leader, settings) => {
+    const result = run(...settings);
+    expect([result.leader, result.expectations]).toEqual([leader, []]);
+  });
+
+  it('a round is the one in which the server first votes', () => {
+    const { servers } = resolveScenario(applySettings(allAtOnce, ['round.1=7'])).run.ensemble;
+    expect(servers[0].logicalClock).toBe(6);
+  });
+
+  it("the expectations of a user's story stay", () => {
+    expect(applySettings({ ...allAtOnce, name: 'mine' }, ['zxid.1=3']).expect).toEqual(allAtOnce.expect);
+  });
+
+  it.each([
+    [['zxid.2=3.1', 'epoch.2=1'], '--set epoch.2: server 2 cannot be in epoch 1 with zxid 3.1'],
+    [['round.2=0'], '--set round.2: "0" is not an integer of at least 1'],
+    [['role.2=observor'], 'did you mean "observer"'],
+    [['zxid.9=1'], '--set zxid.9'],
+    [['zxid.x=1'], 'zxid.N'],
+  ])('%j is refused', (settings, sentence) => {
+    expect(() => applySettings(allAtOnce, settings)).toThrow(sentence);
   });
 });

@@ -3,6 +3,7 @@
  * throughout. Times are text with a unit (`500us`, `20ms`, `1.5s`, `2m`); what the ensemble calls in milliseconds or ticks keeps
  * ZooKeeper's name and unit. `resolveScenario` turns it into the canonical form that a run is made of.
  */
+import type { Show } from '../words/show.ts';
 import type { BugMode } from '../../../model/index.ts';
 import type { AuthoredEnsemble } from './authoredEnsemble.ts';
 import type { AuthoredExpectation } from './authoredExpectation.ts';
@@ -48,6 +49,8 @@ export interface Scenario {
   readonly answer?: Text;
   /** Where it comes from: paper and phase, class and method, issue. */
   readonly source?: string;
+  /** What the page draws of it. */
+  readonly show?: Show;
   readonly ensemble: AuthoredEnsemble;
   readonly network?: AuthoredNetwork;
   readonly disk?: AuthoredDisk;

@@ -17,6 +17,7 @@ export const lateBetterId: Story = {
       '领导者是 4。服务器数出法定人数之后，还会等待 200 毫秒，看有没有更好的选票，而 4 的编号比 3 大。',
   },
   source: 'FastLeaderElection.lookForLeader, finalizeWait',
+  show: { layers: ['votes', 'logs', 'clients'] },
   ensemble: { servers: 5 },
   // 4 would be too late at 2.5 s: --set start.4=2.5s
   steps: [at('0s', start([1, 2, 3], '1s')), at('2.18s', start(4)), at('4s', start(5))],

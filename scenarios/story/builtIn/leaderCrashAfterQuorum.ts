@@ -35,6 +35,7 @@ export const leaderCrashAfterQuorum: Story = {
   },
   source:
     'DSN 2011, Phases 1 and 2: the initial history; Leader.tryToCommit; FastLeaderElection.totalOrderPredicate',
+  show: { headline: 'data' },
   ensemble: { servers: 3 },
   steps: [
     at('0s', start('all')),

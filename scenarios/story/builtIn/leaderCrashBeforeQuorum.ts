@@ -36,6 +36,7 @@ export const leaderCrashBeforeQuorum: Story = {
   },
   source:
     'DSN 2011, Phase 1: the initial history of an epoch; Leader.tryToCommit, SyncRequestProcessor.flush',
+  show: { headline: 'data' },
   ensemble: { servers: 3 },
   steps: [
     at('0s', start('all')),

@@ -29,6 +29,7 @@ export const oneWrite: Story = {
   },
   source:
     'DSN 2011, Phase 3; FollowerRequestProcessor, Leader.propose, SyncRequestProcessor, Leader.processAck, Leader.tryToCommit, Follower.processPacket',
+  show: { headline: 'data' },
   ensemble: { servers: 3 },
   steps: [
     at('0s', start('all')),

@@ -34,6 +34,7 @@ export const resyncDiff: Story = {
   },
   source:
     'LearnerHandler.syncFollower: between minCommittedLog and maxCommittedLog; ZKDatabase.addCommittedProposal',
+  show: { headline: 'data' },
   ensemble: { servers: 3 },
   steps: [
     at('0s', start('all')),

@@ -36,6 +36,7 @@ export const resyncTrunc: Story = {
   },
   source:
     'LearnerHandler.syncFollower: peerLastZxid above maxCommittedLog; Learner.syncWithLeader, ZKDatabase.truncateLog',
+  show: { headline: 'data' },
   ensemble: { servers: 5 },
   steps: [
     at('0s', start('all')),

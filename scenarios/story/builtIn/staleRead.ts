@@ -16,6 +16,7 @@ export const staleRead: Story = {
       '先调用 sync，再读取。服务器用自己的数据应答读请求，这些数据可能稍旧；sync 会等到这台服务器赶上领导者。',
   },
   source: 'FollowerZooKeeperServer.sync, Leader.processSync',
+  show: { headline: 'data' },
   ensemble: { servers: 3 },
   steps: [
     { at: '0s', start: 'all' },

@@ -31,6 +31,7 @@ export const standalone: Story = {
   },
   source:
     'ZooKeeperServerMain; ZooKeeperServer.setupRequestProcessors: Prep, Sync, Final; SyncRequestProcessor.flush',
+  show: { headline: 'data' },
   ensemble: { servers: 1, standalone: true },
   steps: [
     at('0s', start(1)),

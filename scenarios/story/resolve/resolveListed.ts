@@ -108,6 +108,7 @@ export function resolveAmong(
       asks: localText(scenario.asks),
       answer: localText(scenario.answer),
       source: scenario.source ?? null,
+      ...(scenario.show === undefined ? {} : { show: scenario.show }),
       expectations: all.map(({ text }) => localText(text)),
     },
     run,

@@ -12,6 +12,7 @@ import type {
   ProcessId,
   RecordedInput,
 } from '../../../sim/index.ts';
+import type { Show } from '../words/show.ts';
 import type { LocalText } from '../../text/language.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
 import type { AuthoredSessionState } from '../authored/authoredService.ts';
@@ -30,6 +31,8 @@ export interface StoryTexts {
   readonly asks: LocalText | null;
   readonly answer: LocalText | null;
   readonly source: string | null;
+  /** What the page draws of it. */
+  readonly show?: Show;
   /** Sentences that the author gave for expectations: one entry for each step of the run. */
   readonly expectations: readonly (LocalText | null)[];
 }

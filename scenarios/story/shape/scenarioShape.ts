@@ -7,6 +7,7 @@ import { propertyWords } from '../words/propertyNames.ts';
 import { bugs, integer, listOf, record, text, timeAboveZero, word } from './shape.ts';
 import { stepShape } from './stepShape.ts';
 import { localText } from './textShape.ts';
+import { headlineNames, layerNames } from '../words/show.ts';
 import { FORMAT_VERSION, SERVER_ID_MAX, STEPS_MAX } from '../words/vocabulary.ts';
 
 const serverId = integer(0, SERVER_ID_MAX);
@@ -27,6 +28,10 @@ export const scenarioShape = record(
     asks: localText,
     answer: localText,
     source: text(2_000),
+    show: record({
+      layers: listOf(word('word', layerNames), 0, layerNames.length),
+      headline: word('word', headlineNames),
+    }),
     ensemble: ensembleShape,
     network: record({ latency, giveUp: timeAboveZero, links: listOf(link) }),
     disk: record({ append: latency, write: latency, save: latency, sync: latency }),

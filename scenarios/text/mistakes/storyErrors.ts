@@ -84,6 +84,9 @@ export const storyErrorsInEnglish = {
   // Changes for one run
   'error.settingForm': (p: { found: string }) =>
     `"${p.found}" is not a setting: write KEY=VALUE, such as tickTime=500`,
+  'error.settingNeedsList': () => 'this setting needs a story that lists its servers, not a zoo.cfg',
+  'error.zxidAfterEpoch': (p: { server: number; zxid: string; zxidEpoch: number; epoch: number }) =>
+    `server ${p.server} cannot be in epoch ${p.epoch} with zxid ${p.zxid}: it logs transactions of epoch ${p.zxidEpoch} only after it has entered that epoch`,
   'error.settingInteger': (p: { found: string; min: number }) =>
     `"${p.found}" is not an integer of at least ${p.min}`,
 };

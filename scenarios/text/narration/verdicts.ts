@@ -11,7 +11,7 @@ const said = (expected: Expected): string =>
 
 export const verdictsInEnglish = {
   'line.asExpected': (p: { text: Expected }) => `As expected: ${said(p.text)}`,
-  'line.notAsExpected': (p: { text: Expected }) => `Not as expected: ${said(p.text)}`,
+  'line.notAsExpected': (p: { text: Expected }) => `Expected, but not true: ${said(p.text)}`,
   'line.notJudged': (p: { text: Expected; why: Expected }) =>
     `Does not apply: ${said(p.text)} (${said(p.why)})`,
   'line.notBroken': (p: { name: string }) => `Not as expected: "${propertyTitle(p.name)}" was never violated`,

@@ -61,5 +61,8 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
     `该故事太大，无法写进链接：共 ${p.characters} 个字符，最多读取 ${p.charactersMax} 个`,
 
   'error.settingForm': (p) => `“${p.found}” 不是设置：请写 KEY=VALUE，如 tickTime=500`,
+  'error.settingNeedsList': () => '这项设置需要列出各服务器的故事，不能用于 zoo.cfg',
+  'error.zxidAfterEpoch': (p) =>
+    `服务器 ${p.server} 不可能处于 epoch ${p.epoch} 而 zxid 为 ${p.zxid}：它只有进入 epoch ${p.zxidEpoch} 之后才会记录该 epoch 的事务`,
   'error.settingInteger': (p) => `“${p.found}” 不是不小于 ${p.min} 的整数`,
 };

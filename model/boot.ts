@@ -43,6 +43,7 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
   const listeningMs = Math.min(startupMs, argument.listeningMs ?? self.config.listeningMs);
   const rules = rulesOf(argument.release ?? member.release ?? self.config.release);
   self.release = self.config.rules === null ? rules : { ...rules, ...self.config.rules };
+  if (!hasOwnId(self, argument.myid ?? member.myid ?? self.id, out)) return;
   const isUntrusted = member.disk?.zxid === UNTRUSTED_ZXID || distrustsEmpty(self, input.incarnation);
   if (!readDisk(self, input.disk, isUntrusted, out)) return;
   if (input.incarnation === 1) self.logicalClock = member.logicalClock ?? 0;
@@ -69,13 +70,25 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
 }
 
 /**
+ * A server with the `myid` of another cannot bind that one's election address. One whose `myid` is not listed does not get that far.
+ *
+ * Source: `QuorumPeer.start`, `QuorumCnxManager.Listener`.
+ */
+function hasOwnId({ id, config }: Server, myid: number, out: ZabOutbox): boolean {
+  if (myid === id || config.isStandalone) return true;
+  const isListed = config.quorum.voters.includes(myid) || config.observers.includes(myid);
+  return isListed ? refuse('myidTaken', out, 14) : refuse('myidNotListed', out);
+}
+
+/**
  * A server alone: it serves from its start on, without elections.
  *
  * Source: `ZooKeeperServerMain.runFromConfig`, `ZooKeeperServer.startdata`, `setupRequestProcessors`.
  */
 export function startStandalone(self: Server, out: ZabOutbox): void {
   self.role = { kind: 'standalone', hzxid: self.database.lastProcessedZxid };
-  saveSnapshot(self, 'started', out);
+  // `ZooKeeperServer.loadData` writes it, as for a leader.
+  if (self.release.snapshotAsItLeads) saveSnapshot(self, 'started', out);
   out.listen(CLIENT_PORT);
   startServing(self, self.currentEpoch, out);
 }
@@ -220,9 +233,9 @@ function refusalOf(self: Server, disk: DiskContents<ZabStored>): BootRefusal | n
 }
 
 /** `Unable to run quorum server`: the process ends. */
-function refuse(reason: BootRefusal, out: ZabOutbox): false {
+function refuse(reason: BootRefusal, out: ZabOutbox, exitCode = 1): false {
   out.observe({ kind: 'bootRefused', reason });
-  out.exit(1);
+  out.exit(exitCode);
   return false;
 }
 

@@ -106,6 +106,8 @@ export interface EnsembleServer {
   readonly disk?: InitialDisk;
   /** Rounds of election that the process has already been through, for stories that begin in the middle. 0 if absent. */
   readonly logicalClock?: number;
+  /** What its file `myid` says, if that is not its id. */
+  readonly myid?: number;
   /** Its own release; the ensemble's if absent. */
   readonly release?: Release;
   /** What its own `zoo.cfg` says; the ensemble's settings and servers if absent. */
@@ -170,6 +172,8 @@ export interface StartArgument {
   readonly listeningMs?: number;
   /** The `zoo.cfg` that it finds now. */
   readonly zooCfg?: OwnZooCfg;
+  /** What its file `myid` says now. */
+  readonly myid?: number;
 }
 
 /** What a server knows of its ensemble: its `zoo.cfg`. Shared by the servers that have the same one, and never edited. */

@@ -45,7 +45,18 @@ export function electedLeader(states: ProcessStates<ZabProcess>): number | null 
     elected = id;
     roundMax = round;
   }
-  return elected;
+  return elected ?? states.ids.find((id) => isFollowedByQuorum(id, states)) ?? null;
+}
+
+/** Votes that arrive late can make a leader decide in another round than its followers. It leads them all the same. */
+function isFollowedByQuorum(leader: number, states: ProcessStates<ZabProcess>): boolean {
+  const server = asServer(states.stateOf(leader));
+  if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast') return false;
+  const follows = (id: number): boolean => {
+    const role = asServer(states.stateOf(id))?.role;
+    return role?.kind === 'following' && role.leader === leader && role.stage.kind === 'broadcasting';
+  };
+  return containsQuorum(server.config.quorum, [leader, ...states.ids.filter(follows)]);
 }
 
 /** @returns What `srvr` of the server shows as its state, or null of one that is down. */

@@ -63,7 +63,10 @@ export type BootRefusal =
   | 'logCorrupt'
   | 'noValidSnapshot'
   /** A file `currentEpoch` or `acceptedEpoch` holds no number. */
-  | 'epochUnreadable';
+  | 'epochUnreadable'
+  /** Its `myid` is that of another server, or of none. */
+  | 'myidTaken'
+  | 'myidNotListed';
 
 export type DiscoveryObservation =
   /** `lead()` begins: the server binds its quorum port, loads its database and snapshots it. */

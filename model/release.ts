@@ -119,7 +119,7 @@ export interface ReleaseRules {
   readonly snapshotSynced: boolean;
   /** Whether a learner that has acknowledged NEWLEADER waits for UPTODATE syncLimit ticks at most; before, initLimit (3.5.10, 3.6.0). */
   readonly syncLimitAtNewLeader: boolean;
-  /** Whether a leader writes a snapshot as it begins to lead (not from 3.4.6 to 3.4.14). */
+  /** Whether a leader writes a snapshot as it begins to lead, and a standalone server as it starts (not from 3.4.6 to 3.4.14). */
   readonly snapshotAsItLeads: boolean;
   /** Whether a start writes an empty snapshot if it finds no snapshot and no log, and refuses a log without one (ZOOKEEPER-2325, 3056; 3.5.3). */
   readonly startsWithSnapshot: boolean;

@@ -37,6 +37,7 @@ export type { LateServer } from './analysis/diagnose/serviceRecord.ts';
 export { findCause, findCauses } from './analysis/diagnose/findCause.ts';
 export { isDiskRepair } from './run/narration/line.ts';
 export { wrongAddresses } from './analysis/diagnose/wrongAddresses.ts';
+export { droppedPacketsNote } from './analysis/diagnose/droppedPackets.ts';
 export { remedyText } from './analysis/diagnose/remedyText.ts';
 export { type SafetyRemedy, safetyRemedy } from './analysis/diagnose/safetyRemedy.ts';
 export { type Distribution, distributionOf } from './analysis/measure/distribution.ts';
@@ -242,6 +243,9 @@ export {
   forget,
   dropPackets,
   newAddress,
+  blockPort,
+  loseName,
+  restoreName,
   restart,
   resume,
   ring,

@@ -222,6 +222,11 @@ export interface ProcessStates<State> {
   isPaused(id: ProcessId): boolean;
   /** Whether what `from` sends reaches the host of `to` now: the link is not cut, and the host is on. */
   isLinked(from: ProcessId, to: ProcessId): boolean;
+  /**
+   * Whether packets between two processes are held up by something else than a cut link: a port is blocked, or they wait for a
+   * retransmission. With a connection, whether its packets are.
+   */
+  isHindered(a: ProcessId, b: ProcessId, connection?: ConnectionId): boolean;
   /** The longest that a message from one to the other can take now, in microseconds, if nothing holds it up: for time-outs of properties. */
   latencyBoundUs(from: ProcessId, to: ProcessId): number;
   /** When the last message or disk operation that is under way now arrives, whatever was slow when it began; in virtual microseconds. */

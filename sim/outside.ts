@@ -9,6 +9,8 @@ const OUTSIDE_KINDS: readonly string[] = [
   'reset',
   'messageHeld',
   'messageReleased',
+  'awaitsRetransmission',
+  'retransmitted',
   'expect',
 ];
 

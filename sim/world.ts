@@ -24,6 +24,7 @@ import { copyProcess, createProcesses, type Process } from './kernel/process.ts'
 import { EventQueue, type PendingEvents } from './kernel/queue.ts';
 import { RunDigest } from './replay/runDigest.ts';
 import type { SeenObservation } from './kernel/seenObservation.ts';
+import { isHindered } from './network/retransmission.ts';
 import { underWayUntilUs } from './faults/settle.ts';
 import { renewScratch, settingOf, type WorldOptions, type WorldSetting } from './kernel/worldSetting.ts';
 import type { SharedLog } from './data/sharedLog.ts';
@@ -220,6 +221,10 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   isLinked(from: ProcessId, to: ProcessId): boolean {
     return !isUnreachable(this, from, to);
+  }
+
+  isHindered(a: ProcessId, b: ProcessId, connection?: number): boolean {
+    return isHindered(this, a, b, connection);
   }
 
   latencyBoundUs(from: ProcessId, to: ProcessId): number {

@@ -20,7 +20,7 @@ export const configurationStory = (file: InputFile): Configuration =>
 
 function storyOf(bytes: Uint8Array, shown: string): Configuration {
   const story: Scenario = {
-    zablab: 1,
+    zablab: 2,
     name: 'zoo-cfg',
     title: { en: 'The machine of the leader is lost for a minute', 'zh-CN': '领导者所在的机器停机一分钟' },
     ensemble: { zooCfg: asText(bytes).replaceAll(/\r\n?/g, '\n') },

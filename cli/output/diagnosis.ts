@@ -26,7 +26,7 @@ import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { outageTexts } from './outages.ts';
 import { ensembleText, knownBugLabel, knownBugTexts } from './releaseText.ts';
-import { remedyCommand } from './remedy.ts';
+import { networkNoteOf, remedyCommand } from './remedy.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 
@@ -118,6 +118,7 @@ function diagnosisLines(
           context.text({ id: 'run.outages', params: {} }),
           [...(diagnosis === null ? [] : outageTexts(diagnosis.before, context)), ...late],
         ],
+        [context.text({ id: 'diagnose.network', params: {} }), [networkNoteOf(story, context) ?? []].flat()],
         [
           context.text({ id: 'diagnose.cause', params: {} }),
           [...wrong, ...causes.map((cause) => `${tell(cause, language)} (${unbroken(moment(cause.atUs))})`)],

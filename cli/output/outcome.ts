@@ -32,6 +32,8 @@ export interface Outcome extends TypedRun {
   readonly isInterrupted: boolean;
   /** Null if the run needs no remedy, or if none was found. */
   readonly remedy: FoundRemedy | null;
+  /** What would be different with dropped packets; null: nothing, or the story has chosen. */
+  readonly networkNote: string | null;
 }
 
 const GAP = '  ';
@@ -53,6 +55,10 @@ export function outcomeLines(
     [context.text(runMessage('run.servers')), [serversText(result, context, paint)]],
     [context.text(runMessage('run.zxid')), zxidTexts(result, context)],
     [context.text({ id: 'run.outages', params: {} }), outageTexts(result, context)],
+    [
+      context.text({ id: 'diagnose.network', params: {} }),
+      outcome.networkNote === null ? [] : [outcome.networkNote],
+    ],
     [context.text({ id: 'diagnose.cause', params: {} }), wrongAddresses(scenario, result, context.language)],
     [context.text({ id: 'run.remedy', params: {} }), outcome.remedy === null ? [] : [outcome.remedy.text]],
     [

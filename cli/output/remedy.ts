@@ -1,6 +1,7 @@
 /** What would have shortened the outages of a run, and the command that shows it. */
 import {
   diagnose,
+  droppedPacketsNote,
   type Remedy,
   remedyText,
   resolveScenario,
@@ -87,4 +88,10 @@ export function remedyCommand(
     return shellWords(['zablab', 'run', word, ...settings, '--set', `release=${remedy.better}`]);
   // Other changes need another story, which a file can hold.
   return shellWords(['zablab', 'diagnose', word, ...settings, '--out', 'changed.yaml']);
+}
+
+/** @returns What dropped packets would change in a story of format 1; null if nothing. */
+export function networkNoteOf(story: Scenario, { language }: Context): string | null {
+  const note = droppedPacketsNote(story, EVENTS_MAX);
+  return note === null ? null : say(note, language);
 }

@@ -97,10 +97,15 @@ export class RunOutput {
     }
   }
 
-  end(result: RunResult, isInterrupted: boolean, remedy: FoundRemedy | null = null): void {
+  end(
+    result: RunResult,
+    isInterrupted: boolean,
+    remedy: FoundRemedy | null = null,
+    networkNote: string | null = null,
+  ): void {
     const { context, paint, about, leftOut } = this;
     this.repeated(this.repeats.end());
-    const facts = { ...about, result, leftOut, isInterrupted, remedy };
+    const facts = { ...about, result, leftOut, isInterrupted, remedy, networkNote };
     for (const line of outcomeLines(facts, context, paint, this.columns())) this.print(line);
   }
 

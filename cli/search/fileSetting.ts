@@ -53,5 +53,5 @@ function ownStory(input: Input): Scenario {
   if (scenario.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: input.shown } });
   if (kind !== 'configuration') return scenario;
-  return { zablab: 1, ensemble: scenario.ensemble, steps: [{ at: '0s', start: 'all' }], until: '30s' };
+  return { zablab: 2, ensemble: scenario.ensemble, steps: [{ at: '0s', start: 'all' }], until: '30s' };
 }

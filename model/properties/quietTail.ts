@@ -12,7 +12,7 @@ import { bearableUs, slowedBy } from './slowServers.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
 /** What disturbs: faults, links that flap, processes that end themselves; and starts, for whom to count on is known once they have read their disks. */
-export const DISTURBING = ['fault', 'linkCut', 'linkHeal', 'exit', 'recovered'] as const;
+export const DISTURBING = ['fault', 'linkCut', 'linkHeal', 'retransmitted', 'exit', 'recovered'] as const;
 
 export interface QuietTail {
   /** Time of the last disturbance, in microseconds; where that settled the servers, when the last of what was slow before has come. */
@@ -72,7 +72,7 @@ function noteSlowness(ghost: QuietTail, fault: Fault, states: ProcessStates<ZabP
   if (fault.kind === 'release') ghost.held = ghost.held.filter(({ name }) => name !== fault.name);
 }
 
-/** Trouble on a link that `heal` does not end. What was forgotten, or moved, can take minutes until a server notices. */
+/** Trouble on a link that `heal` does not end. What was forgotten, moved or not resolved can take minutes until a server notices. */
 function lastingTrouble(
   fault: Fault,
 ): { readonly name: string; readonly ends: readonly ProcessId[]; readonly isOver: boolean } | null {
@@ -87,6 +87,7 @@ function lastingTrouble(
         ends: idsOf(fault.from, fault.to),
         isOver: fault.lossPpm === 0,
       };
+    case 'name':
     case 'move':
       return { name: `moved ${fault.process}`, ends: idsOf(fault.process), isOver: false };
     default:
@@ -124,6 +125,7 @@ function areAllNear(group: Group, states: ProcessStates<ZabProcess>): boolean {
     const limitUs = bearableUs(server);
     const isNear = (to: ProcessId): boolean =>
       states.isLinked(from, to) &&
+      !states.isHindered(from, to) &&
       states.latencyBoundUs(from, to) <= limitUs &&
       !config.misaddressed.includes(to) &&
       !config.wrongQuorumPorts.includes(to);

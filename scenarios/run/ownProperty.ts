@@ -34,6 +34,7 @@ interface OutsideEvents {
   readonly diskFault: DiskFault;
   readonly linkCut: Ends;
   readonly linkHeal: Ends;
+  readonly retransmitted: Ends & { readonly port: string };
   readonly messageHeld: Ends & { readonly name: string };
   readonly messageReleased: Ends & { readonly name: string };
   readonly fault: Fault;

@@ -53,6 +53,7 @@ const places = {
   counterMax: ['ensemble', 'counterMax'],
   latency: ['network', 'latency'],
   giveUp: ['network', 'giveUp'],
+  partitions: ['network', 'partitions'],
   append: ['disk', 'append'],
   write: ['disk', 'write'],
   save: ['disk', 'save'],

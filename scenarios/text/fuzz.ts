@@ -8,6 +8,8 @@ const refusals: Readonly<Record<BootRefusal, string>> = {
   logWithoutSnapshot: 'it has a log but no snapshot',
   logGap: 'transactions are missing in its log',
   logCorrupt: 'its log is damaged',
+  myidTaken: 'its myid is that of another server',
+  myidNotListed: 'its myid is not listed',
   noValidSnapshot: 'none of its snapshots can be read',
   epochUnreadable: 'an epoch file cannot be read',
 };

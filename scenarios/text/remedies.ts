@@ -52,6 +52,8 @@ export const remediesInEnglish = {
     p.isQuorumMissing
       ? 'No setting helps: too few servers were running and connected'
       : 'None of the settings that were tried helps',
+  'remedy.droppedPackets': (p: Effect) =>
+    `In format 1 a healed link delivers at once. If packets were dropped, TCP resends them later, and ${waited(p)}: --set partitions=drop`,
   'remedy.notNeeded': (): string => 'None needed',
   'remedy.tooLong': (): string => 'Search for a fix skipped: this run has too many events',
 };

@@ -145,6 +145,18 @@ function writeBack<Stored>(disk: Disk<Stored>, untilUs: number): Disk<Stored> {
   };
 }
 
+/** @returns The disk as if the operation with this ticket, and all after it, had never been asked for. */
+export function withoutOperationsFrom<Stored>(disk: Disk<Stored>, ticket: Ticket): Disk<Stored> {
+  const left = disk.unsynced.toJSON().filter((operation) => operation.ticket < ticket);
+  return {
+    contents: left.reduce(applyOperation, disk.durable),
+    durable: disk.durable,
+    unsynced: Backlog.from(left),
+    hasNeverSynced: left.some(({ isNeverSynced }) => isNeverSynced),
+    condition: disk.condition,
+  };
+}
+
 /** What a power failure has done to a disk. */
 export interface PowerLoss<Stored> {
   /** As the next boot finds it. */

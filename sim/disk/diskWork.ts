@@ -1,5 +1,5 @@
 /** Work for a disk: what it changes at once, whether it fails, and when it completes. */
-import { applyToDisk, withCondition } from './disk.ts';
+import { applyToDisk, withCondition, withoutOperationsFrom } from './disk.ts';
 import type { DiskOperationKind, Ticket, UnsyncedOperation } from './operation.ts';
 import { conditionAfter, failsNow, HEALTHY } from './diskCondition.ts';
 import { EVENT } from '../kernel/event.ts';
@@ -84,6 +84,27 @@ function completeLater(
     payload: result,
     cause: row,
   });
+}
+
+/** A file that takes no longer counts as one write, which the operating system completes without the process. */
+const ONE_WRITE_US = 100_000;
+
+/** A process ends while it writes a large file. The file is not completed, and what the process asked for after it does not happen. */
+export function abandonSave(world: AnyWorld, process: Process): void {
+  if (process.diskBusyUntilUs <= world.nowUs) return;
+  const saves = process.disk.unsynced.toJSON().filter(({ kind }) => kind === 'save');
+  if (saves.length === 0) return;
+  let previousUs = 0;
+  for (const { kind, process: id, life, key: ticket, atUs } of world.queue.inOrder()) {
+    if (kind !== EVENT.disk || id !== process.id || life !== process.incarnation) continue;
+    const save = saves.find((one) => one.ticket === ticket);
+    if (save !== undefined && atUs - Math.max(save.atUs, previousUs) > ONE_WRITE_US) {
+      process.disk = withoutOperationsFrom(process.disk, ticket);
+      process.diskBusyUntilUs = previousUs;
+      return;
+    }
+    previousUs = atUs;
+  }
 }
 
 /** Not looked up by name: a name that changes from call to call is looked up slowly. */

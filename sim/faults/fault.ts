@@ -70,8 +70,18 @@ export type Fault =
   /** Stops the process, not its machine: its sockets continue receiving. */
   | { readonly kind: 'pause'; readonly process: Target }
   | { readonly kind: 'resume'; readonly process: Target }
-  /** Nothing that `from` sends reaches `to` until it heals; both `ways` or one. */
-  | { readonly kind: 'cut'; readonly from: Target; readonly to: Target; readonly ways: 'both' | 'one' }
+  /**
+   * Nothing that `from` sends reaches `to` until it heals; both `ways` or one. With a `port`, only the connections that `from` opens to that
+   * port of `to` are affected: their packets are dropped, or the firewall `refuses` them.
+   */
+  | {
+      readonly kind: 'cut';
+      readonly from: Target;
+      readonly to: Target;
+      readonly ways: 'both' | 'one';
+      readonly port?: string;
+      readonly refuses?: boolean;
+    }
   /**
    * Of the processes named, two are linked if some side names both, and otherwise not. A process on two sides is a bridge. A process
    * on no side keeps all its links as they are.
@@ -98,8 +108,8 @@ export type Fault =
       readonly upUs: number;
       readonly times?: number;
     }
-  /** Heals the link between two processes, or every link. Delays stay, and so do messages that are held. */
-  | { readonly kind: 'heal'; readonly between: readonly [Target, Target] | 'all' }
+  /** Heals the link between two processes, or every link, with its ports; or only one `port`. Delays stay, and so do messages that are held. */
+  | { readonly kind: 'heal'; readonly between: readonly [Target, Target] | 'all'; readonly port?: string }
   /** Changes the latency of what `from` sends to `to`; null brings the network's own back. */
   | {
       readonly kind: 'delay';
@@ -146,6 +156,11 @@ export type Fault =
    * address, where nothing answers, until it looks it up again (see `Outbox.resolve`). Packets of open connections vanish.
    */
   | { readonly kind: 'move'; readonly process: Target }
+  /**
+   * From now on these processes cannot resolve the name of a host; an empty list ends that. One that has an address keeps using it. One that
+   * starts has none, and its dials fail at once until it has looked the name up with success.
+   */
+  | { readonly kind: 'name'; readonly process: Target; readonly hiddenFrom: readonly ProcessId[] }
   /** Changes a clock: its rate in parts per million (1,000,000 is true), or a jump in microseconds. */
   | { readonly kind: 'clock'; readonly process: Target; readonly ratePpm?: number; readonly jumpUs?: number }
   /**

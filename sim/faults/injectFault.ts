@@ -9,7 +9,7 @@ import { flap } from './flap.ts';
 import { hold, release } from './holdFaults.ts';
 import { beginLife, endLife } from '../kernel/life.ts';
 import { bridge, cut, delay, forget, heal, losePackets, partition, reset, ring } from './linkFaults.ts';
-import { move } from '../network/names.ts';
+import { hideName, move } from '../network/names.ts';
 import { pause, resume } from '../kernel/pauses.ts';
 import type { Process } from '../kernel/process.ts';
 import { drawBelow } from '../randomness/random.ts';
@@ -88,6 +88,8 @@ function disturbProcess(
       return resume(world, process);
     case 'move':
       return move(world, process);
+    case 'name':
+      return hideName(world, process, fault.hiddenFrom);
     case 'clock': {
       const { ratePpm = process.clock.ratePpm, jumpUs = 0 } = fault;
       changeClock(world, process, ratePpm, jumpUs);

@@ -1,6 +1,7 @@
 /** What goes wrong between processes: links that are cut, parted or slow, and connections that are reset. */
 import type { ProcessId } from '../actor.ts';
 import { assert } from '../assert.ts';
+import { blockPort, unblockPorts } from '../network/blockedPorts.ts';
 import { connectionsBetween, forgetConnection } from '../network/forget.ts';
 import { sendSegment } from '../network/sendSegments.ts';
 import { EVENT } from '../kernel/event.ts';
@@ -9,18 +10,27 @@ import { forEachPair, onPair, processesOf, setCut } from '../network/cutLinks.ts
 import { knownProcess } from './targets.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 
-export function cut(world: AnyWorld, { from: first, to: second, ways }: FaultOf<'cut'>): void {
+export function cut(
+  world: AnyWorld,
+  { from: first, to: second, ways, port, refuses = false }: FaultOf<'cut'>,
+): void {
+  const cutOneWay = (from: ProcessId, to: ProcessId): void =>
+    port === undefined ? setCut(world, from, to, true) : blockPort(world, from, to, { port, refuses });
   onPair(world, [first, second], (from, to) => {
-    setCut(world, from, to, true);
-    if (ways === 'both') setCut(world, to, from, true);
+    cutOneWay(from, to);
+    if (ways === 'both') cutOneWay(to, from);
   });
 }
 
-export function heal(world: AnyWorld, { between }: FaultOf<'heal'>): void {
-  if (between === 'all') return forEachPair(world.setting.ids, (from, to) => setCut(world, from, to, false));
+export function heal(world: AnyWorld, { between, port }: FaultOf<'heal'>): void {
+  const healOneWay = (from: ProcessId, to: ProcessId): void => {
+    if (port === undefined) setCut(world, from, to, false);
+    unblockPorts(world, from, to, port);
+  };
+  if (between === 'all') return forEachPair(world.setting.ids, healOneWay);
   onPair(world, between, (a, b) => {
-    setCut(world, a, b, false);
-    setCut(world, b, a, false);
+    healOneWay(a, b);
+    healOneWay(b, a);
   });
 }
 

@@ -9,7 +9,8 @@ import { releaseWhere } from './holdFaults.ts';
 import { beginLife } from '../kernel/life.ts';
 import { forEachPair, processesOf, setCut } from '../network/cutLinks.ts';
 import { resume } from '../kernel/pauses.ts';
-import { NO_LOOKUPS, type Process } from '../kernel/process.ts';
+import { unblockPorts } from '../network/blockedPorts.ts';
+import { NO_LOOKUPS, NO_PROCESSES, type Process } from '../kernel/process.ts';
 import { resetForgotten } from '../network/forget.ts';
 import { changeClock } from '../kernel/timers.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
@@ -22,7 +23,10 @@ export function settle(world: AnyWorld, fault: FaultOf<'settle'>): void {
   const apart = processesOf(world, fault.apart).filter((id) => !settled.includes(id));
   endDelays(world, settled);
   endLoss(world, settled);
-  forEachPair(settled, (from, to) => setCut(world, from, to, false));
+  forEachPair(settled, (from, to) => {
+    setCut(world, from, to, false);
+    unblockPorts(world, from, to);
+  });
   for (const id of settled) {
     for (const other of apart) {
       setCut(world, id, other, true);
@@ -30,6 +34,7 @@ export function settle(world: AnyWorld, fault: FaultOf<'settle'>): void {
     }
   }
   releaseWhere(world, (_name, from, to) => settled.includes(from) || settled.includes(to));
+  for (const id of settled) world.ownProcess(id).nameHiddenFrom = NO_PROCESSES;
   for (const id of settled) {
     const process = world.ownProcess(id);
     repairDisk(world, process);

@@ -14,6 +14,7 @@ import {
   senderGivesUp,
 } from '../network/receiveSegments.ts';
 import { probe } from '../network/probe.ts';
+import { retransmit } from '../network/retransmission.ts';
 import type { AnyWorld } from './anyWorld.ts';
 
 /** @returns Whether this was an event of the run, rather than the kernel's own bookkeeping. */
@@ -43,6 +44,8 @@ function dispatchOther(world: AnyWorld, event: PendingEvent): boolean {
       return connectTimesOut(world, event);
     case EVENT.flap:
       return flapAgain(world, event);
+    case EVENT.retransmit:
+      return retransmit(world, event);
     case EVENT.probe:
       return probe(world, event);
     case EVENT.giveUp:

@@ -13,7 +13,7 @@ import { changeDisk, sync } from '../disk/diskWork.ts';
 import { EVENT } from './event.ts';
 import { keepAlive } from '../network/keepAlive.ts';
 import { drawLatency, isConstant } from '../network/latency.ts';
-import { isAddressKnown, resolve } from '../network/names.ts';
+import { isAddressKnown, isUnresolved, resolve } from '../network/names.ts';
 import { endLife } from './life.ts';
 import type { Effect, EffectKind, EffectOutbox } from './outbox.ts';
 import type { Process } from './process.ts';
@@ -176,12 +176,16 @@ function open(
   assert(to !== process.id, 'a process does not dial itself: that is what channels are for');
   assert(world.processes[to] !== undefined, 'a process dials one that exists, running or not');
   const connection = newConnection(id, port, process.id, to, world.token);
+  connection.isBlocked = world.network
+    .blockedPorts(process.id, to)
+    .some((one) => one.port === port && !one.refuses);
   world.network.addConnection(connection);
   const row = world.addRow(process, 'open', to, world.currentRow, { connection: id, port });
   // At an address that the other process has left, nothing answers.
   if (isAddressKnown(world, process, to))
     sendSegment(world, connection, process.id, EVENT.accepted, port, null, row);
-  const atUs = world.nowUs + timeoutUs;
+  // Without any address the dial fails at once.
+  const atUs = world.nowUs + (isUnresolved(process, to) ? 1 : timeoutUs);
   world.queue.push({
     atUs,
     order: world.takeOrder(),

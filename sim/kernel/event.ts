@@ -28,6 +28,8 @@ export const EVENT = {
   drainChannel: 17,
   drainProcess: 18,
   probe: 19,
+  /** An event of the run again: a host sends what the network had dropped. */
+  retransmit: 20,
 } as const;
 
 export type EventKind = (typeof EVENT)[keyof typeof EVENT];

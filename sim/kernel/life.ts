@@ -10,7 +10,9 @@ import {
 import { failureReported } from '../disk/disk.ts';
 import { probeLater } from '../network/keepAlive.ts';
 import { EVENT } from './event.ts';
-import { NO_LOOKUPS, NOTHING_DRAWN, type Process } from './process.ts';
+import { lookupsAtStart } from '../network/names.ts';
+import { abandonSave } from '../disk/diskWork.ts';
+import { NOTHING_DRAWN, type Process } from './process.ts';
 import type { AnyWorld } from './anyWorld.ts';
 
 /**
@@ -23,7 +25,7 @@ export function beginLife(world: AnyWorld, process: Process, argument: unknown):
   process.incarnation++;
   if (argument !== undefined) process.argument = argument;
   process.state = world.setting.actor.init(id);
-  process.lookups = NO_LOOKUPS;
+  process.lookups = lookupsAtStart(world, id);
   process.startedUs = world.nowUs;
   process.disk = failureReported(process.disk);
   const row = world.addSeenRow(id, 'start', world.currentRow, { incarnation: process.incarnation });
@@ -54,6 +56,7 @@ export function beginLife(world: AnyWorld, process: Process, argument: unknown):
  */
 export function endLife(world: AnyWorld, process: Process, peers: 'reset' | 'silent'): void {
   const { id } = process;
+  if (peers === 'reset') abandonSave(world, process);
   process.state = null;
   process.isPaused = false;
   process.timers = [];

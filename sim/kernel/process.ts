@@ -87,6 +87,7 @@ export interface Lookup {
 }
 
 export const NO_LOOKUPS: readonly Lookup[] = [];
+export const NO_PROCESSES: readonly ProcessId[] = [];
 export const NOTHING_DRAWN: readonly number[] = [];
 
 /** Fields are assigned; what they hold is replaced, never edited, but for `timers` and `channels`: a copy slices these, and their elements have owners. */
@@ -108,6 +109,8 @@ export interface Process {
   channels: Channel[];
   /** Counts the addresses that its host has had before. */
   address: number;
+  /** Processes that cannot resolve the name of its host. */
+  nameHiddenFrom: readonly ProcessId[];
   /** Names that it has looked up; of all others it has the address of when it started. */
   lookups: readonly Lookup[];
   /** Virtual microseconds. */
@@ -150,6 +153,7 @@ function createProcess(id: ProcessId, actor: AnyActor, owner: object): Process {
     timers: [],
     channels: [],
     address: 0,
+    nameHiddenFrom: NO_PROCESSES,
     lookups: NO_LOOKUPS,
     startedUs: 0,
     backlog: Backlog.empty(),
@@ -180,6 +184,7 @@ export function copyProcess(process: Process, actor: AnyActor, owner: object): P
     timers: process.timers.slice(),
     channels: process.channels.slice(),
     address: process.address,
+    nameHiddenFrom: process.nameHiddenFrom,
     lookups: process.lookups,
     startedUs: process.startedUs,
     backlog: process.backlog,

@@ -33,6 +33,11 @@ export interface Connection {
   silent: ProcessId;
   /** Something between the two hosts has forgotten it: no packet gets through, in either direction. */
   isForgotten: boolean;
+  /** A firewall drops the packets of its port, in both directions. */
+  isBlocked: boolean;
+  /** Whether the way to each end is open again, and what is held for it waits for a retransmission. */
+  acceptorAwaitsRetransmission: boolean;
+  initiatorAwaitsRetransmission: boolean;
   /** Whether each end sends probes while the connection is idle (SO_KEEPALIVE). */
   initiatorProbes: Probing;
   acceptorProbes: Probing;
@@ -60,6 +65,9 @@ export const copyConnection = (connection: Connection, owner: object): Connectio
   isAcceptorOpen: connection.isAcceptorOpen,
   silent: connection.silent,
   isForgotten: connection.isForgotten,
+  isBlocked: connection.isBlocked,
+  acceptorAwaitsRetransmission: connection.acceptorAwaitsRetransmission,
+  initiatorAwaitsRetransmission: connection.initiatorAwaitsRetransmission,
   initiatorProbes: connection.initiatorProbes,
   acceptorProbes: connection.acceptorProbes,
   dueAtAcceptorUs: connection.dueAtAcceptorUs,
@@ -89,6 +97,9 @@ export const newConnection = (
   isAcceptorOpen: false,
   silent: 0,
   isForgotten: false,
+  isBlocked: false,
+  acceptorAwaitsRetransmission: false,
+  initiatorAwaitsRetransmission: false,
   initiatorProbes: 'never',
   acceptorProbes: 'never',
   dueAtAcceptorUs: 0,

@@ -29,5 +29,8 @@ export function stopAtHeld(
 }
 
 /** @returns Whether a segment towards `to` is held, and with it what comes after. */
-export const isStoppedAt = ({ stops, isForgotten }: Connection, to: ProcessId, order: number): boolean =>
-  isForgotten || stops.some((stop) => stop.to === to && stop.order === order);
+export const isStoppedAt = (
+  { stops, isForgotten, isBlocked }: Connection,
+  to: ProcessId,
+  order: number,
+): boolean => isForgotten || isBlocked || stops.some((stop) => stop.to === to && stop.order === order);

@@ -12,6 +12,13 @@ export interface Hold {
   readonly left: number;
 }
 
+/** A port of the receiver that a firewall keeps the sender from: it drops the packets, or refuses them. */
+export interface BlockedPort {
+  readonly port: string;
+  readonly refuses: boolean;
+}
+
+export const NO_PORTS: readonly BlockedPort[] = [];
 export const NO_HOLDS: readonly Hold[] = [];
 export const NO_FLAP = -1;
 
@@ -28,6 +35,8 @@ export interface Link extends Stream {
   flap: number;
   /** Which of the messages that are still to be sent will be held. Replaced, never edited. */
   holds: readonly Hold[];
+  /** Replaced, never edited. */
+  blockedPorts: readonly BlockedPort[];
 }
 
 export const copyLink = (link: Link, owner: object): Link => ({
@@ -44,6 +53,7 @@ export const copyLink = (link: Link, owner: object): Link => ({
   isSeeded: link.isSeeded,
   flap: link.flap,
   holds: link.holds,
+  blockedPorts: link.blockedPorts,
 });
 
 export const newLink = (from: ProcessId, to: ProcessId, latency: Latency, owner: object): Link => ({
@@ -60,4 +70,5 @@ export const newLink = (from: ProcessId, to: ProcessId, latency: Latency, owner:
   isSeeded: false,
   flap: NO_FLAP,
   holds: NO_HOLDS,
+  blockedPorts: NO_PORTS,
 });

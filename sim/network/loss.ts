@@ -25,3 +25,18 @@ export function retransmissionUs(world: AnyWorld, { from, lossPpm }: Link, kind:
   }
   return lateUs;
 }
+
+/** On a local network Linux waits 200 ms more than the round trip, rounded up to its ticks: `ss -i` shows 204 to 208 ms. */
+const MEASURED_DATA_WAIT_US = 208_000;
+
+/** @returns The first time after `nowUs` at which a segment that was lost at `lostUs`, and each time since, is sent again. */
+export function nextRetransmissionUs(kind: EventKind, lostUs: number, nowUs: number): number {
+  const isOfDial = kind === EVENT.accepted || kind === EVENT.connected || kind === EVENT.refused;
+  let waitUs = isOfDial ? DIAL_WAIT_US : MEASURED_DATA_WAIT_US;
+  let atUs = lostUs + waitUs;
+  while (atUs <= nowUs) {
+    waitUs = Math.min(2 * waitUs, WAIT_MAX_US);
+    atUs += waitUs;
+  }
+  return atUs;
+}

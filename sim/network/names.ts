@@ -4,11 +4,40 @@
  */
 import type { ProcessId } from '../actor.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
-import { type Lookup, type Process } from '../kernel/process.ts';
+import { type Lookup, NO_LOOKUPS, type Process } from '../kernel/process.ts';
 import { forgetConnection } from './forget.ts';
 
 /** How long an answer is used again. Source: `networkaddress.cache.ttl` of Java, by default 30 s. */
 const LOOKUP_LASTS_US = 30_000_000;
+
+/** How long a failure is used again. Source: `networkaddress.cache.negative.ttl`, by default 10 s. */
+const FAILURE_LASTS_US = 10_000_000;
+
+/** The address of a name that did not resolve. */
+const NO_ADDRESS = -1;
+
+/** @returns What a process that starts now knows: no address of the hosts whose names it cannot resolve. */
+export function lookupsAtStart(world: AnyWorld, id: ProcessId): readonly Lookup[] {
+  let lookups = NO_LOOKUPS;
+  for (const peer of world.setting.ids)
+    if (isHidden(world, id, peer)) lookups = [...lookups, { peer, address: NO_ADDRESS, atUs: world.nowUs }];
+  return lookups;
+}
+
+const isHidden = (world: AnyWorld, id: ProcessId, peer: ProcessId): boolean =>
+  peer !== id && world.processes[peer]?.nameHiddenFrom.includes(id) === true;
+
+/** Processes that start in this instant have not looked it up yet. */
+export function hideName(world: AnyWorld, process: Process, hiddenFrom: readonly ProcessId[]): void {
+  process.nameHiddenFrom = hiddenFrom;
+  for (const id of hiddenFrom)
+    if (world.processes[id]?.startedUs === world.nowUs)
+      world.ownProcess(id).lookups = lookupsAtStart(world, id);
+}
+
+/** @returns Whether a process has no address at all for another. */
+export const isUnresolved = (process: Process, peer: ProcessId): boolean =>
+  findLookup(process, peer)?.address === NO_ADDRESS;
 
 /** The host of a process gets another address. */
 export function move(world: AnyWorld, process: Process): void {
@@ -29,8 +58,11 @@ export function move(world: AnyWorld, process: Process): void {
 /** A process looks up a name again. */
 export function resolve(world: AnyWorld, process: Process, peer: ProcessId): void {
   const known = findLookup(process, peer);
-  if (known !== undefined && world.nowUs - known.atUs < LOOKUP_LASTS_US) return;
-  const address = world.processes[peer]?.address ?? 0;
+  const lastsUs = known?.address === NO_ADDRESS ? FAILURE_LASTS_US : LOOKUP_LASTS_US;
+  if (known !== undefined && world.nowUs - known.atUs < lastsUs) return;
+  const fails = isHidden(world, process.id, peer);
+  if (fails && known?.address !== NO_ADDRESS) return; // It keeps the address that it has.
+  const address = fails ? NO_ADDRESS : (world.processes[peer]?.address ?? 0);
   const others = process.lookups.filter((lookup) => lookup !== known);
   process.lookups = [...others, { peer, address, atUs: world.nowUs }];
 }

@@ -3,7 +3,16 @@ import type { ConnectionId, ProcessId } from '../actor.ts';
 import { assert } from '../assert.ts';
 import { type Connection, copyConnection } from './connectionState.ts';
 import { assertPossible, isConstant, type Latency } from './latency.ts';
-import { copyLink, type Hold, type Link, newLink, NO_FLAP, NO_HOLDS } from './linkState.ts';
+import {
+  type BlockedPort,
+  copyLink,
+  type Hold,
+  type Link,
+  newLink,
+  NO_FLAP,
+  NO_HOLDS,
+  NO_PORTS,
+} from './linkState.ts';
 import { deriveStream } from '../randomness/random.ts';
 
 /** How the network behaves before any fault. Parts per million; latencies in microseconds. */
@@ -17,6 +26,11 @@ export interface NetworkProfile {
   readonly links: readonly { readonly from: ProcessId; readonly to: ProcessId; readonly latency: Latency }[];
   /** How long unacknowledged data is sent again before the sender's end of a connection fails. */
   readonly giveUpUs: number;
+  /**
+   * What becomes of packets that find a link cut or a host off. `drop`: they arrive with their sender's next retransmission. `stall`, the
+   * default: something on the way keeps them, and they arrive as soon as they can.
+   */
+  readonly partitions?: 'drop' | 'stall';
 }
 
 /** Linux gives up after tcp_retries2 = 15 retransmissions: 924.6 s. */
@@ -129,6 +143,11 @@ export class Network {
 
   setHolds(from: ProcessId, to: ProcessId, holds: readonly Hold[], owner: object): void {
     this.ownLink(from, to, owner).holds = holds.length === 0 ? NO_HOLDS : holds;
+  }
+
+  /** @returns The ports of `to` that `from` cannot use. */
+  blockedPorts(from: ProcessId, to: ProcessId): readonly BlockedPort[] {
+    return this.links[from * this.stride + to]?.blockedPorts ?? NO_PORTS;
   }
 
   latencyOf(from: ProcessId, to: ProcessId): Latency {

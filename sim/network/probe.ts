@@ -20,7 +20,10 @@ export function probe(world: AnyWorld, event: PendingEvent): boolean {
   const connection = world.network.ownConnection(id, world.token);
   if (connection === undefined || !isEndOpen(world, id, end)) return false;
   const isAnswered =
-    !connection.isForgotten && !isUnreachable(world, end, peer) && !isUnreachable(world, peer, end);
+    !connection.isForgotten &&
+    !connection.isBlocked &&
+    !isUnreachable(world, end, peer) &&
+    !isUnreachable(world, peer, end);
   if (isAnswered) {
     setProbing(connection, end, 'answered');
     return isEndOpen(world, id, peer) ? false : connectionFails(world, event, 'reset');

@@ -35,6 +35,7 @@ export function messageArrives(world: AnyWorld, event: PendingEvent): boolean {
     connection === undefined ||
     connection.stops.length > 0 ||
     connection.isForgotten ||
+    connection.isBlocked ||
     world.network.isCutEitherWay(from, to)
   )
     return segmentArrives(world, event);
@@ -94,7 +95,8 @@ function dialArrives(world: AnyWorld, event: PendingEvent): boolean {
   if (connection === undefined || !connection.isInitiatorOpen) return false; // The dialler has given up.
   // A host that lost power while the dial was on its way did not know the connection. The host that answers now sends again what is lost.
   if (connection.silent === acceptor) connection.silent = 0;
-  if (process.state === null || !process.listening.includes(port)) {
+  const isRefused = world.network.blockedPorts(initiator, acceptor).some((one) => one.port === port);
+  if (isRefused || process.state === null || !process.listening.includes(port)) {
     sendSegment(world, connection, acceptor, EVENT.refused, 'refused', null, event.cause);
     return false;
   }

@@ -10,7 +10,7 @@ import { type Decisions, subjectOfSegment } from '../randomness/decisions.ts';
 import { EVENT, type PendingEvent } from '../kernel/event.ts';
 import { stopAtHeld } from './holds.ts';
 import { drawLatency, isConstant } from './latency.ts';
-import { retransmissionUs } from './loss.ts';
+import { nextRetransmissionUs, retransmissionUs } from './loss.ts';
 import type { Link } from './linkState.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 
@@ -141,16 +141,53 @@ export const heldFor = (connection: Connection, process: ProcessId): Backlog<Pen
   process === connection.acceptor ? connection.heldForAcceptor : connection.heldForInitiator;
 
 /**
- * What was held towards `to` may flow again, if it can: the first segment arrives one latency from now. So do the acknowledgements of all
- * that `from` has received.
+ * What was held towards `to` may flow again, if it can: at once, or with its next retransmission. The acknowledgements of all that `from`
+ * has received arrive at once.
  */
 export function releaseHeldSegments(world: AnyWorld, from: ProcessId, to: ProcessId): void {
   if (isUnreachable(world, from, to)) return;
   for (const connection of world.network.openBetween(from, to)) {
     acknowledge(world, connection, from);
     const held = heldFor(connection, to);
-    if (held.length > 0 && held !== LOST_SEGMENTS) drainLater(world, connection, from, to);
+    if (!isWaiting(held) || connection.isBlocked) continue;
+    if (world.network.profile.partitions === 'drop')
+      awaitRetransmission(world, connection, held.first() as PendingEvent);
+    else drainLater(world, connection, from, to);
   }
+}
+
+/** Each direction of a connection has its own timer, which has run since its oldest segment was first lost. */
+function awaitRetransmission(world: AnyWorld, { id }: Connection, oldest: PendingEvent): void {
+  const { process: to, peer: from } = oldest;
+  const connection = world.network.ownConnection(id, world.token) as Connection;
+  if (awaitsRetransmission(connection, to)) return;
+  setAwaitsRetransmission(connection, to, true);
+  const { port, isInitiatorOpen, isAcceptorOpen, isForgotten } = connection;
+  const atUs = nextRetransmissionUs(oldest.kind, oldest.atUs, world.nowUs);
+  const isInUse = isInitiatorOpen && isAcceptorOpen && !isForgotten;
+  const data = { from, to, port, connection: id, waitUs: atUs - world.nowUs, isInUse };
+  world.queue.push({
+    atUs,
+    order: world.takeOrder(),
+    kind: EVENT.retransmit,
+    process: to,
+    peer: from,
+    life: 0,
+    key: id,
+    name: port,
+    payload: null,
+    cause: world.addOutsideRow('awaitsRetransmission', world.currentRow, data),
+  });
+}
+
+const awaitsRetransmission = (connection: Connection, to: ProcessId): boolean =>
+  to === connection.acceptor
+    ? connection.acceptorAwaitsRetransmission
+    : connection.initiatorAwaitsRetransmission;
+
+export function setAwaitsRetransmission(connection: Connection, to: ProcessId, awaits: boolean): void {
+  if (to === connection.acceptor) connection.acceptorAwaitsRetransmission = awaits;
+  else connection.initiatorAwaitsRetransmission = awaits;
 }
 
 /** The first of what is held arrives one latency from now, the others after it. */

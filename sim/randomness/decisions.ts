@@ -193,6 +193,8 @@ function subjectOfEvent({ kind, process, peer, name, payload }: PendingEvent, pa
   switch (kind) {
     case EVENT.flap:
       return `flap ${process}–${peer} ${name}`;
+    case EVENT.retransmit:
+      return `retransmitted ${peer}→${process} ${name}`;
     case EVENT.drop:
       return `dropped ${peer}→${process} ${messageWord(payload)}`;
     default:

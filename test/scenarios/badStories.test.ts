@@ -9,11 +9,11 @@ const step = (text: string): string => withLine(`  - { ${text} }`);
 /** What is wrong: stories, each with the line that answers it. */
 const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
   'a file that is not a story': [
-    ['▲', 'expected a story, which begins with "zablab: 1", found an empty file'],
+    ['▲', 'expected a story, which begins with "zablab: 2", found an empty file'],
     ['▲hello', 'expected an object (key: value), found text'],
     ['▲- 1', 'expected an object (key: value), found a list'],
-    ['▲ensemble: {}', 'the format version is missing: begin the file with "zablab: 1"'],
-    ['zablab: ▲2', 'zablab: this story has format version 2; this version of zablab reads version 1'],
+    ['▲ensemble: {}', 'the format version is missing: begin the file with "zablab: 2"'],
+    ['zablab: ▲3', 'zablab: this story has format version 3; this version of zablab reads versions 1 to 2'],
     ['[1, 2▲', 'this is neither YAML nor JSON: Flow sequence must end with a ]'],
     ['zablab: 1\n▲\tname: a', 'this is neither YAML nor JSON: Tabs are not allowed as indentation'],
     ['zablab: 1\n▲---\nzablab: 1', 'a second document begins here (---): a file contains one story'],
@@ -206,7 +206,7 @@ const mistakes: Readonly<Record<string, readonly (readonly [string, string])[]>>
     ],
     [
       step('at: 9s').replace('- { at: 9s', '- ▲{ at: 9s'),
-      'steps[1]: this step has no action: add one of start, kill, powerOff, restart, pause, resume, cut, partition, heal, delay, reset, clock, expect, write, read, sync, open, close, create, set, delete, get, children, exists, and 24 more',
+      'steps[1]: this step has no action: add one of start, kill, powerOff, restart, pause, resume, cut, partition, heal, delay, reset, clock, expect, write, read, sync, open, close, create, set, delete, get, children, exists, and 27 more',
     ],
     [step('at: 1s, ▲then: 2s, kill: 3'), 'steps[1].then: this step has two times, "at" and "then": keep one'],
     [

@@ -80,6 +80,7 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
     ALL,
     'ring all; majoritiesRing all, reset 1-2; forget 1-2; dropPackets 1-2 5, hold 1>2; letGo held, expire all',
   ],
+  [ALL, 'blockPort 2 quorum; loseName 2; restoreName 2'],
   [ALL, 'slowDisk 2 5ms; failDisk 2; repairDisk 2, fillDisk 2; freeDisk 2, flipByte 2 record 0; loseDisk 2'],
   [ALL, 'create -s /; set / x; delete /a, get -w /; ls /; stat /, sync /; addWatch /; close'],
   [['do', 'serve', 'console'], 'write 1 /a=1, read 1 /a, open 1, children /a, exists /a, watch /a'],

@@ -44,6 +44,12 @@ const pairs: readonly (readonly [string, AuthoredStep])[] = [
   ['1s expire all', { at: '1s', expire: 'all' }],
   ['1s dropPackets 1-3 12.5', { at: '1s', dropPackets: [1, 3], percent: 12.5 }],
   ['1s dropPackets 1>3 10 for 5s', { at: '1s', dropPackets: [1, 3], ways: 'one', percent: 10, for: '5s' }],
+  ['1s blockPort 3 quorum', { at: '1s', blockPort: 3, port: 'quorum' }],
+  ['1s blockPort 3 election refuse', { at: '1s', blockPort: 3, port: 'election', refuse: true }],
+  ['1s cut 1-3 port quorum', { at: '1s', cut: [1, 3], port: 'quorum' }],
+  ['1s loseName 3', { at: '1s', loseName: 3 }],
+  ['1s restoreName 3', { at: '1s', restoreName: 3 }],
+  ['1s restart 3 myid 2', { at: '1s', restart: 3, myid: 2 }],
   ['1s newAddress 3', { at: '1s', newAddress: 3 }],
   ['1s heal 1-3', { at: '1s', heal: [1, 3] }],
   ['1s heal all', { at: '1s', heal: 'all' }],
@@ -253,7 +259,7 @@ describe('an intervention as a text', () => {
 
   it('has a usage that says what may follow', () => {
     const usage = (verb: string) => interventionVerbs.find((one) => one.verb === verb)?.usage;
-    expect(usage('cut')).toBe('cut A-B|A>B [for TIME]');
+    expect(usage('cut')).toBe('cut A-B|A>B [port election|quorum] [refuse] [for TIME]');
     expect(usage('powerOff')).toBe('powerOff SERVERS [lost|prefix|torn] [for TIME]');
     expect(usage('hold')).toBe('hold A>B [MESSAGE] [FIELD=VALUE …] [#N] [as NAME] [for TIME]');
     expect(usage('write')).toBe('write SERVER PATH=VALUE [client N] [session own|kept] [count N] [window N]');
@@ -319,7 +325,7 @@ describe('an error in an intervention names its place and what was expected', ()
     ],
     [
       '1s cut 1+3',
-      '--do "1s cut 1+3":1:8: expected a link (1-3, or 1>3 for one way), found "1+3"; usage: cut A-B|A>B [for TIME]',
+      '--do "1s cut 1+3":1:8: expected a link (1-3, or 1>3 for one way), found "1+3"; usage: cut A-B|A>B [port election|quorum] [refuse] [for TIME]',
     ],
     ['1s kill 3 fro 2s', '--do "1s kill 3 fro 2s":1:11: unknown word "fro": did you mean "for"?'],
     ['1s heal all for 2s', '--do "1s heal all for 2s":1:13: unexpected "for"; usage: heal [A-B|all]'],

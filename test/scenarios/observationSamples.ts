@@ -91,6 +91,8 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     logGap: true,
     logCorrupt: true,
     noValidSnapshot: true,
+    myidTaken: true,
+    myidNotListed: true,
     epochUnreadable: true,
   }).map((reason) => ({ kind: 'bootRefused', reason })),
   phaseChanged: all<Of<'phaseChanged'>['phase']>({

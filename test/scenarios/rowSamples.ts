@@ -24,6 +24,8 @@ const faults: { readonly [Some in FaultKind]: readonly Extract<Fault, { readonly
     { kind: 'cut', from: 1, to: 2, ways: 'both' },
     { kind: 'cut', from: 4, to: 2, ways: 'one' },
     { kind: 'cut', from: 2, to: 4, ways: 'one' },
+    { kind: 'cut', from: 1, to: 2, ways: 'both', port: 'quorum' },
+    { kind: 'cut', from: 1, to: 2, ways: 'one', port: 'election', refuses: true },
   ],
   partition: [
     {
@@ -44,6 +46,7 @@ const faults: { readonly [Some in FaultKind]: readonly Extract<Fault, { readonly
   heal: [
     { kind: 'heal', between: 'all' },
     { kind: 'heal', between: [1, 2] },
+    { kind: 'heal', between: [1, 2], port: 'quorum' },
   ],
   delay: [
     { kind: 'delay', from: 1, to: 2, ways: 'both', latency },
@@ -60,6 +63,10 @@ const faults: { readonly [Some in FaultKind]: readonly Extract<Fault, { readonly
   loss: [
     { kind: 'loss', from: 1, to: 2, ways: 'both', lossPpm: 125_000 },
     { kind: 'loss', from: 4, to: 2, ways: 'one', lossPpm: 0 },
+  ],
+  name: [
+    { kind: 'name', process: 1, hiddenFrom: [2] },
+    { kind: 'name', process: 1, hiddenFrom: [] },
   ],
   move: [{ kind: 'move', process: 1 }],
   clock: [{ kind: 'clock', process: 1, ratePpm: 2_000_000 }],
@@ -138,6 +145,11 @@ export const kernelRows: readonly { readonly kind: string; readonly node: number
       { kind: 'clockChange', node, data: { ratePpm: 2_000_000, jumpUs: 0 } },
       { kind: 'linkCut', node: 0, data: { from: node, to: 2 } },
       { kind: 'linkHeal', node: 0, data: { from: 2, to: node } },
+      {
+        kind: 'awaitsRetransmission',
+        node: 0,
+        data: { from: node, to: 2, port: 'election', waitUs: 2e6, isInUse: true },
+      },
       { kind: 'messageReleased', node: 0, data: { name: 'a', from: node, to: 2 } },
       { kind: 'drop', node, data: { reason: 'closed' } },
     ]),

@@ -17,6 +17,7 @@ import {
   type RegisterStory,
   type Timed,
 } from '../../tools/generate/pins/registerRun.ts';
+import { PORT } from '../../tools/generate/pins/primaryBackup.ts';
 
 const UNTIL_US = 1_200_000;
 
@@ -73,7 +74,10 @@ const ofKind: { readonly [Kind in FaultKind]: fc.Arbitrary<Extract<Fault, { kind
     ratePpm: fc.constantFrom(500_000, 1_000_000, 1_700_000),
     jumpUs: us,
   }),
-  cut: fc.record({ kind: kind('cut'), from: target, to: target, ways }),
+  cut: fc.record(
+    { kind: kind('cut'), from: target, to: target, ways, port: fc.constant(PORT), refuses: fc.boolean() },
+    { requiredKeys: ['kind', 'from', 'to', 'ways'] },
+  ),
   partition: fc.record({ kind: kind('partition'), sides: fc.array(targets, { maxLength: 3 }) }),
   bridge: fc.record({ kind: kind('bridge'), among: targets, through: target }),
   ring: fc.record({ kind: kind('ring'), among: targets }),
@@ -115,6 +119,7 @@ const ofKind: { readonly [Kind in FaultKind]: fc.Arbitrary<Extract<Fault, { kind
     ways,
     lossPpm: fc.constantFrom(0, 100_000, 900_000),
   }),
+  name: fc.record({ kind: kind('name'), process: target, hiddenFrom: fc.subarray([1, 2, 3]) }),
   move: fc.record({ kind: kind('move'), process: target }),
 };
 
@@ -133,7 +138,11 @@ const begin = (one: RegisterStory): RegisterRun =>
     ...one,
     options: {
       ...one.options,
-      network: { latency: { kind: 'uniform', minUs: 200, maxUs: 3_000 }, giveUpUs: 150_000 },
+      network: {
+        latency: { kind: 'uniform', minUs: 200, maxUs: 3_000 },
+        giveUpUs: 150_000,
+        partitions: one.seed.length === 2 ? 'drop' : 'stall',
+      },
     },
   });
 

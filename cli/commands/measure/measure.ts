@@ -145,7 +145,7 @@ async function runAll(
 
 const storyOf = (base: MeasuredEnsemble): Scenario => ({
   ...base,
-  zablab: 1,
+  zablab: 2,
   name: 'measured',
   steps: [{ at: '0s', start: 'all' }],
 });

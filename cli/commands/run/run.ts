@@ -23,7 +23,7 @@ import { isSameFile, AtomicFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { prepareRun, type PreparedRun } from '../../files/prepareRun.ts';
-import { findRemedy } from '../../output/remedy.ts';
+import { findRemedy, networkNoteOf } from '../../output/remedy.ts';
 import { RunOutput } from '../../output/runOutput.ts';
 import { TraceFile } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
@@ -164,12 +164,14 @@ async function execute(
   if (isOver) history?.finish();
   const changes = [...about.settings, ...about.seed];
   const remedy = isOver ? findRemedy(word, changes, scenario, result, context) : null;
-  narrator.end(result, !isOver, remedy);
+  const networkNote = isOver ? networkNoteOf(scenario, context) : null;
+  narrator.end(result, !isOver, remedy, networkNote);
   if (options.json === true) {
     const document = {
       version: ownVersion(),
       ...resultDocument(result, language, warnedAt),
       remedy: remedy === null ? null : { text: remedy.text, command: remedy.command },
+      ...(networkNote === null ? {} : { networkNote }),
     };
     const report = isOver ? document : { ...document, ok: false, interrupted: true };
     io.stdout.write(`${JSON.stringify(report, null, 2)}\n`);

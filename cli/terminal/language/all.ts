@@ -112,6 +112,7 @@ export const english = {
   'run.noOutage': (p: { since: string }) => `none since the first leader (${p.since})`,
   'run.remedy': () => 'remedy',
   'diagnose.correctFiles': () => 'Correct the address or port in zoo.cfg',
+  'diagnose.network': () => 'network',
   'diagnose.cause': () => 'cause',
   'diagnose.lateServer': (p: { server: number; from: string; lasted: string }) =>
     `server ${p.server} had a leader but did not serve for ${p.lasted}, from ${p.from}`,

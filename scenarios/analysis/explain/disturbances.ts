@@ -56,6 +56,8 @@ function isLinkTrouble(fault: Fault): boolean {
     case 'forget':
     case 'move':
       return true;
+    case 'name':
+      return fault.hiddenFrom.length > 0;
     case 'loss':
       return fault.lossPpm > 0;
     case 'delay':

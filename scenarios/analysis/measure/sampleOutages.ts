@@ -39,7 +39,7 @@ export function sampleOutages(
   runs: number,
 ): Sampled {
   const start: Scenario = {
-    zablab: 1,
+    zablab: 2,
     name: 'start',
     ...base,
     seed: `${seed}-${index + 1}`,

@@ -32,11 +32,15 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
       return ['key', { id: 'line.flapping', params: { between: pair(fault.between), downUs, upUs, times } }];
     }
     case 'cut': {
-      const { from, to, ways } = fault;
-      return ['key', { id: 'line.cut', params: { from: party(from), to: party(to), ways } }];
+      const { from, to, ways, port, refuses = false } = fault;
+      const params = { from: party(from), to: party(to), ways };
+      if (port === undefined) return ['key', { id: 'line.cut', params }];
+      return from === to ? null : ['key', { id: 'line.portBlocked', params: { ...params, port, refuses } }];
     }
     case 'heal': {
       const between = fault.between === 'all' ? 'all' : pair(fault.between);
+      if (fault.port !== undefined && between !== 'all')
+        return ['key', { id: 'line.portOpened', params: { between, port: fault.port } }];
       return ['key', { id: 'line.healed', params: { between } }];
     }
     case 'delay': {
@@ -61,6 +65,14 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
     }
     case 'move':
       return ['key', { id: 'line.moved', params: { process: party(fault.process) } }];
+    case 'name':
+      return [
+        'key',
+        {
+          id: 'line.nameChanged',
+          params: { process: party(fault.process), resolves: fault.hiddenFrom.length === 0 },
+        },
+      ];
     case 'hold':
     case 'release':
     case 'command':

@@ -51,6 +51,8 @@ export function narrateKernelRow(narration: Narration, row: TraceRow): Narrated 
     case 'messageHeld':
     case 'messageReleased':
       return held(narration, row);
+    case 'awaitsRetransmission':
+      return awaited(narration, row);
     case 'expect':
       return ['key', expectation(narration, row)];
     case 'send':
@@ -91,6 +93,24 @@ function held({ scenario }: Narration, { kind, data }: TraceRow): Narrated {
   return kind === 'messageReleased'
     ? ['key', { id: 'line.released', params: ends }]
     : ['key', { id: 'line.held', params: { ...ends, message: withoutTree(what) } }];
+}
+
+/** A shorter wait is not noticed. */
+const NOTICED_WAIT_US = 1_000_000;
+
+function awaited({ scenario }: Narration, { data }: TraceRow): Narrated {
+  const { from, to, port, waitUs, isInUse } = data as {
+    from: number;
+    to: number;
+    port: string;
+    waitUs: number;
+    isInUse: boolean;
+  };
+  const params = { from: partyOf(scenario, from), to: partyOf(scenario, to), port, waitUs };
+  return [
+    isInUse && waitUs >= NOTICED_WAIT_US ? 'key' : 'detail',
+    { id: 'line.awaitsRetransmission', params },
+  ];
 }
 
 function expectation({ scenario }: Narration, { data, t }: TraceRow): Sentence {

@@ -109,6 +109,7 @@ const WATCHES = [
   'resume',
   'linkCut',
   'linkHeal',
+  'retransmitted',
   'recovered',
   'roundStart',
   'stateChanged',
@@ -149,8 +150,8 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
     if (seen.kind === 'fault') {
       // What other faults do is seen in rows of its own.
       const fault = seen.data as Fault;
-      if (fault.kind !== 'forget') return null;
-      noteForgotten(watch, fault, states);
+      if (fault.kind === 'forget') noteForgotten(watch, fault, states);
+      else if (fault.kind !== 'heal' && !('port' in fault)) return null;
     }
     const running = states.ids.map((id) => runningAt(states, id)).filter((server) => server !== null);
     noteOutage(watch, seen, running, states);
@@ -296,7 +297,8 @@ function supportersOf(
   if (role.kind !== 'leading') return [];
   const followers = role.handlers.filter((handler) => {
     const { sid, connection } = handler;
-    const isReached = hasHistory(handler) && !forgotten.includes(connection);
+    const isReached =
+      hasHistory(handler) && !forgotten.includes(connection) && !states.isHindered(id, sid, connection);
     const follower = isReached ? runningAt(states, sid) : null;
     return follower?.role.kind === 'following' && follower.role.leader === id && areLinked(id, sid, states);
   });

@@ -151,7 +151,12 @@ function hasFaults({ kernel: { network, processes, nowUs } }: ZabBranch): boolea
     );
   return (
     processes.some((process) => process !== undefined && isFaulty(process)) ||
-    network.knownLinks().some(({ isCut, flap, holds }) => isCut || flap !== NO_FLAP || holds.length > 0) ||
+    network
+      .knownLinks()
+      .some(
+        ({ isCut, flap, holds, blockedPorts }) =>
+          isCut || flap !== NO_FLAP || holds.length + blockedPorts.length > 0,
+      ) ||
     network.openConnections().some(({ isForgotten, stops }) => isForgotten || stops.length > 0)
   );
 }

@@ -13,6 +13,7 @@ import { auditOf, drawSessions, drawSessionSettings, drawZnodeSteps } from './dr
 import { micros } from '../../story/syntax/latencyText.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
+import { drawFormat } from './drawFormat.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
 import { drawStalls } from './disturbances/rounds.ts';
@@ -26,7 +27,8 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
   const ids = serversOf(swarm);
   const context: DisturbanceContext = { choices, swarm, ids, number: 0 };
   const story: Scenario = {
-    zablab: 1,
+    // The other profiles keep the runs of their seeds.
+    zablab: swarm.profile === 'all' ? drawFormat(seed) : 1,
     name: 'fuzz',
     ensemble: ensembleOf(swarm, ids, new RandomChoices(seed, 'ensemble')),
     network: { latency: swarm.latency },

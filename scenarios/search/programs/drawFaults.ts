@@ -1,4 +1,5 @@
 /** What goes wrong while a program runs, as a story drawn from a seed. Each fault ends after some seconds, so the program can always finish. */
+import { drawFormat } from '../fuzz/drawFormat.ts';
 import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { drawAddedFaults, type Timeline } from '../added/faults.ts';
@@ -40,7 +41,7 @@ export function drawFaults(seed: string, servers = 3): Scenario {
     const ids = Array.from({ length: servers }, (_, index) => index + 1);
     const ups = ids.map((server) => ({ server, atMs: 0, isUp: true }));
     const timeline = { ids, memberships: [ids], ups, stepsMs: [0], endMs: 0, timeoutsMs: [] };
-    return withAllKinds(drawFaults('1', servers), timeline, seed);
+    return withAllKinds({ ...drawFaults('1', servers), zablab: drawFormat(seed) }, timeline, seed);
   }
   const choices = new RandomChoices(seed, 'program');
   const count = hasFaults(seed) ? choices.between(1, 6) : 0;

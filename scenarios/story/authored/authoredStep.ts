@@ -47,7 +47,17 @@ interface CommandLine {
   readonly zooCfg?: string | number;
   /** The servers that its new `zoo.cfg` lists; the rest of it stays. */
   readonly members?: readonly number[];
+  /** What its file `myid` says. With another number than its own, the server exits. */
+  readonly myid?: number;
 }
+
+/** One port of a server. Its packets are dropped, unless the firewall is to `refuse` them. */
+interface OnePort {
+  readonly port: 'election' | 'quorum';
+  readonly refuse?: boolean;
+}
+
+type Ids = number | readonly number[] | 'all';
 
 /** Which server a client uses, and which client it is: 1 by default. */
 interface Asked {
@@ -105,7 +115,12 @@ export type AuthoredFault =
   | { readonly clock: AuthoredTargets; readonly rate?: number; readonly jump?: Time }
   /** From here on nothing troubles these servers, and no other server reaches them. */
   | { readonly settle: readonly AuthoredTarget[] | 'all' }
-  | { readonly cut: Pair; readonly ways?: 'both' | 'one'; readonly for?: Time }
+  | ({ readonly cut: Pair; readonly ways?: 'both' | 'one'; readonly for?: Time } & Partial<OnePort>)
+  /** No other server can use this port of these servers. */
+  | ({ readonly blockPort: Ids; readonly for?: Time } & OnePort)
+  /** The names of these servers do not resolve. Servers that have their addresses keep them. */
+  | { readonly loseName: Ids; readonly for?: Time }
+  | { readonly restoreName: Ids }
   | { readonly partition: readonly (readonly AuthoredTarget[])[]; readonly for?: Time }
   /** Two sides, and one server that sees both. */
   | { readonly bridge: AuthoredTarget; readonly among?: AuthoredTargets; readonly for?: Time }

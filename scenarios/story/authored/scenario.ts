@@ -1,5 +1,5 @@
 /**
- * The story format, version 1, as people write it: in YAML or JSON, or in TypeScript, checked by the compiler. Plain data
+ * The story format, version 2, as people write it: in YAML or JSON, or in TypeScript, checked by the compiler. Plain data
  * throughout. Times are text with a unit (`500us`, `20ms`, `1.5s`, `2m`); what the ensemble calls in milliseconds or ticks keeps
  * ZooKeeper's name and unit. `resolveScenario` turns it into the canonical form that a run is made of.
  */
@@ -18,6 +18,11 @@ export interface AuthoredNetwork {
   readonly latency?: AuthoredLatency;
   /** How long unacknowledged data waits before its connection is given up. */
   readonly giveUp?: Time;
+  /**
+   * What becomes of packets while a link is cut or a host is off. `drop`: they are lost, and arrive with TCP's next retransmission.
+   * `stall`: a proxy keeps them, and they arrive at once. By default `drop`; in format 1, `stall`.
+   */
+  readonly partitions?: 'drop' | 'stall';
   /** Latency of single links, one direction each. */
   readonly links?: readonly {
     readonly from: number;
@@ -36,8 +41,8 @@ export interface AuthoredDisk {
 
 /** A story, whole. */
 export interface Scenario {
-  /** The version of this format. */
-  readonly zablab: 1;
+  /** The version of this format. Version 1 differs only in the default of `network.partitions`. */
+  readonly zablab: 1 | 2;
   /** Lower-case letters, digits and hyphens. A file without one is called by its file name. */
   readonly name?: string;
   /** What it is about, in a word or two: lists of stories may have headings. */

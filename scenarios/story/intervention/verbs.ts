@@ -66,7 +66,10 @@ const commandLine = [
   key('release', word('release', 'RELEASE', 'release')),
   key('startup', time('startup')),
   key('listening', time('listening')),
+  key('myid', integer('myid')),
 ];
+
+const port = oneOf('port', ['election', 'quorum']);
 
 /** A place on a disk, by the word before it. */
 const places = [
@@ -126,7 +129,7 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   },
   newAddress: { needs: [servers('newAddress')] },
   settle: { needs: [servers('settle')] },
-  cut: { needs: [link('cut')] },
+  cut: { needs: [link('cut')], options: [key('port', port), bare(flag('refuse'))] },
   heal: { needs: [pairOrAll('heal')] },
   partition: { needs: [sides('partition')] },
   delay: { needs: [link('delay'), latency('latency')] },
@@ -141,6 +144,9 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   reset: { needs: [pair('reset')] },
   forget: { needs: [pair('forget')] },
   dropPackets: { needs: [link('dropPackets'), decimal('percent')] },
+  blockPort: { needs: [{ ...servers('blockPort'), usage: 'IDS' }, port], options: [bare(flag('refuse'))] },
+  loseName: { needs: [{ ...servers('loseName'), usage: 'IDS' }] },
+  restoreName: { needs: [{ ...servers('restoreName'), usage: 'IDS' }] },
   hold: {
     needs: [direction('hold')],
     options: [bare(messageType), bare(messageFields), bare(nth), key('as', name('as'))],

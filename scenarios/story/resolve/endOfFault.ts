@@ -19,7 +19,13 @@ function endOf(fault: Fault): Fault {
     case 'pause':
       return { kind: 'resume', process: fault.process };
     case 'cut':
-      return { kind: 'heal', between: [fault.from, fault.to] };
+      return {
+        kind: 'heal',
+        between: [fault.from, fault.to],
+        ...(fault.port === undefined ? {} : { port: fault.port }),
+      };
+    case 'name':
+      return { ...fault, hiddenFrom: [] };
     case 'flap':
       return { kind: 'heal', between: fault.between };
     case 'partition':

@@ -85,7 +85,7 @@ function argumentOf(
   cast: Cast,
   path: Path,
 ): { readonly argument?: Plain } {
-  const { release, startup, listening } = step;
+  const { release, startup, listening, myid } = step;
   const zooCfg = newZooCfgOf(step, process, cast, path);
   const startupMs = startup === undefined ? 0 : millisOf(startup, [...path, 'startup']);
   const argument = {
@@ -95,6 +95,7 @@ function argumentOf(
       ? {}
       : { listeningMs: listeningMsOf(listening, startupMs, [...path, 'listening']) }),
     ...(zooCfg === undefined ? {} : { zooCfg }),
+    ...(myid === undefined ? {} : { myid }),
   };
   return Object.keys(argument).length === 0 ? {} : { argument };
 }

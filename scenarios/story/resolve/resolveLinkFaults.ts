@@ -1,5 +1,5 @@
 /** What a step does to links, connections and messages, in the words of the kernel. */
-import type { Fault } from '../../../sim/index.ts';
+import type { Fault, Target } from '../../../sim/index.ts';
 import type { AuthoredFault, AuthoredTarget, FaultStep } from '../authored/authoredStep.ts';
 import { whereOf } from '../shape/fields.ts';
 import { micros, toLatency } from '../syntax/latencyText.ts';
@@ -19,6 +19,9 @@ export const isLinkVerb = (step: AuthoredFault): step is LinkVerb => linkVerbs.s
 const HELD = 'held';
 
 export function linkFaultsOf(step: LinkVerb, cast: Cast, path: Path): readonly Fault[] {
+  if ('blockPort' in step) return blockedPortsOf(step, cast, path);
+  if ('loseName' in step) return namesOf(targetsOf(step.loseName, cast, [...path, 'loseName']), cast.servers);
+  if ('restoreName' in step) return namesOf(targetsOf(step.restoreName, cast, [...path, 'restoreName']), []);
   if (!('slow' in step)) return [linkFaultOf(step, cast, path)];
   const latency = step.latency === 'normal' ? null : toLatency(step.latency);
   const { servers } = cast;
@@ -30,9 +33,30 @@ export function linkFaultsOf(step: LinkVerb, cast: Cast, path: Path): readonly F
   );
 }
 
-function linkFaultOf(step: Exclude<LinkVerb, { slow: unknown }>, cast: Cast, path: Path): Fault {
-  if ('cut' in step)
-    return { kind: 'cut', ...pairOf(step.cut, cast, [...path, 'cut']), ways: step.ways ?? 'both' };
+const namesOf = (targets: readonly Target[], hiddenFrom: readonly number[]): readonly Fault[] =>
+  targets.map((process) => ({ kind: 'name', process, hiddenFrom }));
+
+function blockedPortsOf(step: FaultStep<'blockPort'>, cast: Cast, path: Path): readonly Fault[] {
+  const { servers } = cast;
+  return targetsOf(step.blockPort, cast, [...path, 'blockPort']).flatMap((to) =>
+    servers
+      .filter((from) => servers.length === 1 || from !== to)
+      .map((from) => ({ kind: 'cut', from, to, ways: 'one', ...portOf(step) }) as const),
+  );
+}
+
+const portOf = ({ port, refuse }: Pick<FaultStep<'cut'>, 'port' | 'refuse'>) => ({
+  ...(port === undefined ? {} : { port }),
+  ...(refuse === true ? { refuses: true } : {}),
+});
+
+type OneFaultVerb = Exclude<LinkVerb, FaultStep<'slow' | 'blockPort' | 'loseName' | 'restoreName'>>;
+
+function linkFaultOf(step: OneFaultVerb, cast: Cast, path: Path): Fault {
+  if ('cut' in step) {
+    const ends = pairOf(step.cut, cast, [...path, 'cut']);
+    return { kind: 'cut', ...ends, ways: step.ways ?? 'both', ...portOf(step) };
+  }
   if ('partition' in step)
     return { kind: 'partition', sides: sidesOf(step.partition, cast, [...path, 'partition']) };
   if ('bridge' in step) {

@@ -8,6 +8,7 @@ import { micros, toLatency } from '../syntax/latencyText.ts';
 import type { GivenDecision, ResolvedScenario, RunDescription } from './resolved.ts';
 import { resolveEnsemble } from './resolveEnsemble.ts';
 import { oldReleasesOf } from './resolveService.ts';
+import { migrated } from '../migrate.ts';
 import { bugModeOf } from './bugMode.ts';
 import { clientsOf } from './clients.ts';
 import { clientStarts, resolveSteps, stepsAtEnd, type UnfoldedStep } from './resolveSteps.ts';
@@ -69,7 +70,7 @@ export function resolveAmong(
     oldReleases: oldReleasesOf(ensemble.servers, scenario),
     ...clientsOf(scenario),
   };
-  const network = resolveNetwork(scenario.network ?? {}, cast);
+  const network = resolveNetwork(migrated(scenario).network ?? {}, cast);
   const { steps, lastUs } = resolveSteps(scenario.steps, cast);
   const untilUs = scenario.until === undefined ? lastUs + UNTIL_AFTER_LAST_STEP_US : micros(scenario.until);
   const { recorded } = scenario;
@@ -140,6 +141,7 @@ function resolveNetwork(network: AuthoredNetwork, cast: Cast): RunDescription['n
     // Linux gives up after 15 retransmissions.
     giveUpUs: micros(network.giveUp ?? '924.6s'),
     links,
+    ...(network.partitions === 'stall' ? {} : { partitions: 'drop' }),
   };
 }
 

@@ -41,7 +41,7 @@ export interface StoryTexts {
 export interface RunDescription {
   readonly zablab: 1;
   readonly ensemble: EnsembleConfig;
-  readonly network: Pick<NetworkProfile, 'latency' | 'giveUpUs' | 'links'>;
+  readonly network: Pick<NetworkProfile, 'latency' | 'giveUpUs' | 'links' | 'partitions'>;
   readonly disk: DiskProfile;
   readonly handOver: Latency;
   readonly seed: string;

@@ -51,7 +51,15 @@ const FRESH = { zxid: 0, currentEpoch: 0, acceptedEpoch: 0 } as const;
 
 /** @throws ScenarioError for the first error that a server would stop at, or that the model does not know how to run. */
 export function readZooCfgOf(ensemble: AuthoredZooCfg): ReadZooCfg {
-  const reading = readEnsemble(filesOf(ensemble), releaseMeant(ensemble.release));
+  const files = filesOf(ensemble);
+  const wrong = wrongMyids(files);
+  const reading = readEnsemble(
+    files.map((file, index) => {
+      const server = wrong.find((one) => one.index === index)?.server;
+      return server === undefined ? file : { ...file, myid: String(server) };
+    }),
+    releaseMeant(ensemble.release),
+  );
   const [error] = reading.errors;
   if (error !== undefined) {
     const { path, within } = placeOf(error, ensemble);
@@ -62,7 +70,44 @@ export function readZooCfgOf(ensemble: AuthoredZooCfg): ReadZooCfg {
     ...placeOf(warning, ensemble),
     problem: problemOf(warning),
   }));
-  return { config: reading.ensemble, warnings };
+  if (wrong.length === 0) return { config: reading.ensemble, warnings };
+  const servers = reading.ensemble.servers.map((server) => {
+    const myid = wrong.find((one) => one.server === server.id)?.myid;
+    return myid === undefined ? server : { ...server, myid };
+  });
+  const ofMyids = wrong.map(
+    ({ index, ...params }): ScenarioWarning => ({
+      path: ['ensemble', 'myid', index],
+      within: null,
+      problem: { id: 'error.wrongMyid', params },
+    }),
+  );
+  return { config: { ...reading.ensemble, servers }, warnings: [...warnings, ...ofMyids] };
+}
+
+interface WrongMyid {
+  readonly index: number;
+  /** The server of the list that this machine is meant to be. */
+  readonly server: number;
+  readonly myid: number;
+}
+
+/** A `myid` that is not listed, or that another machine has, belongs to the machine of a server that no `myid` names. */
+function wrongMyids(files: readonly ServerFiles[]): readonly WrongMyid[] {
+  const myids = files.map(({ myid }) => (/^\s*\d{1,9}\s*$/.test(myid ?? '') ? Number(myid) : null));
+  if (files[0] === undefined || myids.includes(null)) return [];
+  const listed = readZooCfg(files[0]).servers.map(({ id }) => id);
+  const unnamed = listed.filter((id) => !myids.includes(id));
+  if (unnamed.length === 0) return [];
+  const ownerOf = (myid: number): number =>
+    myids[listed.indexOf(myid)] === myid ? listed.indexOf(myid) : myids.indexOf(myid);
+  const isListedBy = (file: ServerFiles, myid: number): boolean =>
+    readZooCfg(file).servers.some(({ id }) => id === myid);
+  return files.flatMap((file, index) => {
+    const myid = myids[index] ?? 0;
+    const server = ownerOf(myid) === index && isListedBy(file, myid) ? undefined : unnamed.shift();
+    return server === undefined ? [] : [{ index, server, myid }];
+  });
 }
 
 /** @throws ScenarioError where the texts are not one for each server. */

@@ -40,6 +40,19 @@ export const dropPackets = (one: AuthoredTarget, other: AuthoredTarget, percent:
 });
 /** The host of a server gets another address, and its name leads there. */
 export const newAddress = (targets: AuthoredTargets): AuthoredFault => ({ newAddress: targets });
+/** No other server can use this port of a server. The firewall drops the packets, unless it is to `refuse` them. */
+export const blockPort = (
+  server: number,
+  port: 'election' | 'quorum',
+  how: { readonly refuse?: boolean } = {},
+): AuthoredFault => ({ blockPort: server, port, ...how });
+/** The names of these servers do not resolve. Servers that have their addresses keep them. */
+export const loseName = (servers: number | readonly number[] | 'all'): AuthoredFault => ({
+  loseName: servers,
+});
+export const restoreName = (servers: number | readonly number[] | 'all'): AuthoredFault => ({
+  restoreName: servers,
+});
 /** Two sides, and `through` sees both. */
 export const bridge = (through: AuthoredTarget, among: AuthoredTargets = 'all'): AuthoredFault => ({
   bridge: through,

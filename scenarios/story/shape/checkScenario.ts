@@ -29,8 +29,8 @@ function checkVersion(value: unknown): void {
     throw new ScenarioError([], { id: 'error.noVersion', params: { known } });
   const version: unknown = (value as { readonly zablab?: unknown }).zablab;
   if (typeof version !== 'number' && typeof version !== 'string')
-    return checkShape(integer(known, known), version, ['zablab']);
-  if (version !== known)
+    return checkShape(integer(1, known), version, ['zablab']);
+  if (version !== 1 && version !== known)
     throw new ScenarioError(['zablab'], {
       id: 'error.version',
       params: { found: clip(String(version)), known },

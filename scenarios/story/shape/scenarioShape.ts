@@ -21,7 +21,7 @@ const INPUTS_MAX = 1_000_000;
 
 export const scenarioShape = record(
   {
-    zablab: integer(FORMAT_VERSION, FORMAT_VERSION),
+    zablab: integer(1, FORMAT_VERSION),
     name: { kind: 'name' },
     group: text(100),
     title: localText,
@@ -33,7 +33,12 @@ export const scenarioShape = record(
       headline: word('word', headlineNames),
     }),
     ensemble: ensembleShape,
-    network: record({ latency, giveUp: timeAboveZero, links: listOf(link) }),
+    network: record({
+      latency,
+      giveUp: timeAboveZero,
+      partitions: word('word', ['drop', 'stall']),
+      links: listOf(link),
+    }),
     disk: record({ append: latency, write: latency, save: latency, sync: latency }),
     handOver: latency,
     seed: { kind: 'seed' },

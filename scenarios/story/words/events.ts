@@ -99,6 +99,8 @@ const observations: EventTable<Exclude<Kind, keyof typeof broadcastEvents | keyo
         logCorrupt: true,
         noValidSnapshot: true,
         epochUnreadable: true,
+        myidTaken: true,
+        myidNotListed: true,
       },
     },
   },
@@ -168,6 +170,7 @@ const kernelEvents = {
   },
   linkCut: { from: 'server', to: 'server' },
   linkHeal: { from: 'server', to: 'server' },
+  retransmitted: { from: 'server', to: 'server', port: 'text' },
   messageHeld: { name: 'text', from: 'server', to: 'server' },
   messageReleased: { name: 'text', from: 'server', to: 'server' },
 } as const satisfies Readonly<Record<string, FieldTable>>;
@@ -229,7 +232,13 @@ export const eventFields = (word: string): FieldTable => all[eventNamed(word)] ?
 export const isObservationKind = (kind: string): boolean => Object.hasOwn(ofModel, kind);
 
 /** What no process sees, but the outside world. */
-const outsideKinds: readonly string[] = ['linkCut', 'linkHeal', 'messageHeld', 'messageReleased'];
+const outsideKinds: readonly string[] = [
+  'linkCut',
+  'linkHeal',
+  'retransmitted',
+  'messageHeld',
+  'messageReleased',
+];
 
 /** @returns Whether no process sees it: then there is no `by`. */
 export const isSeenByNobody = (kind: string): boolean => outsideKinds.includes(kind);

@@ -65,6 +65,9 @@ const entries = {
   forget: { group: 'link', takes: 'pair', kind: 'forget' },
   dropPackets: { group: 'link', takes: 'pair', kind: 'loss', endedBy: ['dropPackets'] },
   newAddress: { group: 'process', takes: 'servers', kind: 'move' },
+  blockPort: { group: 'link', takes: 'ids', kind: 'cut', endedBy: ['heal'] },
+  loseName: { group: 'link', takes: 'ids', kind: 'name', endedBy: ['restoreName'] },
+  restoreName: { group: 'link', takes: 'ids', kind: 'name' },
   slow: { group: 'link', takes: 'ids', kind: 'delay', endedBy: ['slow'] },
   expire: { group: 'client', takes: 'session', kind: 'command' },
 } as const;

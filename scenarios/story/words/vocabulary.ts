@@ -6,7 +6,7 @@ import type { AuthoredMode } from '../authored/authoredExpectation.ts';
 import { syncMode, syncRule } from './eventWords.ts';
 import { commonFaults, endsOf, faultVerbs } from './faults.ts';
 
-export const FORMAT_VERSION = 1;
+export const FORMAT_VERSION = 2;
 
 /** What a server can be when the moment comes, instead of its id. */
 export const symbolicTargets: readonly string[] = targetNames;

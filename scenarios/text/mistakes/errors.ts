@@ -97,7 +97,7 @@ export const errorsInEnglish = {
     p.code === 'MULTIPLE_DOCS'
       ? 'a second document begins here (---): a file contains one story'
       : `this is neither YAML nor JSON: ${p.reason}`,
-  'error.emptyFile': () => 'expected a story, which begins with "zablab: 1", found an empty file',
+  'error.emptyFile': () => 'expected a story, which begins with "zablab: 2", found an empty file',
   'error.duplicateKey': (p: { key: string }) => `duplicate key "${p.key}"`,
   'error.tooManyValues': (p: { valuesMax: number }) =>
     `this story has too many values: at most ${p.valuesMax} are read, and an alias counts as all its values`,
@@ -107,7 +107,7 @@ export const errorsInEnglish = {
   'error.integerTooLarge': (p: { text: string }) =>
     `${p.text} is too large: integers go up to 9007199254740991 (2^53 - 1); write larger values as text, in quotes`,
   'error.version': (p: { found: string; known: number }) =>
-    `this story has format version ${p.found}; this version of zablab reads version ${p.known}`,
+    `this story has format version ${p.found}; this version of zablab reads versions 1 to ${p.known}`,
   'error.noVersion': (p: { known: number }) =>
     `the format version is missing: begin the file with "zablab: ${p.known}"`,
 

@@ -1,6 +1,6 @@
 /** Faults of processes, links, clocks and disks: English. */
 import type { DiskFault, Latency } from '../../../sim/index.ts';
-import { duration, latencyText, list } from '../format.ts';
+import { duration, latencyText, list, moment } from '../format.ts';
 import { who } from './party.ts';
 import { times } from './phrases.ts';
 import type { Party } from './words.ts';
@@ -126,6 +126,27 @@ export const faultsInEnglish = {
     p.between === 'all'
       ? 'The network heals'
       : `The link between ${who(p.between[0])} and ${who(p.between[1])} heals`,
+  'line.portBlocked': (p: {
+    from: Party;
+    to: Party;
+    ways: 'both' | 'one';
+    port: string;
+    refuses: boolean;
+  }) => {
+    const connections =
+      p.ways === 'both'
+        ? `between ${who(p.from)} and ${who(p.to)} on the ${p.port} port`
+        : `from ${who(p.from)} to the ${p.port} port of ${who(p.to)}`;
+    return `A firewall ${p.refuses ? 'refuses connections' : 'drops packets'} ${connections}`;
+  },
+  'line.portOpened': (p: { between: readonly [Party, Party]; port: string }) =>
+    `The ${p.port} port is open again between ${who(p.between[0])} and ${who(p.between[1])}`,
+  'line.nameChanged': (p: { process: Party; resolves: boolean }) =>
+    p.resolves
+      ? `The name of ${who(p.process)} resolves again; other servers find that out at a later lookup`
+      : `The name of ${who(p.process)} does not resolve: servers that start from now on cannot dial it`,
+  'line.awaitsRetransmission': (p: { from: Party; to: Party; port: string; waitUs: number }) =>
+    `${Who(p.to)} still waits for ${who(p.from)} on the ${p.port} connection: TCP resends the lost packets only in ${moment(p.waitUs, 1)}`,
   'line.delayed': (p: { from: Party; to: Party; ways: 'both' | 'one'; latency: Latency | null }) => {
     const messages =
       p.ways === 'both'

@@ -21,6 +21,9 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   logGap: `transactions are missing in the middle of its log. To repair it, ${REFILL}`,
   logCorrupt: `a record inside its log cannot be read. To repair it, ${REFILL}`,
   epochUnreadable: `an epoch file contains no number. Restore the right file, or ${REFILL}`,
+  myidTaken:
+    'its myid is that of another server, whose election address it cannot bind. Correct the file myid',
+  myidNotListed: 'its myid is not in the list of servers. Correct the file myid',
   noValidSnapshot: `none of its snapshots can be read. Restore one, or ${REFILL}`,
 };
 

@@ -11,6 +11,8 @@ const refusals: Readonly<Record<BootRefusal, string>> = {
   logWithoutSnapshot: '有日志却没有快照',
   logGap: '日志中缺少事务',
   logCorrupt: '日志已损坏',
+  myidTaken: '它的 myid 属于另一台服务器',
+  myidNotListed: '它的 myid 不在列表中',
   noValidSnapshot: '没有一份快照可读',
   epochUnreadable: '纪元文件无法读出',
 };

@@ -32,6 +32,8 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
       : `把 ${p.key} 设为 ${p.better}：数据就不会丢失`,
   'remedy.none': (p) =>
     p.isQuorumMissing ? '没有设置项能改善：运行并连通的服务器太少' : '试过的设置项都不能改善',
+  'remedy.droppedPackets': (p) =>
+    `在第 1 版格式中，链路恢复后立即送达。如果数据包是被丢弃的，TCP 稍后才会重传，${waited(p)}：--set partitions=drop`,
   'remedy.notNeeded': () => '不需要',
   'remedy.tooLong': () => '未查找：这次运行的事件太多',
 };

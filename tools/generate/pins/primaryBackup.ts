@@ -80,7 +80,7 @@ export interface Server {
   storing: { readonly ticket: Ticket; readonly work: Work } | null;
 }
 
-const PORT = 'register';
+export const PORT = 'register';
 const BEAT_US = 20_000;
 const CONNECT_TIMEOUT_US = 15_000; // Shorter than a beat, so no server is dialled twice.
 const SILENCE_US = 100_000;

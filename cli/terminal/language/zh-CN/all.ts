@@ -84,6 +84,7 @@ export const chinese: Translation<typeof english> = {
   'run.noOutage': (p) => `首个领导者产生（${p.since}）之后没有中断`,
   'run.remedy': () => '对策',
   'diagnose.correctFiles': () => '更正 zoo.cfg 中的地址或端口',
+  'diagnose.network': () => '网络',
   'diagnose.cause': () => '原因',
   'diagnose.lateServer': (p) =>
     `服务器 ${p.server} 有领导者可跟随，但从 ${p.from} 起有 ${p.lasted} 没有提供服务`,

@@ -69,14 +69,14 @@ export const errorsInChinese: Translation<typeof errorsInEnglish> = {
     p.code === 'MULTIPLE_DOCS'
       ? '第二个文档从这里开始（---）：一个文件只含一个故事'
       : `既不是合法的 YAML 也不是合法的 JSON：${yamlProblems[p.code] ?? p.reason}`,
-  'error.emptyFile': () => '文件为空：应为以 “zablab: 1” 开头的故事',
+  'error.emptyFile': () => '文件为空：应为以 “zablab: 2” 开头的故事',
   'error.duplicateKey': (p) => `键 “${p.key}” 出现了两次`,
   'error.tooManyValues': (p) => `故事中的值太多：最多读取 ${p.valuesMax} 个，别名按其展开后的内容计数`,
   'error.tooDeep': (p) => `嵌套过深：最多读取 ${p.depthMax} 层`,
   'error.keyNotText': () => '键必须是词或数字',
   'error.integerTooLarge': (p) =>
     `${p.text} 过大：整数不得超过 9007199254740991（2^53 - 1）；更大的值请加引号写成文本`,
-  'error.version': (p) => `这是第 ${p.found} 版的故事格式；本版 zablab 读取第 ${p.known} 版`,
+  'error.version': (p) => `这是第 ${p.found} 版的故事格式；本版 zablab 读取第 1 至 ${p.known} 版`,
   'error.noVersion': (p) => `缺少故事格式的版本号：请以 “zablab: ${p.known}” 开头`,
 
   'error.wrongType': (p) =>

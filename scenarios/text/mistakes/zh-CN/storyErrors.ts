@@ -29,6 +29,8 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
     `有 ${p.zooCfg} 份 zoo.cfg，而 “myid” 中有 ${p.myid} 份：每台服务器两者各需一份`,
 
   'error.zooCfgNeedsId': () => '启动时给出 zoo.cfg，就要用编号指明服务器',
+  'error.wrongMyid': (p) =>
+    `没有哪个 myid 是 ${p.server}，因此这里被当作服务器 ${p.server} 的机器；myid 为 ${p.myid} 时，它每次启动都会退出`,
   'error.listsStranger': (p) =>
     `这份 zoo.cfg 列有服务器 ${p.server}，而集群中没有它：请在 ensemble.zooCfg 中加入它的文本`,
   'error.noZooCfgOf': (p) => `集群中没有服务器 ${p.server} 的 zoo.cfg`,

@@ -1,7 +1,7 @@
 /** Faults of processes, links, clocks and disks: Chinese. */
 import type { DiskFault } from '../../../../sim/index.ts';
 import type { Translation } from '../../catalogue.ts';
-import { duration, latencyText, list } from '../../format.ts';
+import { duration, latencyText, list, moment } from '../../format.ts';
 import type { faultsInEnglish } from '../faults.ts';
 import { who } from './party.ts';
 import type { Party } from '../words.ts';
@@ -66,6 +66,9 @@ const exits: Readonly<Record<number, string>> = {
   14: '选举端口被占用',
 };
 
+const portName = (port: string): string =>
+  port === 'election' ? '选举' : port === 'quorum' ? '集群通信' : '客户端';
+
 export const faultsInChinese: Translation<typeof faultsInEnglish> = {
   'line.killed': (p) => `${server(p.process)} 的进程被终止`,
   'line.poweredOff': (p) => {
@@ -96,6 +99,21 @@ export const faultsInChinese: Translation<typeof faultsInEnglish> = {
       : `${server(p.from)} 发出的消息不再到达${amid(p.to).trimEnd()}`,
   'line.healed': (p) =>
     p.between === 'all' ? '网络恢复' : `${server(p.between[0])} 与${amid(p.between[1])}之间的链路恢复`,
+  'line.portBlocked': (p) => {
+    const connections =
+      p.ways === 'both'
+        ? `${server(p.from)} 与${amid(p.to)}之间${portName(p.port)}端口`
+        : `${server(p.from)} 到${amid(p.to)}的${portName(p.port)}端口`;
+    return `防火墙${p.refuses ? '拒绝' : '丢弃'}${connections}的${p.refuses ? '连接' : '数据包'}`;
+  },
+  'line.portOpened': (p) =>
+    `${server(p.between[0])} 与${amid(p.between[1])}之间的${portName(p.port)}端口恢复`,
+  'line.nameChanged': (p) =>
+    p.resolves
+      ? `${server(p.process)} 的主机名恢复解析；其他服务器要到之后的某次查询才会发现`
+      : `${server(p.process)} 的主机名无法解析：此后启动的服务器无法连接它`,
+  'line.awaitsRetransmission': (p) =>
+    `${server(p.to)} 仍在${portName(p.port)}连接上等待${amid(p.from).trimEnd()}：TCP 要到 ${moment(p.waitUs, 1)} 后才重传丢失的数据包`,
   'line.delayed': (p) => {
     const link = `${server(p.from)} ${p.ways === 'both' ? '与' : '到'}${amid(p.to)}${p.ways === 'both' ? '之间' : ''}`;
     return `${link}的消息延迟${p.latency === null ? '恢复正常' : `变为 ${latencyText(p.latency)}`}`;

@@ -13,6 +13,8 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   logGap: `日志中间缺少事务。要修复，请${REFILL}`,
   logCorrupt: `日志中间有一条记录无法读取。要修复，请${REFILL}`,
   epochUnreadable: `纪元文件里没有数字。请恢复正确的文件，或${REFILL}`,
+  myidTaken: '它的 myid 属于另一台服务器，无法绑定那台的选举地址。请改正 myid 文件',
+  myidNotListed: '它的 myid 不在服务器列表中。请改正 myid 文件',
   noValidSnapshot: `没有可以读取的快照。请恢复一个，或${REFILL}`,
 };
 

@@ -1,0 +1,49 @@
+/** Format 1 lets a healed link deliver at once, which is the more reassuring of the two true behaviours. Finds out whether that matters. */
+import type { FaultKind } from '../../../sim/index.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { stallsByFormat } from '../../story/migrate.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import type { Message } from '../../text/message.ts';
+import { type Measured, measure } from './measure.ts';
+
+/** Faults during which packets are lost. */
+const LOSING: readonly FaultKind[] = [
+  'cut',
+  'partition',
+  'bridge',
+  'ring',
+  'majoritiesRing',
+  'flap',
+  'powerOff',
+];
+
+/** Elections differ by less. */
+const DIFFERENCE_US = 1_000_000;
+
+const lateUs = ({ lateServers }: Measured): number =>
+  lateServers.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
+
+/**
+ * @param eventsMax - Longer runs are not run again.
+ * @returns Null if the story says which behaviour it means, or if its outages are the same with dropped packets.
+ */
+export function droppedPacketsNote(story: Scenario, eventsMax: number): Message | null {
+  // The inputs of a recording answer the run as it was.
+  if (!stallsByFormat(story) || story.recorded !== undefined) return null;
+  const { steps } = resolveScenario(story).run;
+  if (!steps.some(({ action }) => action.do === 'fault' && LOSING.includes(action.fault.kind))) return null;
+  const stalled = measure(story, { events: eventsMax });
+  const dropped =
+    stalled &&
+    measure({ ...story, network: { ...story.network, partitions: 'drop' } }, { events: eventsMax });
+  if (stalled === null || dropped === null) return null;
+  const id = 'remedy.droppedPackets';
+  if (Math.abs(dropped.outageUs - stalled.outageUs) >= DIFFERENCE_US)
+    return { id, params: { beforeUs: stalled.outageUs, afterUs: dropped.outageUs, late: [] } };
+  if (Math.abs(lateUs(dropped) - lateUs(stalled)) < DIFFERENCE_US) return null;
+  const late = [...new Set([...stalled.lateServers, ...dropped.lateServers].map(({ server }) => server))];
+  return {
+    id,
+    params: { beforeUs: lateUs(stalled), afterUs: lateUs(dropped), late: late.sort((a, b) => a - b) },
+  };
+}

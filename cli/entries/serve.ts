@@ -7,6 +7,7 @@
  */
 import { ScenarioError, tellError } from '../../scenarios/index.ts';
 import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
+import { openOutput } from '../files/files.ts';
 import { answerVerb } from '../live/serve/answerVerb.ts';
 import { EnsembleServer } from '../live/serve/ensembleServer.ts';
 import { Recorder } from '../live/serve/recorder.ts';
@@ -116,15 +117,15 @@ export class Ensemble {
 }
 
 /** The ensemble keeps running: a full disk must not end the tests. */
-const warnOfStop =
-  (path: string) =>
-  (why: string): void =>
-    process.emitWarning(`${path} is no longer being recorded: ${why}`);
+const recorderOf = (path: string): Recorder =>
+  new Recorder(openOutput(path, 'record', { directory: process.cwd() }, 'append'), (why) =>
+    process.emitWarning(`${path} is no longer being recorded: ${why}`),
+  );
 
 /** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
   const { port = 0, host = '127.0.0.1', record } = options;
-  const recording = record === undefined ? {} : { recorder: new Recorder(record, warnOfStop(record)) };
+  const recording = record === undefined ? {} : { recorder: recorderOf(record) };
   try {
     return new Ensemble(await EnsembleServer.start(servingStory(options), { port, host, ...recording }));
   } catch (error) {

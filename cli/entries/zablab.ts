@@ -1,4 +1,6 @@
 /** The command line program: from its arguments to an exit code. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { type Language, suggest } from '../../scenarios/index.ts';
 import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';
@@ -49,6 +51,11 @@ async function answer(argv: readonly string[], context: Context): Promise<number
     return EXIT.ok;
   }
   const { words, options } = parse(argv.toSpliced(argv.indexOf(command.name), 1), command, commands);
+  // An output must not replace an argument, however the command reads it.
+  for (const word of words.filter(
+    (one) => command.argument?.takes !== undefined && existsSync(resolve(context.io.directory, one)),
+  ))
+    context.io.usedFiles?.push({ path: resolve(context.io.directory, word), shown: word, option: null });
   const action = await command.load();
   return await action(words, options, context);
 }

@@ -1,94 +1,234 @@
-/** Writes files completely or not at all. */
-import { randomUUID } from 'node:crypto';
+/** Writes all outputs. An output never replaces an input or another output of its command, nor a file that the user did not name. */
 import {
   accessSync,
   closeSync,
   constants,
   existsSync,
+  fchmodSync,
+  fstatSync,
+  ftruncateSync,
+  lstatSync,
+  mkdirSync,
   openSync,
+  readFileSync,
+  readlinkSync,
   realpathSync,
   renameSync,
+  rmdirSync,
   rmSync,
   statSync,
   writeSync,
 } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { type ShownFile, writeError } from './writeError.ts';
 
-/** @returns Whether two paths lead to the same file. */
-export function isSameFile(a: string, b: string): boolean {
-  if (!existsSync(a) || !existsSync(b)) return false;
-  const [statsA, statsB] = [statSync(a), statSync(b)];
+export type Place = Pick<Io, 'directory' | 'usedFiles'>;
+
+/**
+ * `whole`: the file gets its name when it is complete, and leaves nothing behind otherwise.
+ * `append`: each write goes to the end of the file at once. It may be a device or a pipe.
+ */
+type Mode = 'whole' | 'append';
+
+/**
+ * Opens an output, and creates its folders. Commands call it before their work, so that a wrong path is reported at once.
+ *
+ * @param path - As typed.
+ * @param option - That named the file, for messages.
+ * @throws InputError if the file cannot be written, or the command already uses it.
+ */
+export function openOutput(path: string, option: string, place: Place, mode: Mode = 'whole'): OutputFile {
+  if (path === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
+  useFile(path, option, place);
+  return new OutputFile(resolve(place.directory, path), { option, path }, mode);
+}
+
+/** Opens an output and writes all of it. @throws InputError as `openOutput` does, or if the disk is full. */
+export const writeOutput = (path: string, option: string, content: string | Uint8Array, place: Place): void =>
+  openOutput(path, option, place).finish(content);
+
+/**
+ * Writes a file whose name zablab has chosen. If the name is taken by another content, the file gets a number after it.
+ *
+ * @returns The path, for messages.
+ */
+export function keepOutput(path: string, option: string, content: string | Uint8Array, place: Place): string {
+  const bytes = Buffer.from(content);
+  const extension = extname(path);
+  for (let number = 1; ; number++) {
+    const shown =
+      number === 1 ? path : `${path.slice(0, path.length - extension.length)}-${number}${extension}`;
+    const whole = resolve(place.directory, shown);
+    try {
+      if (hasContent(whole, bytes)) return shown;
+      if (lstatSync(whole, { throwIfNoEntry: false }) !== undefined) continue;
+      if (place.usedFiles?.some((used) => isSameFile(used.path, whole)) === true) continue;
+    } catch (error) {
+      throw writeError(error, { option, path: shown });
+    }
+    writeOutput(shown, option, bytes, place);
+    return shown;
+  }
+}
+
+function hasContent(path: string, bytes: Buffer): boolean {
+  const found = existsSync(path) ? statSync(path) : null;
+  return found?.isFile() === true && found.size === bytes.length && readFileSync(path).equals(bytes);
+}
+
+/**
+ * Notes a file of the command.
+ *
+ * @param option - That names it as an output; null: it is an input.
+ * @throws InputError if it is an output and something else, too.
+ */
+export function useFile(shown: string, option: string | null, { directory, usedFiles = [] }: Place): void {
+  const own = { path: resolve(directory, shown), shown, option };
+  const other = usedFiles.find(
+    (used) => (option ?? used.option) !== null && isSameFile(used.path, own.path) && !isDevice(own.path),
+  );
+  if (other === undefined) return void usedFiles.push(own);
+  const [output, first] = option === null ? [other, own] : [own, other];
+  const params = { option: output.option ?? '', path: output.shown, other: first.option };
+  throw new InputError({ id: 'wrong.usedFile', params });
+}
+
+const isDevice = (path: string): boolean => existsSync(path) && statSync(path).isCharacterDevice();
+
+/** @returns Whether two paths lead to the same file, which need not exist yet. */
+function isSameFile(a: string, b: string): boolean {
+  if (!existsSync(a) || !existsSync(b)) return targetOf(a) === targetOf(b);
+  const [statsA, statsB] = [statSync(a, { bigint: true }), statSync(b, { bigint: true })];
   return statsA.dev === statsB.dev && statsA.ino === statsB.ino;
 }
 
-/** A file that gets its name when it is complete, and leaves nothing behind otherwise. */
-export class AtomicFile {
-  private readonly target: string;
+/** Links may form a circle. */
+const LINKS_MAX = 40;
+
+/** @returns The path without symbolic links, also if the file does not exist. */
+function targetOf(path: string, links = 0): string {
+  const real = ifPossible(() => realpathSync(path));
+  if (real !== null || dirname(path) === path) return real ?? path;
+  const folder = targetOf(dirname(path), links);
+  const link = links < LINKS_MAX ? ifPossible(() => readlinkSync(path)) : null;
+  return link === null ? join(folder, basename(path)) : targetOf(resolve(folder, link), links + 1);
+}
+
+function ifPossible<Result>(work: () => Result): Result | null {
+  try {
+    return work();
+  } catch {
+    return null;
+  }
+}
+
+export type { OutputFile };
+
+class OutputFile {
   private readonly shown: ShownFile;
-  private readonly temporary: string;
+  private readonly target: string;
+  /** Null: the file itself is written. */
+  private readonly temporary: string | null;
   private readonly descriptor: number;
+  /** The innermost first. */
+  private readonly newFolders: string[] = [];
+  private readonly isNew: boolean;
   private isOpen = true;
 
-  /**
-   * @param shown - For error messages.
-   * @throws InputError at once if the path cannot be written.
-   */
-  constructor(path: string, shown: ShownFile) {
+  constructor(path: string, shown: ShownFile, mode: Mode) {
     this.shown = shown;
+    // The target of a symbolic link is replaced, not the link.
+    this.target = mode === 'whole' ? targetOf(path) : path;
+    this.isNew = !existsSync(path);
+    const name = `.zablab-${process.pid}-${process.hrtime.bigint().toString(36)}.part`;
+    this.temporary = mode === 'whole' ? join(dirname(this.target), name) : null;
     try {
-      // The target of a symbolic link is replaced, not the link.
-      this.target = existsSync(path) ? realpathSync(path) : path;
-      requireReplaceable(this.target);
-      this.temporary = join(
-        dirname(this.target),
-        `.${basename(this.target)}.${randomUUID().slice(0, 8)}.part`,
-      );
-      this.descriptor = openSync(this.temporary, 'wx');
+      if (/[/\\]$/.test(shown.path)) throw systemError('EISDIR');
+      if (mode === 'whole') requireReplaceable(path);
+      this.createFolder(dirname(this.target));
+      this.descriptor = this.temporary === null ? openSync(path, 'a') : openSync(this.temporary, 'wx');
+      if (mode === 'whole' && !this.isNew) ifPossible(() => fchmodSync(this.descriptor, statSync(path).mode));
     } catch (error) {
+      this.removeFolders();
       throw writeError(error, shown);
     }
   }
 
-  /** @param position - Offset in the file; null appends. */
-  write(text: string, position: number | null = null): void {
-    this.writeBytes(Buffer.from(text), position);
-  }
-
-  writeBytes(bytes: Uint8Array, position: number | null = null): void {
-    try {
-      let done = 0;
-      while (done < bytes.length) {
+  /** @param position - Offset in the file; null appends. @throws InputError, for example if the disk is full. */
+  write(content: string | Uint8Array, position: number | null = null): void {
+    const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+    this.tried(() => {
+      for (let done = 0; done < bytes.length; ) {
         const at = position === null ? null : position + done;
         done += writeSync(this.descriptor, bytes, done, bytes.length - done, at);
       }
-    } catch (error) {
-      throw writeError(error, this.shown);
-    }
+    });
   }
 
-  /** Renames the complete file to its name. */
-  finish(): void {
+  /** Cuts the file to this length, unless it is a device or a pipe. */
+  truncate(length: number): void {
+    this.tried(() => fstatSync(this.descriptor).isFile() && ftruncateSync(this.descriptor, length));
+  }
+
+  /** Writes the rest, and gives the file its name. */
+  finish(rest: string | Uint8Array = ''): void {
     try {
-      this.close();
-      renameSync(this.temporary, this.target);
+      this.write(rest);
+      this.tried(() => {
+        this.close();
+        if (this.temporary !== null) renameSync(this.temporary, this.target);
+      });
     } catch (error) {
-      throw writeError(error, this.shown);
+      this.close();
+      this.removeParts();
+      throw error;
     }
   }
 
-  /** Removes the partial file. After `finish` it does nothing. */
+  /** Removes a partial file, or a new one that is still empty. After `finish` it does nothing. */
   abandon(): void {
     if (!this.isOpen) return;
     this.close();
-    rmSync(this.temporary, { force: true });
+    this.removeParts();
+  }
+
+  private removeParts(): void {
+    if (this.temporary !== null) rmSync(this.temporary, { force: true });
+    else if (this.isNew && ifPossible(() => statSync(this.target).size) === 0) rmSync(this.target);
+    this.removeFolders();
   }
 
   private close(): void {
+    if (!this.isOpen) return;
     this.isOpen = false;
     closeSync(this.descriptor);
+  }
+
+  /** One folder at a time, because Node's `recursive` never ends where none can be made, as in `/proc`. */
+  private createFolder(path: string): void {
+    if (existsSync(path)) return;
+    if (dirname(path) !== path) this.createFolder(dirname(path));
+    try {
+      mkdirSync(path);
+      this.newFolders.unshift(path);
+    } catch (error) {
+      // Another process may have been faster.
+      if (!existsSync(path)) throw error;
+    }
+  }
+
+  private removeFolders(): void {
+    for (const folder of this.newFolders) ifPossible(() => rmdirSync(folder));
+  }
+
+  private tried(work: () => unknown): void {
+    try {
+      work();
+    } catch (error) {
+      throw writeError(error, this.shown);
+    }
   }
 }
 
@@ -102,15 +242,3 @@ function requireReplaceable(path: string): void {
 }
 
 const systemError = (code: string): Error => Object.assign(new Error(code), { code });
-
-/** @param option - That named the file, for messages. @throws InputError if it cannot be written. */
-export function writeText(path: string, option: string, text: string, { directory }: Io): void {
-  if (path === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
-  const file = new AtomicFile(resolve(directory, path), { option, path });
-  try {
-    file.write(text);
-    file.finish();
-  } finally {
-    file.abandon();
-  }
-}

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { alternatives, ScenarioError } from '../../scenarios/index.ts';
 import { InputError, StoryFileError, systemCode } from '../terminal/errors.ts';
-import type { Io } from '../terminal/io.ts';
+import { type Place, useFile } from './files.ts';
 import {
   commandFor,
   type FileKind,
@@ -35,12 +35,14 @@ const DEVICE_BYTES_MAX = 67_108_864;
 const BYTES_MAX = 500_000_000;
 
 /** @throws InputError if the file cannot be read, or is of another kind; that line names the command that takes it. */
-export function openFile(word: string, takes: FileKinds, { directory }: Pick<Io, 'directory'>): InputFile {
+export function openFile(word: string, takes: FileKinds, place: Place): InputFile {
+  const { directory } = place;
   if (word === '') throw new InputError({ id: 'wrong.noFile', params: { path: '""' } });
   const isWhole = isLink(word) || existsSync(resolve(directory, word));
   const [, shown = word, part] = isWhole ? [] : (/^(.+)#(\d{1,7})$/su.exec(word) ?? []);
   const path = resolve(directory, shown);
   const content = isLink(word) ? Buffer.from(word) : convertedContent(path, shown);
+  useFile(shown, null, place);
   const chunks = () => (content === null ? chunksOf(path, shown) : [content]);
   const [first] = chunks();
   const beginning = new TextDecoder().decode(first?.subarray(0, CHUNK_BYTES));

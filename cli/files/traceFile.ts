@@ -6,7 +6,7 @@
  */
 import type { RunDescription, Scenario } from '../../scenarios/index.ts';
 import { TRACE_VERSION, type TraceRow } from '../../sim/index.ts';
-import { AtomicFile } from './files.ts';
+import { openOutput, type OutputFile, type Place } from './files.ts';
 
 /** The first line of the file. */
 export interface TraceHeader {
@@ -41,16 +41,16 @@ const longestOutcome: TraceOutcome = {
 };
 
 export class TraceFile {
-  private readonly file: AtomicFile;
+  private readonly file: OutputFile;
   private readonly origin: TraceOrigin;
   private readonly headerBytes: number;
   private pending = '';
   private rows = 0;
 
   /** @throws InputError if the file cannot be written. */
-  constructor(path: string, shown: string, origin: TraceOrigin) {
+  constructor(shown: string, origin: TraceOrigin, place: Place) {
     this.origin = origin;
-    this.file = new AtomicFile(path, { option: '--trace', path: shown });
+    this.file = openOutput(shown, '--trace', place);
     const longest = headerText(origin, longestOutcome);
     this.headerBytes = Buffer.byteLength(longest);
     this.file.write(`${' '.repeat(this.headerBytes)}\n`);

@@ -13,10 +13,13 @@ export interface ShownFile {
 export function writeError(error: unknown, { option, path }: ShownFile): unknown {
   const code = systemCode(error);
   if (code === null) return error;
-  return new InputError({
-    id: 'wrong.target',
-    params: { option, path, why: writeProblems[code] ?? 'other', directory: dirname(path), code },
-  });
+  return new InputError(
+    {
+      id: 'wrong.target',
+      params: { option, path, why: writeProblems[code] ?? 'other', directory: dirname(path), code },
+    },
+    { cause: error },
+  );
 }
 
 const writeProblems: Readonly<Record<string, WriteProblem>> = {
@@ -29,4 +32,5 @@ const writeProblems: Readonly<Record<string, WriteProblem>> = {
   EROFS: 'permission',
   ENOSPC: 'full',
   EDQUOT: 'full',
+  EEXIST: 'noDirectory',
 };

@@ -1,14 +1,12 @@
 /** The ensemble of `zablab serve` and `zablab shell`, and its recording, as their options describe them. */
-import { resolve } from 'node:path';
 import { applySettings, type Scenario } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
-import { InputError } from '../terminal/errors.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { Recorder } from './serve/recorder.ts';
 import { fastSurroundings, servingStory } from '../../scenarios/live/servingStory.ts';
 import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
 import { ENSEMBLE_KINDS, looksLikePath } from '../files/fileKinds.ts';
-import { writeError } from '../files/writeError.ts';
+import { openOutput } from '../files/files.ts';
 
 const SERVERS_MAX = 51;
 
@@ -43,12 +41,7 @@ async function storyNamed(word: string, { io, language }: Context): Promise<Scen
 /** @throws InputError if the file cannot be written. */
 export function recorderOf(shown: string, context: Context): Recorder {
   const { io } = context;
-  if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--record' } });
-  try {
-    return new Recorder(resolve(io.directory, shown), (why) =>
-      io.stderr.write(`${context.text({ id: 'serve.recordingStopped', params: { path: shown, why } })}\n`),
-    );
-  } catch (error) {
-    throw writeError(error, { option: '--record', path: shown });
-  }
+  return new Recorder(openOutput(shown, '--record', io, 'append'), (why) =>
+    io.stderr.write(`${context.text({ id: 'serve.recordingStopped', params: { path: shown, why } })}\n`),
+  );
 }

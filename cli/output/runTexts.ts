@@ -5,8 +5,6 @@ import { messagesOf } from '../terminal/language/message.ts';
 const english = {
   'wrong.programOption': (p: { option: string }) =>
     `${p.option} is for stories: it does not apply to a program`,
-  'wrong.traceOverStory': (p: { path: string }) =>
-    `--trace ${p.path}: this is the story file; the trace would overwrite it`,
   'run.variant': (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name})`,
   'run.changed': (p: { settings: string }) => `Changed for this run: ${p.settings}`,
   'run.repeats': (p: { lines: number; times: number }) =>
@@ -75,7 +73,6 @@ const english = {
 
 const chinese: Translation<typeof english> = {
   'wrong.programOption': (p) => `${p.option} 用于故事，不适用于程序`,
-  'wrong.traceOverStory': (p) => `--trace ${p.path}：这就是故事文件本身，轨迹会把它覆盖`,
   'run.variant': (p) => `已打开的缺陷：${p.title}（${p.name}）`,
   'run.changed': (p) => `本次运行改动了故事：${p.settings}`,
   'run.repeats': (p) => `以上 ${p.lines} 行又重复了 ${grouped(p.times)} 次`,

@@ -19,7 +19,7 @@ export interface Context {
 
 export function contextOf(io: Io, language: Language): Context {
   return {
-    io,
+    io: { ...io, usedFiles: [] },
     language,
     text: (message) => tell(message, language),
     explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,

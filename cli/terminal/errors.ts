@@ -18,8 +18,8 @@ export class InputError extends Error {
   override readonly name = 'InputError';
   readonly problem: CliMessage;
 
-  constructor(problem: CliMessage) {
-    super(tell(problem, 'en'));
+  constructor(problem: CliMessage, options?: ErrorOptions) {
+    super(tell(problem, 'en'), options);
     this.problem = problem;
   }
 }

@@ -9,12 +9,22 @@ export interface Output {
   write(text: string): void;
 }
 
+interface UsedFile {
+  readonly path: string;
+  /** As typed. */
+  readonly shown: string;
+  /** The option that names it as an output; null: it is an input. */
+  readonly option: string | null;
+}
+
 export interface Io {
   readonly stdout: Output;
   readonly stderr: Output;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Paths on the command line are relative to it. */
   readonly directory: string;
+  /** The files that the command has read or is writing. `contextOf` begins the list. */
+  readonly usedFiles?: UsedFile[];
   /**
    * Calls `listener` at the first interruption. A second one ends the process. @returns A function that
    * removes it.

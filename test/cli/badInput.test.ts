@@ -164,13 +164,9 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   [['serve', '--seed', ''], /^zablab: --seed: .*64/],
   // Traces
   [['run', 'good.yaml', '--trace', 'directory'], /^zablab: --trace directory: .*it is a directory$/],
-  [
-    ['run', 'good.yaml', '--trace', 'no/such/x.ndjson'],
-    /--trace no\/such\/x\.ndjson: .*no such directory: no\/such$/,
-  ],
-  [['run', 'good.yaml', '--trace', 'good.yaml/x'], /no such directory: good\.yaml$/],
+  [['run', 'good.yaml', '--trace', 'good.yaml/x'], /cannot create the directory good\.yaml$/],
   [['run', 'good.yaml', '--trace', '/dev/null'], /expected a regular file, found a device or a pipe/],
-  [['run', 'good.yaml', '--trace', './good.yaml'], /^zablab: --trace \.\/good\.yaml: this is the story file/],
+  [['run', 'good.yaml', '--trace', './good.yaml'], /^zablab: --trace \.\/good\.yaml: this file is an input/],
   [['diff', 'missing.ndjson', 'fresh-five'], /^zablab: missing\.ndjson: no such file$/],
   [['diff', 'directory', 'fresh-five'], /directory: expected a file, found a directory/],
   [
@@ -247,11 +243,7 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   [['explain', 'fresh-five'], /^zablab: fresh-five: no property is violated in this run/],
   [['shrink', 'good.yaml'], /^zablab: good\.yaml: no property is violated in this run/],
   [['shrink', 'half-is-a-quorm'], /did you mean "half-is-a-quorum"/],
-  [['shrink', 'breaks.yaml', '--out', './breaks.yaml'], /--out \.\/breaks\.yaml: this is the input file/],
-  [
-    ['shrink', 'breaks.yaml', '--out', 'no/such/x.zsim'],
-    /--out no\/such\/x\.zsim: .*no such directory: no\/such$/,
-  ],
+  [['shrink', 'breaks.yaml', '--out', './breaks.yaml'], /--out \.\/breaks\.yaml: this file is an input/],
   [['shrink', 'breaks.yaml', '--out', 'directory'], /--out directory: .*it is a directory$/],
   [['diff', 'frsh-five@2', 'fresh-five'], /no story is named "frsh-five": did you mean "fresh-five"\?/],
 ];

@@ -33,7 +33,7 @@ beforeAll(() => {
   writeFileSync(inFolder('wrong', 'a.yaml'), smallStory.replace('start: all', 'start: 9'));
   writeFileSync(inFolder('wrong', 'b.yaml'), smallStory);
   writeFileSync(inFolder('wrong', 'c.json'), '{"zablab": 1');
-  symlinkSync('nowhere.yaml', inFolder('wrong', 'd.yaml'));
+  symlinkSync('one.yaml.yaml', inFolder('wrong', 'd.yaml'));
   writeFileSync(inFolder('one.yaml'), smallStory);
 });
 afterAll(() => folder.remove());
@@ -243,18 +243,16 @@ describe('zablab check --junit', () => {
   });
 
   it('reports a path that cannot be written before anything runs', async () => {
-    expect(await zablab(['check', '--junit', 'nowhere/report.xml'], here)).toEqual({
+    expect(await zablab(['check', '--junit', 'one.yaml/report.xml'], here)).toEqual({
       code: 2,
       out: '',
-      err:
-        'zablab: --junit nowhere/report.xml: cannot write this file: no such directory: ' +
-        `${inFolder('nowhere')}\n`.replace(inFolder('nowhere'), 'nowhere'),
+      err: 'zablab: --junit one.yaml/report.xml: cannot write this file: cannot create the directory one.yaml\n',
     });
     const before = readFileSync(inFolder('one.yaml'), 'utf8');
     const { code, err } = await zablab(['check', 'one.yaml', '--junit', 'one.yaml'], here);
     expect({ code, err }).toEqual({
       code: 2,
-      err: 'zablab: --junit one.yaml: this is one of the story files; the report would overwrite it\n',
+      err: 'zablab: --junit one.yaml: this file is an input of the command, and would be overwritten\n',
     });
     expect(readFileSync(inFolder('one.yaml'), 'utf8')).toBe(before);
     expect((await zablab(['check', '--junit', ''], here)).code).toBe(2);

@@ -116,8 +116,8 @@ describe('options', () => {
     expect(await wrong('none.mjs', '--shard', last)).toMatch(/none\.mjs: "seeds" must be a list of texts/);
     expect(await wrong('--shard', '5/4')).toMatch(/^zablab: --shard: expected a part such as 2\/4/);
     expect(await wrong('--fuzz', '5x')).toMatch(/^zablab: --fuzz: expected a number of runs .* found "5x"/);
-    expect(await wrong('--junit', 'a', '--sarif', 'a')).toMatch(/--junit a: --sarif writes the same file/);
-    expect(await wrong('a,b.yaml', '--summary', 'a,b.yaml')).toMatch(/the report would overwrite it/);
+    expect(await wrong('--junit', 'a', '--sarif', 'a')).toMatch(/--sarif a: --junit writes the same file/);
+    expect(await wrong('a,b.yaml', '--summary', 'a,b.yaml')).toMatch(/would be overwritten/);
   });
 
   it('the files of the example pass, and its canary is found', async () => {

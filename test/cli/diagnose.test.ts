@@ -74,7 +74,7 @@ describe('zablab diagnose', () => {
       ['diagnose', 'incident.yaml', '--out', 'x.txt'],
       /^zablab: --out x\.txt: expected the name of a story file/,
     ],
-    [['diagnose', 'incident.yaml', '--out', 'incident.yaml'], /this is the input file/],
+    [['diagnose', 'incident.yaml', '--out', 'incident.yaml'], /this file is an input/],
   ])('bad input is one line: %j', async (argv, line) => {
     const { code, out, err } = await zablab(argv, here);
     expect({ code, out }).toEqual({ code: 2, out: '' });

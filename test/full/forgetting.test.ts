@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { openOutput } from '../../cli/files/files.ts';
 import { Recorder } from '../../cli/live/serve/recorder.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';
 import { connectRequestFrame, NEW_SESSION, requestFrame } from '../../model/index.ts';
@@ -12,7 +13,10 @@ import { anyone } from '../serve/testClient.ts';
 
 it('continues as if it had forgotten nothing, also where servers come back late', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-'));
-  const recorder = new Recorder(join(folder, 'long.ndjson'), () => {});
+  const recorder = new Recorder(
+    openOutput(join(folder, 'long.ndjson'), '--record', { directory: '.' }, 'append'),
+    () => {},
+  );
   const serving = servingStory({});
   const story = { ...serving, ensemble: { servers: 3, snapCount: 10 } };
   recorder.begin(story, 0);
@@ -46,7 +50,7 @@ it('continues as if it had forgotten nothing, also where servers come back late'
   expect(server?.log.at(0)).toBeUndefined();
   recorder.end(ensemble.summary());
   recorder.close();
-  const { end, story: recorded } = readRecorded(readFileSync(recorder.path, 'utf8'));
+  const { end, story: recorded } = readRecorded(readFileSync(join(folder, 'long.ndjson'), 'utf8'));
   const { digest, events } = runScenario(resolveScenario(recorded));
   expect({ digest, events }).toEqual({ digest: end?.digest, events: end?.events });
   rmSync(folder, { recursive: true });

@@ -60,7 +60,7 @@ it('reports wrong input', async () => {
   };
   expect(await wrong('report')).toMatch(/^zablab: missing results/);
   expect(await wrong('report', 'note.txt')).toMatch(/^zablab: note\.txt: expected results of "zablab fuzz/);
-  expect(await wrong('report', 'all.ndjson', '--out', 'all.ndjson')).toMatch(/would overwrite it/);
+  expect(await wrong('report', 'all.ndjson', '--out', 'all.ndjson')).toMatch(/would be overwritten/);
   expect(await wrong('worker')).toMatch(/^zablab: missing queue/);
   expect(await wrong('worker', '--queue', 'http://x:1')).toMatch(/expected the address of a Redis server/);
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { EnsembleServer } from '../../cli/live/serve/ensembleServer.ts';
+import { openOutput } from '../../cli/files/files.ts';
 import { Recorder } from '../../cli/live/serve/recorder.ts';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import type { Scenario } from '../../scenarios/index.ts';
@@ -61,7 +62,10 @@ const ways: Readonly<Record<string, (story: Scenario, isLost: boolean) => Promis
     return 'run.ndjson';
   },
   async 'real client'(story) {
-    const recorder = new Recorder(join(folder.path, 'run.ndjson'), (why) => expect.fail(why));
+    const recorder = new Recorder(
+      openOutput(join(folder.path, 'run.ndjson'), '--record', { directory: '.' }, 'append'),
+      (why) => expect.fail(why),
+    );
     const server = await EnsembleServer.start(story, { port: 0, host: '127.0.0.1', recorder });
     const client = createClient(server.connectString.split(',')[lastServer(story) - 1] ?? '');
     client.connect();

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { openOutput } from '../../cli/files/files.ts';
 import { Recorder } from '../../cli/live/serve/recorder.ts';
 import { RawConnection } from '../../scenarios/analysis/conformity/service/rawConnection.ts';
 import { lostSessions, readRecorded } from '../../scenarios/index.ts';
@@ -15,7 +16,10 @@ it.each([
 ])('reports and explains %s', (_what, seconds, count) => {
   const folder = folderWith({});
   onTestFinished(() => folder.remove());
-  const recorder = new Recorder(join(folder.path, 'run.ndjson'), () => {});
+  const recorder = new Recorder(
+    openOutput(join(folder.path, 'run.ndjson'), '--record', { directory: '.' }, 'append'),
+    () => {},
+  );
   const host = new Host(servingStory({}), { recorder }).start();
   const expired: string[] = [];
   host.onNews = (news) => {
@@ -26,7 +30,7 @@ it.each([
   host.tick(seconds * 1_000_000);
   host.end();
   expect(expired).toEqual(Array.from({ length: count }, () => granted?.session));
-  const { story } = readRecorded(readFileSync(recorder.path, 'utf8'));
+  const { story } = readRecorded(readFileSync(join(folder.path, 'run.ndjson'), 'utf8'));
   expect(lostSessions(story).map(({ session }) => session)).toEqual(expired);
 });
 

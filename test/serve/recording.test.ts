@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/entries/serve.ts';
+import { openOutput } from '../../cli/files/files.ts';
 import { Recorder } from '../../cli/live/serve/recorder.ts';
 import {
   lostSessions,
@@ -96,7 +97,9 @@ describe('a recording', () => {
 
   it('ends where the disk is full, and says so once', () => {
     const stops: string[] = [];
-    const recorder = new Recorder('/dev/full', (why) => stops.push(why));
+    const recorder = new Recorder(openOutput('/dev/full', '--record', { directory: '.' }, 'append'), (why) =>
+      stops.push(why),
+    );
     recorder.keep();
     for (const us of [1, 2]) recorder.add({ kind: 'clocks', us }, { t: us, behind: 0 });
     expect(stops).toEqual(['ENOSPC']);

@@ -1,15 +1,10 @@
 /** The files that `zablab check` writes, and what it adds for GitHub Actions. */
-import { appendFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Context } from '../../terminal/context.ts';
-import { InputError } from '../../terminal/errors.ts';
-import { AtomicFile, isSameFile } from '../../files/files.ts';
-import { writeError } from '../../files/writeError.ts';
+import { openOutput, type OutputFile, useFile } from '../../files/files.ts';
 import { junitReport } from './junit.ts';
 import { markdownReport } from './summaryText.ts';
 import { sarifReport } from './sarif.ts';
 import type { CheckResult } from './checkResult.ts';
-import { checkMessage } from './texts.ts';
 import type { Output } from '../../terminal/io.ts';
 import { problemsOf, repositoryPath, subjectText } from './problems.ts';
 
@@ -21,7 +16,7 @@ export type ReportOptions = { readonly [Name in Format]?: string };
 
 interface OpenReport {
   readonly format: Format;
-  readonly file: AtomicFile;
+  readonly file: OutputFile;
 }
 
 /** Opened before the first run, so that a path that cannot be written is reported at once. */
@@ -33,7 +28,12 @@ export class Reports {
   constructor(options: ReportOptions, inputs: readonly string[], context: Context) {
     this.context = context;
     try {
-      for (const format of names) this.add(format, options, inputs);
+      for (const input of inputs) useFile(input, null, context.io);
+      for (const format of names) {
+        const shown = options[format];
+        if (shown !== undefined)
+          this.open.push({ format, file: openOutput(shown, `--${format}`, context.io) });
+      }
     } catch (error) {
       this.abandon();
       throw error;
@@ -41,37 +41,13 @@ export class Reports {
   }
 
   write(done: readonly CheckResult[]): void {
-    for (const { format, file } of this.open) {
-      file.write(formats[format](done, this.context));
-      file.finish();
-    }
+    for (const { format, file } of this.open) file.finish(formats[format](done, this.context));
     this.writeForGitHub(done);
   }
 
   /** Removes reports that have not been written. */
   abandon(): void {
     for (const { file } of this.open) file.abandon();
-  }
-
-  private add(format: Format, options: ReportOptions, inputs: readonly string[]): void {
-    const shown = options[format];
-    if (shown === undefined) return;
-    const option = `--${format}`;
-    if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
-    const path = resolve(this.context.io.directory, shown);
-    if (inputs.some((input) => isSameFile(path, input)))
-      throw new InputError({ id: 'wrong.reportOverStory', params: { option, path: shown } });
-    const other = names.find(
-      (name) =>
-        name !== format &&
-        options[name] !== undefined &&
-        resolve(this.context.io.directory, options[name]) === path,
-    );
-    if (other !== undefined)
-      throw new InputError(
-        checkMessage('wrong.sameReport', { one: `--${other}`, other: option, path: shown }),
-      );
-    this.open.push({ format, file: new AtomicFile(path, { option, path: shown }) });
   }
 
   private writeForGitHub(done: readonly CheckResult[]): void {
@@ -81,11 +57,10 @@ export class Reports {
     for (const line of annotations(done, this.context)) stderr.write(`${line}\n`);
     const path = env['GITHUB_STEP_SUMMARY'] ?? '';
     if (path === '') return;
-    try {
-      appendFileSync(path, markdownReport(done, this.context));
-    } catch (error) {
-      throw writeError(error, { option: 'GITHUB_STEP_SUMMARY', path });
-    }
+    const { directory } = this.context.io;
+    openOutput(path, 'GITHUB_STEP_SUMMARY', { directory }, 'append').finish(
+      markdownReport(done, this.context),
+    );
   }
 }
 

@@ -7,8 +7,6 @@ const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'r
 const english = {
   'wrong.nothingToCheck': (p: { folder: string }) =>
     `${p.folder}: this folder contains no story (*.yaml, *.yml, *.json), no capsule (*.zsim) and no client program (*.mjs, *.ts)`,
-  'wrong.sameReport': (p: { one: string; other: string; path: string }) =>
-    `${p.other} ${p.path}: ${p.one} writes the same file`,
   'wrong.budget': (p: { word: string }) =>
     `--fuzz: expected a number of runs such as 500 or a real time such as 60s, found "${p.word}"`,
   'check.story': (p: { events: number; ended: string; properties: string }) =>
@@ -81,7 +79,6 @@ const english = {
 const chinese: Translation<typeof english> = {
   'wrong.nothingToCheck': (p) =>
     `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
-  'wrong.sameReport': (p) => `${p.other} ${p.path}：${p.one} 也写入同一个文件`,
   'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,
   'check.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.properties}`,
   'check.violated': (p) => `${p.held}，${p.violated} 项被破坏`,

@@ -13,7 +13,7 @@ export function diagnose(
   context: Context,
 ): number {
   const found = storyIn(openInput(word, diagnoseCommand.argument.takes, context.io));
-  const write = options.out === undefined ? null : storyWriter(options.out, found.path, context.io);
+  const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const remedied = printDiagnosis(word, found, options, context);
   write?.(remedied);
   return EXIT.ok;

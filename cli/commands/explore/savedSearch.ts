@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { Exploration, SavedSearch } from '../../../scenarios/index.ts';
 import { InputError } from '../../terminal/errors.ts';
-import { AtomicFile } from '../../files/files.ts';
+import { openOutput, writeOutput } from '../../files/files.ts';
 import { type InputFile, openFile, readWith } from '../../files/inputFile.ts';
 import type { Io } from '../../terminal/io.ts';
 import { exploreMessage } from './texts.ts';
@@ -15,17 +15,17 @@ interface SavedFile {
 }
 
 export class SearchFile {
-  private readonly path: string;
+  private readonly directory: string;
   private readonly shown: string;
   private readonly existing: InputFile | null;
 
   /** @throws InputError if the file cannot be written, or holds another search. */
   constructor(shown: string, io: Io) {
-    if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--save' } });
+    const { directory } = io;
     this.shown = shown;
-    this.path = resolve(io.directory, shown);
-    this.open().abandon();
-    this.existing = existsSync(this.path) ? openFile(shown, ['search'], io) : null;
+    this.directory = directory;
+    openOutput(shown, '--save', io).abandon();
+    this.existing = existsSync(resolve(directory, shown)) ? openFile(shown, ['search'], { directory }) : null;
   }
 
   /** Continues where the search in the file ended, if there is one. */
@@ -38,17 +38,8 @@ export class SearchFile {
   }
 
   save({ identity, search }: Exploration): void {
-    const file = this.open();
-    try {
-      file.writeBytes(serialize({ identity, search: search.save() } satisfies SavedFile));
-      file.finish();
-    } finally {
-      file.abandon();
-    }
-  }
-
-  private open(): AtomicFile {
-    return new AtomicFile(this.path, { option: '--save', path: this.shown });
+    const bytes = serialize({ identity, search: search.save() } satisfies SavedFile);
+    writeOutput(this.shown, '--save', bytes, { directory: this.directory });
   }
 
   /** @returns Null if the file cannot be read as one. */

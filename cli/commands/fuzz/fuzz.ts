@@ -143,7 +143,8 @@ async function openPool(
 ): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
   if (typed === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--results' } });
   const shown = typed ?? (queue === undefined ? null : DEFAULT_RESULTS);
-  if (shown !== null && isFile(resolve(io.directory, shown))) openFile(shown, ['results'], io);
+  if (shown !== null && isFile(resolve(io.directory, shown)))
+    openFile(shown, ['results'], { directory: io.directory });
   const results = shown === null ? null : new ResultsFile(resolve(io.directory, shown), shown, setting);
   let pool: WorkerPool;
   if (queue === undefined) pool = startPool(setting.workers);

@@ -1,5 +1,4 @@
 /** `zablab measure`: how long an ensemble takes no writes after each kind of fault, with one setting or beside another. */
-import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import {
   applySettings,
@@ -20,7 +19,7 @@ import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { numberOf, settingsOf } from '../../files/changes.ts';
-import { AtomicFile, isSameFile } from '../../files/files.ts';
+import { openOutput } from '../../files/files.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import {
   measureLines,
@@ -51,14 +50,13 @@ export async function measure(
   const found =
     file === undefined ? null : storyIn(openInput(file, measureCommand.argument.takes, context.io));
   const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
-  const write = options.out === undefined ? null : storyWriter(options.out, found?.path ?? null, context.io);
+  const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const ensembles = [
     { change: null, base },
     ...(changed === null ? [] : [{ change: (options.set ?? []).join(', '), base: changed }]),
   ];
   const roundsMax = numberOf('--max-rounds', options.maxRounds, 0, RUNS_MAX) ?? NO_LIMIT;
-  const picture =
-    options.picture === undefined ? null : openPicture(options.picture, found?.path ?? null, context);
+  const picture = options.picture === undefined ? null : openOutput(options.picture, '--picture', context.io);
   const measurements = await runAll(ensembles, runs, context);
   if (measurements === null) {
     picture?.abandon();
@@ -101,16 +99,6 @@ export async function measure(
   for (const params of tooMany)
     stderr.write(`${context.text(measureMessage('measure.tooManyRounds', params))}\n`);
   return isOk ? EXIT.ok : EXIT.broken;
-}
-
-/** Opened before the first run, so that a path that cannot be written is reported at once. */
-function openPicture(shown: string, input: string | null, { io }: Context): AtomicFile {
-  const option = '--picture';
-  if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
-  const path = resolve(io.directory, shown);
-  if (input !== null && isSameFile(path, input))
-    throw new InputError({ id: 'wrong.reportOverStory', params: { option, path: shown } });
-  return new AtomicFile(path, { option, path: shown });
 }
 
 /** @returns Null after an interruption. */

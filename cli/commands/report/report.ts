@@ -1,9 +1,8 @@
 /** `zablab report`: merges results of campaigns into one HTML file. */
-import { resolve } from 'node:path';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
-import { AtomicFile, isSameFile } from '../../files/files.ts';
+import { openOutput } from '../../files/files.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { campaignReport } from './campaignReport.ts';
 import { mergeResults } from './mergedResults.ts';
@@ -22,12 +21,8 @@ export function report(
   context: Context,
 ): number {
   const { io } = context;
-  if (out === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
   const texts = files.map((shown) => textOf(shown, context));
-  const target = resolve(io.directory, out);
-  if (files.some((shown) => isSameFile(resolve(io.directory, shown), target)))
-    throw new InputError({ id: 'wrong.outOverInput', params: { path: out } });
-  const file = new AtomicFile(target, { option: '--out', path: out });
+  const file = openOutput(out, '--out', io);
   try {
     const results = mergeResults(readResults(texts.join('\n')));
     file.write(campaignReport(results, context));

@@ -6,7 +6,7 @@ import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { forGeneratedStory, numberOf, wordsOf } from '../../files/changes.ts';
-import { writeText } from '../../files/files.ts';
+import { writeOutput } from '../../files/files.ts';
 import { recorderOf } from '../../live/liveStory.ts';
 import { programStory } from '../../live/programs/programStory.ts';
 import { findStory } from '../../files/storySource.ts';
@@ -78,7 +78,7 @@ async function runOnce(
     ...(record !== undefined && { recorder: recorderOf(record, context) }),
     onNews: (atUs, news) => stdout.write(`${newsLine(atUs, news, context)}\n`),
   });
-  if (history !== undefined) writeText(history, '--history', played.history.text(), context.io);
+  if (history !== undefined) writeOutput(history, '--history', played.history.text(), context.io);
   stdout.write(`${endText(program, played, context)}\n`);
   return outcomeOf(story, played);
 }

@@ -2,7 +2,7 @@
 import { extname } from 'node:path';
 import { type Scenario, writeSteps, writeStory } from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
-import { writeText } from '../../files/files.ts';
+import { keepOutput } from '../../files/files.ts';
 import { viewTarget } from '../../files/viewTarget.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
@@ -46,9 +46,16 @@ export async function reportFailure(
         .join('\n')}\n`,
     );
   await record(short.story);
-  const storyFile = `${file.slice(0, file.length - extname(file).length)}.yaml`;
-  writeText(storyFile, '--record', writeStory(short.story), io);
-  const link = pageLink(pageAddress(undefined, io.env) ?? LOCAL_PAGE, viewTarget(file, [], [], io));
+  const storyFile = keepOutput(
+    `${file.slice(0, file.length - extname(file).length)}.yaml`,
+    '--record',
+    writeStory(short.story),
+    io,
+  );
+  const link = pageLink(
+    pageAddress(undefined, io.env) ?? LOCAL_PAGE,
+    viewTarget(file, [], [], { ...io, usedFiles: [] }),
+  );
   const ways: readonly Way[] = [
     [shellWords(['zablab', 'run', program, '--story', storyFile]), 'program.again'],
     [shellWords(whole), 'program.whole'],

@@ -1,5 +1,4 @@
 /** `zablab run`: executes a story and prints what happens. */
-import { resolve } from 'node:path';
 import {
   moment,
   type RecordedPart,
@@ -19,7 +18,7 @@ import { wordsOf } from '../../files/changes.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
-import { isSameFile, AtomicFile } from '../../files/files.ts';
+import { openOutput, type OutputFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { prepareRun, type PreparedRun } from '../../files/prepareRun.ts';
@@ -51,10 +50,7 @@ export async function run([word]: Words, options: RunOptions, context: Context):
   let trace: TraceFile | null = null;
   let history: HistoryFile | null = null;
   try {
-    if (options.history === '')
-      throw new InputError({ id: 'wrong.emptyPath', params: { option: '--history' } });
     history = options.history === undefined ? null : new HistoryFile(options.history, prepared.resolved, io);
-    if (options.trace === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--trace' } });
     trace = options.trace === undefined ? null : openTrace(options.trace, prepared, context);
     const result = await execute(
       word,
@@ -92,22 +88,12 @@ function warnOfDifference({ end, zablab }: RecordedPart, { digest }: RunResult, 
 }
 
 /** Before the run, so that a path that cannot be written is found out at once. */
-function openTrace(
-  shown: string,
-  { scenario, resolved, path: storyPath }: PreparedRun,
-  { io }: Context,
-): TraceFile {
-  const path = resolve(io.directory, shown);
-  if (storyPath !== null && isSameFile(path, storyPath))
-    throw new InputError(runMessage('wrong.traceOverStory', { path: shown }));
-  return new TraceFile(path, shown, {
-    version: ownVersion(),
-    story: resolved.name,
-    seed: resolved.run.seed,
-    scenario,
-    run: resolved.run,
-  });
-}
+const openTrace = (shown: string, { scenario, resolved }: PreparedRun, { io }: Context): TraceFile =>
+  new TraceFile(
+    shown,
+    { version: ownVersion(), story: resolved.name, seed: resolved.run.seed, scenario, run: resolved.run },
+    io,
+  );
 
 interface Watching {
   readonly trace: TraceFile | null;
@@ -180,12 +166,12 @@ async function execute(
 }
 
 class HistoryFile {
-  private readonly file: AtomicFile;
+  private readonly file: OutputFile;
   private readonly recorder: HistoryRecorder;
 
   /** @throws InputError if the file cannot be written. */
-  constructor(shown: string, scenario: ResolvedScenario, { directory }: Io) {
-    this.file = new AtomicFile(resolve(directory, shown), { option: '--history', path: shown });
+  constructor(shown: string, scenario: ResolvedScenario, io: Io) {
+    this.file = openOutput(shown, '--history', io);
     this.recorder = new HistoryRecorder(scenario);
   }
 
@@ -194,8 +180,7 @@ class HistoryFile {
   }
 
   finish(): void {
-    this.file.write(this.recorder.finish());
-    this.file.finish();
+    this.file.finish(this.recorder.finish());
   }
 
   /** Removes the partial file. After `finish` it does nothing. */

@@ -1,5 +1,5 @@
 /** `zablab shrink`: makes a failing story as short as possible. */
-import { basename, dirname, extname, resolve } from 'node:path';
+import { basename, dirname, extname } from 'node:path';
 import {
   capsuleOf,
   type KnownBug,
@@ -17,8 +17,7 @@ import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/
 import { wordsOf } from '../../files/changes.ts';
 import { withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
-import { FailureFolder, requireWritable, writeWhole } from '../../search/failureFolder.ts';
-import { isSameFile } from '../../files/files.ts';
+import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
 import { commandLines, stepsOf } from '../../search/fuzzOutput.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
@@ -92,29 +91,25 @@ function targetOf(
   { path, failure: { property } }: BrokenRun,
   { io }: Context,
 ): (story: Scenario) => string {
-  if (out === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
   if (out === undefined) {
     const folder = new FailureFolder(path === null ? '.' : dirname(word), io);
     const name = `${basename(word, extname(word)).replace(/\.short$/, '')}.short`;
-    return (story) => folder.keep(name, bytesOf(story, property, '.zsim'));
+    return (story) => folder.keep(name, textOf(story, property, '.zsim'));
   }
-  const target = resolve(io.directory, out);
-  if (path !== null && isSameFile(target, path))
-    throw new InputError({ id: 'wrong.outOverInput', params: { path: out } });
-  requireWritable(target, out);
+  const write = outWriter(out, io);
   if (!KNOWN.test(out)) throw new InputError(shrinkMessage('wrong.outKind', { path: out }));
   return (story) => {
-    writeWhole(target, out, bytesOf(story, property, extname(out).toLowerCase()));
+    write(textOf(story, property, extname(out).toLowerCase()));
     return out;
   };
 }
 
-function bytesOf(story: Scenario, property: string, extension: string): Uint8Array {
-  if (extension === '.json') return Buffer.from(`${JSON.stringify(story, null, 2)}\n`);
-  if (extension === '.yaml' || extension === '.yml') return Buffer.from(writeStory(story));
+function textOf(story: Scenario, property: string, extension: string): string {
+  if (extension === '.json') return `${JSON.stringify(story, null, 2)}\n`;
+  if (extension === '.yaml' || extension === '.yml') return writeStory(story);
   const capsule = capsuleOf(story, { property });
   if (capsule === null) throw new Error('what was shrunk breaks no more');
-  return Buffer.from(writeCapsule(capsule));
+  return writeCapsule(capsule);
 }
 
 function printShrunk(

@@ -1,8 +1,8 @@
 /** Writes the page as one file that shows a run: it opens from a disk, without Node and without a network. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { InputError } from '../../terminal/errors.ts';
-import { AtomicFile } from '../../files/files.ts';
+import { type Place, writeOutput } from '../../files/files.ts';
 import { escapeMarkup } from '../../output/svg.ts';
 import { pageLink, type PageParameters } from '../../files/link.ts';
 import { viewMessage } from './texts.ts';
@@ -12,21 +12,14 @@ const ONE_FILE = 'zablab.html';
 
 /**
  * @param folder - The folder that contains the built page.
- * @param directory - `file` is relative to it.
  * @returns The size of the file in bytes.
  * @throws InputError if the page has not been built, or the file cannot be written.
  */
-export function exportPage(folder: string, file: string, directory: string, shown: PageParameters): number {
+export function exportPage(folder: string, file: string, place: Place, shown: PageParameters): number {
   const built = join(folder, ONE_FILE);
   if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
   const address = `<meta name="zablab-address" content="${escapeMarkup(pageLink('', shown))}" />`;
   const page = Buffer.from(readFileSync(built, 'utf8').replace('</head>', () => `${address}\n</head>`));
-  const written = new AtomicFile(resolve(directory, file), { option: '--export', path: file });
-  try {
-    written.writeBytes(page);
-    written.finish();
-  } finally {
-    written.abandon();
-  }
+  writeOutput(file, '--export', page, place);
   return page.length;
 }

@@ -77,7 +77,7 @@ async function exported(
   for (const other of ['port', 'page'] as const)
     if (options[other] !== undefined)
       throw new InputError({ id: 'wrong.together', params: { one: '--export', other: `--${other}` } });
-  const bytes = exportPage(host.folder, file, io.directory, viewParameters(word, options, context));
+  const bytes = exportPage(host.folder, file, io, viewParameters(word, options, context));
   const kilobytes = Math.ceil(bytes / 1_000);
   if (options.json === true) printJson({ file, bytes }, context);
   else io.stdout.write(`${context.text(viewMessage('view.exported', { file: oneLine(file), kilobytes }))}\n`);

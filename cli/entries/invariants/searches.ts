@@ -1,5 +1,4 @@
 /** The searches of an invariant in a test. Each returns its first failure, shrunk and saved, or null. */
-import { resolve } from 'node:path';
 import {
   capsuleToLink,
   moment,
@@ -17,6 +16,7 @@ import { viewTarget } from '../../files/viewTarget.ts';
 import { type PlayOptions, playProgram } from '../../live/programs/playProgram.ts';
 import { endText } from '../../live/programs/programEnd.ts';
 import { programStory } from '../../live/programs/programStory.ts';
+import { openOutput } from '../../files/files.ts';
 import { Recorder } from '../../live/serve/recorder.ts';
 import { ownProgramSubject, propertyOf, storyOf, subjectOfInvariant } from '../../search/codeSubject.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
@@ -106,14 +106,23 @@ export async function searchProgram(
     numberIn(own) === 1 ? { story: programStory({ seed }), kept: 1 } : subject.draw(own);
   const found = await search({ ...subject, draw }, setting, progress);
   if (found === null) return null;
-  const file = folder.pathOf(`${fileWord(name)}.ndjson`);
+  const file = folder.keep(fileWord(name), '', '.ndjson');
   const played = await play(found.short.story, {
-    recorder: new Recorder(resolve(context.io.directory, file), () => {}),
+    recorder: new Recorder(
+      openOutput(file, 'folder', { directory: context.io.directory }, 'append'),
+      () => {},
+    ),
   });
   const error = played.end.type === 'failed' ? played.end.error : null;
   const message =
     error instanceof Error
       ? messageOf(error, context.language)
       : endText({ shown: path, path }, played, context);
-  return { ...found, at: moment(played.atUs), message, file, page: viewTarget(file, [], [], context.io) };
+  return {
+    ...found,
+    at: moment(played.atUs),
+    message,
+    file,
+    page: viewTarget(file, [], [], { ...context.io, usedFiles: [] }),
+  };
 }

@@ -2,7 +2,6 @@
  * Writes what clients and tests do to a file, from which the run can be repeated. Each line is written before its input takes effect, so that
  * after a crash the recording contains the input that caused it.
  */
-import { closeSync, fstatSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import type { Scenario } from '../../../scenarios/index.ts';
 import {
   authoredInput,
@@ -14,7 +13,8 @@ import {
   RECORDED_VERSION,
 } from '../../../scenarios/story/inputs/liveInput.ts';
 import { VERSION } from '../../../scenarios/run/version.ts';
-import { systemCode } from '../../terminal/errors.ts';
+import type { OutputFile } from '../../files/files.ts';
+import { InputError, systemCode } from '../../terminal/errors.ts';
 
 /** Why a recording ends before its run: the code of a system error, such as `ENOSPC`, or its size. */
 export type RecordingStop = string;
@@ -23,23 +23,19 @@ export type RecordingStop = string;
 const END_BYTES = 200;
 
 export class Recorder implements InputRecorder {
-  /** What `zablab run` takes. */
-  readonly path: string;
   private readonly onStop: (why: RecordingStop) => void;
-  private file: number | null;
+  private file: OutputFile | null;
   private length = 0;
   /** What is written once it is certain that this run takes place; null from then on. */
   private early: Buffer[] | null = [];
 
   /**
-   * @param path - A file that is there is replaced by `keep`.
+   * @param file - Opened to append. What it contains is replaced by `keep`.
    * @param onStop - Called once if the recording cannot continue. The ensemble continues.
-   * @throws The error of the system where the file cannot be written.
    */
-  constructor(path: string, onStop: (why: RecordingStop) => void) {
-    this.path = path;
+  constructor(file: OutputFile, onStop: (why: RecordingStop) => void) {
     this.onStop = onStop;
-    this.file = openSync(path, 'a');
+    this.file = file;
   }
 
   /** From now on the recording is written. An ensemble that did not start has replaced no file. */
@@ -47,9 +43,8 @@ export class Recorder implements InputRecorder {
     const { early, file } = this;
     if (early === null || file === null) return;
     this.early = null;
-    // Devices cannot be cut.
-    if (fstatSync(file).isFile()) ftruncateSync(file);
-    for (const line of early) this.append(line, file);
+    file.truncate(0);
+    for (const line of early) if (this.file !== null) this.append(line, file);
   }
 
   begin(story: Scenario, startedAtMs: number): void {
@@ -66,7 +61,7 @@ export class Recorder implements InputRecorder {
   }
 
   close(): void {
-    if (this.file !== null) closeSync(this.file);
+    this.file?.abandon();
     this.file = null;
   }
 
@@ -78,12 +73,12 @@ export class Recorder implements InputRecorder {
     else this.append(bytes, this.file);
   }
 
-  private append(bytes: Buffer, file: number): void {
+  private append(bytes: Buffer, file: OutputFile): void {
     try {
-      for (let from = 0; from < bytes.length; ) from += writeSync(file, bytes, from);
+      file.write(bytes);
       this.length += bytes.length;
     } catch (error) {
-      const code = systemCode(error);
+      const code = error instanceof InputError ? systemCode(error.cause) : null;
       if (code === null) throw error;
       this.stop(code);
     }
@@ -92,7 +87,7 @@ export class Recorder implements InputRecorder {
   private stop(why: RecordingStop): void {
     if (this.file === null) return;
     try {
-      ftruncateSync(this.file, this.length);
+      this.file.truncate(this.length);
     } catch {
       // The reader leaves out a line that is not complete.
     }

@@ -53,8 +53,8 @@ export const english = {
   'wrong.recordingForgotten': () =>
     'missing recording: give a file with one JSON object per line, gzipped or not, such as elections.ndjson.gz',
   'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: this gzip file is damaged or incomplete`,
-  'wrong.reportOverStory': (p: { option: string; path: string }) =>
-    `${p.option} ${p.path}: this is one of the story files; the report would overwrite it`,
+  'wrong.usedFile': (p: { option: string; path: string; other: string | null }) =>
+    `${p.option} ${p.path}: ${p.other === null ? 'this file is an input of the command, and would be overwritten' : `${p.other} writes the same file`}`,
   'wrong.shard': (p: { word: string; max: number }) =>
     `--shard: expected a part such as 2/4, of at most ${grouped(p.max)}, found "${p.word}"`,
   'wrong.programSeeds': (p: { path: string }) =>
@@ -86,7 +86,7 @@ export const english = {
       {
         directory: 'it is a directory',
         device: 'expected a regular file, found a device or a pipe',
-        noDirectory: `no such directory: ${p.directory}`,
+        noDirectory: `cannot create the directory ${p.directory}`,
         permission: 'permission denied',
         full: 'no space left on the device',
         other: p.code,

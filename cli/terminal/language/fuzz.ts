@@ -42,8 +42,6 @@ export const fuzzInEnglish = {
   'wrong.outFile': (p: { path: string }) => `--out ${p.path}: expected a directory, found a file`,
   'wrong.outDirectory': (p: { path: string; code: string }) =>
     `--out ${p.path}: cannot write to this directory (${p.code})`,
-  'wrong.outOverInput': (p: { path: string }) =>
-    `--out ${p.path}: this is the input file; the result would overwrite it`,
   'wrong.fileForgotten': (p: { command: string }) =>
     p.command === 'replay'
       ? 'missing capsule: give one, such as zablab-failures/….zsim'

@@ -38,7 +38,8 @@ export const chinese: Translation<typeof english> = {
   'wrong.recordingForgotten': () =>
     '比较哪份录制数据？请给出文件，每行一个 JSON 对象，可用 gzip 压缩：zablab conform elections.ndjson.gz',
   'wrong.gzip': (p) => `${p.path}:1:1：应为完整的 gzip 文件，实为损坏或被截断的文件`,
-  'wrong.reportOverStory': (p) => `${p.option} ${p.path}：这是其中一个故事文件，报告会把它覆盖`,
+  'wrong.usedFile': (p) =>
+    `${p.option} ${p.path}：${p.other === null ? '这是该命令的输入文件，会被覆盖' : `${p.other} 也写入同一个文件`}`,
   'wrong.shard': (p) => `--shard：应为其中一份，例如 2/4，最多 ${grouped(p.max)} 份，实为 “${p.word}”`,
   'wrong.programSeeds': (p) => `${p.path}：“seeds” 应为文本列表，例如 ['1', '1/17']`,
   'check.broken': (p) => `被破坏：${p.name}`,
@@ -65,7 +66,7 @@ export const chinese: Translation<typeof english> = {
       {
         directory: '它是一个目录',
         device: '它是设备或管道，此处需要一个文件',
-        noDirectory: `没有目录 ${p.directory}`,
+        noDirectory: `无法创建目录 ${p.directory}`,
         permission: '权限不足',
         full: '空间不足',
         other: p.code,

@@ -30,7 +30,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'wrong.page': (p) => `${p.option}：应为 https://… 形式的地址，实为 “${p.word}”`,
   'wrong.outFile': (p) => `--out ${p.path}：这是一个文件，此处应为目录`,
   'wrong.outDirectory': (p) => `--out ${p.path}：无法写入该目录（${p.code}）`,
-  'wrong.outOverInput': (p) => `--out ${p.path}：这就是要缩短的文件，结果会把它覆盖`,
   'wrong.fileForgotten': (p) =>
     p.command === 'replay'
       ? '重放哪次失败？请给出胶囊：zablab replay zablab-failures/….zsim'

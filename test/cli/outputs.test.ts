@@ -1,0 +1,82 @@
+/** No output replaces an input, another output, or a file that the user did not name. */
+import { existsSync, linkSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { keepOutput, openOutput, writeOutput } from '../../cli/files/files.ts';
+import { folderWith, smallStory, zablab } from './terminal.ts';
+
+const files = {
+  's.yaml': smallStory,
+  'p.mjs': 'export default async function (client) { throw new Error("no"); }',
+  'mine.yaml': 'my notes',
+};
+
+function place() {
+  const folder = folderWith(files);
+  onTestFinished(() => folder.remove());
+  const directory = folder.path;
+  const read = (name: string): string => readFileSync(join(directory, name), 'utf8');
+  const typed = (line: string) =>
+    zablab(line.split(' '), { directory, interrupts: line.startsWith('serve') });
+  return { directory, read, typed };
+}
+
+it.each([
+  'run s.yaml --trace s.yaml',
+  'run s.yaml --history ./s.yaml',
+  'run s.yaml --history link.yaml',
+  'run s.yaml --history hard.yaml',
+  'run p.mjs --record p.mjs',
+  'run p.mjs --history p.mjs',
+  'run p.mjs --story s.yaml --record s.yaml',
+  'serve --port 0 --story s.yaml --record s.yaml',
+  'shell --story s.yaml --record s.yaml ls /',
+  'view s.yaml --export s.yaml',
+  'explore s.yaml --save s.yaml',
+  'diagnose s.yaml --out s.yaml',
+  'check s.yaml --summary s.yaml',
+])('%s is refused', async (line) => {
+  const { directory, read, typed } = place();
+  symlinkSync('s.yaml', join(directory, 'link.yaml'));
+  linkSync(join(directory, 's.yaml'), join(directory, 'hard.yaml'));
+  const { code, err } = await typed(line);
+  expect(err).toMatch(
+    /^zablab: --\w+ \S+: this file is an input of the command, and would be overwritten\n$/,
+  );
+  expect(code).toBe(2);
+  for (const [name, text] of Object.entries(files)) expect(read(name)).toBe(text);
+});
+
+it('two options cannot name one file, and nothing is left behind', async () => {
+  const { directory, typed } = place();
+  expect(await typed('run s.yaml --trace new/x --history new/../new/x')).toMatchObject({
+    code: 2,
+    err: 'zablab: --trace new/x: --history writes the same file\n',
+  });
+  expect(readdirSync(directory).sort()).toEqual(Object.keys(files).sort());
+});
+
+it('creates folders', async () => {
+  const { read, typed } = place();
+  expect((await typed('run s.yaml --trace a/b/t.ndjson')).code).toBe(0);
+  expect(read('a/b/t.ndjson')).toContain('"digest"');
+});
+
+it('a name that zablab chooses gets a number if it is taken by something else', () => {
+  const here = place();
+  expect(keepOutput('mine.yaml', '--out', 'found', here)).toBe('mine-2.yaml');
+  expect(keepOutput('mine.yaml', '--out', 'found', here)).toBe('mine-2.yaml');
+  expect(keepOutput('mine.yaml', '--out', 'other', here)).toBe('mine-3.yaml');
+  expect(here.read('mine.yaml')).toBe('my notes');
+});
+
+it('writes through a link whose target does not exist yet', () => {
+  const here = place();
+  symlinkSync('later.txt', join(here.directory, 'link'));
+  writeOutput('link', '--out', 'text', here);
+  expect(here.read('later.txt')).toBe('text');
+});
+
+it.runIf(existsSync('/dev/full'))('reports a full disk', () => {
+  expect(() => openOutput('/dev/full', '--record', place(), 'append').finish('x')).toThrow('no space left');
+});

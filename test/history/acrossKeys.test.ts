@@ -1,6 +1,6 @@
 /** What the order of all writes implies for reads, and what a history leaves open. */
 import { expect, it } from 'vitest';
-import { readOwnHistory } from '../../scenarios/analysis/history/historyFile.ts';
+import { readHistory } from '../../scenarios/analysis/history/readHistory.ts';
 import { checkHistory } from '../../scenarios/index.ts';
 
 /** Each operation begins after the one before it. */
@@ -8,7 +8,7 @@ function brokenBy(...operations: readonly object[]) {
   const lines = operations.map((one, at) =>
     JSON.stringify({ client: 'a', path: '/x', from: 2 * at, to: 2 * at + 1, ...one }),
   );
-  const { findings } = checkHistory(readOwnHistory(lines.join('\n')));
+  const { findings } = checkHistory(readHistory(lines.join('\n')));
   return findings.filter(({ verdict }) => verdict === 'broken').map(({ guarantee }) => guarantee);
 }
 

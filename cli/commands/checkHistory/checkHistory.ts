@@ -7,9 +7,11 @@ import {
   type HistoryReport,
   readHistory,
 } from '../../../scenarios/index.ts';
+import { INITIAL } from '../../../scenarios/analysis/history/operation.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
+import { numberOf } from '../../files/changes.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { table } from '../../terminal/table.ts';
@@ -19,21 +21,30 @@ import { checkHistoryMessage } from './texts.ts';
 type CheckHistoryOptions = OptionsOf<typeof checkHistoryCommand>;
 
 const OPERATIONS_SHOWN = 12;
+const STATES_MAX = 25_000_000;
 
-/** @returns The exit code: 1 if a guarantee is violated. */
+/** @returns The exit code: 1 if a guarantee is violated, 3 if the check could not decide. */
 export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, context: Context): number {
-  const { reads, json = false } = options;
+  const { reads, initial, failedCas, json = false } = options;
+  if (failedCas !== undefined && failedCas !== 'nothing' && failedCas !== 'mismatch')
+    throw new InputError(checkHistoryMessage('wrong.failedCas', { found: failedCas }));
   if (reads !== undefined && reads !== 'linearizable' && reads !== 'stale')
     throw new InputError(checkHistoryMessage('wrong.reads', { found: reads }));
+  const statesMax = numberOf('--states', options.states, 1, STATES_MAX);
   const input = openFile(file, checkHistoryCommand.argument.takes, context.io);
-  const history = readWith(input, (bytes) => readHistory(asText(bytes)));
-  const report = checkHistory(
-    history,
-    reads === undefined ? {} : { readsAreLinearizable: reads === 'linearizable' },
+  const history = readWith(input, (bytes) =>
+    readHistory(asText(bytes), {
+      ...(initial !== undefined && { initial }),
+      ...(failedCas !== undefined && { failedCas }),
+    }),
   );
+  const report = checkHistory(history, {
+    ...(reads !== undefined && { readsAreLinearizable: reads === 'linearizable' }),
+    ...(statesMax !== null && { statesMax }),
+  });
   print(file, report, json, context);
   if (json) context.io.stdout.write(`${JSON.stringify(documentOf(report), null, 2)}\n`);
-  return report.isOk ? EXIT.ok : EXIT.broken;
+  return !report.isOk ? EXIT.broken : report.isDecided ? EXIT.ok : EXIT.incomplete;
 }
 
 function print(file: string, report: HistoryReport, isJson: boolean, context: Context): void {
@@ -63,6 +74,7 @@ function witnessLines({ witness }: Finding, context: Context): readonly string[]
 /** `line 3: client 1, set /x "5", 0x100000002`. */
 function lineOf(operation: HistoryOperation, context: Context): string {
   const { line, session, verb, key, effect, value, expected, outcome, zxid } = operation;
+  if (verb === INITIAL) return oneLine(`--initial: ${key} ${JSON.stringify(value)}`);
   const parts = [
     context.text(checkHistoryMessage('history.session', { session })),
     [
@@ -70,7 +82,9 @@ function lineOf(operation: HistoryOperation, context: Context): string {
       key,
       ...(expected === null ? [] : [JSON.stringify(expected)]),
       ...(value === null ? (effect === 'absent' ? ['–'] : []) : [clipped(JSON.stringify(value))]),
+      ...(operation.children === undefined ? [] : [clipped(JSON.stringify(operation.children))]),
     ].join(' '),
+    ...(outcome === 'failed' && operation.result !== undefined ? [operation.result] : []),
     ...(outcome === 'lost' ? [context.text(checkHistoryMessage('history.lost'))] : []),
     ...(zxid === 0 ? [] : [`0x${zxid.toString(16)}`]),
   ];
@@ -83,8 +97,8 @@ const VALUE_SHOWN = 60;
 const clipped = (value: string): string =>
   value.length <= VALUE_SHOWN ? value : `${value.slice(0, 10)}…${value.slice(10 - VALUE_SHOWN)}`;
 
-const documentOf = ({ isOk, operations, sessions, keys, findings }: HistoryReport): unknown => ({
-  ok: isOk,
+const documentOf = ({ isOk, isDecided, operations, sessions, keys, findings }: HistoryReport): unknown => ({
+  ok: isOk && isDecided,
   operations,
   sessions,
   keys,

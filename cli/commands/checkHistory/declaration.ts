@@ -18,6 +18,18 @@ export const checkHistoryCommand = {
       'whether reads must return the newest data (default: linearizable for the formats of Jepsen and Porcupine)',
       '读取是否必须返回最新数据（对 Jepsen 和 Porcupine 的格式，默认为 linearizable）',
     ]),
+    initial: valued('VALUE', '0', [
+      "Jepsen only: the value that each register has at first (default: none; 0 in Jepsen's test of ZooKeeper)",
+      '仅用于 Jepsen：每个寄存器的初始值（默认：没有；Jepsen 的 ZooKeeper 测试中为 0）',
+    ]),
+    failedCas: valued('nothing|mismatch', 'mismatch', [
+      'Jepsen only: what a failed :cas shows (default: nothing in EDN, as in Knossos; mismatch in a log, as in Porcupine)',
+      '仅用于 Jepsen：失败的 :cas 说明什么（默认：EDN 中为 nothing，同 Knossos；日志中为 mismatch，同 Porcupine）',
+    ]),
+    states: valued('N', '5000000', [
+      'maximum number of states in the search of one key (default: 1000000)',
+      '搜索一个键时的最大状态数（默认：1000000）',
+    ]),
     json: {
       ...json,
       text: [
@@ -65,5 +77,6 @@ export const checkHistoryCommand = {
       'a guarantee is violated: the fewest operations that show it are printed',
       '有保证被违反：输出能说明这一点的最少操作',
     ],
+    ['3', 'no verdict: too many orders to try, or no operation', '没有结论：可能的顺序太多，或没有任何操作'],
   ],
 } as const satisfies Declaration;

@@ -10,6 +10,8 @@ import { messagesOf } from '../../terminal/language/message.ts';
 
 const reasons: Readonly<Record<Reason, string>> = {
   noOrder: 'no order of these operations explains their results',
+  liveOwner: 'an ephemeral znode was gone while its session was alive, as with two owners of one lock',
+  noChild: 'a delete was refused with NOTEMPTY, although the znode had no child',
   zxidsAgainstTime: 'the second write began after the first was answered, but has a lower zxid',
   zxidsAgainstOrder: 'the client sent the second write later, but it has a lower zxid',
   lateWrite: 'a write without a reply took effect after a later write of its session',
@@ -34,6 +36,8 @@ const verdicts: Readonly<Record<HistoryVerdict, string>> = {
 const english = {
   'wrong.reads': (p: { found: string }) =>
     `--reads: unknown value "${p.found}": expected linearizable or stale`,
+  'wrong.failedCas': (p: { found: string }) =>
+    `--failed-cas: unknown value "${p.found}": expected nothing or mismatch`,
   'history.heading': (p: { operations: number; sessions: number; keys: number }) =>
     `${count(p.operations, 'operation')}, ${count(p.sessions, 'session')}, ${count(p.keys, 'key')}`,
   'history.guarantee': (p: { guarantee: Guarantee }): string => p.guarantee,
@@ -59,6 +63,8 @@ const guarantees: Readonly<Record<Guarantee, string>> = {
 
 const reasonsInChinese: Readonly<Record<Reason, string>> = {
   noOrder: '这些操作的任何顺序都无法解释其结果',
+  liveOwner: '临时节点在其会话仍存活时消失，例如一把锁有两个持有者',
+  noChild: '删除因 NOTEMPTY 被拒绝，而该 znode 没有子节点',
   zxidsAgainstTime: '第二次写入在第一次得到应答之后才开始，zxid 却更小',
   zxidsAgainstOrder: '客户端后发出第二次写入，其 zxid 却更小',
   lateWrite: '一次没有应答的写入在同一会话的后续写入之后才生效',
@@ -82,6 +88,7 @@ const verdictsInChinese: Readonly<Record<HistoryVerdict, string>> = {
 
 const chinese: Translation<typeof english> = {
   'wrong.reads': (p) => `--reads：未知值 “${p.found}”：应为 linearizable 或 stale`,
+  'wrong.failedCas': (p) => `--failed-cas：未知值 “${p.found}”：应为 nothing 或 mismatch`,
   'history.heading': (p) => `${p.operations} 个操作，${p.sessions} 个会话，${p.keys} 个键`,
   'history.guarantee': (p) => guarantees[p.guarantee],
   'history.verdict': (p) =>

@@ -4,9 +4,11 @@
  *
  * Source: M. Herlihy and J. Wing, "Linearizability: A Correctness Condition for Concurrent Objects" (1990), theorem 1.
  */
-import { type Finding, type Guarantee, guarantees } from './guarantees.ts';
-import { changes, type History, type Operation } from './operation.ts';
+import { type Finding, type Guarantee, guarantees, type Reason } from './guarantees.ts';
+import { byRequest, changes, type History, INITIAL, type Operation } from './operation.ts';
 import { type Demand, search, type Verdict } from './search.ts';
+import { treeFactsOf, withDescendants } from './treeRules.ts';
+import { isVanishing, type SignsOfLife, signsOfLife, withVanishing } from './vanishing.ts';
 import { type Contradiction, checkViews, groupBy } from './views.ts';
 import { smallestWitness } from './witness.ts';
 import { holdsInZxidOrder } from './zxidOrder.ts';
@@ -15,6 +17,8 @@ import { PARENT } from './writeSteps.ts';
 export interface HistoryReport {
   /** Whether nothing contradicts what is expected. */
   readonly isOk: boolean;
+  /** False if a verdict is `unknown`, or no operation is about a key. */
+  readonly isDecided: boolean;
   readonly operations: number;
   readonly sessions: number;
   readonly keys: number;
@@ -24,23 +28,36 @@ export interface HistoryReport {
 export interface HistoryOptions {
   /** Whether reads must not be old. By default, what the format of the history expects. */
   readonly readsAreLinearizable?: boolean;
+  /** The search of one key gives up after this many states; a million by default. */
+  readonly statesMax?: number;
 }
 
 export function checkHistory(history: History, options: HistoryOptions = {}): HistoryReport {
   const { operations } = history;
   const { readsAreLinearizable = history.readsAreLinearizable } = options;
-  const byKey = groupBy(
-    operations.filter(({ key, effect }) => key !== '' && effect !== 'none'),
-    ({ key }) => key,
+  const byKey = keyed(operations);
+  const absentAtFirst = withDescendants(
+    new Set([...byKey].filter(([, own]) => !history.mayHaveBegun || startsAbsent(own)).map(([key]) => key)),
+    byKey,
   );
-  const absentAtFirst = new Set(
-    [...byKey].filter(([, own]) => !history.mayHaveBegun || startsAbsent(own)).map(([key]) => key),
-  );
-  const contradictions = checkViews(history, byKey, absentAtFirst);
+  const tree = history.mayHaveBegun
+    ? treeFactsOf(operations, byKey, absentAtFirst)
+    : { facts: [], contradictions: [] };
+  const withFacts = (facts: readonly Operation[]): readonly Operation[] =>
+    facts.length === 0 ? operations : [...operations, ...facts].sort(byRequest);
+  // What a list of children shows is a read of each child.
+  const seen = withFacts(tree.facts.filter(({ outcome }) => outcome === 'ok'));
+  const contradictions = [
+    ...checkViews({ ...history, operations: seen }, seen === operations ? byKey : keyed(seen), absentAtFirst),
+    ...tree.contradictions,
+  ];
+  const signs = signsOfLife(operations);
   const contradicted = new Set(contradictions.flatMap(({ witness }) => witness.map(({ key }) => key)));
   const orders = new Map<Guarantee, Order>();
-  for (const [key, own] of byKey)
+  for (const [key, own] of tree.facts.length === 0 ? byKey : keyed(withFacts(tree.facts)))
     searchKey(own, {
+      signs,
+      statesMax: options.statesMax,
       isKnownAtFirst: absentAtFirst.has(key),
       readsAreLinearizable,
       // What a simpler check has found is not searched for again.
@@ -52,20 +69,32 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
     .map((guarantee) => findingOf(guarantee, history, contradictions, orders));
   return {
     isOk: findings.every(({ verdict, isExpected }) => verdict !== 'broken' || !isExpected),
-    operations: new Set(operations.map(({ line }) => line)).size,
-    sessions: new Set(operations.filter(({ verb }) => verb !== PARENT).map(({ session }) => session)).size,
+    isDecided: byKey.size > 0 && findings.every(({ verdict }) => verdict !== 'unknown'),
+    operations: new Set(operations.filter(({ verb }) => verb !== INITIAL).map(({ line }) => line)).size,
+    sessions: new Set(
+      operations.filter(({ verb }) => verb !== PARENT && verb !== INITIAL).map(({ session }) => session),
+    ).size,
     keys: byKey.size,
     findings,
   };
 }
 
+const keyed = (operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> =>
+  groupBy(
+    operations.filter(({ key, effect }) => key !== '' && effect !== 'none'),
+    ({ key }) => key,
+  );
+
 /** What the searches have found; the witness of the first key that no order explains. */
 interface Order {
   readonly verdict: Verdict;
+  readonly reason: Reason | null;
   readonly witness: readonly Operation[];
 }
 
 interface KeySearch {
+  readonly signs: SignsOfLife;
+  readonly statesMax: number | undefined;
   readonly isKnownAtFirst: boolean;
   readonly readsAreLinearizable: boolean;
   readonly isContradicted: boolean;
@@ -78,9 +107,12 @@ interface KeySearch {
  */
 function searchKey(all: readonly Operation[], key: KeySearch): void {
   if (!key.readsAreLinearizable && holdsInZxidOrder(all, key.isKnownAtFirst)) return;
-  const known = withVanishing(all.filter((operation) => operation.to !== Infinity || changes(operation)));
+  const known = withVanishing(
+    all.filter((operation) => operation.to !== Infinity || changes(operation)),
+    key.signs,
+  );
   const find = (operations: readonly Operation[], demand: Demand): Verdict =>
-    search(operations, demand, key.isKnownAtFirst);
+    search(operations, demand, key.isKnownAtFirst, key.statesMax);
   // One witness is reported for each guarantee, and the keys without an order are the slow ones.
   const isOpen = (guarantee: Guarantee): boolean => key.orders.get(guarantee)?.verdict !== 'broken';
   if (key.readsAreLinearizable && isOpen('linearizable reads')) {
@@ -101,35 +133,38 @@ function note(
   verdict: Verdict,
   operations: readonly Operation[],
   demand: Demand,
-  { isKnownAtFirst, orders }: KeySearch,
+  { isKnownAtFirst, orders, signs }: KeySearch,
 ): void {
   const before = orders.get(guarantee)?.verdict;
   if (before === 'broken' || before === verdict) return;
-  const witness = verdict === 'broken' ? smallestWitness(operations, demand, isKnownAtFirst) : [];
-  orders.set(guarantee, { verdict, witness });
+  if (verdict !== 'broken') return void orders.set(guarantee, { verdict, reason: null, witness: [] });
+  const witness = smallestWitness(operations, demand, isKnownAtFirst).filter((one) => !isVanishing(one));
+  const lives = witness.flatMap(({ isEphemeral, session }) =>
+    isEphemeral === true ? (signs.get(session) ?? []) : [],
+  );
+  const isOfOwner =
+    lives.length > 0 &&
+    search(
+      withVanishing(
+        operations.filter((one) => !isVanishing(one)),
+        new Map(),
+      ),
+      demand,
+      isKnownAtFirst,
+    ) === 'holds';
+  orders.set(guarantee, {
+    verdict,
+    reason: isOfOwner ? 'liveOwner' : 'noOrder',
+    witness: isOfOwner
+      ? [...witness, ...lives.filter(({ line }) => witness.every((one) => one.line !== line))].sort(byRequest)
+      : witness,
+  });
 }
 
-/** A znode that can vanish without a request may be deleted at any time after its creation. */
-function withVanishing(operations: readonly Operation[]): readonly Operation[] {
-  if (!operations.some(({ vanishes }) => vanishes)) return operations;
-  return operations.flatMap((operation): readonly Operation[] =>
-    operation.vanishes && changes(operation)
-      ? [
-          operation,
-          {
-            ...operation,
-            effect: 'delete',
-            value: null,
-            ifVersion: -1,
-            version: -1,
-            to: Infinity,
-            outcome: 'lost',
-            zxid: 0,
-          },
-        ]
-      : [operation],
-  );
-}
+/** As they are in the file. */
+const originsOf = (witness: readonly Operation[]): readonly Operation[] => [
+  ...new Set(witness.map((one) => one.origin ?? one)),
+];
 
 /** Whether the key certainly has no znode at first: one was created before any could have been deleted. */
 function startsAbsent(operations: readonly Operation[]): boolean {
@@ -151,15 +186,13 @@ function findingOf(
 ): Finding {
   const isExpected = guarantee !== 'reads after sync';
   const contradiction = contradictions.find((candidate) => candidate.guarantee === guarantee);
-  if (contradiction !== undefined) return { ...contradiction, verdict: 'broken', isExpected };
+  if (contradiction !== undefined)
+    return { ...contradiction, witness: originsOf(contradiction.witness), verdict: 'broken', isExpected };
   const order = orders.get(guarantee);
-  if (order !== undefined) {
-    const reason = order.verdict === 'broken' ? 'noOrder' : null;
-    return { guarantee, verdict: order.verdict, isExpected, reason, witness: order.witness };
-  }
+  if (order !== undefined) return { guarantee, ...order, isExpected, witness: originsOf(order.witness) };
   const isChecked =
     guarantee === 'reads after sync'
       ? operations.some(({ verb }) => verb === 'sync')
-      : guarantee !== 'timeliness' || hasTimes;
+      : operations.length > 0 && (guarantee !== 'timeliness' || hasTimes);
   return { guarantee, verdict: isChecked ? 'holds' : 'none', isExpected, reason: null, witness: [] };
 }

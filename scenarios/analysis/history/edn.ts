@@ -18,9 +18,8 @@ export const isList = (value: Edn | undefined): value is readonly Edn[] => Array
 export const keywordOf = (value: Edn | undefined): string | null =>
   typeof value === 'object' && value !== null && 'keyword' in value ? value.keyword : null;
 
-const SPACE = /(?:[\s,]+|;[^\n]*)*/y;
+const SPACE = /[\s,]+|;[^\n]*/y;
 const WORD = /[^\s,;()[\]{}"]+/y;
-const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
 const DEPTH_MAX = 100;
 
 const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
@@ -54,10 +53,14 @@ export class EdnReader {
   }
 
   private string(): string {
-    const text = this.match(STRING);
-    if (text === null) throw this.wrong('quote');
-    return text
-      .slice(1, -1)
+    // A regular expression would run out of stack in a long string.
+    const from = this.at + 1;
+    let to = from;
+    while (to < this.text.length && this.text[to] !== '"') to += this.text[to] === '\\' ? 2 : 1;
+    if (to >= this.text.length) throw this.wrong('quote');
+    this.at = to + 1;
+    return this.text
+      .slice(from, to)
       .replaceAll(/\\(u[0-9a-fA-F]{4}|[\s\S])/g, (_, escaped: string) =>
         escaped.length === 5
           ? String.fromCodePoint(Number.parseInt(escaped.slice(1), 16))
@@ -105,7 +108,7 @@ export class EdnReader {
   }
 
   private skipSpace(): void {
-    this.match(SPACE);
+    while (this.match(SPACE) !== null);
   }
 
   private lineHere(): number {

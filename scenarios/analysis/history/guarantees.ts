@@ -18,6 +18,8 @@ export type Guarantee = (typeof guarantees)[number];
 /** Why operations contradict a guarantee. */
 export type Reason =
   | 'noOrder'
+  | 'liveOwner'
+  | 'noChild'
   | 'zxidsAgainstTime'
   | 'zxidsAgainstOrder'
   | 'lateWrite'

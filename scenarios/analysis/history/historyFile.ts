@@ -3,6 +3,7 @@
  * describes the rest.
  */
 import { type ErrorCode, errorCodes } from '../../../model/index.ts';
+import { parentOf } from '../../../model/tree/dataTree.ts';
 import { parsed } from '../../story/syntax/json.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
 import {
@@ -19,10 +20,14 @@ import {
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { readZxid } from '../../story/syntax/zxidText.ts';
 import { type History, type Operation, STALE_MS } from './operation.ts';
+import { factOf } from './treeRules.ts';
 import { amongZnodes, besideZnodes } from './writeSteps.ts';
 
-/** In format 1, `write` and `read` are about values beside the znodes. A file without a header has that format. */
-export const HISTORY_VERSION = 2;
+/**
+ * In format 1, `write` and `read` are about values beside the znodes. A file without a header has that format. Format 3 adds
+ * `ephemeral` and `children`.
+ */
+export const HISTORY_VERSION = 3;
 
 export interface WrittenHeader {
   readonly history: number;
@@ -56,6 +61,10 @@ export interface WrittenPart {
   readonly version?: number;
   /** The znode can vanish without a request. */
   readonly vanishes?: boolean;
+  /** It vanishes with its session. False for a container, or a znode with a time to live. */
+  readonly ephemeral?: boolean;
+  /** The names that a `children` returned. */
+  readonly children?: readonly string[];
   /** The server adds a number to the path; without a reply it is not known which. */
   readonly sequential?: boolean;
 }
@@ -64,23 +73,23 @@ export interface WrittenOperation extends WrittenPart {
   readonly client: string | number;
   readonly session?: string | number;
   readonly from: number;
-  readonly to?: number;
+  readonly to?: number | null;
   readonly result?: string;
   readonly zxid?: string | number;
   readonly parts?: readonly WrittenPart[];
 }
 
-const VALUE_MAX = 1_048_576;
 const anyName = either(text(200), integer(0));
 const time = { kind: 'number', min: 0, max: Number.MAX_SAFE_INTEGER } as const;
 
 const partKeys = {
   op: word('word', verbs),
   path: znode,
-  value: either(text(VALUE_MAX, 0), nothing),
+  value: either(text(1), nothing),
   ifVersion: integer(-1),
   version: integer(0),
   vanishes: { kind: 'boolean' },
+  ephemeral: { kind: 'boolean' },
   sequential: { kind: 'boolean' },
 } as const;
 
@@ -100,7 +109,8 @@ const operationShape = record(
     client: anyName,
     session: anyName,
     from: time,
-    to: time,
+    to: either(time, nothing),
+    children: listOf(text(1)),
     result: word('word', results),
     zxid: either(zxid, integer(0)),
     parts: listOf(record(partKeys, ['op', 'path'])),
@@ -118,44 +128,78 @@ const headerShape = record(
   ['history'],
 );
 
-/** @throws ScenarioError with its position at the first mistake. */
-export function readOwnHistory(content: string): History {
-  let staleMs = STALE_MS;
-  let format = 1;
-  const sessions = new SessionNames();
-  const operations: Operation[] = [];
-  for (const [index, line] of content.split('\n').entries()) {
-    if (line.trim() === '') continue;
-    const number = index + 1;
-    parsed({ text: line, line: number }, (value) => {
-      if (typeof value === 'object' && value !== null && 'history' in value) {
-        checkShape(headerShape, value, []);
-        staleMs = (value as WrittenHeader).staleMs ?? STALE_MS;
-        format = (value as WrittenHeader).history;
-        return;
-      }
-      checkShape(operationShape, withNumbers(value), []);
-      operations.push(...operationsOf(value as WrittenOperation, number, sessions));
-    });
-  }
-  return historyOf(format === 1 ? besideZnodes(operations) : amongZnodes(operations), staleMs);
+interface Entry {
+  readonly text: string;
+  readonly line: number;
 }
 
-/** The path of a sequential create that got no number may end in a slash. It is checked as if it had one. */
-function withNumbers(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  const { op, path, parts } = value as Readonly<Record<string, unknown>>;
-  if (Array.isArray(parts)) return { ...value, parts: parts.map(withNumbers) };
-  return op === 'create' && typeof path === 'string' && path.endsWith('/')
-    ? { ...value, path: `${path}0` }
-    : value;
+/** @param entries - The JSON text of each. @throws ScenarioError with its position at the first mistake. */
+export function readOwnHistory(entries: Iterable<Entry>): History & { readonly hasHeader: boolean } {
+  let header: WrittenHeader | undefined;
+  const sessions = new SessionNames();
+  const operations: Operation[] = [];
+  let last = 0;
+  for (const entry of entries)
+    parsed(entry, (value) => {
+      if (typeof value === 'object' && value !== null && 'history' in value) {
+        checkShape(headerShape, forShape(value), []);
+        header = value as WrittenHeader;
+        return;
+      }
+      checkShape(operationShape, forShape(value), []);
+      // Each operation of an array in one line has its own number.
+      last = Math.max(entry.line, last + 1);
+      for (const one of operationsOf(value as WrittenOperation, last, sessions)) operations.push(one);
+    });
+  const { history: format = 1, staleMs = STALE_MS, story } = header ?? {};
+  // Before format 3, the history of a story did not say which znodes vanish in which way.
+  const tied = format < 3 && story !== undefined ? operations : withEphemerals(operations);
+  return {
+    ...historyOf(format === 1 ? besideZnodes(tied) : amongZnodes(tied), staleMs),
+    hasHeader: header !== undefined,
+  };
+}
+
+/** A znode that vanishes is ephemeral, unless the history says otherwise or it has children. */
+function withEphemerals(operations: readonly Operation[]): readonly Operation[] {
+  const parents = new Set(
+    operations.filter(({ effect }) => effect === 'create').map(({ key }) => parentOf(key)),
+  );
+  return operations.map((one) =>
+    one.vanishes && one.effect === 'create' && one.isEphemeral === undefined
+      ? { ...one, isEphemeral: !parents.has(one.key) }
+      : one,
+  );
+}
+
+const anyText = (value: unknown): unknown => (typeof value === 'string' ? 'x' : value);
+
+/**
+ * @returns What the shape is checked of. Values and names may be any text. The path of a sequential create that got no number may
+ * end in a slash, and that of a request that was refused may be wrong.
+ */
+function forShape(written: unknown, whole = written): unknown {
+  if (typeof written !== 'object' || written === null || Array.isArray(written)) return written;
+  const own: Record<string, unknown> = { ...written };
+  const { op, path, parts, children } = own;
+  for (const key of ['value', 'client', 'session', 'story', 'seed'])
+    if (key in own) own[key] = anyText(own[key]);
+  if (Array.isArray(parts) && written === whole)
+    own['parts'] = parts.length === 0 ? undefined : parts.map((part) => forShape(part, whole));
+  if (Array.isArray(children))
+    own['children'] = ['x', ...children.map(anyText).filter((name) => name !== 'x')];
+  if (op === 'create' && typeof path === 'string' && path.endsWith('/')) own['path'] = `${path}0`;
+  if (typeof path === 'string' && (whole as Partial<WrittenOperation>).result === 'BADARGUMENTS')
+    own['path'] = '/';
+  return Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined));
 }
 
 /** @returns The history of operations that need no check, because zablab has just written them. */
 export function historyFrom(written: readonly WrittenOperation[], staleMs = STALE_MS): History {
   const operations: Operation[] = [];
   const sessions = new SessionNames();
-  written.forEach((one, index) => operations.push(...operationsOf(one, index + 1, sessions)));
+  for (const [index, one] of written.entries())
+    for (const part of operationsOf(one, index + 1, sessions)) operations.push(part);
   return historyOf(amongZnodes(operations), staleMs);
 }
 
@@ -189,9 +233,10 @@ function withPossibleNames(operations: readonly Operation[]): Operation[] {
   return operations.flatMap((operation) => {
     if (!isNameless(operation)) return [operation];
     const prefix = operation.key.slice(0, -SEQUENCE.length);
-    return keys
+    const named = keys
       .filter((key) => key.startsWith(prefix) && /^-?\d{10}$/.test(key.slice(prefix.length)))
       .map((key) => ({ ...operation, key }));
+    return [{ ...operation, effect: 'none' as const }, ...named];
   });
 }
 
@@ -200,13 +245,22 @@ const SEQUENCE = '\n#';
 const isNameless = ({ key }: Operation): boolean => key.endsWith(SEQUENCE);
 
 function operationsOf(written: WrittenOperation, line: number, sessions: SessionNames): readonly Operation[] {
-  const { from, to = Infinity, op, parts = [], result = 'OK' } = written;
+  const { from, op, parts = [], result = 'OK' } = written;
+  const to = written.to ?? Infinity;
+  const extra =
+    op !== 'multi' && parts.length > 0
+      ? 'parts'
+      : op !== 'children' && written.children !== undefined
+        ? 'children'
+        : null;
+  if (extra !== null)
+    throw new ScenarioError([extra], { id: 'history.notOfOperation', params: { key: extra, op } });
   if (to < from) throw new ScenarioError(['to'], { id: 'history.badTimes', params: { from, to } });
   const isLost = to === Infinity || unknownResults.includes(result);
   const outcome = isLost ? 'lost' : result === 'OK' ? 'ok' : 'failed';
   const isMulti = op === 'multi';
-  return (isMulti ? parts : [written]).map((part): Operation => {
-    const { value = null, ifVersion = -1, version = -1, vanishes = false } = part;
+  const own = (isMulti ? parts : [written]).map((part): Operation => {
+    const { value = null, ifVersion = -1, version = -1, ephemeral, vanishes = false } = part;
     const key = keyOf(part, isLost);
     const isRefusedRead = outcome === 'failed' && READS.includes(part.op);
     // An error of a multi is that of one part, and names none.
@@ -226,9 +280,16 @@ function operationsOf(written: WrittenOperation, line: number, sessions: Session
       to: isLost ? Infinity : to,
       zxid: Math.max(0, Number(readZxid(written.zxid ?? 0))),
       multi: isMulti ? line : 0,
-      vanishes,
+      vanishes: vanishes || ephemeral === true,
+      ...(ephemeral !== undefined && part.op === 'create' && { isEphemeral: ephemeral }),
+      result,
+      children: outcome === 'ok' ? part.children : undefined,
     };
   });
+  const [listing] = own;
+  if (listing?.children === undefined) return own;
+  const folder = listing.key === '/' ? '' : listing.key;
+  return [listing, ...listing.children.map((name) => factOf(listing, `${folder}/${name}`, 'present'))];
 }
 
 const READS: readonly Verb[] = ['get', 'exists', 'children', 'read'];
@@ -253,6 +314,7 @@ function effectOf(verb: Verb): Operation['effect'] {
     case 'get':
       return 'read';
     case 'exists':
+    case 'children':
     case 'check':
       return 'present';
     default:

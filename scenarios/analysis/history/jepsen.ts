@@ -1,14 +1,24 @@
 /**
  * Reads histories of Jepsen and those that Porcupine is tested with: registers and key-value stores. A request and its reply are two entries.
- * `:fail` means that nothing happened, `:info` that it may have.
+ * `:fail` means that nothing happened, `:info` that it may have. Only in the logs of etcd that Porcupine reads, a failed `:cas`
+ * also shows that the register had another value.
  *
- * Source: README of jepsen-io/history; `parseJepsenLog` and `parseKvLog` in Porcupine's tests.
+ * Source: README of jepsen-io/history and of jepsen-io/knossos; `parseJepsenLog` and `parseKvLog` in Porcupine's tests.
  */
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { type Edn, type EdnMap, EdnReader, isList, isMap, keywordOf } from './edn.ts';
-import { type Effect, emptyOperation, type History, type Operation, STALE_MS } from './operation.ts';
+import { type Effect, emptyOperation, type History, INITIAL, type Operation, STALE_MS } from './operation.ts';
+
+export interface RegisterOptions {
+  /** The value that each register has at first, in EDN: `0`, `"a"`. By default it has none. */
+  readonly initial?: string;
+  /** What a failed `:cas` shows. By default `nothing` in EDN, as Knossos defines it, and `mismatch` in a log, as Porcupine reads it. */
+  readonly failedCas?: 'nothing' | 'mismatch';
+}
 
 interface Entry {
+  /** A failure with a reason, such as a refused connection, is no mismatch. */
+  readonly hasError: boolean;
   readonly line: number;
   readonly process: string;
   readonly type: string;
@@ -24,7 +34,7 @@ const LOG_LINE = /^(?:.*?\s-\s+)?(\S+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s+(\
 /** Whether a text is a log of Jepsen: `INFO  jepsen.util - 0	:invoke	:read	nil`. */
 export const isJepsenLog = (line: string): boolean => LOG_LINE.test(line);
 
-export function readJepsenLog(text: string): History {
+export function readJepsenLog(text: string, options: RegisterOptions): History {
   const entries: Entry[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     const [, process, type, name, value] = LOG_LINE.exec(line.trimEnd()) ?? [];
@@ -34,17 +44,27 @@ export function readJepsenLog(text: string): History {
       throw new ScenarioError([], { id: 'history.notLog', params: {} }, { position });
     }
     const [read = null] = new EdnReader(value ?? '').values();
-    entries.push({ line: index + 1, process, type, function: name, key: undefined, value: read, at: null });
+    const hasError = /\]\s+\S/.test(value ?? '');
+    entries.push({
+      line: index + 1,
+      process,
+      type,
+      function: name,
+      key: undefined,
+      value: read,
+      at: null,
+      hasError,
+    });
   }
-  return historyOf(entries);
+  return historyOf(entries, { failedCas: 'mismatch', ...options });
 }
 
 /** @param text - Maps one after the other, or in one vector. */
-export function readEdnHistory(text: string): History {
+export function readEdnHistory(text: string, options: RegisterOptions): History {
   const entries: Entry[] = [];
   for (const value of new EdnReader(text).values())
     for (const entry of isList(value) ? value : [value]) entries.push(entryOf(entry));
-  return historyOf(entries);
+  return historyOf(entries, options);
 }
 
 function entryOf(value: Edn): Entry {
@@ -53,6 +73,7 @@ function entryOf(value: Edn): Entry {
   const time = entries.get('time');
   return {
     line,
+    hasError: (entries.get('error') ?? null) !== null,
     process: textOf(entries.get('process')),
     type: wordIn(value, 'type'),
     function: wordIn(value, 'f'),
@@ -78,7 +99,7 @@ const textOf = (value: Edn | undefined): string =>
 const functions = ['read', 'write', 'cas', 'get', 'put', 'append'] as const;
 type FunctionName = (typeof functions)[number];
 
-function historyOf(all: readonly Entry[]): History {
+function historyOf(all: readonly Entry[], { initial, failedCas = 'nothing' }: RegisterOptions): History {
   // Others than clients, such as :nemesis, cause faults.
   const entries = all.filter(({ process }) => /^\d+$/.test(process));
   const hasTimes = entries.length > 0 && entries.every(({ at }) => at !== null);
@@ -89,7 +110,10 @@ function historyOf(all: readonly Entry[]): History {
   const operations: Operation[] = [];
   const close = (request: Entry, reply: Entry | null): void => {
     const operation = operationOf(request, reply, hasTimes, isKeyed);
-    if (operation !== null) operations.push(operation);
+    if (operation === null) return;
+    const showsNothing =
+      operation.outcome === 'failed' && (failedCas === 'nothing' || reply?.hasError === true);
+    operations.push(showsNothing ? { ...operation, effect: 'none' } : operation);
   };
   for (const entry of entries) {
     const { process, type, line } = entry;
@@ -110,12 +134,31 @@ function historyOf(all: readonly Entry[]): History {
   for (const request of open.values()) close(request, null);
   operations.sort((a, b) => a.from - b.from);
   return {
-    operations,
+    operations: initial === undefined ? operations : [...initialWrites(operations, initial), ...operations],
     hasTimes,
     mayHaveBegun: false,
     readsAreLinearizable: true,
     staleMs: STALE_MS,
   };
+}
+
+/** @param operations - In the order of their requests. */
+function initialWrites(operations: readonly Operation[], initial: string): readonly Operation[] {
+  const [given = null, ...more] = new EdnReader(initial).values();
+  const value = more.length > 0 ? initial : given === null || given === '' ? null : textOf(given);
+  const to = (operations[0]?.from ?? 0) - 1;
+  const write = {
+    ...emptyOperation,
+    session: INITIAL,
+    verb: INITIAL,
+    effect: 'write',
+    value,
+    from: to - 1,
+    to,
+  } as const;
+  return value === null
+    ? []
+    : [...new Set(operations.map(({ key }) => key))].map((key) => ({ ...write, key }));
 }
 
 function wrongOrder({ line, process }: Entry, expected: 'request' | 'reply'): ScenarioError {

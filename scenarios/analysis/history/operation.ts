@@ -49,6 +49,14 @@ export interface Operation {
   readonly multi: number;
   /** The znode can vanish without a request: it is ephemeral, a container, or has a time to live. */
   readonly vanishes: boolean;
+  /** It vanishes only when the session that created it has ended. */
+  readonly isEphemeral?: boolean;
+  /** The names that a `children` returned. */
+  readonly children?: readonly string[] | undefined;
+  /** The error, such as `NOTEMPTY`. */
+  readonly result?: string;
+  /** Set if this is not in the history, but follows from that operation. */
+  readonly origin?: Operation;
 }
 
 export interface History {
@@ -92,3 +100,9 @@ export const changes = ({ effect }: Operation): boolean =>
   effect === 'delete' ||
   effect === 'compareAndSet' ||
   effect === 'append';
+
+/** In the order of their requests. */
+export const byRequest = (a: Operation, b: Operation): number => a.from - b.from || a.line - b.line;
+
+/** The verb of the write that gives a register its initial value. It belongs to no session. */
+export const INITIAL = 'initial value';

@@ -163,7 +163,11 @@ function writtenRequest(
     }
     case 'getChildren':
     case 'getChildren2':
-      return { op: 'children', path: request.path };
+      return {
+        op: 'children',
+        path: request.path,
+        ...(body?.type === 'children' && { children: body.children }),
+      };
     case 'sync':
       return 'path' in request ? { op: 'sync', path: request.path } : { op: 'sync' };
     case 'set':
@@ -206,7 +210,7 @@ function writtenPart(
         op: 'create',
         path: path ?? request.path,
         value: shown(data),
-        ...(flags !== 0 && flags !== 2 && { vanishes: true }),
+        ...(flags !== 0 && flags !== 2 && { vanishes: true, ephemeral: flags === 1 || flags === 3 }),
         ...(isSequential && reply === null && { sequential: true }),
       };
     }

@@ -224,7 +224,8 @@ const isEqual = (a: Operation, b: Operation): boolean =>
   a.effect === b.effect &&
   a.value === b.value &&
   a.expected === b.expected &&
-  a.ifVersion === b.ifVersion;
+  a.ifVersion === b.ifVersion &&
+  (a.isEphemeral === true ? a.line === b.line : b.isEphemeral !== true);
 
 /** What was lost is in a chain of its own: it may happen late, or never. */
 function bySession(operations: readonly Operation[]): readonly Int32Array[] {

@@ -66,7 +66,8 @@ export class Writes {
 
   /** @returns Where what a read shows comes from; null if it shows no value. */
   sourceOf(read: Operation): Source | null {
-    if (read.verb === 'exists' && read.effect === 'present') return this.sources.get(PRESENT) ?? BEGINNING;
+    if ((read.verb === 'exists' || read.verb === 'children') && read.effect === 'present')
+      return this.sources.get(PRESENT) ?? BEGINNING;
     if (read.effect !== 'read' && read.effect !== 'absent') return null;
     return this.sources.get(textAfter(read)) ?? BEGINNING;
   }

@@ -1,6 +1,7 @@
 /** One key as a sequential object: what each operation does to it. States are small integers, so that the search can compare them fast. */
 import { countBelow } from './countBelow.ts';
 import type { Operation } from './operation.ts';
+import { isVanishing } from './vanishing.ts';
 
 /** The operation is impossible in this state. */
 export const IMPOSSIBLE = -1;
@@ -15,6 +16,9 @@ const NOT_SHOWN = 2;
 const NEVER_READ = 3;
 
 const ANY_VERSION = -1;
+/** An ephemeral znode has the line of its `create` as its owner, so that the end of a session deletes no other. */
+const NO_OWNER = 0;
+const ANY_OWNER = -1;
 const VERSIONS = 4_294_967_296;
 
 export class ZnodeStates {
@@ -24,7 +28,9 @@ export class ZnodeStates {
   private readonly appended = new Map<number, number>();
   /** The values that operations name, sorted. */
   private named: readonly string[] | undefined;
-  private readonly idOfState = new Map<number, number>();
+  private readonly idOfState = new Map<number | string, number>();
+  private readonly ownerOfState: number[] = [];
+  private readonly hasOwners: boolean;
   private readonly valueOfState: number[] = [];
   private readonly versionOfState: number[] = [];
   private readonly operations: readonly Operation[];
@@ -36,12 +42,15 @@ export class ZnodeStates {
 
   constructor(operations: readonly Operation[], isKnownAtFirst: boolean) {
     this.operations = operations;
+    this.hasOwners = operations.some((operation) => operation.isEphemeral === true && isVanishing(operation));
     this.hasVersions = operations.some(({ version, ifVersion }) => version >= 0 || ifVersion >= 0);
     this.values = operations.map(({ value, effect }) =>
       value === null && (effect === 'write' || effect === 'compareAndSet') ? ABSENT : this.valueId(value),
     );
     this.expected = operations.map(({ expected }) => (expected === null ? ABSENT : this.valueId(expected)));
-    this.first = isKnownAtFirst ? this.stateId(ABSENT, ANY_VERSION) : this.stateId(ANYTHING, ANY_VERSION);
+    this.first = isKnownAtFirst
+      ? this.stateId(ABSENT, ANY_VERSION)
+      : this.stateId(ANYTHING, ANY_VERSION, ANY_OWNER);
   }
 
   /** Whether appending to the value can give what a read showed. */
@@ -59,6 +68,7 @@ export class ZnodeStates {
     const value = this.valueOfState[state] as number;
     const version = this.versionOfState[state] as number;
     const given = this.values[index] as number;
+    const owner = this.ownerOfState[state] as number;
     switch (operation.effect) {
       case 'none':
         return state;
@@ -68,7 +78,7 @@ export class ZnodeStates {
         return value === ABSENT ? IMPOSSIBLE : this.seen(state, operation.version);
       case 'read':
         if (value !== given && value !== ANYTHING && value !== NOT_SHOWN) return IMPOSSIBLE;
-        return this.seen(value === given ? state : this.stateId(given, version), operation.version);
+        return this.seen(value === given ? state : this.stateId(given, version, owner), operation.version);
       case 'otherVersion':
         return value === ABSENT || (version !== ANY_VERSION && version === operation.ifVersion)
           ? IMPOSSIBLE
@@ -76,13 +86,17 @@ export class ZnodeStates {
       case 'otherValue':
         return value === this.expected[index] ? IMPOSSIBLE : state;
       case 'write':
-        return this.stateId(given, ANY_VERSION);
+        return this.stateId(given, ANY_VERSION, owner);
       case 'create':
-        return value === ABSENT || value === ANYTHING ? this.stateId(given, 0) : IMPOSSIBLE;
+        return value === ABSENT || value === ANYTHING
+          ? this.stateId(given, 0, operation.isEphemeral === true ? operation.line : NO_OWNER)
+          : IMPOSSIBLE;
       case 'set':
-        return value === ABSENT ? IMPOSSIBLE : this.set(given, version, operation);
+        return value === ABSENT ? IMPOSSIBLE : this.set(given, version, owner, operation);
       case 'delete':
         if (value === ABSENT || !isAllowed(version, operation.ifVersion)) return IMPOSSIBLE;
+        if (operation.isEphemeral === true && owner !== operation.line && owner !== ANY_OWNER)
+          return IMPOSSIBLE;
         return this.stateId(ABSENT, ANY_VERSION);
       case 'compareAndSet':
         return value === this.expected[index] || value === ANYTHING
@@ -105,11 +119,16 @@ export class ZnodeStates {
     return id;
   }
 
-  private set(given: number, version: number, { ifVersion, version: after }: Operation): number {
+  private set(
+    given: number,
+    version: number,
+    owner: number,
+    { ifVersion, version: after }: Operation,
+  ): number {
     if (!isAllowed(version, ifVersion)) return IMPOSSIBLE;
     const known = version === ANY_VERSION ? ifVersion : version;
     const next = known === ANY_VERSION ? after : known + 1;
-    return after !== ANY_VERSION && after !== next ? IMPOSSIBLE : this.stateId(given, next);
+    return after !== ANY_VERSION && after !== next ? IMPOSSIBLE : this.stateId(given, next, owner);
   }
 
   /** The same state, whose version is known now. */
@@ -118,7 +137,7 @@ export class ZnodeStates {
     if (version === ANY_VERSION || before === version) return state;
     const value = this.valueOfState[state] as number;
     return before === ANY_VERSION
-      ? this.stateId(value === ANYTHING ? NOT_SHOWN : value, version)
+      ? this.stateId(value === ANYTHING ? NOT_SHOWN : value, version, this.ownerOfState[state])
       : IMPOSSIBLE;
   }
 
@@ -132,12 +151,15 @@ export class ZnodeStates {
     return id;
   }
 
-  private stateId(value: number, version: number): number {
-    const key = value * VERSIONS + (this.hasVersions ? version + 1 : 0);
+  private stateId(value: number, version: number, given = NO_OWNER): number {
+    const owner = this.hasOwners ? given : NO_OWNER;
+    const plain = value * VERSIONS + (this.hasVersions ? version + 1 : 0);
+    const key = owner === NO_OWNER ? plain : `${plain} ${owner}`;
     const known = this.idOfState.get(key);
     if (known !== undefined) return known;
     const id = this.valueOfState.length;
     this.valueOfState.push(value);
+    this.ownerOfState.push(owner);
     this.versionOfState.push(this.hasVersions ? version : ANY_VERSION);
     this.idOfState.set(key, id);
     return id;

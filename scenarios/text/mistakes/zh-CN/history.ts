@@ -11,6 +11,8 @@ const parts: Readonly<Record<EdnPart, string>> = {
 
 export const historyInChinese: Translation<typeof historyInEnglish> = {
   'history.empty': () => '历史中至少应有一个客户端操作，实际没有',
+  'history.notRegisters': () => '初始值和失败的 :cas 的含义适用于 Jepsen 的寄存器，而这是 znode 的历史',
+  'history.notOfOperation': (p) => `“${p.op}” 没有 “${p.key}”`,
   'history.badTimes': (p) => `应答早于请求：应不小于 ${p.from}，实际为 ${p.to}`,
   'history.notEdn': (p) =>
     `这不是 EDN：应为${parts[p.expected]}，实际为${p.found === null ? '文件结尾' : `“${p.found}”`}`,

@@ -1,0 +1,42 @@
+/** Znodes that are deleted without a request. For the search, each has a `delete` without a reply, which may or may not happen. */
+import { byRequest, changes, type Operation } from './operation.ts';
+
+/** The last request of each session that the leader has accepted. A read proves nothing: a follower may not know of the expiry yet. */
+export type SignsOfLife = ReadonlyMap<string, Operation>;
+
+export function signsOfLife(operations: readonly Operation[]): SignsOfLife {
+  const signs = new Map<string, Operation>();
+  if (!operations.some(({ isEphemeral }) => isEphemeral)) return signs;
+  for (const operation of operations) {
+    const { outcome, effect, session } = operation;
+    if (outcome === 'failed' ? effect !== 'none' : outcome === 'ok' && changes(operation))
+      signs.set(session, operation);
+  }
+  return signs;
+}
+
+/** @param operations - On one key. An ephemeral znode cannot vanish before the last sign of life of its session. */
+export function withVanishing(operations: readonly Operation[], signs: SignsOfLife): readonly Operation[] {
+  const ends = operations
+    .filter((operation) => operation.vanishes && changes(operation))
+    .map((origin): Operation => {
+      const aliveAt = origin.isEphemeral === true ? signs.get(origin.session)?.from : undefined;
+      const from = Math.max(origin.from, aliveAt ?? origin.from);
+      return {
+        ...origin,
+        effect: 'delete',
+        value: null,
+        ifVersion: -1,
+        version: -1,
+        from,
+        to: Infinity,
+        outcome: 'lost',
+        zxid: 0,
+        origin,
+      };
+    });
+  return ends.length === 0 ? operations : [...operations, ...ends].sort(byRequest);
+}
+
+export const isVanishing = ({ effect, origin }: Operation): boolean =>
+  effect === 'delete' && origin !== undefined;

@@ -21,6 +21,16 @@ export interface ServeOptions extends EnsembleOptions {
   readonly record?: string;
 }
 
+/** Tests may run without a type check. */
+const OPTIONS: readonly string[] = [
+  'servers',
+  'release',
+  'seed',
+  'port',
+  'host',
+  'record',
+] satisfies (keyof ServeOptions)[];
+
 /** An ensemble that serves clients. Each method returns when its effect can be seen. */
 export class Ensemble {
   private readonly server: EnsembleServer;
@@ -124,13 +134,15 @@ const recorderOf = (path: string): Recorder =>
 
 /** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
+  const unknown = Object.keys(options).find((key) => !OPTIONS.includes(key));
+  if (unknown !== undefined) throw new Error(`unknown option "${unknown}" (known: ${OPTIONS.join(', ')})`);
   const { port = 0, host = '127.0.0.1', record } = options;
   const recording = record === undefined ? {} : { recorder: recorderOf(record) };
   try {
     return new Ensemble(await EnsembleServer.start(servingStory(options), { port, host, ...recording }));
   } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
     recording.recorder?.close();
+    if (!(error instanceof ScenarioError)) throw error;
     throw new Error(tellError(error, 'en'), { cause: error });
   }
 }

@@ -23,6 +23,10 @@ export const serveCommand = {
       'accept verbs as HTTP POST requests on this port of 127.0.0.1',
       '在 127.0.0.1 的此端口以 HTTP POST 接收命令',
     ]),
+    controlHost: valued('ADDRESS', '0.0.0.0', [
+      'interface of that port instead, for a container; each client that reaches it controls the ensemble',
+      '改用此接口作为该端口的接口，用于容器；能访问它就能控制集群',
+    ]),
     json: { ...json, text: ['print one JSON object per line', '每行输出一个 JSON 对象'] },
   },
   examples: [

@@ -33,7 +33,10 @@ export async function serve(
   const { stderr } = io;
   const port = numberOf('--port', options.port, 0, PORT_MAX) ?? DEFAULT_PORT;
   const controlAt = numberOf('--control', options.control, 0, PORT_MAX);
-  const host = hostOf(options.host);
+  const host = hostOf('--host', options.host);
+  const controlHost = hostOf('--control-host', options.controlHost);
+  if (options.controlHost !== undefined && controlAt === null)
+    throw new InputError(serveMessage('serve.controlHost'));
   if (file !== undefined && options.story !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: file, other: '--story' } });
   const story = await liveStory(file ?? options.story, options, context);
@@ -45,24 +48,28 @@ export async function serve(
   const server = await listening(
     '--port',
     port,
-    EnsembleServer.start(story, { port, host, onNews, ...recording }).catch((error: unknown) => {
-      const isHost = HOST_ERRORS.includes(systemCode(error) ?? '');
-      throw isHost ? new InputError(serveMessage('serve.host', { host })) : error;
-    }),
+    EnsembleServer.start(story, { port, host, onNews, ...recording }).catch(hostError('--host', host)),
   );
   const answer = answerFor(server, language);
   let control: HttpServer | null = null;
   try {
     if (controlAt !== null) {
       const { openControlPort } = await import('../../live/serve/controlPort.ts');
-      control = await listening('--control', controlAt, openControlPort(controlAt, answer));
+      control = await listening(
+        '--control',
+        controlAt,
+        openControlPort(controlAt, answer, controlHost).catch(hostError('--control-host', controlHost)),
+      );
     }
     const { connectString } = server;
     const controlPort = control === null ? {} : { control: (control.address() as AddressInfo).port };
     const greeting = { connectString, ...controlPort };
     if (controlAt === 0 && options.json !== true)
-      stderr.write(`${context.text(serveMessage('serve.control', { port: controlPort.control ?? 0 }))}\n`);
-    if (!LOOPBACK.test(host)) stderr.write(`${context.text(serveMessage('serve.open', { host }))}\n`);
+      stderr.write(
+        `${context.text(serveMessage('serve.control', { host: controlHost, port: controlPort.control ?? 0 }))}\n`,
+      );
+    for (const open of new Set([host, controlHost].filter((one) => !LOOPBACK.test(one))))
+      stderr.write(`${context.text(serveMessage('serve.open', { host: open }))}\n`);
     const quit = new Promise<void>((end) => control?.once('quit', end));
     await attend(answer, { io, input, isJson: options.json === true, quit, greeting });
   } finally {
@@ -84,9 +91,17 @@ function newsText(news: ServerNews, language: Language): string {
   }
 }
 
-function hostOf(host = '127.0.0.1'): string {
+const hostError =
+  (option: string, host: string) =>
+  (error: unknown): never => {
+    throw HOST_ERRORS.includes(systemCode(error) ?? '')
+      ? new InputError(serveMessage('serve.host', { option, host }))
+      : error;
+  };
+
+function hostOf(option: string, host = '127.0.0.1'): string {
   // Node listens on every address for an empty one.
-  if (host.trim() === '') throw new InputError(serveMessage('serve.host', { host: '""' }));
+  if (host.trim() === '') throw new InputError(serveMessage('serve.host', { option, host: '""' }));
   return host;
 }
 

@@ -9,12 +9,14 @@ const english = {
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}: each server needs a port of its own, and the highest is 65535`
         : `${p.option} ${p.port}: cannot listen there (${p.code})`,
-  'serve.host': (p: { host: string }) => `--host ${p.host}: this machine has no such address`,
+  'serve.controlHost': () => '--control-host needs --control PORT',
+  'serve.host': (p: { option: string; host: string }) =>
+    `${p.option} ${p.host}: this machine has no such address`,
   'serve.expired': (p: { session: string; silentMs: number }) =>
     `session ${p.session} has expired: its client was silent for ${(p.silentMs / 1_000).toFixed(1)} s`,
   'serve.badPacket': (p: { server: number; size: { bytes: number; bytesMax: number } | null }) =>
     `server ${p.server} closes a connection: ${p.size === null ? 'its packet is not a ZooKeeper request' : `its packet has ${p.size.bytes} bytes, and jute.maxbuffer is ${p.size.bytesMax}`}`,
-  'serve.control': (p: { port: number }) => `control port: http://127.0.0.1:${p.port}`,
+  'serve.control': (p: { host: string; port: number }) => `control port: http://${p.host}:${p.port}`,
   'serve.open': (p: { host: string }) =>
     `warning: other machines can connect to ${p.host}; the ensemble trusts every client`,
 };
@@ -26,11 +28,12 @@ const chinese: Translation<typeof english> = {
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}：每个服务器都需要一个端口，而最大的端口是 65535`
         : `${p.option} ${p.port}：无法监听（${p.code}）`,
-  'serve.host': (p) => `--host ${p.host}：本机没有这个地址`,
+  'serve.controlHost': () => '--control-host 需要 --control 端口',
+  'serve.host': (p) => `${p.option} ${p.host}：本机没有这个地址`,
   'serve.expired': (p) => `会话 ${p.session} 已过期：其客户端已静默 ${(p.silentMs / 1_000).toFixed(1)} 秒`,
   'serve.badPacket': (p) =>
     `服务器 ${p.server} 关闭了一个连接：${p.size === null ? '其数据包不是 ZooKeeper 请求' : `其数据包有 ${p.size.bytes} 字节，而 jute.maxbuffer 为 ${p.size.bytesMax}`}`,
-  'serve.control': (p) => `控制端口：http://127.0.0.1:${p.port}`,
+  'serve.control': (p) => `控制端口：http://${p.host}:${p.port}`,
   'serve.open': (p) => `警告：其他机器可以连接 ${p.host}；集群信任所有客户端`,
 };
 

@@ -1,5 +1,5 @@
 /**
- * The verbs over HTTP, for tests in any language: `curl -d 'kill 3' http://127.0.0.1:PORT`. On loopback only. A web page in a browser of this
+ * The verbs over HTTP, for tests in any language: `curl -d 'kill 3' http://127.0.0.1:PORT`. On loopback by default. A web page in a browser of this
  * machine could send requests here, too, so those are refused.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -8,27 +8,27 @@ import { type Answer, isQuit } from './attend.ts';
 const BODY_BYTES_MAX = 10_000;
 
 /** @returns The server, when it listens. It emits `quit` after it has answered that verb. Rejects where the port cannot be used. */
-export function openControlPort(port: number, answer: Answer): Promise<Server> {
+export function openControlPort(port: number, answer: Answer, host = '127.0.0.1'): Promise<Server> {
   const server = createServer((request, response) =>
-    respond(request, response, (line) => {
+    respond(request, response, host, (line) => {
       if (isQuit(line)) response.once('close', () => server.emit('quit'));
       return answer(line);
     }),
   );
   return new Promise((listening, failed) => {
     server.once('error', failed);
-    server.listen({ port, host: '127.0.0.1' }, () => {
+    server.listen({ port, host }, () => {
       server.off('error', failed);
       listening(server);
     });
   });
 }
 
-function respond(request: IncomingMessage, response: ServerResponse, answer: Answer): void {
+function respond(request: IncomingMessage, response: ServerResponse, host: string, answer: Answer): void {
   const say = (status: number, text: string): void => {
     response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
   };
-  if (isFromPage(request)) return say(403, 'error: web pages cannot control this ensemble');
+  if (isFromPage(request, host)) return say(403, 'error: web pages cannot control this ensemble');
   const reply = async (line: string): Promise<void> => {
     const { isOk, text } = await answer(line);
     say(isOk ? 200 : 400, text);
@@ -47,8 +47,11 @@ function respond(request: IncomingMessage, response: ServerResponse, answer: Ans
   });
 }
 
-/** Browsers name the page that a request comes from, and a name for this machine that is not its own gives away DNS rebinding. */
-const isFromPage = ({ headers }: IncomingMessage): boolean =>
+/**
+ * Browsers name the page that a request comes from, and a name for this machine that is not its own gives away DNS rebinding.
+ * On another interface the machine has names that are not known here.
+ */
+const isFromPage = ({ headers }: IncomingMessage, host: string): boolean =>
   headers.origin !== undefined ||
   headers['sec-fetch-site'] !== undefined ||
-  !/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/.test(headers.host ?? '');
+  (host === '127.0.0.1' && !/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/.test(headers.host ?? ''));

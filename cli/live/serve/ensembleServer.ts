@@ -7,10 +7,8 @@ import { Host, type HostNews } from '../../../scenarios/live/host.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { ClientPorts } from './clientPorts.ts';
 import { realClock } from './realClock.ts';
+import { RequestGate } from './requestGate.ts';
 import { arch, homedir, release, totalmem, type, freemem } from 'node:os';
-
-/** A server that is paused answers nothing: its clients can send this much before they must wait. */
-const UNANSWERED_BYTES_MAX = 4_194_304;
 
 /** How a client begins that wants TLS. No request begins so: it would be too long. */
 const TLS_HANDSHAKE = 22;
@@ -92,16 +90,15 @@ export class EnsembleServer {
 
   private accept(socket: Socket, server: number): void {
     const { host } = this;
-    let unansweredBytes = 0;
+    const gate = new RequestGate(socket, (bytes) => {
+      host.catchUp();
+      connection.send(bytes);
+    });
     /** Null once it has sent something other than a four-letter word. */
     let first: Buffer | null = Buffer.alloc(0);
     const connection = host.connect(String(server), {
       opened: () => {},
-      received: (bytes) => {
-        socket.write(bytes);
-        if (unansweredBytes > UNANSWERED_BYTES_MAX) socket.resume();
-        unansweredBytes = 0;
-      },
+      received: (bytes) => gate.reply(bytes),
       // A client may never close its side.
       closed: () => socket.destroySoon(),
     });
@@ -111,22 +108,21 @@ export class EnsembleServer {
     socket.on('close', () => {
       this.clients.delete(socket);
       if (this.isClosed) return;
+      gate.end();
       host.catchUp();
       connection.end();
     });
     socket.on('data', (bytes) => {
-      host.catchUp();
       if (socket.writableEnded) return;
       if (first !== null) {
+        host.catchUp();
         first = Buffer.concat([first, bytes]);
         if (first.length < 4) return;
         const reply = this.replyWithoutSession(first, server);
         if (reply !== null) return void socket.end(reply);
       }
-      connection.send(first ?? bytes);
+      gate.add(first ?? bytes);
       first = null;
-      unansweredBytes += bytes.length;
-      if (unansweredBytes > UNANSWERED_BYTES_MAX) socket.pause();
     });
   }
 

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vite';
+import { defineConfig, type UserConfig } from 'vite';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -7,8 +7,7 @@ const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
  * The entries of the package and of its threads, in few files. Node takes half a second to load the 700 modules that they are made of,
  * and a tenth of that to load these.
  */
-export default defineConfig({
-  root: here('.'),
+const modules: UserConfig = {
   build: {
     ssr: true,
     outDir: here('../dist/bin'),
@@ -24,10 +23,38 @@ export default defineConfig({
         vitest: here('entries/vitest.ts'),
         nodeTest: here('entries/nodeTest.ts'),
         poolWorker: here('search/poolWorker.ts'),
-        programHooks: here('live/programs/programHooks.ts'),
+        codeThread: here('search/code/codeThread.ts'),
       },
       // V8 takes a `const` of a module for a constant, and reads a `var` each time.
       output: { topLevelVar: false, entryFileNames: '[name].js', chunkFileNames: '[name].[hash].js' },
     },
   },
-});
+};
+
+/** `zablab/serve` for test runners with a loader of their own, such as jest, which cannot `require` a module. */
+const commonJs: UserConfig = {
+  ssr: { noExternal: true },
+  build: {
+    ssr: true,
+    outDir: here('../dist/bin'),
+    emptyOutDir: false,
+    target: 'node20',
+    minify: false,
+    license: { fileName: 'serve.licenses.md' },
+    rolldownOptions: {
+      input: here('entries/serve.ts'),
+      output: {
+        format: 'cjs',
+        strict: true,
+        topLevelVar: false,
+        codeSplitting: false,
+        entryFileNames: 'serve.cjs',
+      },
+    },
+  },
+};
+
+export default defineConfig(({ mode }) => ({
+  root: here('.'),
+  ...(mode === 'commonjs' ? commonJs : modules),
+}));

@@ -10,6 +10,7 @@ import { commandFor, type FileKind, fileKinds } from '../files/fileKinds.ts';
 import type { Io } from '../terminal/io.ts';
 import { tell } from '../terminal/language/message.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
+import { withoutPassword, withoutPasswords } from '../terminal/passwords.ts';
 
 /**
  * @param argv - The arguments after `zablab`.
@@ -81,17 +82,24 @@ async function unknownCommand(word: string, { io }: Context): Promise<InputError
 function printError(error: unknown, argv: readonly string[], language: Language, io: Io): number {
   const line = inputErrorLine(error, language);
   if (line !== null) {
-    io.stderr.write(`${oneLine(line)}\n`);
+    io.stderr.write(`${oneLine(withoutPasswords(line, argv))}\n`);
     return EXIT.wrongInput;
   }
   const cause = error instanceof InternalError ? error.cause : error;
-  const what = cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
-  const command = shellWords(['zablab', ...(error instanceof InternalError ? error.argv : argv)]);
+  const what = withoutPasswords(
+    cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause),
+    argv,
+  );
+  const command = shellWords([
+    'zablab',
+    ...(error instanceof InternalError ? error.argv : argv).map(withoutPassword),
+  ]);
   io.stderr.write(`zablab: ${oneLine(tell({ id: 'fault.ours', params: { what } }, language))}\n`);
   io.stderr.write(
     `zablab: ${oneLine(tell({ id: 'fault.reproduce', params: { command, version: ownVersion() } }, language))}\n`,
   );
   const isDebugging = (io.env['ZABLAB_DEBUG'] ?? '') !== '';
-  if (isDebugging && cause instanceof Error) io.stderr.write(`${cause.stack ?? ''}\n`);
+  if (isDebugging && cause instanceof Error)
+    io.stderr.write(`${withoutPasswords(cause.stack ?? '', argv)}\n`);
   return EXIT.internalError;
 }

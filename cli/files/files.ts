@@ -159,6 +159,8 @@ class OutputFile {
   /** @param position - Offset in the file; null appends. @throws InputError, for example if the disk is full. */
   write(content: string | Uint8Array, position: number | null = null): void {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+    // The number of a closed file may belong to another one.
+    if (!this.isOpen) return;
     this.tried(() => {
       for (let done = 0; done < bytes.length; ) {
         const at = position === null ? null : position + done;

@@ -1,8 +1,8 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
 import { performance } from 'node:perf_hooks';
-import { InputError } from '../terminal/errors.ts';
+import { STUCK } from '../../scenarios/search/subject.ts';
 import { type ChunkResult, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
-import type { SubjectOptions } from './subjects.ts';
+import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
 import { type FailureGroup, type Summary, SummaryBuilder } from './summary.ts';
 
@@ -36,6 +36,8 @@ export interface CampaignResult {
   /** CPU time of all threads, in milliseconds; null: runs were done elsewhere, or before. */
   readonly cpuMs: number | null;
   readonly isInterrupted: boolean;
+  /** Runs between those that were done are missing, so no other campaign has its digest. */
+  readonly hasGaps: boolean;
   readonly fault: WorkerError | null;
 }
 
@@ -63,10 +65,6 @@ export async function campaign(
   }
 }
 
-/** @returns The error that ended a run in a thread, as this thread would have thrown it. */
-export const errorOf = ({ problem, name, message, stack }: WorkerError): Error =>
-  problem === undefined ? Object.assign(new Error(message), { name, stack }) : new InputError(problem);
-
 class CampaignRun {
   private readonly setting: Campaign;
   private readonly pool: WorkerPool;
@@ -85,6 +83,7 @@ class CampaignRun {
   private fault: WorkerError | null = null;
   private isInterrupted = false;
   private hasEnded = false;
+  private hasGaps = false;
 
   constructor(setting: Campaign, pool: WorkerPool, listeners: CampaignListeners) {
     this.setting = setting;
@@ -97,7 +96,9 @@ class CampaignRun {
   async play(): Promise<CampaignResult> {
     for (;;) {
       while (this.isWanted() && this.underWay.size < this.pool.workers * (1 + WAITING)) this.sendChunk();
-      if (this.underWay.size === 0) break;
+      if (this.underWay.size === 0 || this.hasEnded) break;
+      if (this.isInterrupted || this.fault !== null || this.elapsedMs() >= this.setting.forMs)
+        this.pool.withdraw?.();
       if (this.isInterrupted) {
         await Promise.race([Promise.all(this.underWay), later(STOP_TIMEOUT_MS)]);
         break;
@@ -106,13 +107,14 @@ class CampaignRun {
     }
     // After an interruption some chunks may be missing; those after them are still counted.
     for (const chunk of [...this.finished.values()].sort((a, b) => a.from - b.from)) this.count(chunk);
-    const { fault, isInterrupted } = this;
+    const { fault, isInterrupted, hasGaps } = this;
     const { user, system } = process.cpuUsage(this.cpuBefore);
     return {
       summary: this.builder.summary(),
       elapsedMs: this.elapsedMs(),
       cpuMs: (user + system) / 1_000,
       isInterrupted,
+      hasGaps,
       fault,
     };
   }
@@ -137,7 +139,8 @@ class CampaignRun {
     const { first, runs, forMs } = this.setting;
     this.checkInterruption();
     if (this.isInterrupted || this.fault !== null || this.hasEnded) return false;
-    return this.next < first + runs && this.elapsedMs() < forMs;
+    // However short the time is, there is a first chunk.
+    return this.next < first + runs && (this.next === first || this.elapsedMs() < forMs);
   }
 
   private sendChunk(): void {
@@ -169,10 +172,13 @@ class CampaignRun {
 
   private count(chunk: ChunkResult): void {
     this.finished.delete(chunk.from);
-    this.counted = chunk.from + chunk.runs;
     if (this.hasEnded) return;
+    this.hasGaps ||= chunk.runs > 0 && chunk.from !== this.counted;
+    if (chunk.runs > 0) this.counted = chunk.from + chunk.runs;
     this.fault ??= chunk.fault;
-    this.hasEnded = this.setting.endsAtFailure === true && chunk.failures.length > 0;
+    this.hasEnded = chunk.failures.some(
+      ({ failure }) => this.setting.endsAtFailure === true || failure.property === STUCK,
+    );
     if (this.hasEnded) requestStop(this.stop);
     for (const group of this.builder.add(chunk)) this.listeners.onBroken(group);
   }

@@ -24,7 +24,9 @@ import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import type { Exhibit, Subject } from '../../scenarios/search/subject.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
+import { wordsOf } from '../files/changes.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../files/link.ts';
+import { savedStory } from '../live/programs/programStory.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import type { FailureGroup } from './summary.ts';
 
@@ -77,10 +79,11 @@ export async function failureReport(
   const resolved = resolveScenario(exhibit.story);
   const capsule = capsuleOfExhibit(exhibit);
   const name = fileName(setting, group);
-  const path = kept.folder.keep(name, Buffer.from(writeCapsule(capsule)));
+  const path = kept.folder.keep(name, writeCapsule(capsule));
   const link = pageLink(kept.page, [['run', capsuleToLink(capsule)]]);
   const program = exhibit.story.recorded === undefined ? null : setting.file;
-  const faults = program === null ? null : kept.folder.keep(name, Buffer.from(writeStory(story)), '.yaml');
+  const faults = program === null ? null : kept.folder.keep(name, writeStory(savedStory(story)), '.yaml');
+  const until = 'changes' in setting.options ? setting.options.changes.until : undefined;
   return {
     group,
     seed,
@@ -97,7 +100,9 @@ export async function failureReport(
     again: shellWords(['zablab', 'fuzz', ...setting.drawOptions, '--only', String(first.index)]),
     replay: shellWords(['zablab', 'replay', path]),
     rerun:
-      program === null || faults === null ? null : shellWords(['zablab', 'run', program, '--story', faults]),
+      program === null || faults === null
+        ? null
+        : shellWords(['zablab', 'run', program, '--story', faults, ...wordsOf({ until })]),
     link: link.length > LINK_CHARACTERS_MAX ? null : link,
     linkCharacters: link.length,
   };
@@ -119,5 +124,8 @@ function fileName(
     (word) => word !== undefined,
   );
   const subject = profile ?? basename(file ?? '', extname(file ?? ''));
-  return [subject, ...asked, seed, String(first.index), property].map(fileWord).join('-');
+  return [subject, ...asked, seed, String(first.index), property].map(fileWord).join('-').slice(0, NAME_MAX);
 }
+
+/** File systems allow 255 bytes. */
+const NAME_MAX = 200;

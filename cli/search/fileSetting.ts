@@ -4,30 +4,48 @@ import { applySettings, resolveScenario, type Scenario } from '../../scenarios/i
 import { type Changes, forGeneratedStory, keyAndValue, settingsOf, wordsOf } from '../files/changes.ts';
 import { refuseServers } from '../files/prepareRun.ts';
 import { type Input, storyIn } from '../files/storySource.ts';
-import { programStory } from '../live/programs/programStory.ts';
+import type { Place } from '../files/files.ts';
+import { programStory, untilOf } from '../live/programs/programStory.ts';
 import { InputError } from '../terminal/errors.ts';
 import { bugOf, type CampaignOptions, type FuzzSetting, limitsOf } from './fuzzOptions.ts';
-import { codeOptions } from './subjects.ts';
+import { OwnCode } from './code/ownCode.ts';
+import type { SubjectOptions } from './subjectOptions.ts';
 
 /** @throws An input error about the file, or about the first wrong option. */
-export function fileSetting(input: Input, options: CampaignOptions): FuzzSetting {
+export async function fileSetting(
+  input: Input,
+  options: CampaignOptions,
+  place: Place,
+): Promise<FuzzSetting> {
   const typed = forGeneratedStory(options);
-  const other = (['profile', 'search'] as const).find((name) => typed[name] !== undefined);
+  const other = (['profile', 'search', input.kind === 'program' ? 'full' : 'until'] as const).find(
+    (name) => typed[name] !== undefined,
+  );
   if (other !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: input.shown, other: `--${other}` } });
   refuseServers(input.kind, typed);
   const bug = typed.bug === undefined ? null : bugOf(typed.bug);
   const limits = limitsOf(typed);
-  const { servers, release, bugs, set = [] } = typed;
+  const { servers, release, bugs, until, set = [] } = typed;
+  untilOf(until);
   if (bug !== null && set.some((setting) => keyAndValue(setting)[0] === 'variants'))
     throw new InputError({ id: 'wrong.together', params: { one: '--bug', other: '--set variants' } });
   const ofBug = bug === null || bug.variants.length === 0 ? [] : [`variants=${bug.variants.join(',')}`];
-  const changes: Changes = { servers, bugs, release: release ?? bug?.release, set: [...set, ...ofBug] };
+  const changes: Changes = {
+    servers,
+    bugs,
+    until,
+    release: release ?? bug?.release,
+    set: [...set, ...ofBug],
+  };
   const story = input.kind === 'program' ? null : applySettings(ownStory(input), settingsOf(changes));
   const { ensemble } = resolveScenario(story ?? programStory(changes)).run;
   return {
     ...limits,
-    options: story !== null ? { story } : codeOptions({ shown: input.shown, path: pathOf(input) }, changes),
+    options:
+      story === null
+        ? await codeOptions(input, changes, place)
+        : { story, ...(typed.full === true && { isFull: true }) },
     profile: null,
     file: input.shown,
     story,
@@ -40,12 +58,16 @@ export function fileSetting(input: Input, options: CampaignOptions): FuzzSetting
     drawOptions: [
       input.shown,
       ...(bug === null ? [] : ['--bug', bug.name]),
-      ...wordsOf({ servers, release, bugs, set, seed: limits.seed }),
+      ...(typed.full === true ? ['--full'] : []),
+      ...wordsOf({ servers, release, bugs, until, set, seed: limits.seed }),
     ],
   };
 }
 
-const pathOf = (input: Input): string => ('path' in input ? input.path : input.shown);
+async function codeOptions(input: Input, changes: Changes, place: Place): Promise<SubjectOptions> {
+  const code = { shown: input.shown, path: 'path' in input ? input.path : input.shown };
+  return { code, hash: (await OwnCode.open(code, place)).bundle.hash, changes };
+}
 
 /** A `zoo.cfg` has no steps: its servers only start. */
 function ownStory(input: Input): Scenario {

@@ -1,11 +1,13 @@
-/** A campaign in this thread that ends at its first failure: for `run --fuzz`, `check` and invariants in tests. */
+/** A campaign from this thread that ends at its first failure: for `run --fuzz`, `check` and invariants in tests. */
 import { type Failure, seedOfCase } from '../../scenarios/index.ts';
 import type { Drawn, Subject } from '../../scenarios/search/subject.ts';
-import { type Campaign, campaign, errorOf } from './campaign.ts';
+import { type Campaign, campaign } from './campaign.ts';
+import { errorOf } from './fuzzTask.ts';
 import { poolOfThisThread } from './pool.ts';
 import { SHRINK_ATTEMPTS_MAX } from './shortenFailures.ts';
+import type { Summary } from './summary.ts';
 
-export interface FirstFailure {
+interface FirstFailure {
   /** From 1. */
   readonly run: number;
   readonly drawn: Drawn;
@@ -17,27 +19,40 @@ interface Listeners {
   readonly isInterrupted?: () => boolean;
 }
 
+interface Searched {
+  /** Up to the failure, if there is one. */
+  readonly runs: number;
+  readonly summary: Summary;
+  readonly found: FirstFailure | null;
+  readonly isInterrupted: boolean;
+}
+
 /** @throws What a run throws. */
 export async function firstFailure(
   subject: Subject,
-  limits: Pick<Campaign, 'seed' | 'runs' | 'forMs'>,
+  {
+    first = 1,
+    workers = 1,
+    ...limits
+  }: Pick<Campaign, 'seed' | 'runs' | 'forMs'> & { first?: number; workers?: number },
   { onProgress = () => {}, isInterrupted = () => false }: Listeners = {},
-): Promise<{ readonly runs: number; readonly found: FirstFailure | null; readonly isInterrupted: boolean }> {
-  const pool = poolOfThisThread(subject);
-  const done = await campaign({ ...limits, options: null, first: 1, endsAtFailure: true }, pool, {
+): Promise<Searched> {
+  const pool = poolOfThisThread(() => subject, workers);
+  const done = await campaign({ ...limits, options: null, first, endsAtFailure: true }, pool, {
     onProgress: ({ runs }) => onProgress(runs),
     onBroken: () => {},
     isInterrupted,
   });
   await pool.stop();
-  const first = done.summary.groups[0]?.first;
-  if (first === undefined) {
-    if (done.fault !== null) throw errorOf(done.fault);
-    return { runs: done.summary.runs, found: null, isInterrupted: done.isInterrupted };
-  }
-  const { index: run, failure } = first;
+  const { summary } = done;
+  const failed = summary.groups[0]?.first;
+  if (done.fault !== null && done.fault.index < (failed?.index ?? Number.POSITIVE_INFINITY))
+    throw errorOf(done.fault);
+  if (failed === undefined)
+    return { runs: summary.runs, summary, found: null, isInterrupted: done.isInterrupted };
+  const { index: run, failure } = failed;
   const drawn = subject.draw(seedOfCase(limits.seed, run));
-  return { runs: run, found: { run, drawn, failure }, isInterrupted: false };
+  return { runs: run - first + 1, summary, found: { run, drawn, failure }, isInterrupted: false };
 }
 
 /** @returns The run with the shortest story that fails in the same way. */
@@ -45,10 +60,12 @@ export async function shortened(
   subject: Subject,
   { drawn, failure }: FirstFailure,
   onSteps: (steps: number) => void = () => {},
+  isOver: () => boolean = () => false,
 ): Promise<Drawn> {
   const options = {
     attemptsMax: SHRINK_ATTEMPTS_MAX,
     onProgress: ({ steps }: { steps: number }) => onSteps(steps),
+    isOver,
   };
   const shrunk = await subject.shrink(drawn, failure.property, options);
   return shrunk === null ? drawn : { ...drawn, story: shrunk.story };

@@ -1,12 +1,13 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import { properties } from '../../model/index.ts';
 import { type Message, seedOfCase, type Shrunk } from '../../scenarios/index.ts';
-import type { Outcome, Subject } from '../../scenarios/search/subject.ts';
-import { InputError } from '../terminal/errors.ts';
+import { type Outcome, STUCK, type Subject } from '../../scenarios/search/subject.ts';
+import { inputErrorLine } from '../terminal/errors.ts';
 import {
   type ChunkResult,
   type ChunkTask,
   type FoundFailure,
+  Interruption,
   isStopped,
   type ShrinkTask,
   type WorkerError,
@@ -23,11 +24,13 @@ interface Counts {
   readonly digests: string[];
   recoverable: number;
   slowestMs: number;
-  readonly unrecoverable: Map<string, { readonly because: Message; runs: number }>;
+  readonly unrecoverable: Map<string, { readonly because: Message; readonly first: number; runs: number }>;
   cutShort: number;
   readonly reached: Record<string, number>;
   readonly exercised: Record<string, number>;
   requests: number;
+  faults: number;
+  runsWithFaults: number;
   readonly failures: FoundFailure[];
 }
 
@@ -46,16 +49,20 @@ export async function runChunk(
     reached: {},
     exercised: {},
     requests: 0,
+    faults: 0,
+    runsWithFaults: 0,
     failures: [],
   };
   let fault: WorkerError | null = null;
+  // Its error is reported with the first run, if there is one.
+  Promise.resolve(given).catch(() => {});
   for (let index = task.from; index < task.from + task.count; index++) {
-    if (isStopped(task.stop)) break;
+    if (isStopped(task.stop) || counts.failures.at(-1)?.failure.property === STUCK) break;
     try {
       const subject = await given;
       count(counts, index, await subject.play(subject.draw(seedOfCase(task.campaign, index))));
     } catch (error) {
-      fault = faultOf(index, error);
+      if (!(error instanceof Interruption)) fault = faultOf(index, error);
       break;
     }
   }
@@ -83,6 +90,8 @@ function count(counts: Counts, index: number, outcome: Outcome): void {
   const { failure, isCutShort, convergence: verdict } = outcome;
   counts.events += outcome.events;
   counts.requests += outcome.requests;
+  counts.faults += outcome.faults;
+  if (outcome.faults > 0) counts.runsWithFaults++;
   counts.digests.push(outcome.digest);
   if (failure !== null) counts.failures.push({ index, failure });
   if (isCutShort) counts.cutShort++;
@@ -93,18 +102,21 @@ function count(counts: Counts, index: number, outcome: Outcome): void {
   if (verdict?.kind === 'recoverable') {
     counts.recoverable++;
     counts.slowestMs = Math.max(counts.slowestMs, verdict.tookMs);
-  } else if (verdict?.kind === 'unrecoverable') countUnrecoverable(counts, verdict.because);
+  } else if (verdict?.kind === 'unrecoverable') countUnrecoverable(counts, verdict.because, index);
 }
 
-function countUnrecoverable({ unrecoverable }: Counts, because: Message): void {
+function countUnrecoverable({ unrecoverable }: Counts, because: Message, first: number): void {
   const key = JSON.stringify(because);
   const known = unrecoverable.get(key);
-  if (known === undefined) unrecoverable.set(key, { because, runs: 1 });
+  if (known === undefined) unrecoverable.set(key, { because, first, runs: 1 });
   else known.runs++;
 }
 
-function faultOf(index: number, error: unknown): WorkerError {
+export function faultOf(index: number, error: unknown): WorkerError {
   if (!(error instanceof Error)) return { index, name: 'Error', message: String(error), stack: '' };
-  const problem = error instanceof InputError ? { problem: error.problem } : {};
+  const [en, zh] = (['en', 'zh-CN'] as const).map((language) =>
+    inputErrorLine(error, language)?.replace(/^zablab: /, ''),
+  );
+  const problem = en === undefined || zh === undefined ? {} : { problem: { en, 'zh-CN': zh } };
   return { index, name: error.name, message: error.message, stack: error.stack ?? '', ...problem };
 }

@@ -26,13 +26,21 @@ import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from '../files/changes.ts';
-import type { SubjectOptions } from './subjects.ts';
-import { partOf, shardOf, WHOLE } from './shard.ts';
+import type { SubjectOptions } from './subjectOptions.ts';
+import { partOf, type Shard, shardOf, WHOLE } from './shard.ts';
 
 /** The options that determine a campaign, as typed. */
 export type CampaignOptions = Changes & {
   readonly [Key in 'profile' | 'runs' | 'for' | 'only' | 'shard' | 'workers' | 'bug' | 'search']?: string;
 } & { readonly full?: boolean };
+
+/** The runs that all shards of a campaign are to do together. */
+export interface Plan {
+  readonly from: number;
+  /** Null: as many as fit into a time. */
+  readonly runs: number | null;
+  readonly shard: Shard;
+}
 
 export interface FuzzSetting {
   readonly options: SubjectOptions;
@@ -55,12 +63,13 @@ export interface FuzzSetting {
   /** Wall time in milliseconds; Infinity: no limit. */
   readonly forMs: number;
   readonly workers: number;
+  readonly plan: Plan;
   /** The words after `zablab fuzz` that determine the runs, with the seed. */
   readonly drawOptions: readonly string[];
 }
 
 const DEFAULT_RUNS = 1_000;
-const RUNS_MAX = 1_000_000_000;
+export const RUNS_MAX = 1_000_000_000;
 /** The limit of `FuzzOptions`. */
 const SERVERS_MAX = 9;
 export const WORKERS_MAX = 256;
@@ -81,6 +90,9 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
       id: 'wrong.together',
       params: { one: `--profile ${profile}`, other: '--search' },
     });
+  if (typed.until !== undefined) throw new InputError({ id: 'wrong.untilOfPrograms', params: {} });
+  if (typed.full === true && profile === 'clients')
+    throw new InputError({ id: 'wrong.together', params: { one: '--profile clients', other: '--full' } });
   const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
   const limits = limitsOf(typed);
@@ -98,6 +110,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     ...(typed.search === undefined ? {} : { search: searchOf(typed.search) }),
     // A single run is repeated to look at it: it may have failed late, in a campaign of whole runs.
     ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
+    ...(typed.full === true && profile === 'all' && { isFull: true }),
   };
   return {
     ...limits,
@@ -118,7 +131,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
 /** Which runs are done, and by how many threads. @throws InputError about the first wrong option. */
 export function limitsOf(
   typed: CampaignOptions,
-): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'> {
+): Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers' | 'plan'> {
   const seed = seedOf(typed.seed);
   const limits = runLimitsOf(typed);
   const workers = numberOf('--workers', typed.workers, 1, WORKERS_MAX) ?? defaultWorkers();
@@ -172,22 +185,28 @@ function seedOf(word = '1'): string {
   throw new InputError({ id: 'wrong.campaignSeed', params: { found, max: SEED_CHARACTERS_MAX } });
 }
 
-function runLimitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'first' | 'runs' | 'forMs'> {
+function runLimitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'first' | 'runs' | 'forMs' | 'plan'> {
   const given = (['runs', 'for', 'only', 'shard'] as const).filter((option) => typed[option] !== undefined);
   const [one, other] = given;
   if (one !== undefined && other !== undefined && !(other === 'shard' && one !== 'only'))
     throw new InputError({ id: 'wrong.together', params: { one: `--${one}`, other: `--${other}` } });
   const only = numberOf('--only', typed.only, 0, RUNS_MAX);
-  if (only !== null) return { first: only, runs: 1, forMs: Number.POSITIVE_INFINITY };
+  if (only !== null)
+    return {
+      first: only,
+      runs: 1,
+      forMs: Number.POSITIVE_INFINITY,
+      plan: { from: only, runs: 1, shard: WHOLE },
+    };
   const shard = typed.shard === undefined ? WHOLE : shardOf(typed.shard);
   if (typed.for !== undefined) {
     const forMs = wallTime(typed.for);
     if (forMs === null) throw new InputError({ id: 'wrong.wallTime', params: { word: typed.for } });
     const { first } = partOf(RUNS_MAX, shard);
-    return { first, runs: Number.POSITIVE_INFINITY, forMs };
+    return { first, runs: Number.POSITIVE_INFINITY, forMs, plan: { from: 0, runs: null, shard } };
   }
   const runs = numberOf('--runs', typed.runs, shard.count, RUNS_MAX) ?? DEFAULT_RUNS;
-  return { ...partOf(runs, shard), forMs: Number.POSITIVE_INFINITY };
+  return { ...partOf(runs, shard), forMs: Number.POSITIVE_INFINITY, plan: { from: 0, runs, shard } };
 }
 
 /** @throws An input error about a value of `--set`, before a thread meets it. */

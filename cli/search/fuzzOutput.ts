@@ -10,6 +10,7 @@ import {
   type Swarm,
   writeSteps,
 } from '../../scenarios/index.ts';
+import { STUCK } from '../../scenarios/search/subject.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
 import { explanationLines } from '../output/explanationOutput.ts';
@@ -22,7 +23,7 @@ import type { Paint } from '../terminal/paint.ts';
 import { fullName } from '../output/propertyText.ts';
 import { knownBugTexts, openBugsFixedTexts } from '../output/releaseText.ts';
 import { heldTexts } from '../output/verdicts.ts';
-import { verdictsOf } from './summary.ts';
+import { hasChecked, verdictsOf } from './summary.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 
@@ -82,18 +83,20 @@ export function failureLines(
 ): readonly string[] {
   const { group, swarm, program, answer, stepsDrawn, shrunk, explanation, again, replay, rerun, link } =
     report;
+  const isStuck = group.property === STUCK;
   const isOfProgram = group.first.failure.own === true;
   const params = {
     property: oneLine(isOfProgram ? (group.first.failure.message ?? '') : fullName(group.property, context)),
     isOfProgram,
     runs: group.runs,
     first: group.first.index,
+    seed: report.story.seed ?? report.seed,
     others: group.others,
   };
   const heading = `${NO} ${context.text({ id: 'fuzz.group', params })}`;
   const shrunkText =
     shrunk === null
-      ? context.text({ id: 'fuzz.notShrunk', params: { why: report.why } })
+      ? context.text({ id: 'fuzz.notShrunk', params: { why: isStuck ? 'stuck' : report.why } })
       : context.text({
           id: 'fuzz.shrunkTo',
           params: {
@@ -121,8 +124,7 @@ export function failureLines(
       paint,
     ),
     ...(shrunk === null ? [] : stepsOf(report.story)),
-    '',
-    ...explanationLines(explanation, columns, context, paint),
+    ...(isStuck ? [] : ['', ...explanationLines(explanation, columns, context, paint)]),
     '',
     ...commandLines(
       [
@@ -166,15 +168,16 @@ export function commandLines(
 }
 
 export function summaryLines(
-  { summary, elapsedMs, cpuMs, isInterrupted }: CampaignResult,
+  { summary, elapsedMs, cpuMs, isInterrupted, hasGaps }: CampaignResult,
   { isDetailed, isOfModel }: { readonly isDetailed: boolean; readonly isOfModel: boolean },
   columns: number,
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { runs, events, groups, digest } = summary;
+  const { groups, digest, reused } = summary;
+  const [runs, events] = [summary.runs - reused.runs, summary.events - reused.events];
   const interrupted = isInterrupted
-    ? [paint.yellow(context.text({ id: 'fuzz.interrupted', params: { runs } }))]
+    ? [paint.yellow(context.text({ id: 'fuzz.interrupted', params: summary }))]
     : [];
   const elapsed = unbroken(moment(elapsedMs * 1_000, 1));
   const size = context.text({
@@ -187,19 +190,26 @@ export function summaryLines(
   const broken = context.text({ id: 'fuzz.brokenProperties', params: { broken: groups.length } });
   const results = [
     ...(groups.length === 0 ? [] : [paint.red(`${NO} ${broken}`)]),
-    ...heldTexts(verdicts, isDetailed, context, paint),
+    ...(hasChecked(summary)
+      ? heldTexts(verdicts, isDetailed, context, paint)
+      : [paint.yellow(context.text({ id: 'fuzz.unchecked', params: summary }))]),
   ];
   const requests = summary.requests === 0 ? [] : [context.text({ id: 'fuzz.requests', params: summary })];
   // Runs of programs and invariants have no second part.
   const hasRecovery =
     summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
-    (isOfModel && summary.requests === 0);
+    (isOfModel && summary.requests === 0 && summary.runs > 0);
+  const sizes = [
+    ...(runs > 0 || reused.runs === 0 ? [size] : []),
+    ...(reused.runs > 0 ? [context.text({ id: 'fuzz.reused', params: reused })] : []),
+    ...(summary.runs > 0 ? [context.text({ id: 'program.faultsOfRuns', params: summary })] : []),
+  ];
   return [
     '',
     ...interrupted,
     ...table(
       [
-        [label('fuzz.runs', context), [size, ...requests, ...perCpuMinute]],
+        [label('fuzz.runs', context), [...sizes, ...requests, ...perCpuMinute]],
         [label('fuzz.verdicts', context), hasRecovery ? verdictTexts(summary, isDetailed, context) : []],
         [
           label('fuzz.probes', context),
@@ -209,7 +219,7 @@ export function summaryLines(
         ],
         [label('fuzz.properties', context), results],
         // Not printed for an interrupted campaign, whose next run would do a different number of runs.
-        [label('fuzz.digest', context), isInterrupted ? [] : [digest]],
+        [label('fuzz.digest', context), isInterrupted || hasGaps || summary.runs === 0 ? [] : [digest]],
       ],
       columns,
       paint,
@@ -232,8 +242,8 @@ function verdictTexts(
   const slowest = unbroken(moment(slowestMs * 1_000, 1));
   return [
     `${NEUTRAL} ${context.text({ id: 'fuzz.recoverable', params: { runs: recoverable, slowest } })}`,
-    ...listed.map(({ because, runs }) => {
-      const params = { runs, because: say(because, context.language) };
+    ...listed.map(({ because, runs, first = null }) => {
+      const params = { runs, first, because: say(because, context.language) };
       return `${NEUTRAL} ${context.text({ id: 'fuzz.unrecoverable', params })}`;
     }),
     ...(others === 0

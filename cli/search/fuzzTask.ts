@@ -1,8 +1,9 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
 import type { Failure, Message } from '../../scenarios/index.ts';
 import type { Drawn } from '../../scenarios/search/subject.ts';
+import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
-import type { SubjectOptions } from './subjects.ts';
+import type { SubjectOptions } from './subjectOptions.ts';
 
 /** Consecutive runs of a campaign. */
 export interface ChunkTask {
@@ -27,6 +28,8 @@ export interface FoundFailure {
 export interface Unrecoverable {
   readonly because: Message;
   readonly runs: number;
+  /** Number of the first of them. Results of format 1 lack it. */
+  readonly first?: number;
 }
 
 /** An error in a thread. */
@@ -35,8 +38,17 @@ export interface WorkerError {
   readonly name: string;
   readonly message: string;
   readonly stack: string;
-  /** If the input is wrong, such as a program that uses a timer. */
+  /** If the input is wrong, such as a program that reads a file. */
   readonly problem?: CliMessage;
+}
+
+/** @returns The error that ended a run in a thread, as this thread would have thrown it. */
+export const errorOf = ({ problem, name, message, stack }: WorkerError): Error =>
+  problem === undefined ? Object.assign(new Error(message), { name, stack }) : new InputError(problem);
+
+/** A run was ended from outside, and has no result. */
+export class Interruption extends Error {
+  override readonly name = 'Interruption';
 }
 
 export interface ChunkResult {
@@ -58,6 +70,11 @@ export interface ChunkResult {
   readonly exercised?: Readonly<Record<string, number>>;
   /** Of programs. */
   readonly requests?: number;
+  /** How many faults happened, and in how many runs. Results of format 1 lack them. */
+  readonly faults?: number;
+  readonly runsWithFaults?: number;
+  /** It was read from a file of results, and not run now. */
+  readonly isReused?: true;
   readonly failures: readonly FoundFailure[];
   readonly fault: WorkerError | null;
 }
@@ -101,3 +118,18 @@ export function readProgress(sharedProgress: Int32Array): ShrinkProgress | null 
   const [attempts = 0, steps = 0, events = 0] = [0, 1, 2].map((index) => Atomics.load(sharedProgress, index));
   return attempts === 0 ? null : { attempts, steps, events };
 }
+
+/** The result of a chunk of which no run was done. */
+export const emptyChunk = (from: number): ChunkResult => ({
+  from,
+  runs: 0,
+  events: 0,
+  digests: [],
+  recoverable: 0,
+  slowestMs: 0,
+  unrecoverable: [],
+  cutShort: 0,
+  reached: {},
+  failures: [],
+  fault: null,
+});

@@ -3,9 +3,7 @@ import type { Shrunk } from '../../scenarios/index.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
 import { runChunk as runOf, shrinkFailure } from './fuzzChunk.ts';
 import type { ChunkResult, ChunkTask, ShrinkTask } from './fuzzTask.ts';
-import { silentConsole, subjectOf } from './subjects.ts';
-
-globalThis.console = silentConsole();
+import { subjectOf } from './subjects.ts';
 
 export function runChunk(task: ChunkTask): Promise<ChunkResult> {
   if (task.options === null) throw new TypeError('a task for a thread names its subject');

@@ -1,50 +1,18 @@
-/**
- * The results of campaigns as lines of JSON that are only appended. A campaign that was interrupted continues after the last of them,
- * and files of several machines can be concatenated.
- */
+/** The file to which a campaign appends its results. A campaign that was interrupted continues after those that are there. */
 import { createHash } from 'node:crypto';
-import { appendFileSync, closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
+import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { ownVersion } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
-import type { FuzzSetting } from './fuzzOptions.ts';
-import { writeError } from '../files/writeError.ts';
+import { ownBuild } from './build.ts';
 import type { FailureReport } from './failureReport.ts';
-import type { ChunkResult } from './fuzzTask.ts';
+import type { FuzzSetting } from './fuzzOptions.ts';
+import type { ChunkResult, ChunkTask } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
-
-export interface CampaignLine {
-  readonly type: 'campaign';
-  /** Names the campaign in the other lines. */
-  readonly campaign: string;
-  readonly zablab: string;
-  /** The options that determine its runs. */
-  readonly options: readonly string[];
-}
-
-export interface ChunkLine extends ChunkResult {
-  readonly type: 'chunk';
-  readonly campaign: string;
-  /** When it was done, in UTC. */
-  readonly at: string;
-  readonly ms: number;
-}
-
-export interface FailureLine {
-  readonly type: 'failure';
-  readonly campaign: string;
-  readonly property: string;
-  readonly run: number;
-  /** The shortest story, as text. */
-  readonly steps: readonly string[];
-  readonly capsule: string;
-  /** Commands that run it again from its seed, and from its capsule. */
-  readonly again: string;
-  readonly replay: string;
-  readonly link: string | null;
-}
-
-export type ResultLine = CampaignLine | ChunkLine | FailureLine;
+import { readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
 
 /** Runs in each chunk, so that a campaign that continues asks for the same ones. */
 export const CHUNK_RUNS = 100;
@@ -54,64 +22,68 @@ export const DEFAULT_RESULTS = 'zablab-results.ndjson';
 
 const BEGINNING = '{"type":"campaign"';
 
+/** A number takes less memory than a text, and there may be millions. */
+const keyOf = (from: number, runs: number): number => from * 1_024 + runs;
+
 export class ResultsFile {
   readonly shown: string;
+  /** Runs in the file that another build has done. They are not used. */
+  runsOfOtherBuilds = 0;
+  /** Runs of this campaign in the file. */
+  runs = 0;
   private readonly path: string;
+  private readonly file: OutputFile;
   private readonly campaign: string;
-  private readonly option = '--results';
-  /** By first run and number of runs. */
-  private readonly done = new Map<string, ChunkResult>();
+  private readonly build = ownBuild();
+  /** Where each chunk of this campaign begins in the file. */
+  private readonly offsets = new Map<number, number>();
+  /** Written before the first result, so that a campaign that cannot start leaves the file as it was. */
+  private heading: string;
 
   /** @throws InputError if the file cannot be written, or holds something else. */
   constructor(
-    path: string,
     shown: string,
-    { drawOptions, options }: Pick<FuzzSetting, 'drawOptions' | 'options'>,
+    { drawOptions, options, plan }: Pick<FuzzSetting, 'drawOptions' | 'options' | 'plan'>,
+    place: Place,
   ) {
-    this.path = path;
+    const { build } = this;
     this.shown = shown;
+    this.path = resolve(place.directory, shown);
     // A file that has changed gives other runs under the same name.
     const content = 'story' in options ? [options.story] : 'hash' in options ? [options.hash] : [];
-    const identity = JSON.stringify([ownVersion(), ...drawOptions, ...content]);
-    this.campaign = createHash('sha256').update(identity).digest('hex').slice(0, 16);
-    const text = existsSync(path) && statSync(path).isFile() ? readFileSync(path, 'utf8') : '';
-    const lines = readResults(text);
-    // Its first line may be incomplete.
-    if (lines.length === 0 && !BEGINNING.startsWith(text.trim().slice(0, BEGINNING.length)))
-      throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
-    // Runs without counts were checked against fewer properties, and are done again.
-    for (const line of lines)
-      if (line.type === 'chunk' && line.campaign === this.campaign && line.exercised !== undefined)
-        this.done.set(`${line.from}-${line.runs}`, line);
-    // The process may have been killed while it wrote a line.
-    if (endsWithinLine(path)) this.append('\n');
-    const { campaign } = this;
-    this.add({ type: 'campaign', campaign, zablab: ownVersion(), options: drawOptions });
+    // `--only` plays a run to its end, and so may give it another digest.
+    const identity = JSON.stringify([build, ...drawOptions, ...content, 'stopsEarly' in options]);
+    const campaign = createHash('sha256').update(identity).digest('hex').slice(0, 16);
+    this.campaign = campaign;
+    this.file = openOutput(shown, '--results', place, 'append');
+    const line = {
+      type: 'campaign',
+      campaign,
+      results: RESULTS_VERSION,
+      zablab: ownVersion(),
+      build,
+      options: drawOptions,
+      plan,
+    };
+    this.heading = `${JSON.stringify(line)}\n`;
+    try {
+      if (existsSync(this.path) && statSync(this.path).isFile()) this.index();
+    } catch (error) {
+      this.file.abandon();
+      throw error;
+    }
   }
 
-  /** Runs that are already known. */
-  get runs(): number {
-    return [...this.done.values()].reduce((sum, { runs }) => sum + runs, 0);
-  }
-
-  /** @returns The pool, except that chunks in the file are not run again, and others are added to it. */
+  /** Writes the line that says which runs are planned. @returns The pool, except that chunks in the file are not run again, and others are added to it. */
   around(pool: WorkerPool): WorkerPool {
+    this.file.write(this.heading);
     return {
       get workers() {
         return pool.workers;
       },
-      runChunk: async (task) => {
-        const known = this.done.get(`${task.from}-${task.count}`);
-        if (known !== undefined) return known;
-        const beganMs = performance.now();
-        const chunk = await pool.runChunk(task);
-        const isWhole = chunk.runs === task.count && chunk.fault === null;
-        const ms = Math.round(performance.now() - beganMs);
-        const at = new Date().toISOString();
-        if (isWhole) this.add({ type: 'chunk', campaign: this.campaign, at, ms, ...chunk });
-        return chunk;
-      },
+      runChunk: async (task) => (await this.known(task)) ?? (await this.run(task, pool)),
       shrink: (task) => pool.shrink(task),
+      withdraw: () => pool.withdraw?.(),
       stop: () => pool.stop(),
     };
   }
@@ -122,60 +94,67 @@ export class ResultsFile {
     this.add({ type: 'failure', campaign, property, run: first.index, steps, capsule, again, replay, link });
   }
 
-  private add(line: ResultLine): void {
-    this.append(`${JSON.stringify(line)}\n`);
+  close(): void {
+    this.file.abandon();
   }
 
-  private append(text: string): void {
+  private index(): void {
+    const ofOtherBuilds = new Set<string>();
+    let hasResults = false;
+    for (const { line, offset } of readResults(this.bytesFrom(0, 1_048_576), this.shown)) {
+      hasResults ||= line !== null;
+      if (line?.type === 'campaign' && line.build !== this.build) ofOtherBuilds.add(line.campaign);
+      if (line?.type !== 'chunk') continue;
+      const key = keyOf(line.from, line.runs);
+      if (ofOtherBuilds.has(line.campaign)) this.runsOfOtherBuilds += line.runs;
+      if (line.campaign !== this.campaign || this.offsets.has(key)) continue;
+      this.offsets.set(key, offset);
+      this.runs += line.runs;
+    }
+    const [first = Buffer.alloc(0)] = this.bytesFrom(0, BEGINNING.length);
+    // Its first line may be incomplete.
+    if (!hasResults && !BEGINNING.startsWith(first.toString().trim()))
+      throw new InputError({ id: 'wrong.noResults', params: { path: this.shown } });
+    // The process may have been killed while it wrote a line.
+    const [last = '\n'] = this.bytesFrom(Math.max(0, statSync(this.path).size - 1), 1);
+    if (last.toString() !== '\n') this.heading = `\n${this.heading}`;
+  }
+
+  private async known({ from, count }: ChunkTask): Promise<ChunkResult | null> {
+    const offset = this.offsets.get(keyOf(from, count));
+    if (offset === undefined) return null;
+    // Signals and timers need a turn of the event loop.
+    await setImmediate();
+    const [found] = readResults(this.bytesFrom(offset, 8_192), this.shown);
+    return found?.line?.type === 'chunk' ? { ...found.line, isReused: true } : null;
+  }
+
+  private async run(task: ChunkTask, pool: WorkerPool): Promise<ChunkResult> {
+    const beganMs = performance.now();
+    const chunk = await pool.runChunk(task);
+    const isWhole = chunk.runs === task.count && chunk.fault === null;
+    const [at, ms] = [new Date().toISOString(), Math.round(performance.now() - beganMs)];
+    if (isWhole || chunk.failures.length > 0)
+      this.add({ type: 'chunk', campaign: this.campaign, at, ms, ...chunk });
+    return chunk;
+  }
+
+  private add(line: ResultLine): void {
+    this.file.write(`${JSON.stringify(line)}\n`);
+  }
+
+  private *bytesFrom(offset: number, size: number): Generator<Buffer> {
+    const descriptor = openSync(this.path, 'r');
     try {
-      appendFileSync(this.path, text);
-    } catch (error) {
-      throw writeError(error, { option: this.option, path: this.shown });
+      for (let at = offset; ; ) {
+        const bytes = Buffer.allocUnsafe(size);
+        const read = readSync(descriptor, bytes, 0, size, at);
+        if (read === 0) return;
+        at += read;
+        yield bytes.subarray(0, read);
+      }
+    } finally {
+      closeSync(descriptor);
     }
   }
 }
-
-function endsWithinLine(path: string): boolean {
-  if (!existsSync(path) || !statSync(path).isFile()) return false;
-  const { size } = statSync(path);
-  if (size === 0) return false;
-  const file = openSync(path, 'r');
-  const last = Buffer.alloc(1);
-  readSync(file, last, 0, 1, size - 1);
-  closeSync(file);
-  return last.toString() !== '\n';
-}
-
-/** @returns The lines that are whole; each chunk once, because two machines may have done it. */
-export function readResults(text: string): readonly ResultLine[] {
-  const seen = new Set<string>();
-  return text.split('\n').flatMap((line): readonly ResultLine[] => {
-    const result = parsed(line);
-    if (result === null) return [];
-    const key =
-      result.type === 'chunk'
-        ? `${result.campaign} ${result.from} ${result.runs} ${result.exercised === undefined}`
-        : result.type === 'campaign'
-          ? result.campaign
-          : `${result.campaign} ${result.property}`;
-    if (seen.has(`${result.type} ${key}`)) return [];
-    seen.add(`${result.type} ${key}`);
-    return [result];
-  });
-}
-
-function parsed(line: string): ResultLine | null {
-  try {
-    const value = JSON.parse(line) as Partial<ResultLine> | null;
-    if (
-      value?.type === 'chunk' &&
-      ![value.reached, value.failures, value.unrecoverable].every((part) => part instanceof Object)
-    )
-      return null;
-    return typeof value?.campaign === 'string' && isKind(value.type) ? (value as ResultLine) : null;
-  } catch {
-    return null;
-  }
-}
-
-const isKind = (type: unknown): boolean => type === 'campaign' || type === 'chunk' || type === 'failure';

@@ -7,10 +7,10 @@ import { fullName } from '../output/propertyText.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { FailureFolder } from './failureFolder.ts';
 import { failureReport } from './failureReport.ts';
-import type { ShrinkProgress } from './fuzzTask.ts';
+import { Interruption, type ShrinkProgress } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
-import { quietly, subjectOf } from './subjects.ts';
+import { subjectOf } from './subjects.ts';
 
 /** Limits for one failure: executions, and milliseconds for slow machines or long stories. */
 export const SHRINK_ATTEMPTS_MAX = 3_000;
@@ -33,7 +33,7 @@ export async function* shortenFailures(
 ): AsyncGenerator<PrintedFailure> {
   if (groups.length === 0) return;
   const { options, seed } = setting;
-  const subject = await quietly(() => subjectOf(options));
+  const subject = await subjectOf(options);
   const searches = groups.map((group) => ({
     group,
     shrinking: isStopped
@@ -61,12 +61,12 @@ export async function* shortenFailures(
       shrinking === null
         ? null
         : await waitForShrinking(shrinking, waiting).catch((error: unknown) => {
-            fault = error;
+            if (!(error instanceof Interruption)) fault = error;
             return null;
           });
     progress.clear();
     const isInTime = shrinking !== null && !isInterrupted();
     const why = fault !== null ? 'fault' : isInTime ? 'late' : 'interrupted';
-    yield { ...(await quietly(() => failureReport(setting, subject, group, shrunk, kept))), fault, why };
+    yield { ...(await failureReport(setting, subject, group, shrunk, kept)), fault, why };
   }
 }

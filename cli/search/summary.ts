@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { properties } from '../../model/index.ts';
-import type { CountedVerdict, Message } from '../../scenarios/index.ts';
+import type { CountedVerdict } from '../../scenarios/index.ts';
 import type { ChunkResult, FoundFailure, Unrecoverable } from './fuzzTask.ts';
 
 /** Failures of one property. */
@@ -31,6 +31,11 @@ export interface Summary {
   /** How many cases each property has judged, by name. */
   readonly exercised: Readonly<Record<string, number>>;
   readonly requests: number;
+  /** How many faults happened, and in how many runs. */
+  readonly faults: number;
+  readonly runsWithFaults: number;
+  /** The runs that were read from a file of results, and their events. */
+  readonly reused: { readonly runs: number; readonly events: number };
   /** In the order of their first runs. */
   readonly groups: readonly FailureGroup[];
   /** 16 hexadecimal digits, computed from the digests of all runs. */
@@ -53,6 +58,10 @@ export function verdictsOf({
   }));
 }
 
+/** Whether any run has judged any property. If not, the campaign says nothing. */
+export const hasChecked = (summary: Summary): boolean =>
+  summary.requests > 0 || verdictsOf(summary).some(({ exercised }) => exercised > 0);
+
 const OTHERS_MAX = 5;
 
 export class SummaryBuilder {
@@ -61,10 +70,13 @@ export class SummaryBuilder {
   private recoverable = 0;
   private slowestMs = 0;
   private cutShort = 0;
-  private readonly unrecoverable = new Map<string, { readonly because: Message; runs: number }>();
+  private readonly unrecoverable = new Map<string, Unrecoverable>();
   private readonly reached: Record<string, number> = {};
   private readonly exercised = new Map<string, number>();
   private requests = 0;
+  private faults = 0;
+  private runsWithFaults = 0;
+  private readonly reused = { runs: 0, events: 0 };
   private readonly groups = new Map<string, FailureGroup>();
   private readonly hash = createHash('sha256');
 
@@ -76,17 +88,25 @@ export class SummaryBuilder {
     this.slowestMs = Math.max(this.slowestMs, chunk.slowestMs);
     this.cutShort += chunk.cutShort;
     for (const digest of chunk.digests) this.hash.update(digest);
-    for (const { because, runs } of chunk.unrecoverable) {
-      const key = JSON.stringify(because);
+    for (const reason of chunk.unrecoverable) {
+      const key = JSON.stringify(reason.because);
       const known = this.unrecoverable.get(key);
-      if (known === undefined) this.unrecoverable.set(key, { because, runs });
-      else known.runs += runs;
+      this.unrecoverable.set(
+        key,
+        known === undefined ? reason : { ...known, runs: known.runs + reason.runs },
+      );
     }
     for (const [name, runs] of Object.entries(chunk.reached))
       this.reached[name] = (this.reached[name] ?? 0) + runs;
     for (const [name, cases] of Object.entries(chunk.exercised ?? {}))
       this.exercised.set(name, (this.exercised.get(name) ?? 0) + cases);
     this.requests += chunk.requests ?? 0;
+    this.faults += chunk.faults ?? 0;
+    this.runsWithFaults += chunk.runsWithFaults ?? 0;
+    if (chunk.isReused === true) {
+      this.reused.runs += chunk.runs;
+      this.reused.events += chunk.events;
+    }
     return chunk.failures.flatMap((failure) => this.addFailure(failure));
   }
 
@@ -116,9 +136,10 @@ export class SummaryBuilder {
       reached: { ...reached },
       exercised: Object.fromEntries(this.exercised),
       requests: this.requests,
-      unrecoverable: [...this.unrecoverable.values()]
-        .map(({ because, runs: times }) => ({ because, runs: times }))
-        .sort((a, b) => b.runs - a.runs),
+      faults: this.faults,
+      runsWithFaults: this.runsWithFaults,
+      reused: { ...this.reused },
+      unrecoverable: [...this.unrecoverable.values()].sort((a, b) => b.runs - a.runs),
       groups: [...this.groups.values()],
       digest: this.hash.copy().digest('hex').slice(0, 16),
     };

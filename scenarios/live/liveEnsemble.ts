@@ -132,6 +132,11 @@ export class LiveEnsemble {
     return this.run.verdicts();
   }
 
+  /** @returns What a property of this run knows. */
+  ghostOf(name: string): unknown {
+    return this.run.ghostOf(name);
+  }
+
   /** Whether the server takes connections of clients. */
   isServing(server: number): boolean {
     const state = this.serverAt(server);

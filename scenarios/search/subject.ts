@@ -24,6 +24,8 @@ export interface Outcome {
   readonly digest: string;
   /** How many requests a program made. */
   readonly requests: number;
+  /** How many faults happened. */
+  readonly faults: number;
   readonly verdicts: readonly PropertyVerdict[];
   /** Null where recovery was not checked. */
   readonly convergence: Convergence | null;
@@ -43,10 +45,17 @@ export interface Subject {
   draw(seed: string): Drawn;
   play(drawn: Drawn): Outcome | Promise<Outcome>;
   /** @returns Null if the run does not fail in this way. */
-  shrink(drawn: Drawn, property: string, options: ShrinkOptions): Shrunk | null | Promise<Shrunk | null>;
+  readonly shrink: (
+    drawn: Drawn,
+    property: string,
+    options: ShrinkOptions,
+  ) => Shrunk | null | Promise<Shrunk | null>;
   /** @returns Null if the run does not fail in this way. */
-  exhibit(drawn: Drawn, property: string): Exhibit | null | Promise<Exhibit | null>;
+  readonly exhibit: (drawn: Drawn, property: string) => Exhibit | null | Promise<Exhibit | null>;
 }
 
 /** @returns The number of a run, from its seed. */
 export const numberIn = (seed: string): number => Number(seed.slice(seed.lastIndexOf('/') + 1));
+
+/** Stands in place of a property's name when code of the user never returned, or never stopped making requests. Such a run takes seconds, so a search ends with it. */
+export const STUCK = 'endless loop';

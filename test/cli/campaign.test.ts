@@ -5,7 +5,8 @@ import { campaign, type Campaign, type CampaignListeners } from '../../cli/searc
 import { runChunk as runOf } from '../../cli/search/fuzzChunk.ts';
 import { type ChunkTask, newStop, requestStop } from '../../cli/search/fuzzTask.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
-import { type SubjectOptions, subjectOf } from '../../cli/search/subjects.ts';
+import type { SubjectOptions } from '../../cli/search/subjectOptions.ts';
+import { subjectOf } from '../../cli/search/subjects.ts';
 import { SummaryBuilder } from '../../cli/search/summary.ts';
 import { repository } from './host.ts';
 

@@ -33,7 +33,7 @@ beforeAll(() => {
   writeFileSync(inFolder('wrong', 'a.yaml'), smallStory.replace('start: all', 'start: 9'));
   writeFileSync(inFolder('wrong', 'b.yaml'), smallStory);
   writeFileSync(inFolder('wrong', 'c.json'), '{"zablab": 1');
-  symlinkSync('one.yaml.yaml', inFolder('wrong', 'd.yaml'));
+  symlinkSync('nowhere.yaml', inFolder('wrong', 'd.yaml'));
   writeFileSync(inFolder('one.yaml'), smallStory);
 });
 afterAll(() => folder.remove());
@@ -41,7 +41,7 @@ afterAll(() => folder.remove());
 /** Only the lines about the folder are tested: built-in stories have tests of their own. */
 const ourNames: readonly string[] = stories.map(({ name }) => name);
 const linesOf = (out: string): readonly string[] =>
-  out.split('\n').filter((line) => /^[✓✗] /.test(line) && !ourNames.includes(line.split(' ')[1] ?? ''));
+  out.split('\n').filter((line) => /^[✓✗] /.test(line) && !line.includes('built-in stories'));
 
 interface Entry {
   readonly story: string;
@@ -61,8 +61,8 @@ interface CheckDocument {
 }
 
 describe('zablab check', () => {
-  it('runs the built-in stories in order, prints one line for each, and a summary', async () => {
-    const { out, err } = await zablab(['check']);
+  it('runs the built-in stories in order, prints with --detail one line for each, and a summary', async () => {
+    const { out, err } = await zablab(['check', '--detail']);
     const named = out.split('\n').flatMap((line) => /^[✓✗] (\S+) /.exec(line)?.[1] ?? []);
     expect(named).toEqual(ourNames);
     expect(out).toMatch(new RegExp(`\\n\\n${stories.length} stories: .* of virtual time\\n$`));
@@ -71,14 +71,17 @@ describe('zablab check', () => {
 
   it('runs the stories of a folder and its subfolders, sorted by path', async () => {
     const { out, err } = await zablab(['check', 'good'], here);
+    expect(out).toMatch(new RegExp(`^✓ built-in stories +${stories.length} passed\\n✓ good/a`));
     expect(linesOf(out).map((line) => line.split(/ +/).slice(0, 2))).toEqual([
       ['✓', 'good/a.yml'],
       ['✓', 'good/b.yaml'],
       ['✓', 'good/deep/c.json'],
     ]);
     expect(err).toBe('');
-    expect(linesOf((await zablab(['check', './good//'], here)).out)[0]).toContain('✓ ./good/a.yml');
-    expect(linesOf((await zablab(['check', 'one.yaml'], here)).out)).toHaveLength(1);
+    expect(linesOf((await zablab(['check', './good//', '--no-built-in'], here)).out)[0]).toContain(
+      '✓ ./good/a.yml',
+    );
+    expect(linesOf((await zablab(['check', 'one.yaml', '--no-built-in'], here)).out)).toHaveLength(1);
   });
 
   it('reports a folder in which nothing can be checked', async () => {
@@ -90,19 +93,22 @@ describe('zablab check', () => {
   });
 
   it('stops between two short stories when interrupted', async () => {
-    const { code, out } = await zablab(['check', 'good'], { ...here, interruptsAfter: /^✓/ });
+    const { code, out } = await zablab(['check', 'good', '--no-built-in'], {
+      ...here,
+      interruptsAfter: /^✓/,
+    });
     expect(code).toBe(130);
     expect(out).toMatch(/Interrupted after [12] of \d+ stories\. Results so far:/);
   });
 
   it('exits with 1 if a story does not end as expected, and prints what was not met', async () => {
-    const { code, out } = await zablab(['check', 'bad'], here);
+    const { code, out } = await zablab(['check', 'bad', '--no-built-in'], here);
     expect(code).toBe(1);
     expect(linesOf(out)[0]).toMatch(/^✗ bad\/fails\.yaml +not met: .+; found: 3 leads$/);
   });
 
   it('reports wrong files after all others have run, with line and column, and exits with 2', async () => {
-    const { code, out, err } = await zablab(['check', 'wrong'], here);
+    const { code, out, err } = await zablab(['check', 'wrong', '--no-built-in'], here);
     expect(code).toBe(2);
     expect(linesOf(out).map((line) => line.replaceAll(/ +/g, ' '))).toEqual([
       '✗ wrong/a.yaml invalid story: line 4, column 22',
@@ -124,12 +130,12 @@ describe('zablab check', () => {
       out: '',
       err: 'zablab: nowhere: no such file\n',
     });
-    expect((await zablab(['check', 'good', 'bad'], here)).code).toBe(2);
+    expect((await zablab(['check', 'good', 'nowhere'], here)).code).toBe(2);
     expect((await zablab(['check', ''], here)).code).toBe(2);
   });
 
   it('prints Chinese with --lang zh-CN', async () => {
-    const { out, err } = await zablab(['check', 'wrong', '--lang', 'zh-CN'], here);
+    const { out, err } = await zablab(['check', 'wrong', '--no-built-in', '--lang', 'zh-CN'], here);
     expect(linesOf(out)[0]).toContain('不是可以运行的故事：第 4 行，第 22 列');
     expect(out).toMatch(/个符合预期.*3 个文件有误/);
     expect(err).toContain('wrong/a.yaml:4:22: ');
@@ -168,6 +174,7 @@ describe('zablab check --json', () => {
     const [a, b] = document.stories.filter(({ story }) => story.startsWith('wrong/'));
     expect(a).toEqual({
       story: 'wrong/a.yaml',
+      command: null,
       ok: false,
       failures: ['wrong/a.yaml:4:22: steps[0].start: there is no server 9 (servers are 1, 2, 3)'],
       result: null,

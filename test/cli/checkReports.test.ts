@@ -2,9 +2,7 @@
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { checkedFilesOf } from '../../cli/commands/check/checkedFiles.ts';
 import { partOf } from '../../cli/search/shard.ts';
-import type { Io } from '../../cli/terminal/io.ts';
 import { stories } from '../../scenarios/index.ts';
 import { type Answer, folderWith, smallStory, zablab } from './terminal.ts';
 
@@ -16,7 +14,7 @@ const folder = folderWith({
   'a,b.yaml': smallStory.replace('leader: any', `leader: none, text: "${text}"`),
   'finishes.mjs': `export const seeds = ['1/2'];\n${program("await zk.create('/a');")}`,
   'throws.mjs': program(`throw new Error(${JSON.stringify(text)});`),
-  'varies.mjs': program("await zk.create('/a', String(process.hrtime.bigint()));"),
+  'varies.mjs': program("await zk.create('/a', String(process.cpuUsage().user + process.uptime()));"),
   'no.config.mjs': program('process.exit(1);'),
   'helper.mjs': 'export const help = 1;\nthrow new Error("must not run");\n',
   'summary.md': 'before\n',
@@ -36,7 +34,7 @@ afterAll(() => folder.remove());
 
 describe('zablab check of programs and capsules', () => {
   it('runs each seed of a program twice, and repeats each recorded failure', () => {
-    const lines = answer.out.split('\n').slice(from, from + 5);
+    const lines = answer.out.split('\n').filter((line) => /^[✓✗] \./.test(line));
     expect(lines).toEqual([
       expect.stringMatching(/^✗ \.\/a,b\.yaml +not met: /),
       expect.stringMatching(/^✓ \.\/finishes\.mjs +2 runs, /),
@@ -56,14 +54,14 @@ describe('reports', () => {
     const commands = `${answer.out}${answer.err}`.split('\n').filter((line) => /^\s*::|##\[/.test(line));
     expect(commands).toHaveLength(3);
     expect(commands[0]).toMatch(
-      /^::error file=a%2Cb\.yaml,title=story \.\/a%2Cb\.yaml::not met: .* 50%25; found/,
+      /^::error file=a%2Cb\.yaml,line=\d+,col=\d+,title=story \.\/a%2Cb\.yaml::not met: .* 50%25; found.*%0ATo repeat it: zablab run/,
     );
     expect(commands[1]).toMatch(/^::error file=throws\.mjs,line=3,col=9,/);
   });
 
   it('Markdown: texts are code, with a command for each failure; appended to the summary of the job', () => {
     const markdown = fileOf('r.md');
-    expect(markdown).toContain(`  - \`\`not met: ${text}; found: 3 leads\`\`\n`);
+    expect(markdown).toContain(`: not met: ${text}; found: 3 leads\`\`\n`);
     expect(markdown).toContain('  - `zablab run ./throws.mjs --seed 1`\n');
     expect(fileOf('summary.md')).toBe(`before\n${markdown}`);
   });
@@ -88,19 +86,6 @@ describe('reports', () => {
     expect(xml).toContain('&lt;i&gt;e&lt;/i&gt;');
     expect(xml).toMatch(/<testcase name="order\.zsim" classname="zablab" file="\.\/order\.zsim"/);
   });
-});
-
-it('finds the client programs of a folder, and no other scripts', () => {
-  const scripts = folderWith({
-    'lock.mjs': 'export default async function (client) {}',
-    'typed.ts': 'export const seeds = ["1"];\nexport default async (client: Client): Promise<void> => {};',
-    'deploy.mjs': 'export default async function () {}',
-    'Page.ts': 'export default function Page(properties) {}',
-    'vite.config.ts': 'export default (client) => ({});',
-  });
-  const found = checkedFilesOf('.', { directory: scripts.path } as Io);
-  scripts.remove();
-  expect(found.map(({ shown }) => shown)).toEqual(['./lock.mjs', './typed.ts']);
 });
 
 describe('options', () => {

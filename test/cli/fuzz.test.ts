@@ -307,7 +307,7 @@ it('refuses a path where no directory can be created, without an endless loop', 
   ];
   const { code, err } = await type(one);
   expect(code).toBe(2);
-  expect(err).toMatch(/cannot write to this directory/);
+  expect(err).toMatch(/cannot create the directory \/proc\/nothing/);
 });
 
 it('shrink writes the format of the file extension', async () => {

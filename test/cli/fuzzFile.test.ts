@@ -31,7 +31,7 @@ const folder = folderWith({
   }`,
   'typo.mjs': `export default { story: 'one.yaml', always: ({ servers }) => servers.foo.bar };`,
   'five.mjs': `export default { story: 'one.yaml', always: 5 };`,
-  'timer.mjs': 'export default async function (client) { await new Promise((done) => setTimeout(done, 1)); }',
+  'file.mjs': 'export default async function (client) { await require("node:fs/promises").stat("."); }',
   'epoch.mjs': `export default { story: 'one.yaml', always: ({ servers }) => servers.every(({ epoch }) => epoch < 2) };`,
 });
 afterAll(() => folder.remove());
@@ -69,7 +69,7 @@ describe('a story', () => {
       ['one.yaml --profile disk', 'one.yaml and --profile cannot be combined'],
       ['one.yaml --set until=5s', 'until'],
       ['zoo.cfg --servers 5', 'zoo.cfg and --servers cannot be combined'],
-      ['five.mjs', 'expected an invariant'],
+      ['five.mjs', 'always: expected (ensemble) =>'],
       ['run.ndjson', 'found a recorded run'],
       ['--profile all --search phases', '--profile all and --search cannot be combined'],
     ] as const) {
@@ -140,10 +140,10 @@ describe('code', () => {
     expect((await zablab(`explain ${failure.capsule}`)).out).toContain('KeeperError');
   });
 
-  it('a timer in a program is an error in its line, also in a thread', async () => {
-    const { code, err } = await zablab('fuzz timer.mjs --workers 1');
+  it('a file in a program is an error in its line, also in a thread', async () => {
+    const { code, err } = await zablab('fuzz file.mjs --workers 1');
     expect(code).toBe(2);
-    expect(err).toMatch(/timer\.mjs:1:\d+: the program uses a timer/);
+    expect(err).toMatch(/file\.mjs:1:\d+: the program uses a file/);
   });
 
   it('so is a mistake in an invariant', async () => {

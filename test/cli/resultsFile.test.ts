@@ -1,12 +1,14 @@
 /** Results of a campaign in a file: chunks that are known are not run again, and files can be merged. */
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { type ChunkResult, type ChunkTask, newStop } from '../../cli/search/fuzzTask.ts';
-import { mergeResults } from '../../cli/commands/report/mergedResults.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
-import { readResults, ResultsFile } from '../../cli/search/resultsFile.ts';
-import { folderWith } from './terminal.ts';
+import { ResultsFile } from '../../cli/search/resultsFile.ts';
+import { mergedFrom } from './results.ts';
+import { readResults } from '../../cli/search/resultLines.ts';
+import { RunRanges } from '../../cli/commands/report/runRanges.ts';
+import { folderWith, zablab } from './terminal.ts';
 
 const folder = folderWith({});
 afterAll(() => folder.remove());
@@ -48,7 +50,15 @@ function countingPool(): { readonly pool: WorkerPool; readonly asked: number[] }
 }
 
 const open = (seed = '1'): ResultsFile =>
-  new ResultsFile(path, 'results.ndjson', { drawOptions: ['--seed', seed], options: { profile: 'all' } });
+  new ResultsFile(
+    'results.ndjson',
+    {
+      drawOptions: ['--seed', seed],
+      options: { profile: 'all' },
+      plan: { from: 0, runs: 400, shard: { index: 1, count: 4 } },
+    },
+    { directory: folder.path },
+  );
 const task = (from: number): ChunkTask => ({
   options: {} as never,
   campaign: '1',
@@ -74,7 +84,7 @@ it('a campaign continues after its results, also after half a line; another camp
 
 it('merged results count each run once', () => {
   const text = readFileSync(path, 'utf8');
-  const merged = mergeResults(readResults(text + text));
+  const merged = mergedFrom(text + text);
   expect(merged).toMatchObject({
     runs: 300,
     events: 3_000,
@@ -82,5 +92,76 @@ it('merged results count each run once', () => {
     found: [{ property: 'agreement', runs: 30, first: 7, options: ['--seed', '1'], failure: null }],
     seenOnce: 1,
   });
-  expect(merged.saturation.map(({ y }) => y)).toEqual([0, 2, 3, 3]);
+  expect(merged.saturation.at(-1)).toEqual({ x: 300, y: 3 });
+});
+
+it('lines are found wherever the chunks of a file end', () => {
+  const bytes = readFileSync(path);
+  const pieces = Array.from({ length: Math.ceil(bytes.length / 7) }, (_, at) =>
+    bytes.subarray(at * 7, at * 7 + 7),
+  );
+  expect([...readResults(pieces, 'x')]).toEqual([...readResults([bytes], 'x')]);
+});
+
+it('a set of runs joins ranges, and knows what is missing', () => {
+  const runs = new RunRanges();
+  for (const range of [
+    [20, 30],
+    [0, 5],
+    [40, 50],
+    [5, 10],
+    [25, 45],
+  ] as const)
+    runs.add(range);
+  expect(runs.all).toEqual([
+    [0, 10],
+    [20, 50],
+  ]);
+  expect(runs.missingIn([5, 60])).toEqual([
+    [10, 20],
+    [50, 60],
+  ]);
+});
+
+/** @param change - Makes the file of this test from the results above, which lack the last of four shards. */
+async function report(change: (text: string) => string, ...options: readonly string[]) {
+  writeFileSync(join(folder.path, 'changed.ndjson'), change(readFileSync(path, 'utf8')));
+  return await zablab(['report', 'changed.ndjson', ...options], { directory: folder.path });
+}
+const whole = (text: string): string => text.replaceAll('"runs":400', '"runs":300');
+const sound = (text: string): string => whole(text).replaceAll(/"failures":\[.*?\}\}\]/g, '"failures":[]');
+const withOtherBuild = (text: string): string =>
+  sound(text) + sound(text).replaceAll(/"(campaign|build)":"\w/g, '"$1":"other');
+
+it.each([
+  [
+    'a missing shard',
+    (text: string) => text,
+    [],
+    3,
+    '100 of 400 runs of "zablab fuzz --seed 1" are missing, in shard 4/4',
+  ],
+  ['no runs', (text: string) => text.split('\n')[0] ?? '', [], 3, 'no runs, so nothing was checked'],
+  ['a violation', whole, [], 0, '✗ agreement'],
+  ['a violation', whole, ['--strict'], 1, '--only 7'],
+  ['all runs', sound, ['--strict'], 0, '300 runs, 0 violated properties'],
+  ['two builds', withOtherBuild, [], 0, 'different builds of the model'],
+  ['two builds', withOtherBuild, ['--strict'], 3, 'different builds of the model'],
+  ['a later format', (text: string) => text.replace('"results":2', '"results":3'), [], 2, 'format version 3'],
+])('report: %s', async (_name, change, options, expected, text) => {
+  const { code, out, err } = await report(change, ...options);
+  expect(out + err).toContain(text);
+  expect(code).toBe(expected);
+});
+
+it('a page of the default name replaces only an earlier page', async () => {
+  expect((await report(sound)).out).toContain(': zablab-report.html');
+  writeFileSync(join(folder.path, 'zablab-report.html'), 'mine');
+  expect((await report(sound)).out).toContain(': zablab-report-2.html');
+  expect(readFileSync(join(folder.path, 'zablab-report.html'), 'utf8')).toBe('mine');
+});
+
+it('a campaign does not use the results of another build', () => {
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/"(campaign|build)":"\w/g, '"$1":"other'));
+  expect(open()).toMatchObject({ runs: 0, runsOfOtherBuilds: 300 });
 });

@@ -109,7 +109,15 @@ it.each([
   ['fuzz --bug 4643 --set variants=no-trunc', 'cannot be combined'],
   ['fuzz --profile clients --search phases', 'cannot be combined'],
   ['serve zoo.cfg --story good.yaml', 'cannot be combined'],
-  ['run fails.mjs --until 1s', '--until is for stories'],
+  ['run fails.mjs --detail', '--detail is for stories'],
+  ['run good.yaml --seed 5 --set seed=3', '--seed and --set seed cannot be combined'],
+  ['check good.yaml --junit a.xml --junit b.xml', 'given twice'],
+  ['check good.yaml --workers 2', '--workers needs --fuzz'],
+  ['check good.yaml --until 1m', '--until is the limit of a client program'],
+  ['check good.yaml --exclude nothing', 'no file or folder in the paths matches'],
+  ['check --fuzz 2 --shard 1/4', '--fuzz: expected at least one run for each of the 4 shards'],
+  ['fuzz fails.mjs --full', 'cannot be combined'],
+  ['fuzz --profile clients --full', 'cannot be combined'],
   ['check --release 9', 'unknown release'],
 ])('%s is refused', async (line, text) => {
   expect(await typed(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) as string });

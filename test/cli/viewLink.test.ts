@@ -59,7 +59,6 @@ describe('the link', () => {
         'tickTime=400',
       ),
     ).toEqual({ story: 'fresh-five', seed: 'a b&c', tickTime: '400', latency: '1ms..20ms' });
-    expect(await shown('fresh-five', '--seed', '2', '--set', 'seed=3')).toMatchObject({ seed: '3' });
   });
 
   it('contains the interventions, in order', async () => {

@@ -1,10 +1,10 @@
 /** Campaigns on several machines: workers and the campaign itself are killed, Redis is absent, full, closed or goes away. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { binary, folderWith } from '../cli/host.ts';
 
 const children: ChildProcess[] = [];
@@ -29,11 +29,14 @@ async function freePort(): Promise<number> {
 
 interface Redis {
   readonly address: string;
+  readonly port: number;
   readonly process: ChildProcess;
 }
 
-async function startRedis(...options: readonly string[]): Promise<Redis> {
-  const port = await freePort();
+const startRedis = async (...options: readonly string[]): Promise<Redis> =>
+  await startRedisAt(await freePort(), options);
+
+async function startRedisAt(port: number, options: readonly string[] = []): Promise<Redis> {
   const argv = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', ...options];
   const child = spawn('redis-server', argv, { stdio: ['ignore', 'pipe', 'ignore'] });
   children.push(child);
@@ -42,7 +45,7 @@ async function startRedis(...options: readonly string[]): Promise<Redis> {
       if (text.toString().includes('Ready to accept connections')) resolve();
     });
   });
-  return { address: `redis://127.0.0.1:${port}`, process: child };
+  return { address: `redis://127.0.0.1:${port}`, port, process: child };
 }
 
 interface Started {
@@ -66,7 +69,20 @@ function start(directory: string, ...argv: readonly string[]): Started {
 }
 
 /** A bug that each run finds at once. */
-const campaign = ['fuzz', '--bug', 'half-is-a-quorum', '--servers', '4', '--runs', '600', '--json'];
+const campaign = [
+  'fuzz',
+  '--profile',
+  'everything',
+  '--workers',
+  '1',
+  '--bug',
+  'half-is-a-quorum',
+  '--servers',
+  '4',
+  '--runs',
+  '600',
+  '--json',
+];
 const resultOf = (out: string): object => {
   const { digest, failures, runs } = JSON.parse(out) as {
     readonly digest: string;
@@ -122,19 +138,110 @@ describe('zablab fuzz --queue', () => {
     expect(await refusal(full.address)).toMatch(/Redis is full \(maxmemory\)/);
   });
 
-  it('says so if Redis goes away, to the campaign and to the worker', async () => {
-    const folder = folderWith({});
-    const redis = await startRedis();
-    const worker = start(folder.path, 'worker', '--queue', redis.address, '--workers', '1');
-    const running = start(folder.path, ...campaign, '--queue', redis.address);
-    const results = join(folder.path, 'zablab-results.ndjson');
-    while (!existsSync(results) || !readFileSync(results, 'utf8').includes('"chunk"')) await sleep(50);
-    redis.process.kill('SIGKILL');
-    for (const { ended } of [running, worker]) {
-      const { code, err } = await ended;
-      expect(err).toMatch(/Redis has gone away; when it is back, run the command again to resume/);
-      expect(code).toBe(2);
-    }
-    folder.remove();
+  it('names a database that does not exist, and a server without TLS', async () => {
+    const { address } = await startRedis();
+    expect(await refusal(`${address}/99`)).toMatch(/\/99: this Redis server has no database of that number/);
+    expect(await refusal(address.replace('redis', 'rediss'))).toMatch(
+      /write redis:\/\/ for a server without TLS/,
+    );
   });
+});
+
+describe('a campaign ends with the digest of a local run', () => {
+  const long = [
+    'fuzz',
+    '--profile',
+    'elections',
+    '--servers',
+    '3',
+    '--runs',
+    '1200',
+    '--workers',
+    '1',
+    '--json',
+  ];
+  let local: object;
+  beforeAll(async () => {
+    local = resultOf((await start('.', ...long).ended).out);
+  });
+
+  function place() {
+    const folder = folderWith({});
+    onTestFinished(() => folder.remove());
+    const results = join(folder.path, 'zablab-results.ndjson');
+    const untilResults = async (): Promise<void> => {
+      while (!existsSync(results) || !readFileSync(results, 'utf8').includes('"chunk"')) await sleep(20);
+    };
+    return { path: folder.path, untilResults };
+  }
+
+  it('after kill -9 of Redis, which returns empty after 12 s', async () => {
+    const { path, untilResults } = place();
+    const redis = await startRedis();
+    const worker = start(path, 'worker', '--queue', redis.address, '--workers', '1');
+    const running = start(path, ...long, '--queue', redis.address);
+    await untilResults();
+    redis.process.kill('SIGKILL');
+    await sleep(12_000);
+    await startRedisAt(redis.port);
+    const { out, err } = await running.ended;
+    expect(err).toMatch(/waiting for it to return[^]*Redis is back/);
+    expect(resultOf(out)).toEqual(local);
+    expect(worker.process.exitCode).toBeNull();
+  });
+
+  it('while Redis evicts random keys', async () => {
+    const { path, untilResults } = place();
+    const { address, port } = await startRedis();
+    start(path, 'worker', '--queue', address, '--workers', '1');
+    const running = start(path, ...long, '--queue', address);
+    await untilResults();
+    const evict = "local key = redis.call('RANDOMKEY') if key then redis.call('DEL', key) end";
+    for (let count = 0; count < 40; count++) {
+      spawnSync('redis-cli', ['-p', String(port), 'EVAL', evict, '0']);
+      await sleep(100);
+    }
+    expect(resultOf((await running.ended).out)).toEqual(local);
+  });
+
+  it('beside an identical campaign, with a password and a database from the environment', async () => {
+    const password = '100%s/ure@#';
+    const { port } = await startRedis('--requirepass', password);
+    vi.stubEnv('ZABLAB_QUEUE', `redis://:${password}@127.0.0.1:${port}/3`);
+    const [one, other] = [place(), place()];
+    start(one.path, 'worker', '--workers', '1');
+    const both = [start(one.path, ...long), start(other.path, ...long)];
+    vi.unstubAllEnvs();
+    for (const { ended } of both) {
+      const { out, err } = await ended;
+      expect(resultOf(out)).toEqual(local);
+      expect(err).toContain(`zablab worker --queue redis://:PASSWORD@127.0.0.1:${port}/3`);
+      expect(out + err).not.toContain('ure@');
+    }
+  });
+
+  it('of a story and of a program', async () => {
+    const { path } = place();
+    writeFileSync(
+      join(path, 'p.mjs'),
+      'export default async (c) => { await (await c.connect()).sleep(500); };',
+    );
+    const { address } = await startRedis();
+    start(path, 'worker', '--queue', address, '--workers', '1');
+    for (const file of ['one-write', 'p.mjs']) {
+      const line = ['fuzz', file, '--runs', '12', '--workers', '1', '--json'];
+      const shared = await start(path, ...line, '--queue', address).ended;
+      expect(resultOf(shared.out)).toEqual(resultOf((await start(path, ...line).ended).out));
+    }
+  });
+});
+
+it('--for ends without workers, and does not pass', async () => {
+  const folder = folderWith({});
+  const { address } = await startRedis();
+  const { code, out } = await start(folder.path, 'fuzz', '--for', '1s', '--queue', address).ended;
+  folder.remove();
+  expect(out).toContain('nothing was checked: no run was done');
+  expect(out).not.toContain('held');
+  expect(code).toBe(3);
 });

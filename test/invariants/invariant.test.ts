@@ -1,10 +1,12 @@
 /** Invariants of a team in its own tests: what breaks one is found, shrunk, and saved so that every command can open it. */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fileOfCaller, requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { EnsembleView } from '../../scenarios/run/ensembleView.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
+import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
 import { acquireLock } from '../../scenarios/client/recipes/index.ts';
 import {
   capsuleFromLink,
@@ -92,10 +94,77 @@ describe('an invariant over a story', () => {
       observe: (_ghost, { row }) => ({ rows: [row], values: {} }),
     });
     expect(await failureOf('own', { story, always })).toMatch(
-      /^violated at 1\.\d+ s in run 1 of 100 \(seed 1\)/,
+      /^violated at 2\.\d+ s in run 1 of 100 \(seed 1\)/,
     );
     const throws = (): never => expect.fail('because');
     expect(await failureOf('throws', { story, always: throws })).toMatch(/in run 1 of .*: because\n/);
+  });
+});
+
+describe('each of these tests fails', () => {
+  const created: Scenario = {
+    ...story,
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '2s', create: { path: '/config', data: 'bad', by: 'alice' } },
+    ],
+  };
+  const few = { story: created, runs: 2 };
+  it.each([
+    [
+      'a znode is read',
+      { ...few, always: ({ servers }: EnsembleView) => servers[0]?.read('/config') !== 'bad' },
+      'violated at 2.0',
+    ],
+    [
+      'time passes without events',
+      { ...few, always: ({ atMs }: EnsembleView) => atMs < 5_000 },
+      'violated at 5.000 s',
+    ],
+    [
+      'the run ends',
+      { ...few, story: { ...created, until: '9500ms' }, always: ({ atMs }: EnsembleView) => atMs < 9_400 },
+      'violated at 9.5',
+    ],
+    ['null', { ...few, always: () => null }, 'violated'],
+    ['0', { ...few, always: () => 0 }, 'violated'],
+    ['always beside program', { ...few, always: () => true, program: () => {} }, 'cannot be combined'],
+    ['a misspelt option', { ...few, violate: true, always: () => true }, 'did you mean "violated"'],
+    [
+      'an option of the wrong type',
+      { ...few, faults: 'no', always: () => true },
+      'faults: expected true | false',
+    ],
+    ['neither always nor program', few, 'always: expected'],
+    [
+      'a canary with a typo',
+      { runs: 2, violated: true, program: (client: never) => (client as () => void)() },
+      'the test itself is wrong',
+    ],
+    [
+      'an expectation',
+      { ...few, story: { ...created, expect: [{ epoch: { 1: 7 } }] }, always: () => true },
+      'not met',
+    ],
+    [
+      'a loop in which no time passes',
+      {
+        runs: 1,
+        program: async (client: ProgramClient) => {
+          const zk = await client.connect();
+          await zk.close();
+          for (;;) await zk.exists('/').catch(() => {});
+        },
+      },
+      'endless loop',
+    ],
+  ])('%s', async (name, options, text) => {
+    expect(await failureOf(name, options as InvariantOptions)).toContain(text);
+  });
+
+  it('and keeps the steps of its story', async () => {
+    const always = ({ atMs, servers }: EnsembleView): boolean => atMs < 5_000 || servers[0]?.mode !== 'down';
+    expect(await failureOf('premise', { story: created, always })).toContain('create: { path: /config');
   });
 });
 
@@ -114,11 +183,34 @@ describe('an invariant over code with clients', () => {
     expect(text).toMatch(/\n {2}zablab view \S+\/a-lock\.ndjson /);
   });
 
-  it('a timer is an error in the line that sets it', async () => {
-    const program = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, 1));
-    expect(await failureOf('timer', { program })).toMatch(
-      /invariant\.test\.ts:\d+:\d+: the program uses a timer/,
+  it('has virtual timers, and a clock of its own beside another test', async () => {
+    const sleeping = (ms: number) => async (): Promise<void> => {
+      const before = Date.now();
+      await new Promise((resolve) => setTimeout(resolve, ms));
+      expect(Date.now() - before).toBe(ms);
+    };
+    const both = [1_000, 60_000].map((ms) => failureOf('timer', { runs: 2, program: sleeping(ms) }));
+    expect(await Promise.all(both)).toEqual(['held', 'held']);
+  });
+
+  it('a file is an error in the line that reads it', async () => {
+    expect(await failureOf('file', { program: () => stat('.') })).toMatch(
+      /invariant\.test\.ts:\d+:\d+: the program uses a file/,
     );
+  });
+
+  it('uses `faults: false`, `story` and `until`', async () => {
+    const program = async (client: ProgramClient) => (await client.connect()).sleep(130_000);
+    expect(await failureOf('long', { runs: 1, program })).toContain('is still waiting');
+    expect(await failureOf('long', { runs: 1, program, until: '3m' })).toBe('held');
+    const naive = async (client: ProgramClient): Promise<void> => {
+      const zk = await client.connect();
+      for (let count = 0; count < 20; count++) await zk.create(`/a${count}`);
+    };
+    expect(await failureOf('naive', { runs: 10, program: naive, faults: false })).toBe('held');
+    expect(await failureOf('naive', { runs: 10, program: naive })).toContain('CONNECTIONLOSS');
+    const unmet: Scenario = { ...story, expect: [{ epoch: { 1: 7 } }] };
+    expect(await failureOf('unmet', { runs: 1, program: naive, story: unmet })).toContain('not met');
   });
 });
 

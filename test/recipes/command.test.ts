@@ -11,7 +11,6 @@ const folder = folderWith({
   await zk.sleep(60000);
   client.log((await zk.getData('/x')).data);`),
   'fails.mjs': program(`  throw new Error('two holders');`),
-  'timer.mjs': program(`  await new Promise((done) => setTimeout(done, 1));`),
   'never.mjs': program(`  await new Promise(() => {});`),
   'endless.mjs': program(`  await zk.nextEvent();`),
   'typed.ts': `import { randomUUID } from 'node:crypto';
@@ -76,11 +75,10 @@ describe('zablab run PROGRAM', () => {
   });
 
   it.each([
-    [['timer.mjs'], 'timer.mjs:3:31: the program uses a timer'],
     [['never.mjs'], /^zablab: never\.mjs:3:\d+: the program waits for something other than its clients/],
     [['none.mjs'], 'none.mjs: expected a program with "export default async function'],
     [['absent.mjs'], 'absent.mjs: no such file'],
-    [['good.mjs', '--until', '5s'], '--until is for stories'],
+    [['good.mjs', '--until', 'soon'], '--until: '],
     [['one-write', '--story', 'x.yaml'], '--story: expected a program'],
     [['one-write', '--fuzz', '5'], '--fuzz: expected a program'],
   ])('%j: one line, exit code 2', async (typed, line) => {

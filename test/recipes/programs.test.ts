@@ -30,7 +30,6 @@ async function resultOf(
 ) {
   let result: unknown;
   const { end } = await playProgram(
-    null,
     async (client) => {
       result = await main(client);
     },
@@ -246,7 +245,6 @@ describe('a program that checks nothing', () => {
   ])('fails only if the servers lose its write: forceSync %s', async (forceSync, expected) => {
     const story = storyWith({ at: '3s', powerOff: 'all', unsynced: 'lost' }, { at: '4s', start: 'all' });
     const { end } = await playProgram(
-      null,
       async (client) => {
         await (await client.connect()).create('/x');
         await client.sleep(10_000);

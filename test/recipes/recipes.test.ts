@@ -35,7 +35,7 @@ it('random faults often lose the reply to a write that has happened', async () =
   };
   let repeated = 0;
   for (let run = 1; run <= 30; run++) {
-    const { end } = await playProgram(null, main, drawFaults(`1/${run}`));
+    const { end } = await playProgram(main, drawFaults(`1/${run}`));
     if (end.type === 'failed' && isError(end.error, 'NODEEXISTS')) repeated++;
   }
   expect(repeated).toBeGreaterThanOrEqual(5);
@@ -64,7 +64,7 @@ describe('two holders of a lock', () => {
 
   it('happen if one is paused longer than its session', async () => {
     const main = printing(new AtMostOne('the lock'), new Fenced(), []);
-    const { end } = await playProgram(null, main, story);
+    const { end } = await playProgram(main, story);
     expect(String(end.type === 'failed' && end.error)).toMatch(
       /[ab] and [ab] have the lock at the same time/,
     );
@@ -72,7 +72,7 @@ describe('two holders of a lock', () => {
 
   it('are harmless where the lock protects something that refuses old tokens', async () => {
     const printed: string[] = [];
-    const { end } = await playProgram(null, printing(null, new Fenced(), printed), story);
+    const { end } = await playProgram(printing(null, new Fenced(), printed), story);
     expect(end.type).toBe('finished');
     const [first = '', ...others] = printed;
     const other = first.startsWith('a') ? 'b' : 'a';

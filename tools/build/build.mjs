@@ -21,6 +21,7 @@ const parts = {
     output: 'dist/bin/main.js',
     bundles: [
       { configFile: 'cli/vite.config.ts' },
+      { configFile: 'cli/vite.config.ts', mode: 'commonjs' },
       { configFile: 'cli/startFiles.config.ts', mode: 'parts' },
       { configFile: 'cli/startFiles.config.ts', mode: 'launcher' },
     ],
@@ -42,6 +43,17 @@ function hashOf(sources) {
   for (const file of [...SETTINGS.filter(existsSync), ...sources.flatMap(filesIn)])
     hash.update(file).update(readFileSync(file));
   return hash.digest('hex');
+}
+
+/** What decides the results of a search. The hash is the same on each system. */
+function writeModelHash() {
+  const files = [...SHARED, 'cli/search', 'cli/live/programs']
+    .flatMap(filesIn)
+    .filter((file) => file.endsWith('.ts'));
+  const hash = createHash('sha256');
+  for (const file of files.map((one) => one.replaceAll('\\', '/')).sort((a, b) => (a < b ? -1 : 1)))
+    hash.update(file).update(readFileSync(file, 'utf8').replaceAll('\r\n', '\n'));
+  writeFileSync('dist/bin/model.hash', hash.digest('hex').slice(0, 12));
 }
 
 /** Does nothing if the part was made of the same sources. The compiler knows that by itself. */
@@ -75,6 +87,6 @@ const [, , only] = process.argv;
 const compiled = only === 'page' ? null : compile();
 await Promise.all([
   compiled,
-  only === 'page' ? null : bundle('code', () => compiled.then(finishBuild)),
+  only === 'page' ? null : bundle('code', () => compiled.then(writeModelHash).then(finishBuild)),
   only === 'code' ? null : bundle('page'),
 ]);

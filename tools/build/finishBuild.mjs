@@ -24,6 +24,8 @@ const requests = [
 export function finishBuild() {
   // For those who start the program by the name that this file had.
   writeFileSync('dist/bin/main.js', "#!/usr/bin/env node\nimport './main.cjs';\n");
+  // The types of `serve.cjs`. Before TypeScript 5.8 CommonJS cannot import a module, although only its types are needed.
+  writeFileSync('dist/bin/serve.d.cts', "// @ts-ignore\nexport * from '../cli/entries/serve.js';\n");
   // `npx zablab` in a fresh clone starts the first file directly, so it must be executable.
   for (const file of ['dist/bin/main.cjs', 'dist/bin/main.js', 'dist/cli/main.js']) chmodSync(file, 0o755);
 

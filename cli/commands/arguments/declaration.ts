@@ -19,7 +19,7 @@ export const flag = (text: Text) => ({ kind: 'flag', text }) as const;
 export const valued = (value: string, example: string, text: Text) =>
   ({ kind: 'valued', value, example, text }) as const;
 
-/** An option whose values are collected. Of any other option, the last value counts. */
+/** An option whose values are collected. Any other option is refused if it has two values. */
 export const repeated = (value: string, example: string, text: Text) =>
   ({ kind: 'repeated', value, example, text }) as const;
 

@@ -39,6 +39,8 @@ export function parse(
           params: { option: name, example: option.example },
         });
       const before = options[key];
+      if (typeof before === 'string' && before !== value && key !== 'lang')
+        throw new InputError({ id: 'wrong.optionTwice', params: { option: name } });
       options[key] =
         option.kind === 'valued' ? value : [...(typeof before === 'object' ? before : []), value];
     }
@@ -51,7 +53,17 @@ export function parse(
       params: { command: command.name, argument, expected: max },
     });
   if (words.length === 0 && missing !== undefined) throw new InputError(missing);
+  requireOneValue(options);
   return { words, options };
+}
+
+/** @throws InputError if a setting has an option of its own, and `--set` gives it another value. */
+function requireOneValue(options: Values<Options>): void {
+  for (const setting of typeof options['set'] === 'object' ? options['set'] : []) {
+    const [key = '', value] = setting.split(/=(.*)/s).map((part) => part.trim());
+    if (typeof options[key] === 'string' && options[key] !== value)
+      throw new InputError({ id: 'wrong.together', params: { one: optionName(key), other: `--set ${key}` } });
+  }
 }
 
 const namesOf = (command?: Declaration): readonly string[] =>

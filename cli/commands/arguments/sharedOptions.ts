@@ -65,6 +65,11 @@ export const page = valued('URL', 'https://example.org/zablab/', [
   '链接所用页面的地址（默认取 ZABLAB_PAGE）',
 ]);
 
+export const programLimit = valued('TIME', '10m', [
+  'programs only: a program that still waits at this virtual time has failed (default: 2m)',
+  '仅用于程序：到这一虚拟时间仍在等待即为失败（默认：2m）',
+]);
+
 export const workers = valued('N', '2', [
   'worker threads (default: one per core); results do not depend on it',
   '工作线程数（默认每个核心一个）；结果与此无关',

@@ -1,4 +1,4 @@
-/** Lists what `zablab check` checks: built-in stories, the files of a folder, and random runs. */
+/** Lists what `zablab check` checks: built-in stories, the files of its paths, and random runs. */
 import { applySettings, stories } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { checkCommand } from './declaration.ts';
@@ -11,17 +11,18 @@ import {
   SERVERS_MAX,
   settingsOf,
 } from '../../files/changes.ts';
-import { type CheckedFile, checkedFilesOf } from './checkedFiles.ts';
+import { type CheckedFile, filesOf } from './checkedFiles.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
+import { untilOf } from '../../live/programs/programStory.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
-import { type CampaignOptions, fuzzSetting } from '../../search/fuzzOptions.ts';
+import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOptions.ts';
 import { shardOf, WHOLE } from '../../search/shard.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
-import { type Budget, budgetOf } from './budget.ts';
+import { budgetOf } from './budget.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
-import { type Candidate, plain } from './checkResult.ts';
-import { programCandidate } from './checkProgram.ts';
+import { type Candidate, skippedCandidate } from './checkResult.ts';
+import { codeCandidate } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
 import { checkMessage } from './texts.ts';
@@ -30,38 +31,77 @@ type SelectionOptions = OptionsOf<typeof checkCommand>;
 
 interface Selection {
   readonly candidates: readonly Candidate[];
-  /** Paths of all files in the folder. */
+  /** Paths of the files that are checked. */
   readonly files: readonly string[];
 }
 
-/** @param folder - As typed; null: only what is built in. @throws InputError before anything runs. */
-export function selection(folder: string | null, options: SelectionOptions, context: Context): Selection {
-  const shard = options.shard === undefined ? WHOLE : shardOf(options.shard);
-  const page = pageAddress(options.page, context.io.env);
-  const files = folder === null ? [] : filesIn(folder, context);
-  const searched = files.filter(({ subject }) => subject !== 'capsule').length;
-  const { seed = '1' } = options;
-  const budget = options.fuzz === undefined ? null : budgetOf(options.fuzz, seed, searched + 1);
+interface Setting {
+  /** Without `until`, which is only for programs. */
+  readonly changes: Changes;
+  readonly until: string | undefined;
+  /** Of each search; null: there is none. */
+  readonly search: CampaignOptions | null;
+  readonly page: string | null;
+}
+
+/** @param paths - As typed; none: only what is built in. @throws InputError before anything runs. */
+export async function selection(
+  paths: readonly string[],
+  typed: SelectionOptions,
+  context: Context,
+): Promise<Selection> {
+  const shard = typed.shard === undefined ? WHOLE : shardOf(typed.shard);
+  const page = pageAddress(typed.page, context.io.env);
+  const all = await filesOf(paths, typed.exclude ?? [], context.io);
+  const files = all.filter((file) => 'subject' in file);
+  requireUsed(paths, files, typed);
+  const { until, fuzz, noBuiltIn = false, ...options } = typed;
+  const searched = files.filter(({ subject }) => subject !== 'capsule').length + (noBuiltIn ? 0 : 1);
   // With `--fuzz`, the seed is that of the search.
-  const changes = budget === null ? options : { ...options, seed: undefined };
+  const search = fuzz === undefined ? null : { ...options, ...budgetOf(fuzz, searched, shard) };
+  const changes = search === null ? options : { ...options, seed: undefined };
   requireValid(changes);
-  if (folder !== null && budget === null && files.every(({ subject }) => subject === 'capsule'))
-    refuseChanges(changes, files[0]?.shown ?? folder);
-  const all = [
-    ...builtIn(folder === null && budget === null ? changes : {}, page, context),
-    ...files.flatMap((file) => [
-      candidateOf(file, folder ?? '', { budget, page, changes }, context),
-      ...(budget === null
-        ? []
-        : storySearch(file, folder ?? '', { ...changes, ...limitOf(budget) }, page, context)),
-    ]),
-  ];
-  const candidates = all.filter((_, index) => index % shard.count === shard.index - 1);
-  const search =
-    budget === null
-      ? []
-      : [searchCandidate(fuzzSetting({ ...options, ...limitOf(budget) }), null, page ?? LOCAL_PAGE, context)];
-  return { candidates: [...candidates, ...search], files: files.map(({ path }) => path) };
+  if (search !== null) limitsOf(search);
+  else if (paths.length > 0 && searched === (noBuiltIn ? 0 : 1))
+    refuseChanges(changes, files[0]?.shown ?? '');
+  const setting = { changes, until, search, page };
+  const builtIn = noBuiltIn
+    ? []
+    : builtInStories(paths.length === 0 && search === null ? changes : {}, page, context);
+  // Shards take turns with stories and files, and each does its part of every search.
+  const isOwn = (index: number): boolean => index % shard.count === shard.index - 1;
+  const candidates = builtIn.filter((_, index) => isOwn(index));
+  for (const file of all) {
+    if (!('subject' in file)) {
+      candidates.push(skippedCandidate({ ...file, subject: 'other' }, context.text(file.why)));
+      continue;
+    }
+    if (isOwn(builtIn.length + files.indexOf(file)) || (file.subject === 'program' && search !== null))
+      candidates.push(candidateOf(file, setting, context));
+    candidates.push(...(await storySearch(file, setting, context)));
+  }
+  if (search !== null && !noBuiltIn)
+    candidates.push(searchCandidate(fuzzSetting(search), null, page ?? LOCAL_PAGE, context));
+  return { candidates, files: files.map(({ path }) => path) };
+}
+
+/** @throws InputError about a path or an option that would change nothing. */
+function requireUsed(
+  paths: readonly string[],
+  files: readonly CheckedFile[],
+  { until, fuzz, workers, noBuiltIn }: SelectionOptions,
+): void {
+  if (paths.length === 0 && noBuiltIn === true) throw new InputError(checkMessage('wrong.noPaths'));
+  if (paths.length > 0 && files.length === 0)
+    throw new InputError(checkMessage('wrong.nothingToCheck', { folder: paths.join(', ') }));
+  if (untilOf(until) !== null && !files.some(({ subject }) => subject === 'program'))
+    throw new InputError({ id: 'wrong.untilOfPrograms', params: {} });
+  if (workers !== undefined && fuzz === undefined) throw new InputError(checkMessage('wrong.workers'));
+  if (fuzz !== undefined && noBuiltIn === true && files.every(({ subject }) => subject === 'capsule'))
+    throw new InputError({
+      id: 'wrong.changedRecord',
+      params: { option: '--fuzz', path: files[0]?.shown ?? '' },
+    });
 }
 
 /** A value that no story takes is reported once, not for each file. */
@@ -72,15 +112,8 @@ function requireValid(changes: Changes): void {
   );
 }
 
-function filesIn(folder: string, { io }: Context): readonly CheckedFile[] {
-  if (folder === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: 'check' } });
-  const files = checkedFilesOf(folder, io);
-  if (files.length === 0) throw new InputError(checkMessage('wrong.nothingToCheck', { folder }));
-  return files;
-}
-
 /** Their digests are pinned by the tests of zablab, so they run only once. */
-const builtIn = (changes: Changes, page: string | null, context: Context): readonly Candidate[] =>
+const builtInStories = (changes: Changes, page: string | null, context: Context): readonly Candidate[] =>
   stories.map((story) => {
     const find = () => openInput(story.name, STORY_KINDS, context.io);
     return storyCandidate(
@@ -93,57 +126,54 @@ const builtIn = (changes: Changes, page: string | null, context: Context): reado
 
 function candidateOf(
   file: CheckedFile,
-  folder: string,
-  {
-    budget,
-    page,
-    changes,
-  }: { readonly changes: Changes; readonly budget: Budget | null; readonly page: string | null },
+  { changes, until, search, page }: Setting,
   context: Context,
 ): Candidate {
+  const { shown, folder } = file;
   switch (file.subject) {
     case 'story':
-      return storyCandidate(
-        { shown: file.shown, folder },
-        file.open,
-        { isRepeated: true, page, changes },
+      return storyCandidate({ shown, folder }, file.open, { isRepeated: true, page, changes }, context);
+    case 'program':
+      return codeCandidate(
+        file,
+        search && limitsOf(search),
+        { ...forGeneratedStory(changes), until },
         context,
       );
-    case 'program':
-      return programCandidate(file, folder, budget, forGeneratedStory(changes), context);
     case 'capsule':
       return capsuleCandidate(file, folder, context);
   }
 }
 
-const limitOf = ({ runs, ms, seed }: Budget): CampaignOptions => ({
-  seed,
-  ...(Number.isFinite(ms) ? { for: `${Math.max(0.001, ms / 1_000).toFixed(3)}s` } : { runs: String(runs) }),
-});
-
-/** @returns Nothing for a file that is wrong: its own run reports that. */
-function storySearch(
+async function storySearch(
   file: CheckedFile,
-  folder: string,
-  options: CampaignOptions,
-  page: string | null,
+  { search, page }: Setting,
   context: Context,
-): readonly Candidate[] {
-  if (file.subject !== 'story') return [];
+): Promise<readonly Candidate[]> {
+  if (file.subject !== 'story' || search === null) return [];
+  const about = { subject: 'search', shown: file.shown, folder: file.folder } as const;
+  let isValid = false;
   try {
     const { recorded, breaks = [] } = storyIn(file.open()).scenario;
-    if (recorded === undefined && breaks.length === 0) {
-      const { shard: _shard, ...whole } = options;
-      return [searchCandidate(fileSetting(file.open(), whole), folder, page ?? LOCAL_PAGE, context)];
-    }
-    const summary = context.text(
-      checkMessage(recorded === undefined ? 'check.breaksAnyway' : 'check.isRecorded'),
-    );
-    const ran = { ...plain, kind: 'passed', failures: [], summary, details: summary, endedAtUs: 0 } as const;
-    const run = () => Promise.resolve({ ...ran, command: ['run', file.shown] });
-    return [{ subject: 'search', shown: file.shown, folder, run }];
+    isValid = true;
+    if (recorded === undefined && breaks.length === 0)
+      return [
+        searchCandidate(
+          await fileSetting(file.open(), search, context.io),
+          file.folder,
+          page ?? LOCAL_PAGE,
+          context,
+        ),
+      ];
+    return [
+      skippedCandidate(
+        about,
+        context.text(checkMessage(recorded === undefined ? 'check.breaksAnyway' : 'check.isRecorded')),
+      ),
+    ];
   } catch (error) {
     if (inputErrorLine(error, context.language) === null) throw error;
-    return [];
+    // The own run of a file reports that it is wrong.
+    return isValid ? [{ ...about, run: () => Promise.reject(error) }] : [];
   }
 }

@@ -1,11 +1,22 @@
 /**
- * `zablab check`: runs the built-in stories and the stories, client programs and capsules of a folder, and
+ * `zablab check`: runs the built-in stories and the stories, client programs, invariants and capsules in its paths, and
  * reports whether each came out as expected.
  */
 import { setImmediate } from 'node:timers/promises';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { selection } from './candidates.ts';
-import { type Candidate, type CheckResult, commandOf } from './checkResult.ts';
+import {
+  type Candidate,
+  type CheckResult,
+  commandOf,
+  countOf,
+  hasCheckedEnough,
+  isRed,
+  isRoutine,
+} from './checkResult.ts';
+import { errorsOf, placeOf, repeatOf } from './problems.ts';
+import { stopThreads } from '../../search/code/supervisor.ts';
+import { Interruption } from '../../search/fuzzTask.ts';
 import { isOnGitHub, Reports, withoutCommands } from './reports.ts';
 import { summaryText } from './summaryText.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
@@ -21,19 +32,20 @@ import { checkMessage } from './texts.ts';
 type CheckOptions = OptionsOf<typeof checkCommand>;
 
 /**
- * @param folder - As typed. If undefined, only the built-in stories are run.
+ * @param paths - As typed. Without any, only the built-in stories are run.
  * @returns The exit code.
  */
 export async function check(
-  [folder]: readonly string[],
+  paths: readonly string[],
   options: CheckOptions,
   context: Context,
 ): Promise<number> {
   const { io } = context;
-  const { candidates, files } = selection(folder ?? null, options, context);
+  const { candidates, files } = await selection(paths, options, context);
   let interrupted = false;
   const stopListening = io.onInterrupt(() => {
     interrupted = true;
+    stopThreads();
   });
   const shown = options.json === true ? io.stderr : io.stdout;
   const outputs = isOnGitHub(io.env)
@@ -41,12 +53,17 @@ export async function check(
     : { lines: shown, problems: io.stderr };
   const reports = new Reports(options, files, context);
   try {
-    const done = await checkAll(candidates, outputs.lines, () => interrupted, context);
+    const done = await checkAll(
+      candidates,
+      { ...options, output: outputs.lines },
+      () => interrupted,
+      context,
+    );
     const isWhole = done.length === candidates.length;
     printSummary(done, candidates.length, outputs, context);
     if (isWhole) reports.write(done);
     if (options.json === true) {
-      const document = checkDocument(done, context.language);
+      const document = checkDocument(done, context);
       printJson(isWhole ? document : { ...document, ok: false, interrupted: true }, context);
     }
     return isWhole ? exitCodeOf(done) : EXIT.interrupted;
@@ -59,20 +76,31 @@ export async function check(
 /** @returns What has been checked; fewer than `candidates` if interrupted. */
 async function checkAll(
   candidates: readonly Candidate[],
-  output: Output,
+  { output, detail = false }: { readonly output: Output; readonly detail?: boolean },
   isInterrupted: () => boolean,
   context: Context,
 ): Promise<readonly CheckResult[]> {
   const paint = context.paint(output);
-  const nameWidth = Math.max(0, ...candidates.map(({ shown }) => widthOf(oneLine(shown))));
+  const isCounted = (one?: Pick<Candidate, 'folder' | 'subject'>): boolean =>
+    !detail && one?.folder === null && one.subject === 'story';
+  const builtIn = context.text(checkMessage('check.builtIn'));
+  const nameWidth = candidates.reduce(
+    (most, one) => Math.max(most, widthOf(isCounted(one) ? builtIn : oneLine(one.shown))),
+    0,
+  );
   const done: CheckResult[] = [];
-  for (const candidate of candidates) {
+  for (const [index, candidate] of candidates.entries()) {
     // Signals are delivered between two turns of the event loop, and a short story never ends one.
     await setImmediate();
     const checked = isInterrupted() ? null : await checkOne(candidate, isInterrupted, context);
     if (checked === null) break;
     done.push(checked);
-    output.write(`${lineOf(checked, nameWidth, context, paint)}\n`);
+    if (detail || !isRoutine(checked))
+      output.write(`${linesOf(checked, nameWidth, context, paint).join('\n')}\n`);
+    const passed = isCounted(checked) && !isCounted(candidates[index + 1]) ? countOf(done, 'passed') : 0;
+    if (passed === 0) continue;
+    const text = context.text(checkMessage('check.builtInPassed', { passed }));
+    output.write(`${paint.green('✓')} ${padEnd(builtIn, nameWidth)}  ${paint.dim(text)}\n`);
   }
   return done;
 }
@@ -87,6 +115,7 @@ async function checkOne(
     const ran = await run(isInterrupted);
     return ran === null ? null : { ...about, ...ran };
   } catch (error) {
+    if (error instanceof Interruption) return null;
     const line = inputErrorLine(error, language);
     if (line === null) return { ...about, kind: 'fault', error };
     const position = error instanceof StoryFileError ? error.error.position : null;
@@ -94,19 +123,29 @@ async function checkOne(
   }
 }
 
-function lineOf(checked: CheckResult, nameWidth: number, context: Context, paint: Paint): string {
-  const mark = checked.kind === 'passed' ? paint.green('✓') : paint.red('✗');
+/** A failure has a second line, with its place and the command that repeats it. */
+function linesOf(checked: CheckResult, nameWidth: number, context: Context, paint: Paint): readonly string[] {
   const name = padEnd(oneLine(checked.shown), nameWidth);
   const text = oneLine(statusText(checked, context));
-  return `${mark} ${name}  ${checked.kind === 'passed' ? paint.dim(text) : text}`;
+  if (!isRed(checked))
+    return [
+      `${checked.kind === 'passed' ? paint.green('✓') : paint.yellow('-')} ${name}  ${paint.dim(text)}`,
+    ];
+  const line = `${paint.red('✗')} ${name}  ${text}`;
+  if (checked.kind !== 'failed') return [line];
+  const places = errorsOf(checked, context).flatMap((error) => placeOf(checked, error) ?? []);
+  return [line, `  ${paint.dim(oneLine([...places.slice(0, 1), repeatOf(checked)].join(' · ')))}`];
 }
 
 function statusText(checked: CheckResult, context: Context): string {
   switch (checked.kind) {
     case 'passed':
       return checked.summary;
-    case 'failed': {
-      const [first = '', ...others] = checked.failures;
+    case 'skipped':
+      return context.text(checkMessage('check.skipped', checked));
+    case 'failed':
+    case 'unchecked': {
+      const [first = '', ...others] = errorsOf(checked, context).map(({ text }) => text);
       if (others.length === 0) return first;
       return context.text(checkMessage('check.more', { first, more: others.length }));
     }
@@ -131,7 +170,11 @@ function printSummary(
 ): void {
   const interrupted =
     done.length < all ? [context.text(checkMessage('check.interrupted', { done: done.length, all }))] : [];
-  const lines = [...interrupted, summaryText(done, context)].flatMap((line) => wrap(line, output.columns));
+  const nothing =
+    done.length === all && !hasCheckedEnough(done) ? [context.text(checkMessage('check.nothing'))] : [];
+  const lines = [...interrupted, summaryText(done, context), ...nothing].flatMap((line) =>
+    wrap(line, output.columns),
+  );
   output.write(`\n${lines.join('\n')}\n`);
   const notes = [
     ...done.flatMap((one) => ('warnings' in one ? one.warnings : [])),
@@ -145,5 +188,6 @@ function exitCodeOf(done: readonly CheckResult[]): number {
   const fault = done.find((one) => one.kind === 'fault');
   if (fault !== undefined) throw new InternalError(fault.error, commandOf(fault));
   if (done.some(({ kind }) => kind === 'wrong')) return EXIT.wrongInput;
-  return done.some(({ kind }) => kind === 'failed') ? EXIT.broken : EXIT.ok;
+  if (countOf(done, 'failed') > 0) return EXIT.broken;
+  return countOf(done, 'unchecked') === 0 && hasCheckedEnough(done) ? EXIT.ok : EXIT.incomplete;
 }

@@ -6,7 +6,7 @@ import { capsuleIn } from '../../files/storySource.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { withKnownBugText } from '../../output/releaseText.ts';
 import { knownBugOfReplay } from '../../files/brokenRun.ts';
-import { type Candidate, plain } from './checkResult.ts';
+import { type Candidate, plain, unplaced } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 
 export const capsuleCandidate = (
@@ -35,12 +35,14 @@ export const capsuleCandidate = (
       failures: breaks
         ? []
         : [
-            capsule.failure.own === true
-              ? context.text({ id: 'capsule.ownChanged', params: { property } })
-              : context.text({
-                  id: 'capsule.holds',
-                  params: { property, objection: failure?.message ?? null },
-                }),
+            unplaced(
+              capsule.failure.own === true
+                ? context.text({ id: 'capsule.ownChanged', params: { property } })
+                : context.text({
+                    id: 'capsule.holds',
+                    params: { property, objection: failure?.message ?? null },
+                  }),
+            ),
           ],
       summary: withKnownBugText(context.text(summary), knownBug, context),
       knownBug,

@@ -1,22 +1,21 @@
 /** The JSON document that `check --json` prints. */
-import {
-  type KnownBug,
-  type Language,
-  resultDocument,
-  type ResultDocument,
-} from '../../../scenarios/index.ts';
-import type { CheckResult, Subject } from './checkResult.ts';
-import { problemsOf } from './problems.ts';
+import { type KnownBug, resultDocument, type ResultDocument } from '../../../scenarios/index.ts';
+import type { Context } from '../../terminal/context.ts';
+import { type CheckResult, countOf, hasCheckedEnough, isRed, type Subject } from './checkResult.ts';
+import { errorsOf } from './problems.ts';
 
 export interface CheckDocument {
   readonly stories: readonly StoryEntry[];
   readonly programs: readonly Entry[];
+  readonly invariants: readonly Entry[];
   readonly capsules: readonly Entry[];
   /** Random runs; null without `--fuzz`. */
   readonly search: Entry | null;
   /** With `--fuzz`: the search of each story in the folder. */
   readonly storySearches: readonly Entry[];
-  /** Of all of these. */
+  /** Files and searches that were left out. */
+  readonly skipped: readonly { readonly file: string; readonly reason: string }[];
+  /** Of all that was not left out. What had nothing to judge has failed. */
   readonly passed: number;
   readonly failed: number;
   readonly wrong: number;
@@ -46,49 +45,57 @@ interface StoryEntry {
   readonly failures: readonly string[];
   /** The result as `run --json` prints it; null if the story could not run. */
   readonly result: ResultDocument | null;
+  readonly command: readonly string[] | null;
   readonly line?: number;
   readonly column?: number;
 }
 
-export function checkDocument(done: readonly CheckResult[], language: Language): CheckDocument {
-  const passed = done.filter(({ kind }) => kind === 'passed').length;
-  const wrong = done.filter(({ kind }) => kind === 'wrong').length;
-  const searches = done.filter(({ subject }) => subject === 'search');
-  const entriesOf = (subject: Subject): readonly Entry[] =>
-    done.filter((one) => one.subject === subject).map(entryOf);
+export function checkDocument(all: readonly CheckResult[], context: Context): CheckDocument {
+  // A story that is not searched keeps its place among the searches.
+  const done = all.filter(({ subject }) => subject !== 'other');
+  const entriesOf = (
+    subject: Subject,
+    isWanted = (folder: string | null): boolean => folder !== null,
+  ): readonly Entry[] =>
+    done.filter((one) => one.subject === subject && isWanted(one.folder)).map((one) => entryOf(one, context));
+  const passed = countOf(done, 'passed');
   return {
-    stories: done.filter(({ subject }) => subject === 'story').map((one) => storyEntryOf(one, language)),
+    stories: done.filter(({ subject }) => subject === 'story').map((one) => storyEntryOf(one, context)),
     programs: entriesOf('program'),
+    invariants: entriesOf('invariant'),
     capsules: entriesOf('capsule'),
-    search: searches.filter(({ folder }) => folder === null).map(entryOf)[0] ?? null,
-    storySearches: searches.filter(({ folder }) => folder !== null).map(entryOf),
+    search: entriesOf('search', (folder) => folder === null)[0] ?? null,
+    storySearches: entriesOf('search'),
+    skipped: all.flatMap((one) => (one.kind === 'skipped' ? [{ file: one.shown, reason: one.why }] : [])),
     passed,
-    failed: done.length - passed - wrong,
-    wrong,
-    ok: passed === done.length,
+    failed: countOf(done, 'failed', 'unchecked', 'fault'),
+    wrong: countOf(done, 'wrong'),
+    ok: !done.some(isRed) && hasCheckedEnough(all),
   };
 }
 
-const failuresOf = (checked: CheckResult): readonly string[] =>
-  problemsOf(checked).flatMap(({ level, text }) => (level === 'error' ? [text] : []));
+function sharedFields(checked: CheckResult, context: Context) {
+  const errors = errorsOf(checked, context);
+  return {
+    ok: !isRed(checked),
+    failures: errors.map(({ text }) => text),
+    command: 'command' in checked ? ['zablab', ...checked.command] : null,
+    ...errors.find(({ file = checked.shown }) => file === checked.shown)?.position,
+  };
+}
 
-const entryOf = (checked: CheckResult): Entry => ({
+const entryOf = (checked: CheckResult, context: Context): Entry => ({
   file: checked.shown,
-  ok: checked.kind === 'passed',
-  failures: failuresOf(checked),
-  details: 'details' in checked ? checked.details : null,
-  command: 'command' in checked ? ['zablab', ...checked.command] : null,
+  ...sharedFields(checked, context),
+  details: 'details' in checked ? checked.details : checked.kind === 'skipped' ? checked.why : null,
   ...('knownBug' in checked ? { knownBug: checked.knownBug } : {}),
-  ...('position' in checked ? checked.position : null),
 });
 
-function storyEntryOf(checked: CheckResult, language: Language): StoryEntry {
+function storyEntryOf(checked: CheckResult, context: Context): StoryEntry {
   const story = 'story' in checked ? checked.story : null;
   return {
     story: checked.shown,
-    ok: checked.kind === 'passed',
-    failures: failuresOf(checked),
-    result: story === null ? null : resultDocument(story.result, language, story.warnedAt),
-    ...('position' in checked ? checked.position : null),
+    ...sharedFields(checked, context),
+    result: story === null ? null : resultDocument(story.result, context.language, story.warnedAt),
   };
 }

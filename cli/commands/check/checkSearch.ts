@@ -2,16 +2,17 @@
 import { say } from '../../../scenarios/index.ts';
 import { withKnownBugText } from '../../output/releaseText.ts';
 import { heldSummary } from '../../output/verdicts.ts';
-import { verdictsOf } from '../../search/summary.ts';
+import { hasChecked, verdictsOf } from '../../search/summary.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { campaign, errorOf } from '../../search/campaign.ts';
+import { campaign } from '../../search/campaign.ts';
+import { errorOf } from '../../search/fuzzTask.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { startPool } from '../../search/pool.ts';
 import { shortenFailures } from '../../search/shortenFailures.ts';
-import { type Candidate, plain } from './checkResult.ts';
+import { type Candidate, plain, unplaced } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 
 const silent = { showText: () => {}, clear: () => {} };
@@ -47,17 +48,16 @@ export const searchCandidate = (
       const [first] = reports;
       return {
         ...plain,
-        kind: first === undefined ? 'passed' : 'failed',
+        kind: first !== undefined ? 'failed' : hasChecked(done.summary) ? 'passed' : 'unchecked',
         failures: reports.map(({ group, answer, knownBug, capsule }) => {
           const params = { property: fullName(group.property, context), run: group.first.index, capsule };
           const found = context.text(checkMessage('check.found', params));
           const text = answer === null ? found : `${say(answer, context.language)} · ${found}`;
-          return withKnownBugText(text, knownBug, context);
+          return unplaced(withKnownBugText(text, knownBug, context));
         }),
         summary: [
-          context.text(
-            checkMessage(setting.file === null ? 'check.searched' : 'check.searchedStory', { runs, events }),
-          ),
+          context.text(checkMessage('check.searched', { runs, events })),
+          context.text({ id: 'program.faultsOfRuns', params: done.summary }),
           heldSummary(verdictsOf(done.summary), context),
           ...(unfinished === 0
             ? []
@@ -65,7 +65,11 @@ export const searchCandidate = (
         ].join(' · '),
         details: context.text(checkMessage('check.output', { seed: setting.seed, digest, events })),
         endedAtUs: slowestMs * 1_000,
-        command: first === undefined ? ['fuzz', ...setting.drawOptions] : ['replay', first.capsule],
+        command: [
+          'fuzz',
+          ...setting.drawOptions,
+          ...(first === undefined ? [] : ['--only', String(first.group.first.index)]),
+        ],
         link: first?.link ?? null,
       };
     } finally {

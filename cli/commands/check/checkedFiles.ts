@@ -1,92 +1,219 @@
-/** Finds what `zablab check` checks in a folder: stories, client programs and capsules. */
+/** Finds what `zablab check` checks in its paths, and notes for every other file why it is left out. */
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { checkCommand } from './declaration.ts';
-import { systemCode } from '../../terminal/errors.ts';
-import type { Io } from '../../terminal/io.ts';
-import { type FileKind, kindByName } from '../../files/fileKinds.ts';
+import { basename, dirname, resolve } from 'node:path';
+import {
+  commandFor,
+  type FileKind,
+  type FileKinds,
+  fileKinds,
+  kindByContent,
+  kindByName,
+} from '../../files/fileKinds.ts';
 import { type InputFile, openFile, readError } from '../../files/inputFile.ts';
+import { outlineOf } from '../../live/programs/bundle.ts';
+import { InputError, inputErrorLine } from '../../terminal/errors.ts';
+import type { Io } from '../../terminal/io.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
+import { checkCommand } from './declaration.ts';
+import { checkMessage } from './texts.ts';
 
-export interface CheckedFile {
-  readonly subject: 'story' | 'program' | 'capsule';
+interface Listed {
   /** For messages: the folder as typed, and the path below it. */
   readonly shown: string;
   readonly path: string;
+  /** The argument in which it was found. */
+  readonly folder: string;
+}
+
+export interface CheckedFile extends Listed {
+  /** A `program` is any module, and may turn out to be an invariant. */
+  readonly subject: 'story' | 'program' | 'capsule';
   /** @throws InputError if it cannot be read, or is of a kind that is not checked. */
   readonly open: () => InputFile;
 }
 
-const PROGRAM = /\.m?[jt]s$/i;
-/** Tests, settings and declarations export functions too, but no clients run them. */
-const NO_PROGRAM = /\.(?:test|spec|config|d)\.\w+$/i;
-/**
- * `export default async function (client) {`. A folder may also hold scripts that deploy or delete something, so no other file is loaded to find
- * out what it is.
- */
-const EXPORTS_PROGRAM = /^export default (?:async\s*)?(?:(?:function\b[^(]*)?\(\s*client\b|client\s*=>)/m;
-/** Hidden folders and installed packages contain no files of the user. */
-const isSkipped = (name: string): boolean => name.startsWith('.') || name === 'node_modules';
-
-/**
- * @param word - A folder or a single file, as typed.
- * @returns The files in it and in its subfolders, sorted by path.
- * @throws InputError if it does not exist or cannot be read.
- */
-export function checkedFilesOf(word: string, io: Io): readonly CheckedFile[] {
-  const path = resolve(io.directory, word);
-  const isFolder = existsSync(path) && statSync(path).isDirectory();
-  return isFolder ? filesBelow(word.replace(/[/\\]+$/, ''), io) : [checkedFile(word, io)];
+export interface SkippedFile extends Listed {
+  readonly why: CliMessage;
 }
 
 const { takes } = checkCommand.argument;
 
+/** Hidden folders and installed packages contain no files of the user. */
+const isHidden = (name: string): boolean => name.startsWith('.') || name === 'node_modules';
+
+/** Files of other tools. Any other YAML or JSON file may be a story with a mistake, and is reported as one. */
+const OF_TOOLS =
+  /^(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|[jt]sconfig(?:\..+)?\.json|(?:biome|deno|knip|renovate)\.json|pnpm-(?:lock|workspace)\.yaml|.+\.config\.[cm]?[jt]s|.+\.d\.[cm]?ts)$/i;
+const TEST_RUNNERS = /^(?:node:test|vitest|mocha|ava|@jest\/globals|zablab\/(?:vitest|node-test))$/;
+/** `export default async function (client) {`: a program, even if another one imports it. */
+const NAMES_CLIENT = /^export default (?:async\s*)?(?:(?:function\b[^(]*)?\(\s*client\b|client\s*=>)/m;
+
+/**
+ * @param words - Folders and files, as typed.
+ * @param patterns - Of `--exclude`.
+ * @returns Each file once, sorted by path within its folder.
+ * @throws InputError if a path cannot be read, or a pattern excludes nothing.
+ */
+export async function filesOf(
+  words: readonly string[],
+  patterns: readonly string[],
+  io: Io,
+): Promise<readonly (CheckedFile | SkippedFile)[]> {
+  if (words.includes('')) throw new InputError({ id: 'wrong.emptyPath', params: { option: 'check' } });
+  const exclusions = patterns.map((pattern) => ({ pattern, matches: matcherOf(pattern, io), isUsed: false }));
+  const excluded = (file: Listed): SkippedFile | null => {
+    const matching = exclusions.filter(({ matches }) => matches(file));
+    for (const one of matching) one.isUsed = true;
+    return matching[0] === undefined ? null : { ...file, why: checkMessage('skip.excluded', matching[0]) };
+  };
+  const found = words.flatMap((word): readonly (CheckedFile | SkippedFile)[] => {
+    const own = { shown: word, path: resolve(io.directory, word), folder: word };
+    if (!isFolder(own.path)) return [excluded(own) ?? opened(own, io)];
+    const files = filesBelow({ ...own, shown: word.replace(/[/\\]+$/, '') }, excluded, io);
+    if (files.length === 0) throw new InputError(checkMessage('wrong.nothingToCheck', { folder: word }));
+    return files;
+  });
+  const unused = exclusions.find(({ isUsed }) => !isUsed);
+  if (unused !== undefined) throw new InputError(checkMessage('wrong.exclude', unused));
+  // A file that is named itself is checked whatever its folder says.
+  const isNamed = (file: Listed): boolean => file.shown === file.folder;
+  const named = new Set(found.filter(isNamed).map(({ path }) => path));
+  const once = new Map(
+    found
+      .filter((file) => isNamed(file) || !named.has(file.path))
+      .map((file) => [file.shown.includes('#') ? file.shown : file.path, file]),
+  );
+  return await withoutOtherScripts([...once.values()]);
+}
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/** As in `.gitignore`: a pattern without a slash is about names, and one with a slash about the end of a path. */
+function matcherOf(pattern: string, { directory }: Io): (file: Listed) => boolean {
+  const wildcards: Readonly<Record<string, string>> = {
+    '**/': '(?:.*/)?',
+    '/**': '(?:/.*)?',
+    '**': '.*',
+    '*': '[^/]*',
+    '?': '[^/]',
+  };
+  const source = pattern
+    .replaceAll('\\', '/')
+    .replace(/^\.\/|\/$/g, '')
+    .replaceAll(
+      /\*\*\/|\/\*\*$|\*\*|[^\w/]/g,
+      (part) => wildcards[part] ?? part.replace(/[$()+.[\]^{|}]/, '\\$&'),
+    );
+  const expression = new RegExp(`(?:^|/)${source}$`);
+  return ({ shown, path }) =>
+    pattern !== '' && (expression.test(shown.replaceAll('\\', '/')) || path === resolve(directory, pattern));
+}
+
 const subjectOf = (kind?: FileKind): CheckedFile['subject'] =>
   kind === 'program' || kind === 'capsule' ? kind : 'story';
 
-function checkedFile(shown: string, io: Io): CheckedFile {
-  const file = openFile(shown, takes, io);
-  return { subject: subjectOf(file.kind), shown, path: file.path, open: () => file };
+function opened(file: Listed, io: Io): CheckedFile {
+  const input = openFile(file.shown, takes, io);
+  return { ...file, subject: subjectOf(input.kind), path: input.path, open: () => input };
 }
 
-/** The name of a file decides whether it is checked, and its content how. */
-function filesBelow(folder: string, io: Io): readonly CheckedFile[] {
-  return entriesOf(resolve(io.directory, `${folder}/`), folder).flatMap((entry): readonly CheckedFile[] => {
-    const { name } = entry;
-    const shown = `${folder}/${name}`;
-    const path = resolve(io.directory, shown);
-    if (isSkipped(name)) return [];
-    // Links to folders are not followed, because they may lead back here.
-    if (entry.isDirectory()) return filesBelow(shown, io);
-    const kind = kindByName(name, takes);
-    if (kind === undefined || !isFileOrGone(path)) return [];
-    if (kind === 'program' && (!PROGRAM.test(name) || NO_PROGRAM.test(name) || !isProgram(path))) return [];
-    try {
-      return [checkedFile(shown, io)];
-    } catch {
-      // The error is reported in its turn, and the other files are still checked.
-      return [{ subject: subjectOf(kind), shown, path, open: () => openFile(shown, takes, io) }];
-    }
+function filesBelow(
+  parent: Listed,
+  excluded: (file: Listed) => SkippedFile | null,
+  io: Io,
+): readonly (CheckedFile | SkippedFile)[] {
+  return entriesOf(parent).flatMap((entry): readonly (CheckedFile | SkippedFile)[] => {
+    const file = {
+      ...parent,
+      shown: `${parent.shown}/${entry.name}`,
+      path: resolve(parent.path, entry.name),
+    };
+    const skipped = excluded(file);
+    if (isHidden(entry.name)) return [];
+    if (skipped !== null) return [skipped];
+    if (entry.isDirectory()) return filesBelow(file, excluded, io);
+    // Reading a pipe could block, and a link to a folder may lead back here.
+    if (existsSync(file.path) && !statSync(file.path).isFile())
+      return [{ ...file, why: checkMessage('skip.notFile') }];
+    return [fileInFolder(file, io)];
   });
 }
 
-function isProgram(path: string): boolean {
+/** The name of a file decides whether it is checked, and its content how. A zoo.cfg is known by its content. */
+function fileInFolder(file: Listed, io: Io): CheckedFile | SkippedFile {
+  const name = basename(file.path);
+  if (OF_TOOLS.test(name)) return { ...file, why: checkMessage('skip.ofTool') };
+  const kind = kindByName(name, takes);
+  if (kind === undefined || (kind === 'configuration' && !/^zoo\.cfg$/i.test(name))) {
+    const content = contentKindOf(file, io);
+    if (content === undefined) return { ...file, why: checkMessage('skip.unknown') };
+    if (content !== kind) {
+      const params = { ...fileKinds[content], command: commandFor(content, file.shown) };
+      return { ...file, why: checkMessage('skip.otherKind', params) };
+    }
+  }
   try {
-    return EXPORTS_PROGRAM.test(readFileSync(path, 'utf8'));
+    return opened(file, io);
   } catch (error) {
-    if (systemCode(error) === null) throw error;
-    // Loading it will report the error.
-    return true;
+    if (inputErrorLine(error, 'en') === null) throw error;
+    // The error is reported in its turn, and the other files are still checked.
+    return { ...file, subject: subjectOf(kind), open: () => openFile(file.shown, takes, io) };
   }
 }
 
-function entriesOf(folder: string, shown: string): readonly Dirent[] {
+function contentKindOf({ shown }: Listed, { directory }: Io): FileKind | undefined {
   try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    return entries.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+    const [first] = openFile(shown, Object.keys(fileKinds) as unknown as FileKinds, { directory }).chunks();
+    return kindByContent(new TextDecoder().decode(first?.subarray(0, 65_536)));
+  } catch (error) {
+    if (inputErrorLine(error, 'en') === null) throw error;
+    return undefined;
+  }
+}
+
+function entriesOf({ path, shown }: Listed): readonly Dirent[] {
+  try {
+    return readdirSync(path, { withFileTypes: true }).sort((a, b) =>
+      a.name < b.name ? -1 : a.name > b.name ? 1 : 0,
+    );
   } catch (error) {
     throw readError(error, shown);
   }
 }
 
-/** Reading a pipe could block. A broken link is kept, so that reading it reports the error. */
-const isFileOrGone = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() ?? true;
+const withoutExtension = (path: string): string => path.replace(/(?:[/\\]index)?\.[cm]?[jt]s$/i, '');
+
+/** A folder may hold scripts that deploy or delete something, so only a module with a default export is ever loaded. */
+async function withoutOtherScripts(
+  files: readonly (CheckedFile | SkippedFile)[],
+): Promise<readonly (CheckedFile | SkippedFile)[]> {
+  const scripts = files.filter(
+    (file) => 'subject' in file && file.subject === 'program' && existsSync(file.path),
+  );
+  const outlines = new Map(
+    await Promise.all(
+      scripts.map(async (file) => [file, await outlineOf(file.path).catch(() => null)] as const),
+    ),
+  );
+  const importers = new Map<string, string>();
+  for (const [{ path, shown }, outline] of outlines)
+    for (const name of outline?.hasDefault === true ? outline.imports : [])
+      if (name.startsWith('.')) importers.set(withoutExtension(resolve(dirname(path), name)), shown);
+  return files.map((file) => {
+    const outline = outlines.get(file) ?? null;
+    if (outline === null || file.shown === file.folder) return file;
+    const skipped = (why: CliMessage): SkippedFile => ({
+      shown: file.shown,
+      path: file.path,
+      folder: file.folder,
+      why,
+    });
+    const importer = importers.get(withoutExtension(file.path)) ?? file.shown;
+    if (importer !== file.shown && !NAMES_CLIENT.test(readFileSync(file.path, 'utf8')))
+      return skipped(checkMessage('skip.imported', { importer }));
+    if (outline.hasDefault) return file;
+    return skipped(
+      checkMessage(outline.imports.some((name) => TEST_RUNNERS.test(name)) ? 'skip.test' : 'skip.noExport'),
+    );
+  });
+}

@@ -1,6 +1,6 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, json, page } from '../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../files/fileKinds.ts';
+import { type Declaration, flag, repeated, valued } from '../arguments/declaration.ts';
+import { ensembleOptions, json, page, programLimit, workers } from '../arguments/sharedOptions.ts';
+import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const checkCommand = {
   name: 'check',
@@ -8,9 +8,23 @@ export const checkCommand = {
     'run all stories, client programs and recorded failures, and report which fail',
     '运行全部故事、客户端程序和记录的失败，逐一说明是否符合预期',
   ],
-  argument: { usage: ['[folder or file]', '[目录或文件]'], max: 1, takes: [...STORY_KINDS, 'program'] },
+  argument: {
+    usage: ['[folders and files]', '[目录和文件]'],
+    max: Infinity,
+    takes: [...ENSEMBLE_KINDS, 'program'],
+  },
   options: {
     ...ensembleOptions,
+    exclude: repeated('PATTERN', "'*.draft.yaml'", [
+      'skip the files and folders that match (repeatable): fixtures, *.draft.yaml, old/**',
+      '跳过匹配的文件和目录，可重复给出：fixtures、*.draft.yaml、old/**',
+    ]),
+    noBuiltIn: flag([
+      'check only your files: no built-in stories, and no random runs of the model',
+      '只检查你的文件：不运行自带的故事，也不做模型的随机运行',
+    ]),
+    detail: flag(['list each built-in story', '逐一列出自带的故事']),
+    until: programLimit,
     fuzz: valued('N|TIME', '60s', [
       'search with random faults: N runs of each story, each program and the model, or for this time',
       '用随机故障搜索：每个故事、程序和模型各运行 N 次，或运行这么久',
@@ -19,6 +33,7 @@ export const checkCommand = {
       'check only part I of N, so that N machines share the work',
       '只检查 N 份中的第 I 份，由 N 台机器分担',
     ]),
+    workers,
     junit: valued('FILE', 'report.xml', [
       'write a JUnit report; its times are virtual',
       '按 JUnit 的格式写出报告，其中的时间都是虚拟时间',
@@ -47,8 +62,8 @@ export const checkCommand = {
       rows: [
         [
           ['folder', '目录'],
-          'the files in it and its subfolders, except hidden ones and node_modules; or one file',
-          '其中及其下各级目录的文件，隐藏目录和 node_modules 除外；也可以是单个文件',
+          'the files in it and its subfolders, except hidden ones and node_modules. Each file that is skipped gets a line',
+          '其中及其下各级目录的文件，隐藏目录和 node_modules 除外。每个跳过的文件各占一行',
         ],
         [
           ['*.yaml, *.yml, *.json', '*.yaml、*.yml、*.json'],
@@ -57,8 +72,13 @@ export const checkCommand = {
         ],
         [
           ['*.mjs, *.ts', '*.mjs、*.ts'],
-          'client programs, which begin with "export default async function (client": must finish. Other files are not run',
-          '客户端程序（以 "export default async function (client" 开头）：必须运行结束。不运行其他文件',
+          'modules with a default export. A client program must finish, and an invariant must hold',
+          '有默认导出的模块：客户端程序必须运行结束，不变式必须成立',
+        ],
+        [
+          'zoo.cfg',
+          'its ensemble loses the machine of its leader, and no property may be violated',
+          '其集群失去领导者所在的机器：不得有性质被破坏',
         ],
         ['*.zsim', 'capsules: the recorded failure must happen again', '胶囊：记录的失败必须再次发生'],
       ],
@@ -93,6 +113,11 @@ export const checkCommand = {
     ['0', 'all passed', '全部符合预期'],
     ['1', 'at least one failed', '至少一个不符合预期'],
     ['2', 'a file is invalid; all others have run', '有文件有误：其余已全部运行'],
+    [
+      '3',
+      'nothing failed, but a search had nothing to judge, or nothing has run',
+      '没有失败，但有的搜索没有可判定的内容，或什么都没有运行',
+    ],
     ['130', 'interrupted; no report is written', '被中断，不写出报告'],
   ],
 } as const satisfies Declaration;

@@ -6,13 +6,13 @@ import { markdownReport } from './summaryText.ts';
 import { sarifReport } from './sarif.ts';
 import type { CheckResult } from './checkResult.ts';
 import type { Output } from '../../terminal/io.ts';
-import { problemsOf, repositoryPath, subjectText } from './problems.ts';
+import { problemsOf, repositoryPath, subjectText, withRepeat } from './problems.ts';
 
 const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
 type Format = keyof typeof formats;
 const names = Object.keys(formats) as readonly Format[];
 
-export type ReportOptions = { readonly [Name in Format]?: string };
+export type ReportOptions = { readonly [Name in Format]?: string } & { readonly detail?: boolean };
 
 interface OpenReport {
   readonly format: Format;
@@ -23,10 +23,12 @@ interface OpenReport {
 export class Reports {
   private readonly open: OpenReport[] = [];
   private readonly context: Context;
+  private readonly options: ReportOptions;
 
   /** @param inputs - Files that a report must not replace. @throws InputError about the first wrong path. */
   constructor(options: ReportOptions, inputs: readonly string[], context: Context) {
     this.context = context;
+    this.options = options;
     try {
       for (const input of inputs) useFile(input, null, context.io);
       for (const format of names) {
@@ -41,7 +43,7 @@ export class Reports {
   }
 
   write(done: readonly CheckResult[]): void {
-    for (const { format, file } of this.open) file.finish(formats[format](done, this.context));
+    for (const { format, file } of this.open) file.finish(formats[format](done, this.context, this.options));
     this.writeForGitHub(done);
   }
 
@@ -70,11 +72,15 @@ export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_AC
 function annotations(done: readonly CheckResult[], context: Context): readonly string[] {
   return done.flatMap((checked) => {
     const { shown, folder, subject } = checked;
-    const file = folder === null ? {} : { file: repositoryPath(shown, context.io) };
     const title = `${subjectText(subject, context)} ${shown}`;
-    return problemsOf(checked).map(({ level, text, position }) => {
+    return problemsOf(checked, context).map(({ level, text, position, file: own = shown }) => {
+      const file = folder === null ? {} : { file: repositoryPath(own, context.io) };
       const place = position === null ? {} : { line: String(position.line), col: String(position.column) };
-      return command(level, { ...file, ...place, title }, text);
+      return command(
+        level,
+        { ...file, ...place, title },
+        level === 'error' ? withRepeat(text, checked, context) : text,
+      );
     });
   });
 }

@@ -1,31 +1,28 @@
 /** The results in SARIF 2.1.0, which code hosts show beside the code. */
 import type { CheckResult, Subject } from './checkResult.ts';
 import { type Context, ownVersion } from '../../terminal/context.ts';
-import { problemsOf, repositoryPath, subjectText } from './problems.ts';
+import { problemsOf, repositoryPath, subjectText, withRepeat } from './problems.ts';
 
-const subjects: readonly Subject[] = ['story', 'program', 'capsule', 'search'];
+const subjects: readonly Subject[] = ['story', 'program', 'capsule', 'search', 'invariant'];
+
+/** GitHub rejects a report with a result that has no location. What is built in comes with the installed zablab. */
+const OF_BUILT_IN = 'package.json';
 
 /** @returns One result for each failure and each warning. The same results give the same bytes. */
 export function sarifReport(done: readonly CheckResult[], context: Context): string {
   const results = done.flatMap((checked) =>
-    problemsOf(checked).map(({ level, text, position }) => ({
-      ruleId: checked.subject,
-      ruleIndex: subjects.indexOf(checked.subject),
-      level,
-      message: { text: plainText(checked.folder === null ? `${checked.shown}: ${text}` : text) },
-      ...(checked.folder === null
-        ? {}
-        : {
-            locations: [
-              {
-                physicalLocation: {
-                  artifactLocation: { uri: uriOf(repositoryPath(checked.shown, context.io)) },
-                  region: { startLine: position?.line ?? 1, startColumn: position?.column ?? 1 },
-                },
-              },
-            ],
-          }),
-    })),
+    problemsOf(checked, context).map(({ level, text, position, file = checked.shown }) => {
+      const named = checked.folder === null ? `${checked.shown}: ${text}` : text;
+      const uri = uriOf(repositoryPath(checked.folder === null ? OF_BUILT_IN : file, context.io));
+      const region = { startLine: position?.line ?? 1, startColumn: position?.column ?? 1 };
+      return {
+        ruleId: checked.subject,
+        ruleIndex: subjects.indexOf(checked.subject),
+        level,
+        message: { text: plainText(level === 'error' ? withRepeat(named, checked, context) : named) },
+        locations: [{ physicalLocation: { artifactLocation: { uri }, region } }],
+      };
+    }),
   );
   const rules = subjects.map((id) => ({ id, shortDescription: { text: subjectText(id, context) } }));
   const driver = { name: 'zablab', version: ownVersion(), rules };

@@ -2,26 +2,28 @@
 import { moment } from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { unbroken } from '../../terminal/width.ts';
-import type { CheckResult, Subject } from './checkResult.ts';
+import { type CheckResult, countOf, hasCheckedEnough, isRed, type Subject } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
-import { problemsOf } from './problems.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import { errorsOf, placeOf, repeatOf } from './problems.ts';
 import { totalTexts } from './storyProperties.ts';
 
 export function summaryText(done: readonly CheckResult[], context: Context): string {
-  const of = (subject: Subject): number => done.filter((one) => one.subject === subject).length;
-  const countOf = (...kinds: readonly CheckResult['kind'][]): number =>
-    done.filter(({ kind }) => kinds.includes(kind)).length;
+  const of = (subject: Subject): number =>
+    done.filter((one) => one.subject === subject && one.kind !== 'skipped').length;
   const endedUs = done.reduce((sum, one) => sum + ('endedAtUs' in one ? one.endedAtUs : 0), 0);
   return context.text(
     checkMessage('check.summary', {
       stories: of('story'),
       programs: of('program'),
+      invariants: of('invariant'),
       capsules: of('capsule'),
       isSearched: of('search') > 0,
-      passed: countOf('passed'),
-      failed: countOf('failed', 'fault'),
-      wrong: countOf('wrong'),
+      passed: countOf(done, 'passed'),
+      failed: countOf(done, 'failed', 'fault'),
+      wrong: countOf(done, 'wrong'),
+      unchecked: countOf(done, 'unchecked'),
+      skipped: countOf(done, 'skipped'),
       ended: unbroken(moment(endedUs, 1)),
     }),
   );
@@ -29,11 +31,16 @@ export function summaryText(done: readonly CheckResult[], context: Context): str
 
 /** @returns The summary, and an item for each failure with a command and a link, and the results of the properties. Ends with a newline. */
 export function markdownReport(done: readonly CheckResult[], context: Context): string {
-  const failed = done.filter(({ kind }) => kind !== 'passed');
+  const failed = done.filter(isRed);
+  const skipped = done.flatMap((one) =>
+    one.kind === 'skipped' ? [`- ➖ ${code(one.shown)}: ${code(one.why)}`] : [],
+  );
   const items = failed.flatMap((checked) => {
-    const lines = problemsOf(checked).flatMap(({ level, text }) => (level === 'error' ? [text] : []));
+    const lines = errorsOf(checked, context).map((error) =>
+      [checked.kind === 'wrong' ? [] : (placeOf(checked, error) ?? []), error.text].flat().join(': '),
+    );
     const link = 'link' in checked ? checked.link : null;
-    const shows = 'command' in checked ? [code(shellWords(['zablab', ...checked.command]))] : [];
+    const shows = 'command' in checked ? [code(repeatOf(checked))] : [];
     const view = link === null ? [] : [`[${context.text({ id: 'check.view', params: {} })}](<${link}>)`];
     return [
       `- ❌ ${code(checked.shown)}`,
@@ -41,12 +48,12 @@ export function markdownReport(done: readonly CheckResult[], context: Context): 
       ...(shows.length + view.length === 0 ? [] : [`  - ${[...shows, ...view].join(' · ')}`]),
     ];
   });
-  const mark = failed.length === 0 ? '✅' : '❌';
+  const mark = failed.length === 0 && hasCheckedEnough(done) ? '✅' : '❌';
   return [
     '### zablab check',
     '',
     `${mark} ${summaryText(done, context)}`,
-    ...(items.length === 0 ? [] : ['', ...items]),
+    ...(items.length + skipped.length === 0 ? [] : ['', ...items, ...skipped]),
     ...totalTexts(done, context).flatMap((line) => ['', line]),
     '',
   ].join('\n');

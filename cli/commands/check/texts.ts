@@ -7,6 +7,32 @@ const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'r
 const english = {
   'wrong.nothingToCheck': (p: { folder: string }) =>
     `${p.folder}: this folder contains no story (*.yaml, *.yml, *.json), no capsule (*.zsim) and no client program (*.mjs, *.ts)`,
+  'wrong.exclude': (p: { pattern: string }) =>
+    `--exclude ${p.pattern}: no file or folder in the paths matches this pattern`,
+  'wrong.noPaths': () => '--no-built-in leaves nothing to check: give a folder or a file',
+  'wrong.workers': () => '--workers needs --fuzz: only searches use threads',
+  'wrong.budgetOfShards': (p: { runs: number; shards: number }) =>
+    `--fuzz: expected at least one run for each of the ${p.shards} shards, found ${p.runs}`,
+  'skip.excluded': (p: { pattern: string }) => `--exclude ${p.pattern}`,
+  'skip.notFile': () => 'a link to a folder, a pipe or a device',
+  'skip.ofTool': () => 'settings or types of another tool',
+  'skip.unknown': () => 'not a file that zablab reads',
+  'skip.otherKind': (p: { en: string; 'zh-CN': string; command: string }) => `${p.en}: use "${p.command}"`,
+  'skip.imported': (p: { importer: string }) => `${p.importer} imports it`,
+  'skip.test': () => 'a test of a test runner',
+  'skip.noExport': () => 'a script without a default export',
+  'skip.otherExport': () => 'its default export is neither a function nor an invariant',
+  'skip.noParameter': () => 'its function has no parameter for the client',
+  'check.skipped': (p: { why: string }) => `skipped: ${p.why}`,
+  'check.unchecked': (p: { summary: string }) => `nothing was checked: ${p.summary}`,
+  'check.nothing': () => 'None of your files was checked.',
+  'check.builtIn': () => 'built-in stories',
+  'check.builtInPassed': (p: { passed: number }) => `${p.passed} passed`,
+  'check.repeat': (p: { command: string }) => `To repeat it: ${p.command}`,
+  'check.invariant': (p: { runs: number; faults: number }) =>
+    `held in ${runs(p.runs)}; ${count(p.faults, 'fault')} happened`,
+  'check.subject.invariant': () => 'invariant',
+  'check.subject.other': () => 'file',
   'wrong.budget': (p: { word: string }) =>
     `--fuzz: expected a number of runs such as 500 or a real time such as 60s, found "${p.word}"`,
   'check.story': (p: { events: number; ended: string; properties: string }) =>
@@ -15,14 +41,13 @@ const english = {
   'check.properties': (p: { isOwn: boolean; results: string }) =>
     `Properties in ${p.isOwn ? 'your' : 'the built-in'} stories: ${p.results}`,
   'check.notExercised': (p: { names: string }) => `Not exercised by any of them: ${p.names}`,
-  'check.program': (p: { runs: number; ended: string }) => `${runs(p.runs)}, ${p.ended}`,
+  'check.program': (p: { runs: number; faults: number; ended: string }) =>
+    `${runs(p.runs)}, ${p.ended}; ${count(p.faults, 'fault')} happened`,
   'check.capsule': (p: { property: string; at: string }) => `violated again at ${p.at}: ${p.property}`,
   'check.capsuleMatched': (p: { property: string; percent: number }) =>
     `violated again, ${p.percent} % as recorded: ${p.property}`,
   'check.search': () => 'random runs',
   'check.searched': (p: { runs: number; events: number }) => `${runs(p.runs)}, ${grouped(p.events)} events`,
-  'check.searchedStory': (p: { runs: number; events: number }) =>
-    `${runs(p.runs)} with added faults, ${grouped(p.events)} events`,
   'check.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,
   'check.breaksAnyway': () => 'not searched: the story violates a property on purpose',
   'check.isRecorded': () => 'not searched: it is a recorded run',
@@ -44,16 +69,20 @@ const english = {
   'check.summary': (p: {
     stories: number;
     programs: number;
+    invariants: number;
     capsules: number;
     isSearched: boolean;
     passed: number;
     failed: number;
     wrong: number;
+    unchecked: number;
+    skipped: number;
     ended: string;
   }) => {
     const what = [
       count(p.stories, 'story', 'stories'),
       ...(p.programs === 0 ? [] : [count(p.programs, 'program')]),
+      ...(p.invariants === 0 ? [] : [count(p.invariants, 'invariant')]),
       ...(p.capsules === 0 ? [] : [count(p.capsules, 'capsule')]),
       ...(p.isSearched ? ['random runs'] : []),
     ].join(', ');
@@ -61,6 +90,8 @@ const english = {
       `${what}: ${p.passed} passed`,
       ...(p.failed === 0 ? [] : [`${p.failed} failed`]),
       ...(p.wrong === 0 ? [] : [`${count(p.wrong, 'file')} invalid`]),
+      ...(p.unchecked === 0 ? [] : [`${p.unchecked} checked nothing`]),
+      ...(p.skipped === 0 ? [] : [`${p.skipped} skipped`]),
       `${p.ended} of virtual time`,
     ].join(', ');
   },
@@ -79,17 +110,39 @@ const english = {
 const chinese: Translation<typeof english> = {
   'wrong.nothingToCheck': (p) =>
     `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
+  'wrong.exclude': (p) => `--exclude ${p.pattern}：给出的路径中没有与此模式匹配的文件或目录`,
+  'wrong.noPaths': () => '使用 --no-built-in 后没有可检查的内容：请给出目录或文件',
+  'wrong.workers': () => '--workers 需要 --fuzz：只有搜索使用线程',
+  'wrong.budgetOfShards': (p) => `--fuzz：${p.shards} 个分片每个至少应有一次运行，实为 ${p.runs} 次`,
+  'skip.excluded': (p) => `--exclude ${p.pattern}`,
+  'skip.notFile': () => '指向目录的链接、管道或设备',
+  'skip.ofTool': () => '其他工具的配置或类型声明',
+  'skip.unknown': () => '不是 zablab 读取的文件',
+  'skip.otherKind': (p) => `${p['zh-CN']}：请使用 “${p.command}”`,
+  'skip.imported': (p) => `被 ${p.importer} 导入`,
+  'skip.test': () => '测试运行器的测试',
+  'skip.noExport': () => '没有默认导出的脚本',
+  'skip.otherExport': () => '默认导出既不是函数，也不是不变式',
+  'skip.noParameter': () => '其函数没有用于客户端的参数',
+  'check.skipped': (p) => `已跳过：${p.why}`,
+  'check.unchecked': (p) => `未做任何检查：${p.summary}`,
+  'check.nothing': () => '你的文件都没有被检查。',
+  'check.builtIn': () => '自带的故事',
+  'check.builtInPassed': (p) => `${p.passed} 个符合预期`,
+  'check.repeat': (p) => `再现：${p.command}`,
+  'check.invariant': (p) => `在 ${grouped(p.runs)} 次运行中成立；发生了 ${p.faults} 个故障`,
+  'check.subject.invariant': () => '不变式',
+  'check.subject.other': () => '文件',
   'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,
   'check.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.properties}`,
   'check.violated': (p) => `${p.held}，${p.violated} 项被破坏`,
   'check.properties': (p) => `${p.isOwn ? '你的' : '自带的'}故事中的性质：${p.results}`,
   'check.notExercised': (p) => `这些故事都未检验：${p.names}`,
-  'check.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}`,
+  'check.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}；发生了 ${p.faults} 个故障`,
   'check.capsule': (p) => `在 ${p.at} 再次被破坏：${p.property}`,
   'check.capsuleMatched': (p) => `再次被破坏，与记录相符 ${p.percent} %：${p.property}`,
   'check.search': () => '随机运行',
   'check.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
-  'check.searchedStory': (p) => `${grouped(p.runs)} 次加入故障的运行，${grouped(p.events)} 个事件`,
   'check.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,
   'check.breaksAnyway': () => '未搜索：该故事有意破坏某条性质',
   'check.isRecorded': () => '未搜索：这是录制的运行',
@@ -108,6 +161,7 @@ const chinese: Translation<typeof english> = {
     const what = [
       `${p.stories} 个故事`,
       ...(p.programs === 0 ? [] : [`${p.programs} 个程序`]),
+      ...(p.invariants === 0 ? [] : [`${p.invariants} 个不变式`]),
       ...(p.capsules === 0 ? [] : [`${p.capsules} 个胶囊`]),
       ...(p.isSearched ? ['随机运行'] : []),
     ].join('、');
@@ -115,6 +169,8 @@ const chinese: Translation<typeof english> = {
       `${what}：${p.passed} 个符合预期`,
       ...(p.failed === 0 ? [] : [`${p.failed} 个不符合`]),
       ...(p.wrong === 0 ? [] : [`${p.wrong} 个文件有误`]),
+      ...(p.unchecked === 0 ? [] : [`${p.unchecked} 个未做任何检查`]),
+      ...(p.skipped === 0 ? [] : [`${p.skipped} 个已跳过`]),
       `虚拟时间共 ${p.ended}`,
     ].join('，');
   },

@@ -21,6 +21,7 @@ import { withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { exploredLines, type Explored } from './exploreOutput.ts';
 import { leftOutOf } from './leftOut.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import { SearchFile } from './savedSearch.ts';
@@ -51,6 +52,11 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
   // Into the depth is fastest. If that finds something, a search by levels finds the shortest way there.
   const deep = new Exploration(story, bound, { waitingMax: 0, withinUs: withinOf(options.within) });
   saved?.resume(deep);
+  const otherBuilds = saved?.otherBuilds ?? [];
+  if (otherBuilds.length > 0)
+    io.stderr.write(
+      `${oneLine(context.text(exploreMessage('explore.otherBuild', { path: options.save ?? '', builds: otherBuilds })))}\n`,
+    );
   const isInterrupted = await searchAll(deep, statesMax, context);
   if (deep.search.found === null) saved?.save(deep);
   const exploration =
@@ -73,7 +79,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     properties: exploration.verdicts,
     leftOut: leftOutOf(found.scenario, story, bound, exploration),
   };
-  if (options.json === true) printJson(documentOf(explored), context);
+  if (options.json === true) printJson({ ...documentOf(explored), otherBuilds }, context);
   else io.stdout.write(`${exploredLines(explored, options, context).join('\n')}\n`);
   if (explored.found !== null) return EXIT.broken;
   if (isInterrupted) return EXIT.interrupted;

@@ -38,6 +38,8 @@ const english = {
     `--bound: expected NAME=NUMBER with ${p.known.join(', ')} and numbers up to ${p.most}, found "${p.found}"`,
   'explore.otherSearch': (p: { path: string }) =>
     `--save ${p.path}: the file holds no search with this story, bound and version of zablab`,
+  'explore.otherBuild': (p: { path: string; builds: readonly (string | null)[] }) =>
+    `warning: another build of the model (${p.builds.map((build) => build ?? 'not recorded').join(', ')}) has searched the states in ${p.path}, and they are not checked again; name a new file to search with this build alone`,
   'explore.states': (p: { found: string; most: number }) =>
     `--states ${p.found}: expected a number from 1 to ${grouped(p.most)}`,
 };
@@ -72,6 +74,8 @@ const chinese: Translation<typeof english> = {
   'explore.bound': (p) =>
     `--bound：应为 名称=数字，名称为 ${p.known.join('、')}，数字最大 ${p.most}，实为 “${p.found}”`,
   'explore.otherSearch': (p) => `--save ${p.path}：文件中没有使用此故事、界限和 zablab 版本的搜索`,
+  'explore.otherBuild': (p) =>
+    `警告：${p.path} 中的状态由模型的另一个构建（${p.builds.map((build) => build ?? '未记录').join('、')}）搜索，不会再次检查；若只用当前构建搜索，请指定新文件`,
   'explore.states': (p) => `--states ${p.found}：应为 1 到 ${grouped(p.most)} 的数字`,
 };
 

@@ -1,5 +1,5 @@
 import { type Declaration, flag, unlisted, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, json, page, workers } from '../arguments/sharedOptions.ts';
+import { ensembleOptions, json, page, programLimit, workers } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 import { bugNames } from '../../../model/index.ts';
 
@@ -70,9 +70,10 @@ export const fuzzCommand = {
     ]),
     only: valued('K', '17', ['run only the run with this number', '或只运行这个序号的一次']),
     full: flag([
-      'with --profile: run each story to its end, not only until all faults are over and all servers agree',
-      '与 --profile 同用：每个故事都运行到底，而不是在故障全部结束且所有服务器一致时停止',
+      'run each story to its end, not only until all faults are over and all servers agree; not for programs',
+      '每个故事都运行到底，而不是在故障全部结束且所有服务器一致时停止；不用于程序',
     ]),
+    until: programLimit,
     shard: valued('I/N', '2/4', [
       'run only part I of N; together the parts are the same runs',
       '只运行 N 份中的第 I 份；各份合起来就是同样的运行',
@@ -85,8 +86,8 @@ export const fuzzCommand = {
       ],
     },
     queue: valued('URL', 'redis://localhost:6379', [
-      'let "zablab worker" on other machines do the runs; URL of Redis',
-      '由其他机器上的 “zablab worker” 执行运行；URL 为 Redis 的地址',
+      'let "zablab worker" on other machines do the runs; URL of Redis (default: ZABLAB_QUEUE)',
+      '由其他机器上的 “zablab worker” 执行运行；URL 为 Redis 的地址（默认取 ZABLAB_QUEUE）',
     ]),
     out: valued('FOLDER', 'failures', [
       'folder for capsules (default: zablab-failures); existing files are kept',
@@ -152,6 +153,11 @@ export const fuzzCommand = {
   exitCodes: [
     ['0', 'no property was violated', '没有破坏任何性质'],
     ['1', 'a property was violated', '有性质被破坏'],
+    [
+      '3',
+      'nothing was checked: no run was done, or none exercised a property',
+      '未做任何检查：没有完成任何运行，或没有运行检验到性质',
+    ],
     [
       '130',
       'interrupted; results so far are reported and capsules kept. Interrupt again to stop at once',

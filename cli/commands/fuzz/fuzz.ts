@@ -10,9 +10,12 @@ import {
 } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
-import { type Campaign, campaign, type CampaignResult, errorOf } from '../../search/campaign.ts';
+import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';
+import { stopThreads } from '../../search/code/supervisor.ts';
+import { errorOf, Interruption } from '../../search/fuzzTask.ts';
+import { hasChecked } from '../../search/summary.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
@@ -28,12 +31,13 @@ import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { shownAddress } from '../../search/queue/connection.ts';
+import { ownBuild } from '../../search/build.ts';
+import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
 import { shortenFailures } from '../../search/shortenFailures.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
-import { quietly, subjectOf } from '../../search/subjects.ts';
+import { subjectOf } from '../../search/subjects.ts';
 import { fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
 
@@ -42,13 +46,14 @@ type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 
-/** @returns The exit code: 0 if nothing broke, 1 if something did. */
+/** @returns The exit code: 0 if nothing broke, 1 if something did, 3 if nothing was checked. */
 export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
   const { io, language } = context;
   const input = word === undefined ? null : openInput(word, fuzzCommand.argument.takes, io);
-  const setting = input === null ? fuzzSetting(typed) : fileSetting(input, typed);
+  const setting = input === null ? fuzzSetting(typed) : await fileSetting(input, typed, io);
+  const queue = redisAddress(typed.queue, io.env);
   // A mistake in a file is reported before the heading.
-  const subject = await quietly(() => subjectOf(setting.options));
+  const subject = await subjectOf(setting.options);
   for (const warning of input === null || input.kind === 'program'
     ? []
     : warningsOf(storyIn(input), language))
@@ -58,11 +63,12 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
     folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
   };
+  const { pool, results } = await openPool(typed.results, queue, setting, context);
   let interrupted = false;
   const stopListening = io.onInterrupt(() => {
     interrupted = true;
+    stopThreads();
   });
-  const { pool, results } = await openPool(typed, setting, context);
   try {
     const output = typed.json === true ? io.stderr : io.stdout;
     const columns = Math.min(output.columns, COLUMNS_MAX);
@@ -70,12 +76,18 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
     const print = (lines: readonly string[]): void => output.write(`${lines.join('\n')}\n`);
     const progress = new FuzzProgress(setting, context);
     print(headingLines(setting, columns, context, paint));
-    if (typed.queue !== undefined) {
-      const command = shellWords(['zablab', 'worker', '--queue', shownAddress(typed.queue)]);
-      print([context.text(fuzzMessage('fuzz.queue', { command }))]);
+    if (queue !== null) {
+      const command = shellWords(['zablab', 'worker', '--queue', queue.shown]);
+      print([context.text(fuzzMessage('fuzz.queue', { command, build: ownBuild() }))]);
     }
     if (results !== null && results.runs > 0)
       print([context.text(fuzzMessage('fuzz.continued', { runs: results.runs, path: results.shown }))]);
+    if (results !== null && results.runsOfOtherBuilds > 0)
+      print([
+        context.text(
+          fuzzMessage('fuzz.otherBuild', { runs: results.runsOfOtherBuilds, path: results.shown }),
+        ),
+      ]);
     const swarm =
       setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
     if (swarm !== undefined) print(swarmLines(swarm, columns, context, paint));
@@ -125,34 +137,45 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
         String(failed.group.first.index),
       ]);
     if (whole.isInterrupted) return EXIT.interrupted;
-    return reports.length === 0 ? EXIT.ok : EXIT.broken;
+    return reports.length > 0 ? EXIT.broken : hasChecked(done.summary) ? EXIT.ok : EXIT.incomplete;
   } catch (error) {
+    if (error instanceof Interruption) return EXIT.interrupted;
     if (error instanceof InternalError || inputErrorLine(error, language) !== null) throw error;
     throw new InternalError(error, ['fuzz', ...setting.drawOptions]);
   } finally {
     stopListening();
     await pool.stop();
+    results?.close();
   }
 }
 
 /** @throws InputError about Redis, or about the file of results. */
 async function openPool(
-  { queue, results: typed }: FuzzCommand,
+  typed: string | undefined,
+  queue: RedisAddress | null,
   setting: FuzzSetting,
-  { io }: Context,
+  context: Context,
 ): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
-  if (typed === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--results' } });
-  const shown = typed ?? (queue === undefined ? null : DEFAULT_RESULTS);
-  if (shown !== null && isFile(resolve(io.directory, shown)))
-    openFile(shown, ['results'], { directory: io.directory });
-  const results = shown === null ? null : new ResultsFile(resolve(io.directory, shown), shown, setting);
-  let pool: WorkerPool;
-  if (queue === undefined) pool = startPool(setting.workers);
-  else {
-    const { startQueuePool } = await import('../../search/queue/queuePool.ts');
-    pool = await startQueuePool(queue, setting.workers);
+  const { directory } = context.io;
+  const shown = typed ?? (queue === null ? null : DEFAULT_RESULTS);
+  if (shown !== null && isFile(resolve(directory, shown))) openFile(shown, ['results'], { directory });
+  const results = shown === null ? null : new ResultsFile(shown, setting, context.io);
+  let pool: WorkerPool | undefined;
+  try {
+    pool =
+      queue === null
+        ? startPool(setting.workers)
+        : await (await import('../../search/queue/queuePool.ts')).startQueuePool(
+            queue,
+            setting.workers,
+            context,
+          );
+    return { pool: results?.around(pool) ?? pool, results };
+  } catch (error) {
+    await pool?.stop();
+    results?.close();
+    throw error;
   }
-  return { pool: results === null ? pool : results.around(pool), results };
 }
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();

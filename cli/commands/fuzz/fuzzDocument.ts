@@ -13,7 +13,7 @@ import type { FailureReport } from '../../search/failureReport.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { ratesOfCpu } from '../../search/fuzzProgress.ts';
-import { type Summary, verdictsOf } from '../../search/summary.ts';
+import { hasChecked, type Summary, verdictsOf } from '../../search/summary.ts';
 
 /**
  * Only `elapsedMs`, `cpuMs` and the rates depend on the machine; everything else is the same in each run of a
@@ -21,7 +21,7 @@ import { type Summary, verdictsOf } from '../../search/summary.ts';
  */
 export function fuzzDocument(
   setting: FuzzSetting,
-  { summary, elapsedMs, cpuMs, isInterrupted }: CampaignResult,
+  { summary, elapsedMs, cpuMs, isInterrupted, hasGaps }: CampaignResult,
   reports: readonly FailureReport[],
   language: Language,
 ): Readonly<Record<string, unknown>> {
@@ -41,14 +41,17 @@ export function fuzzDocument(
     runs,
     events,
     requests,
+    faults: summary.faults,
+    runsWithFaults: summary.runsWithFaults,
+    reusedRuns: summary.reused.runs,
     elapsedMs: Math.round(elapsedMs),
     ...(cpuMs === null ? {} : { cpuMs: Math.round(cpuMs), ...ratesOfCpu(summary, cpuMs) }),
-    digest: isInterrupted ? null : digest,
+    digest: isInterrupted || hasGaps || runs === 0 ? null : digest,
     verdicts: { ...verdicts(summary, language), cutShort },
     properties: verdictsOf(summary),
     probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
     failures: reports.map((report) => failureEntry(report, language)),
-    ok: reports.length === 0 && !isInterrupted,
+    ok: reports.length === 0 && !isInterrupted && hasChecked(summary),
     ...(isInterrupted ? { interrupted: true } : {}),
   };
 }
@@ -57,7 +60,11 @@ function verdicts({ recoverable, slowestMs, unrecoverable }: Summary, language: 
   return {
     recoverable,
     slowestMs,
-    unrecoverable: unrecoverable.map(({ because, runs }) => ({ because: say(because, language), runs })),
+    unrecoverable: unrecoverable.map(({ because, runs, first = null }) => ({
+      because: say(because, language),
+      runs,
+      firstRun: first,
+    })),
   };
 }
 

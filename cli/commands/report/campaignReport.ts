@@ -11,7 +11,12 @@ import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
 import { reportMessage } from './texts.ts';
 
-export function campaignReport(results: MergedResults, context: Context): string {
+/** @param doubts - Missing runs and other builds, one sentence each. */
+export function campaignReport(
+  results: MergedResults,
+  context: Context,
+  doubts: readonly string[] = [],
+): string {
   const { runs, events, campaigns, found, saturation, seenOnce, speed, recoverable, unrecoverable } = results;
   const text = (id: TextId): string => context.text(reportMessage(id));
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
@@ -27,9 +32,10 @@ export function campaignReport(results: MergedResults, context: Context): string
       ),
     ),
     paragraph(context.text(reportMessage('report.size', { runs, events, found: found.length }))),
+    ...doubts.map((doubt) => element('p', {}, element('strong', {}, escapeMarkup(doubt)))),
     heading('report.found'),
     ...(found.length === 0
-      ? [paragraph(text('report.nothing'))]
+      ? [paragraph(text(runs === 0 ? 'report.noRuns' : 'report.nothing'))]
       : found.map((one) => foundPart(one, context))),
     ...(Object.keys(results.exercised).length === 0
       ? []
@@ -86,6 +92,7 @@ type TextId =
   | 'report.found'
   | 'report.properties'
   | 'report.nothing'
+  | 'report.noRuns'
   | 'report.saturation'
   | 'report.speed'
   | 'report.outcomes'

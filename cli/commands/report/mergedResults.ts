@@ -1,6 +1,9 @@
 /** What the results of one or several machines say together. */
 import type { Message } from '../../../scenarios/index.ts';
-import type { CampaignLine, ChunkLine, FailureLine, ResultLine } from '../../search/resultsFile.ts';
+import type { CampaignLine, ChunkLine, FailureLine, ResultLine } from '../../search/resultLines.ts';
+import { ChunkTimes, type Point } from './chunkTimes.ts';
+import { type Coverage, coverageOf } from './coverage.ts';
+import { RunRanges, sizeOf } from './runRanges.ts';
 
 interface FoundProperty {
   readonly property: string;
@@ -13,13 +16,11 @@ interface FoundProperty {
   readonly failure: FailureLine | null;
 }
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 export interface MergedResults {
   readonly campaigns: readonly CampaignLine[];
+  readonly coverage: readonly Coverage[];
+  /** Lines that could not be read. */
+  readonly damaged: number;
   readonly runs: number;
   readonly events: number;
   readonly recoverable: number;
@@ -37,110 +38,110 @@ export interface MergedResults {
   readonly speed: readonly Point[];
 }
 
-const BUCKETS = 60;
+/** Takes one line after another, and keeps only sums. */
+export class ResultsMerger {
+  private readonly campaigns = new Map<
+    string,
+    { readonly lines: CampaignLine[]; readonly done: RunRanges }
+  >();
+  private readonly totals = { runs: 0, events: 0, recoverable: 0, damaged: 0 };
+  private readonly reached = new Map<string, number>();
+  private readonly exercised = new Map<string, number>();
+  private readonly reasons = new Map<string, { readonly because: Message; runs: number }>();
+  private readonly violated = new Map<string, { runs: number; first: number; campaign: string }>();
+  private readonly shortest = new Map<string, FailureLine>();
+  private readonly seen = new Map<string, { runs: number; firstMs: number }>();
+  private readonly times = new ChunkTimes();
 
-export function mergeResults(lines: readonly ResultLine[]): MergedResults {
-  const campaigns = lines.filter((line): line is CampaignLine => line.type === 'campaign');
-  const chunks = withoutOverlaps(lines.filter((line): line is ChunkLine => line.type === 'chunk')).toSorted(
-    (a, b) => Date.parse(a.at) - Date.parse(b.at),
-  );
-  const failures = lines.filter((line): line is FailureLine => line.type === 'failure');
-  const reached: Record<string, number> = {};
-  const exercised = new Map<string, number>();
-  const reasons = new Map<string, { readonly because: Message; readonly runs: number }>();
-  const seen = new Map<string, number>();
-  const see = (what: string, runs: number): void => {
-    seen.set(what, (seen.get(what) ?? 0) + runs);
-  };
-  const saturation: Point[] = [{ x: 0, y: 0 }];
-  let runs = 0;
-  for (const chunk of chunks) {
-    for (const [name, times] of Object.entries(chunk.reached)) {
-      reached[name] = (reached[name] ?? 0) + times;
-      see(name, times);
+  /** @param line - Null: a damaged one. */
+  add(line: ResultLine | null): void {
+    if (line === null) this.totals.damaged++;
+    else if (line.type === 'campaign') this.campaignOf(line).lines.push(line);
+    else if (line.type === 'chunk') this.addChunk(line);
+    else {
+      const known = this.shortest.get(line.property) ?? line;
+      const isShorter = (line.steps.length - known.steps.length || line.run - known.run) <= 0;
+      if (isShorter) this.shortest.set(line.property, line);
+    }
+  }
+
+  results(): MergedResults {
+    const campaigns = [...this.campaigns.values()];
+    const found = [...this.violated].map(([property, { runs, first, campaign }]) => ({
+      property,
+      runs,
+      first,
+      options: this.campaigns.get(campaign)?.lines[0]?.options ?? [],
+      failure: this.shortest.get(property) ?? null,
+    }));
+    return {
+      ...this.totals,
+      campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
+      coverage: campaigns.map(({ lines, done }) => coverageOf(lines, done)),
+      unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
+      reached: Object.fromEntries(this.reached),
+      exercised: Object.fromEntries(this.exercised),
+      found: found.sort((a, b) => (a.property < b.property ? -1 : 1)),
+      saturation: this.saturation(),
+      seenOnce: [...this.seen.values()].filter(({ runs }) => runs === 1).length,
+      speed: this.times.speed(),
+    };
+  }
+
+  private campaignOf({ campaign }: ResultLine) {
+    const known = this.campaigns.get(campaign) ?? { lines: [], done: new RunRanges() };
+    this.campaigns.set(campaign, known);
+    return known;
+  }
+
+  /** Two machines, or a campaign that continued with another number of runs, may have done runs twice. Runs and failures count once; events may count twice. */
+  private addChunk(chunk: ChunkLine): void {
+    const { done } = this.campaignOf(chunk);
+    const range = [chunk.from, chunk.from + chunk.runs] as const;
+    const fresh = done.missingIn(range);
+    if (fresh.length === 0) return;
+    done.add(range);
+    const atMs = Date.parse(chunk.at);
+    const see = (what: string, runs: number): void => {
+      const known = this.seen.get(what) ?? { runs: 0, firstMs: atMs };
+      this.seen.set(what, { runs: known.runs + runs, firstMs: Math.min(known.firstMs, atMs) });
+    };
+    this.times.add(atMs - Math.max(0, chunk.ms), atMs, sizeOf(fresh));
+    this.totals.runs += sizeOf(fresh);
+    this.totals.events += chunk.events;
+    this.totals.recoverable += chunk.recoverable;
+    for (const [name, runs] of Object.entries(chunk.reached)) {
+      this.reached.set(name, (this.reached.get(name) ?? 0) + runs);
+      see(name, runs);
     }
     for (const [name, cases] of Object.entries(chunk.exercised ?? {}))
-      exercised.set(name, (exercised.get(name) ?? 0) + cases);
-    for (const { because, runs: times } of chunk.unrecoverable) {
+      this.exercised.set(name, (this.exercised.get(name) ?? 0) + cases);
+    for (const { because, runs } of chunk.unrecoverable) {
       const key = JSON.stringify(because);
-      reasons.set(key, { because, runs: (reasons.get(key)?.runs ?? 0) + times });
-      see(key, times);
+      this.reasons.set(key, { because, runs: (this.reasons.get(key)?.runs ?? 0) + runs });
+      see(key, runs);
     }
-    for (const { failure } of chunk.failures) see(failure.property, 1);
-    runs += chunk.runs;
-    saturation.push({ x: runs, y: seen.size });
+    for (const { index, failure } of chunk.failures) {
+      if (!fresh.some(([from, to]) => index >= from && index < to)) continue;
+      const own = { runs: 0, first: index, campaign: chunk.campaign };
+      const known = this.violated.get(failure.property) ?? own;
+      this.violated.set(failure.property, { ...(index < known.first ? own : known), runs: known.runs + 1 });
+      see(failure.property, 1);
+    }
   }
-  return {
-    campaigns,
-    runs,
-    events: sum(chunks, ({ events }) => events),
-    recoverable: sum(chunks, ({ recoverable }) => recoverable),
-    unrecoverable: [...reasons.values()].sort((a, b) => b.runs - a.runs),
-    reached,
-    exercised: Object.fromEntries(exercised),
-    found: foundIn(chunks, campaigns, failures),
-    saturation,
-    seenOnce: [...seen.values()].filter((times) => times === 1).length,
-    speed: speedOf(chunks),
-  };
+
+  private saturation(): readonly Point[] {
+    const firsts = [...this.seen.values()].map(({ firstMs }) => firstMs).sort((a, b) => a - b);
+    const every = Math.ceil(firsts.length / POINTS_MAX);
+    const points = firsts.flatMap((ms, index) =>
+      ms === firsts[index + 1] || (index + 1) % every !== 0
+        ? []
+        : [{ x: this.times.runsUntil(ms), y: index + 1 }],
+    );
+    const last = points.at(-1)?.x === this.totals.runs ? [] : [{ x: this.totals.runs, y: firsts.length }];
+    return [{ x: 0, y: 0 }, ...points, ...last];
+  }
 }
 
-/** A campaign that continued with another number of runs has done some of them twice. Runs and failures count once; events may count twice. */
-function withoutOverlaps(chunks: readonly ChunkLine[]): readonly ChunkLine[] {
-  const ends = new Map<string, number>();
-  return chunks
-    .toSorted((a, b) => a.from - b.from || b.runs - a.runs)
-    .flatMap((chunk) => {
-      const from = Math.max(chunk.from, ends.get(chunk.campaign) ?? 0);
-      const end = chunk.from + chunk.runs;
-      if (end <= from) return [];
-      ends.set(chunk.campaign, end);
-      return [
-        { ...chunk, from, runs: end - from, failures: chunk.failures.filter(({ index }) => index >= from) },
-      ];
-    });
-}
-
-function foundIn(
-  chunks: readonly ChunkLine[],
-  campaigns: readonly CampaignLine[],
-  failures: readonly FailureLine[],
-): readonly FoundProperty[] {
-  const all = chunks.flatMap(({ campaign, failures: broken }) =>
-    broken.map(({ index, failure }) => ({ campaign, index, property: failure.property })),
-  );
-  return [...new Set(all.map(({ property }) => property))].sort().map((property) => {
-    const own = all.filter((one) => one.property === property);
-    const first = own.reduce((least, one) => (one.index < least.index ? one : least));
-    return {
-      property,
-      runs: own.length,
-      first: first.index,
-      options: campaigns.find(({ campaign }) => campaign === first.campaign)?.options ?? [],
-      failure:
-        failures
-          .filter((failure) => failure.property === property)
-          .toSorted((a, b) => a.steps.length - b.steps.length || a.run - b.run)[0] ?? null,
-    };
-  });
-}
-
-/** The runs of a chunk are spread over the time that it took. */
-function speedOf(chunks: readonly ChunkLine[]): readonly Point[] {
-  const spans = chunks.map(({ at, ms, runs }) => ({ from: Date.parse(at) - ms, to: Date.parse(at), runs }));
-  const from = Math.min(...spans.map((span) => span.from));
-  const to = Math.max(...spans.map((span) => span.to));
-  const width = Math.max(1_000, (to - from) / BUCKETS);
-  const count = spans.length === 0 ? 0 : Math.max(1, Math.ceil((to - from) / width));
-  return Array.from({ length: count }, (_, index) => {
-    const [begin, end] = [from + index * width, from + (index + 1) * width];
-    const runs = sum(spans, (span) => {
-      const shared = Math.min(end, span.to) - Math.max(begin, span.from);
-      return shared <= 0 ? 0 : (span.runs * shared) / Math.max(1, span.to - span.from);
-    });
-    return { x: (begin - from) / 1_000, y: (runs * 1_000) / Math.min(width, Math.max(1, to - begin)) };
-  });
-}
-
-const sum = <T>(from: readonly T[], of: (one: T) => number): number =>
-  from.reduce((total, one) => total + of(one), 0);
+/** Each point of the line takes a pass over all chunks. */
+const POINTS_MAX = 200;

@@ -1,12 +1,29 @@
 /** Texts that only `zablab report` prints. */
 import { count, grouped, list, type Translation } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
+import type { Coverage } from './coverage.ts';
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
 const english = {
-  'report.written': (p: { runs: number; found: number; path: string }) =>
-    `${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}: ${p.path}`,
+  'report.written': (p: { runs: number; found: number; path: string; isComplete: boolean }) =>
+    p.runs === 0
+      ? `no runs, so nothing was checked: ${p.path}`
+      : `${p.isComplete ? '' : 'incomplete: '}${runs(p.runs)}, ${count(p.found, 'violated property', 'violated properties')}: ${p.path}`,
+  'report.incomplete': (p: Coverage & { command: string }) =>
+    `${p.planned === null ? 'Runs' : `${grouped(p.missing)} of ${runs(p.planned)}`} of "${p.command}" are missing${
+      p.missingShards.length === 0
+        ? ''
+        : `, in ${p.missingShards.length === 1 ? 'shard' : 'shards'} ${list(p.missingShards, 'en')}`
+    }.`,
+  'report.unplanned': (p: Coverage & { command: string }) =>
+    `The results of "${p.command}" do not record how many runs were planned, so some may be missing.`,
+  'report.builds': (p: { builds: readonly { build: string | null; runs: number }[] }) =>
+    `These results come from different builds of the model: ${p.builds.map((one) => `${runs(one.runs)} of ${one.build ?? 'an unrecorded build'}`).join(', ')}.`,
+  'report.otherBuild': (p: { build: string | null; own: string }) =>
+    `These results come from another build of the model (${p.build ?? 'not recorded'}; this is ${p.own}), so their commands may give other runs.`,
+  'report.damaged': (p: { lines: number }) => `${count(p.lines, 'damaged line')} could not be read.`,
+  'report.noRuns': () => 'There are no runs, so nothing was checked.',
   'report.title': () => 'Random runs of ZooKeeper',
   'report.size': (p: { runs: number; events: number; found: number }) =>
     `${runs(p.runs)}, ${grouped(p.events)} events, ${count(p.found, 'violated property', 'violated properties')}`,
@@ -26,7 +43,21 @@ const english = {
 };
 
 const chinese: Translation<typeof english> = {
-  'report.written': (p) => `${grouped(p.runs)} 次运行，${p.found} 条性质被破坏：${p.path}`,
+  'report.written': (p) =>
+    p.runs === 0
+      ? `没有任何运行，因此未做检查：${p.path}`
+      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被破坏：${p.path}`,
+  'report.incomplete': (p) =>
+    `“${p.command}” 缺少${p.planned === null ? '部分运行' : ` ${grouped(p.planned)} 次运行中的 ${grouped(p.missing)} 次`}${
+      p.missingShards.length === 0 ? '' : `，位于分片 ${p.missingShards.join('、')}`
+    }。`,
+  'report.unplanned': (p) => `“${p.command}” 的结果没有记录计划的运行次数，可能有缺失。`,
+  'report.builds': (p) =>
+    `这些结果来自模型的不同构建：${p.builds.map((one) => `${one.build ?? '未记录的构建'} ${grouped(one.runs)} 次运行`).join('，')}。`,
+  'report.otherBuild': (p) =>
+    `这些结果来自模型的另一个构建（${p.build ?? '未记录'}；当前为 ${p.own}），其中的命令可能给出不同的运行。`,
+  'report.damaged': (p) => `有 ${p.lines} 行已损坏，无法读取。`,
+  'report.noRuns': () => '没有任何运行，因此未做检查。',
   'report.title': () => 'ZooKeeper 的随机运行',
   'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被破坏`,
   'report.found': () => '被破坏的性质',

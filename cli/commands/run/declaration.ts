@@ -23,6 +23,13 @@ export const runCommand = {
   },
   options: {
     ...storyOptions,
+    until: {
+      ...storyOptions.until,
+      text: [
+        'end of the run in virtual time: 90s, 2m. A program that still waits then has failed (default: 2m)',
+        '何时结束，按虚拟时间：90s、2m。程序届时仍在等待即为失败（默认：2m）',
+      ],
+    },
     story: valued('FILE', 'story.yaml', [
       'programs only: use the faults of this story',
       '仅用于程序：使用这些故障',

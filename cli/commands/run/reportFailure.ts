@@ -1,27 +1,26 @@
-/** Reports the failure of a program: the faults that it needs, what happened, and how to see it again. */
+/** Reports the failure of a program: the faults that it needs, and how to see it again. */
 import { extname } from 'node:path';
 import { type Scenario, writeSteps, writeStory } from '../../../scenarios/index.ts';
-import type { Context } from '../../terminal/context.ts';
-import { keepOutput } from '../../files/files.ts';
-import { viewTarget } from '../../files/viewTarget.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
-import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
 import type { Drawn } from '../../../scenarios/search/subject.ts';
+import { keepOutput } from '../../files/files.ts';
+import { pageLink, LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress } from '../../files/link.ts';
+import { viewTarget } from '../../files/viewTarget.ts';
+import { savedStory } from '../../live/programs/programStory.ts';
+import type { Context } from '../../terminal/context.ts';
+import { inputErrorLine } from '../../terminal/errors.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 
-interface FailedRun {
-  /** As typed. */
-  readonly program: string;
-  readonly drawn: Drawn;
-  readonly short: Drawn;
-  /** For the recording of the run. The story gets the same name. */
-  readonly file: string;
-  /** The command that repeats it with all its faults. */
-  readonly whole: readonly string[];
-  /** Runs it again, prints what happens, and writes the recording. */
-  readonly record: (story: Scenario) => Promise<unknown>;
+const faultsOf = ({ story, kept }: Drawn): Scenario['steps'] =>
+  story.steps.filter((step) => !('expect' in step)).slice(kept);
+
+/** @param short - The same as `drawn` if it could not be shrunk. */
+export function printNeededFaults(drawn: Drawn, short: Drawn, context: Context): void {
+  const [needed, all] = [faultsOf(short), faultsOf(drawn).length];
+  const params = { needed: needed.length, all, isShrunk: short !== drawn, isInStory: drawn.kept > 1 };
+  const steps =
+    needed.length === 0 ? [] : ['', ...writeSteps({ steps: needed }).map((line) => `  ${oneLine(line)}`), ''];
+  context.io.stdout.write(`${[context.text({ id: 'program.needs', params }), ...steps].join('\n')}\n`);
 }
-
-const faultsOf = ({ story, kept }: Drawn): Scenario['steps'] => story.steps.slice(kept);
 
 /** A command or a link, and what it shows. */
 type Way = readonly [
@@ -29,39 +28,44 @@ type Way = readonly [
   shows: 'program.again' | 'program.whole' | 'program.view' | 'program.link',
 ];
 
-export async function reportFailure(
-  { program, drawn, short, file, whole, record }: FailedRun,
-  context: Context,
-): Promise<void> {
-  const { io } = context;
-  const print = (text: string): void => {
-    io.stdout.write(`${text}\n`);
-  };
-  const [needed, all] = [faultsOf(short), faultsOf(drawn).length];
-  print(context.text({ id: 'program.needs', params: { needed: needed.length, all } }));
-  if (needed.length > 0)
-    print(
-      `\n${writeSteps({ steps: needed })
-        .map((line) => `  ${oneLine(line)}`)
-        .join('\n')}\n`,
-    );
-  await record(short.story);
-  const storyFile = keepOutput(
-    `${file.slice(0, file.length - extname(file).length)}.yaml`,
-    '--record',
-    writeStory(short.story),
-    io,
-  );
-  const link = pageLink(
-    pageAddress(undefined, io.env) ?? LOCAL_PAGE,
-    viewTarget(file, [], [], { ...io, usedFiles: [] }),
-  );
-  const ways: readonly Way[] = [
-    [shellWords(['zablab', 'run', program, '--story', storyFile]), 'program.again'],
-    [shellWords(whole), 'program.whole'],
-    [shellWords(['zablab', 'view', file]), 'program.view'],
-    ...(link.length > LINK_CHARACTERS_MAX ? [] : ([[link, 'program.link']] as const)),
+interface FailedRun {
+  /** The command that runs the program, without its story. */
+  readonly again: readonly string[];
+  readonly story: Scenario;
+  /** The story is saved under this name, with another extension. */
+  readonly name: string;
+  /** The recording, if there is one. */
+  readonly file: string | null;
+  /** The command that repeats the run with all its faults. */
+  readonly command: string;
+}
+
+/** Saves the story. */
+export function waysOf({ again, story, name, file, command }: FailedRun, context: Context): readonly Way[] {
+  const path = `${name.slice(0, name.length - extname(name).length)}.yaml`;
+  const storyFile = keepOutput(path, '--record', writeStory(savedStory(story)), context.io);
+  const link = file === null ? null : linkTo(file, context);
+  return [
+    [shellWords([...again, '--story', storyFile]), 'program.again'],
+    [command, 'program.whole'],
+    ...(file === null ? [] : ([[shellWords(['zablab', 'view', file]), 'program.view']] as const)),
+    ...(link === null ? [] : ([[link, 'program.link']] as const)),
   ];
-  print('');
-  for (const [typed, id] of ways) print(`  ${typed}  ${context.text({ id, params: {} })}`);
+}
+
+/** @returns Null if the run is too large for a link. */
+function linkTo(file: string, { io }: Context): string | null {
+  const page = pageAddress(undefined, io.env) ?? LOCAL_PAGE;
+  try {
+    const link = pageLink(page, viewTarget(file, [], [], { ...io, usedFiles: [] }));
+    return link.length > LINK_CHARACTERS_MAX ? null : link;
+  } catch (error) {
+    if (inputErrorLine(error, 'en') === null) throw error;
+    return null;
+  }
+}
+
+export function printWays(ways: readonly Way[], context: Context): void {
+  const lines = ways.map(([typed, id]) => `  ${typed}  ${context.text({ id, params: {} })}\n`);
+  context.io.stdout.write(`\n${lines.join('')}`);
 }

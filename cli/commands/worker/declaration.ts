@@ -9,8 +9,8 @@ export const workerCommand = {
   ],
   options: {
     queue: valued('URL', 'redis://localhost:6379', [
-      'address of Redis, with a password if it has one: redis://:PASSWORD@HOST:PORT',
-      'Redis 的地址，有密码时写 redis://:密码@主机:端口',
+      'address of Redis, with a password if it has one: redis://:PASSWORD@HOST:PORT (default: ZABLAB_QUEUE)',
+      'Redis 的地址，有密码时写 redis://:密码@主机:端口（默认取 ZABLAB_QUEUE）',
     ]),
     workers,
   },
@@ -25,6 +25,6 @@ export const workerCommand = {
       'stopped with Ctrl-C; other workers take over the remaining runs',
       '用 Ctrl-C 停止；未完成的由其他工作进程继续',
     ],
-    ['2', 'Redis does not answer, or refuses', 'Redis 没有应答，或拒绝请求'],
+    ['2', 'Redis does not answer at the start, or refuses', 'Redis 在启动时没有应答，或拒绝请求'],
   ],
 } as const satisfies Declaration;

@@ -4,9 +4,11 @@ import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
 import { WORKERS_MAX } from '../../search/fuzzOptions.ts';
-import { connect, shownAddress } from '../../search/queue/connection.ts';
+import { ownBuild } from '../../search/build.ts';
+import { redisAddress } from '../../search/queue/address.ts';
+import { connect } from '../../search/queue/connection.ts';
 import { loadPackages } from '../../search/queue/packages.ts';
-import { type JobData, queueName } from '../../search/queue/queuePool.ts';
+import { type JobData, queueName, WORKER_KEY } from '../../search/queue/queuePool.ts';
 import { newStop } from '../../search/fuzzTask.ts';
 import { defaultWorkers, startPool } from '../../search/pool.ts';
 import type { workerCommand } from './declaration.ts';
@@ -24,17 +26,23 @@ export async function worker(
   { queue, workers }: WorkerCommandOptions,
   context: Context,
 ): Promise<number> {
-  if (queue === undefined) throw new InputError(workerMessage('wrong.queueForgotten'));
   const { io } = context;
-  const shown = shownAddress(queue);
+  const address = redisAddress(queue, io.env);
+  if (address === null) throw new InputError(workerMessage('wrong.queueForgotten'));
+  const build = ownBuild();
   const concurrency = numberOf('--workers', workers, 1, WORKERS_MAX) ?? defaultWorkers();
   const packages = await loadPackages();
-  const connection = await connect(queue, packages);
+  const connection = await connect(address, packages, Number.POSITIVE_INFINITY, context);
   const pool = startPool(concurrency);
   let chunks = 0;
+  let isEnding = false;
   const jobs = new packages.Worker(
     queueName(),
-    (job) => pool.runChunk({ ...(job.data as JobData), stop: newStop() }),
+    async (job) => {
+      const chunk = await pool.runChunk({ ...(job.data as JobData), stop: newStop() });
+      // A chunk that was cut short by the end of this worker is left to another.
+      return isEnding ? await new Promise(() => {}) : chunk;
+    },
     {
       connection: connection.client,
       concurrency,
@@ -48,7 +56,18 @@ export async function worker(
   jobs.on('completed', () => {
     chunks++;
   });
-  io.stdout.write(`${context.text(workerMessage('worker.waits', { queue: shown, workers: concurrency }))}\n`);
+  io.stdout.write(
+    `${context.text(workerMessage('worker.waits', { queue: address.shown, build, workers: concurrency }))}\n`,
+  );
+  let isAnnouncing = false;
+  const announce = async (): Promise<void> => {
+    if (isAnnouncing) return;
+    isAnnouncing = true;
+    await connection.client.set(WORKER_KEY, build, 'EX', LOCK_MS / 1_000).catch(() => {});
+    isAnnouncing = false;
+  };
+  void announce();
+  const announcing = setInterval(() => void announce(), LOOK_FOR_DEAD_MS);
   let stopListening = (): void => {};
   const interruption = new Promise<void>((interrupt) => {
     stopListening = io.onInterrupt(interrupt);
@@ -58,6 +77,8 @@ export async function worker(
     io.stdout.write(`${context.text(workerMessage('worker.ended', { chunks }))}\n`);
     return EXIT.ok;
   } finally {
+    isEnding = true;
+    clearInterval(announcing);
     stopListening();
     // Other workers take what is not done.
     await Promise.race([jobs.close(true).catch(() => {}), new Promise((done) => setTimeout(done, 1_000))]);

@@ -7,37 +7,50 @@ import type { Output } from '../../terminal/io.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
-import { type Found, type InvariantOptions, RUNS } from './options.ts';
+import { type Found, type InvariantOptions, type ProgramInvariant, requireValid, RUNS } from './options.ts';
 import { InvariantProgress } from './progress.ts';
 import { searchProgram, searchStory } from './searches.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant(name: string, options: InvariantOptions, path: string): Promise<void> {
-  const { runs = RUNS, seed = '1', folder = DEFAULT_FOLDER } = options;
+  const { runs = RUNS, folder = DEFAULT_FOLDER } = options;
+  const given: unknown = options.seed ?? '1';
+  const seed = typeof given === 'number' ? String(given) : (given as string);
   const context = contextOf(testIo(), languageFor([], process.env));
-  if (!Number.isInteger(runs) || runs < 1)
-    throw new RangeError(context.text({ id: 'invariant.wrongRuns', params: { found: String(runs) } }));
   const progress = new InvariantProgress(name, context);
   let found: Found | null;
   try {
-    const setting = { name, path, runs, seed, folder: new FailureFolder(folder, context.io) };
-    found = await ('program' in options
+    // A number is a seed, too.
+    requireValid({ ...options, seed });
+    const setting = {
+      name,
+      path,
+      runs,
+      seed,
+      hasFaults: options.faults !== false,
+      folder: new FailureFolder(folder, context.io),
+    };
+    found = await (isOfProgram(options)
       ? searchProgram(options, setting, progress, context)
       : searchStory(options, setting, progress, context));
   } catch (error) {
     const line = inputErrorLine(error, context.language);
     throw line === null ? error : new Error(line, { cause: error });
   }
-  if (options.violated === true) {
-    if (found !== null) return;
-    throw new Error(context.text({ id: 'invariant.held', params: { runs } }));
-  }
-  if (found === null) return;
-  const error = new Error(textOf(found, runs, pageAddress(options.page, process.env) ?? LOCAL_PAGE, context));
+  const isCanary = options.violated === true;
+  if (found === null && isCanary) throw new Error(context.text({ id: 'invariant.held', params: { runs } }));
+  if (found === null || (isCanary && !found.isMistake)) return;
+  const text = textOf(found, runs, pageAddress(options.page, process.env) ?? LOCAL_PAGE, context);
+  const error = new Error(
+    isCanary ? `${context.text({ id: 'invariant.notViolation', params: {} })} ${text}` : text,
+  );
   // It would name only files of zablab.
   error.stack = `${error.name}: ${error.message}`;
   throw error;
 }
+
+const isOfProgram = (options: InvariantOptions): options is ProgramInvariant =>
+  'program' in options && options.program !== undefined;
 
 function textOf(found: Found, runs: number, page: string, context: Context): string {
   const { run, seed, at, message, steps, file } = found;

@@ -4,26 +4,29 @@ import {
   moment,
   playStory,
   resolveScenario,
-  type Scenario,
   tellWarning,
   writeCapsule,
   writeSteps,
 } from '../../../scenarios/index.ts';
-import { messageOf } from '../../../scenarios/client/program/programErrors.ts';
 import { unseenWarning, withUnseen } from '../../../scenarios/run/ownProperty.ts';
 import { type Drawn, numberIn, type Subject } from '../../../scenarios/search/subject.ts';
+import { EXPECTED } from '../../../scenarios/search/subjects/expectations.ts';
+import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
+import type { PageParameters } from '../../files/link.ts';
 import { viewTarget } from '../../files/viewTarget.ts';
-import { type PlayOptions, playProgram } from '../../live/programs/playProgram.ts';
-import { endText } from '../../live/programs/programEnd.ts';
-import { programStory } from '../../live/programs/programStory.ts';
-import { openOutput } from '../../files/files.ts';
-import { Recorder } from '../../live/serve/recorder.ts';
-import { ownProgramSubject, propertyOf, storyOf, subjectOfInvariant } from '../../search/codeSubject.ts';
+import { placesInFile } from '../../live/programs/places.ts';
+import { playOwn, withPlace } from '../../live/programs/playOwn.ts';
+import { endText } from '../../live/programs/programResult.ts';
+import { programStory, untilOf } from '../../live/programs/programStory.ts';
+import { recordingText } from '../../live/serve/recorder.ts';
+import { propertyOf, storyOf } from '../../search/code/invariant.ts';
+import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import { capsuleOfExhibit } from '../../search/failureReport.ts';
 import { firstFailure, shortened } from '../../search/firstFailure.ts';
+import { hasChecked } from '../../search/summary.ts';
 import type { Context } from '../../terminal/context.ts';
-import { InputError } from '../../terminal/errors.ts';
+import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import type { Found, ProgramInvariant, StoryInvariant } from './options.ts';
 import type { InvariantProgress } from './progress.ts';
 
@@ -34,18 +37,42 @@ interface Setting {
   readonly runs: number;
   readonly seed: string;
   readonly folder: FailureFolder;
+  readonly hasFaults: boolean;
 }
 
+/** @throws InputError if nothing failed because nothing was judged. */
 async function search(
   subject: Subject,
-  { runs, seed }: Setting,
+  { name, runs, seed, hasFaults }: Setting,
   progress: InvariantProgress,
-): Promise<(Pick<Found, 'run' | 'seed' | 'steps'> & { readonly short: Drawn }) | null> {
+  context: Context,
+) {
   const limits = { seed, runs, forMs: Number.POSITIVE_INFINITY };
-  const { found } = await firstFailure(subject, limits, { onProgress: (done) => progress.show(done, runs) });
-  if (found === null) return null;
+  const { found, summary } = await firstFailure(subject, limits, {
+    onProgress: (done) => progress.show(done, runs),
+  });
+  if (found === null) {
+    if (!hasChecked(summary)) throw new InputError({ id: 'invariant.unchecked', params: { runs } });
+    const doubts = [
+      ...(summary.cutShort > 0
+        ? [context.text({ id: 'invariant.cutShort', params: { runs: summary.cutShort } })]
+        : []),
+      ...(summary.faults === 0 && runs > 1 && hasFaults
+        ? [context.text({ id: 'program.faultsOfRuns', params: summary })]
+        : []),
+    ];
+    for (const doubt of doubts) context.io.stderr.write(`${name}: ${doubt}\n`);
+    return null;
+  }
   const short = await shortened(subject, found, (steps) => progress.shrunkTo(steps));
-  return { run: found.run, seed: found.drawn.story.seed ?? '1', steps: writeSteps(short.story), short };
+  const { property } = found.failure;
+  return {
+    run: found.run,
+    seed: found.drawn.story.seed ?? '1',
+    steps: writeSteps(short.story),
+    short,
+    property,
+  };
 }
 
 export async function searchStory(
@@ -55,74 +82,86 @@ export async function searchStory(
   context: Context,
 ): Promise<Found | null> {
   const { name, folder } = setting;
-  const story = storyOf(invariant, context.io.directory);
-  const { watched: property, unseen } = withUnseen(propertyOf(name, invariant, story));
-  const subject = subjectOfInvariant(story, property, invariant);
-  // A test reports the shortest run, so the steps of its story are shrunk, too.
-  const draw = (seed: string): Drawn => ({ ...subject.draw(seed), kept: 0 });
-  const found = await search({ ...subject, draw }, setting, progress);
+  const { always, faults = true } = invariant;
+  const story = storyOf(invariant.story, context.io.directory);
+  const { watched, unseen } =
+    typeof always === 'function'
+      ? { watched: propertyOf(name, always, story), unseen: [] }
+      : withUnseen(always);
+  const subject = invariantSubject(story, watched, faults ? 'faults' : 'delays');
+  const found = await search(subject, setting, progress, context);
   if (found === null) {
-    for (const kind of typeof invariant.always === 'function' ? [] : unseen)
+    for (const kind of unseen)
       context.io.stderr.write(`${tellWarning(unseenWarning(name, kind), context.language)}\n`);
     return null;
   }
-  const parts = { properties: [property], isUnchecked: true };
-  const { run, failure } = playStory(resolveScenario(found.short.story), { property: property.name, parts });
-  if (failure === null) throw new Error('a run that failed once fails again');
-  const message = run.verdicts().find((one) => one.name === failure.property)?.found?.finding.values[
-    'message'
-  ];
-  const capsule = capsuleOfExhibit({ story: found.short.story, failure, parts });
+  const { property, short } = found;
+  const exhibit = await subject.exhibit(short, property);
+  if (exhibit === null)
+    throw new Error('the invariant gave two results for one run: it must not keep variables between calls');
+  const { failure, parts = {} } = exhibit;
+  const { run } = playStory(resolveScenario(short.story), { property, parts });
+  const thrown = run.verdicts().find((one) => one.name === property)?.found?.finding.values['message'];
+  const capsule = capsuleOfExhibit(
+    run.breachCount === 0 ? { story: short.story, failure: { ...failure, own: true } } : exhibit,
+  );
   return {
     ...found,
     at: moment(failure.atUs),
-    message: typeof message === 'string' ? message : null,
-    file: folder.keep(fileWord(name), Buffer.from(writeCapsule(capsule))),
+    message: typeof thrown === 'string' ? thrown : failure.message,
+    isMistake: property === EXPECTED,
+    file: folder.keep(fileWord(name), writeCapsule(capsule)),
     page: [['run', capsuleToLink(capsule)]],
   };
 }
 
-/** @throws InputError if the program waits for something other than its clients. */
+/** @throws InputError if the program waits for a file or the network. */
 export async function searchProgram(
-  { program }: ProgramInvariant,
+  { program: main, story, faults = true, until }: ProgramInvariant,
   setting: Setting,
   progress: InvariantProgress,
   context: Context,
 ): Promise<Found | null> {
   const { name, path, folder, seed } = setting;
-  const play = async (story: Scenario, options: PlayOptions) => {
-    const { end, ...played } = await playProgram({ shown: path, path }, program, story, options);
-    if (end.type !== 'outside') return { end, ...played };
-    const { place, lastAwait } = end;
-    throw new InputError(
-      place === null
-        ? { id: 'program.outsideAwait', params: { path, place: lastAwait } }
-        : { id: 'program.outside', params: { path, place } },
-    );
-  };
-  const subject = ownProgramSubject(play, {});
-  // The first run has no faults.
-  const draw = (own: string): Drawn =>
-    numberIn(own) === 1 ? { story: programStory({ seed }), kept: 1 } : subject.draw(own);
-  const found = await search({ ...subject, draw }, setting, progress);
-  if (found === null) return null;
-  const file = folder.keep(fileWord(name), '', '.ndjson');
-  const played = await play(found.short.story, {
-    recorder: new Recorder(
-      openOutput(file, 'folder', { directory: context.io.directory }, 'append'),
-      () => {},
-    ),
+  const within = story === undefined ? undefined : storyOf(story, context.io.directory);
+  const loaded = { main, untilUs: untilOf(until, 'until') };
+  const own = { shown: path, placeIn: placesInFile(path), load: () => Promise.resolve(loaded) };
+  const play: PlayOwn = (request) => playOwn(own, request);
+  const subject = ownProgramSubject(play, {}, within);
+  // The first run has no added faults. Nor has any other seed without a slash.
+  const plain = (run: number): Drawn => ({
+    story: programStory({ seed: run === 1 ? seed : `${seed}-${run}`.replaceAll('/', '-') }, within),
+    kept: within?.steps.filter((step) => !('expect' in step)).length ?? 1,
   });
-  const error = played.end.type === 'failed' ? played.end.error : null;
-  const message =
-    error instanceof Error
-      ? messageOf(error, context.language)
-      : endText({ shown: path, path }, played, context);
+  const draw = (ofRun: string): Drawn =>
+    faults && numberIn(ofRun) > 1 ? subject.draw(ofRun) : plain(numberIn(ofRun));
+  const found = await search({ ...subject, draw }, setting, progress, context);
+  if (found === null) return null;
+  const result = await play({ story: found.short.story, purpose: 'exhibit' });
+  const { end, recorded, atUs } = result;
+  if (recorded === null) throw new TypeError('an exhibited run is recorded');
+  const file = folder.keep(fileWord(name), recordingText(recorded), '.ndjson');
   return {
     ...found,
-    at: moment(played.atUs),
-    message,
+    at: moment(atUs),
+    message:
+      end.type === 'finished'
+        ? found.property
+        : end.type === 'failed'
+          ? withPlace(end.why[context.language], end.place)
+          : endText(result, context.language),
+    // A program that fails only once keeps variables between its runs.
+    isMistake: end.type === 'finished' || (end.type === 'failed' && end.isMistake),
     file,
-    page: viewTarget(file, [], [], { ...context.io, usedFiles: [] }),
+    page: pageOf(file, context),
   };
+}
+
+function pageOf(file: string, { io }: Context): PageParameters | null {
+  try {
+    return viewTarget(file, [], [], { ...io, usedFiles: [] });
+  } catch (error) {
+    if (inputErrorLine(error, 'en') === null) throw error;
+    return null;
+  }
 }

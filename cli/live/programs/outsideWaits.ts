@@ -1,27 +1,27 @@
-/** Notices when a program waits for something other than its clients: how long that takes depends on more than the seed. */
+/** Notices when a program uses a file or the network: how long that takes depends on more than the seed. */
 import { type AsyncHook, createHook } from 'node:async_hooks';
-import { pathToFileURL } from 'node:url';
+import type { PlaceIn } from './places.ts';
+import { type ProgramScope, scopes } from './programScope.ts';
 
 /** Resources that come and go without a program waiting for them. */
 const harmless = /^(?:PROMISE|TickObject|Microtask|TTYWRAP|WRITEWRAP|SHUTDOWNWRAP|PIPEWRAP|SIGNALWRAP)$/;
 
 export class OutsideWaits {
   private readonly hook: AsyncHook;
-  /** The place in the program that was the first to use a timer, a file or the network; null: none has. */
+  /** The place in the program that was the first to use a file or the network; null: none has. */
   first: string | null = null;
   /** Where each promise that is still pending was made, oldest first. `await` makes one, too. */
   private readonly pending = new Map<number, string>();
-  private isOn = true;
 
-  /**
-   * @param file - The path of the program.
-   * @param notesPromises - So that `lastAwait` is known. A program with many promises is several times slower then.
-   */
-  constructor(file: string, notesPromises: boolean) {
+  /** @param notesPromises - So that `lastAwait` is known. A program with many promises is several times slower then. */
+  constructor(scope: ProgramScope, placeIn: PlaceIn, { notesPromises = false }) {
     this.hook = createHook({
       init: (id, type) => {
-        if (!this.isOn || (harmless.test(type) && !(notesPromises && type === 'PROMISE'))) return;
-        const place = lineIn(file, new Error('where').stack ?? '');
+        const isNoted = type === 'PROMISE' ? notesPromises : !harmless.test(type);
+        if (!isNoted || scopes.getStore() !== scope) return;
+        const stack = new Error('where').stack ?? '';
+        // What an async function waits for is not what it does.
+        const place = placeIn(type === 'PROMISE' ? stack.replaceAll(/^ *at async .*$/gm, '') : stack);
         if (type !== 'PROMISE') this.first ??= place;
         else if (place !== null) this.pending.set(id, place);
       },
@@ -35,19 +35,6 @@ export class OutsideWaits {
   }
 
   stop(): void {
-    this.isOn = false;
     this.hook.disable();
   }
-}
-
-/** @returns `12:3`, the innermost place in the program that a stack names; null: the program is not in it. */
-export function lineIn(file: string, stack: string): string | null {
-  const address = pathToFileURL(file).href;
-  for (const line of stack.split('\n')) {
-    // What an async function waits for is not what it does.
-    if (line.includes('at async ') || !(line.includes(address) || line.includes(file))) continue;
-    const [, place] = /:(\d+:\d+)\)?$/.exec(line) ?? [];
-    if (place !== undefined) return place;
-  }
-  return null;
 }

@@ -1,40 +1,33 @@
-/** Runs a program in Node: with seeded globals, and with a check that it waits only for its clients. */
-import { setImmediate } from 'node:timers/promises';
+/** Runs a program in Node. */
+import { setImmediate } from 'node:timers';
 import type { Scenario } from '../../../scenarios/index.ts';
-import type { Program } from './loadProgram.ts';
-import { OutsideWaits } from './outsideWaits.ts';
 import {
   type Main,
   type Played,
+  type ProgramEnd,
   ProgramRun,
   type ProgramRunOptions,
 } from '../../../scenarios/client/program/programRun.ts';
-import { surround } from './seededGlobals.ts';
 
-export type { Played, ProgramEnd } from '../../../scenarios/client/program/programRun.ts';
+/** Taken before programs get timers of their own. */
+const realImmediate = setImmediate;
 
-export interface PlayOptions extends ProgramRunOptions {
-  /** Whether the end `outside` has its `lastAwait`: slow. */
-  readonly notesAwaits?: boolean;
-}
+/** Resolves when a program has done all that it can do without waiting. */
+export const idle = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
 
-/** @param program - Null: it is a part of zablab, which waits for nothing but clients. */
+/** For the programs of zablab, which use nothing but their clients. */
 export async function playProgram(
-  program: Program | null,
   main: Main,
   story: Scenario,
-  options: PlayOptions = {},
-): Promise<Played> {
+  options: ProgramRunOptions = {},
+): Promise<Played<ProgramEnd>> {
   const run = new ProgramRun(story, options);
-  const stopSurrounding = surround(story.seed ?? '1', 'run', () => run.host.nowUs);
-  const outside = program === null ? null : new OutsideWaits(program.path, options.notesAwaits ?? false);
   // An error of a task that the program does not await fails the run, too.
   process.on('unhandledRejection', run.fail);
   try {
-    return await run.play(main, { idle: () => setImmediate(), outside });
+    const { end, ...played } = await run.play(main, { idle, outside: null });
+    return { ...played, end: end.type === 'outside' ? { type: 'endless' } : end };
   } finally {
     process.off('unhandledRejection', run.fail);
-    outside?.stop();
-    stopSurrounding();
   }
 }

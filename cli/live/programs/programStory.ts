@@ -1,18 +1,40 @@
 /** The stories in which a client program runs. */
-import { applySettings, type Scenario } from '../../../scenarios/index.ts';
+import { applySettings, type Scenario, ScenarioError } from '../../../scenarios/index.ts';
 import { frameOf } from '../../../scenarios/search/added/frame.ts';
 import { drawFaults, hasAllKinds, withAllKinds } from '../../../scenarios/search/programs/drawFaults.ts';
+import { withoutExpectations } from '../../../scenarios/search/subjects/expectations.ts';
+import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import { type Changes, numberOf, SERVERS_MAX, settingsOf } from '../../files/changes.ts';
 
-/** @param story - Of the user; by default the faults are drawn from the seed. @throws An input error about a change. */
-export function programStory(changes: Changes, story?: Scenario): Scenario {
+/**
+ * @param changes - `until` is the limit of the program, and does not change the story.
+ * @param story - Of the user; by default the faults are drawn from the seed.
+ * @throws An input error about a change.
+ */
+export function programStory({ until: _until, ...changes }: Changes, story?: Scenario): Scenario {
   const { seed = '1', servers, ...others } = changes;
   if (story !== undefined) {
-    const given = applySettings({ ...story, until: '1000h' }, settingsOf(changes));
-    return hasAllKinds(seed) ? withAllKinds(given, frameOf(given), seed) : given;
+    const given = applySettings(story, settingsOf(changes));
+    if (!hasAllKinds(seed)) return given;
+    const plain = { ...withoutExpectations(given), until: '1000h' };
+    return withAllKinds(plain, frameOf(plain), seed);
   }
   const drawn = drawFaults(seed, numberOf('--servers', servers, 1, SERVERS_MAX) ?? undefined);
   // A seed that the user has typed is checked with the other changes.
   const settings = settingsOf(seed.includes('/') ? others : { ...others, seed });
   return settings.length === 0 ? drawn : applySettings(drawn, settings);
+}
+
+/** @returns The story to save for `--story`. It ends soon after its last step when it runs alone. */
+export const savedStory = ({ until, ...story }: Scenario): Scenario =>
+  until === undefined || until === '1000h' ? story : { ...story, until };
+
+const UNTIL_US_MAX = 3_600_000_000_000;
+
+/** @param name - Of the option. @returns The limit of virtual time; null if none is given. @throws ScenarioError about it. */
+export function untilOf(text: unknown, name = '--until'): number | null {
+  if (text === undefined) return null;
+  const us = readTimeFrom(typeof text === 'string' ? text : JSON.stringify(text), 1);
+  if (typeof us !== 'number') throw new ScenarioError([name], us);
+  return Math.min(us, UNTIL_US_MAX);
 }

@@ -12,6 +12,8 @@ import {
   RECORDED_BYTES_MAX,
   RECORDED_VERSION,
 } from '../../../scenarios/story/inputs/liveInput.ts';
+import { BEGINS_MS } from '../../../scenarios/live/host.ts';
+import type { RecordedRun } from '../../../scenarios/search/programs/runRecorder.ts';
 import { VERSION } from '../../../scenarios/run/version.ts';
 import type { OutputFile } from '../../files/files.ts';
 import { InputError, systemCode } from '../../terminal/errors.ts';
@@ -21,6 +23,17 @@ export type RecordingStop = string;
 
 /** The last line, which an end needs, always fits. */
 const END_BYTES = 200;
+
+const firstLine = (story: Scenario, startedAtMs: number): object => ({
+  recording: RECORDED_VERSION,
+  zablab: VERSION,
+  startedAt: new Date(startedAtMs).toISOString(),
+  story,
+});
+
+/** @returns The file for a run of a program that has ended. */
+export const recordingText = ({ story, inputs, end }: RecordedRun): string =>
+  [firstLine(story, BEGINS_MS), ...inputs, end].map((line) => `${JSON.stringify(line)}\n`).join('');
 
 export class Recorder implements InputRecorder {
   private readonly onStop: (why: RecordingStop) => void;
@@ -48,8 +61,7 @@ export class Recorder implements InputRecorder {
   }
 
   begin(story: Scenario, startedAtMs: number): void {
-    const startedAt = new Date(startedAtMs).toISOString();
-    this.write({ recording: RECORDED_VERSION, zablab: VERSION, startedAt, story });
+    this.write(firstLine(story, startedAtMs));
   }
 
   add(input: LiveInput, place: InputPlace): void {

@@ -1,31 +1,40 @@
-/** A connection to Redis, and a plain line for each way in which it can fail. */
+/** A connection to Redis that outlasts its restarts, and a plain line for each way in which it can fail. */
+import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
+import type { RedisAddress } from './address.ts';
 import type { QueuePackages, RedisClient } from './packages.ts';
 
 const CONNECT_MS = 5_000;
-/** A server that restarts is back by then. */
 const RETRY_MS = 500;
-const RETRIES_MAX = 20;
 
 export interface Connection {
   readonly client: RedisClient;
-  /** Rejects when Redis has gone away and does not come back, or refuses a command for good. */
+  /** Rejects when Redis refuses a command for good, or has been away for too long. */
   readonly lost: Promise<never>;
   /** For errors that a library reports. */
   readonly onError: (error: unknown) => void;
   close(): void;
 }
 
-/** @param typed - The value of `--queue`. @throws InputError if no such server answers. */
-export async function connect(typed: string, { Redis }: QueuePackages): Promise<Connection> {
-  const shown = shownAddress(typed);
-  let hasConnected = false;
+/** @param patienceMs - How long Redis may be away once it has answered. @throws InputError if no such server answers. */
+export async function connect(
+  address: RedisAddress,
+  { Redis }: QueuePackages,
+  patienceMs: number,
+  context: Context,
+): Promise<Connection> {
+  const queue = address.shown;
+  const say = (id: 'queue.away' | 'queue.back'): void =>
+    context.io.stderr.write(`${context.text({ id, params: { queue } })}\n`);
+  let state: 'new' | 'ready' | 'away' | 'closed' = 'new';
+  let giveUp: NodeJS.Timeout | undefined;
   let last: unknown = null;
-  const client = new Redis(typed, {
+  const client = new Redis(address.url, {
     lazyConnect: true,
     maxRetriesPerRequest: null,
     connectTimeout: CONNECT_MS,
-    retryStrategy: (attempts) => (hasConnected && attempts <= RETRIES_MAX ? RETRY_MS : null),
+    disconnectTimeout: 0,
+    retryStrategy: () => (state === 'ready' || state === 'away' ? RETRY_MS : null),
   });
   let lose: (error: unknown) => void = () => {};
   const lost = new Promise<never>((_, reject) => {
@@ -35,18 +44,45 @@ export async function connect(typed: string, { Redis }: QueuePackages): Promise<
   lost.catch(() => {});
   const onError = (error: unknown): void => {
     last = error;
-    if (isFinal(error)) lose(problemOf(error, shown));
+    if (isFinal(error)) lose(problemOf(error, address));
   };
   client.on('error', onError);
-  client.on('end', () => lose(problemOf(hasConnected ? null : last, shown)));
-  try {
-    await client.connect();
-    hasConnected = true;
-  } catch (error) {
+  client.on('close', () => {
+    if (state !== 'ready') return;
+    state = 'away';
+    say('queue.away');
+    if (Number.isFinite(patienceMs))
+      giveUp = setTimeout(
+        () => lose(new InputError({ id: 'wrong.queueGone', params: { queue } })),
+        patienceMs,
+      );
+  });
+  client.on('ready', () => {
+    if (state !== 'away') return;
+    state = 'ready';
+    clearTimeout(giveUp);
+    say('queue.back');
+  });
+  const close = (): void => {
+    state = 'closed';
+    clearTimeout(giveUp);
     client.disconnect();
-    throw problemOf(last ?? error, shown);
+  };
+  // Another kind of server may accept the connection and never answer.
+  giveUp = setTimeout(() => lose(new Error('ETIMEDOUT')), CONNECT_MS + RETRY_MS);
+  try {
+    // The client would continue in database 0 if the one that is named does not exist.
+    const selected = client
+      .connect()
+      .then(() => (address.database === 0 ? null : client.select(address.database)));
+    await Promise.race([selected, lost]);
+  } catch (error) {
+    close();
+    throw problemOf(last ?? error, address);
   }
-  return { client, lost, onError, close: () => client.disconnect() };
+  clearTimeout(giveUp);
+  state = 'ready';
+  return { client, lost, onError, close };
 }
 
 const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -54,26 +90,14 @@ const textOf = (error: unknown): string => (error instanceof Error ? error.messa
 const isFinal = (error: unknown): boolean =>
   /^(?:OOM|NOAUTH|WRONGPASS|NOPERM|READONLY)\b/.test(textOf(error));
 
-/** @param error - Null: the connection was lost. */
-function problemOf(error: unknown, queue: string): InputError {
-  const text = error === null ? '' : textOf(error);
-  const code = (error as NodeJS.ErrnoException | null)?.code ?? '';
-  if (error === null) return new InputError({ id: 'wrong.queueGone', params: { queue } });
+function problemOf(error: unknown, { shown: queue, url }: RedisAddress): InputError {
+  const text = textOf(error);
+  // The text of a server may repeat the command, and so the password.
+  const why = (error as NodeJS.ErrnoException).code ?? /^[\w ]*/.exec(text)?.[0].trim() ?? '';
   if (/^(?:NOAUTH|WRONGPASS)\b|without any password|invalid.*password/i.test(text))
     return new InputError({ id: 'wrong.queuePassword', params: { queue } });
   if (text.startsWith('OOM')) return new InputError({ id: 'wrong.queueFull', params: { queue } });
-  return new InputError({ id: 'wrong.queueAbsent', params: { queue, why: code === '' ? text : code } });
-}
-
-/** @returns The address without its password. @throws InputError if it is not the address of a Redis server. */
-export function shownAddress(typed: string): string {
-  let url: URL;
-  try {
-    url = new URL(typed);
-  } catch {
-    throw new InputError({ id: 'wrong.queue', params: { word: typed } });
-  }
-  if (!['redis:', 'rediss:'].includes(url.protocol) || url.hostname === '')
-    throw new InputError({ id: 'wrong.queue', params: { word: url.password === '' ? typed : url.protocol } });
-  return `${url.protocol}//${url.host}`;
+  if (text.includes('DB index')) return new InputError({ id: 'wrong.queueDatabase', params: { queue } });
+  const isOfTls = url.startsWith('rediss:') && !['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN'].includes(why);
+  return new InputError({ id: isOfTls ? 'wrong.queueTls' : 'wrong.queueAbsent', params: { queue, why } });
 }

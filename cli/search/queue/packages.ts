@@ -7,14 +7,17 @@ import { InputError } from '../../terminal/errors.ts';
 export interface RedisClient {
   connect(): Promise<void>;
   disconnect(): void;
-  /** `error`, and `end` when it no longer tries to connect. */
-  on(event: 'error' | 'end' | 'ready', listener: (error?: unknown) => void): void;
+  select(database: number): Promise<unknown>;
+  get(key: string): Promise<string | null>;
+  set(key: string, value: string, unit: 'EX', seconds: number): Promise<unknown>;
+  on(event: 'error' | 'close' | 'ready', listener: (error?: unknown) => void): void;
 }
 
 interface RedisOptions {
   readonly lazyConnect: boolean;
   readonly maxRetriesPerRequest: null;
   readonly connectTimeout: number;
+  readonly disconnectTimeout: number;
   /** @returns Milliseconds until the next attempt; null: give up. */
   readonly retryStrategy: (attempts: number) => number | null;
 }
@@ -25,18 +28,21 @@ interface QueuedJob {
   /** Undefined as long as it is not done. */
   readonly finishedOn?: number;
   readonly failedReason?: string;
-  remove(): Promise<void>;
 }
 
 interface AddOptions {
   readonly jobId: string;
   /** In seconds. */
   readonly removeOnComplete: { readonly age: number };
+  readonly removeOnFail: { readonly age: number };
 }
 
 export interface JobQueue {
   add(name: string, data: unknown, options: AddOptions): Promise<QueuedJob>;
   getJob(id: string): Promise<QueuedJob | undefined>;
+  /** `unknown`: Redis has lost the job, or its place in the queue. */
+  getJobState(id: string): Promise<string>;
+  remove(id: string): Promise<unknown>;
   getActiveCount(): Promise<number>;
   close(): Promise<void>;
   on(event: 'error', listener: (error: unknown) => void): void;

@@ -38,6 +38,8 @@ export const english = {
     `${p.option}: ${p.path} is a recorded run, which cannot be changed: give its story instead`,
   'wrong.tooLarge': (p: { path: string; bytesMax: number }) =>
     `${p.path}:1:1: this file is too large: at most ${p.bytesMax} bytes are read`,
+  'wrong.optionTwice': (p: { option: string }) =>
+    `"${p.option}" is given twice, with different values: expected one`,
   'wrong.optionWithValue': (p: { option: string }) => `"${p.option}" takes no value`,
   'wrong.optionWithoutValue': (p: { option: string; example: string }) =>
     `"${p.option}" needs a value: ${p.option} ${p.example}`,

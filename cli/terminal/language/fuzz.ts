@@ -6,9 +6,10 @@ const meant = (suggestion: string | null, otherwise: string): string =>
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
-const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault', string>> = {
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck', string>> = {
   interrupted: 'no: interrupted',
   late: 'no: nothing shorter was found in time',
+  stuck: 'no: each such run takes seconds, so the search has ended with this one',
   fault: 'no: internal error of zablab',
 };
 
@@ -99,6 +100,7 @@ export const fuzzInEnglish = {
     isOfProgram: boolean;
     runs: number;
     first: number;
+    seed: string;
     others: readonly number[];
   }) => {
     const more = p.runs - 1 - p.others.length;
@@ -106,13 +108,13 @@ export const fuzzInEnglish = {
       p.others.length === 0
         ? ''
         : `, also in ${list([...p.others, ...(more > 0 ? [`${grouped(more)} more`] : [])], 'en')}`;
-    return `${p.property}: ${p.isOfProgram ? 'failed' : 'violated'} in run ${p.first}${also}`;
+    return `${p.property}: ${p.isOfProgram ? 'failed' : 'violated'} in run ${p.first}${p.isOfProgram ? ` (seed ${p.seed})` : ''}${also}`;
   },
   'fuzz.swarm': () => 'setup',
   'fuzz.shrunk': () => 'shrunk',
   'fuzz.shrunkTo': (p: { before: number; after: number; events: number; isDone: boolean }) =>
     `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (time ran out)'}`,
-  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' }) => notShrunk[p.why],
+  'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' }) => notShrunk[p.why],
   'fuzz.bug': () => 'cause',
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,
@@ -138,8 +140,12 @@ export const fuzzInEnglish = {
   'fuzz.verdicts': () => 'verdicts',
   'fuzz.recoverable': (p: { runs: number; slowest: string }) =>
     `${grouped(p.runs)} recovered${p.runs === 0 ? '' : `, the slowest in ${p.slowest}`}`,
-  'fuzz.unrecoverable': (p: { runs: number; because: string }) =>
-    `${grouped(p.runs)} could not recover: ${p.because}`,
+  'fuzz.unrecoverable': (p: { runs: number; first: number | null; because: string }) =>
+    `${grouped(p.runs)} could not recover: ${p.because}${p.first === null ? '' : ` (${p.runs === 1 ? '' : 'first in '}run\u00a0${p.first})`}`,
+  'fuzz.reused': (p: { runs: number }) =>
+    `${grouped(p.runs)} read from the file of results, and not run again`,
+  'fuzz.unchecked': (p: { runs: number }) =>
+    `nothing was checked: ${p.runs === 0 ? 'no run was done' : 'no run exercised a property'}`,
   'fuzz.undecided': (p: { runs: number }) => `${grouped(p.runs)} failed before recovery was checked`,
   'fuzz.cutShort': (p: { runs: number }) => `${grouped(p.runs)} stopped early: too many events`,
   'fuzz.probes': () => 'probes',

@@ -10,7 +10,19 @@ export const invariantInEnglish = {
     message: string | null;
   }) =>
     `violated at ${p.at} in run ${p.run} of ${p.runs} (seed ${p.seed})${p.message === null ? '' : `: ${p.message}`}`,
-  'invariant.wrongRuns': (p: { found: string }) => `runs: expected an integer from 1, found ${p.found}`,
+  'invariant.unknownOption': (p: {
+    path: string;
+    key: string;
+    suggestion: string | null;
+    known: readonly string[];
+  }) =>
+    `${p.path === '' ? '' : `${p.path}: `}unknown option "${p.key}"${p.suggestion === null ? ` (known here: ${p.known.join(', ')})` : `: did you mean "${p.suggestion}"?`}`,
+  'invariant.wrongOption': (p: { path: string; key: string; expected: string; found: string }) =>
+    `${p.path === '' ? '' : `${p.path}: `}${p.key}: expected ${p.expected}, found ${p.found}`,
+  'invariant.notViolation': () => 'expected a violation, but the test itself is wrong:',
+  'invariant.unchecked': (p: { runs: number }) =>
+    `the invariant had nothing to judge in ${count(p.runs, 'run')}`,
+  'invariant.cutShort': (p: { runs: number }) => `${count(p.runs, 'run')} stopped early: too many events`,
   'invariant.wrongAsync': () => 'always: expected a function that is not async',
   'invariant.held': (p: { runs: number }) =>
     `expected a violation, but the invariant held in ${count(p.runs, 'run')}`,

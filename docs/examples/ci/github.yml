@@ -1,5 +1,5 @@
 # GitHub Actions: copy this file to .github/workflows/zookeeper.yml.
-# Each of four machines checks a quarter of stories/, then searches for five minutes.
+# Four machines share the files in stories/, and each searches them for five minutes.
 name: zookeeper
 on: [push, pull_request]
 permissions:
@@ -18,10 +18,11 @@ jobs:
         with: { node-version: 22, cache: npm }
       - run: npm ci
       - run: >
-          npx zablab check stories --shard ${{ matrix.part }}/4
+          npx zablab check stories --no-built-in --shard ${{ matrix.part }}/4
           --fuzz 5m --seed ${{ github.run_id }} --sarif zablab.sarif
-      - uses: github/codeql-action/upload-sarif@v3
-        if: success() || failure()
+      # A private repository needs code scanning for this step. Failures are shown beside the code without it, too.
+      - uses: github/codeql-action/upload-sarif@v4
+        if: ${{ !cancelled() && !github.event.repository.private && hashFiles('zablab.sarif') != '' }}
         with: { sarif_file: zablab.sarif, category: 'zablab-${{ matrix.part }}' }
       - uses: actions/upload-artifact@v4
         if: failure()

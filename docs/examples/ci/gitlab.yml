@@ -1,12 +1,12 @@
 # GitLab: copy this job into .gitlab-ci.yml.
-# Each of four machines checks a quarter of stories/, then searches for five minutes.
+# Four machines share the files in stories/, and each searches them for five minutes.
 zookeeper:
   image: node:22
   parallel: 4
   script:
     - npm ci
     - >
-      npx zablab check stories --shard $CI_NODE_INDEX/$CI_NODE_TOTAL
+      npx zablab check stories --no-built-in --shard $CI_NODE_INDEX/$CI_NODE_TOTAL
       --fuzz 5m --seed $CI_PIPELINE_ID --junit zablab.xml
   artifacts:
     when: always

@@ -1,6 +1,7 @@
-# Kubernetes: 20 pods search at once, each a twentieth of a million runs.
-# A pod that fails is started again, and continues after its own results.
-# Afterwards: zablab report /results/part-*.ndjson
+# Kubernetes: 20 pods search your story at once, each with a twentieth of a million runs.
+# Put story.yaml on the volume first. The Job fails if a property is violated.
+# A pod that is lost is started again, and continues after its own results.
+# Afterwards: zablab report --strict /results/part-*.ndjson
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -10,24 +11,29 @@ spec:
   completions: 20
   parallelism: 20
   backoffLimitPerIndex: 3
+  # A violation (1), a wrong file (2) and a search that checked nothing (3) would be the same again.
+  podFailurePolicy:
+    rules:
+      - action: FailIndex
+        onExitCodes: { containerName: fuzz, operator: In, values: [1, 2, 3] }
   template:
     spec:
       restartPolicy: Never
       containers:
         - name: fuzz
           image: node:22
-          # Exit code 1 means that a property was violated: the pod has done its work.
+          workingDir: /results
           command:
             - sh
             - -c
             - >
-              npm install --global zablab && cd /results || exit 2;
-              zablab fuzz --runs 1000000
+              npm install --global zablab || exit 75;
+              zablab fuzz story.yaml --runs 1000000 --workers 2
               --shard $((JOB_COMPLETION_INDEX + 1))/20
               --results part-$JOB_COMPLETION_INDEX.ndjson
-              || test $? = 1
           resources:
             requests: { cpu: '2', memory: 1Gi }
+            limits: { cpu: '2', memory: 1Gi }
           volumeMounts:
             - { name: results, mountPath: /results }
       volumes:

@@ -2,20 +2,15 @@
 import type { Host } from '../../live/host.ts';
 import type { Connection, Listener, Surroundings } from '../../live/surroundings.ts';
 import { ArgumentError } from './programErrors.ts';
-
-/** An `await` of a program. The runner ends one at a time, oldest first. */
-export interface Wait {
-  readonly isDone: () => boolean;
-  readonly resolve: () => void;
-}
+import type { Waits } from './waits.ts';
 
 export class ClientProcess implements Surroundings {
   private readonly host: Host;
-  private readonly waits: Wait[];
+  readonly waits: Waits;
   private pausedUntilUs = 0;
 
   /** @param waits - Of all processes of the program. */
-  constructor(host: Host, waits: Wait[]) {
+  constructor(host: Host, waits: Waits) {
     this.host = host;
     this.waits = waits;
   }
@@ -55,7 +50,7 @@ export class ClientProcess implements Surroundings {
 
   until(isDone: () => boolean): Promise<void> {
     return new Promise((resolve) => {
-      this.waits.push({ isDone: () => isDone() && !this.isPaused, resolve });
+      this.waits.add(() => isDone() && !this.isPaused, resolve);
     });
   }
 

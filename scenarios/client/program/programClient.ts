@@ -4,8 +4,9 @@ import type { Host } from '../../live/host.ts';
 import { KeeperError } from '../session/zooKeeper.ts';
 import { ClientHistory } from './clientHistory.ts';
 import type { ClientPause } from './clientPauses.ts';
-import { ClientProcess, type Wait } from './clientProcess.ts';
+import { ClientProcess } from './clientProcess.ts';
 import { ProgramZooKeeper } from './programZooKeeper.ts';
+import type { Waits } from './waits.ts';
 
 export interface ConnectOptions {
   /** Of the session, in milliseconds; 4,000 by default. */
@@ -37,10 +38,10 @@ export class ProgramClient {
   private readonly onNews: NewsListener;
   readonly history = new ClientHistory();
   private readonly own: ClientProcess;
-  private readonly waits: Wait[];
+  private readonly waits: Waits;
   private readonly clients: { readonly owner: ClientProcess; readonly zk: ProgramZooKeeper }[] = [];
 
-  constructor(host: Host, waits: Wait[], seed: string, onNews: NewsListener) {
+  constructor(host: Host, waits: Waits, seed: string, onNews: NewsListener) {
     this.host = host;
     this.waits = waits;
     this.own = new ClientProcess(host, waits);

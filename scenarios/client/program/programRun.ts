@@ -2,14 +2,15 @@
 import { properties as builtIn, type ZabProcess } from '../../../model/index.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import type { Failure } from '../../run/failure.ts';
+import { faultCount, faultsIn } from '../../run/faultCount.ts';
 import { Host } from '../../live/host.ts';
 import type { InputRecorder } from '../../story/inputs/liveInput.ts';
 import type { Property, PropertyVerdict } from '../../../sim/index.ts';
 import type { ClientHistory } from './clientHistory.ts';
 import { splitStory } from './clientPauses.ts';
-import type { Wait } from './clientProcess.ts';
 import { type NewsListener, ProgramClient } from './programClient.ts';
 import { PropertyError } from './programErrors.ts';
+import { type Origin, Waits } from './waits.ts';
 
 export type Main = (client: ProgramClient) => unknown;
 
@@ -18,7 +19,9 @@ export type ProgramEnd =
   /** It threw an error, or the servers violated a property. */
   | { readonly type: 'failed'; readonly error: unknown }
   /** It still waits at the end of the run. */
-  | { readonly type: 'endless' };
+  | { readonly type: 'endless'; readonly origin?: Origin }
+  /** It repeats something in which no time passes. */
+  | { readonly type: 'loop'; readonly origin: Origin };
 
 /** It waits for something other than its clients. */
 interface OutsideEnd {
@@ -36,6 +39,8 @@ export interface Played<End = ProgramEnd | OutsideEnd> {
   readonly digest: string;
   readonly history: ClientHistory;
   readonly events: number;
+  /** How many faults happened before its end. */
+  readonly faults: number;
   readonly verdicts: readonly PropertyVerdict[];
   /** The first property that the servers violated. */
   readonly broken: Failure | null;
@@ -48,6 +53,8 @@ export interface ProgramRunOptions {
   readonly onNews?: NewsListener;
   /** A run that is not recorded has an empty digest then, and is faster. */
   readonly isIncomparable?: boolean;
+  /** Called whenever the program begins to wait. */
+  readonly where?: () => Origin;
 }
 
 /** Sessions have expired and elections are over by then, whatever happened. */
@@ -63,8 +70,11 @@ interface Runtime {
 
 export class ProgramRun {
   readonly host: Host;
+  readonly waits: Waits;
+  /** A program that still waits then has failed. */
+  untilUs = END_US;
   private readonly client: ProgramClient;
-  private readonly waits: Wait[] = [];
+  private pauses = 0;
   private readonly hasDigest: boolean;
   private end: ProgramEnd | null = null;
 
@@ -73,9 +83,17 @@ export class ProgramRun {
     const { properties = builtIn, recorder = null, onNews = () => {}, isIncomparable = false } = options;
     const { ofServers, pauses } = splitStory(story);
     this.hasDigest = recorder !== null || !isIncomparable;
-    this.host = new Host(ofServers, { recorder, properties, hasDigest: this.hasDigest });
+    this.host = new Host(ofServers, {
+      recorder,
+      properties: [...properties, faultCount],
+      hasDigest: this.hasDigest,
+    });
+    this.waits = new Waits(this.host, options.where ?? (() => null));
     recorder?.keep();
-    this.client = new ProgramClient(this.host, this.waits, story.seed ?? '1', onNews);
+    this.client = new ProgramClient(this.host, this.waits, story.seed ?? '1', (atUs, news) => {
+      if (news.kind === 'paused') this.pauses++;
+      onNews(atUs, news);
+    });
     this.client.pauseAt(pauses);
   }
 
@@ -100,7 +118,8 @@ export class ProgramRun {
           : ({ type: 'failed', error: new PropertyError(broken.property) } as const);
       const digest = this.hasDigest ? ensemble.summary().digest : '';
       const { events, verdicts } = ensemble;
-      return { end, atUs, digest, history: this.client.history, broken, events, verdicts };
+      const faults = faultsIn(ensemble) + this.pauses;
+      return { end, atUs, digest, history: this.client.history, broken, events, faults, verdicts };
     } finally {
       this.host.end();
     }
@@ -108,15 +127,15 @@ export class ProgramRun {
 
   private async follow({ idle, outside }: Runtime): Promise<ProgramEnd | OutsideEnd> {
     const { host, waits } = this;
-    const firstDone = (): number => waits.findIndex(({ isDone }) => isDone());
     for (;;) {
       await idle();
       const place = outside?.first ?? null;
       if (place !== null) return { type: 'outside', place, lastAwait: null };
       if (this.end !== null) return this.end;
-      if (waits.length === 0) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
-      if (!host.runUntil(() => firstDone() >= 0, END_US)) return { type: 'endless' };
-      waits.splice(firstDone(), 1)[0]?.resolve();
+      if (waits.loop !== null) return { type: 'loop', origin: waits.loop.origin };
+      if (waits.isEmpty) return { type: 'outside', place: null, lastAwait: outside?.lastAwait ?? null };
+      if (!host.runUntil(waits.isAnyDone, this.untilUs)) return { type: 'endless', origin: waits.origin };
+      waits.endOne();
     }
   }
 }

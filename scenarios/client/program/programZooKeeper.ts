@@ -41,6 +41,7 @@ export class ProgramZooKeeper {
     this.inner = new ZooKeeper(owner, {
       ...settings,
       onEvent,
+      onRefuse: owner.waits.refuse,
       onAsk: (request) => onAsk(this.session, request),
     });
   }

@@ -64,6 +64,8 @@ export interface SessionOptions {
   readonly onEvent: (event: SessionEvent) => void;
   /** Called with each request. @returns Called with what it came to, once its client knows. */
   readonly onAsk?: (request: SentRequest) => (outcome: Reply | ClientError) => void;
+  /** Called for a request after the end of the session. The request waits for a promise that it returns. */
+  readonly onRefuse?: () => Promise<never> | null;
 }
 
 export class Session {
@@ -130,7 +132,7 @@ export class Session {
 
   /** @returns The answer; the name of an error where it has no answer. */
   async ask(request: SentRequest): Promise<Reply | ClientError> {
-    if (!this.isAlive) return this.error;
+    if (!this.isAlive) return this.options.onRefuse?.() ?? this.error;
     const onOutcome = this.options.onAsk?.(request);
     const call: { outcome: Reply | ClientError | null } = { outcome: null };
     const unique = { ...request }; // The caller may send the same object again.

@@ -6,6 +6,7 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { Audit, type Convergence, hasConverged, settledIn } from './convergence.ts';
 import { EarlyEnd, lastFault } from './earlyEnd.ts';
 import { drawStory } from './drawStory.ts';
+import { faultCount } from '../../run/faultCount.ts';
 import { type Played, type PlayOptions, playStory } from '../../run/play.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { drawSwarm, type FuzzOptions, type Swarm } from './swarm.ts';
@@ -47,7 +48,7 @@ export function fuzzCase(options: FuzzOptions, seed: string, playing: CaseOption
 /** Runs a story that was drawn for this configuration, and judges the result. */
 export function playDrawn(
   { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
-  { stopsEarly }: Pick<FuzzOptions, 'stopsEarly'>,
+  { stopsEarly, isFull }: Pick<FuzzOptions, 'stopsEarly' | 'isFull'>,
   playing: CaseOptions,
 ): FuzzCase {
   const { onLook, rules, isIncomparable = false, ...limits } = playing;
@@ -64,11 +65,15 @@ export function playDrawn(
     ...(isAudited && { eventsMax: AUDITED_EVENTS_MAX }),
     ...limits,
     ...(early === null && !isAudited ? {} : { everyUs: EARLY_EVERY_US }),
-    parts: { isIncomparable, skipsOutages: true, ...(early === null ? {} : { properties: [lastFault] }) },
+    parts: {
+      isIncomparable,
+      skipsOutages: true,
+      properties: early === null ? [faultCount] : [faultCount, lastFault],
+    },
     isOver(run) {
       onLook?.(run);
       return isAudited
-        ? audit.isOver(run)
+        ? audit.isOver(run) && isFull !== true
         : (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
     },
   });

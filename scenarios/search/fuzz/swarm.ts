@@ -38,6 +38,8 @@ export interface FuzzOptions {
    * the first failures are the same, and the runs take half the time; their digests differ. Off by default.
    */
   readonly stopsEarly?: boolean;
+  /** In the profile `all`: a run continues to the end of its story after its servers have recovered. */
+  readonly isFull?: boolean;
   /** Settings that every run has instead of drawn ones, such as `tickTime=500`. */
   readonly settings?: readonly string[];
 }

@@ -13,6 +13,7 @@ import type { Drawn, Subject } from '../subject.ts';
 import { modelSubject } from '../subjects/stories.ts';
 import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
 import { programSubject } from './programSubject.ts';
+import { RunRecorder } from './runRecorder.ts';
 
 /** Runs a program that waits for nothing but its clients. */
 export type PlayMain = (
@@ -51,20 +52,25 @@ function drawProgram(options: ClientsOptions, seed: string): Drawn {
 export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Subject =>
   programSubject({
     draw: (seed) => drawProgram(options, seed),
-    play({ story, program = WORKLOAD }, playing) {
+    async play({ story, program = WORKLOAD }, purpose) {
       const trial = program === RARE ? rareRequests : trials[program];
       const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
-      return playMain((client) => (trial ?? workload)(client, choices), story, playing);
-    },
-    judge({ history, end }, { program }) {
-      // The check of histories does not know these requests; the reference server does.
-      const findings = program === RARE ? [] : checkHistory(history.history()).findings;
-      const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
-      if (finding !== undefined) return GUARANTEE + finding.guarantee;
-      if (end.type === 'finished') return null;
-      return `${program}: ${end.type === 'failed' ? String(end.error) : end.type}`;
+      const recorder = purpose === 'exhibit' ? new RunRecorder() : null;
+      const playing = recorder === null ? { isIncomparable: purpose === 'shrink' } : { recorder };
+      const played = await playMain((client) => (trial ?? workload)(client, choices), story, playing);
+      const message = played.broken === null ? judge(played, program) : null;
+      return { ...played, requests: played.history.length, message, recorded: recorder?.run ?? null };
     },
   });
+
+function judge({ history, end }: Played<ProgramEnd>, program: string): string | null {
+  // The check of histories does not know these requests; the reference server does.
+  const findings = program === RARE ? [] : checkHistory(history.history()).findings;
+  const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
+  if (finding !== undefined) return GUARANTEE + finding.guarantee;
+  if (end.type === 'finished') return null;
+  return `${program}: ${end.type === 'failed' ? String(end.error) : end.type}`;
+}
 
 /** Of the runs of the profile `all`. A program costs as much as several stories. */
 const PROGRAMS_PERCENT = 5;

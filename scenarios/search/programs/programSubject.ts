@@ -1,65 +1,80 @@
 /** A client program as the subject of a search. Its runs are not stories until they are recorded. */
-import type { Played, ProgramEnd, ProgramRunOptions } from '../../client/program/programRun.ts';
+import type { Played } from '../../client/program/programRun.ts';
 import type { Failure } from '../../run/failure.ts';
-import type { AuthoredInput } from '../../story/authored/authoredInput.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { authoredInput, type InputRecorder } from '../../story/inputs/liveInput.ts';
 import { shrinking } from '../shrink/shrink.ts';
-import type { Drawn, Subject } from '../subject.ts';
+import { type Drawn, STUCK, type Subject } from '../subject.ts';
+import { type RecordedRun, storyOfRun } from './runRecorder.ts';
 
-export interface ProgramRunner {
-  draw(seed: string): Drawn;
-  play(drawn: Drawn, options: ProgramRunOptions): Promise<Played<ProgramEnd>>;
-  /** @returns What went wrong besides the properties of the servers; null: nothing. */
-  judge(played: Played<ProgramEnd>, drawn: Drawn): string | null;
+/** A run of a program, as plain data. */
+export interface JudgedRun extends Omit<Played, 'end' | 'history'> {
+  readonly requests: number;
+  /** What went wrong besides the properties of the servers; null: nothing. */
+  readonly message: string | null;
+  /** Null unless it was asked for. */
+  readonly recorded: RecordedRun | null;
 }
+
+/** A run that is only a candidate of the shrinker needs no digest; one that is exhibited is recorded. */
+export type Purpose = 'judge' | 'shrink' | 'exhibit';
+
+interface ProgramRunner {
+  draw(seed: string): Drawn;
+  play(drawn: Drawn, purpose: Purpose): Promise<JudgedRun>;
+}
+
+/** The message of a loop in which no virtual time passes. */
+export const LOOP = 'endless loop in which no virtual time passes';
+/** Each run that ends in such a loop is slow. */
+const LOOP_ATTEMPTS_MAX = 12;
 
 /** What capsules take as the name of a property. */
 const NAME_MAX = 100;
 
+function failureOf({ broken, message, events, atUs }: JudgedRun): Failure | null {
+  if (broken !== null || message === null) return broken;
+  // Failures whose texts differ only in numbers, such as those of sessions, are the same failure.
+  const general = message.replaceAll(/0x[\da-f]+|\d+(?:\.\d+)?/g, 'N').slice(0, NAME_MAX);
+  const property = [LOOP, STUCK].find((name) => message.startsWith(name)) ?? (general.trim() || 'error');
+  return { property, own: true, event: events, atUs, message };
+}
+
 export function programSubject(runner: ProgramRunner): Subject {
-  function failureOf(played: Played<ProgramEnd>, drawn: Drawn): Failure | null {
-    const message = played.broken === null ? runner.judge(played, drawn) : null;
-    if (message === null) return played.broken;
-    // Failures whose texts differ only in numbers, such as those of sessions, are the same failure.
-    const property = message.replaceAll(/0x[\da-f]+|\d+(?:\.\d+)?/g, 'N').slice(0, NAME_MAX);
-    return { property, own: true, event: played.events, atUs: played.atUs, message };
-  }
   return {
     draw: (seed) => runner.draw(seed),
     async play(drawn) {
-      const played = await runner.play(drawn, {});
-      const { events, digest, history, verdicts } = played;
-      const failure = failureOf(played, drawn);
-      return {
-        failure,
-        events,
-        digest,
-        requests: history.length,
-        verdicts,
-        convergence: null,
-        isCutShort: false,
-      };
+      const run = await runner.play(drawn, 'judge');
+      const { events, digest, requests, faults, verdicts } = run;
+      const failure = failureOf(run);
+      return { failure, events, digest, requests, faults, verdicts, convergence: null, isCutShort: false };
     },
     async shrink(drawn, property, options) {
+      if (property === STUCK) return null;
+      let wasStuck = false;
       // When a step happens depends on the program, so the shrinker does not learn it from a run of the story.
       const observe = ({ steps }: Scenario) => ({ steps: steps.map(() => []), seen: [] });
-      const attempts = shrinking(drawn.story, property, observe, { ...options, kept: drawn.kept });
+      const attempts = shrinking(drawn.story, property, observe, {
+        ...options,
+        ...(property === LOOP && { attemptsMax: LOOP_ATTEMPTS_MAX }),
+        isOver: () => wasStuck || options.isOver?.() === true,
+        kept: drawn.kept,
+      });
       let next = attempts.next();
       while (next.done !== true) {
         const candidate = { ...drawn, story: next.value.story };
-        const played = isPlayable(candidate.story)
-          ? await runner.play(candidate, { isIncomparable: true })
+        const failure = isPlayable(candidate.story)
+          ? failureOf(await runner.play(candidate, 'shrink'))
           : null;
-        next = attempts.next(played === null ? null : failureOf(played, candidate));
+        wasStuck ||= failure?.property === STUCK;
+        next = attempts.next(failure);
       }
       return next.value;
     },
     async exhibit(drawn, property) {
-      const recorder = new StoryRecorder();
-      const failure = failureOf(await runner.play(drawn, { recorder }), drawn);
-      return failure?.property === property && recorder.story !== null
-        ? { story: recorder.story, failure }
+      const run = await runner.play(drawn, 'exhibit');
+      const failure = failureOf(run);
+      return failure?.property === property && run.recorded !== null
+        ? { story: storyOfRun(run.recorded), failure }
         : null;
     },
   };
@@ -67,27 +82,8 @@ export function programSubject(runner: ProgramRunner): Subject {
 
 /** A program makes the requests, and can be paused only at a known time. */
 const isPlayable = ({ steps }: Scenario): boolean =>
-  steps.every((step) => !('pauseClient' in step) || 'at' in step);
-
-/** Keeps a run as a story with its inputs. */
-class StoryRecorder implements InputRecorder {
-  story: Scenario | null = null;
-  private readonly recorded: AuthoredInput[] = [];
-
-  begin(story: Scenario): void {
-    this.story = story;
-  }
-
-  add: InputRecorder['add'] = (input, place) => {
-    this.recorded.push(authoredInput(input, place));
-  };
-
-  end: InputRecorder['end'] = ({ t }) => {
-    if (this.story !== null)
-      this.story = { ...this.story, recorded: this.recorded, until: `${Math.max(1, t)}us` };
-  };
-
-  keep(): void {}
-
-  close(): void {}
-}
+  steps.every(
+    (step) =>
+      !('pauseClient' in step) ||
+      ('at' in step && step.for !== undefined && typeof (step.pauseClient.by ?? 1) === 'number'),
+  );

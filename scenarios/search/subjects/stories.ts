@@ -1,6 +1,7 @@
 /** Subjects whose runs are plain stories: those of the model, a story of the user, and an invariant over one. */
 import type { ZabProcess } from '../../../model/index.ts';
 import type { Property } from '../../../sim/index.ts';
+import { faultCount, faultsIn } from '../../run/faultCount.ts';
 import { type Played, playStory } from '../../run/play.ts';
 import type { RunParts } from '../../run/runWith.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
@@ -12,12 +13,14 @@ import { type CaseOptions, playDrawn } from '../fuzz/fuzzCase.ts';
 import { drawSwarm, type FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
 import { numberIn, type Outcome, type Subject } from '../subject.ts';
+import { EXPECTED, hasExpectations, unmetIn } from './expectations.ts';
 
 const outcomeOf = ({ run, failure, isCutShort }: Played, convergence: Convergence | null): Outcome => ({
   failure,
   events: run.world.eventCount,
   digest: run.world.digest(),
   requests: 0,
+  faults: faultsIn(run),
   verdicts: run.verdicts(),
   convergence,
   isCutShort,
@@ -48,7 +51,7 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
 });
 
 /** The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. */
-export function storySubject(own: Scenario): Subject {
+export function storySubject(own: Scenario, { isFull = false } = {}): Subject {
   const frame = frameOf(own);
   return {
     ...ofStories(),
@@ -57,8 +60,8 @@ export function storySubject(own: Scenario): Subject {
       const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
       const played = playStory(resolveScenario(story), {
         eventsMax: frame.eventsMax,
-        parts: { skipsOutages: true },
-        isOver: (run) => audit.isOver(run),
+        parts: { skipsOutages: true, properties: [faultCount] },
+        isOver: (run) => audit.isOver(run) && !isFull,
       });
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);
@@ -73,7 +76,8 @@ export function storySubject(own: Scenario): Subject {
 }
 
 /**
- * Only the invariant is checked, and no requests are added: it may be about the data. Run 1 is the story as it is written.
+ * Only the invariant is checked, and no requests are added: it may be about the data. Run 1 is the story as it is written, with
+ * its expectations.
  *
  * @param added - What the other runs have: faults, or only other delays.
  */
@@ -84,16 +88,24 @@ export function invariantSubject(
 ): Subject {
   const frame = frameOf(own);
   const parts = { properties: [invariant], isUnchecked: true };
+  const counted = { ...parts, properties: [invariant, faultCount] };
+  const { shrink, exhibit } = ofStories(parts);
+  const unmet = (story: Scenario) => (hasExpectations(story) ? (unmetIn(story)?.failure ?? null) : null);
   return {
-    ...ofStories(parts),
+    shrink: (drawn, property, options) => (property === EXPECTED ? null : shrink(drawn, property, options)),
+    exhibit(drawn, property) {
+      if (property !== EXPECTED) return exhibit(drawn, property);
+      const failure = unmet(drawn.story);
+      return failure === null ? null : { story: drawn.story, failure };
+    },
     draw: (seed) =>
       numberIn(seed) === 1
         ? { story: own, kept: own.steps.length }
         : { story: addTo(frame, seed, added), kept: frame.story.steps.length },
-    play: ({ story }) =>
-      outcomeOf(
-        playStory(resolveScenario(story), { property: invariant.name, parts, eventsMax: frame.eventsMax }),
-        null,
-      ),
+    play({ story }) {
+      const playing = { property: invariant.name, parts: counted, eventsMax: frame.eventsMax };
+      const played = playStory(resolveScenario(story), playing);
+      return outcomeOf({ ...played, failure: unmet(story) ?? played.failure }, null);
+    },
   };
 }

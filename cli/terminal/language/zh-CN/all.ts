@@ -27,6 +27,7 @@ export const chinese: Translation<typeof english> = {
   'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
   'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,
   'wrong.tooLarge': (p) => `${p.path}:1:1：文件太大：最多读取 ${p.bytesMax} 字节`,
+  'wrong.optionTwice': (p) => `“${p.option}” 给出了两个不同的值：只应有一个`,
   'wrong.optionWithValue': (p) => `“${p.option}” 不带值`,
   'wrong.optionWithoutValue': (p) => `“${p.option}” 需要一个值：${p.option} ${p.example}`,
   'start.look': (p) => `要在网页中前后查看：${p.command}`,

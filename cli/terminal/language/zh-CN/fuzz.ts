@@ -5,9 +5,10 @@ import { type fuzzInEnglish, rate } from '../fuzz.ts';
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `：是否想写 “${suggestion}”？`;
 
-const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault', string>> = {
+const notShrunk: Readonly<Record<'interrupted' | 'late' | 'fault' | 'stuck', string>> = {
   interrupted: '未缩短：被中断',
   late: '未缩短：时间内没有更短的',
+  stuck: '未缩短：这样的运行每次耗时数秒，搜索到此结束',
   fault: '未缩短：zablab 自身出错',
 };
 
@@ -65,7 +66,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
       p.others.length === 0
         ? ''
         : `，还有 ${p.others.join('、')}${more > 0 ? ` 和另外 ${grouped(more)} 次` : ''}`;
-    return `${p.property}：在运行 ${p.first} 中${p.isOfProgram ? '失败' : '被破坏'}${also}`;
+    return `${p.property}：在运行 ${p.first} 中${p.isOfProgram ? `失败（种子 ${p.seed}）` : '被破坏'}${also}`;
   },
   'fuzz.swarm': () => '配置',
   'fuzz.shrunk': () => '缩短',
@@ -89,7 +90,10 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `每分钟 CPU 时间：${rate(p.runsPerCpuMinute)} 次运行，其中 ${rate(p.failuresPerCpuMinute)} 次失败`,
   'fuzz.verdicts': () => '结论',
   'fuzz.recoverable': (p) => `${grouped(p.runs)} 次可恢复${p.runs === 0 ? '' : `，最慢的用时 ${p.slowest}`}`,
-  'fuzz.unrecoverable': (p) => `${grouped(p.runs)} 次不可恢复：${p.because}`,
+  'fuzz.unrecoverable': (p) =>
+    `${grouped(p.runs)} 次不可恢复：${p.because}${p.first === null ? '' : `（${p.runs === 1 ? '' : '首次为'}运行 ${p.first}）`}`,
+  'fuzz.reused': (p) => `${grouped(p.runs)} 次读自结果文件，未重新运行`,
+  'fuzz.unchecked': (p) => `未做任何检查：${p.runs === 0 ? '没有完成任何运行' : '没有运行检验到性质'}`,
   'fuzz.undecided': (p) => `${grouped(p.runs)} 次没有结论：性质已被破坏`,
   'fuzz.cutShort': (p) => `${grouped(p.runs)} 次提前结束：事件过多`,
   'fuzz.probes': () => '路标',

@@ -1,0 +1,27 @@
+/** How a run of a user's program ended, as plain data and as text. */
+import { type Language, moment } from '../../../scenarios/index.ts';
+import type { JudgedRun } from '../../../scenarios/search/programs/programSubject.ts';
+import { tell } from '../../terminal/language/message.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+
+type Texts = Readonly<Record<Language, string>>;
+
+export type OwnEnd = { readonly place: string | null } & (
+  | { readonly type: 'finished' }
+  /** `isMistake`: the code is wrong in itself, as with a misspelt name. */
+  | { readonly type: 'failed'; readonly why: Texts; readonly isMistake: boolean }
+  /** `endless`: it still waits at the end of its time. `loop`: no virtual time passes. `stuck`: it never waits. */
+  | { readonly type: 'endless' | 'loop' | 'stuck' }
+);
+
+export interface ProgramResult extends JudgedRun {
+  readonly end: OwnEnd;
+  /** As `zablab check-history` reads it; null unless it was asked for. */
+  readonly history: string | null;
+}
+
+export function endText({ end, atUs }: Pick<ProgramResult, 'end' | 'atUs'>, language: Language): string {
+  const params = { at: moment(atUs), place: end.place };
+  if (end.type !== 'failed') return oneLine(tell({ id: `program.${end.type}`, params }, language));
+  return oneLine(tell({ id: 'program.failed', params: { ...params, why: end.why[language] } }, language));
+}

@@ -1,0 +1,210 @@
+/** The entry of the thread in which a module of the user runs. */
+import { Console } from 'node:console';
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import { runInThisContext } from 'node:vm';
+import { parentPort, workerData } from 'node:worker_threads';
+import type { Main } from '../../../scenarios/client/program/programRun.ts';
+import { applySettings, beginRun, resolveScenario } from '../../../scenarios/index.ts';
+import type { Subject } from '../../../scenarios/search/subject.ts';
+import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
+import { type Changes, settingsOf } from '../../files/changes.ts';
+import type { Bundle } from '../../live/programs/bundle.ts';
+import { BUNDLE_NAME, placedIn, placesInBundle } from '../../live/programs/places.ts';
+import { type OwnProgram, placeOf, playOwn } from '../../live/programs/playOwn.ts';
+import { endText } from '../../live/programs/programResult.ts';
+import { scopes } from '../../live/programs/programScope.ts';
+import { programStory, untilOf } from '../../live/programs/programStory.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import { faultOf, shrinkFailure } from '../fuzzChunk.ts';
+import { type CodeTask, type Description, type Printed, PULSE, type ThreadMessage } from './codeTask.ts';
+import { checkOptions, type Invariant, invariantRules, propertyOf, storyOf } from './invariant.ts';
+
+const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
+const { shown: path } = bundle;
+const placeIn = placesInBundle(bundle);
+const send = (message: ThreadMessage): void => parentPort?.postMessage(message, []);
+
+function onTurn(atUs: number | null): void {
+  pulse[PULSE.turns] = (pulse[PULSE.turns] ?? 0) + 1;
+  pulse[PULSE.atUs] = atUs ?? -1;
+}
+
+/** An endless loop that prints would fill the memory of the other thread. */
+const PRINTS_IN_TURN_MAX = 10_000;
+const printing = { isOn: false, turn: 0, count: 0 };
+
+function print(printed: Printed): void {
+  if (!printing.isOn) return;
+  if (printing.turn !== pulse[PULSE.turns]) [printing.turn, printing.count] = [pulse[PULSE.turns] ?? 0, 0];
+  if (++printing.count <= PRINTS_IN_TURN_MAX) send(printed);
+  else if (printing.count === PRINTS_IN_TURN_MAX + 1) send({ type: 'stdout', text: '…\n' });
+}
+
+for (const type of ['stdout', 'stderr'] as const)
+  process[type].write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
+    print({ type, text: typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString() });
+    const callback = rest.at(-1);
+    if (typeof callback === 'function') process.nextTick(callback);
+    return true;
+  };
+globalThis.console = new Console({ stdout: process.stdout, stderr: process.stderr, ignoreErrors: false });
+
+/** Of the run that is under way, or was the last. */
+let fail = (_error: unknown): void => {};
+process.on('uncaughtException', (error) => fail(error));
+// A run has a listener of its own. What a finished run has left behind must not end the thread.
+process.on('unhandledRejection', () => {});
+
+interface Exports {
+  readonly default?: unknown;
+  readonly seeds?: unknown;
+  readonly until?: unknown;
+}
+
+const nodeRequire = createRequire(bundle.path);
+const ownModules = new Map<string, unknown>();
+const required = Object.assign(
+  (name: string): unknown => ownModules.get(name) ?? nodeRequire(name),
+  nodeRequire,
+);
+let compiled: ((require: unknown, deliver: (exports: Exports) => void) => Promise<void>) | undefined;
+let before:
+  | { readonly globals: ReadonlySet<string | symbol>; readonly modules: ReadonlySet<string> }
+  | undefined;
+
+/** Runs the module again, without the globals and the modules that its last run has left. */
+async function freshExports(): Promise<Exports> {
+  fail = scopes.getStore()?.fail ?? fail;
+  before ??= {
+    globals: new Set(Reflect.ownKeys(globalThis)),
+    modules: new Set(Object.keys(nodeRequire.cache)),
+  };
+  for (const key of Reflect.ownKeys(globalThis))
+    if (!before.globals.has(key)) Reflect.deleteProperty(globalThis, key);
+  for (const key of Object.keys(nodeRequire.cache))
+    if (!before.modules.has(key) && !key.endsWith('.node')) Reflect.deleteProperty(nodeRequire.cache, key);
+  process.exitCode = undefined;
+  compiled ??= runInThisContext(
+    `(async (require, __zablabExports) => {${bundle.code}\n})`,
+    BUNDLE_NAME,
+  ) as NonNullable<typeof compiled>;
+  let exports: Exports = {};
+  await compiled(required, (all) => {
+    exports = all;
+  });
+  // CommonJS that a compiler has made of a module.
+  const inner = exports.default as { readonly __esModule?: unknown } | null | undefined;
+  return inner?.__esModule === true ? (inner as Exports) : exports;
+}
+
+const program: OwnProgram = {
+  shown: path,
+  placeIn,
+  onTurn,
+  async load() {
+    const { default: exported, until } = await freshExports();
+    if (typeof exported !== 'function') throw new InputError({ id: 'wrong.programExport', params: { path } });
+    const main: Main = async (client) => {
+      await (exported as Main)(client);
+      if (Number(process.exitCode ?? 0) !== 0) throw new Error(`process.exitCode = ${process.exitCode}`);
+    };
+    return { main, untilUs: untilOf(until, 'until') };
+  },
+};
+
+/** Loads the module as a run does. */
+async function loadedExports(): Promise<Exports> {
+  let exports: Exports = {};
+  const load = async () => {
+    exports = await freshExports();
+    return { main: () => {}, untilUs: null };
+  };
+  const result = await playOwn(
+    { ...program, load },
+    { story: programStory({ servers: '1' }), purpose: 'shrink' },
+  );
+  if (result.end.type === 'finished') return exports;
+  throw new InputError({ id: 'wrong.programLoad', params: { path, why: endText(result, 'en') } });
+}
+
+const isInvariant = (value: unknown): value is Invariant =>
+  typeof value === 'object' && value !== null && ('story' in value || 'always' in value);
+
+function described({ default: exported, seeds = ['1'] }: Exports): Description {
+  if (isInvariant(exported)) {
+    checkOptions(exported, invariantRules, ['story', 'always'], path);
+    const story = storyOf(exported.story, dirname(bundle.path));
+    return { kind: 'invariant', story, added: exported.faults === false ? 'delays' : 'faults' };
+  }
+  const source = typeof exported === 'function' ? String(exported) : null;
+  if (source === null || /^class\b/.test(source)) return { kind: 'other' };
+  if (
+    !Array.isArray(seeds) ||
+    seeds.length === 0 ||
+    !seeds.every((seed) => typeof seed === 'string' && seed !== '')
+  )
+    throw new InputError({ id: 'wrong.programSeeds', params: { path } });
+  const hasParameter = !/^[^(=]*\(\s*\)/.test(source) || /\barguments\b|\[native code\]/.test(source);
+  return { kind: 'program', seeds: seeds as string[], hasParameter };
+}
+
+function supervised<Values extends unknown[], Result>(code: (...values: Values) => Result) {
+  return (...values: Values): Result => {
+    onTurn(0);
+    try {
+      return code(...values);
+    } finally {
+      onTurn(null);
+    }
+  };
+}
+
+const mistake = (error: Error): Error =>
+  new InputError({
+    id: 'wrong.invariant',
+    params: { place: placedIn(path, placeOf(error, placeIn)), why: oneLine(error.message) },
+  });
+
+let invariant: Subject | undefined;
+
+async function newInvariant(changes: Changes): Promise<Subject> {
+  const exports = await loadedExports();
+  const about = described(exports);
+  if (about.kind !== 'invariant') throw new InputError({ id: 'wrong.otherCode', params: { path } });
+  const story = applySettings(about.story, settingsOf(changes));
+  const { always } = exports.default as Invariant;
+  if (typeof always !== 'function') always.observe = supervised(always.observe.bind(always));
+  const holds = typeof always === 'function' ? supervised(always) : always;
+  return invariantSubject(story, propertyOf(path, holds, story, mistake), about.added);
+}
+
+async function answer(task: CodeTask): Promise<unknown> {
+  for (const name of bundle.ownImports.filter((one) => !ownModules.has(one)))
+    ownModules.set(
+      name,
+      await import(name).catch((error: Error) => {
+        throw new InputError({ id: 'wrong.programLoad', params: { path, why: oneLine(error.message) } });
+      }),
+    );
+  printing.isOn = task.type === 'program' && task.prints;
+  if (task.type === 'describe') return described(await loadedExports());
+  if (task.type === 'program')
+    return await playOwn(program, task.request, (atUs, news) => print({ type: 'news', atUs, news }));
+  invariant ??= await newInvariant(task.changes);
+  if (task.does === 'play') return await invariant.play(task.drawn);
+  if (task.does === 'shrink') return await shrinkFailure(task, invariant);
+  const exhibit = await invariant.exhibit(task.drawn, task.property);
+  if (exhibit?.parts === undefined) return exhibit;
+  const run = beginRun(resolveScenario(exhibit.story), exhibit.parts);
+  run.advance(exhibit.failure.atUs);
+  const rows = run.verdicts().find(({ name }) => name === task.property)?.found?.finding.rows ?? [];
+  return { story: exhibit.story, failure: exhibit.failure, rows };
+}
+
+parentPort?.on('message', (task: CodeTask) => {
+  void answer(task)
+    .then((value) => send({ type: 'done', value }))
+    .catch((error: unknown) => send({ type: 'error', error: faultOf(0, error) }));
+});

@@ -1,0 +1,219 @@
+/** A module of the user, a client program or an invariant, as the rest of zablab uses it. All its code runs in supervised threads. */
+import {
+  applySettings,
+  type EventKind,
+  type Failure,
+  ownProperty,
+  type Scenario,
+  type Shrunk,
+} from '../../../scenarios/index.ts';
+import { splitStory } from '../../../scenarios/client/program/clientPauses.ts';
+import { seedOfAllKinds } from '../../../scenarios/search/programs/drawFaults.ts';
+import { programSubject } from '../../../scenarios/search/programs/programSubject.ts';
+import {
+  type Drawn,
+  type Exhibit,
+  numberIn,
+  type Outcome,
+  STUCK,
+  type Subject,
+} from '../../../scenarios/search/subject.ts';
+import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
+import { eventKinds } from '../../../scenarios/story/words/events.ts';
+import { type Changes, settingsOf } from '../../files/changes.ts';
+import { type Place, useFile } from '../../files/files.ts';
+import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
+import { type PlayRequest, withPlace } from '../../live/programs/playOwn.ts';
+import type { ProgramResult } from '../../live/programs/programResult.ts';
+import { programStory, untilOf } from '../../live/programs/programStory.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { newSharedProgress, newStop, readProgress, requestStop } from '../fuzzTask.ts';
+import type { Description, Printed } from './codeTask.ts';
+import { Stuck, Supervisor } from './supervisor.ts';
+
+export type PlayOwn = (request: PlayRequest) => Promise<ProgramResult>;
+
+/**
+ * Every other run has faults of all kinds; the others have those that are aimed at writes.
+ *
+ * @param within - A story of the user. Its faults replace those that are aimed at writes.
+ */
+export function ownProgramSubject(play: PlayOwn, changes: Changes, within?: Scenario): Subject {
+  const untilUs = untilOf(changes.until);
+  return programSubject({
+    draw(seed) {
+      const own = numberIn(seed) % 2 === 0 ? seedOfAllKinds(seed) : seed;
+      const story = programStory({ ...changes, seed: own }, within);
+      return { story, kept: within?.steps.filter((step) => !('expect' in step)).length ?? 1 };
+    },
+    play: ({ story }, purpose) => play({ story, purpose, untilUs }),
+  });
+}
+
+const POLL_MS = 50;
+
+export class OwnCode {
+  readonly bundle: Bundle;
+  private readonly supervisor: Supervisor;
+  /** A run that was stuck is not waited for again. By its story; under '', the module itself is stuck. */
+  private readonly stuck = new Map<string, Stuck>();
+  /** Nor is one that made requests until its time was over. */
+  private busy: { readonly story: string; readonly result: ProgramResult } | null = null;
+
+  private constructor(bundle: Bundle) {
+    this.bundle = bundle;
+    this.supervisor = new Supervisor(bundle);
+  }
+
+  /** Compiles the module, and runs none of it. @throws InputError about a mistake in its files. */
+  static async open(program: Program, place?: Place): Promise<OwnCode> {
+    const bundle = await bundleOf(program);
+    if (place !== undefined) for (const file of bundle.files) useFile(file, null, place);
+    return new OwnCode(bundle);
+  }
+
+  /** Loads the module. One that never finishes loading is a program, whose runs fail. @throws InputError about it. */
+  async describe(): Promise<Description> {
+    const about = await this.unlessStuck('', () => this.supervisor.ask<Description>({ type: 'describe' }));
+    return about instanceof Stuck ? { kind: 'program', seeds: ['1'], hasParameter: true } : about;
+  }
+
+  /** Runs a program once. @throws InputError if it is not a program, or waits for a file or the network. */
+  readonly play = async (
+    request: PlayRequest,
+    onPrint?: (printed: Printed) => void,
+  ): Promise<ProgramResult> => {
+    const task = { type: 'program', request, prints: onPrint !== undefined } as const;
+    if (this.busy !== null && this.busy.story === JSON.stringify(request.story)) return this.busy.result;
+    const result = await this.unlessStuck(request.story, () =>
+      this.supervisor.ask<ProgramResult>(task, onPrint),
+    );
+    if (!(result instanceof Stuck)) {
+      if (result.end.type === 'endless' && result.message?.startsWith(STUCK) === true)
+        this.busy = {
+          story: JSON.stringify(request.story),
+          result: { ...result, events: 0, recorded: withoutInputs(request.story, result.atUs) },
+        };
+      return result;
+    }
+    const { place, atUs, crash } = result;
+    const why = { en: crash ?? '', 'zh-CN': crash ?? '' };
+    return {
+      atUs,
+      digest: '',
+      events: 0,
+      faults: 0,
+      requests: 0,
+      verdicts: [],
+      broken: null,
+      history: null,
+      end: crash === null ? { type: 'stuck', place } : { type: 'failed', why, isMistake: false, place },
+      message: failureOf(result).message,
+      // What its clients sent is lost with the thread.
+      recorded: withoutInputs(request.story, atUs),
+    };
+  };
+
+  /** @throws InputError if the module exports neither a program nor an invariant. */
+  async subject(changes: Changes, about?: Description): Promise<Subject> {
+    const found = about ?? (await this.describe());
+    if (found.kind === 'program') return ownProgramSubject(this.play, changes);
+    if (found.kind === 'other')
+      throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
+    const drawing = invariantSubject(
+      applySettings(found.story, settingsOf(changes)),
+      standIn('', []),
+      found.added,
+    );
+    return {
+      draw: (seed) => drawing.draw(seed),
+      play: (drawn) => this.playInvariant(drawn, changes),
+      shrink: (drawn, property, options) =>
+        property === STUCK ? null : this.shrinkInvariant({ drawn, changes, property }, options),
+      exhibit: (drawn, property) => this.exhibitInvariant(drawn, changes, property),
+    };
+  }
+
+  close(): void {
+    this.supervisor.close();
+  }
+
+  private async unlessStuck<Value>(story: Scenario | '', work: () => Promise<Value>): Promise<Value | Stuck> {
+    const key = (): string => (story === '' ? '' : JSON.stringify(story));
+    const known = this.stuck.size === 0 ? undefined : (this.stuck.get('') ?? this.stuck.get(key()));
+    try {
+      return known ?? (await work());
+    } catch (error) {
+      if (!(error instanceof Stuck)) throw error;
+      this.stuck.set(key(), error);
+      return error;
+    }
+  }
+
+  private async playInvariant(drawn: Drawn, changes: Changes): Promise<Outcome> {
+    const task = { type: 'invariant', does: 'play', drawn, changes } as const;
+    const outcome = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Outcome>(task));
+    if (!(outcome instanceof Stuck)) return outcome;
+    const nothing = { events: 0, digest: '', requests: 0, faults: 0, verdicts: [], convergence: null };
+    return { ...nothing, failure: failureOf(outcome), isCutShort: false };
+  }
+
+  private async shrinkInvariant(
+    failing: { readonly drawn: Drawn; readonly changes: Changes; readonly property: string },
+    { attemptsMax = Number.POSITIVE_INFINITY, isOver, onProgress }: Parameters<Subject['shrink']>[2],
+  ): Promise<Shrunk | null> {
+    const [stop, sharedProgress] = [newStop(), newSharedProgress()];
+    const polling = setInterval(() => {
+      if (isOver?.() === true) requestStop(stop);
+      const progress = readProgress(sharedProgress);
+      if (progress !== null) onProgress?.(progress);
+    }, POLL_MS);
+    try {
+      return await this.supervisor.ask({
+        type: 'invariant',
+        does: 'shrink',
+        ...failing,
+        attemptsMax,
+        stop,
+        sharedProgress,
+      });
+    } catch (error) {
+      if (error instanceof Stuck) return null;
+      throw error;
+    } finally {
+      clearInterval(polling);
+    }
+  }
+
+  private async exhibitInvariant(drawn: Drawn, changes: Changes, property: string): Promise<Exhibit | null> {
+    const task = { type: 'invariant', does: 'exhibit', drawn, changes, property } as const;
+    type Answer = (Exhibit & { readonly rows?: readonly number[] }) | null;
+    const found = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Answer>(task));
+    if (found instanceof Stuck) return { story: drawn.story, failure: failureOf(found) };
+    if (found === null) return null;
+    const { story, failure, rows = [] } = found;
+    if (rows.length === 0) return { story, failure: { ...failure, own: true } };
+    return { story, failure, parts: { properties: [standIn(property, rows)], isUnchecked: true } };
+  }
+}
+
+const withoutInputs = (story: Scenario, atUs: number): ProgramResult['recorded'] => ({
+  story: splitStory(story).ofServers,
+  inputs: [],
+  end: { t: atUs, events: 0, digest: '' },
+});
+
+function failureOf({ place, atUs, crash }: Stuck): Failure {
+  const message = crash === null ? withPlace(`${STUCK} that never waits`, place) : `${STUCK}: ${crash}`;
+  return { property: STUCK, own: true, event: 0, atUs, message };
+}
+
+/** Is violated where the invariant was, so that this thread can explain a run without the code of the user. */
+const standIn = (name: string, rows: readonly number[]) =>
+  ownProperty({
+    name,
+    watches: eventKinds as readonly EventKind[],
+    init: () => null,
+    copy: () => null,
+    observe: (_ghost, { row }) => (rows.every((one) => one <= row) ? { rows, values: {} } : null),
+  });

@@ -1,0 +1,42 @@
+/** Asks a thread that never returns where it is. The inspector of V8 can interrupt running code. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { PlaceIn } from '../../live/programs/places.ts';
+
+const ATTEMPTS = 20;
+const ATTEMPT_MS = 25;
+
+/** @returns Null if no place in the user's code was seen, or if this Node has no inspector. */
+export async function placeInThread(threadId: number, placeIn: PlaceIn): Promise<string | null> {
+  const inspector = await import('node:inspector').catch(() => null);
+  if (inspector === null) return null;
+  const session = new inspector.Session();
+  let sessionId: string | null = null;
+  let place: string | null = null;
+  session.on('NodeWorker.attachedToWorker', ({ params }) => {
+    if (new RegExp(`^\\[worker ${threadId}\\]`).test(params.workerInfo.title)) sessionId = params.sessionId;
+  });
+  session.on('NodeWorker.receivedMessageFromWorker', ({ params }) => {
+    const { result } = JSON.parse(params.message) as { result?: { result?: { value?: unknown } } };
+    const stack = result?.result?.value;
+    if (typeof stack === 'string') place ??= placeIn(stack);
+  });
+  try {
+    session.connect();
+    session.post('NodeWorker.enable', { waitForDebuggerOnStart: false }, () => {});
+    for (let id = 1; id <= ATTEMPTS; id++) {
+      const message = JSON.stringify({
+        id,
+        method: 'Runtime.evaluate',
+        params: { expression: 'new Error().stack' },
+      });
+      if (sessionId !== null)
+        session.post('NodeWorker.sendMessageToWorker', { sessionId, message }, () => {});
+      await sleep(ATTEMPT_MS);
+      if (place !== null) break;
+    }
+    return place;
+  } finally {
+    session.post('NodeWorker.disable', () => {});
+    session.disconnect();
+  }
+}

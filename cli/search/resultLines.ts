@@ -1,0 +1,128 @@
+/** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
+import { InputError } from '../terminal/errors.ts';
+import type { Plan } from './fuzzOptions.ts';
+import type { ChunkResult } from './fuzzTask.ts';
+
+/** Format 1 has no `results`, `build` or `plan`. */
+export const RESULTS_VERSION = 2;
+
+export interface CampaignLine {
+  readonly type: 'campaign';
+  /** Names the campaign in the other lines. */
+  readonly campaign: string;
+  /** The version of the format. */
+  readonly results?: number;
+  readonly zablab: string;
+  /** The hash of the model. */
+  readonly build?: string;
+  /** The options that determine its runs. */
+  readonly options: readonly string[];
+  readonly plan?: Plan;
+}
+
+export interface ChunkLine extends ChunkResult {
+  readonly type: 'chunk';
+  readonly campaign: string;
+  /** When it was done, in UTC. */
+  readonly at: string;
+  readonly ms: number;
+}
+
+export interface FailureLine {
+  readonly type: 'failure';
+  readonly campaign: string;
+  readonly property: string;
+  readonly run: number;
+  /** The shortest story, as text. */
+  readonly steps: readonly string[];
+  readonly capsule: string;
+  /** Commands that run it again from its seed, and from its capsule. */
+  readonly again: string;
+  readonly replay: string;
+  readonly link: string | null;
+}
+
+export type ResultLine = CampaignLine | ChunkLine | FailureLine;
+
+const NEWLINE = 10;
+/** No line of results is this long. */
+const LINE_BYTES_MAX = 16_777_216;
+
+interface PlacedLine {
+  /** Null: it is damaged or incomplete. */
+  readonly line: ResultLine | null;
+  /** Of its first byte. */
+  readonly offset: number;
+}
+
+/** Reads a file of any size. @param path - For messages. @throws InputError if a later release has written it. */
+export function* readResults(chunks: Iterable<Buffer>, path: string): Generator<PlacedLine> {
+  let begun: Buffer[] = [];
+  let [offset, length] = [0, 0];
+  function* end(last: Buffer): Generator<PlacedLine> {
+    const text =
+      length > LINE_BYTES_MAX
+        ? '?'
+        : (begun.length === 0 ? last : Buffer.concat([...begun, last])).toString().trim();
+    if (text !== '') yield { line: resultLineOf(text, path), offset };
+    [offset, length, begun] = [offset + length + last.length + 1, 0, []];
+  }
+  for (const chunk of chunks) {
+    let from = 0;
+    for (let to = chunk.indexOf(NEWLINE); to >= 0; from = to + 1, to = chunk.indexOf(NEWLINE, from))
+      yield* end(chunk.subarray(from, to));
+    length += chunk.length - from;
+    if (length <= LINE_BYTES_MAX) begun.push(chunk.subarray(from));
+  }
+  yield* end(Buffer.alloc(0));
+}
+
+function resultLineOf(text: string, path: string): ResultLine | null {
+  let line: ResultLine;
+  try {
+    line = JSON.parse(text) as ResultLine;
+    if (typeof line.campaign !== 'string') return null;
+    if (line.type !== 'campaign' || (line.results ?? 1) <= RESULTS_VERSION)
+      return isWhole(line) ? line : null;
+  } catch {
+    return null;
+  }
+  throw new InputError({
+    id: 'wrong.laterFormat',
+    params: { path, found: Number(line.results), known: RESULTS_VERSION },
+  });
+}
+
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
+const isText = (value: unknown): boolean => typeof value === 'string';
+const areCounts = (counts: object): boolean => Object.values(counts).every(isCount);
+
+/** @throws TypeError for some lines that are not. */
+function isWhole(line: ResultLine): boolean {
+  switch (line.type) {
+    case 'campaign': {
+      const { options, zablab, build = '', plan } = line;
+      const counts =
+        plan === undefined ? [] : [plan.from, plan.runs ?? 0, plan.shard.index, plan.shard.count];
+      return (
+        [...options, zablab, build].every(isText) &&
+        counts.every(isCount) &&
+        (plan?.shard.count ?? 1) <= 1_000
+      );
+    }
+    case 'chunk':
+      return (
+        [line.from, line.runs, line.events, line.recoverable, line.faults ?? 0].every(isCount) &&
+        Number.isFinite(Date.parse(line.at) - line.ms) &&
+        Array.isArray(line.digests) &&
+        areCounts(line.reached) &&
+        areCounts(line.exercised ?? {}) &&
+        line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&
+        line.unrecoverable.every(({ because, runs }) => isCount(runs) && isText(because.id))
+      );
+    case 'failure':
+      return [line.property, ...line.steps, line.link ?? ''].every(isText) && isCount(line.run);
+    default:
+      return false;
+  }
+}

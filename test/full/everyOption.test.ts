@@ -1,0 +1,188 @@
+/** Goes through the table of commands: with each kind of input, each option changes what happens, or is refused. */
+import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { optionName } from '../../cli/commands/arguments/declaration.ts';
+import { commands } from '../../cli/commands/commandTable.ts';
+import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
+
+const half =
+  'zablab: 1\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, start: [1, 2] }\n  - { at: 3s, start: [3, 4] }\nuntil: 8s\n';
+const files = {
+  'half.yaml': half,
+  'sound.yaml':
+    'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
+  'slow.mjs':
+    'export default async (client) => { await (await client.connect()).sleep(3000); throw new Error("no"); };',
+  'invariant.mjs': 'export default { story: "sound.yaml", always: ({ atMs }) => atMs < 7000 };',
+  'registers.edn': [
+    '0, :type :invoke, :f :read',
+    '0, :type :ok, :f :read, :value nil',
+    '0, :type :invoke, :f :cas, :value [nil 2]',
+    '0, :type :fail, :f :cas, :value [nil 2]',
+  ]
+    .map((line) => `{:process ${line}}\n`)
+    .join(''),
+};
+
+/** For each command, its line with each kind of input. Inputs fail where they can, so that there is something to save. */
+const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  run: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson', program: 'slow.mjs' },
+  diagnose: {
+    story: 'sound.yaml',
+    capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
+    configuration: 'zoo.cfg',
+  },
+  measure: {
+    none: '--runs 1',
+    story: 'sound.yaml --runs 1',
+    capsule: 'ephemeral.zsim --runs 1',
+    recording: 'program.ndjson --runs 1',
+    configuration: 'zoo.cfg --runs 1',
+  },
+  view: {
+    none: '',
+    story: 'half.yaml',
+    capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
+    link: 'http://127.0.0.1:4173/#story=one-write',
+  },
+  serve: {
+    none: '--port 0 --record r.ndjson',
+    story: 'sound.yaml --port 0 --record r.ndjson',
+    capsule: 'ephemeral.zsim --port 0 --record r.ndjson',
+    recording: 'program.ndjson --port 0 --record r.ndjson',
+    configuration: 'zoo.cfg --port 0 --record r.ndjson',
+  },
+  shell: { none: '--record r.ndjson status' },
+  check: {
+    story: 'half.yaml',
+    capsule: 'ephemeral.zsim',
+    recording: 'program.ndjson',
+    configuration: 'zoo.cfg',
+    program: 'slow.mjs',
+    invariant: 'invariant.mjs',
+  },
+  fuzz: {
+    none: '--bug half-is-a-quorum --servers 4 --runs 2',
+    story: 'half.yaml --runs 2',
+    capsule: 'ephemeral.zsim --runs 2',
+    recording: 'program.ndjson',
+    configuration: 'zoo.cfg --runs 2',
+    program: 'slow.mjs --runs 2',
+    invariant: 'invariant.mjs --runs 2',
+  },
+  worker: { none: '' },
+  report: { results: 'failed.ndjson' },
+  explore: {
+    story: 'sound.yaml --states 50',
+    capsule: 'ephemeral.zsim --states 50',
+    recording: 'program.ndjson --states 50',
+  },
+  replay: { capsule: 'ephemeral.zsim' },
+  explain: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
+  shrink: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
+  'check-history': { history: 'stale.ndjson', registers: 'registers.edn' },
+  conform: { realRecording: 'recorded.ndjson' },
+  list: { none: '' },
+  diff: {
+    story: 'half.yaml sound.yaml',
+    capsule: 'half.yaml ephemeral.zsim',
+    recording: 'half.yaml program.ndjson',
+    trace: 'half.yaml pair.ndjson.gz',
+  },
+};
+
+const listener = createServer().listen(0, '127.0.0.1');
+await new Promise((resolve) => listener.once('listening', resolve));
+const { port } = listener.address() as { readonly port: number };
+await new Promise((resolve) => listener.close(resolve));
+
+/** Values to try. By default, the example of the option. */
+const values: Readonly<Record<string, readonly string[]>> = {
+  servers: ['5'],
+  until: ['2500ms'],
+  do: ['1s kill 1'],
+  story: ['sound.yaml'],
+  fuzz: ['2'],
+  runs: ['3'],
+  for: ['0.001s'],
+  only: ['1'],
+  shard: ['2/2'],
+  states: ['1'],
+  workers: ['1', '2'],
+  reads: ['stale', 'linearizable'],
+  exclude: ['*'],
+  port: [String(port)],
+  control: ['0'],
+  host: ['127.0.0.2'],
+  controlHost: ['127.0.0.2'],
+  connect: [`127.0.0.1:${port}`],
+  queue: [`redis://127.0.0.1:${port}`],
+};
+
+/** What cannot show with these inputs, and why. */
+const unseen: Readonly<Record<string, string>> = {
+  'view --open': 'it starts a browser',
+};
+
+const program = await builtProgram();
+
+/** @returns All that a command does, without what differs from run to run. */
+async function effectsOf(argv: readonly string[]): Promise<{ readonly code: number; readonly all: string }> {
+  const folder = folderWith(files);
+  cpSync(join(repository, 'test/compat/golden/fc6fb4f3/files'), folder.path, { recursive: true });
+  const names = () => readdirSync(folder.path, { recursive: true, encoding: 'utf8' }).sort();
+  const before = new Set(names());
+  const terminal = {
+    directory: folder.path,
+    env: { ZABLAB_PAGE: 'http://127.0.0.1:4173/' },
+    interrupts: argv[0] === 'serve',
+  };
+  const { code, out, err } = await answerOf(program, argv, terminal);
+  const written = names().filter((name) => !before.has(name) && statSync(join(folder.path, name)).isFile());
+  // A recording of `serve` follows the real clock after its story.
+  const contents = written.map(
+    (name) =>
+      name + readFileSync(join(folder.path, name), 'utf8').replace(/"startedAt":"[^"]*"(.*)\n[^]*/, '$1'),
+  );
+  folder.remove();
+  const all = [code, out, err, ...contents]
+    .join('\n')
+    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*|(?<=127\.0\.0\.1:)(?!4173)\d+/g, '');
+  return { code, all };
+}
+
+describe.each(commands)('$name', ({ name, argument, options }) => {
+  const inputs = lines[name] ?? {};
+
+  it('has a line for each kind of file that it takes', () => {
+    expect(Object.keys(inputs)).toEqual(expect.arrayContaining([...(argument?.takes ?? ['none'])]));
+  });
+
+  it.each(Object.entries(inputs))('%s', async (kind, line) => {
+    const typed = line.split(' ').filter(Boolean);
+    const base = await effectsOf([name, ...typed]);
+    // Otherwise each option would seem to change something.
+    expect(await effectsOf([name, ...typed])).toEqual(base);
+    const ignored: string[] = [];
+    for (const [key, option] of base.code === 2 && name !== 'worker' ? [] : Object.entries(options)) {
+      const flag = optionName(key);
+      if (`${name} ${flag}` in unseen || `${name} ${kind} ${flag}` in unseen) continue;
+      const at = typed.indexOf(flag);
+      const others = at < 0 ? typed : typed.toSpliced(at, 2);
+      const tries =
+        option.kind === 'flag' ? [[flag]] : (values[key] ?? [option.example]).map((value) => [flag, value]);
+      let isUsed = false;
+      for (const words of tries) {
+        const { code, all } = await effectsOf([name, ...words, ...others]);
+        expect(code, `${words.join(' ')}: ${all}`).not.toBe(70);
+        isUsed ||= code === 2 || all !== base.all;
+      }
+      if (!isUsed) ignored.push(flag);
+    }
+    expect(ignored).toEqual([]);
+  });
+});

@@ -1,0 +1,46 @@
+/** Code of the user that never returns, or never stops asking, is a failure with its seed and place. */
+import { existsSync } from 'node:fs';
+import { afterAll, expect, it } from 'vitest';
+import { folderWith, smallStory, zablab } from '../cli/terminal.ts';
+
+const program = (line: string): string =>
+  `export default async (client) => {\n  const zk = await client.connect();\n  ${line}\n};\n`;
+const folder = folderWith({
+  'spins.mjs': program('for (;;) console.log("again");'),
+  'promises.mjs': program('for (;;) await zk.create("no path").catch(() => {});'),
+  'instant.mjs': program('for (;;) await new Promise(setImmediate);'),
+  'polls.mjs': program('while (!(await zk.exists("/never")));'),
+  'loads.mjs': `\n\nfor (;;);\n${program('')}`,
+  'invariant.mjs': 'export default {\n  story: "story.yaml",\n  always: () => { for (;;); },\n};',
+  'story.yaml': smallStory,
+  'fails.mjs': program('throw new Error("no");'),
+});
+afterAll(() => folder.remove());
+const typed = (line: string) => zablab(line.split(' '), { directory: folder.path });
+
+it.each([
+  'run spins.mjs',
+  'run promises.mjs --fuzz 100',
+  'run instant.mjs',
+  'run polls.mjs --fuzz 100',
+  'fuzz loads.mjs --workers 1',
+  'fuzz invariant.mjs --workers 1',
+])('%s', async (line) => {
+  const { code, out } = await typed(line);
+  expect(out).toMatch(/line 3:\d+/);
+  expect(out).toMatch(/seed 1/);
+  expect(code).toBe(1);
+});
+
+it('check continues with the next file', async () => {
+  const { code, out } = await typed('check spins.mjs story.yaml --no-built-in --json');
+  expect(JSON.parse(out)).toMatchObject({ passed: 1, failed: 1, programs: [{ line: 3 }] });
+  expect(code).toBe(1);
+});
+
+it.runIf(existsSync('/dev/full'))('a recording that cannot be written is an error', async () => {
+  expect(await typed('run fails.mjs --record /dev/full')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('no space left') as string,
+  });
+});

@@ -84,6 +84,18 @@ describe.each<readonly [string, string | null, readonly Step[]]>([
       ['a get /服务,é#1', { value: '\u0001' }],
     ],
   ],
+  [
+    'a multi without a reply creates only one of its possible names',
+    null,
+    [
+      'a create /q',
+      ['a create /q/n-0000000000', { value: 'x' }],
+      'a delete /q/n-0000000000',
+      ['a multi', { to: null, parts: [{ op: 'create', path: '/q/n-', value: 'y', sequential: true }] }],
+      ['b get /q/n-0000000001', { value: 'y' }],
+      ['b children /q', { children: ['n-0000000001'] }],
+    ],
+  ],
 ])('%s', (_name, reason, steps) => {
   it(`is judged: ${reason ?? 'holds'}`, () => {
     expect(reasonsIn(textOf(steps))).toEqual(reason === null ? [] : [reason]);

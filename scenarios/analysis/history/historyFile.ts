@@ -235,7 +235,7 @@ function withPossibleNames(operations: readonly Operation[]): Operation[] {
     const prefix = operation.key.slice(0, -SEQUENCE.length);
     const named = keys
       .filter((key) => key.startsWith(prefix) && /^-?\d{10}$/.test(key.slice(prefix.length)))
-      .map((key) => ({ ...operation, key }));
+      .map((key) => ({ ...operation, key, isGuess: true as const }));
     return [{ ...operation, effect: 'none' as const }, ...named];
   });
 }

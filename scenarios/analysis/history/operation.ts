@@ -55,6 +55,8 @@ export interface Operation {
   readonly children?: readonly string[] | undefined;
   /** The error, such as `NOTEMPTY`. */
   readonly result?: string;
+  /** One of the names that a sequential `create` without a reply may have got. */
+  readonly isGuess?: true;
   /** Set if this is not in the history, but follows from that operation. */
   readonly origin?: Operation;
 }

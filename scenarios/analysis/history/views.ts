@@ -95,7 +95,7 @@ export function checkViews(
       report('sequential consistency', 'noOrder', only, operation);
     floors.raise(session, { write: only, by: operation, why: 'saw' });
     for (const part of multis.get(only.multi) ?? [])
-      if (part.key !== key && changes(part))
+      if (part.key !== key && changes(part) && part.isGuess !== true)
         floors.raise(session, { write: part, by: operation, why: 'sawPart' });
   }
   // The processes of other formats are not sessions of ZooKeeper.

@@ -1,5 +1,8 @@
 /** Code of the user that never returns, or never stops asking, is a failure with its seed and place. */
-import { existsSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, smallStory, zablab } from '../cli/terminal.ts';
 
@@ -44,3 +47,19 @@ it.runIf(existsSync('/dev/full'))('a recording that cannot be written is an erro
     err: expect.stringContaining('no space left') as string,
   });
 });
+
+it.each(['program: () => { for (;;); }', 'story: "one-write", always: () => { for (;;); }'])(
+  'in a test, %s ends its process',
+  (options) => {
+    const entry = pathToFileURL('dist/bin/nodeTest.js').href;
+    const file = join(folder.path, 'loop.test.mjs');
+    writeFileSync(file, `import { invariant } from '${entry}';\ninvariant('loop', { ${options} });\n`);
+    const { status, stderr } = spawnSync(process.execPath, [file], {
+      encoding: 'utf8',
+      timeout: 30_000,
+      killSignal: 'SIGKILL',
+    });
+    expect(stderr).toMatch(/loop\.test\.mjs:2:\d+: "loop" is in an endless loop that never waits \(seed 1\)/);
+    expect(status).toBe(1);
+  },
+);

@@ -6,10 +6,13 @@ import { inputErrorLine } from '../../terminal/errors.ts';
 import type { Output } from '../../terminal/io.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
+import { placedIn, placesInFile } from '../../live/programs/places.ts';
+import { scopes } from '../../live/programs/programScope.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import { type Found, type InvariantOptions, type ProgramInvariant, requireValid, RUNS } from './options.ts';
 import { InvariantProgress } from './progress.ts';
 import { searchProgram, searchStory } from './searches.ts';
+import { watchForLoops } from './watchdog.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant(name: string, options: InvariantOptions, path: string): Promise<void> {
@@ -18,12 +21,22 @@ export async function requireInvariant(name: string, options: InvariantOptions, 
   const seed = typeof given === 'number' ? String(given) : (given as string);
   const context = contextOf(testIo(), languageFor([], process.env));
   const progress = new InvariantProgress(name, context);
+  const running = { seed, isInCode: false };
+  const stopWatching = await watchForLoops((stack) => {
+    const place = running.isInCode ? placesInFile(path)(stack) : null;
+    if (place === null && (!running.isInCode || scopes.getStore() === undefined)) return null;
+    return context.text({
+      id: 'invariant.stuck',
+      params: { place: placedIn(path, place), name, seed: running.seed },
+    });
+  });
   let found: Found | null;
   try {
     // A number is a seed, too.
     requireValid({ ...options, seed });
     const setting = {
       name,
+      running,
       path,
       runs,
       seed,
@@ -36,6 +49,8 @@ export async function requireInvariant(name: string, options: InvariantOptions, 
   } catch (error) {
     const line = inputErrorLine(error, context.language);
     throw line === null ? error : new Error(line, { cause: error });
+  } finally {
+    stopWatching();
   }
   const isCanary = options.violated === true;
   if (found === null && isCanary) throw new Error(context.text({ id: 'invariant.held', params: { runs } }));

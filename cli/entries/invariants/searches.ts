@@ -8,6 +8,7 @@ import {
   writeCapsule,
   writeSteps,
 } from '../../../scenarios/index.ts';
+import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { unseenWarning, withUnseen } from '../../../scenarios/run/ownProperty.ts';
 import { type Drawn, numberIn, type Subject } from '../../../scenarios/search/subject.ts';
 import { EXPECTED } from '../../../scenarios/search/subjects/expectations.ts';
@@ -29,6 +30,14 @@ import type { Context } from '../../terminal/context.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import type { Found, ProgramInvariant, StoryInvariant } from './options.ts';
 import type { InvariantProgress } from './progress.ts';
+import { noteTurn } from './watchdog.ts';
+
+/** What the search is doing, for the report of an endless loop. */
+interface Running {
+  seed: string;
+  /** Whether the code of the user has control. */
+  isInCode: boolean;
+}
 
 interface Setting {
   readonly name: string;
@@ -38,17 +47,22 @@ interface Setting {
   readonly seed: string;
   readonly folder: FailureFolder;
   readonly hasFaults: boolean;
+  readonly running: Running;
 }
 
 /** @throws InputError if nothing failed because nothing was judged. */
 async function search(
   subject: Subject,
-  { name, runs, seed, hasFaults }: Setting,
+  { name, runs, seed, hasFaults, running }: Setting,
   progress: InvariantProgress,
   context: Context,
 ) {
+  const play: Subject['play'] = (drawn) => {
+    running.seed = drawn.story.seed ?? '1';
+    return subject.play(drawn);
+  };
   const limits = { seed, runs, forMs: Number.POSITIVE_INFINITY };
-  const { found, summary } = await firstFailure(subject, limits, {
+  const { found, summary } = await firstFailure({ ...subject, play }, limits, {
     onProgress: (done) => progress.show(done, runs),
   });
   if (found === null) {
@@ -75,6 +89,18 @@ async function search(
   };
 }
 
+const watched =
+  (always: (ensemble: EnsembleView) => unknown, running: Running) =>
+  (ensemble: EnsembleView): unknown => {
+    noteTurn();
+    running.isInCode = true;
+    try {
+      return always(ensemble);
+    } finally {
+      running.isInCode = false;
+    }
+  };
+
 export async function searchStory(
   invariant: StoryInvariant,
   setting: Setting,
@@ -84,11 +110,11 @@ export async function searchStory(
   const { name, folder } = setting;
   const { always, faults = true } = invariant;
   const story = storyOf(invariant.story, context.io.directory);
-  const { watched, unseen } =
+  const { watched: stated, unseen } =
     typeof always === 'function'
-      ? { watched: propertyOf(name, always, story), unseen: [] }
+      ? { watched: propertyOf(name, watched(always, setting.running), story), unseen: [] }
       : withUnseen(always);
-  const subject = invariantSubject(story, watched, faults ? 'faults' : 'delays');
+  const subject = invariantSubject(story, stated, faults ? 'faults' : 'delays');
   const found = await search(subject, setting, progress, context);
   if (found === null) {
     for (const kind of unseen)
@@ -125,7 +151,11 @@ export async function searchProgram(
   const { name, path, folder, seed } = setting;
   const within = story === undefined ? undefined : storyOf(story, context.io.directory);
   const loaded = { main, untilUs: untilOf(until, 'until') };
-  const own = { shown: path, placeIn: placesInFile(path), load: () => Promise.resolve(loaded) };
+  const onTurn = (atUs: number | null): void => {
+    noteTurn();
+    setting.running.isInCode = atUs !== null;
+  };
+  const own = { onTurn, shown: path, placeIn: placesInFile(path), load: () => Promise.resolve(loaded) };
   const play: PlayOwn = (request) => playOwn(own, request);
   const subject = ownProgramSubject(play, {}, within);
   // The first run has no added faults. Nor has any other seed without a slash.

@@ -19,6 +19,8 @@ export const invariantInEnglish = {
     `${p.path === '' ? '' : `${p.path}: `}unknown option "${p.key}"${p.suggestion === null ? ` (known here: ${p.known.join(', ')})` : `: did you mean "${p.suggestion}"?`}`,
   'invariant.wrongOption': (p: { path: string; key: string; expected: string; found: string }) =>
     `${p.path === '' ? '' : `${p.path}: `}${p.key}: expected ${p.expected}, found ${p.found}`,
+  'invariant.stuck': (p: { place: string; name: string; seed: string }) =>
+    `${p.place}: "${p.name}" is in an endless loop that never waits (seed ${p.seed}); the process of this test is ended after 5 s`,
   'invariant.notViolation': () => 'expected a violation, but the test itself is wrong:',
   'invariant.unchecked': (p: { runs: number }) =>
     `the invariant had nothing to judge in ${count(p.runs, 'run')}`,

@@ -88,7 +88,7 @@ function sample(run: ZabRun, story: Scenario, fromUs: number, roundBefore: numbe
   const lastedUs = since.reduce((sum, outage) => sum + (outage.untilUs ?? 0) - outage.fromUs, 0);
   return {
     lastedUs: isOver ? lastedUs : null,
-    rounds: roundOf(run) - roundBefore,
+    rounds: Math.max(0, roundOf(run) - roundBefore),
     // It has ended soon after the outage.
     story: { ...story, until: duration(run.world.nowUs) },
   };

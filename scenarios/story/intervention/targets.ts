@@ -13,13 +13,16 @@ const nameOf: ReadonlyMap<string, string> = new Map(symbolicTargets.map((name) =
 /** Words for servers, in the spelling of interventions. */
 export const targetWords: readonly string[] = [...nameOf.keys()];
 
+/** Words that are separated as in a story: `an observer`. As part of a regular expression. */
+export const SPACED_TARGET = symbolicTargets.filter((name) => name.includes(' ')).join('|');
+
 /** As part of a regular expression. */
-export const TARGET = String.raw`0|[1-9]\d{0,2}|[a-zA-Z]+`;
+export const TARGET = String.raw`0|[1-9]\d{0,2}|${SPACED_TARGET}|[a-zA-Z]+`;
 
 /** @returns Null if it is neither an id nor one of the words. */
 export function readTarget(text: string): AuthoredTarget | null {
   if (/^(?:0|[1-9]\d{0,2})$/.test(text)) return Number(text);
-  return (nameOf.get(text) as AuthoredTarget | undefined) ?? null;
+  return (nameOf.get(wordOf(text)) as AuthoredTarget | undefined) ?? null;
 }
 
 export const writeTarget = (target: AuthoredTarget): string =>

@@ -2,6 +2,7 @@
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { clip } from '../syntax/time.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
+import { SPACED_TARGET } from './targets.ts';
 
 export interface Word {
   readonly text: string;
@@ -16,8 +17,8 @@ export const labelOf = (text: string): string => `--do "${clip(text.trim())}"`;
 export const mistakeAt = (text: string, column: number, problem: Mistake): ScenarioError =>
   new ScenarioError([labelOf(text)], problem, { within: { line: 1, column } });
 
-/** Blanks separate words, except within quotation marks. */
-const WORD = /(?:"(?:[^"\\]|\\.)*"|[^\s"])+|"/gu;
+/** Blanks separate words, except within quotation marks and within the name of a server, such as `an observer`. */
+const WORD = new RegExp(String.raw`(?:"(?:[^"\\]|\\.)*"|\b(?:${SPACED_TARGET})\b|[^\s"])+|"`, 'gu');
 
 /** A quotation mark that is not closed is a word by itself. */
 export const wordsOf = (text: string): readonly Word[] =>

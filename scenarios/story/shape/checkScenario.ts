@@ -28,7 +28,7 @@ function checkVersion(value: unknown): void {
   if (!Object.hasOwn(value, 'zablab'))
     throw new ScenarioError([], { id: 'error.noVersion', params: { known } });
   const version: unknown = (value as { readonly zablab?: unknown }).zablab;
-  if (typeof version !== 'number' && typeof version !== 'string')
+  if (typeof version !== 'number' && (typeof version !== 'string' || /^\d$/.test(version)))
     return checkShape(integer(1, known), version, ['zablab']);
   if (version !== 1 && version !== known)
     throw new ScenarioError(['zablab'], {

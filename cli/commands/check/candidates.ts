@@ -22,7 +22,7 @@ import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { budgetOf } from './budget.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
 import { type Candidate, skippedCandidate } from './checkResult.ts';
-import { codeCandidate } from './checkProgram.ts';
+import { codeCandidate, hasProgram } from './checkProgram.ts';
 import { searchCandidate } from './checkSearch.ts';
 import { storyCandidate } from './checkStory.ts';
 import { checkMessage } from './texts.ts';
@@ -55,6 +55,8 @@ export async function selection(
   const all = await filesOf(paths, typed.exclude ?? [], context.io);
   const files = all.filter((file) => 'subject' in file);
   requireUsed(paths, files, typed);
+  if (untilOf(typed.until) !== null && !(await hasProgram(files, context)))
+    throw new InputError({ id: 'wrong.untilOfPrograms', params: {} });
   const { until, fuzz, noBuiltIn = false, ...options } = typed;
   const searched = files.filter(({ subject }) => subject !== 'capsule').length + (noBuiltIn ? 0 : 1);
   // With `--fuzz`, the seed is that of the search.
@@ -89,13 +91,11 @@ export async function selection(
 function requireUsed(
   paths: readonly string[],
   files: readonly CheckedFile[],
-  { until, fuzz, workers, noBuiltIn }: SelectionOptions,
+  { fuzz, workers, noBuiltIn }: SelectionOptions,
 ): void {
   if (paths.length === 0 && noBuiltIn === true) throw new InputError(checkMessage('wrong.noPaths'));
   if (paths.length > 0 && files.length === 0)
     throw new InputError(checkMessage('wrong.nothingToCheck', { folder: paths.join(', ') }));
-  if (untilOf(until) !== null && !files.some(({ subject }) => subject === 'program'))
-    throw new InputError({ id: 'wrong.untilOfPrograms', params: {} });
   if (workers !== undefined && fuzz === undefined) throw new InputError(checkMessage('wrong.workers'));
   if (fuzz !== undefined && noBuiltIn === true && files.every(({ subject }) => subject === 'capsule'))
     throw new InputError({

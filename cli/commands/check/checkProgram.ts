@@ -64,6 +64,22 @@ export function codeCandidate(
   };
 }
 
+/** Only a module that is loaded shows whether it is an invariant. One that cannot be loaded is reported in its turn. */
+export async function hasProgram(files: readonly CheckedFile[], { io }: Context): Promise<boolean> {
+  for (const file of files.filter(({ subject }) => subject === 'program')) {
+    let code: OwnCode | undefined;
+    try {
+      code = await OwnCode.open(file.open(), { directory: io.directory });
+      if ((await code.describe()).kind === 'program') return true;
+    } catch {
+      return true;
+    } finally {
+      code?.close();
+    }
+  }
+  return false;
+}
+
 async function checkProgram(seeds: readonly string[], checking: Checking): Promise<Outcome | null> {
   const { code, limits, changes, isInterrupted, context } = checking;
   const { shown } = code.bundle;

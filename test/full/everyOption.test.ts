@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { optionName } from '../../cli/commands/arguments/declaration.ts';
+import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
@@ -26,7 +26,7 @@ const files = {
     .join(''),
 };
 
-/** For each command, its line with each kind of input. Inputs fail where they can, so that there is something to save. */
+/** For each command, its line with each kind of input. After a `|` comes a slower one, for options that do not show in the first. */
 const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   run: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson', program: 'slow.mjs' },
   diagnose: {
@@ -38,7 +38,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   measure: {
     none: '--runs 1',
     story: 'sound.yaml --runs 1',
-    capsule: 'ephemeral.zsim --runs 1',
+    capsule: 'ephemeral.zsim --runs 1 | ephemeral.zsim --runs 1 --json',
     recording: 'program.ndjson --runs 1',
     configuration: 'zoo.cfg --runs 1',
   },
@@ -58,19 +58,19 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   shell: { none: '--record r.ndjson status' },
   check: {
-    story: 'half.yaml',
-    capsule: 'ephemeral.zsim',
-    recording: 'program.ndjson',
-    configuration: 'zoo.cfg',
-    program: 'slow.mjs',
-    invariant: 'invariant.mjs',
+    story: 'half.yaml --no-built-in | half.yaml --summary s.md',
+    capsule: 'ephemeral.zsim --no-built-in | ephemeral.zsim half.yaml --summary s.md',
+    recording: 'program.ndjson --no-built-in | program.ndjson half.yaml --summary s.md',
+    configuration: 'zoo.cfg --no-built-in | zoo.cfg half.yaml --summary s.md',
+    program: 'slow.mjs --no-built-in | slow.mjs half.yaml --summary s.md',
+    invariant: 'invariant.mjs --no-built-in | invariant.mjs half.yaml --summary s.md',
   },
   fuzz: {
-    none: '--bug half-is-a-quorum --servers 4 --runs 2',
-    story: 'half.yaml --runs 2',
+    none: '--profile elections --runs 2 | --profile elections --bug half-is-a-quorum --servers 4 --runs 1',
+    story: 'sound.yaml --runs 2 | half.yaml --runs 1',
     capsule: 'ephemeral.zsim --runs 2',
     recording: 'program.ndjson',
-    configuration: 'zoo.cfg --runs 2',
+    configuration: 'zoo.cfg --runs 2 | zoo.cfg --bug apply-twice --runs 2',
     program: 'slow.mjs --runs 2',
     invariant: 'invariant.mjs --runs 2',
   },
@@ -103,7 +103,10 @@ await new Promise((resolve) => listener.close(resolve));
 /** Values to try. By default, the example of the option. */
 const values: Readonly<Record<string, readonly string[]>> = {
   servers: ['5'],
-  until: ['2500ms'],
+  until: ['2500ms', '2100ms', '1ms'],
+  set: ['tickTime=700'],
+  max: ['1ms'],
+  maxRounds: ['0'],
   do: ['1s kill 1'],
   story: ['sound.yaml'],
   fuzz: ['2'],
@@ -119,13 +122,13 @@ const values: Readonly<Record<string, readonly string[]>> = {
   control: ['0'],
   host: ['127.0.0.2'],
   controlHost: ['127.0.0.2'],
-  connect: [`127.0.0.1:${port}`],
   queue: [`redis://127.0.0.1:${port}`],
 };
 
 /** What cannot show with these inputs, and why. */
 const unseen: Readonly<Record<string, string>> = {
   'view --open': 'it starts a browser',
+  'shell --connect': 'it needs a server: test/shell/network.test.ts has one',
 };
 
 const program = await builtProgram();
@@ -139,7 +142,7 @@ async function effectsOf(argv: readonly string[]): Promise<{ readonly code: numb
   const terminal = {
     directory: folder.path,
     env: { ZABLAB_PAGE: 'http://127.0.0.1:4173/' },
-    interrupts: argv[0] === 'serve',
+    interrupts: argv[0] === 'serve' || (argv[0] === 'view' && argv.includes('--port')),
   };
   const { code, out, err } = await answerOf(program, argv, terminal);
   const written = names().filter((name) => !before.has(name) && statSync(join(folder.path, name)).isFile());
@@ -151,7 +154,8 @@ async function effectsOf(argv: readonly string[]): Promise<{ readonly code: numb
   folder.remove();
   const all = [code, out, err, ...contents]
     .join('\n')
-    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*|(?<=127\.0\.0\.1:)(?!4173)\d+/g, '');
+    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*/g, '')
+    .replaceAll(/(?<=127\.0\.0\.1:)\d+/g, (found) => ([4173, port].includes(Number(found)) ? found : ''));
   return { code, all };
 }
 
@@ -162,27 +166,41 @@ describe.each(commands)('$name', ({ name, argument, options }) => {
     expect(Object.keys(inputs)).toEqual(expect.arrayContaining([...(argument?.takes ?? ['none'])]));
   });
 
-  it.each(Object.entries(inputs))('%s', async (kind, line) => {
-    const typed = line.split(' ').filter(Boolean);
-    const base = await effectsOf([name, ...typed]);
-    // Otherwise each option would seem to change something.
-    expect(await effectsOf([name, ...typed])).toEqual(base);
-    const ignored: string[] = [];
-    for (const [key, option] of base.code === 2 && name !== 'worker' ? [] : Object.entries(options)) {
-      const flag = optionName(key);
-      if (`${name} ${flag}` in unseen || `${name} ${kind} ${flag}` in unseen) continue;
-      const at = typed.indexOf(flag);
-      const others = at < 0 ? typed : typed.toSpliced(at, 2);
-      const tries =
-        option.kind === 'flag' ? [[flag]] : (values[key] ?? [option.example]).map((value) => [flag, value]);
-      let isUsed = false;
-      for (const words of tries) {
-        const { code, all } = await effectsOf([name, ...words, ...others]);
-        expect(code, `${words.join(' ')}: ${all}`).not.toBe(70);
-        isUsed ||= code === 2 || all !== base.all;
-      }
-      if (!isUsed) ignored.push(flag);
-    }
-    expect(ignored).toEqual([]);
+  it.each(Object.entries(inputs))('%s', async (kind, all) => {
+    let ignored = Object.entries(options).filter(([key]) =>
+      [name, `${name} ${kind}`].every((where) => !(`${where} ${optionName(key)}` in unseen)),
+    );
+    for (const line of all.split('|'))
+      if (ignored.length > 0) ignored = await ignoredBy([name, ...line.split(' ').filter(Boolean)], ignored);
+    expect(ignored.map(([key]) => optionName(key))).toEqual([]);
   });
 });
+
+/** @returns The options that neither change what a line does, nor are refused. */
+async function ignoredBy(
+  typed: readonly string[],
+  options: [string, Options[string]][],
+): Promise<typeof options> {
+  const base = await effectsOf(typed);
+  // Otherwise each option would seem to change something.
+  expect(await effectsOf(typed)).toEqual(base);
+  const ignored: typeof options = [];
+  for (const [key, option] of options) {
+    const flag = optionName(key);
+    const at = typed.indexOf(flag);
+    const others = at < 0 ? typed : typed.toSpliced(at, option.kind === 'flag' ? 1 : 2);
+    const tries =
+      option.kind === 'flag'
+        ? [at < 0 ? [flag] : []]
+        : (values[key] ?? [option.example]).map((value) => [flag, value]);
+    let isUsed = false;
+    for (const words of tries) {
+      const { code, all } = await effectsOf(others.toSpliced(1, 0, ...words));
+      expect(code, `${words.join(' ')}: ${all}`).not.toBe(70);
+      isUsed = code === 2 || all !== base.all;
+      if (isUsed) break;
+    }
+    if (!isUsed) ignored.push([key, option]);
+  }
+  return ignored;
+}

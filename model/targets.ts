@@ -14,7 +14,9 @@ export function resolveTarget(
   switch (target) {
     case 'leader': {
       const leader = electedLeader(states);
-      return leader === null ? [] : [leader];
+      return leader === null
+        ? states.ids.filter((id) => asServer(states.stateOf(id))?.role.kind === 'standalone')
+        : [leader];
     }
     case 'a follower':
       return states.ids.filter((id) => asServer(states.stateOf(id))?.role.kind === 'following');

@@ -224,7 +224,7 @@ export interface ProcessStates<State> {
   isLinked(from: ProcessId, to: ProcessId): boolean;
   /**
    * Whether packets between two processes are held up by something else than a cut link: a port is blocked, or they wait for a
-   * retransmission. With a connection, whether its packets are.
+   * retransmission. With a connection, whether its packets are, or vanish.
    */
   isHindered(a: ProcessId, b: ProcessId, connection?: ConnectionId): boolean;
   /** The longest that a message from one to the other can take now, in microseconds, if nothing holds it up: for time-outs of properties. */

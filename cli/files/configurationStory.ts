@@ -1,29 +1,45 @@
-/** A `zoo.cfg` as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
+/** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
+import { readFileSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import {
+  type Beside,
+  type ReadConfiguration,
+  readConfiguration,
+} from '../../scenarios/analysis/configuration/readConfiguration.ts';
+import { ConfigurationError, type TextFile } from '../../scenarios/analysis/configuration/sourced.ts';
 import {
   type Language,
+  type Path,
+  type Position,
   resolveScenario,
   type Scenario,
   ScenarioError,
   STORY_BYTES_MAX,
   tellWarning,
+  tooLarge,
 } from '../../scenarios/index.ts';
+import type { KnownSettings } from '../../scenarios/analysis/logs/timeline.ts';
+import { InputError, StoryFileError } from '../terminal/errors.ts';
 import { asText, type InputFile, readWith } from './inputFile.ts';
 
 export interface Configuration {
   readonly scenario: Scenario;
-  /** @returns What is doubtful about the file, one line each. */
+  readonly configuration: ReadConfiguration;
+  /** @returns What is doubtful about the files, one line each. */
   readonly warningsIn: (language: Language) => readonly string[];
 }
 
-export const configurationStory = (file: InputFile): Configuration =>
-  readWith(file, (bytes) => storyOf(bytes, file.shown), STORY_BYTES_MAX);
+/** Keys that `diagnose` judges without simulating them. */
+const JUDGED = /^(?:autopurge\.|dataLogDir$)/;
 
-function storyOf(bytes: Uint8Array, shown: string): Configuration {
-  const story: Scenario = {
+/** @throws An input error that names the file and the line. */
+export function configurationStory(...files: readonly InputFile[]): Configuration {
+  const configuration = read(files);
+  const scenario: Scenario = {
     zablab: 2,
     name: 'zoo-cfg',
     title: { en: 'The machine of the leader is lost for a minute', 'zh-CN': '领导者所在的机器停机一分钟' },
-    ensemble: { zooCfg: asText(bytes).replaceAll(/\r\n?/g, '\n') },
+    ensemble: configuration.ensemble,
     steps: [
       { at: '0s', start: 'all' },
       { at: '30s', powerOff: 'leader' },
@@ -31,18 +47,85 @@ function storyOf(bytes: Uint8Array, shown: string): Configuration {
     ],
     until: '150s',
   };
+  const shown = files[0]?.shown ?? '';
+  const placeOf = ({
+    path,
+    within,
+  }: {
+    readonly path: Path;
+    readonly within: Position | null;
+  }): readonly [string, Position | null] => {
+    const index = path[1] === 'zooCfg' ? Number(path[2] ?? 0) : -1;
+    const source = within === null ? undefined : configuration.sources[index]?.[within.line - 1];
+    if (source === undefined || within === null) return [shown, null];
+    return [
+      source.file,
+      { line: source.line, column: source.indent === null ? 1 : within.column + source.indent },
+    ];
+  };
   try {
-    const { warnings } = resolveScenario(story);
-    return {
-      scenario: story,
-      warningsIn: (language) =>
-        warnings.map(({ problem, within }) =>
-          tellWarning({ path: [], problem, within: null }, language, shown, within),
-        ),
+    const { warnings } = resolveScenario(scenario);
+    const ignored = [
+      ...new Set(
+        warnings.flatMap(({ problem }) => (problem.id === 'zooCfg.keyIgnored' ? [problem.params.key] : [])),
+      ),
+    ];
+    const warningsIn = (language: Language): readonly string[] => {
+      const others = warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored');
+      const keys = ignored.filter((key) => !JUDGED.test(key)).join(', ');
+      const together = { en: `${shown}: not simulated: ${keys}`, 'zh-CN': `${shown}：未模拟：${keys}` }[
+        language
+      ];
+      const lines = others.map((warning) =>
+        tellWarning({ path: [], problem: warning.problem, within: null }, language, ...placeOf(warning)),
+      );
+      return [...new Set(lines), ...(keys === '' ? [] : [together])];
     };
+    return { scenario, configuration, warningsIn };
   } catch (error) {
-    throw error instanceof ScenarioError
-      ? new ScenarioError([], error.problem, { position: error.within })
-      : error;
+    if (!(error instanceof ScenarioError)) throw error;
+    const [file, position] = placeOf(error);
+    throw new StoryFileError(file, new ScenarioError([], error.problem, { position }));
+  }
+}
+
+/** @returns What configuration files add to logs; nothing without any. */
+export function knownSettingsIn(files: readonly InputFile[]): KnownSettings {
+  if (files.length === 0) return {};
+  const { servers, tickTime, initLimit, syncLimit } = resolveScenario(configurationStory(...files).scenario)
+    .run.ensemble;
+  const idsOf = (role: string): readonly number[] =>
+    servers.filter((server) => server.role === role).map(({ id }) => id);
+  return { tickTime, initLimit, syncLimit, voters: idsOf('participant'), observers: idsOf('observer') };
+}
+
+function read(files: readonly InputFile[]): ReadConfiguration {
+  const textOf = (bytes: Uint8Array): string => {
+    if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
+    return asText(bytes);
+  };
+  const paths = new Map(files.map(({ shown, path }) => [shown, path]));
+  const beside: Beside = (file, path): TextFile | null => {
+    const name = isAbsolute(path) ? path : join(dirname(file), path);
+    const found = resolve(dirname(paths.get(file) ?? file), path);
+    try {
+      const stats = statSync(found);
+      if (!stats.isFile() || stats.size > STORY_BYTES_MAX) return null;
+      paths.set(name, found);
+      return { name, text: asText(readFileSync(found)) };
+    } catch {
+      return null; // The reader says which file to pass.
+    }
+  };
+  try {
+    return readConfiguration(
+      files.map((file) => ({ name: file.shown, text: readWith(file, textOf, STORY_BYTES_MAX) })),
+      beside,
+    );
+  } catch (error) {
+    if (!(error instanceof ConfigurationError)) throw error;
+    const { place, texts } = error;
+    const at = `${place.file}:${place.line}`;
+    throw new InputError({ en: `${at}: ${texts.en}`, 'zh-CN': `${at}：${texts['zh-CN']}` });
   }
 }

@@ -10,6 +10,7 @@ export const fileKinds = {
     command: 'diagnose FILE',
     extension: /\.cfg(?:\.[\w-]+)?$/i,
   },
+  log: { en: 'a log of a server', 'zh-CN': '服务器日志', command: 'diagnose FILE', extension: null },
   capsule: { en: 'a capsule', 'zh-CN': '胶囊', command: 'replay FILE', extension: /\.zsim$/i },
   trace: { en: 'a trace', 'zh-CN': '轨迹', command: 'diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
   program: {
@@ -66,6 +67,8 @@ export const isLink = (text: string): boolean =>
 /** Keys that the first JSON object of a file has. The first match counts. */
 const BY_KEYS: readonly (readonly [FileKind, ...keys: string[]])[] = [
   ['story', 'zablab', 'ensemble'],
+  ['configuration', 'apiVersion'],
+  ['configuration', 'services'],
   ['capsule', 'capsule'],
   ['recording', 'recording'],
   ['trace', 'trace', 'digest'],
@@ -75,6 +78,10 @@ const BY_KEYS: readonly (readonly [FileKind, ...keys: string[]])[] = [
   ['realRecording', 'case', 'config'],
   ['realRecording', 'seq', 'theme'],
   ['realRecording', 'path', 'plain'],
+  ['log', 'message'],
+  ['log', 'msg'],
+  ['log', 'log'],
+  ['log', 'MESSAGE'],
 ];
 
 /** A program may contain a story, and a story a zoo.cfg, so the order matters. */
@@ -83,8 +90,20 @@ const BY_TEXT: readonly (readonly [FileKind, RegExp])[] = [
   ['search', /^\uFFFD.o".identity/su],
   ['program', /^(?:import\b.*['"{]|export\s+(?:default|const|async|function|\{)|module\.exports\b)/m],
   ['story', /^[ {]*["']?(?:zablab|ensemble)["']? *:/m],
+  [
+    'log',
+    /^[^#\n]{0,200}?(?:\d\d:\d\d:\d\d.{0,200}?\b(?:INFO|WARN|ERROR)\b|\b(?:INFO|WARN|ERROR)\b.{0,40}?\d\d:\d\d:\d\d)/m,
+  ],
   ['configuration', /^[ \t]*(?:tickTime|initLimit|syncLimit|dataDir|clientPort|server\.\d+)[ \t]*=/m],
+  // Compose files, Kubernetes manifests and Helm values.
+  ['configuration', /^(?:services|apiVersion|replicaCount):/m],
+  ['configuration', /^\s*image:.*zookeeper|^[ \t]*(?:tickTime|initLimit|syncLimit)[ \t:]+\d+\s*$/m],
   ['history', /\s:invoke[\s,}]/],
+  // Lines that were pasted without their times.
+  [
+    'log',
+    /\bat org\.apache\.zookeeper\.|Notification(?::| time out)|Cannot open channel|New election|QuorumPeer/,
+  ],
 ];
 
 /** @param beginning - Of a file, as text. @returns Undefined if it is of no known kind. */

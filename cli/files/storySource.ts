@@ -39,6 +39,7 @@ export interface FoundStory {
   /** @returns The position of a part of the story in its file, if that is known. */
   readonly positionOf: (place: { readonly path: Path; readonly within: Position | null }) => Position | null;
   readonly warningsIn?: Configuration['warningsIn'];
+  readonly configuration?: Configuration['configuration'];
   readonly capsule?: Capsule;
   readonly recorded?: RecordedPart;
 }

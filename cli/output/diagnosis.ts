@@ -1,15 +1,16 @@
-/** Prints the outages of a run, their cause, what would have helped, and the command that shows it. */
+/** Prints the problems of a run, their causes, the remedy with its price, and the command that shows it. */
+import { mainCause } from '../../scenarios/analysis/diagnose/findCause.ts';
+import { mistakeTexts } from '../../scenarios/analysis/diagnose/remedyText.ts';
 import {
-  diagnose as diagnosisOf,
+  diagnose,
   type Diagnosis,
-  findCause,
   findCauses,
   type KnownBug,
+  type Line,
   moment,
   remedyText,
   type ResolvedScenario,
   resolveScenario,
-  safetyRemedy,
   say,
   type Scenario,
   tell,
@@ -26,21 +27,27 @@ import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { outageTexts } from './outages.ts';
 import { ensembleText, knownBugLabel, knownBugTexts } from './releaseText.ts';
-import { networkNoteOf, remedyCommand } from './remedy.ts';
-import { table } from '../terminal/table.ts';
+import { type Advice, adviceOf, lossBlocks, networkNoteOf, remedyBlocks } from './remedy.ts';
+import { type Block, table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 
-interface Diagnosed {
-  readonly word: string;
-  /** The options that changed the story, as typed. */
-  readonly changes: readonly string[];
+/** All that is said of a story, in the language of the user. */
+export interface Diagnosed {
   readonly story: Scenario;
   readonly resolved: ResolvedScenario;
-  /** Whether `zablab run` takes the same word. */
-  readonly isStory: boolean;
+  /** Null if the run is too long. */
+  readonly diagnosis: Diagnosis | null;
+  readonly advice: Advice | null;
+  /** The remedy, or why there is none. */
+  readonly text: string;
+  /** The one that says most, and all. */
+  readonly cause: string | null;
+  readonly causes: readonly string[];
+  readonly networkNote: string | null;
   /** The property that the run violates. */
   readonly violated: string | null;
   readonly knownBug: KnownBug | null;
+  readonly commands: readonly string[];
 }
 
 /** Wider lines are hard to read. */
@@ -48,60 +55,109 @@ const COLUMNS_MAX = 100;
 /** Ten seconds of work at most, on a slow machine. */
 const EVENTS_MAX = 5_000_000;
 
-/** @param original - Without the changes. @returns The story with the changes and the remedy. */
+/** Faults that keep a server from the others, whatever its settings are. */
+const CUTS: readonly string[] = [
+  'line.cut',
+  'line.partitioned',
+  'line.portBlocked',
+  'line.nameChanged',
+  'line.bridged',
+  'line.ring',
+];
+
+/** @param words - That name the input. @param original - Without the changes. @returns The story with the changes and the remedy. */
 export function printDiagnosis(
-  word: string,
+  words: readonly string[],
   original: FoundStory,
   options: Changes & { readonly json?: boolean },
   context: Context,
 ): Scenario {
-  const { io, language } = context;
   const found = withChanges(original, options);
+  const diagnosed = diagnosedOf([...words, ...wordsOf(options)], found, context);
+  for (const warning of diagnosed.resolved.warnings)
+    context.io.stderr.write(
+      `${oneLine(tellWarning(warning, context.language, words[0], found.positionOf(warning)))}\n`,
+    );
+  if (options.json === true) printJson(diagnosisDocument(diagnosed), context);
+  else {
+    const { title } = diagnosed.resolved.texts;
+    const blocks = [...problemBlocks(diagnosed, context), ...adviceBlocks(diagnosed, context)];
+    printScreen(
+      {
+        title: title && textIn(title, context.language),
+        heading: headingOf(diagnosed.resolved, context),
+        blocks,
+        commands: diagnosed.commands,
+      },
+      context,
+    );
+  }
+  return diagnosed.diagnosis?.remedy?.story ?? diagnosed.story;
+}
+
+export function diagnosedOf(
+  words: readonly string[],
+  found: FoundStory,
+  context: Context,
+  options: Parameters<typeof diagnose>[2] = {},
+): Diagnosed {
+  const { language } = context;
   const { scenario: story } = found;
   const resolved = resolveScenario(story, found.fallbackName);
   const isStory = found.kind !== 'configuration';
-  const diagnosis = diagnosisOf(story, EVENTS_MAX);
-  const broken = isStory && diagnosis !== null ? brokenRunOf(found) : null;
-  const violated = broken?.failure.property ?? null;
-  const knownBug = broken === null ? null : knownBugOf(broken);
-  const warnings =
-    found.warningsIn?.(language) ??
-    resolved.warnings.map((warning) => tellWarning(warning, language, word, found.positionOf(warning)));
-  for (const line of warnings) io.stderr.write(`${oneLine(line)}\n`);
-  const diagnosed = { word, changes: wordsOf(options), story, resolved, isStory, violated, knownBug };
-  if (options.json === true) printJson(documentOf(diagnosed, diagnosis, context), context);
-  else io.stdout.write(`${diagnosisLines(diagnosed, diagnosis, context).join('\n')}\n`);
-  return diagnosis?.remedy?.story ?? story;
+  const diagnosis = diagnose(story, EVENTS_MAX, options);
+  const mayBreak = found.capsule !== undefined || (diagnosis?.before.violations.length ?? 0) > 0;
+  const broken = mayBreak ? brokenRunOf(found) : null;
+  const advice = diagnosis && adviceOf(diagnosis, story, { words, isStory }, context);
+  const lines = diagnosis === null ? [] : causeLines(story, diagnosis);
+  const main = mainCause(lines[0] ?? []);
+  const addresses = diagnosis === null ? [] : wrongAddresses(resolved, diagnosis.before, language);
+  const mistakes = [
+    ...addresses,
+    ...(diagnosis === null ? [] : mistakeTexts(resolved, diagnosis)).map((one) => say(one, language)),
+  ];
+  const withoutRemedy = (): string => {
+    if (addresses.length > 0) return context.text({ id: 'diagnose.correctFiles', params: {} });
+    const isCutOff =
+      ['late', 'outage'].includes(diagnosis?.problems[0] ?? '') && CUTS.includes(main?.id ?? '');
+    return say(
+      isCutOff ? { id: 'remedy.cutOff', params: {} } : remedyText(diagnosis, resolved.run.ensemble),
+      language,
+    );
+  };
+  const timed = lines.flat().map((line) => `${tell(line, language)} (${unbroken(moment(line.atUs))})`);
+  const explain = broken === null || !isStory ? [] : [shellWords(['zablab', 'explain', ...words])];
+  return {
+    story,
+    resolved,
+    diagnosis,
+    advice,
+    text: advice?.text ?? withoutRemedy(),
+    cause: mistakes[0] ?? (main && tell(main, language)),
+    causes: [...new Set([...mistakes, ...timed])],
+    networkNote: networkNoteOf(story, context),
+    violated: broken?.failure.property ?? null,
+    knownBug: broken && knownBugOf(broken),
+    commands: [...[advice?.command ?? []].flat(), ...explain],
+  };
 }
 
-function diagnosisLines(
-  { word, changes, story, resolved, isStory, violated, knownBug }: Diagnosed,
-  diagnosis: Diagnosis | null,
+/** Of the worst problem, of each wait, and of the one that the remedy solves. */
+function causeLines(story: Scenario, { before, problems, remedy }: Diagnosis): readonly (readonly Line[])[] {
+  const shown = problems.filter(
+    (problem, index) =>
+      index === 0 || problem === 'outage' || problem === 'late' || problem === remedy?.problem,
+  );
+  return shown.map((problem) => findCauses(story, before, problem));
+}
+
+const headingOf = ({ name, run }: ResolvedScenario, context: Context): string =>
+  `${oneLine(context.text({ id: 'run.heading', params: { story: name, seed: run.seed } }))} · ${ensembleText(run.ensemble, context)}`;
+
+export function problemBlocks(
+  { diagnosis, advice, causes, networkNote }: Diagnosed,
   context: Context,
-): readonly string[] {
-  const { stdout } = context.io;
-  const { language } = context;
-  const paint = context.paint(stdout);
-  const columns = Math.min(stdout.columns, COLUMNS_MAX);
-  const { title } = resolved.texts;
-  const { ensemble, seed } = resolved.run;
-  const heading = [
-    oneLine(context.text({ id: 'run.heading', params: { story: resolved.name, seed } })),
-    ensembleText(ensemble, context),
-  ].join(' · ');
-  const causes = diagnosis?.hasProblem === true ? findCauses(story, diagnosis.before) : [];
-  const command = remedyCommand(word, changes, diagnosis?.remedy ?? null, isStory);
-  const safe = violated === null ? null : safetyRemedy(story, [violated], EVENTS_MAX);
-  const change = safe === null ? [] : ['--set', `${safe.key}=${safe.better}`];
-  const commands = [
-    safe === null ? command : shellWords(['zablab', 'run', word, ...changes, ...change]),
-    violated === null ? null : shellWords(['zablab', 'explain', word, ...changes]),
-  ];
-  const wrong = diagnosis === null ? [] : wrongAddresses(resolved, diagnosis.before, language);
-  const isAddressWrong = wrong.length > 0 && (diagnosis?.remedy ?? null) === null;
-  const remedy = isAddressWrong
-    ? context.text({ id: 'diagnose.correctFiles', params: {} })
-    : say(safe?.text ?? remedyText(diagnosis, ensemble), language);
+): readonly Block[] {
   const late = (diagnosis?.before.lateServers ?? []).map(({ server, fromUs, untilUs }) =>
     context.text({
       id: 'diagnose.lateServer',
@@ -109,82 +165,101 @@ function diagnosisLines(
     }),
   );
   return [
-    ...(title === null ? [] : [paint.bold(textIn(title, language))]),
-    ...wrap(heading, columns).map((line) => paint.dim(line)),
-    '',
-    ...table(
-      [
-        [
-          context.text({ id: 'run.outages', params: {} }),
-          [...(diagnosis === null ? [] : outageTexts(diagnosis.before, context)), ...late],
-        ],
-        [context.text({ id: 'diagnose.network', params: {} }), [networkNoteOf(story, context) ?? []].flat()],
-        [
-          context.text({ id: 'diagnose.cause', params: {} }),
-          [...wrong, ...causes.map((cause) => `${tell(cause, language)} (${unbroken(moment(cause.atUs))})`)],
-        ],
-        [context.text({ id: 'run.remedy', params: {} }), [paint.bold(remedy)]],
-        [
-          context.text({ id: 'run.properties', params: {} }),
-          violated === null
-            ? []
-            : [context.text({ id: 'check.broken', params: { name: fullName(violated, context) } })],
-        ],
-        [knownBugLabel(context), knownBugTexts(knownBug, context)],
-      ],
-      columns,
-      paint,
-    ),
-    ...nextLines(commands, context, paint),
+    [
+      context.text({ id: 'run.outages', params: {} }),
+      [...(diagnosis === null ? [] : outageTexts(diagnosis.before, context)), ...late],
+    ],
+    ...lossBlocks(advice, context),
+    [context.text({ id: 'diagnose.network', params: {} }), networkNote === null ? [] : [networkNote]],
+    [context.text({ id: 'diagnose.cause', params: {} }), causes],
   ];
 }
 
-function nextLines(
-  commands: readonly (string | null)[],
+export const adviceBlocks = (
+  { advice, text, violated, knownBug }: Diagnosed,
   context: Context,
-  paint: ReturnType<Context['paint']>,
-): readonly string[] {
-  const shown = commands.filter((command) => command !== null);
-  if (shown.length === 0) return [];
-  return ['', context.text({ id: 'run.next', params: {} }), ...shown.map((line) => `  ${paint.cyan(line)}`)];
+): readonly Block[] => [
+  ...remedyBlocks(advice, context, context.paint(context.io.stdout).bold(text)),
+  [
+    context.text({ id: 'run.properties', params: {} }),
+    violated === null
+      ? []
+      : [context.text({ id: 'check.broken', params: { name: fullName(violated, context) } })],
+  ],
+  [knownBugLabel(context), knownBugTexts(knownBug, context)],
+];
+
+/** What `diagnose` prints of any input. */
+export interface Screen {
+  readonly title: string | null;
+  readonly heading: string;
+  readonly blocks: readonly Block[];
+  readonly commands: readonly string[];
 }
 
-function documentOf(
-  { word, changes, story, resolved, isStory, violated, knownBug }: Diagnosed,
-  diagnosis: Diagnosis | null,
-  context: Context,
-): Readonly<Record<string, unknown>> {
-  const { language } = context;
-  const { remedy = null, before = null } = diagnosis ?? {};
-  const cause = diagnosis?.hasProblem === true ? findCause(story, diagnosis.before) : null;
+export function printScreen({ title, heading, blocks, commands }: Screen, context: Context): void {
+  const { stdout } = context.io;
+  const paint = context.paint(stdout);
+  const columns = Math.min(stdout.columns, COLUMNS_MAX);
+  const next = commands.map((line) => `  ${paint.cyan(oneLine(line))}`);
+  const lines = [
+    ...(title === null ? [] : wrap(title, columns).map((line) => paint.bold(line))),
+    ...wrap(heading, columns).map((line) => paint.dim(line)),
+    '',
+    ...table(blocks, columns, paint),
+    ...(next.length === 0 ? [] : ['', context.text({ id: 'run.next', params: {} }), ...next]),
+  ];
+  stdout.write(`${lines.join('\n')}\n`);
+}
+
+export function diagnosisDocument({
+  resolved,
+  diagnosis,
+  advice,
+  ...said
+}: Diagnosed): Readonly<Record<string, unknown>> {
+  const { remedy = null, before = null, problems = [] } = diagnosis ?? {};
+  const { violated, knownBug, networkNote } = said;
+  const ms = (us: number | null): number | null => (us === null ? null : us / 1_000);
   return {
     story: resolved.name,
     seed: resolved.run.seed,
+    problems,
+    leaders: before?.elections.map(({ leader: id, epoch, atUs }) => {
+      const next = before.elections.find((later) => later.atUs > atUs);
+      const last = before.outages.findLast(({ fromUs }) => fromUs > atUs && fromUs <= (next?.atUs ?? fromUs));
+      const isOver = next !== undefined || last?.untilUs === null;
+      return { id, epoch, from: ms(atUs), to: isOver ? ms(last?.fromUs ?? null) : null };
+    }),
     outages: before?.outages.map(({ fromUs, untilUs, withoutQuorumUs, cause: { kind } }) => ({
-      fromMs: fromUs / 1_000,
-      untilMs: untilUs === null ? null : untilUs / 1_000,
-      lastedMs: ((untilUs ?? before.endedAtUs) - fromUs) / 1_000,
-      withoutQuorumMs: withoutQuorumUs / 1_000,
+      fromMs: ms(fromUs),
+      untilMs: ms(untilUs),
+      lastedMs: ms((untilUs ?? before.endedAtUs) - fromUs),
+      withoutQuorumMs: ms(withoutQuorumUs),
       cause: kind,
     })),
     lateServers: before?.lateServers.map(({ server, fromUs, untilUs }) => ({
       server,
-      fromMs: fromUs / 1_000,
-      lastedMs: (untilUs - fromUs) / 1_000,
+      fromMs: ms(fromUs),
+      lastedMs: ms(untilUs - fromUs),
     })),
-    cause: cause === null ? null : tell(cause, language),
-    remedy:
-      remedy === null
-        ? null
-        : {
-            kind: remedy.kind,
-            ...(remedy.kind === 'setting'
-              ? { setting: remedy.key, value: remedy.value, better: remedy.better }
-              : {}),
-            unavailableMs: remedy.after.outageUs / 1_000,
-          },
+    sessions: advice?.sessions ?? [],
+    data: advice?.data ?? [],
+    cause: said.cause,
+    causes: said.causes,
+    remedy: remedy && {
+      kind: remedy.kind,
+      ...(remedy.kind === 'setting'
+        ? { setting: remedy.key, value: remedy.value, better: remedy.better }
+        : {}),
+      ...(remedy.kind === 'action' ? { action: remedy.action.do } : {}),
+      solves: remedy.problem,
+      unavailableMs: ms(remedy.after.outageUs),
+      price: advice?.price,
+    },
     ...(violated === null ? {} : { violated, knownBug }),
-    text: say(remedyText(diagnosis, resolved.run.ensemble), language),
-    next: remedyCommand(word, changes, remedy, isStory),
+    ...(networkNote === null ? {} : { networkNote }),
+    text: said.text,
+    next: advice?.command ?? null,
   };
 }

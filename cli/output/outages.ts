@@ -1,10 +1,8 @@
 /** The outages of a run: when no write could succeed, and why; and when several servers called themselves leader. */
 import { moment, type Outage, outageText, type RunResult, say } from '../../scenarios/index.ts';
+import { FIRST_ELECTION_US } from '../../scenarios/analysis/diagnose/measure.ts';
 import type { Context } from '../terminal/context.ts';
 import { unbroken } from '../terminal/width.ts';
-
-/** A first election that is shorter than this is not an outage worth a line of its own. */
-const FIRST_ELECTION_US = 1_000_000;
 
 /** This many outages in a row with the same reason are printed as one line. */
 const TOGETHER = 3;
@@ -64,5 +62,7 @@ export function outageTexts(
     ),
   ];
   if (lines.length > 0 || !isQuick) return lines;
+  // A standalone server serves from its start on.
+  if (first.untilUs === first.fromUs) return [context.text({ id: 'diagnose.none', params: {} })];
   return [context.text({ id: 'run.noOutage', params: { since: unbroken(moment(first.untilUs ?? 0)) } })];
 }

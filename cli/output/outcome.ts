@@ -18,7 +18,7 @@ import { type Suggestion, suggestions, type TypedRun } from './suggestions.ts';
 import { type Block, table } from '../terminal/table.ts';
 import { outageTexts } from './outages.ts';
 import { knownBugLabel, knownBugTexts } from './releaseText.ts';
-import type { FoundRemedy } from './remedy.ts';
+import { type Advice, lossBlocks, remedyBlocks } from './remedy.ts';
 import { expectationText, propertyTexts } from './verdicts.ts';
 import { padEnd, unbroken, UNBROKEN_SPACE, widthOf } from '../terminal/width.ts';
 import { runMessage } from './runTexts.ts';
@@ -30,8 +30,8 @@ export interface Outcome extends TypedRun {
   /** How many lines were not printed. */
   readonly leftOut: number;
   readonly isInterrupted: boolean;
-  /** Null if the run needs no remedy, or if none was found. */
-  readonly remedy: FoundRemedy | null;
+  /** Null if the run is too long for a diagnosis. */
+  readonly advice: Advice | null;
   /** What would be different with dropped packets; null: nothing, or the story has chosen. */
   readonly networkNote: string | null;
 }
@@ -55,12 +55,13 @@ export function outcomeLines(
     [context.text(runMessage('run.servers')), [serversText(result, context, paint)]],
     [context.text(runMessage('run.zxid')), zxidTexts(result, context)],
     [context.text({ id: 'run.outages', params: {} }), outageTexts(result, context)],
+    ...lossBlocks(outcome.advice, context),
     [
       context.text({ id: 'diagnose.network', params: {} }),
       outcome.networkNote === null ? [] : [outcome.networkNote],
     ],
     [context.text({ id: 'diagnose.cause', params: {} }), wrongAddresses(scenario, result, context.language)],
-    [context.text({ id: 'run.remedy', params: {} }), outcome.remedy === null ? [] : [outcome.remedy.text]],
+    ...remedyBlocks(outcome.advice, context),
     [
       context.text(runMessage('run.expectations')),
       result.expectations.map((expectation) => expectationText(expectation, isInterrupted, context, paint)),
@@ -164,20 +165,11 @@ function serversText({ servers }: RunResult, context: Context, paint: Paint): st
 
 function nextLines(outcome: Outcome, context: Context, paint: Paint, columns: number): readonly string[] {
   if (outcome.isInterrupted) return [];
-  const { remedy } = outcome;
+  const { remedy = null, command = null } = outcome.advice ?? {};
   const remedies: readonly Suggestion[] =
-    remedy === null || remedy.command === null
+    remedy === null || command === null
       ? []
-      : [
-          {
-            typed: remedy.command,
-            meaning: runMessage(
-              remedy.remedy.kind === 'setting' || remedy.remedy.kind === 'safety'
-                ? 'next.remedy'
-                : 'next.remedyFile',
-            ),
-          },
-        ];
+      : [{ typed: command, meaning: runMessage(remedy.option === null ? 'next.remedyFile' : 'next.remedy') }];
   const next = [...remedies, ...suggestions(outcome)].slice(0, SUGGESTIONS).map(({ typed, meaning }) => ({
     typed: oneLine(typed),
     meaning: context.text(meaning),

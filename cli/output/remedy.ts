@@ -1,94 +1,135 @@
-/** What would have shortened the outages of a run, and the command that shows it. */
+/** A diagnosis in words: what was lost, the remedy, its price, and the command that shows it. `run`, `explain` and `diagnose` print the same. */
+import { measure } from '../../scenarios/analysis/diagnose/measure.ts';
+import { problemsOf } from '../../scenarios/analysis/diagnose/problems.ts';
+import { changeText, discardedTexts, sessionTexts } from '../../scenarios/analysis/diagnose/remedyText.ts';
 import {
   diagnose,
+  type Diagnosis,
   droppedPacketsNote,
+  type Message,
   type Remedy,
   remedyText,
   resolveScenario,
   type RunResult,
-  type SafetyRemedy,
-  safetyRemedy,
   say,
   type Scenario,
 } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
+import type { Block } from '../terminal/table.ts';
 
-export interface FoundRemedy {
-  readonly remedy: Remedy | SafetyRemedy;
-  readonly text: string;
+export interface Advice {
+  readonly remedy: Remedy | null;
+  /** The remedy, or the change that the expectations of the story rule out; null if there is neither. */
+  readonly text: string | null;
+  readonly price: readonly string[];
   readonly command: string | null;
+  readonly sessions: readonly string[];
+  readonly data: readonly string[];
 }
 
 /** Events of all alternatives together, where a remedy is only an addition: less than a second of work. */
-const EVENTS_BESIDE = 50_000;
+const EVENTS_BESIDE = 100_000;
 /** The same for a command that explains a run: a few seconds. */
-const EVENTS_MAX = 200_000;
+const EVENTS_MAX = 300_000;
 /** Shorter outages are part of every election. */
 const OUTAGE_US = 3_000_000;
 /** Whether a server was late is known only after another run, which must be short. */
 const EVENTS_QUICK = 20_000;
+/** Sessions that are named one by one. */
+const SESSIONS_MAX = 3;
 
-const isFine = ({ outages, endedAtUs }: Pick<RunResult, 'outages' | 'endedAtUs'>): boolean =>
-  outages.every(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs < OUTAGE_US);
+type Result = Pick<RunResult, 'outages' | 'endedAtUs' | 'events' | 'isOk'>;
 
-/** @returns Whether clients of this story have to wait noticeably longer than for an election. */
-export const hasOutage = (story: Scenario): boolean =>
-  diagnose(story, EVENTS_MAX, { isQuick: true })?.hasProblem ?? false;
+const isFine = ({ outages, endedAtUs, isOk }: Result): boolean =>
+  isOk && outages.every(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs < OUTAGE_US);
 
-const violatedIn = (result: Pick<RunResult, 'properties'> | null): readonly string[] =>
-  result?.properties.flatMap(({ name, mood, held }) => (mood === 'sometimes' || held ? [] : [name])) ?? [];
-
-/**
- * @param result - Of a run that was just printed: then the search is short. Null searches for the best remedy.
- * @returns Null if the run is fine, if no change helps, or if the run is too long to try any.
- */
-export function findRemedy(
-  word: string,
-  settings: readonly string[],
-  story: Scenario,
-  result: Pick<RunResult, 'outages' | 'endedAtUs' | 'events' | 'properties'> | null,
-  { language }: Context,
-  violated: readonly string[] = violatedIn(result),
-): FoundRemedy | null {
-  const isShort = result === null || result.events <= EVENTS_BESIDE;
-  const safe = isShort ? safetyRemedy(story, violated, EVENTS_MAX) : null;
-  if (safe !== null) {
-    const change = ['--set', `${safe.key}=${safe.better}`];
-    const command = shellWords(['zablab', 'run', word, ...settings, ...change]);
-    return { remedy: safe, text: say(safe.text, language), command };
-  }
-  if (result !== null && result.events > EVENTS_QUICK && isFine(result)) return null;
-  const isQuick = result !== null;
-  const diagnosis = diagnose(story, isQuick ? EVENTS_BESIDE : EVENTS_MAX, { isQuick });
-  if (diagnosis === null || diagnosis.remedy === null) return null;
-  const { remedy } = diagnosis;
-  return {
-    remedy,
-    text: say(remedyText(diagnosis, resolveScenario(story).run.ensemble), language),
-    command: remedyCommand(word, settings, remedy, true),
-  };
+/** @returns Whether clients of this story wait noticeably longer than for an election, or lose a session or data. */
+export function hasProblem(story: Scenario): boolean {
+  const run = measure(story, { events: 10 * EVENTS_MAX });
+  return run !== null && problemsOf(run).length > 0;
 }
 
 /**
  * @param settings - The options of this run that change the story.
- * @param isStory - Whether `zablab run` takes the word.
- * @returns Null if there is no remedy.
+ * @param result - Of a run that was just printed: then the search is short. Null searches for the best remedy.
+ * @returns Null if the run is too long to try anything.
  */
-export function remedyCommand(
+export function findAdvice(
   word: string,
   settings: readonly string[],
-  remedy: Remedy | null,
-  isStory: boolean,
-): string | null {
-  if (remedy === null) return null;
-  if (remedy.kind === 'setting' && isStory)
-    return shellWords(['zablab', 'run', word, ...settings, '--set', `${remedy.key}=${remedy.better}`]);
-  if (remedy.kind === 'release' && isStory)
-    return shellWords(['zablab', 'run', word, ...settings, '--set', `release=${remedy.better}`]);
-  // Other changes need another story, which a file can hold.
-  return shellWords(['zablab', 'diagnose', word, ...settings, '--out', 'changed.yaml']);
+  story: Scenario,
+  result: Result | null,
+  context: Context,
+): Advice | null {
+  if (result !== null && result.events > (isFine(result) ? EVENTS_QUICK : EVENTS_BESIDE)) return null;
+  const isQuick = result !== null;
+  const diagnosis = diagnose(story, isQuick ? EVENTS_BESIDE : EVENTS_MAX, { isQuick });
+  return diagnosis && adviceOf(diagnosis, story, { words: [word, ...settings], isStory: true }, context);
 }
+
+/** How the input was named: its words, and whether `zablab run` takes them. */
+export interface Typed {
+  readonly words: readonly string[];
+  readonly isStory: boolean;
+}
+
+export function adviceOf(diagnosis: Diagnosis, story: Scenario, typed: Typed, { language }: Context): Advice {
+  const { before, remedy, declined, problems } = diagnosis;
+  const resolved = resolveScenario(story);
+  const { ensemble } = resolved.run;
+  const said = (message: Message): string => say(message, language);
+  const declinedText = (): string | null => {
+    if (declined?.against[0] === undefined) return null;
+    const option = declined.option === null ? '' : ` (${shellWords(declined.option)})`;
+    const change = said(changeText(before, declined, ensemble)) + option;
+    return said({
+      id: 'remedy.declined',
+      params: { expected: say(declined.against[0].text, language), change },
+    });
+  };
+  const isLesser = remedy !== null && remedy.problem !== problems[0];
+  return {
+    remedy,
+    text: remedy === null ? declinedText() : said(remedyText(diagnosis, ensemble)),
+    price: [
+      ...(isLesser ? [{ id: 'remedy.onlyPartly', params: {} } as const] : []),
+      ...((remedy ?? declined)?.price ?? []),
+    ].map(said),
+    command: remedy && commandOf(remedy, typed),
+    sessions: sessionTexts(resolved, before).slice(0, SESSIONS_MAX).map(said),
+    data: discardedTexts(before).map(said),
+  };
+}
+
+/** Some changes need another story, which a file can hold. */
+const commandOf = ({ option }: Remedy, { words, isStory }: Typed): string =>
+  shellWords(
+    option !== null && isStory
+      ? ['zablab', 'run', ...words, ...option]
+      : ['zablab', 'diagnose', ...words, '--out', 'changed.yaml'],
+  );
+
+export const lossBlocks = (advice: Advice | null, context: Context): readonly Block[] => [
+  [context.text({ id: 'diagnose.data', params: {} }), advice?.data ?? []],
+  [context.text({ id: 'diagnose.sessions', params: {} }), advice?.sessions ?? []],
+];
+
+/** @param text - In the place of the advice's own. */
+export const remedyBlocks = (
+  advice: Advice | null,
+  context: Context,
+  text = advice?.text ?? null,
+): readonly Block[] => [
+  [context.text({ id: 'run.remedy', params: {} }), text === null ? [] : [text]],
+  [context.text({ id: 'diagnose.price', params: {} }), advice?.price ?? []],
+];
+
+/** @returns What `--json` of `run` and `explain` has of a remedy. */
+export const remedyDocument = (advice: Advice | null): object | null =>
+  advice === null || advice.remedy === null
+    ? null
+    : { text: advice.text, command: advice.command, price: advice.price };
 
 /** @returns What dropped packets would change in a story of format 1; null if nothing. */
 export function networkNoteOf(story: Scenario, { language }: Context): string | null {

@@ -17,7 +17,7 @@ import type { Paint } from '../terminal/paint.ts';
 import { outcomeLines } from './outcome.ts';
 import { outputLines, sentenceLines } from './outputLine.ts';
 import { ensembleText } from './releaseText.ts';
-import type { FoundRemedy } from './remedy.ts';
+import type { Advice } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import type { TypedRun } from './suggestions.ts';
 import { UNBROKEN_SPACE, wrap } from '../terminal/width.ts';
@@ -100,12 +100,12 @@ export class RunOutput {
   end(
     result: RunResult,
     isInterrupted: boolean,
-    remedy: FoundRemedy | null = null,
+    advice: Advice | null = null,
     networkNote: string | null = null,
   ): void {
     const { context, paint, about, leftOut } = this;
     this.repeated(this.repeats.end());
-    const facts = { ...about, result, leftOut, isInterrupted, remedy, networkNote };
+    const facts = { ...about, result, leftOut, isInterrupted, advice, networkNote };
     for (const line of outcomeLines(facts, context, paint, this.columns())) this.print(line);
   }
 

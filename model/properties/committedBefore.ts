@@ -15,8 +15,15 @@ import type { StoredRecord } from '../database/database.ts';
 /** The last zxid of each kind, in rising order. */
 export type CommittedBefore = readonly Zxid[];
 
-/** @param process - The first server that starts: no disk has changed yet. */
-export function committedBefore(process: ProcessId, states: ProcessStates<ZabProcess>): CommittedBefore {
+/**
+ * @param process - The first server that starts: no disk has changed yet.
+ * @param emptyDisks - `held`: what may have been committed, if each empty disk had it before it was replaced.
+ */
+export function committedBefore(
+  process: ProcessId,
+  states: ProcessStates<ZabProcess>,
+  emptyDisks: 'lacked' | 'held' = 'lacked',
+): CommittedBefore {
   const quorum = asServer(states.stateOf(process))?.config.quorum;
   if (quorum === undefined) return [];
   const logs = quorum.voters.map((id) => ({
@@ -32,7 +39,9 @@ export function committedBefore(process: ProcessId, states: ProcessStates<ZabPro
     .filter((last) =>
       containsQuorum(
         quorum,
-        logs.filter(({ zxids }) => zxids.includes(last)).map(({ id }) => id),
+        logs
+          .filter(({ zxids }) => zxids.includes(last) || (emptyDisks === 'held' && zxids.length === 0))
+          .map(({ id }) => id),
       ),
     );
   return [alone, shared].flatMap((zxids) => (zxids.length === 0 ? [] : [Math.max(...zxids)]));

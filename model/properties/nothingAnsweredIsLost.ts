@@ -10,6 +10,8 @@ import { type Answered, answeredIn, REPLYING } from '../outcomes/replies.ts';
 interface Ghost {
   /** What was answered before the run; null until a server starts. */
   before: CommittedBefore | null;
+  /** What may have been, too. A leader that lacks it neither violates the property nor shows that it holds. */
+  perhapsBefore: CommittedBefore;
   /** How much of the longest sequence clients know of. */
   promised: number;
   /** Row of the answer that covers most. */
@@ -31,9 +33,18 @@ export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
   mood: 'always',
   countsCases: true,
   watches: ['start', 'leaderActive', 'phaseChanged', ...REPLYING],
-  init: () => ({ before: null, promised: 0, row: -1, epoch: -1, leader: 0, leaderRow: -1 }),
-  copy: ({ before, promised, row, epoch, leader, leaderRow }) => ({
+  init: () => ({
+    before: null,
+    perhapsBefore: [],
+    promised: 0,
+    row: -1,
+    epoch: -1,
+    leader: 0,
+    leaderRow: -1,
+  }),
+  copy: ({ before, perhapsBefore, promised, row, epoch, leader, leaderRow }) => ({
     before,
+    perhapsBefore,
     promised,
     row,
     epoch,
@@ -42,8 +53,10 @@ export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
   }),
   knows: course,
   observe(ghost, seen, states, { sequences }) {
-    if (seen.kind === 'start' && ghost.before === null && asServer(states.stateOf(seen.process)) !== null)
+    if (seen.kind === 'start' && ghost.before === null && asServer(states.stateOf(seen.process)) !== null) {
       ghost.before = committedBefore(seen.process, states);
+      ghost.perhapsBefore = committedBefore(seen.process, states, 'held');
+    }
     const reply = answeredIn(seen);
     if (reply !== null) return answered(ghost, sequences, seen.row, reply);
     const epoch = epochBegunIn(seen, states);
@@ -85,7 +98,9 @@ function lost(ghost: Ghost, { longest }: Sequences, states: ProcessStates<ZabPro
   const lacked = lackedOf(ghost.before ?? [], tree);
   if (lacked !== null) return { rows: [leaderRow], values: { leader, epoch, zxid: lacked } };
   if (beginsWith(tree, longest, promised))
-    return promised > 0 || (ghost.before ?? []).length > 0 ? HELD : null;
+    return promised > 0 || ((ghost.before ?? []).length > 0 && lackedOf(ghost.perhapsBefore, tree) === null)
+      ? HELD
+      : null;
   const zxid = longest.at(firstDifference(tree, longest))?.record.zxid;
   return { rows: [row, leaderRow], values: { leader, epoch, zxid } };
 }

@@ -22,6 +22,8 @@ export const outagesInEnglish = {
     `leader ${p.leader} waited for its followers to log a write${withoutQuorum(p.withoutQuorumUs)}`,
   'outage.quorumLost': (p: OfLeader & { readonly missing: readonly number[] }) =>
     `leader ${p.leader} lost ${list(p.missing, 'en')}, and with them its quorum${withoutQuorum(p.withoutQuorumUs)}`,
+  'outage.onlyServer': (p: { readonly how: 'leaderStopped' | 'leaderPaused' | 'writesWait' }) =>
+    `the only server ${{ leaderStopped: 'stopped', leaderPaused: 'was paused', writesWait: 'waited for its disk' }[p.how]}`,
   'outage.rivalLeaders': (p: { readonly leaders: readonly number[] }) =>
     `${list(p.leaders, 'en')} called themselves leader at the same time`,
 };

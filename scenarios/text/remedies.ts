@@ -1,12 +1,80 @@
-/** What would have shortened an outage: English. */
-import { duration } from './format.ts';
+/** What a diagnosis has found, its remedy and the price: English. */
+import { count, duration, list, moment } from './format.ts';
 
 /** What a change does to the time that clients had to wait. */
 export interface Effect {
   readonly beforeUs: number;
   readonly afterUs: number;
-  /** Servers that had a leader and did not serve; empty if writes were unavailable. */
+  /** Servers that did not serve while others did; empty if writes were unavailable. */
   readonly late: readonly number[];
+  /** What the change keeps, if it is not about a wait. */
+  readonly keeps?: keyof typeof kept;
+}
+
+/** What an operator does. */
+export type Action =
+  | { readonly do: 'restart'; readonly server: number; readonly isLeader: boolean; readonly atUs: number }
+  | { readonly do: 'startFirst'; readonly server: number }
+  | { readonly do: 'longerTimeout'; readonly timeoutMs: number; readonly betterMs: number }
+  | { readonly do: 'sameLists' | 'correctMyid' };
+
+const kept = {
+  data: 'then no transaction is lost',
+  oneLeader: 'then there is one leader at a time',
+  sessions: 'then no session expires',
+  properties: 'then no property is violated',
+};
+
+const faults = {
+  leaderKilled: 'the leader is killed',
+  machineLost: 'the machine of the leader is lost',
+  leaderPaused: 'the leader pauses for 5s',
+  slowSync: 'a sync of all disks takes 5s',
+  followerCutOff: 'a follower is cut off',
+  powerFailure: 'all servers lose power for 10s',
+};
+
+export type FaultName = keyof typeof faults;
+
+const prices = {
+  maxTimeToWaitForEpoch: 'A new leader whose followers are only slow gives up sooner',
+  maxNotificationInterval: 'Servers without a leader send more votes and write more log lines',
+  cnxTimeout: 'On a slow or distant network, dials can time out',
+  snapCount: 'A start replays a longer log, and takes longer',
+  snapshotTrustEmpty:
+    'A server that has really lost its snapshots starts with a part of the data: remove the setting after the upgrade',
+  tcpKeepAlive: 'Idle election connections carry a probe every two hours',
+  forceSync: 'Each write waits for a sync of the disks',
+  dbAutocreate:
+    'A new ensemble needs a file "initialize" in each dataDir, and one with too many empty disks waits for its operator',
+  maxSessionTimeout: 'A client that really dies keeps its locks and ephemeral znodes for the longer timeout',
+  longerTimeout: 'A client that really dies keeps its locks and ephemeral znodes for the longer timeout',
+  restarts: 'The rolling restart takes longer',
+  server: 'More machines, and each write goes to more servers',
+  release: 'A rolling upgrade, with one election',
+  restart: 'The clients of that server must reconnect, and it prevents no repetition',
+  startFirst: 'The ensemble serves only when that server is back',
+  sameLists: 'A restart of each server whose list changes; then a quorum is counted among all servers',
+  correctMyid: 'A start of that server',
+};
+
+export type PriceName = keyof typeof prices;
+
+const ms = (value: number): string => duration(value * 1_000);
+
+function actionText(action: Action): string {
+  switch (action.do) {
+    case 'restart':
+      return `Restart ${action.isLeader ? `the leader, ${action.server},` : `server ${action.server}`} at ${duration(action.atUs)}`;
+    case 'startFirst':
+      return `Start ${action.server} first`;
+    case 'longerTimeout':
+      return `Let the client ask for a session timeout of ${ms(action.betterMs)} instead of ${ms(action.timeoutMs)}`;
+    case 'sameLists':
+      return 'Give all servers the same list of servers';
+    case 'correctMyid':
+      return 'Correct the file myid';
+  }
 }
 
 export interface RemedySetting extends Effect {
@@ -26,10 +94,12 @@ export const roughly = (us: number): string => duration(Math.round(us / 100_000)
 const amount = (value: number | string, ms: number | null): string =>
   `${value}${ms === null ? '' : ` (${duration(ms * 1_000)})`}`;
 
-const waited = ({ beforeUs, afterUs, late }: Effect): string =>
-  late.length === 0
-    ? `writes are unavailable for ${roughly(afterUs)} instead of ${roughly(beforeUs)}`
-    : `${late.length === 1 ? `server ${late.join('')} waits` : `servers ${late.join(', ')} wait`} ${roughly(afterUs)} instead of ${roughly(beforeUs)}`;
+const waited = ({ beforeUs, afterUs, late, keeps }: Effect): string =>
+  keeps !== undefined
+    ? kept[keeps]
+    : late.length === 0
+      ? `writes are unavailable for ${roughly(afterUs)} instead of ${roughly(beforeUs)}`
+      : `${late.length === 1 ? `server ${late.join('')} waits` : `servers ${late.join(', ')} wait`} ${roughly(afterUs)} instead of ${roughly(beforeUs)}`;
 
 export const remediesInEnglish = {
   'remedy.setting': (p: RemedySetting) =>
@@ -48,12 +118,97 @@ export const remediesInEnglish = {
     p.key === 'db.autocreate'
       ? `Set ${p.key} to ${p.better}: then no data are lost, because servers with an empty database have no vote`
       : `Set ${p.key} to ${p.better}: then no data are lost`,
-  'remedy.none': (p: { readonly isQuorumMissing: boolean }): string =>
+  'remedy.threeServers': (p: Effect) => `Run three servers: ${waited(p)}`,
+  'remedy.action': (p: Effect & { readonly action: Action }) => `${actionText(p.action)}: ${waited(p)}`,
+  'remedy.none': (p: { readonly isQuorumMissing: boolean; readonly isComplete?: boolean }): string =>
     p.isQuorumMissing
       ? 'No setting helps: too few servers were running and connected'
-      : 'None of the settings that were tried helps',
+      : p.isComplete === false
+        ? 'None was found: this run is too long to try every change'
+        : 'None was found: no setting or restart that was tried helps without harm',
+  'remedy.cutOff': (): string => 'No setting helps a server that cannot reach the others: repair the network',
+  'remedy.declined': (p: { readonly expected: string; readonly change: string }) =>
+    `None that keeps what the story expects (${p.expected}). Otherwise: ${p.change}`,
+  'remedy.onlyPartly': (): string => 'This is for a lesser problem; for the worst one no remedy was found',
+
+  'price.fixed': (p: { readonly of: PriceName }) => prices[p.of],
+  'price.syncLimit': (p: {
+    readonly beforeMs: number;
+    readonly afterMs: number;
+    readonly longestSessionMs: number | null;
+  }) =>
+    (p.afterMs < p.beforeMs
+      ? `A pause or a stall of more than ${ms(p.afterMs)} causes an election; before, ${ms(p.beforeMs)}`
+      : `A lost leader is noticed after ${ms(p.afterMs)} instead of ${ms(p.beforeMs)}, and a server that is cut off keeps its clients that long`) +
+    (p.longestSessionMs === null ? '' : `. The longest session timeout becomes ${ms(p.longestSessionMs)}`),
+  'price.initLimit': (p: { readonly beforeMs: number; readonly afterMs: number }) =>
+    p.afterMs < p.beforeMs
+      ? `A server has ${ms(p.afterMs)} instead of ${ms(p.beforeMs)} to connect to its leader and get its data`
+      : `A leader that cannot be established is given up after ${ms(p.afterMs)} instead of ${ms(p.beforeMs)}`,
+  'price.outage': (p: { readonly moreUs: number }) =>
+    `In this story writes are unavailable for ${roughly(p.moreUs)} more`,
+  'price.longer': (p: { readonly fault: FaultName; readonly beforeUs: number; readonly afterUs: number }) =>
+    `If ${faults[p.fault]}, writes are unavailable for ${roughly(p.afterUs)} instead of ${roughly(p.beforeUs)}`,
+  'price.election': (p: { readonly fault: FaultName }) =>
+    `If ${faults[p.fault]}, there is an election; before, there was none`,
+  'price.sessions': (p: { readonly fault: FaultName; readonly expiredMs: number }) =>
+    `If ${faults[p.fault]}, its clients lose sessions of up to ${ms(p.expiredMs)}, while they still believe that they hold their locks`,
+  'price.noneWorse': (p: { readonly faults: number }) => `None of ${p.faults} common faults is worse with it`,
+
+  'found.session': (p: {
+    readonly client: number | string;
+    readonly askedMs: number;
+    readonly grantedMs: number;
+    readonly expiredUs: number | null;
+  }) => {
+    const client = typeof p.client === 'number' ? `client ${p.client}` : p.client;
+    const capped = `${client} asked for a timeout of ${ms(p.askedMs)} and was granted ${ms(p.grantedMs)} (maxSessionTimeout)`;
+    if (p.expiredUs === null) return capped;
+    const at = moment(p.expiredUs);
+    return p.askedMs > p.grantedMs
+      ? `${capped}; its session expired at ${at}`
+      : `the session of ${client} expired at ${at} (timeout ${ms(p.grantedMs)})`;
+  },
+  'found.discarded': (p: {
+    readonly count: number;
+    readonly from: string;
+    readonly to: string;
+    readonly holders: readonly number[];
+    readonly leader: number;
+  }) =>
+    `${count(p.count, 'transaction')} of ${list(p.holders, 'en')} (${p.from} to ${p.to}) ${p.count === 1 ? 'is' : 'are'} discarded and may have been answered: leader ${p.leader} lacks ${p.count === 1 ? 'it' : 'them'}`,
+  'found.startOrder': (p: { readonly empty: readonly number[]; readonly late: readonly number[] }) =>
+    `A quorum formed without ${list(p.late, 'en')}${p.empty.length === 0 ? '' : `, with the vote of ${list(p.empty, 'en')} and an empty disk`}`,
+  'found.lists': (p: {
+    readonly groups: readonly { readonly readers: readonly number[]; readonly listed: readonly number[] }[];
+  }) =>
+    `The lists of servers differ: ${p.groups.map(({ readers, listed }) => `${list(readers, 'en')} ${readers.length === 1 ? 'lists' : 'list'} ${listed.join(', ')}`).join('; ')}`,
+  'found.variants': (p: { readonly variants: readonly string[] }) =>
+    `The story switches on ${list(p.variants, 'en')}`,
+  'found.fault': (p: {
+    readonly fault: FaultName;
+    readonly isAlone: boolean;
+    readonly outageUs: number;
+    readonly elects: boolean;
+    readonly expiredMs: number;
+    readonly losesWrites: boolean;
+  }) =>
+    `${p.isAlone ? faults[p.fault].replace('leader', 'server').replace('all servers lose', 'it loses') : faults[p.fault]}: ${[
+      p.outageUs === 0 ? 'no outage' : `${roughly(p.outageUs)} without writes`,
+      ...(p.elects || p.isAlone || p.outageUs === 0 ? [] : ['no election']),
+      ...(p.losesWrites
+        ? ['answered writes are LOST']
+        : p.fault === 'powerFailure'
+          ? ['no answered write is lost']
+          : []),
+      ...(p.expiredMs > 0
+        ? [`its sessions of up to ${ms(p.expiredMs)} expire`]
+        : p.fault === 'followerCutOff'
+          ? ['its clients keep their sessions']
+          : []),
+    ].join(', ')}`,
   'remedy.droppedPackets': (p: Effect) =>
-    `In format 1 a healed link delivers at once. If packets were dropped, TCP resends them later, and ${waited(p)}: --set partitions=drop`,
+    `In format 1 a healed link delivers at once. If packets were dropped, TCP retransmits them later, and ${waited(p)}: --set partitions=drop`,
   'remedy.notNeeded': (): string => 'None needed',
   'remedy.tooLong': (): string => 'Search for a fix skipped: this run has too many events',
 };

@@ -3,7 +3,7 @@ import type { ConnectionId, ProcessId } from '../actor.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { EVENT, type PendingEvent } from '../kernel/event.ts';
 import type { Connection } from './connectionState.ts';
-import { drainLater, isUnreachable, setAwaitsRetransmission } from './sendSegments.ts';
+import { drainLater, isUnreachable, LOST_SEGMENTS, setAwaitsRetransmission } from './sendSegments.ts';
 
 /** A host sends its oldest unacknowledged segment again. If that arrives, the others follow it. */
 export function retransmit(world: AnyWorld, event: PendingEvent): boolean {
@@ -35,11 +35,14 @@ const waits = ({
   initiatorAwaitsRetransmission,
 }: Connection): boolean => isBlocked || acceptorAwaitsRetransmission || initiatorAwaitsRetransmission;
 
+const isBroken = ({ isForgotten, heldForAcceptor, heldForInitiator }: Connection): boolean =>
+  isForgotten || heldForAcceptor === LOST_SEGMENTS || heldForInitiator === LOST_SEGMENTS;
+
 /** See `ProcessStates.isHindered`. */
 export function isHindered({ network }: AnyWorld, a: ProcessId, b: ProcessId, id?: ConnectionId): boolean {
   if (id !== undefined) {
     const connection = network.findConnection(id);
-    return connection !== undefined && waits(connection);
+    return connection !== undefined && (waits(connection) || isBroken(connection));
   }
   if (network.blockedPorts(a, b).length + network.blockedPorts(b, a).length > 0) return true;
   return network.profile.partitions === 'drop' && network.openBetween(a, b).some(waits);

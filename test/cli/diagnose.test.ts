@@ -39,7 +39,9 @@ describe('zablab diagnose', () => {
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out.split('\n').length).toBeLessThan(24);
     expect(out).toMatch(/^outages {2}110\.000 s .*leader 3 stopped$/m);
-    expect(out).toMatch(/^cause {4}1's disk is slow.*\n +2 gives up leading: within 20s \(initLimit\)/m);
+    expect(out).toMatch(
+      /^cause {4}1's disk is slow.*\n +3 is killed.*\n +2 gives up leading: within 20s \(initLimit\)/m,
+    );
     expect(out).toMatch(/^remedy {3}Change initLimit from 10 \(20s\) to 13 \(26s\)/m);
     expect(out).toContain(`\n  ${COMMAND}\n`);
   });
@@ -58,12 +60,6 @@ describe('zablab diagnose', () => {
     const { code, out } = await zablab(['run', 'changed.yaml', '--json'], here);
     expect(code).toBe(0);
     expect(JSON.parse(out)).toMatchObject({ servers: [{ mode: 'follower' }, { mode: 'leader' }, {}] });
-  });
-
-  it('tries a zoo.cfg out: the machine of the leader is lost', async () => {
-    const { code, out } = await zablab(['diagnose', 'zoo.cfg'], here);
-    expect(code).toBe(0);
-    expect(out).toMatch(/^remedy {3}Change syncLimit from 5 \(10s\) to \d/m);
   });
 
   it.each([

@@ -20,6 +20,10 @@ const PAGE = 'http://127.0.0.1:4173/';
 /** A file of each kind, and a command that takes it. */
 const samples: Readonly<Record<FileKind, readonly [content: Buffer, line: string]>> = {
   story: [golden('pair.yaml'), 'run FILE'],
+  log: [
+    Buffer.from('2026-01-01 12:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n'),
+    'diagnose FILE',
+  ],
   configuration: [golden('zoo.cfg'), 'diagnose FILE --until 2s'],
   capsule: [golden('ephemeral.zsim'), 'replay FILE'],
   trace: [golden('pair.ndjson.gz'), 'diff FILE FILE'],

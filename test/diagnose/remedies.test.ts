@@ -132,13 +132,13 @@ it('a long run is not diagnosed at all, and one with little room only in part', 
   expect(diagnose(slowSnapshot, 1_000)).toMatchObject({ isComplete: false });
 });
 
-it('the cause is the event that prolonged the longest wait', () => {
+it('the cause is the fault, never a retry', () => {
   const causeOf = (story: Scenario): string => {
     const line = findCause(story, diagnosed(story).before);
     return line === null ? '' : tell(line, 'en');
   };
-  expect(causeOf(slowSnapshot)).toMatch(/^2 gives up leading: within 20s \(initLimit\)/);
-  expect(causeOf(lateObserver)).toMatch(/^4 redials every server; next retry in 60s/);
+  expect(causeOf(slowSnapshot)).toMatch(/^1's disk is slow/);
+  expect(causeOf(lateObserver)).toBe('3 is killed');
 });
 
 it('each remedy has a sentence in both languages', () => {
@@ -199,12 +199,13 @@ describe('the causes of an outage', () => {
 
   it('are the fault that took the quorum', () => {
     const story = incident({ servers: 5, observers: [4, 5] }, [{ at: '10s', kill: [1, 2] }], '60s');
-    expect(causesOf(story)).toEqual(['2 is killed']);
+    expect(causesOf(story)).toEqual(['1 is killed', '2 is killed']);
   });
 
   it('begin with a disk that is slow', () => {
     expect(causesOf(slowSnapshot)).toEqual([
       expect.stringMatching(/disk/),
+      '3 is killed',
       expect.stringMatching(/initLimit/),
     ]);
   });

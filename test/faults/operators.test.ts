@@ -46,7 +46,7 @@ describe('after a partition', () => {
     const { outagesS, text, isOk } = played(story(steps));
     expect(outagesS).toEqual([0, 30]);
     expect(text).toMatch(
-      /^2 still waits for 1 on the election connection: TCP resends the lost packets only in 2\d\.\d s$/m,
+      /^2 still waits for 1 on the election connection: TCP retransmits the lost packets only in 2\d\.\d s$/m,
     );
     expect(isOk).toBe(true);
   });

@@ -1,5 +1,7 @@
 /** Incidents and data directories that were recorded with real servers of 3.8.0, each with what really happened. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
 const BLOCK = 512;
@@ -16,9 +18,9 @@ function filesOf(tar: Buffer): ReadonlyMap<string, Buffer> {
 }
 
 /** By path, such as `incidents/healthy/zk1.log`. */
-const corpus = filesOf(gunzipSync(readFileSync(new URL('incidents.tar.gz', import.meta.url))));
+export const corpus = filesOf(gunzipSync(readFileSync(new URL('incidents.tar.gz', import.meta.url))));
 
-const textOf = (path: string): string => corpus.get(path)?.toString() ?? '';
+export const textOf = (path: string): string => corpus.get(path)?.toString() ?? '';
 
 export const namesIn = (folder: string): string[] => [
   ...new Set(
@@ -35,3 +37,15 @@ export interface Truth {
 }
 
 export const truthOf = (name: string): Truth => JSON.parse(textOf(`incidents/${name}/truth.json`)) as Truth;
+
+/** @returns A new temporary folder with all files below `folder`. */
+export function unpacked(folder: string): string {
+  const root = mkdtempSync(join(tmpdir(), 'zablab-'));
+  for (const [path, bytes] of corpus) {
+    if (!path.startsWith(`${folder}/`)) continue;
+    const target = join(root, path.slice(folder.length));
+    mkdirSync(dirname(target), { recursive: true });
+    writeFileSync(target, bytes);
+  }
+  return root;
+}

@@ -5,20 +5,20 @@ import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 export const diagnoseCommand = {
   name: 'diagnose',
   title: [
-    'explain the outages of a run, and find the setting that shortens them',
-    '解释一次运行中的中断，并找出能缩短它的设置项',
+    'explain outages from a story, a configuration, logs or data directories, and say what to do',
+    '根据故事、配置、日志或数据目录解释中断，并给出对策',
   ],
   argument: {
-    usage: ['<story, capsule or zoo.cfg>', '<故事、胶囊或 zoo.cfg>'],
-    max: 1,
-    takes: ENSEMBLE_KINDS,
+    usage: ['<story, zoo.cfg…, log… or directory…>', '<故事、zoo.cfg…、日志… 或目录…>'],
+    max: Number.POSITIVE_INFINITY,
+    takes: [...ENSEMBLE_KINDS, 'log'],
     missing: { id: 'wrong.fileForgotten', params: { command: 'diagnose' } },
   },
   options: {
     ...storyOptions,
     out: valued('FILE', 'story.yaml', [
-      'write the story with the remedy to this file (.yaml, .json)',
-      '把采用对策的故事写入该文件（.yaml、.json）',
+      'write the story with the remedy, or the story of logs or disks (.yaml, .json)',
+      '写出采用对策的故事，或由日志、数据目录得出的故事（.yaml、.json）',
     ]),
     json,
   },
@@ -27,9 +27,15 @@ export const diagnoseCommand = {
     ['zablab diagnose incident.yaml', 'your own story', '自己的故事'],
     [
       'zablab diagnose zoo.cfg',
-      'your own configuration: the machine of the leader is lost',
-      '自己的配置：领导者所在的机器停机',
+      'is it sound? Also Compose files and ConfigMaps',
+      '配置是否稳妥？也可以是 Compose 文件或 ConfigMap',
     ],
+    [
+      'zablab diagnose zk1.log zk2.log zk3.log',
+      'what happened? "-" reads standard input',
+      '发生了什么？“-” 表示标准输入',
+    ],
+    ['zablab diagnose zk1/ zk2/ zk3/', 'in which order is it safe to start them?', '按什么顺序启动才安全？'],
     [
       'zablab diagnose incident.yaml --out fixed.yaml',
       'write the story with the remedy',
@@ -45,11 +51,11 @@ export const diagnoseCommand = {
           'when no write could succeed, and servers that served late',
           '何时无法写入，以及哪些服务器迟迟不提供服务',
         ],
-        [['cause', '原因'], 'the event that prolonged the longest one', '使最长的一次延续下去的事件'],
+        [['cause', '原因'], 'the fault or the mistake behind them', '背后的故障或失误'],
         [
           ['remedy', '对策'],
-          'the change that shortens it, found by running the story with other values',
-          '能缩短它的改动，由改变数值后实际运行得出',
+          'a setting or an action that helps and loses nothing, with its price',
+          '有效且不造成损失的设置或操作，及其代价',
         ],
       ],
     },

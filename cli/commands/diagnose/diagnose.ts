@@ -1,20 +1,54 @@
-/** `zablab diagnose`: outages of a run, their cause, what would have helped, and the command that shows it. */
+/** `zablab diagnose`: what went wrong, why, and what to do; from a story, configuration files, logs or data directories. */
+import { resolveScenario } from '../../../scenarios/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT } from '../../terminal/errors.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
+import { wordsOf } from '../../files/changes.ts';
+import { configurationStory, knownSettingsIn } from '../../files/configurationStory.ts';
+import { openAll } from '../../files/operatorFiles.ts';
+import { storyIn } from '../../files/storySource.ts';
 import { printDiagnosis } from '../../output/diagnosis.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
+import { diagnoseConfiguration } from './configuration.ts';
 import { diagnoseCommand } from './declaration.ts';
+import { diagnoseDisks } from './disks.ts';
+import { diagnoseLogs } from './logs.ts';
+import { diagnoseMessage } from './texts.ts';
 
-export function diagnose(
-  [word]: Words,
+export async function diagnose(
+  words: Words,
   options: OptionsOf<typeof diagnoseCommand>,
   context: Context,
-): number {
-  const found = storyIn(openInput(word, diagnoseCommand.argument.takes, context.io));
-  const write = options.out === undefined ? null : storyWriter(options.out, context.io);
-  const remedied = printDiagnosis(word, found, options, context);
-  write?.(remedied);
+): Promise<number> {
+  const { logs, directories, others } = await openAll(words, diagnoseCommand.argument.takes, context.io);
+  const files = others.flatMap((input) => (input.kind === 'configuration' ? [input] : []));
+  const [story, ...moreStories] = others.filter(({ kind }) => kind !== 'configuration');
+  // A configuration may come with logs or directories: they lack the list of servers.
+  const [one, other] = [
+    story,
+    ...moreStories,
+    story && files[0],
+    logs[0] && { shown: logs[0].file },
+    directories[0],
+  ].filter((input) => input !== undefined);
+  if (one !== undefined && other !== undefined)
+    throw new InputError(diagnoseMessage('wrong.mixed', { one: one.shown, other: other.shown }));
+  const [option] = wordsOf(directories.length > 0 ? { ...options, release: undefined } : options);
+  if (story === undefined && one !== undefined && option !== undefined)
+    throw new InputError(diagnoseMessage('wrong.optionFor', { option, input: one.shown }));
+  const out =
+    options.out === undefined ? null : { path: options.out, write: storyWriter(options.out, context.io) };
+  if (logs.length > 0) diagnoseLogs(logs, knownSettingsIn(files), { ...options, out }, context);
+  else if (directories.length > 0) {
+    const ensemble =
+      files.length === 0 ? null : resolveScenario(configurationStory(...files).scenario).run.ensemble;
+    await diagnoseDisks(directories, ensemble, { ...options, out }, context);
+  } else {
+    const remedied =
+      story === undefined
+        ? diagnoseConfiguration(files, options, context)
+        : printDiagnosis(words, storyIn(story), options, context);
+    out?.write(remedied);
+  }
   return EXIT.ok;
 }

@@ -1,6 +1,6 @@
 /**
  * `zablab explain`: prints the shortest causal chain from a fault to the violated property, and what would have shortened an outage. If
- * no property is violated, an outage is explained as `zablab diagnose` does it.
+ * no property is violated, an outage or an expired session is explained as `zablab diagnose` does it.
  */
 import { basename, extname } from 'node:path';
 import { explainFailure, type Explanation, lostSessions, tell } from '../../../scenarios/index.ts';
@@ -17,7 +17,7 @@ import { lostSessionLines } from './lostSessions.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
-import { findRemedy, hasOutage } from '../../output/remedy.ts';
+import { findAdvice, hasProblem, remedyBlocks, remedyDocument } from '../../output/remedy.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { explainCommand } from './declaration.ts';
@@ -47,8 +47,8 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   }
   const broken = brokenRunOf(found);
   if (broken === null) {
-    if (!hasOutage(found.scenario)) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-    printDiagnosis(word, original, options, context);
+    if (!hasProblem(found.scenario)) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
+    printDiagnosis([word], original, options, context);
     return EXIT.ok;
   }
   const { story, resolved, failure, begin, path } = broken;
@@ -67,15 +67,15 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
     '',
     ...explanationLines(explanation, columns, context, paint),
   ];
-  const remedy = findRemedy(word, wordsOf(options), story, null, context, [failure.property]);
-  const command = remedy?.command ?? null;
+  const advice = findAdvice(word, wordsOf(options), story, null, context);
+  const command = advice?.command ?? null;
   const knownBug = knownBugOf(broken);
   const blocks: readonly Block[] = [
     [knownBugLabel(context), knownBugTexts(knownBug, context)],
-    [context.text({ id: 'run.remedy', params: {} }), remedy === null ? [] : [remedy.text]],
+    ...remedyBlocks(advice, context),
     [context.text(explainMessage('next.see')), command === null ? [] : [command]],
   ];
-  const help = remedy === null && knownBug === null ? [] : ['', ...table(blocks, columns, paint)];
+  const help = blocks.every(([, texts]) => texts.length === 0) ? [] : ['', ...table(blocks, columns, paint)];
   stdout.write(`${[...lines, ...help].join('\n')}\n`);
   if (options.json === true) {
     const { property: violated, atUs } = failure;
@@ -90,7 +90,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
         chain,
         loop,
         knownBug,
-        remedy: remedy && { text: remedy.text, command },
+        remedy: remedyDocument(advice),
       },
       context,
     );

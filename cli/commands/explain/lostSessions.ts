@@ -19,10 +19,11 @@ export function lostSessionLines(
   const left = lost.length - shown.length;
   return [
     ...(left === 0 ? [] : [context.text(explainMessage('lost.earlier', { count: left })), '']),
-    ...shown.flatMap(({ session, atUs, why, lines }, index) => [
+    ...shown.flatMap(({ session, atUs, why, lines, wereAllDown }, index) => [
       ...(index === 0 ? [] : ['']),
       paint.bold(context.text(explainMessage('lost.session', { session, at: unbroken(moment(atUs)) }))),
       ...wrap(reasonText(why, context), columns),
+      ...(wereAllDown === true ? wrap(context.text(explainMessage('lost.allDown')), columns) : []),
       ...(lines.length === 0 ? [] : ['']),
       ...lines.flatMap((line) => outputLines(line, columns, context, paint)),
     ]),

@@ -20,6 +20,8 @@ const english = {
         ? ''
         : ` Meanwhile the test moved time ahead by ${duration(p.tickedUs)}, in which no client can send anything.`
     }`,
+  'lost.allDown': () =>
+    'For a part of that time no server was running. A client that keeps trying to connect keeps its session.',
   'lost.unheard': (p: { leader: number; server: number; timeoutMs: number }) =>
     p.leader === p.server
       ? `Its client still sent requests, but server ${p.server} did not read them within the timeout of ${timeout(p.timeoutMs)}.`
@@ -39,6 +41,7 @@ const chinese: Translation<typeof english> = {
     `其客户端在 ${p.since} 之后没有发送任何内容，超过了超时 ${timeoutInChinese(p.timeoutMs)}。${
       p.tickedUs === 0 ? '' : `其间测试把时间向前推进了 ${duration(p.tickedUs)}，客户端在此期间无法发送。`
     }`,
+  'lost.allDown': () => '其间有一段时间没有任何服务器在运行。持续尝试连接的客户端可以保住会话。',
   'lost.unheard': (p) =>
     p.leader === p.server
       ? `其客户端仍在发送请求，但服务器 ${p.server} 没有在超时 ${timeoutInChinese(p.timeoutMs)} 之内读取。`

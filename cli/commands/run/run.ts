@@ -22,7 +22,7 @@ import { openOutput, type OutputFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { prepareRun, type PreparedRun } from '../../files/prepareRun.ts';
-import { findRemedy, networkNoteOf } from '../../output/remedy.ts';
+import { findAdvice, networkNoteOf, remedyDocument } from '../../output/remedy.ts';
 import { RunOutput } from '../../output/runOutput.ts';
 import { TraceFile } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
@@ -149,14 +149,14 @@ async function execute(
     trace?.finish({ digest: result.digest, events: result.events, endedAtMs: result.endedAtUs / 1_000 });
   if (isOver) history?.finish();
   const changes = [...about.settings, ...about.seed];
-  const remedy = isOver ? findRemedy(word, changes, scenario, result, context) : null;
+  const advice = isOver ? findAdvice(word, changes, scenario, result, context) : null;
   const networkNote = isOver ? networkNoteOf(scenario, context) : null;
-  narrator.end(result, !isOver, remedy, networkNote);
+  narrator.end(result, !isOver, advice, networkNote);
   if (options.json === true) {
     const document = {
       version: ownVersion(),
       ...resultDocument(result, language, warnedAt),
-      remedy: remedy === null ? null : { text: remedy.text, command: remedy.command },
+      remedy: remedyDocument(advice),
       ...(networkNote === null ? {} : { networkNote }),
     };
     const report = isOver ? document : { ...document, ok: false, interrupted: true };

@@ -115,9 +115,13 @@ export const english = {
   'run.remedy': () => 'remedy',
   'diagnose.correctFiles': () => 'Correct the address or port in zoo.cfg',
   'diagnose.network': () => 'network',
+  'diagnose.none': () => 'none',
+  'diagnose.price': () => 'price',
+  'diagnose.sessions': () => 'sessions',
+  'diagnose.data': () => 'data',
   'diagnose.cause': () => 'cause',
   'diagnose.lateServer': (p: { server: number; from: string; lasted: string }) =>
-    `server ${p.server} had a leader but did not serve for ${p.lasted}, from ${p.from}`,
+    `server ${p.server} did not serve for ${p.lasted}, from ${p.from}`,
   'run.properties': () => 'properties',
   'run.next': () => 'Try next',
 

@@ -1,21 +1,35 @@
 /**
- * From an outage to its remedy: which setting it depends on, and which value would have helped. Each answer comes from runs of the same
- * story with one change.
+ * From the problems of a run to a remedy: a setting or an action. Each answer comes from runs of the same story with one change, and no
+ * remedy loses what the run kept (`harm.ts`).
  */
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { type Measured, measure, NOTICEABLE_US } from './measure.ts';
-import { type ReleaseRemedy, releaseRemedy } from './releaseRemedy.ts';
-import { type RestartRemedy, restartRemedy } from './restartRemedy.ts';
-import { type ServerRemedy, serverRemedy } from './serverRemedy.ts';
-import { type SettingRemedy, settingRemedy } from './settingRemedy.ts';
+import type { Message } from '../../text/message.ts';
+import { actionRemedy } from './actionRemedy.ts';
+import { lostExpectations } from './harm.ts';
+import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
+import { type FoundRemedy, priceOf } from './price.ts';
+import { type Problem, problemsOf } from './problems.ts';
+import { releaseRemedy } from './releaseRemedy.ts';
+import { restartRemedy } from './restartRemedy.ts';
+import { serverRemedy } from './serverRemedy.ts';
+import { settingRemedy } from './settingRemedy.ts';
+import { LOOP_EVENTS, Trials } from './trials.ts';
 
-export type Remedy = SettingRemedy | RestartRemedy | ServerRemedy | ReleaseRemedy;
+export type Remedy = FoundRemedy & {
+  /** What it solves. */
+  readonly problem: Problem;
+  readonly price: readonly Message[];
+};
 
 export interface Diagnosis {
   readonly before: Measured;
-  /** Null if the run is fine, or if none of the changes tried helps. */
+  /** The worst first. */
+  readonly problems: readonly Problem[];
+  /** Of the worst problem that has one. Null if the run is fine, or if none of the changes tried helps without harm. */
   readonly remedy: Remedy | null;
-  /** Whether clients had to wait noticeably longer than for an election. */
+  /** Where there is none: a change that would be one, if the story did not expect what it prevents. */
+  readonly declined: (Remedy & { readonly against: Measured['expectations'] }) | null;
+  /** Whether clients waited noticeably longer than for an election, or lost a session or data, or a property is violated. */
   readonly hasProblem: boolean;
   /** Whether all changes were tried; if not, the run is too long for that. */
   readonly isComplete: boolean;
@@ -23,41 +37,71 @@ export interface Diagnosis {
 
 /** Enough for some forty runs of a small story; they take a second or two. */
 const EVENTS_MAX = 1_000_000;
-/** Settings have many values to try; other releases get a part of their own. */
-const PART_FOR_RELEASES = 5;
 
 export interface DiagnoseOptions {
-  /** Takes the first setting that helps; by default the one that helps most. */
+  /** Takes the first setting that helps, and tries no other release; by default the one that helps most. */
   readonly isQuick?: boolean;
+  /** Whether a problem needs a remedy; by default each does. */
+  readonly matters?: (problem: Problem, run: Measured) => boolean;
 }
 
 /** @returns Null if the run alone has too many events. */
 export function diagnose(
   story: Scenario,
   eventsMax: number = EVENTS_MAX,
-  { isQuick = false }: DiagnoseOptions = {},
+  options: DiagnoseOptions = {},
 ): Diagnosis | null {
   const budget = { events: eventsMax };
   const before = measure(story, budget);
   if (before === null) return null;
-  const { avoidableUs, withoutQuorumUs } = before;
-  const bySettings = () =>
-    avoidableUs < NOTICEABLE_US ? null : settingRemedy(story, before, budget, isQuick);
+  const problems = problemsOf(before).filter((problem) => options.matters?.(problem, before) ?? true);
+  const found = remedyOf(story, before, problems, budget, options);
+  return { before, problems, ...found, hasProblem: problems.length > 0, isComplete: budget.events > 0 };
+}
+
+function remedyOf(
+  story: Scenario,
+  before: Measured,
+  problems: readonly Problem[],
+  budget: Budget,
+  options: DiagnoseOptions,
+): Pick<Diagnosis, 'remedy' | 'declined'> {
+  for (const problem of problems) {
+    const trials = new Trials(story, before, problem, budget);
+    const remedy = search(trials, options);
+    if (remedy !== null) return { remedy, declined: null };
+    const other = trials.wasStoppedByExpectation
+      ? search(new Trials(story, before, problem, budget, 'ignored'), options)
+      : null;
+    if (other !== null)
+      return { remedy: null, declined: { ...other, against: lostExpectations(before, other.after) } };
+  }
+  return { remedy: null, declined: null };
+}
+
+function search(trials: Trials, { isQuick = false }: DiagnoseOptions): Remedy | null {
+  const { problem, before } = trials;
+  const bySetting = () => settingRemedy(trials, isQuick ? 'first' : 'best');
+  const byAction = () => actionRemedy(trials);
+  const byRelease = () => (isQuick ? null : releaseRemedy(trials));
   const byServers = () =>
-    withoutQuorumUs < NOTICEABLE_US
-      ? null
-      : (restartRemedy(story, before, budget) ?? serverRemedy(story, before, budget));
-  const byRelease = () =>
-    avoidableUs < NOTICEABLE_US || isQuick
-      ? null
-      : releaseRemedy(story, before, { events: eventsMax / PART_FOR_RELEASES });
-  const remedy =
-    (avoidableUs >= withoutQuorumUs ? (bySettings() ?? byServers()) : (byServers() ?? bySettings())) ??
-    byRelease();
-  return {
-    before,
-    remedy,
-    hasProblem: Math.max(avoidableUs, withoutQuorumUs) >= NOTICEABLE_US,
-    isComplete: budget.events > 0,
-  };
+    problem === 'outage' && before.withoutQuorumUs >= NOTICEABLE_US
+      ? (restartRemedy(trials) ?? serverRemedy(trials))
+      : null;
+  const lacksQuorum = 2 * before.withoutQuorumUs > before.outageUs;
+  // A restart ends a loop after a few events; each setting would run all of it.
+  const ways =
+    before.events > LOOP_EVENTS || problem === 'discarded'
+      ? [byAction, bySetting, byServers, byRelease]
+      : lacksQuorum
+        ? [byServers, bySetting, byRelease, byAction]
+        : [bySetting, byServers, byRelease, byAction];
+  // No setting makes a server look a name up again.
+  const isMoved = trials.story.steps.some((step) => 'newAddress' in step);
+  for (const way of isMoved ? [byRelease, ...ways.filter((other) => other !== byRelease)] : ways) {
+    const found = way();
+    if (found !== null) return { ...found, problem, price: priceOf(trials, found) };
+    if (trials.wasStoppedByExpectation && before.events > LOOP_EVENTS) break;
+  }
+  return null;
 }

@@ -4,24 +4,14 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { stallsByFormat } from '../../story/migrate.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Message } from '../../text/message.ts';
-import { type Measured, measure } from './measure.ts';
+import { measure, shownOutageUs, waitedUs } from './measure.ts';
+import { CUTS } from './settingTrials.ts';
 
 /** Faults during which packets are lost. */
-const LOSING: readonly FaultKind[] = [
-  'cut',
-  'partition',
-  'bridge',
-  'ring',
-  'majoritiesRing',
-  'flap',
-  'powerOff',
-];
+const LOSING: readonly FaultKind[] = [...CUTS, 'powerOff'];
 
 /** Elections differ by less. */
 const DIFFERENCE_US = 1_000_000;
-
-const lateUs = ({ lateServers }: Measured): number =>
-  lateServers.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
 
 /**
  * @param eventsMax - Longer runs are not run again.
@@ -39,11 +29,15 @@ export function droppedPacketsNote(story: Scenario, eventsMax: number): Message 
   if (stalled === null || dropped === null) return null;
   const id = 'remedy.droppedPackets';
   if (Math.abs(dropped.outageUs - stalled.outageUs) >= DIFFERENCE_US)
-    return { id, params: { beforeUs: stalled.outageUs, afterUs: dropped.outageUs, late: [] } };
-  if (Math.abs(lateUs(dropped) - lateUs(stalled)) < DIFFERENCE_US) return null;
+    return { id, params: { beforeUs: shownOutageUs(stalled), afterUs: shownOutageUs(dropped), late: [] } };
+  if (Math.abs(waitedUs(dropped.lateServers) - waitedUs(stalled.lateServers)) < DIFFERENCE_US) return null;
   const late = [...new Set([...stalled.lateServers, ...dropped.lateServers].map(({ server }) => server))];
   return {
     id,
-    params: { beforeUs: lateUs(stalled), afterUs: lateUs(dropped), late: late.sort((a, b) => a - b) },
+    params: {
+      beforeUs: waitedUs(stalled.lateServers),
+      afterUs: waitedUs(dropped.lateServers),
+      late: late.sort((a, b) => a - b),
+    },
   };
 }

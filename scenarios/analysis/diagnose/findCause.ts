@@ -1,134 +1,197 @@
-/** The line of a narration that says why an outage, or the wait of a server, continued. */
+/** The cause of a problem: the faults and mistakes behind it, as lines of the narration. A retry is never a cause. */
+import { Trace } from '../../../sim/index.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
-import { isDiskRepair, type Line } from '../../run/narration/line.ts';
-import { narrateAll } from '../../run/narration/narrate.ts';
+import type { Line } from '../../run/narration/line.ts';
+import { beginNarration, narrate } from '../../run/narration/narrate.ts';
+import { partyOf } from '../../run/narration/processes.ts';
 import { beginRun } from '../../run/run.ts';
-import { Trace } from '../../../sim/index.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { Party } from '../../text/narration/words.ts';
+import { concerns, type FaultSpan, faultSpans, isOfProcess } from './faultsInEffect.ts';
 import type { Measured } from './measure.ts';
+import { expiredIn, type Problem, problemsOf } from './problems.ts';
 
-/** The first kind that occurs is the reason; each group is about one server or about all. */
-const OF_OUTAGE: readonly Line['id'][] = [
-  'line.bootRefused',
-  'line.steppedDown',
-  'line.leaderLost',
-  'line.asksAgain',
-];
-const OF_SERVER: readonly Line['id'][] = [
-  'line.bootRefused',
-  'line.backOff',
-  'line.asksAgain',
-  'line.leaderLost',
-];
-
-/** Faults that no server notices: the protocol's own lines only say that a server waits. */
-const UNNOTICED: readonly Line['id'][] = ['line.forgotten', 'line.moved'];
-
-/** They keep a single server out, and the others need not notice. */
-const CUT: readonly Line['id'][] = ['line.cut', 'line.partitioned'];
-
-/** They take a server out of the quorum. */
-const LOSSES: readonly Line['id'][] = [
-  ...CUT,
-  'line.killed',
-  'line.poweredOff',
-  'line.exited',
-  'line.paused',
-  'line.bridged',
-  'line.ring',
-];
-
-/** An election begins with the loss of the leader: that is not why it takes long. */
-const BEGINNING_US = 1_000_000;
-
-/** An ordinary election and synchronisation take less. */
-const LONG_US = 5_000_000;
-
-interface Window {
+/** The time of a problem. */
+export interface Window {
+  /** The one server that waited; null: all. */
   readonly server: number | null;
+  /** Faults that were over by then have nothing to do with it. */
+  readonly sinceUs: number;
   readonly fromUs: number;
   readonly untilUs: number;
-  /** Too few servers were running and connected. */
-  readonly lacksQuorum?: boolean;
 }
 
-/** @returns The last of `findCauses`; null if that list is empty. */
-export const findCause = (story: Scenario, measured: Measured): Line | null =>
-  findCauses(story, measured).at(-1) ?? null;
+/** Of processes, and of all other faults: more would not fit on one screen. */
+const FAULTS_MAX = 2;
+/** An election begins with the loss of the leader: that is not why it takes long. */
+const BEGINNING_US = 1_000_000;
+/** Loops repeat their first turn. */
+const EVENTS_OF_WAIT_MAX = 30_000;
 
-/** @returns The disk faults during the longest wait of a run, and then the event that prolonged it. */
-export function findCauses(story: Scenario, measured: Measured): readonly Line[] {
-  const longest = longestWait(measured);
-  if (longest === undefined) return [];
-  const scenario = resolveScenario(story);
-  const run = beginRun(scenario);
+const longestOf = (windows: readonly Window[]): Window | null =>
+  windows.toSorted((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))[0] ?? null;
+
+/** @returns The longest outage; for `late`, the longest wait of one server. */
+export const longestWait = ({ outages, lateServers, endedAtUs }: Measured, problem: Problem): Window | null =>
+  longestOf(
+    problem === 'late'
+      ? lateServers
+      : outages.map(({ fromUs, untilUs }) => ({
+          server: null,
+          sinceUs: fromUs,
+          fromUs,
+          untilUs: untilUs ?? endedAtUs,
+        })),
+  );
+
+function windowOf(run: Measured, problem: Problem): Window | null {
+  if (problem === 'outage' || problem === 'late') return longestWait(run, problem);
+  const [expired] = expiredIn(run);
+  if (problem === 'sessions' && expired !== undefined) {
+    const untilUs = expired.expiredUs ?? 0;
+    // The timeout, and the tick to which it is rounded.
+    const fromUs = untilUs - 1_500 * expired.grantedMs;
+    return { server: null, sinceUs: fromUs, fromUs, untilUs };
+  }
+  const [violation] = problem === 'discarded' ? [] : run.violations;
+  return violation === undefined
+    ? null
+    : { server: null, sinceUs: 0, fromUs: 0, untilUs: violation.atUs + 1 };
+}
+
+/**
+ * @param problem - By default the worst of the run.
+ * @returns The faults in their order, then a mistake that they do not explain, or the event that says why the wait was long.
+ */
+export function findCauses(
+  story: Scenario,
+  measured: Measured,
+  problem: Problem = problemsOf(measured)[0] ?? 'outage',
+): readonly Line[] {
+  const window = windowOf(measured, problem);
+  if (window === null) return [];
+  const resolved = resolveScenario(story);
+  const lines = narrationOf(resolved, window);
+  const clients =
+    problem === 'sessions' ? expiredIn(measured).map(({ client }) => partyOf(resolved, client)) : [];
+  const isWait = problem === 'outage' || problem === 'late';
+  const mistake = isWait ? mistakeIn(lines, window) : undefined;
+  const faults = faultsOf(faultSpans(lines), window, clients, measured).filter(
+    ({ id, node }) => id !== 'line.exited' || node !== mistake?.node,
+  );
+  const shown = [
+    ...faults.filter(isOfProcess).slice(-FAULTS_MAX),
+    ...faults.filter((line) => !isOfProcess(line)).slice(-FAULTS_MAX),
+  ].toSorted((a, b) => a.row - b.row);
+  const last = mistake ?? (isWait ? delayIn(lines, window) : undefined);
+  return last === undefined ? shown : [...shown, last];
+}
+
+/** @returns The one of `findCauses` that says most: a mistake, or else a fault that lasts, or else the last fault. */
+export const findCause = (story: Scenario, measured: Measured): Line | null =>
+  mainCause(findCauses(story, measured));
+
+export function mainCause(causes: readonly Line[]): Line | null {
+  const faults = faultSpans(causes).map(({ line }) => line);
+  return (
+    causes.find(isMistake) ??
+    faults.findLast((line) => !isOfProcess(line)) ??
+    faults.at(-1) ??
+    causes.at(-1) ??
+    null
+  );
+}
+
+function narrationOf(resolved: ResolvedScenario, { fromUs, untilUs }: Window): readonly Line[] {
+  const run = beginRun(resolved, { isUnchecked: true });
   const trace = new Trace();
   run.world.trace = trace;
-  run.advance(longest.untilUs);
-  const narration = [...narrateAll(scenario, trace.rows())].filter(({ atUs }) => atUs < longest.untilUs);
-  const cause = causeIn(narration, longest);
-  return [...diskFaultsIn(narration, longest), ...(cause === null ? [] : [cause])];
+  run.advance(Math.max(0, fromUs));
+  const eventsMax = fromUs === 0 ? Number.POSITIVE_INFINITY : run.world.eventCount + EVENTS_OF_WAIT_MAX;
+  while (run.world.eventCount < eventsMax && run.step(untilUs));
+  const narration = beginNarration(resolved);
+  const lines: Line[] = [];
+  for (const row of trace.rows()) {
+    const line = narrate(narration, row);
+    if (
+      line !== null &&
+      line.atUs < untilUs &&
+      (line.weight === 'key' || line.id === 'line.recovered' || isMistake(line))
+    )
+      lines.push(line);
+  }
+  return lines;
 }
 
-function longestWait({ outages, lateServers, endedAtUs }: Measured): Window | undefined {
-  const windows: readonly Window[] = [
-    ...lateServers,
-    ...outages.flatMap(({ fromUs, untilUs, withoutQuorumUs }) => [
-      { server: null, fromUs: fromUs + withoutQuorumUs, untilUs: untilUs ?? endedAtUs },
-      { server: null, fromUs, untilUs: fromUs + withoutQuorumUs, lacksQuorum: true },
-    ]),
-  ];
-  const lastedUs = ({ fromUs, untilUs }: Window): number => untilUs - fromUs;
-  const sorted = windows.toSorted((a, b) => lastedUs(b) - lastedUs(a));
-  // A long wait although a quorum was there is the one that needs an explanation.
-  return sorted.find((wait) => wait.lacksQuorum !== true && lastedUs(wait) > LONG_US) ?? sorted[0];
-}
-
-function causeIn(narration: readonly Line[], longest: Window): Line | null {
-  const lines = narration.filter(({ atUs, node }) =>
-    longest.server === null ? atUs > longest.fromUs : node === longest.server,
+/** Of a single server's wait: its own faults, those of its links, and the end of a leader. Of clients, only those whose sessions expired. */
+function faultsOf(
+  spans: readonly FaultSpan[],
+  window: Window,
+  clients: readonly Party[],
+  { elections }: Measured,
+): readonly Line[] {
+  const { server, sinceUs } = window;
+  const isOfClient = ({ parties }: FaultSpan): boolean =>
+    parties?.some((party) => typeof party === 'object') ?? false;
+  const hitsLeader = (span: FaultSpan): boolean =>
+    concerns(span, elections.findLast(({ atUs }) => atUs <= span.line.atUs)?.leader ?? -1) &&
+    span.line.atUs >= sinceUs - BEGINNING_US;
+  const during = spans.filter(
+    (span) =>
+      span.untilUs >= sinceUs && (!isOfClient(span) || clients.some((client) => concerns(span, client))),
   );
-  const lastOf = (kinds: readonly Line['id'][], among: readonly Line[]): Line | null => {
-    for (const kind of kinds) {
-      const line = among.findLast(({ id }) => id === kind);
-      if (line !== undefined) return line;
-    }
-    return null;
-  };
-  if (longest.lacksQuorum === true) return lastOf(['line.bootRefused'], lines) ?? lossIn(narration, longest);
-  const kinds = longest.server === null ? OF_OUTAGE : OF_SERVER;
-  const later = lines.filter(
-    ({ id, atUs }) => id !== 'line.leaderLost' || atUs > longest.fromUs + BEGINNING_US,
+  const ofClients = during.filter(isOfClient);
+  if (ofClients.length > 0) return ofClients.map(({ line }) => line);
+  const own = server === null ? during : during.filter((span) => concerns(span, server) || hitsLeader(span));
+  return own.map(({ line }) => line);
+}
+
+const MISTAKEN: readonly string[] = [
+  'epochTooLow',
+  'wrongAddress',
+  'nothingToCut',
+  'badState',
+  'zxidRolledOver',
+];
+
+const isMistake = (line: Line): boolean =>
+  line.id === 'line.bootRefused' ||
+  ((line.id === 'line.leaderLost' || line.id === 'line.steppedDown') &&
+    MISTAKEN.includes(line.params.reason));
+
+/** A server that has refused to start stays down; other mistakes count only during the wait. */
+function mistakeIn(lines: readonly Line[], { server, sinceUs }: Window): Line | undefined {
+  const own = lines.filter(({ node }) => server === null || node === server);
+  const isStillDown = ({ node, row }: Line): boolean =>
+    !own.some(
+      (line) => line.id === 'line.recovered' && line.node === node && line.row > row && line.atUs < sinceUs,
+    );
+  const refusal = own.findLast((line) => line.id === 'line.bootRefused' && isStillDown(line));
+  const during = own.filter((line) => line.atUs >= sinceUs && isMistake(line));
+  // A learner that meets a bad state once joins at its next try.
+  const isOnce =
+    during.length === 1 && during[0]?.id === 'line.leaderLost' && during[0].params.reason === 'badState';
+  return refusal ?? (isOnce ? undefined : during[0]);
+}
+
+/** @returns The longest wait for TCP, or else the first limit that ran out. */
+function delayIn(lines: readonly Line[], { server, sinceUs, fromUs, untilUs }: Window): Line | undefined {
+  const waits = lines.flatMap((line) => {
+    if (line.id !== 'line.awaitsRetransmission') return [];
+    const endUs = line.atUs + line.params.waitUs;
+    const isOwn = server === null || concerns({ parties: [line.params.from, line.params.to] }, server);
+    return isOwn && endUs > fromUs + BEGINNING_US && endUs <= untilUs ? [{ line, endUs }] : [];
+  });
+  const limits = lines.filter(
+    ({ id, node, atUs }) =>
+      (id === 'line.steppedDown' || id === 'line.leaderLost') &&
+      atUs > Math.max(sinceUs, fromUs) + BEGINNING_US &&
+      (server === null || node === server),
   );
   return (
-    lastOf(['line.bootRefused'], lines) ??
-    unnoticedIn(narration, longest) ??
-    lastOf(kinds, later) ??
-    lastOf(kinds, lines)
+    waits.toSorted((a, b) => b.endUs - a.endUs)[0]?.line ??
+    limits.find(({ id }) => id === 'line.steppedDown') ??
+    limits[0]
   );
-}
-
-/** @returns The first such fault of a wait, or the last one before it that still holds. */
-function unnoticedIn(narration: readonly Line[], { server, fromUs }: Window): Line | null {
-  const healedUs = narration.findLast(({ id }) => id === 'line.healed')?.atUs ?? 0;
-  const kinds = server === null ? UNNOTICED : [...UNNOTICED, ...CUT];
-  const faults = narration.filter(
-    ({ id, atUs }) => kinds.includes(id) && (UNNOTICED.includes(id) || atUs >= healedUs),
-  );
-  return faults.find(({ atUs }) => atUs >= fromUs) ?? faults.at(-1) ?? null;
-}
-
-/** @returns The last fault up to the beginning of a time without a quorum. */
-const lossIn = (narration: readonly Line[], { fromUs }: Window): Line | null =>
-  narration.findLast(({ id, atUs }) => LOSSES.includes(id) && atUs <= fromUs + BEGINNING_US) ?? null;
-
-/** @returns For each disk, the last fault that was not repaired before the wait. */
-function diskFaultsIn(narration: readonly Line[], { server, fromUs }: Window): readonly Line[] {
-  const faults = new Map<number, Line>();
-  for (const line of narration) {
-    if (line.id !== 'line.disk' || (server !== null && line.node !== server)) continue;
-    if (!isDiskRepair(line.params.fault)) faults.set(line.node, line);
-    else if (line.atUs <= fromUs) faults.delete(line.node);
-  }
-  return [...faults.values()];
 }

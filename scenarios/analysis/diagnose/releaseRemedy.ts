@@ -1,35 +1,46 @@
-/** An old release may be the reason for an outage: finds the first later one in which the same story goes better. */
+/** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import type { Scenario } from '../../story/authored/scenario.ts';
-import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
+import { knownBugBehind } from '../../run/knownBug.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { type Change, changed, type Tried, type Trials } from './trials.ts';
 
-export interface ReleaseRemedy {
+interface ReleaseChange extends Change {
   readonly kind: 'release';
   readonly release: Release;
   readonly better: Release;
-  readonly after: Measured;
-  readonly story: Scenario;
 }
 
-export function releaseRemedy(story: Scenario, before: Measured, budget: Budget): ReleaseRemedy | null {
+export type ReleaseRemedy = Tried<ReleaseChange>;
+
+export function releaseRemedy(trials: Trials): ReleaseRemedy | null {
+  const { story, problem, before } = trials;
   const release = releaseMeant(story.ensemble.release);
   // A story about an upgrade has releases of its own.
-  if (story.steps.some((step) => 'release' in step && step.release !== undefined)) return null;
-  const tryRelease = (better: Release): ReleaseRemedy | null => {
-    const changed = { ...story, ensemble: { ...story.ensemble, release: better } };
-    const after = measure(changed, budget);
-    return after === null || !helps(before, after)
-      ? null
-      : { kind: 'release', release, better, after, story: changed };
+  if (
+    release === DEFAULT_RELEASE ||
+    story.steps.some((step) => 'release' in step && step.release !== undefined)
+  )
+    return null;
+  const changeTo = (better: Release): ReleaseChange | null => {
+    const change = changed(story, ['--set', `release=${better}`]);
+    return change && { ...change, kind: 'release', release, better };
   };
-  const later = releases.slice(releases.indexOf(release) + 1).filter(isUnlikeTheOneBefore);
-  const newest = later.length === 0 ? null : tryRelease(DEFAULT_RELEASE);
-  if (newest === null) return null;
-  for (const better of later) {
-    const found = tryRelease(better);
-    if (found !== null) return found;
+  const [violation] = problem === 'violation' || problem === 'safety' ? before.violations : [];
+  if (violation !== undefined) {
+    // A release before the fix may hide the bug by chance.
+    const fixedIn = knownBugBehind(resolveScenario(story), violation.property)?.fixedIn ?? null;
+    return fixedIn === null ? null : trials.first([fixedIn, DEFAULT_RELEASE].map(changeTo));
   }
-  return newest;
+  const newest = trials.first([changeTo(DEFAULT_RELEASE)]);
+  if (newest === null) return null;
+  return (
+    trials.first(
+      releases
+        .slice(releases.indexOf(release) + 1)
+        .filter(isUnlikeTheOneBefore)
+        .map(changeTo),
+    ) ?? newest
+  );
 }
 
 /** Many releases behave the same. */
@@ -37,7 +48,3 @@ const isUnlikeTheOneBefore = (release: Release): boolean => {
   const before = releases[releases.indexOf(release) - 1];
   return before === undefined || fixesAfter(before).join() !== fixesAfter(release).join();
 };
-
-const helps = (before: Measured, after: Measured): boolean =>
-  before.outageUs + before.avoidableUs - after.outageUs - after.avoidableUs >= NOTICEABLE_US &&
-  after.avoidableUs <= before.avoidableUs / 2;

@@ -3,16 +3,16 @@ import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario, Time } from '../../story/authored/scenario.ts';
 import { readTimeFrom } from '../../story/syntax/time.ts';
 import { duration } from '../../text/format.ts';
-import { type Budget, type Measured, measure } from './measure.ts';
+import type { Change, Tried, Trials } from './trials.ts';
 
-export interface RestartRemedy {
+interface RestartChange extends Change {
   readonly kind: 'restarts';
   /** The shortest time between two restarts of the story, and the one that is long enough. */
   readonly everyUs: number;
   readonly betterUs: number;
-  readonly after: Measured;
-  readonly story: Scenario;
 }
+
+export type RestartRemedy = Tried<RestartChange>;
 
 /** Steps that stop and start one server. */
 interface Restart {
@@ -26,16 +26,23 @@ const FACTORS: readonly number[] = [2, 4, 8, 16, 32, 64];
 const REFINEMENTS = 5;
 const MARGIN = 1.1;
 
-export function restartRemedy(story: Scenario, before: Measured, budget: Budget): RestartRemedy | null {
+export function restartRemedy(trials: Trials): RestartRemedy | null {
+  const { story, before } = trials;
   const restarts = restartsOf(story);
   const gaps = restarts.slice(1).map(({ atUs }, index) => atUs - (restarts[index]?.atUs ?? 0));
   if (gaps.length === 0) return null;
   const everyUs = Math.min(...gaps);
   const tryGap = (betterUs: number): RestartRemedy | null => {
-    const changed = spread(story, restarts, betterUs);
-    const after = measure(changed, budget);
-    if (after === null || after.outageUs > before.outageUs / 2) return null;
-    return { kind: 'restarts', everyUs, betterUs, after, story: changed };
+    const tried = trials.run({
+      kind: 'restarts' as const,
+      everyUs,
+      betterUs,
+      story: spread(story, restarts, betterUs),
+      option: null,
+    });
+    return tried !== null && tried.after.outageUs <= before.outageUs / 2 && trials.helps(tried)
+      ? tried
+      : null;
   };
   let tooShort = 0;
   let best = null as RestartRemedy | null;
@@ -55,7 +62,8 @@ export function restartRemedy(story: Scenario, before: Measured, budget: Budget)
     else tooShort = middle;
   }
   // The next restart must not depend on the very last moment.
-  return best === null ? null : (tryGap(wholeSeconds(best.betterUs * MARGIN)) ?? best);
+  const found = best === null ? null : (tryGap(wholeSeconds(best.betterUs * MARGIN)) ?? best);
+  return found !== null && trials.isSound(found) ? found : null;
 }
 
 const wholeSeconds = (us: number): number => Math.ceil(us / SECOND_US) * SECOND_US;

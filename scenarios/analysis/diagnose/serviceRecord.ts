@@ -1,83 +1,75 @@
 /**
- * How long the ensemble kept its clients waiting: outages in which a quorum was there, and servers that ran beside a leader and did
- * not serve. Both may be the fault of a setting.
+ * When servers could not take a client's write although others could. A server that cannot reach its leader does not serve, whether or not it
+ * has noticed, so no setting can shorten this time by noticing later.
  */
 import type { ZabProcess } from '../../../model/index.ts';
 import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
-import type { Outage } from '../../run/outages/outages.ts';
+import { mayChangeService, SERVICE_WATCHES, servingServers } from '../../run/outages/outages.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 
-/** A server that had a leader to join and did not serve. */
+/** A server that ran, or had ended itself, and did not serve while others did. */
 export interface LateServer {
   readonly server: ProcessId;
   readonly fromUs: number;
   readonly untilUs: number;
+  /** Since when it had not served: earlier than `fromUs` if an outage of all servers came first. */
+  readonly sinceUs: number;
 }
 
+interface Wait {
+  readonly server: ProcessId;
+  readonly sinceUs: number;
+  /** Null during an outage. */
+  readonly fromUs: number | null;
+}
+
+/** Fields are assigned; what they hold is replaced. */
 interface Watch {
-  /** The established leader, and since when. */
-  leader: ProcessId | null;
-  leaderSinceUs: number;
-  /** Servers that look for a leader or join it, and since when. */
-  waiting: ReadonlyMap<ProcessId, number>;
+  /** Servers that should serve: they have started up or refused to, and no fault has stopped them. */
+  due: readonly ProcessId[];
+  waits: readonly Wait[];
   late: readonly LateServer[];
-  /** The last server that refused to start: its process ends, and it still is not there for its leader. */
-  refused: ProcessId | null;
 }
 
 const NAME = 'late servers';
-const ENDS: readonly string[] = ['kill', 'exit', 'powerOff', 'pause', 'steppedDown'];
 
-const begin = (): Watch => ({ leader: null, leaderSinceUs: 0, waiting: new Map(), late: [], refused: null });
+const begin = (): Watch => ({ due: [], waits: [], late: [] });
 
 export const lateServersProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: NAME,
   mood: 'sometimes',
-  watches: [...ENDS, 'bootRefused', 'roundStart', 'leaderActive', 'learnerActive'],
+  watches: [...SERVICE_WATCHES, 'bootRefused', 'learnerActive'],
   init: begin,
   copy: (watch) => ({ ...watch }),
-  observe(watch, seen) {
-    note(watch, seen);
+  observe(watch, seen, states) {
+    if (!mayChangeService(seen)) return null;
+    noteLife(watch, seen);
+    const serving = servingServers(states);
+    const waiting = watch.due.filter((id) => !serving.includes(id) && !states.isPaused(id));
+    const isServed = serving.length > 0;
+    const ended = watch.waits.filter(({ server }) => !isServed || !waiting.includes(server));
+    if (ended.length > 0) watch.late = [...watch.late, ...lateUntil(ended, seen.atUs)];
+    watch.waits = waiting.map((server) => {
+      const { sinceUs = seen.atUs, fromUs = null } = watch.waits.find((wait) => wait.server === server) ?? {};
+      return { server, sinceUs, fromUs: isServed ? (fromUs ?? seen.atUs) : null };
+    });
     return null;
   },
 });
 
-function note(watch: Watch, { kind, process, atUs }: SeenObservation): void {
-  if (kind === 'exit' && process === watch.refused) return;
-  const isWaiting = kind === 'roundStart' || kind === 'bootRefused';
-  if (isWaiting) watch.refused = kind === 'bootRefused' ? process : null;
-  if (isWaiting && !watch.waiting.has(process)) watch.waiting = new Map([...watch.waiting, [process, atUs]]);
-  if (kind === 'leaderActive') {
-    watch.leader = process;
-    watch.leaderSinceUs = atUs;
-  }
-  if (process === watch.leader && ENDS.includes(kind)) {
-    watch.late = [...watch.late, ...stillLate(watch, atUs)];
-    watch.leader = null;
-  }
-  if (isWaiting || !watch.waiting.has(process)) return;
-  if (kind === 'learnerActive')
-    watch.late = [...watch.late, ...stillLate(watch, atUs).filter(({ server }) => server === process)];
-  watch.waiting = new Map([...watch.waiting].filter(([server]) => server !== process));
+function noteLife(watch: Watch, { kind, process }: SeenObservation): void {
+  const others = (ids: readonly ProcessId[]): readonly ProcessId[] => ids.filter((id) => id !== process);
+  if (kind === 'bootRefused' || kind === 'roundStart') watch.due = [...others(watch.due), process];
+  if (kind === 'kill' || kind === 'powerOff') watch.due = others(watch.due);
 }
 
-const stillLate = ({ leader, leaderSinceUs, waiting }: Watch, untilUs: number): readonly LateServer[] =>
-  leader === null
-    ? []
-    : [...waiting].map(([server, sinceUs]) => ({
-        server,
-        fromUs: Math.max(sinceUs, leaderSinceUs),
-        untilUs,
-      }));
-
-/** @returns The servers that were late by more than `minUs`, of a run begun with `lateServersProperty`. */
-export function lateServersOf(run: ZabRun, minUs: number): readonly LateServer[] {
-  const watch = (run.ghostOf(NAME) as Readonly<Watch> | undefined) ?? begin();
-  return [...watch.late, ...stillLate(watch, run.world.nowUs)].filter(
-    ({ fromUs, untilUs }) => untilUs - fromUs > minUs,
+const lateUntil = (waits: readonly Wait[], untilUs: number): readonly LateServer[] =>
+  waits.flatMap(({ server, sinceUs, fromUs }) =>
+    fromUs === null || fromUs === untilUs ? [] : [{ server, fromUs, untilUs, sinceUs }],
   );
-}
 
-/** @returns How long an outage lasted although a quorum of servers ran and was connected. */
-export const electingUs = ({ fromUs, untilUs, withoutQuorumUs }: Outage, endedAtUs: number): number =>
-  (untilUs ?? endedAtUs) - fromUs - withoutQuorumUs;
+/** @returns All waits, however short, of a run begun with `lateServersProperty`. */
+export function waitsOf(run: ZabRun): readonly LateServer[] {
+  const watch = (run.ghostOf(NAME) as Readonly<Watch> | undefined) ?? begin();
+  return [...watch.late, ...lateUntil(watch.waits, run.world.nowUs)];
+}

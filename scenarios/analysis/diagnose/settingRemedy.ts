@@ -1,79 +1,55 @@
-/** Finds the setting that an outage depends on, by running the story with other values. */
-import type { Scenario } from '../../story/authored/scenario.ts';
+/** Finds the setting that a problem depends on, by running the story with other values. */
 import { resolveScenario } from '../../story/resolve/resolve.ts';
-import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import { applySettings } from '../../story/settings.ts';
-import { duration } from '../../text/format.ts';
-import { type Budget, type Measured, measure, NOTICEABLE_US } from './measure.ts';
-import {
-  COUNTS_TICKS,
-  settingTrials,
-  type SettingValue,
-  type Trial as TriedValues,
-  type TriedSetting,
-} from './settingTrials.ts';
+import { type Measured, NOTICEABLE_US } from './measure.ts';
+import { waitOf } from './problems.ts';
+import { settingTrials, type SettingValue, type Trial, type TriedSetting } from './settingTrials.ts';
+import { type Change, changed, type Tried, type Trials } from './trials.ts';
 
-export interface SettingRemedy {
+interface SettingChange extends Change {
   readonly kind: 'setting';
   readonly key: TriedSetting;
   readonly value: SettingValue;
   readonly better: SettingValue;
-  readonly after: Measured;
-  readonly story: Scenario;
 }
 
-interface Trial extends SettingRemedy {
-  /** Its place in the list of settings. */
-  readonly order: number;
-}
+export type SettingRemedy = Tried<SettingChange>;
 
-/** A remedy saves at least this part of the avoidable time. */
-const WORTHWHILE = 0.4;
 /** Of two remedies the second is better only if it saves this much more. */
 const CLEARLY = 1.25;
-/** Of two elections one can take this much longer. */
-const BY_CHANCE_US = 250_000;
 /** The value found is refined by this many further runs. */
 const REFINEMENTS = 4;
 
-/** @param isQuick - Takes the first setting that helps; by default the one that helps most. */
-export function settingRemedy(
-  story: Scenario,
-  before: Measured,
-  budget: Budget,
-  isQuick: boolean,
-): SettingRemedy | null {
-  const { ensemble } = resolveScenario(story).run;
-  const trials: Trial[] = [];
-  for (const [order, row] of settingTrials(ensemble).entries()) {
+/** @param choice - The `first` setting that helps, or the `best`. */
+export function settingRemedy(trials: Trials, choice: 'first' | 'best'): SettingRemedy | null {
+  const { story, problem, before } = trials;
+  const waitUs = ({ after }: SettingRemedy): number => waitOf(problem, before, after);
+  let best: SettingRemedy | null = null;
+  for (const row of settingTrials(resolveScenario(story).run, problem, before)) {
     // It changes every limit that counts ticks: only if nothing else helps.
-    if (row.key === 'tickTime' && trials.length > 0) break;
-    const found = tryValues(story, before, row, budget);
-    if (found === null || !lasts(story, found, budget) || !holdsForOtherSeeds(story, found, budget)) continue;
-    trials.push({ ...found, order });
-    if (isQuick || found.after.avoidableUs <= NOTICEABLE_US * (CLEARLY - 1)) break;
+    if (row.key === 'tickTime' && best !== null) break;
+    const found = tryValues(trials, row);
+    if (found === null) continue;
+    const isBetter =
+      best === null || waitUs(best) + NOTICEABLE_US > (waitUs(found) + NOTICEABLE_US) * CLEARLY;
+    if (!isBetter || !trials.isSound(found)) continue;
+    best = found;
+    if (choice === 'first' || waitUs(found) <= NOTICEABLE_US * (CLEARLY - 1)) break;
   }
-  const [best] = trials.toSorted(compare);
-  if (best === undefined) return null;
-  const smallest = refined(story, before, best, budget);
-  return smallest.better === best.better || lasts(story, smallest, budget) ? smallest : best;
+  if (best === null || best.key === 'maxSessionTimeout') return best;
+  const smallest = refined(trials, best);
+  return smallest === best || trials.isSound(smallest) ? smallest : best;
 }
 
 /** @returns The first value of a setting that helps: larger steps would change more than necessary. */
-function tryValues(
-  story: Scenario,
-  before: Measured,
-  { key, value, betters }: TriedValues,
-  budget: Budget,
-): SettingRemedy | null {
+function tryValues(trials: Trials, { key, value, betters }: Trial): SettingRemedy | null {
   let isUnused = false;
   for (const better of betters) {
     // A limit that was never reached is not reached either if it is still higher.
     if (isUnused && better > value) continue;
-    const tried = tryValue(story, { key, value, better }, budget);
+    const tried = tryValue(trials, { key, value, better });
     if (tried === null) continue;
-    if (helps(before, tried.after)) return tried;
-    if (better > value) isUnused = isSameRun(before, tried.after);
+    if (trials.helps(tried)) return tried;
+    if (better > value) isUnused = isSameRun(trials.before, tried.after);
   }
   return null;
 }
@@ -81,64 +57,12 @@ function tryValues(
 const isSameRun = (a: Measured, b: Measured): boolean =>
   a.events === b.events && a.avoidableUs === b.avoidableUs && a.outageUs === b.outageUs;
 
-/**
- * A link is cut without end, and the story ends soon after the leader has dropped the follower at its other end. With a higher limit the story ends
- * before that, which helps no client. So a higher limit must help in a longer story, too.
- */
-function lasts(story: Scenario, { key, value, better }: SettingRemedy, budget: Budget): boolean {
-  const { untilUs, ensemble } = resolveScenario(story).run;
-  const { tickTime, initLimit, syncLimit } = ensemble;
-  const factor =
-    key === 'tickTime' ? Math.max(initLimit, syncLimit) : COUNTS_TICKS.includes(key) ? tickTime : 0;
-  if (factor === 0 || Number(better) < Number(value)) return true;
-  const longer = { ...story, until: duration(untilUs + 3 * Number(better) * factor * 1_000) };
-  const before = measure(longer, budget);
-  const after = before === null ? null : tryValue(longer, { key, value, better }, budget);
-  return before !== null && after !== null && helps(before, after.after);
-}
-
-const helps = (before: Measured, after: Measured): boolean =>
-  after.avoidableUs <= before.avoidableUs * (1 - WORTHWHILE) &&
-  before.avoidableUs - after.avoidableUs >= NOTICEABLE_US / 2 &&
-  after.outageUs <= before.outageUs + BY_CHANCE_US;
-
-function compare(a: Trial, b: Trial): number {
-  const [first, second] = [a.after.avoidableUs + NOTICEABLE_US, b.after.avoidableUs + NOTICEABLE_US];
-  if (first > second * CLEARLY) return 1;
-  if (second > first * CLEARLY) return -1;
-  return a.order - b.order;
-}
-
 function tryValue(
-  story: Scenario,
-  { key, value, better }: Pick<SettingRemedy, 'key' | 'value' | 'better'>,
-  budget: Budget,
+  trials: Trials,
+  { key, value, better }: Pick<SettingChange, 'key' | 'value' | 'better'>,
 ): SettingRemedy | null {
-  const changed = withSetting(story, `${key}=${better}`);
-  const after = changed === null ? null : measure(changed, budget);
-  return changed === null || after === null
-    ? null
-    : { kind: 'setting', key, value, better, after, story: changed };
-}
-
-function withSetting(story: Scenario, setting: string): Scenario | null {
-  try {
-    return applySettings(story, [setting]);
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
-}
-
-/** With other delays an election may end sooner by luck: a remedy helps with those, too. */
-function holdsForOtherSeeds(story: Scenario, { key, better }: SettingRemedy, budget: Budget): boolean {
-  return ['remedy/1', 'remedy/2'].every((seed) => {
-    const other = { ...story, seed };
-    const before = measure(other, budget);
-    const changed = withSetting(other, `${key}=${better}`);
-    const after = changed === null ? null : measure(changed, budget);
-    return before === null || after === null || after.avoidableUs <= before.avoidableUs;
-  });
+  const change = changed(trials.story, ['--set', `${key}=${better}`]);
+  return trials.run(change && { ...change, kind: 'setting' as const, key, value, better });
 }
 
 /** Numbers of three digits and more end in zeros: 750, 1500. */
@@ -148,20 +72,20 @@ function plainNumber(value: number): number {
 }
 
 /** @returns The same setting with the smallest change that helps as much. */
-function refined(story: Scenario, before: Measured, found: SettingRemedy, budget: Budget): SettingRemedy {
-  const { kind, key, value, better, after, story: changed } = found;
-  let best: SettingRemedy = { kind, key, value, better, after, story: changed };
+function refined(trials: Trials, found: SettingRemedy): SettingRemedy {
+  const { value, better } = found;
   // Below 0 a setting is off.
-  if (typeof value !== 'number' || typeof better !== 'number' || value < 0) return best;
+  if (typeof value !== 'number' || typeof better !== 'number' || value < 0) return found;
+  const waitUs = ({ after }: SettingRemedy): number => waitOf(trials.problem, trials.before, after);
+  let best = found;
   let tooLittle = value;
   let smallest = better;
   for (let count = 0; count < REFINEMENTS; count++) {
     const middle = plainNumber((tooLittle + smallest) / 2);
     if (middle === tooLittle || middle === smallest) break;
-    const tried = tryValue(story, { ...found, better: middle }, budget);
+    const tried = tryValue(trials, { ...found, better: middle });
     if (tried === null) break;
-    const isAsGood = tried.after.avoidableUs <= found.after.avoidableUs * CLEARLY;
-    if (isAsGood && helps(before, tried.after)) {
+    if (waitUs(tried) <= waitUs(found) * CLEARLY && trials.helps(tried)) {
       best = tried;
       smallest = middle;
     } else tooLittle = middle;

@@ -1,5 +1,9 @@
-/** The settings of `zoo.cfg` that can prolong an outage, and the values that are worth a try. */
+/** The settings of `zoo.cfg` that a problem can depend on, and the values that are worth a try. */
 import { type EnsembleConfig, type FlagName, flagsOf } from '../../../model/index.ts';
+import type { FaultKind } from '../../../sim/index.ts';
+import type { RunDescription } from '../../story/resolve/resolved.ts';
+import type { Measured } from './measure.ts';
+import { expiredIn, losesData, type Problem } from './problems.ts';
 
 export type TriedSetting =
   | 'initLimit'
@@ -11,7 +15,10 @@ export type TriedSetting =
   | 'snapCount'
   | 'snapshotTrustEmpty'
   | 'tcpKeepAlive'
-  | 'tickTime';
+  | 'tickTime'
+  | 'forceSync'
+  | 'dbAutocreate'
+  | 'maxSessionTimeout';
 
 /** Of a setting. */
 export type SettingValue = number | boolean;
@@ -83,8 +90,42 @@ const numberRows: readonly NumberRow[] = [
 /** What people switch on to be rid of a problem. */
 const flags: readonly (FlagName & TriedSetting)[] = ['snapshotTrustEmpty', 'tcpKeepAlive'];
 
-/** @returns What is tried for an ensemble, in this order. */
-export function settingTrials(ensemble: EnsembleConfig): readonly Trial[] {
+/** Faults that cut links. */
+export const CUTS: readonly FaultKind[] = ['cut', 'partition', 'bridge', 'ring', 'majoritiesRing', 'flap'];
+
+/** Of each: the value that is safe. Ensembles have the other because it is faster, or needs no extra step. */
+const safeValues: readonly (readonly [FlagName & TriedSetting, boolean])[] = [
+  ['forceSync', true],
+  ['dbAutocreate', false],
+];
+
+/** @returns What is tried for a problem, in this order. */
+export function settingTrials(
+  { ensemble, steps }: RunDescription,
+  problem: Problem,
+  run: Measured,
+): readonly Trial[] {
+  const isCut = steps.some(({ action }) => action.do === 'fault' && CUTS.includes(action.fault.kind));
+  // Across a cut link a higher limit only makes servers notice later, while their clients' sessions expire.
+  const waits = ofWaits(ensemble).map((trial) =>
+    isCut && (trial.key === 'syncLimit' || trial.key === 'tickTime')
+      ? { ...trial, betters: trial.betters.filter((better) => better < trial.value) }
+      : trial,
+  );
+  if (problem === 'outage' || problem === 'late') return waits;
+  if (problem === 'violation' || (problem === 'safety' && !losesData(run))) return [];
+  if (problem !== 'sessions')
+    return safeValues
+      .filter(([key, safe]) => flagsOf(ensemble)[key] !== safe)
+      .map(([key, safe]) => ({ key, value: !safe, betters: [safe] }));
+  const value = ensemble.maxSessionTimeout ?? 20 * ensemble.tickTime;
+  const askedMs = Math.max(...expiredIn(run).map((session) => session.askedMs));
+  // A client leaves a server that is cut off only when that has noticed.
+  const noticing = waits.filter(({ key }) => key === 'syncLimit');
+  return askedMs > value ? [{ key: 'maxSessionTimeout', value, betters: [askedMs] }, ...noticing] : noticing;
+}
+
+function ofWaits(ensemble: EnsembleConfig): readonly Trial[] {
   const numbers = numberRows.map(({ key, now, values }): Trial => {
     const value = now(ensemble);
     return { key, value, betters: values(value, ensemble) };

@@ -14,6 +14,8 @@ export interface LostSession {
   readonly session: string;
   readonly atUs: number;
   readonly why: LossReason;
+  /** Whether all servers were down at some time after its client was last heard. */
+  readonly wereAllDown?: true;
   /** What happened on the way, in the order of the run. */
   readonly lines: readonly Line[];
 }
@@ -102,7 +104,12 @@ function lossesIn(
   const decisions = new Map<number, Known | undefined>();
   const losses: Loss[] = [];
   let expiries = noExpiries;
+  const running = new Set<number>();
+  let allDownUs = -1;
   for (const row of rows) {
+    if (row.kind === 'recovered') running.add(row.node);
+    if (['kill', 'powerOff', 'exit'].includes(row.kind) && running.delete(row.node) && running.size === 0)
+      allDownUs = row.t;
     noteRequests(view, seenIn(row));
     for (const event of view.latest) noteClient(clients, event, row);
     if (isDisturbance(row) && row.kind !== 'clockChange') troubles.push(row);
@@ -123,9 +130,11 @@ function lossesIn(
         if (decidedUs - sentUs < timeoutMs * 1_000) return { kind: 'unheard', leader, server, timeoutMs };
         return { kind: 'silent', sinceUs: sentUs, timeoutMs, tickedUs: tickedUs(sentUs, decidedUs) };
       })();
-      const recent = troubles.filter(({ t }) => t >= decidedUs - 2_000 * timeoutMs).map(({ i }) => i);
+      const recent = troubles
+        .filter(({ t }) => t >= Math.min(decidedUs - 2_000 * timeoutMs, sentUs))
+        .map(({ i }) => i);
       const shown = [...new Set([...known.rows, ...recent, decided, row.i])].toSorted((a, b) => a - b);
-      losses.push({ session, atUs: row.t, why, shown });
+      losses.push({ session, atUs: row.t, why, shown, ...(allDownUs >= sentUs && { wereAllDown: true }) });
     }
   }
   return losses;

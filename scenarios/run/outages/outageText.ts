@@ -3,6 +3,7 @@ import type { TellingMessage } from '../../text/tellingTypes.ts';
 import type { Outage } from './outages.ts';
 
 export function outageText({ cause, withoutQuorumUs }: Outage): TellingMessage {
+  if ('isAlone' in cause) return { id: 'outage.onlyServer', params: { how: cause.kind } };
   switch (cause.kind) {
     case 'firstElection':
       return { id: 'outage.firstElection', params: { withoutQuorumUs } };

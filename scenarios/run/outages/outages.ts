@@ -12,14 +12,12 @@ import {
   isQuorumOf,
   isServing,
   isVoter,
-  resolveTarget,
   type Server,
   type StepDownReason,
   type ZabObservation,
   type ZabProcess,
 } from '../../../model/index.ts';
 import {
-  type ConnectionId,
   type Fault,
   type ProcessId,
   type Property,
@@ -47,12 +45,12 @@ export type OutageCause =
   /** The first election. It counts from the moment at which a quorum runs; without one, from the first start. */
   | { readonly kind: 'firstElection' }
   /** The process of the leader, or of the only server, ended or was paused. */
-  | { readonly kind: 'leaderStopped' | 'leaderPaused'; readonly leader: ProcessId }
+  | { readonly kind: 'leaderStopped' | 'leaderPaused'; readonly leader: ProcessId; readonly isAlone?: true }
   | { readonly kind: 'steppedDown'; readonly leader: ProcessId; readonly reason: StepDownReason | null }
   /** The leader had no quorum any longer: these servers were down or paused, or not connected to it. */
   | { readonly kind: 'quorumLost'; readonly leader: ProcessId; readonly missing: readonly ProcessId[] }
   /** All looked well, but a write waited: for slow disks, or for messages that did not arrive. */
-  | { readonly kind: 'writesWait'; readonly leader: ProcessId };
+  | { readonly kind: 'writesWait'; readonly leader: ProcessId; readonly isAlone?: true };
 
 /** A time in which several servers called themselves leader. */
 export interface RivalLeaders {
@@ -77,11 +75,11 @@ interface Watch {
   open: OpenOutage | null;
   /** The leader through which writes can succeed; null during an outage. */
   leader: ProcessId | null;
+  /** Whether the last of them was a standalone server. */
+  isAlone: boolean;
   rivals: readonly RivalLeaders[];
   /** Since when the leader has waited for the next transaction to be committed; null: for none. */
   waiting: Waiting | null;
-  /** Connections of learners that a firewall has forgotten. */
-  forgotten: readonly ConnectionId[];
 }
 
 interface Waiting {
@@ -95,11 +93,8 @@ const WAITS_LONG_US = 3_000_000;
 const NAME = 'outages';
 
 /** Everything that can change who leads, who follows, and who reaches whom. */
-const WATCHES = [
+export const SERVICE_WATCHES = [
   'fault',
-  'proposed',
-  'committed',
-  'delivered',
   'start',
   'boot',
   'kill',
@@ -124,35 +119,30 @@ const begin = (): Watch => ({
   past: [],
   open: null,
   leader: null,
+  isAlone: false,
   rivals: [],
   waiting: null,
-  forgotten: [],
 });
 
 export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: NAME,
   mood: 'sometimes',
-  watches: WATCHES,
+  watches: [...SERVICE_WATCHES, 'proposed', 'committed', 'delivered'],
   init: begin,
-  copy: ({ past, open, leader, rivals, waiting, forgotten }) => ({
+  copy: ({ past, open, leader, isAlone, rivals, waiting }) => ({
     past,
     open,
     leader,
+    isAlone,
     rivals,
     waiting,
-    forgotten,
   }),
   observe(watch, seen, states) {
     if (seen.kind === 'proposed' || seen.kind === 'committed' || seen.kind === 'delivered') {
       noteWrite(watch, seen, states);
       return null;
     }
-    if (seen.kind === 'fault') {
-      // What other faults do is seen in rows of its own.
-      const fault = seen.data as Fault;
-      if (fault.kind === 'forget') noteForgotten(watch, fault, states);
-      else if (fault.kind !== 'heal' && !('port' in fault)) return null;
-    }
+    if (!mayChangeService(seen)) return null;
     const running = states.ids.map((id) => runningAt(states, id)).filter((server) => server !== null);
     noteOutage(watch, seen, running, states);
     noteRivals(watch, seen.atUs, running);
@@ -203,27 +193,33 @@ function noteWrite(
 }
 
 /** @returns The outage in which the leader waits for a transaction, if it has waited long. */
-function longWait({ leader, waiting }: Readonly<Watch>, nowUs: number): OpenOutage | null {
+function longWait({ leader, isAlone, waiting }: Readonly<Watch>, nowUs: number): OpenOutage | null {
   if (leader === null || waiting === null || nowUs - waiting.sinceUs < WAITS_LONG_US) return null;
   const { sinceUs: fromUs, row } = waiting;
-  return { fromUs, cause: { kind: 'writesWait', leader }, withoutQuorumUs: 0, row, sinceUs: null };
+  return {
+    fromUs,
+    cause: { kind: 'writesWait', leader, ...(isAlone && { isAlone }) },
+    withoutQuorumUs: 0,
+    row,
+    sinceUs: null,
+  };
 }
 
-/** The learners of a leader are still connected, as far as both know. */
-function noteForgotten(
-  watch: Watch,
-  { between }: Extract<Fault, { readonly kind: 'forget' }>,
-  states: ZabStates,
-): void {
-  const ids = between.flatMap((target) =>
-    typeof target === 'number' ? [target] : (resolveTarget(target, states) ?? []),
-  );
-  const connections = states.ids.flatMap((id) => {
-    const role = asServer(states.stateOf(id))?.role;
-    if (role?.kind !== 'leading' || !ids.includes(id)) return [];
-    return role.handlers.filter(({ sid }) => ids.includes(sid)).map(({ connection }) => connection);
+/** What other faults do is seen in rows of their own. */
+export function mayChangeService({ kind, data }: SeenObservation): boolean {
+  if (kind !== 'fault') return true;
+  const fault = data as Fault;
+  return ['forget', 'move', 'heal', 'settle'].includes(fault.kind) || 'port' in fault;
+}
+
+/** @returns The servers through which a write can succeed now: each leader that has a quorum, with the learners that it reaches. */
+export function servingServers(states: ZabStates): readonly ProcessId[] {
+  return states.ids.flatMap((id) => {
+    const server = runningAt(states, id);
+    if (server === null || writableLeader([server], states) === null) return [];
+    const isUpToDate = (one: ProcessId): boolean => isServing(runningAt(states, one) ?? server);
+    return [id, ...reachedLearners(server, states).filter(isUpToDate)];
   });
-  watch.forgotten = [...watch.forgotten, ...connections];
 }
 
 /** The servers that have started up and are not paused. */
@@ -231,7 +227,9 @@ type Running = readonly Readonly<Server>[];
 
 function noteOutage(watch: Watch, seen: SeenObservation, running: Running, states: ZabStates): void {
   const before = watch.leader;
-  watch.leader = writableLeader(running, states, watch.forgotten);
+  watch.leader = writableLeader(running, states);
+  if (watch.leader !== null)
+    watch.isAlone = asServer(states.stateOf(watch.leader))?.role.kind === 'standalone';
   const hasQuorum = watch.leader !== null || canElect(running, states);
   if (watch.open === null) {
     if (watch.leader !== null) return;
@@ -241,7 +239,9 @@ function noteOutage(watch: Watch, seen: SeenObservation, running: Running, state
     if (wait !== null) watch.open = { ...wait, sinceUs };
     else {
       const cause: OutageCause =
-        before === null ? { kind: 'firstElection' } : causeOf(before, seen, states, watch.forgotten);
+        before === null
+          ? { kind: 'firstElection' }
+          : { ...causeOf(before, seen, states), ...(watch.isAlone && { isAlone: true }) };
       watch.open = { fromUs: seen.atUs, cause, withoutQuorumUs: 0, row: seen.row, sinceUs };
     }
     return;
@@ -274,35 +274,32 @@ function ended({ sinceUs, ...open }: OpenOutage, atUs: number): Outage {
 }
 
 /** @returns The leader, or single server, that can commit a write now; null if none can. */
-function writableLeader(
-  running: Running,
-  states: ZabStates,
-  forgotten: readonly ConnectionId[],
-): ProcessId | null {
+function writableLeader(running: Running, states: ZabStates): ProcessId | null {
   for (const server of running) {
     const { id } = server;
     if (server.role.kind === 'standalone') return id;
     if (server.role.kind !== 'leading' || server.role.step !== 'broadcast') continue;
-    if (isQuorumOf(server, supportersOf(server, states, forgotten))) return id;
+    if (isQuorumOf(server, supportersOf(server, states))) return id;
   }
   return null;
 }
 
 /** The leader, and the servers that log and acknowledge what it proposes. */
-function supportersOf(
-  { id, role }: Readonly<Server>,
-  states: ZabStates,
-  forgotten: readonly ConnectionId[],
-): readonly ProcessId[] {
+const supportersOf = (server: Readonly<Server>, states: ZabStates): readonly ProcessId[] => [
+  server.id,
+  ...reachedLearners(server, states).filter((id) => runningAt(states, id)?.role.kind === 'following'),
+];
+
+function reachedLearners({ id, role }: Readonly<Server>, states: ZabStates): readonly ProcessId[] {
   if (role.kind !== 'leading') return [];
-  const followers = role.handlers.filter((handler) => {
+  const reached = role.handlers.filter((handler) => {
     const { sid, connection } = handler;
-    const isReached =
-      hasHistory(handler) && !forgotten.includes(connection) && !states.isHindered(id, sid, connection);
-    const follower = isReached ? runningAt(states, sid) : null;
-    return follower?.role.kind === 'following' && follower.role.leader === id && areLinked(id, sid, states);
+    const learner =
+      hasHistory(handler) && !states.isHindered(id, sid, connection) ? runningAt(states, sid)?.role : null;
+    const follows = (learner?.kind === 'following' || learner?.kind === 'observing') && learner.leader === id;
+    return follows && areLinked(id, sid, states);
   });
-  return [id, ...followers.map(({ sid }) => sid)];
+  return reached.map(({ sid }) => sid);
 }
 
 /** Whether some server runs and reaches a quorum. */
@@ -332,7 +329,6 @@ function causeOf(
   leader: ProcessId,
   { kind, process, data }: SeenObservation,
   states: ZabStates,
-  forgotten: readonly ConnectionId[],
 ): OutageCause {
   const server = asServer(states.stateOf(leader));
   // A process that is restarted is there again in the same instant.
@@ -345,7 +341,7 @@ function causeOf(
     const reason = isSaid ? (data as Extract<ZabObservation, { readonly kind: 'steppedDown' }>).reason : null;
     return { kind: 'steppedDown', leader, reason };
   }
-  const supporters = supportersOf(server, states, forgotten);
+  const supporters = supportersOf(server, states);
   const missing = server.config.quorum.voters.filter((id) => !supporters.includes(id));
   return { kind: 'quorumLost', leader, missing };
 }

@@ -14,5 +14,7 @@ export const outagesInChinese: Translation<typeof outagesInEnglish> = {
   'outage.writesWait': (p) => `领导者 ${p.leader} 等待跟随者记录一次写入${withoutQuorum(p.withoutQuorumUs)}`,
   'outage.quorumLost': (p) =>
     `领导者 ${p.leader} 失去服务器 ${list(p.missing, 'zh-CN')}，不再拥有法定人数${withoutQuorum(p.withoutQuorumUs)}`,
+  'outage.onlyServer': (p) =>
+    `唯一的服务器${{ leaderStopped: '停止了', leaderPaused: '被暂停', writesWait: '在等待磁盘' }[p.how]}`,
   'outage.rivalLeaders': (p) => `服务器 ${list(p.leaders, 'zh-CN')} 同时自认为是领导者`,
 };

@@ -1,7 +1,14 @@
-/** What would have shortened an outage: Chinese. */
+/** What a diagnosis has found, its remedy and the price: Chinese. */
 import type { Translation } from '../catalogue.ts';
-import { duration } from '../format.ts';
-import { type Effect, type remediesInEnglish, roughly } from '../remedies.ts';
+import { duration, list, moment } from '../format.ts';
+import {
+  type Action,
+  type Effect,
+  type FaultName,
+  type PriceName,
+  type remediesInEnglish,
+  roughly,
+} from '../remedies.ts';
 
 const amount = (value: number | string, ms: number | null): string =>
   ms === null ? `${value}` : `${value}（${duration(ms * 1_000)}）`;
@@ -9,10 +16,68 @@ const amount = (value: number | string, ms: number | null): string =>
 /** Before a Chinese character a digit or letter takes a space, a bracket none. */
 const spaced = (text: string): string => (text.endsWith('）') ? text : `${text} `);
 
-const waited = ({ beforeUs, afterUs, late }: Effect): string =>
-  late.length === 0
-    ? `无法写入的时间从 ${roughly(beforeUs)} 缩短到 ${roughly(afterUs)}`
-    : `服务器 ${late.join('、')} 的等待从 ${roughly(beforeUs)} 缩短到 ${roughly(afterUs)}`;
+const kept = {
+  data: '这样就不会丢失事务',
+  oneLeader: '这样同一时刻只有一个领导者',
+  sessions: '这样就没有会话过期',
+  properties: '这样就不违反任何性质',
+};
+
+const faults: Readonly<Record<FaultName, string>> = {
+  leaderKilled: '领导者被杀死',
+  machineLost: '领导者所在的机器停机',
+  leaderPaused: '领导者暂停 5 秒',
+  slowSync: '所有磁盘的一次落盘耗时 5 秒',
+  followerCutOff: '一个跟随者被隔离',
+  powerFailure: '所有服务器断电 10 秒',
+};
+
+const LONGER_LOCKS = '真正死掉的客户端会在更长的超时内继续持有锁和临时节点';
+
+const prices: Readonly<Record<PriceName, string>> = {
+  maxTimeToWaitForEpoch: '跟随者只是较慢时，新领导者会更早放弃',
+  maxNotificationInterval: '没有领导者的服务器会发送更多选票，写更多日志',
+  cnxTimeout: '网络较慢或距离较远时，连接可能超时',
+  snapCount: '启动时要重放更长的日志，耗时更久',
+  snapshotTrustEmpty: '真正丢失了快照的服务器会带着部分数据启动：升级后请删除该设置',
+  tcpKeepAlive: '空闲的选举连接每两小时多一次探测',
+  forceSync: '每次写入都要等待磁盘落盘',
+  dbAutocreate: '新集群的每个 dataDir 中都需要 initialize 文件；空磁盘太多时，集群要等运维人员处理',
+  maxSessionTimeout: LONGER_LOCKS,
+  longerTimeout: LONGER_LOCKS,
+  restarts: '滚动重启耗时更久',
+  server: '需要更多机器，每次写入也要发给更多服务器',
+  release: '需要一次滚动升级，其间有一次选举',
+  restart: '该服务器的客户端必须重连，而且问题仍可能再次发生',
+  startFirst: '要等该服务器恢复后，集群才能提供服务',
+  sameLists: '列表有变的服务器都要重启；此后法定人数按全部服务器计算',
+  correctMyid: '需要再启动一次该服务器',
+};
+
+const ms = (value: number): string => duration(value * 1_000);
+const all = (ids: readonly (number | string)[]): string => list(ids, 'zh-CN');
+
+function actionText(action: Action): string {
+  switch (action.do) {
+    case 'restart':
+      return `在 ${duration(action.atUs)} 重启${action.isLeader ? '领导者' : '服务器'} ${action.server}`;
+    case 'startFirst':
+      return `先启动服务器 ${action.server}`;
+    case 'longerTimeout':
+      return `让客户端请求的会话超时从 ${ms(action.timeoutMs)} 改为 ${ms(action.betterMs)}`;
+    case 'sameLists':
+      return '让所有服务器使用相同的服务器列表';
+    case 'correctMyid':
+      return '改正 myid 文件';
+  }
+}
+
+const waited = ({ beforeUs, afterUs, late, keeps }: Effect): string =>
+  keeps !== undefined
+    ? kept[keeps]
+    : late.length === 0
+      ? `无法写入的时间从 ${roughly(beforeUs)} ${afterUs < beforeUs ? '缩短' : '延长'}到 ${roughly(afterUs)}`
+      : `服务器 ${late.join('、')} 的等待从 ${roughly(beforeUs)} ${afterUs < beforeUs ? '缩短' : '延长'}到 ${roughly(afterUs)}`;
 
 export const remediesInChinese: Translation<typeof remediesInEnglish> = {
   'remedy.setting': (p) =>
@@ -30,8 +95,67 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
     p.key === 'db.autocreate'
       ? `把 ${p.key} 设为 ${p.better}：数据库为空的服务器没有投票权，数据就不会丢失`
       : `把 ${p.key} 设为 ${p.better}：数据就不会丢失`,
+  'remedy.threeServers': (p) => `运行三台服务器：${waited(p)}`,
+  'remedy.action': (p) => `${actionText(p.action)}：${waited(p)}`,
   'remedy.none': (p) =>
-    p.isQuorumMissing ? '没有设置项能改善：运行并连通的服务器太少' : '试过的设置项都不能改善',
+    p.isQuorumMissing
+      ? '没有设置项能改善：运行并连通的服务器太少'
+      : p.isComplete === false
+        ? '未找到：这次运行太长，来不及尝试所有改动'
+        : '未找到：试过的设置项和重启都不能在不造成损害的前提下改善',
+  'remedy.cutOff': () => '服务器连不上其他服务器时，没有设置项能改善：请修复网络',
+  'remedy.declined': (p) => `没有对策能保持故事的预期（${p.expected}）。否则可以：${p.change}`,
+  'remedy.onlyPartly': () => '这针对的是较轻的问题；最严重的问题没有找到对策',
+
+  'price.fixed': (p) => prices[p.of],
+  'price.syncLimit': (p) =>
+    (p.afterMs < p.beforeMs
+      ? `超过 ${ms(p.afterMs)} 的暂停或卡顿就会引发选举；原来是 ${ms(p.beforeMs)}`
+      : `失去领导者要 ${ms(p.afterMs)} 后才被发现（原来是 ${ms(p.beforeMs)}），被隔离的服务器也会把客户端留住这么久`) +
+    (p.longestSessionMs === null ? '' : `。最长的会话超时变为 ${ms(p.longestSessionMs)}`),
+  'price.initLimit': (p) =>
+    p.afterMs < p.beforeMs
+      ? `服务器连接领导者并取得数据的时限从 ${ms(p.beforeMs)} 变为 ${ms(p.afterMs)}`
+      : `无法确立的领导者要 ${ms(p.afterMs)} 后才被放弃，原来是 ${ms(p.beforeMs)}`,
+  'price.outage': (p) => `在这个故事中，无法写入的时间增加 ${roughly(p.moreUs)}`,
+  'price.longer': (p) =>
+    `如果${faults[p.fault]}，无法写入的时间从 ${roughly(p.beforeUs)} 延长到 ${roughly(p.afterUs)}`,
+  'price.election': (p) => `如果${faults[p.fault]}，会发生选举；原来不会`,
+  'price.sessions': (p) =>
+    `如果${faults[p.fault]}，其客户端会失去超时不超过 ${ms(p.expiredMs)} 的会话，却仍以为自己持有锁`,
+  'price.noneWorse': (p) => `${p.faults} 种常见故障都不会因此变糟`,
+
+  'found.session': (p) => {
+    const client = `客户端 ${p.client} `;
+    const capped = `${client}请求 ${ms(p.askedMs)} 的超时，只得到 ${ms(p.grantedMs)}（maxSessionTimeout）`;
+    if (p.expiredUs === null) return capped;
+    const at = moment(p.expiredUs);
+    return p.askedMs > p.grantedMs
+      ? `${capped}；其会话在 ${at} 过期`
+      : `${client}的会话在 ${at} 过期（超时 ${ms(p.grantedMs)}）`;
+  },
+  'found.discarded': (p) =>
+    `服务器 ${all(p.holders)} 的 ${p.count} 个事务（${p.from} 至 ${p.to}）被丢弃，而它们可能已经应答：领导者 ${p.leader} 没有这些事务`,
+  'found.startOrder': (p) =>
+    `法定人数在没有服务器 ${all(p.late)} 的情况下形成${p.empty.length === 0 ? '' : `，其中服务器 ${all(p.empty)} 的磁盘是空的`}`,
+  'found.lists': (p) =>
+    `服务器列表不一致：${p.groups.map(({ readers, listed }) => `${all(readers)} 列出 ${listed.join('、')}`).join('；')}`,
+  'found.variants': (p) => `故事开启了 ${all(p.variants)}`,
+  'found.fault': (p) =>
+    `${p.isAlone ? faults[p.fault].replace('领导者', '服务器').replace('所有服务器', '服务器') : faults[p.fault]}：${[
+      p.outageUs === 0 ? '没有中断' : `${roughly(p.outageUs)} 无法写入`,
+      ...(p.elects || p.isAlone || p.outageUs === 0 ? [] : ['没有选举']),
+      ...(p.losesWrites
+        ? ['已应答的写入会丢失']
+        : p.fault === 'powerFailure'
+          ? ['已应答的写入不会丢失']
+          : []),
+      ...(p.expiredMs > 0
+        ? [`其上超时不超过 ${ms(p.expiredMs)} 的会话会过期`]
+        : p.fault === 'followerCutOff'
+          ? ['其客户端保住会话']
+          : []),
+    ].join('，')}`,
   'remedy.droppedPackets': (p) =>
     `在第 1 版格式中，链路恢复后立即送达。如果数据包是被丢弃的，TCP 稍后才会重传，${waited(p)}：--set partitions=drop`,
   'remedy.notNeeded': () => '不需要',

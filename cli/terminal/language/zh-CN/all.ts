@@ -87,9 +87,12 @@ export const chinese: Translation<typeof english> = {
   'run.remedy': () => '对策',
   'diagnose.correctFiles': () => '更正 zoo.cfg 中的地址或端口',
   'diagnose.network': () => '网络',
+  'diagnose.none': () => '无',
+  'diagnose.price': () => '代价',
+  'diagnose.sessions': () => '会话',
+  'diagnose.data': () => '数据',
   'diagnose.cause': () => '原因',
-  'diagnose.lateServer': (p) =>
-    `服务器 ${p.server} 有领导者可跟随，但从 ${p.from} 起有 ${p.lasted} 没有提供服务`,
+  'diagnose.lateServer': (p) => `服务器 ${p.server} 从 ${p.from} 起有 ${p.lasted} 没有提供服务`,
   'run.properties': () => '性质',
   'run.next': () => '接下来可以输入',
 

@@ -1,0 +1,122 @@
+/** `zablab diagnose zoo.cfg`: whether a configuration is sound, what it survives, and its risks. */
+import { type Risk, risksOf } from '../../../scenarios/analysis/configuration/risks.ts';
+import {
+  type FaultOutcome,
+  outcomesOfCommonFaults,
+} from '../../../scenarios/analysis/diagnose/commonFaults.ts';
+import type { Measured } from '../../../scenarios/analysis/diagnose/measure.ts';
+import { say, type Scenario } from '../../../scenarios/index.ts';
+import { type Changes, wordsOf } from '../../files/changes.ts';
+import { configurationStory } from '../../files/configurationStory.ts';
+import type { InputFile } from '../../files/inputFile.ts';
+import { withChanges } from '../../files/prepareRun.ts';
+import {
+  adviceBlocks,
+  type Diagnosed,
+  diagnosedOf,
+  diagnosisDocument,
+  printScreen,
+  problemBlocks,
+} from '../../output/diagnosis.ts';
+import { ensembleText } from '../../output/releaseText.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import type { Block } from '../../terminal/table.ts';
+import { diagnoseMessage as message } from './texts.ts';
+
+/** A failover of up to this length is the price of tolerating pauses, and needs no remedy. */
+const ORDINARY_FAILOVER_US = 45_000_000;
+
+const isUnusual = ({ outageUs, lateServers, endedAtUs }: Measured, problem: string): boolean =>
+  problem === 'outage'
+    ? outageUs > ORDINARY_FAILOVER_US
+    : problem !== 'late' || lateServers.some(({ untilUs }) => untilUs === endedAtUs);
+
+/** @returns The story with the changes and the remedy. */
+export function diagnoseConfiguration(
+  files: readonly InputFile[],
+  options: Changes & { readonly json?: boolean },
+  context: Context,
+): Scenario {
+  const { language, io } = context;
+  const read = configurationStory(...files);
+  const found = withChanges(
+    { kind: 'configuration', fallbackName: '', path: null, positionOf: () => null, ...read },
+    options,
+  );
+  const names = files.map(({ shown }) => shown);
+  const hasOwnFaults = (options.do ?? []).length > 0;
+  const run = diagnosedOf([...names, ...wordsOf(options)], found, context, {
+    matters: (problem, measured) => hasOwnFaults || isUnusual(measured, problem),
+  });
+  for (const line of read.warningsIn(language)) io.stderr.write(`${oneLine(line)}\n`);
+  const { ensemble } = run.resolved.run;
+  const outcomes = outcomesOfCommonFaults(found.scenario);
+  const risks = risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat());
+  const hasProblem = run.diagnosis?.hasProblem !== false;
+  const isSound =
+    !hasProblem &&
+    outcomes.length > 0 &&
+    risks.every(({ isSlow }) => isSlow) &&
+    !outcomes.some(({ losesWrites }) => losesWrites);
+  const verdict = context.text(message('configuration.verdict', { isSound, risks: risks.length }));
+  const isAlone = ensemble.servers.length === 1;
+  const outcomeText = (outcome: FaultOutcome): string =>
+    say({ id: 'found.fault', params: { ...outcome, isAlone } }, language);
+  const riskText = ({ place, ...texts }: Risk): string =>
+    oneLine(`${texts[language]}${place === null ? '' : ` (${place.file}:${place.line})`}`);
+  const diagnosed: Diagnosed = hasProblem
+    ? run
+    : { ...run, text: isSound || risks[0] === undefined ? run.text : risks[0][language] };
+  if (options.json === true) {
+    const faults = outcomes.map((one) => ({
+      fault: one.fault,
+      unavailableMs: one.outageUs / 1_000,
+      losesWrites: one.losesWrites,
+      text: outcomeText(one),
+    }));
+    const riskList = risks.map((risk) => ({ id: risk.id, ...risk.place, text: risk[language] }));
+    printJson(
+      {
+        ...diagnosisDocument(diagnosed),
+        sound: isSound,
+        verdict,
+        servers: ensemble.servers.length,
+        release: ensemble.release,
+        risks: riskList,
+        faults,
+      },
+      context,
+    );
+  } else {
+    const { isListOnly, release } = read.configuration;
+    const notes = [
+      ...(isListOnly ? [message('configuration.listOnly')] : []),
+      ...(release === null && options.release === undefined ? [message('configuration.noRelease')] : []),
+      ...(release !== null && options.release === undefined && release !== ensemble.release
+        ? [message('configuration.nearRelease', { named: release, release: ensemble.release })]
+        : []),
+    ];
+    const limit = { limitMs: ensemble.syncLimit * ensemble.tickTime };
+    const blocks: readonly Block[] = [
+      [context.text(message('configuration.risks')), risks.map(riskText)],
+      [context.text(message('configuration.faults')), outcomes.map(outcomeText)],
+      [
+        context.text(message('configuration.tradeOffLabel')),
+        isAlone || hasProblem ? [] : [context.text(message('configuration.tradeOff', limit))],
+      ],
+      ...(hasProblem ? [...problemBlocks(diagnosed, context), ...adviceBlocks(diagnosed, context)] : []),
+      [context.text(message('label.note')), notes.map((note) => context.text(note))],
+    ];
+    printScreen(
+      {
+        title: verdict,
+        heading: `${oneLine(names.join(', '))} · ${ensembleText(ensemble, context)}`,
+        blocks,
+        commands: diagnosed.commands,
+      },
+      context,
+    );
+  }
+  return run.diagnosis?.remedy?.story ?? run.story;
+}

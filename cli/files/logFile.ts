@@ -1,0 +1,101 @@
+/** Reads a log as a stream: a file of any size, gzip, a pipe or standard input. */
+import { createReadStream } from 'node:fs';
+import { resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
+import { InputError } from '../terminal/errors.ts';
+import { type FileKind, kindByContent } from './fileKinds.ts';
+import { type Place, useFile } from './files.ts';
+import { readError } from './inputFile.ts';
+
+/** The beginning of a file decides its kind. A pipe can be read only once, so the rest comes from the same stream. */
+export interface OpenStream {
+  readonly shown: string;
+  readonly path: string;
+  readonly beginning: string;
+  readonly kind: FileKind | undefined;
+  /** All of it, unpacked. */
+  readonly chunks: AsyncGenerator<Buffer, void>;
+}
+
+export const STANDARD_INPUT = '-';
+
+const CHUNK_BYTES = 1 << 18;
+const BEGINNING_BYTES = 65_536;
+
+/** @throws InputError if it cannot be read. */
+export async function openStream(word: string, place: Place): Promise<OpenStream> {
+  const shown = word === STANDARD_INPUT ? 'stdin' : word;
+  const path = resolve(place.directory, word);
+  if (word !== STANDARD_INPUT) useFile(word, null, place);
+  const source =
+    word === STANDARD_INPUT ? process.stdin : createReadStream(path, { highWaterMark: CHUNK_BYTES });
+  const stored = await peeked(guarded(source, shown));
+  const isGzip = stored.first[0] === 0x1f && stored.first[1] === 0x8b;
+  const { first, chunks } = isGzip ? await peeked(guarded(unzipped(stored.chunks), shown)) : stored;
+  const beginning = decoderFor(first)(first.subarray(0, BEGINNING_BYTES));
+  return { shown, path, beginning, kind: kindByContent(beginning), chunks };
+}
+
+function unzipped(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
+  const gunzip = createGunzip({ chunkSize: CHUNK_BYTES });
+  return Readable.from(chunks)
+    .on('error', (error) => gunzip.destroy(error))
+    .pipe(gunzip);
+}
+
+async function* guarded(chunks: AsyncIterable<Buffer>, shown: string): AsyncGenerator<Buffer, void> {
+  try {
+    yield* chunks;
+  } catch (error) {
+    const isDamaged = (error as NodeJS.ErrnoException).code?.startsWith('Z_') === true;
+    throw isDamaged ? new InputError({ id: 'wrong.gzip', params: { path: shown } }) : readError(error, shown);
+  }
+}
+
+async function peeked(
+  rest: AsyncGenerator<Buffer, void>,
+): Promise<{ readonly first: Buffer; readonly chunks: AsyncGenerator<Buffer, void> }> {
+  const read: Buffer[] = [];
+  for (let length = 0; length < BEGINNING_BYTES; ) {
+    const { value } = await rest.next();
+    if (value === undefined) break;
+    read.push(value);
+    length += value.length;
+  }
+  const first = Buffer.concat(read);
+  async function* all(): AsyncGenerator<Buffer, void> {
+    try {
+      yield first;
+      yield* rest;
+    } finally {
+      await rest.return();
+    }
+  }
+  return { first, chunks: all() };
+}
+
+/** All that the reader looks for is ASCII, so bytes need no decoding, unless PowerShell has saved them as UTF-16. */
+function decoderFor(first: Buffer): (bytes: Buffer) => string {
+  const mark = first.toString('hex', 0, 2);
+  if (mark !== 'fffe' && mark !== 'feff') return (bytes) => bytes.toString('latin1');
+  const decoder = new TextDecoder(mark === 'fffe' ? 'utf-16le' : 'utf-16be');
+  return (bytes) => decoder.decode(bytes, { stream: true });
+}
+
+/** @throws InputError if nothing in it is ZooKeeper's. */
+export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
+  const reader = new LogReader(shown);
+  let decode: ((bytes: Buffer) => string) | null = null;
+  for await (const chunk of chunks) {
+    decode ??= decoderFor(chunk);
+    reader.read(decode(chunk));
+  }
+  const log = reader.end();
+  if (log.isZooKeeper) return log;
+  throw new InputError({
+    en: `${shown}: this log has no message of a ZooKeeper server: pass the log of a server, at level INFO`,
+    'zh-CN': `${shown}：这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志`,
+  });
+}

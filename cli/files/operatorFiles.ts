@@ -1,0 +1,92 @@
+/** Sorts what an operator passes: logs, data directories, and all other files. A folder without a database stands for the logs in it. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
+import { STORY_BYTES_MAX } from '../../scenarios/index.ts';
+import { InputError } from '../terminal/errors.ts';
+import { dataDirectoriesIn, type DataDirectory } from './dataDirectory.ts';
+import type { FileKinds } from './fileKinds.ts';
+import type { Place } from './files.ts';
+import { readError, wrongKind } from './inputFile.ts';
+import { type OpenStream, openStream, readLog, STANDARD_INPUT } from './logFile.ts';
+import { type Input, openInput } from './storySource.ts';
+
+export interface OperatorFiles {
+  readonly logs: readonly ReadLog[];
+  readonly directories: readonly DataDirectory[];
+  readonly others: readonly Input[];
+}
+
+/** @throws InputError if one cannot be read, or is of a kind that the command does not take. */
+export async function openAll(
+  words: readonly string[],
+  takes: FileKinds,
+  place: Place,
+): Promise<OperatorFiles> {
+  const found = { logs: [] as ReadLog[], directories: [] as DataDirectory[], others: [] as Input[] };
+  for (const word of words) {
+    const path = resolve(place.directory, word);
+    const stats = word !== STANDARD_INPUT && word !== '' && existsSync(path) ? statSync(path) : null;
+    if (stats?.isDirectory() === true) {
+      const directories = dataDirectoriesIn(word, path);
+      const logs = directories.length > 0 ? [] : await logsIn(word, path, place);
+      // The directory of a server that has lost its disk is empty.
+      found.directories.push(
+        ...(directories.length + logs.length > 0
+          ? directories
+          : [{ shown: word, root: path, databases: [], myid: null }]),
+      );
+      found.logs.push(...logs);
+      continue;
+    }
+    const stream = word === STANDARD_INPUT || stats !== null ? await openStream(word, place) : null;
+    if (stream !== null && isLog(stream)) found.logs.push(await readLog(stream));
+    else if (stream !== null && stats?.isFile() !== true) found.others.push(await collected(stream, takes));
+    else {
+      await stream?.chunks.return();
+      found.others.push(openInput(word, takes, place));
+    }
+  }
+  return found;
+}
+
+function isLog({ kind, shown, beginning }: OpenStream): boolean {
+  if (/^zk_\w+\s|^Zookeeper version: /.test(beginning))
+    throw new InputError({
+      en: `${shown}: this is the output of mntr or srvr, which shows one instant: pass the logs of the servers`,
+      'zh-CN': `${shown}：这是 mntr 或 srvr 的输出，只反映一个瞬间：请传入各服务器的日志`,
+    });
+  return kind === 'log' || (kind === undefined && /\.(?:log|out)\b/.test(shown));
+}
+
+async function logsIn(word: string, path: string, place: Place): Promise<readonly ReadLog[]> {
+  const logs: ReadLog[] = [];
+  try {
+    for (const entry of readdirSync(path, { withFileTypes: true }).filter((one) => one.isFile())) {
+      const stream = await openStream(join(word, entry.name), place);
+      if (stream.kind === 'log' && /zookeeper|myid|o\.a\.z|Notification/i.test(stream.beginning))
+        logs.push(await readLog(stream));
+      else await stream.chunks.return();
+    }
+  } catch (error) {
+    throw readError(error, word);
+  }
+  return logs;
+}
+
+/** What else comes through a pipe is small. */
+async function collected(
+  { shown, path, kind = 'story', chunks }: OpenStream,
+  takes: FileKinds,
+): Promise<Input> {
+  if (!takes.includes(kind)) throw wrongKind(shown, kind, takes);
+  const bytesMax = 64 * STORY_BYTES_MAX;
+  const all: Buffer[] = [];
+  let length = 0;
+  for await (const chunk of chunks) {
+    length += chunk.length;
+    if (length > bytesMax) throw new InputError({ id: 'wrong.tooLarge', params: { path: shown, bytesMax } });
+    all.push(chunk);
+  }
+  return { kind, shown, path, part: undefined, chunks: () => all };
+}

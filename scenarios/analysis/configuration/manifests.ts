@@ -1,0 +1,220 @@
+/** Finds the settings of an ensemble in a Compose file, or in Kubernetes manifests. */
+import { parseAllDocuments } from 'yaml';
+import {
+  type Environment,
+  hasServers,
+  isSetting,
+  isZooKeeper,
+  releaseOfImage,
+  settingsOfImage,
+} from './images.ts';
+import {
+  ConfigurationError,
+  lineAt,
+  linesOf,
+  made,
+  PLACEHOLDER,
+  type Settings,
+  serverOf,
+  type SourcedLine,
+  templateError,
+  type TextFile,
+} from './sourced.ts';
+
+export interface Deployment {
+  /** One for each server, or one for all. */
+  readonly settings: readonly Settings[];
+  /** Dynamic files that came with them. */
+  readonly dynamic: readonly (readonly SourcedLine[])[];
+  readonly release: string | null;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const fieldsOf = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : {};
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const textOf = (value: unknown): string =>
+  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
+const dig = (value: unknown, ...path: readonly string[]): unknown =>
+  path.reduce((found, key) => fieldsOf(found)[key], value);
+
+/** Compose, Kubernetes, and the values of a Helm chart. */
+export const isManifest = (text: string): boolean =>
+  /^\s*\{?\s*"?(?:services|apiVersion|replicaCount|image)"?\s*:/m.test(text);
+
+/**
+ * @param beside - Reads a file that a service mounts; null if it is not there.
+ * @throws ConfigurationError if it is a template, or has no ensemble.
+ */
+export function readManifest(file: TextFile, beside: (path: string) => TextFile | null): Deployment {
+  const { name, text } = file;
+  const helm = /^[^#\n]*?(\{\{-?\s*(?:\.|if |include |range |template |end |toYaml ).*)/m.exec(text)?.[1];
+  if (helm !== undefined) throw templateError({ file: name, line: lineAt(text, helm) }, helm);
+  const documents = documentsOf(file).flatMap((one) =>
+    dig(one, 'kind') === 'List' ? listOf(dig(one, 'items')) : [one],
+  );
+  const isKubernetes = documents.some((one) => dig(one, 'apiVersion') !== undefined);
+  const found = isKubernetes ? ofKubernetes(file, documents) : ofCompose(file, documents[0], beside);
+  if (found.settings.length > 0) return found;
+  const isValues = !isKubernetes && dig(documents[0], 'services') === undefined;
+  throw new ConfigurationError(
+    { file: name, line: 1 },
+    isValues
+      ? {
+          en: 'these are the values of a Helm chart: pass the output of "helm template", or the zoo.cfg of a running server',
+          'zh-CN': '这是 Helm chart 的 values：请改为传入 “helm template” 的输出，或运行中服务器的 zoo.cfg',
+        }
+      : {
+          en: 'no settings of ZooKeeper were found here: pass the zoo.cfg of a running server ("kubectl exec POD -- cat /conf/zoo.cfg")',
+          'zh-CN':
+            '这里没有找到 ZooKeeper 的设置：请传入运行中服务器的 zoo.cfg（“kubectl exec POD -- cat /conf/zoo.cfg”）',
+        },
+  );
+}
+
+function documentsOf({ name, text }: TextFile): readonly unknown[] {
+  return parseAllDocuments(text, { merge: true, uniqueKeys: false, logLevel: 'silent' }).map((document) => {
+    const [error] = document.errors;
+    const notYaml = (why: string, line: number): ConfigurationError =>
+      new ConfigurationError(
+        { file: name, line },
+        { en: `this is not YAML: ${why}`, 'zh-CN': `这不是 YAML：${why}` },
+      );
+    if (error !== undefined)
+      throw notYaml(error.message.replace(/ at line.*/s, ''), error.linePos?.[0].line ?? 1);
+    try {
+      return document.toJS() as unknown;
+    } catch (failure) {
+      throw notYaml(failure instanceof Error ? failure.message : '', 1);
+    }
+  });
+}
+
+/** `${NAME:-default}` is its default. */
+const withDefaults = (value: string): string => value.replaceAll(/\$\{\w+:?-([^}]*)\}/g, '$1');
+
+/** @param entries - Names and values. @param from - Offset of their service in the file. */
+function environmentOf(
+  { name: file, text }: TextFile,
+  entries: readonly (readonly [string, unknown])[],
+  from: number,
+): Environment {
+  return new Map(
+    entries.map(([name, given]) => {
+      const place = { file, line: lineAt(text, name, from) };
+      const value = withDefaults(textOf(given));
+      // In a host name or a path a placeholder does no harm.
+      const [open] = /SERVERS$|DIR$/.test(name) && /[:/]/.test(value) ? [] : (PLACEHOLDER.exec(value) ?? []);
+      if (open !== undefined && isSetting(name)) throw templateError(place, open);
+      return [name, { ...place, value }];
+    }),
+  );
+}
+
+const assignments = (value: unknown): readonly (readonly [string, unknown])[] =>
+  Array.isArray(value)
+    ? value.map((entry) => [textOf(entry).split('=', 1)[0] ?? '', textOf(entry).replace(/^[^=]*=?/, '')])
+    : Object.entries(fieldsOf(value));
+
+function ofCompose(file: TextFile, root: unknown, beside: (path: string) => TextFile | null): Deployment {
+  const services = Object.entries(fieldsOf(dig(root, 'services') ?? root)).flatMap(([key, service]) => {
+    const from = file.text.search(new RegExp(`^\\s*["']?${key.replaceAll(/\W/g, '.')}["']?:`, 'm'));
+    const image = withDefaults(textOf(dig(service, 'image')));
+    const env = environmentOf(file, assignments(dig(service, 'environment')), Math.max(0, from));
+    return isZooKeeper(image, env)
+      ? [{ service, image, env, place: { file: file.name, line: lineAt(file.text, key, Math.max(0, from)) } }]
+      : [];
+  });
+  const settings = services.map(({ service, image, env, place }): Settings => {
+    const own = settingsOfImage(image, env, place);
+    const mounts = listOf(dig(service, 'volumes')).map(
+      (one) => textOf(one) || `${textOf(dig(one, 'source'))}:${textOf(dig(one, 'target'))}`,
+    );
+    const [path] = mounts.flatMap(
+      (mount) => /^([^:]+):[^:]*(?:zoo\.cfg|zookeeper\.properties)(?::\w+)?$/.exec(mount)?.[1] ?? [],
+    );
+    const envFile = [dig(service, 'env_file')].flat().map(textOf)[0] ?? '';
+    const mounted = path === undefined ? null : beside(path);
+    if (mounted !== null) return { lines: linesOf(mounted), id: own.id };
+    if (path !== undefined)
+      throw new ConfigurationError(place, {
+        en: `this service reads ${path}, which is not here: pass that file`,
+        'zh-CN': `该服务读取 ${path}，但这里没有这个文件：请传入该文件`,
+      });
+    if (envFile !== '' && !hasServers(env)) throw templateError(place, `env_file: ${envFile}`);
+    return own;
+  });
+  return { settings, dynamic: [], release: releaseOfImage(services[0]?.image ?? '') };
+}
+
+const IS_ZOO_CFG = /^\s*(?:tickTime|initLimit|syncLimit|dataDir|clientPort)\s*=/m;
+const IS_SCRIPT = /^#!|^\s*(?:echo|cat|export) /m;
+
+function ofKubernetes(file: TextFile, documents: readonly unknown[]): Deployment {
+  const data = documents
+    .filter((one) => dig(one, 'kind') === 'ConfigMap')
+    .flatMap((one) => Object.entries(fieldsOf(dig(one, 'data'))));
+  const embedded = (pattern: RegExp): readonly (readonly SourcedLine[])[] =>
+    data.flatMap(([key, value]) =>
+      pattern.test(textOf(value)) && !IS_SCRIPT.test(textOf(value))
+        ? [embeddedLines(file, key, textOf(value))]
+        : [],
+    );
+  const workloads = documents.flatMap((one) =>
+    listOf(dig(one, 'spec', 'template', 'spec', 'containers') ?? dig(one, 'spec', 'containers')).flatMap(
+      (container) => {
+        const own = listOf(dig(container, 'env')).flatMap((entry) =>
+          dig(entry, 'value') === undefined
+            ? []
+            : [[textOf(dig(entry, 'name')), dig(entry, 'value')] as const],
+        );
+        const image = textOf(dig(container, 'image'));
+        const isOurs = isZooKeeper(image, environmentOf(file, own, 0));
+        return isOurs
+          ? [
+              {
+                image,
+                env: environmentOf(file, [...data, ...own], 0),
+                replicas: Number(dig(one, 'spec', 'replicas') ?? 1),
+              },
+            ]
+          : [];
+      },
+    ),
+  );
+  const [workload] = workloads;
+  const release = releaseOfImage(workload?.image ?? '');
+  const place = { file: file.name, line: 1 };
+  const files = embedded(IS_ZOO_CFG);
+  const dynamic = embedded(/^\s*server\.\d+\s*=/m).filter(
+    (lines) => !lines.some(({ text }) => IS_ZOO_CFG.test(text)),
+  );
+  const env = workload?.env ?? environmentOf(file, data, 0);
+  const ofImages = workloads.length > 0 ? workloads : isZooKeeper('', env) ? [{ image: '', env }] : [];
+  const settings =
+    files.length > 0
+      ? files.map((lines) => ({ lines, id: null }))
+      : ofImages.map((one) => settingsOfImage(one.image, one.env, place));
+  const replicas = workload?.replicas ?? 1;
+  if (dynamic.length > 0 || settings.some(({ lines }) => lines.some((line) => serverOf(line) !== null)))
+    return { settings, dynamic, release };
+  // A script lists the pods when they start. Only with a zoo.cfg, or with variables that are known, is the rest known.
+  const isKnown = files.length > 0 || [...env.keys()].some(isSetting);
+  if (replicas > 1 && (!isKnown || replicas > 255)) return { settings: [], dynamic, release };
+  if (workload === undefined && data.some(([, value]) => /server\.\$/.test(textOf(value))))
+    return { settings: [], dynamic, release };
+  const at = { file: file.name, line: lineAt(file.text, 'replicas') };
+  const pods = Array.from({ length: replicas > 1 ? replicas : 0 }, (_, index) =>
+    made(`server.${index + 1}=pod-${index}:2888:3888`, at),
+  );
+  return { settings, dynamic: pods.length > 0 ? [pods] : [], release };
+}
+
+/** A block has its own lines in the file; a quoted text is all on the line of its key. */
+function embeddedLines(file: TextFile, key: string, text: string): readonly SourcedLine[] {
+  const line = lineAt(file.text, `${key}:`);
+  const [head = '', first = ''] = file.text.split('\n').slice(line - 1, line + 1);
+  const lines = linesOf({ name: file.name, text }, line + 1, first.search(/\S|$/));
+  return /\|[-+]?\s*$/.test(head) ? lines : lines.map((one) => made(one.text, { file: file.name, line }));
+}

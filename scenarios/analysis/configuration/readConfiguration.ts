@@ -1,0 +1,202 @@
+/** From the configuration files that an operator has to the `zoo.cfg` of each server. */
+import { nearestRelease } from '../../../model/nearestRelease.ts';
+import { isRelease } from '../../../model/release.ts';
+import { isSameHost } from '../../../model/zooCfg/address.ts';
+import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
+import { isManifest, readManifest } from './manifests.ts';
+import {
+  ConfigurationError,
+  keyOf,
+  linesOf,
+  lineWith,
+  made,
+  PLACEHOLDER,
+  serverOf,
+  type Settings,
+  type SourcedLine,
+  templateError,
+  type TextFile,
+  valueOf,
+} from './sourced.ts';
+
+export interface ReadConfiguration {
+  readonly ensemble: AuthoredZooCfg;
+  /** The lines of each text of `ensemble.zooCfg`. */
+  readonly sources: readonly (readonly SourcedLine[])[];
+  /** Only a list of servers was given, and the rest is as in ZooKeeper's sample file. */
+  readonly isListOnly: boolean;
+  /** What the file says of the release, such as `3.8`; null: nothing. */
+  readonly release: string | null;
+}
+
+/** Reads a file that another one names, from the folder of that one; null if it is not there. */
+export type Beside = (file: string, path: string) => TextFile | null;
+
+const SAMPLE: readonly string[] = [
+  'tickTime=2000',
+  'initLimit=10',
+  'syncLimit=5',
+  'dataDir=/var/lib/zookeeper',
+];
+
+const isMember = (line: SourcedLine): boolean => /^(?:server|group|weight)\./.test(keyOf(line));
+const isDynamic = (lines: readonly SourcedLine[]): boolean =>
+  lines.some(isMember) && lines.every((line) => isMember(line) || ['', 'version'].includes(keyOf(line)));
+
+/** @throws ConfigurationError for a template, or for a file that is missing. */
+export function readConfiguration(files: readonly TextFile[], beside: Beside): ReadConfiguration {
+  const deployments = files.map((file) => {
+    if (isManifest(file.text)) return readManifest(file, (path) => beside(file.name, path));
+    const lines = linesOf(file);
+    const settings = isDynamic(lines) ? [] : [{ lines, id: idBeside(file, beside) }];
+    return { settings, dynamic: settings.length === 0 ? [lines] : [], release: null };
+  });
+  const dynamic = deployments.flatMap((one) => one.dynamic);
+  const given = deployments.flatMap((one) => one.settings);
+  const isListOnly = given.length === 0;
+  const statics = isListOnly ? dynamic.map((lines) => sampleFor(lines)) : given;
+  const whole = statics.map((one, index) => withMembers(one, dynamic[index] ?? dynamic[0], beside));
+  for (const { lines } of whole) refuseTemplate(lines);
+  const each = ofEachServer(whole);
+  const texts = each.map(({ lines }) => lines.map(({ text }) => text).join('\n'));
+  const release = deployments.find((one) => one.release !== null)?.release ?? null;
+  const isShared =
+    new Set(texts).size === 1 &&
+    new Set(each.map(({ id }) => id)).size === each.length &&
+    each.length >= idsIn(each[0]?.lines ?? []).length;
+  const ensemble: AuthoredZooCfg = {
+    ...(isShared
+      ? { zooCfg: texts[0] ?? '' }
+      : { zooCfg: texts, myid: each.map(({ id }) => String(id ?? 1)) }),
+    ...(release !== null &&
+      nearestRelease(release) !== null && {
+        release: isRelease(release) ? release : (`~${release}` as const),
+      }),
+  };
+  return { ensemble, sources: each.map(({ lines }) => lines), isListOnly, release };
+}
+
+function sampleFor(members: readonly SourcedLine[]): Settings {
+  const place = { file: members[0]?.file ?? '', line: 1 };
+  const port = members.some(({ text }) => text.includes(';')) ? [] : ['clientPort=2181'];
+  return { lines: [...SAMPLE, ...port].map((text) => made(text, place)), id: null };
+}
+
+function idBeside({ name }: TextFile, beside: Beside): number | null {
+  const text = (beside(name, 'myid') ?? beside(name, 'data/myid'))?.text.trim() ?? '';
+  return /^\d{1,9}$/.test(text) ? Number(text) : null;
+}
+
+/** The path of a dynamic file may be that of another machine: then the file is looked for beside `zoo.cfg`. */
+function withMembers(
+  { lines, id }: Settings,
+  given: readonly SourcedLine[] | undefined,
+  beside: Beside,
+): Settings {
+  const named = lineWith(lines, 'dynamicConfigFile');
+  if (lines.some(isMember) && named === undefined) return { lines, id };
+  const path = named === undefined ? '' : valueOf(named);
+  const file =
+    named === undefined || given !== undefined
+      ? null
+      : (beside(named.file, path) ?? beside(named.file, path.replace(/^.*[\\/]/, '')));
+  const members = given ?? (file === null ? undefined : linesOf(file));
+  if (members !== undefined)
+    return {
+      lines: [
+        ...lines.filter((line) => line !== named),
+        ...members.filter((line) => keyOf(line) !== 'version'),
+      ],
+      id,
+    };
+  if (named === undefined) return { lines, id };
+  throw new ConfigurationError(named, {
+    en: `the servers are listed in "${path}", which is not here: pass that file, too`,
+    'zh-CN': `服务器列在 “${path}” 中，但这里没有这个文件：请把它一并传入`,
+  });
+}
+
+/** Paths, hosts and keys that are not simulated may have placeholders. */
+const NEEDS_VALUE =
+  /^(?:tickTime|initLimit|syncLimit|clientPort|forceSync|m..SessionTimeout|autopurge\..*|standaloneEnabled|peerType)$/;
+
+function refuseTemplate(lines: readonly SourcedLine[]): void {
+  for (const line of lines) {
+    const key = keyOf(line);
+    const found = key === '' ? null : PLACEHOLDER.exec(line.text);
+    if (found === null) continue;
+    const isInKey = found.index <= line.text.indexOf(key) + key.length;
+    const isWholeAddress = serverOf(line) !== null && !/:\d+:\d+/.test(line.text);
+    if (isInKey || isWholeAddress || NEEDS_VALUE.test(key)) throw templateError(line, found[0]);
+  }
+}
+
+const idsIn = (lines: readonly SourcedLine[]): readonly number[] => [
+  ...new Set(lines.flatMap((line) => serverOf(line) ?? [])),
+];
+
+const WILDCARD = /^(?:0\.0\.0\.0|\[::\])(?=:)/;
+const hostOf = (line: SourcedLine): string => /^(?:\[.*?\]|[^:]*)/.exec(valueOf(line))?.[0] ?? '';
+
+/** A file says whose it is by `0.0.0.0` in one line, or by the number in its name or folder. */
+function ownerOf({ lines, id }: Settings): number | null {
+  const wildcards = lines.filter((line) => serverOf(line) !== null && WILDCARD.test(valueOf(line)));
+  if (id !== null || wildcards.length === 1) return id ?? serverOf(wildcards[0] as SourcedLine);
+  const named = Number(/(\d+)\D*$/.exec(lines[0]?.file ?? '')?.[1]);
+  return idsIn(lines).includes(named) ? named : null;
+}
+
+/** Servers whose file is not given get the first one, with what is each server's own changed. */
+function ofEachServer(given: readonly Settings[]): readonly Settings[] {
+  const [first] = given;
+  const listed = [...new Set(given.flatMap(({ lines }) => idsIn(lines)))].sort((a, b) => a - b);
+  if (first === undefined || listed.length === 0) return given.slice(0, 1);
+  const members = given.filter(({ lines }) => idsIn(lines).length > 0);
+  const owners = members.map((one, index) => {
+    const owner = ownerOf(one);
+    const isGuessedTwice =
+      one.id === null && members.some((other, at) => at < index && ownerOf(other) === owner);
+    return isGuessedTwice ? null : owner;
+  });
+  const free = listed.filter((id) => !owners.includes(id));
+  const shared = members.find((_, index) => owners[index] === null);
+  const own = members.flatMap((one, index) =>
+    one === shared && owners.filter((id) => id === null).length === 1
+      ? []
+      : [{ ...one, id: owners[index] ?? free.shift() ?? 1 }],
+  );
+  // More machines than ids: one has the id of another, and no file is missing.
+  const missing = own.length >= listed.length ? [] : free;
+  const modelOf = (id: number): Settings =>
+    shared ?? members.find(({ lines }) => idsIn(lines).includes(id)) ?? first;
+  return [...own, ...missing.map((id) => ({ lines: asFileOf(id, modelOf(id).lines, listed), id }))].toSorted(
+    (a, b) => a.id - b.id,
+  );
+}
+
+function asFileOf(
+  id: number,
+  lines: readonly SourcedLine[],
+  listed: readonly number[],
+): readonly SourcedLine[] {
+  const servers = lines.filter((line) => serverOf(line) !== null);
+  const own = servers.find((line) => serverOf(line) === id);
+  if (own === undefined) return lines;
+  const hidesOwn = servers.filter((line) => WILDCARD.test(valueOf(line))).length === 1;
+  const sharesHost = servers.some((line) => line !== own && isSameHost(hostOf(line), hostOf(own)));
+  const isObserver = /:observer\b/i.test(own.text);
+  const withHost = (line: SourcedLine, host: string): SourcedLine =>
+    made(`${keyOf(line)}=${host}${valueOf(line).slice(hostOf(line).length)}`, line);
+  const changed = lines.flatMap((line) => {
+    const key = keyOf(line);
+    if (key === 'peerType' || key === 'clientPortAddress' || (key === 'clientPort' && own.text.includes(';')))
+      return [];
+    if (key === 'clientPort' && sharesHost && /^\d+$/.test(valueOf(line)))
+      return made(`${key}=${Number(valueOf(line)) + listed.indexOf(id)}`, line);
+    if (hidesOwn && line === own) return withHost(line, '0.0.0.0');
+    return hidesOwn && serverOf(line) !== null && WILDCARD.test(valueOf(line))
+      ? withHost(line, `server-${serverOf(line)}`)
+      : line;
+  });
+  return isObserver ? [...changed, made('peerType=observer', own)] : changed;
+}

@@ -1,0 +1,53 @@
+/** Histories on disks, as ranges of zxids, and what the others lose when one of them is elected. */
+import { containsQuorum, type QuorumSystem } from '../../../model/quorum.ts';
+import type { Zxid } from '../../../model/index.ts';
+
+/** Transactions of one epoch, both ends included. */
+export interface Span {
+  readonly from: Zxid;
+  readonly to: Zxid;
+}
+
+export interface History {
+  readonly id: number;
+  /** It is taken to have all up to here: a snapshot does not say which transactions made it. */
+  readonly base: Zxid;
+  /** In rising order. */
+  readonly spans: readonly Span[];
+  /** The disk is empty, damaged or not given: it may once have had any transaction. */
+  readonly isUnknown: boolean;
+}
+
+export interface DiscardedSpan extends Span {
+  readonly holders: readonly number[];
+  /** Logs have no commit marks: these disks, with those that are unknown, are a quorum. */
+  readonly mayBeAnswered: boolean;
+}
+
+export const lengthOf = (spans: readonly Span[]): number =>
+  spans.reduce((sum, { from, to }) => sum + to - from + 1, 0);
+
+const isIn = (spans: readonly Span[], zxid: Zxid): boolean =>
+  spans.some(({ from, to }) => from <= zxid && zxid <= to);
+
+const has = ({ spans, base }: History, zxid: Zxid): boolean => isIn(spans, zxid) || zxid <= base;
+
+/** @returns What some disk has and the leader lacks, in rising order. */
+export function discardedBy(
+  leader: History,
+  all: readonly History[],
+  quorum: QuorumSystem,
+): readonly DiscardedSpan[] {
+  const bounds = [
+    ...new Set(all.flatMap(({ spans }) => spans.flatMap(({ from, to }) => [from, to + 1]))),
+  ].sort((a, b) => a - b);
+  const unknown = all.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
+  return bounds.slice(0, -1).flatMap((from, index) => {
+    const holders = all.filter(({ spans }) => isIn(spans, from)).map(({ id }) => id);
+    if (holders.length === 0 || has(leader, from)) return [];
+    const voters = quorum.voters.filter((id) => holders.includes(id) || unknown.includes(id));
+    return [
+      { from, to: (bounds[index + 1] ?? 0) - 1, holders, mayBeAnswered: containsQuorum(quorum, voters) },
+    ];
+  });
+}

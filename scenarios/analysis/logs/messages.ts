@@ -1,0 +1,246 @@
+/**
+ * The messages of ZooKeeper 3.4 to 3.9 that say something about an ensemble: the one table of the log reader. A row is found by its `text`,
+ * wherever that stands in a line, so no layout has to be known. Classes and line numbers change between releases, and are not used.
+ */
+
+/** What the exception below a message, or the message itself, gives as the reason. */
+export type Reason =
+  | 'closed'
+  | 'silence'
+  | 'refused'
+  | 'noAnswer'
+  | 'unresolved'
+  | 'nullPointer'
+  | 'bug4394'
+  | 'epochTooLow';
+
+export type EventKind =
+  // A process.
+  | 'start'
+  | 'standalone'
+  | 'release'
+  | 'setting'
+  | 'ownAddress'
+  | 'notListed'
+  | 'cannotBind'
+  | 'ownId'
+  | 'cannotLoad'
+  // An election.
+  | 'election'
+  | 'vote'
+  | 'voteTimeout'
+  | 'cannotDial'
+  | 'connectionBroken'
+  | 'smallerId'
+  | 'leading'
+  | 'following'
+  | 'observing'
+  // A leader.
+  | 'synchronizes'
+  | 'established'
+  | 'lostQuorum'
+  | 'gaveUp'
+  | 'rollover'
+  | 'learnerLost'
+  | 'slowLearner'
+  | 'wrongAck'
+  // A learner.
+  | 'cannotConnect'
+  | 'connected'
+  | 'synced'
+  | 'truncated'
+  | 'serving'
+  | 'transaction'
+  | 'lostLeader'
+  | 'disconnected'
+  // Anything else.
+  | 'slowSync'
+  | 'jvmPause'
+  | 'expired'
+  | 'clientAhead';
+
+export interface Fields {
+  /** The other server. */
+  readonly peer?: number;
+  readonly zxid?: number;
+  readonly epoch?: number;
+  /** Milliseconds, or the value of a setting. */
+  readonly amount?: number;
+  /** A host, a release, a setting, or the state in a vote. */
+  readonly word?: string;
+  readonly leader?: number;
+}
+
+export type MessageRow = {
+  /** At least `TEXT_MIN` characters. */
+  readonly text: string;
+} & (
+  | {
+      readonly kind: EventKind;
+      /** @param from - The line from `text` on. @returns Null if it is another message after all. */
+      readonly read?: (from: string, line: string) => Fields | null;
+    }
+  | { readonly reason: Reason }
+);
+
+export const TEXT_MIN = 9;
+
+const number = (pattern: RegExp, text: string): number => Number(pattern.exec(text)?.[1] ?? Number.NaN);
+const FIRST_NUMBER = /(\d+)/;
+const HEX = /(0x[0-9a-f]+)/;
+/** `zk3/10.0.0.3:2888`, `/10.0.0.3:2888`, `zk3/<unresolved>:3888`, `zk3:3888`: the name if there is one. */
+const ADDRESS = /(?:address:?|to|port:) +\/?(?!leader|address)(\[[0-9a-f:]+\]|[\w.-]+)(?:\/\S*?)?:(\d+)/;
+
+const zxid = (from: string): Fields => ({ zxid: number(HEX, from) });
+const amount = (from: string): Fields => ({ amount: number(FIRST_NUMBER, from) });
+const peer = (from: string): Fields => ({ peer: number(FIRST_NUMBER, from) });
+const host = (from: string): Fields => ({ word: ADDRESS.exec(from)?.[1] ?? '' });
+const setting =
+  (word: string) =>
+  (from: string): Fields => ({ word, amount: number(FIRST_NUMBER, from) });
+
+const LABELS_FIRST =
+  /n\.sid:(\d+), +n\.state:(\w+), +n\.leader:(-?\d+), +n\.round:\w+, +n\.peerEpoch:(\w+), +n\.zxid:(\w+)/;
+const LABELS_LAST =
+  /(-?\d+) \(n\.leader\), +(\w+) \(n\.zxid\).*? (\w+) \(n\.state\), +(\d+) \(n\.sid\)(?:, +(\w+) \(n\.peerE[pP]och\))?/;
+
+/** Up to 3.5 each label follows its value. */
+function vote(from: string): Fields | null {
+  const first = LABELS_FIRST.exec(from);
+  if (first !== null)
+    return {
+      peer: Number(first[1]),
+      word: first[2] ?? '',
+      leader: Number(first[3]),
+      epoch: Number(first[4]),
+      zxid: Number(first[5]),
+    };
+  const last = LABELS_LAST.exec(from);
+  return (
+    last && {
+      peer: Number(last[4]),
+      word: last[3] ?? '',
+      leader: Number(last[1]),
+      epoch: Number(last[5]),
+      zxid: Number(last[2]),
+    }
+  );
+}
+
+export const messages: readonly MessageRow[] = [
+  { text: 'Reading configuration from', kind: 'start' },
+  { text: 'running in standalone mode', kind: 'standalone' },
+  { text: 'running  in standalone mode', kind: 'standalone' },
+  {
+    text: 'zookeeper.version=',
+    kind: 'release',
+    read: (from, line) =>
+      line.includes('Client env') ? null : { word: /\d+\.\d+\.\d+/.exec(from)?.[0] ?? '' },
+  },
+  { text: 'tickTime set to', kind: 'setting', read: setting('tickTime') },
+  { text: 'with tickTime', kind: 'setting', read: setting('tickTime') },
+  { text: 'initLimit set to', kind: 'setting', read: setting('initLimit') },
+  { text: 'syncLimit set to', kind: 'setting', read: setting('syncLimit') },
+  { text: 'election bind port', kind: 'ownAddress', read: host },
+  {
+    text: 'not in the peer list',
+    kind: 'notListed',
+    read: (_from, line) => ({ amount: number(/My id (\d+)/, line) }),
+  },
+  { text: 'Exception while listening', kind: 'cannotBind' },
+  { text: 'with our own ID', kind: 'ownId' },
+  { text: 'Unable to load database on disk', kind: 'cannotLoad' },
+
+  { text: 'New election. My id', kind: 'election', read: zxid },
+  { text: 'Notification: ', kind: 'vote', read: vote },
+  { text: 'Notification time out', kind: 'voteTimeout', read: amount },
+  {
+    text: 'Cannot open channel to',
+    kind: 'cannotDial',
+    read: (from) => ({ peer: number(FIRST_NUMBER, from), word: ADDRESS.exec(from.slice(23))?.[1] ?? '' }),
+  },
+  { text: 'Connection broken for id', kind: 'connectionBroken', read: peer },
+  {
+    text: 'Have smaller server identifier',
+    kind: 'smallerId',
+    read: (from) => ({ peer: number(/(?:sid:|\((?=\d))(\d+)/, from) }),
+  },
+  { text: 'LEADING - LEADER ELECTION TOOK', kind: 'leading' },
+  { text: 'FOLLOWING - LEADER ELECTION TOOK', kind: 'following' },
+  {
+    text: 'OBSERVING',
+    kind: 'observing',
+    read: (_from, line) => (line.includes('Notification') ? null : {}),
+  },
+
+  {
+    text: 'Synchronizing with',
+    kind: 'synchronizes',
+    read: (from) => ({ peer: number(FIRST_NUMBER, from), zxid: number(/peerLastZxid=(\w+)/, from) }),
+  },
+  { text: 'Have quorum of supporters', kind: 'established', read: zxid },
+  { text: 'Not sufficient followers synced', kind: 'lostQuorum' },
+  { text: ' followers, need', kind: 'lostQuorum' },
+  { text: 'Timeout while waiting for epoch', kind: 'gaveUp' },
+  { text: 'Waiting for a quorum of followers', kind: 'gaveUp' },
+  { text: 'zxid lower 32 bits have rolled over', kind: 'rollover' },
+  { text: 'Unexpected exception causing shutdown while sock', kind: 'learnerLost' },
+  { text: 'Unexpected exception in LearnerHandler', kind: 'learnerLost' },
+  { text: '* GOODBYE ', kind: 'learnerLost' },
+  { text: 'due to transaction timeout', kind: 'slowLearner' },
+  { text: 'is from a different epoch', kind: 'wrongAck' },
+
+  {
+    text: 'Unexpected exception, ',
+    kind: 'cannotConnect',
+    read: (from) => (from.includes('tries=') ? host(from.slice(from.indexOf('connecting to'))) : null),
+  },
+  { text: 'Successfully connected to leader', kind: 'connected', read: host },
+  { text: 'Getting a diff from', kind: 'synced' },
+  { text: 'Getting a snapshot from', kind: 'synced' },
+  { text: 'Truncating log to get in sync', kind: 'truncated', read: zxid },
+  { text: 'following - broadcast', kind: 'serving' },
+  { text: 'observing - broadcast', kind: 'serving' },
+  { text: 'Learner received UPTODATE', kind: 'serving' },
+  { text: 'Got zxid 0x', kind: 'transaction', read: zxid },
+  { text: 'Exception when following the leader', kind: 'lostLeader' },
+  { text: 'Exception when observing the leader', kind: 'lostLeader' },
+  {
+    text: 'Disconnected from leader',
+    kind: 'disconnected',
+    read: (from) =>
+      from.includes('state: true') ? { ...host(from), amount: number(/for (\d+) ?ms/, from) } : null,
+  },
+
+  {
+    text: 'fsync-ing the write ahead log',
+    kind: 'slowSync',
+    read: (from) => ({ amount: number(/took (\d+)/, from) }),
+  },
+  {
+    text: 'Detected pause in JVM',
+    kind: 'jvmPause',
+    read: (from) => ({ amount: number(/(\d+) ?ms/, from) }),
+  },
+  {
+    text: 'Expiring session',
+    kind: 'expired',
+    read: (from) => ({ amount: number(/timeout of (\d+)/, from) }),
+  },
+  { text: 'as it has seen zxid', kind: 'clientAhead' },
+
+  { text: 'EOFException', reason: 'closed' },
+  { text: 'Connection reset', reason: 'closed' },
+  { text: 'Broken pipe', reason: 'closed' },
+  { text: 'Read timed out', reason: 'silence' },
+  { text: 'Connection refused', reason: 'refused' },
+  { text: 'onnect timed out', reason: 'noAnswer' },
+  { text: 'onnection timed out', reason: 'noAnswer' },
+  { text: 'NoRouteToHost', reason: 'noAnswer' },
+  { text: 'UnknownHostException', reason: 'unresolved' },
+  { text: 'UnresolvedAddressException', reason: 'unresolved' },
+  { text: '<unresolved>', reason: 'unresolved' },
+  { text: 'NullPointerException', reason: 'nullPointer' },
+  { text: 'Learner.syncWithLeader', reason: 'bug4394' },
+  { text: 'is less than accepted epoch', reason: 'epochTooLow' },
+];

@@ -1,0 +1,189 @@
+/** When no write could succeed, by the logs. */
+import type { LogEvent } from './logReader.ts';
+import { lastLoss, type Reign, refusalOf } from './reigns.ts';
+import type { Stint } from './roles.ts';
+import type { LogEnsemble } from './logEnsemble.ts';
+
+/** Why the leader was lost. `silent`: paused, cut off or without power, which only its own log can tell apart. */
+export type OutageCause =
+  | 'firstElection'
+  | 'stopped'
+  | 'closed'
+  | 'silent'
+  | 'paused'
+  | 'cutOff'
+  | 'lostFollowers'
+  | 'rollover'
+  | 'restarted'
+  | 'unknown';
+
+export interface LogOutage {
+  readonly from: number;
+  /** Null: to the end of the logs. */
+  readonly to: number | null;
+  readonly cause: OutageCause;
+  /** The leader before it, and the one after it. */
+  readonly before: Reign | null;
+  readonly after: Reign | null;
+  /** The lines that give its beginning and its cause. */
+  readonly proofs: readonly LogEvent[];
+}
+
+type Beginning = Pick<LogOutage, 'from' | 'cause' | 'proofs'>;
+
+/** A first election that takes longer was delayed, even if no line says why. */
+const SLOW_START_MS = 15_000;
+/** A server that wrote its last line longer before its restart may have run until then. */
+const QUIET_MS = 60_000;
+
+export function outagesOf(ensemble: LogEnsemble, reigns: readonly Reign[]): readonly LogOutage[] {
+  const between = reigns.flatMap((before, index): readonly LogOutage[] => {
+    const after = reigns[index + 1] ?? null;
+    const beginning =
+      before.to === null || after?.from === null ? null : beginningOf(before, after, ensemble);
+    if (beginning === null || beginning.from >= (after?.from ?? Number.POSITIVE_INFINITY)) return [];
+    // Between epochs that do not follow each other there may have been leaders whose logs are missing.
+    const isGap =
+      after !== null && (after.epoch === null || before.epoch === null || after.epoch !== before.epoch + 1);
+    const isQuick = after !== null && (after.from ?? 0) - (before.to ?? 0) < SLOW_START_MS;
+    // A learner may have lost its leader long before the others did.
+    const isDoubtful = isGap || beginning.cause === 'silent' || beginning.cause === 'closed';
+    if (
+      after !== null &&
+      isDoubtful &&
+      !isQuick &&
+      leaderless(ensemble, before.to ?? 0, after.from ?? 0).length < ensemble.blocking
+    )
+      return [];
+    // A leader that has lost its quorum does not know whether the others have elected another.
+    const isOpen =
+      after === null && (beginning.cause !== 'stopped' || ensemble.endAt - (before.to ?? 0) > SLOW_START_MS);
+    if (
+      isOpen &&
+      leaderless(ensemble, before.to ?? 0, ensemble.endAt).length < ensemble.blocking &&
+      !areOthersDown(ensemble, before)
+    )
+      return [];
+    return [{ ...beginning, to: after?.from ?? null, before, after }];
+  });
+  return [...firstOutage(ensemble, reigns[0] ?? null), ...between];
+}
+
+/** @returns For each voter that looked for a leader in this time, its first election. */
+function leaderless({ stints, observers }: LogEnsemble, from: number, to: number): readonly Stint[] {
+  const looking = stints.filter(({ role, begin, end, events, server }) => {
+    const at = begin?.at ?? events[0]?.at ?? 0;
+    return (
+      role === 'looking' &&
+      !observers.includes(server.id ?? -1) &&
+      at < to &&
+      (end?.at ?? server.endAt) >= from
+    );
+  });
+  return looking.filter(
+    ({ server }, index) => looking.findIndex((other) => other.server === server) === index,
+  );
+}
+
+function areOthersDown(ensemble: LogEnsemble, { id, to }: Reign): boolean {
+  return (
+    ensemble.voters.filter((voter) => voter !== id && refusalOf(ensemble, voter, to ?? 0) !== undefined)
+      .length >= ensemble.blocking
+  );
+}
+
+/** It counts from the moment at which a quorum runs, and only if something delayed it. */
+function firstOutage(ensemble: LogEnsemble, after: Reign | null): readonly LogOutage[] {
+  if (after?.from === null) return [];
+  const to = after?.from ?? ensemble.endAt;
+  const firstEvents = leaderless(ensemble, ensemble.fromAt, to).flatMap(({ server, events: [election] }) => {
+    const start = server.events.findLast(
+      ({ kind, at }) => kind === 'ownAddress' && at <= (election?.at ?? 0),
+    );
+    return election === undefined ? [] : [{ election, since: start ?? election }];
+  });
+  const last = firstEvents.toSorted((a, b) => a.election.at - b.election.at)[ensemble.blocking - 1];
+  if (last === undefined) return [];
+  const isHindrance = ({ kind, reason, at, lastAt }: LogEvent): boolean =>
+    at < to &&
+    lastAt >= last.election.at &&
+    (kind === 'gaveUp' ||
+      (kind === 'cannotDial' && reason === 'unresolved' && to - last.election.at > SLOW_START_MS / 3));
+  const isDelayed =
+    to - last.election.at > SLOW_START_MS || ensemble.servers.some(({ events }) => events.some(isHindrance));
+  return isDelayed
+    ? [
+        {
+          from: last.since.at,
+          to: after?.from ?? null,
+          cause: 'firstElection',
+          before: null,
+          after,
+          proofs: [last.election],
+        },
+      ]
+    : [];
+}
+
+function beginningOf(reign: Reign, next: Reign | null, ensemble: LogEnsemble): Beginning | null {
+  const { tickTime, syncLimit, blocking } = ensemble;
+  const ownEnd = reign.own?.end ?? null;
+  const loss = lastLoss(reign, next?.knownAt);
+  /** Silence began a whole limit before it was noticed. */
+  const since = ({ at, reason }: LogEvent): number =>
+    Math.max(reign.from ?? 0, reason === 'silence' ? at - syncLimit * tickTime : at);
+  if (ownEnd?.kind === 'rollover') return { from: ownEnd.at, cause: 'rollover', proofs: [ownEnd] };
+  if (ownEnd === null || ownEnd.kind === 'start') return withoutOwnEnd(reign, ensemble, since);
+  const noticedAt = ownEnd.at - 1.5 * tickTime;
+  const gaveUp = reign.learners.filter(({ end }) => end?.reason === 'silence' && end.at < noticedAt);
+  if (loss?.reason === 'silence') {
+    // A leader that runs notices at the same time as its followers.
+    const isLate =
+      loss.at < noticedAt && (gaveUp.length >= blocking || (next?.knownAt ?? ownEnd.at) < ownEnd.at);
+    if (isLate || loss.at >= noticedAt)
+      return { from: since(loss), cause: isLate ? 'paused' : 'cutOff', proofs: [loss, ownEnd] };
+  }
+  const gone =
+    reign.own?.events.filter(
+      ({ kind, at }) =>
+        (kind === 'learnerLost' || kind === 'connectionBroken') &&
+        at <= ownEnd.at &&
+        at > noticedAt - syncLimit * tickTime,
+    ) ?? [];
+  const last = gone.findLast(({ reason }) => reason !== null) ?? gone.at(-1);
+  const cause =
+    last?.reason === 'silence' ? 'cutOff' : ownEnd.kind === 'lostQuorum' ? 'lostFollowers' : 'unknown';
+  return last === undefined
+    ? { from: ownEnd.at, cause, proofs: [ownEnd] }
+    : { from: since(last), cause, proofs: [last, ownEnd] };
+}
+
+function withoutOwnEnd(
+  reign: Reign,
+  ensemble: LogEnsemble,
+  since: (loss: LogEvent) => number,
+): Beginning | null {
+  const { endProof, own, id, to } = reign;
+  if (endProof === null || to === null) return null;
+  if (endProof.kind === 'lostLeader') {
+    const refusal = refusalOf(ensemble, id, endProof.at) ?? own?.end ?? undefined;
+    if (endProof.reason === 'silence') return { from: since(endProof), cause: 'silent', proofs: [endProof] };
+    return {
+      from: endProof.at,
+      cause: refusal === undefined ? 'closed' : 'stopped',
+      proofs: refusal === undefined ? [endProof] : [endProof, refusal],
+    };
+  }
+  if (endProof.kind !== 'start') return null;
+  // All were stopped together: it began between the last line of any of them and the first start.
+  const starts = [own, ...reign.learners].flatMap((stint) =>
+    stint?.end?.kind === 'start' && stint.end.at >= to ? [stint.end] : [],
+  );
+  const firstAt = Math.min(...starts.map(({ at }) => at));
+  const lastAt = Math.max(...starts.map((start) => start.lastAt).filter((at) => at <= firstAt));
+  return {
+    from: firstAt - lastAt > QUIET_MS ? firstAt : lastAt,
+    cause: 'restarted',
+    proofs: starts.slice(0, 2),
+  };
+}

@@ -1,0 +1,179 @@
+/** Who led when. A leader counts only if its own log says that it was established, or a learner has served under it: a vote is no proof. */
+import type { LogEvent } from './logReader.ts';
+import { isLearner, type Stint } from './roles.ts';
+import type { LogEnsemble } from './logEnsemble.ts';
+
+export interface Reign {
+  /** Null where no line names it. */
+  id: number | null;
+  epoch: number | null;
+  /** Null: before the logs show it. */
+  from: number | null;
+  /** The first time at which it is known to lead. */
+  readonly knownAt: number;
+  /** Null: to the end of the logs. */
+  to: number | null;
+  /** Null: a learner has only lost a leader, which may never have been established. */
+  readonly proof: LogEvent | null;
+  /** The line that gives its end. */
+  endProof: LogEvent | null;
+  /** The stint of the leader, if its log is there. */
+  readonly own: Stint | null;
+  readonly learners: Stint[];
+}
+
+/** A learner that decides this soon after its election began has taken part in that of its leader. */
+const SAME_ELECTION_MS = 3_000;
+const CLOCK_MS = 1_000;
+
+/** @returns When a stint began to serve, or is first known to. */
+const servedAt = ({ served, begin, end }: Stint): number =>
+  served === null
+    ? (end?.at ?? 0)
+    : served.kind === 'disconnected' && begin === null
+      ? served.at - (served.amount ?? 0)
+      : served.at;
+
+export function reignsOf(ensemble: LogEnsemble): readonly Reign[] {
+  const { stints } = ensemble;
+  const reigns: Reign[] = stints.flatMap((own) => {
+    const { served, leader: id, epoch } = own;
+    if (own.role !== 'leading' || served === null) return [];
+    return {
+      id,
+      epoch,
+      from: served.kind === 'established' ? served.at : null,
+      knownAt: served.at,
+      to: null,
+      proof: served,
+      endProof: null,
+      own,
+      learners: [],
+    };
+  });
+  const learners = stints.filter(
+    (stint) => isLearner(stint) && (stint.served !== null || hasOnlyLost(stint)),
+  );
+  for (const stint of learners.toSorted((a, b) => servedAt(a) - servedAt(b))) {
+    // A paused leader still leads, by its own log, while its learners serve under the next.
+    const possible = reigns.filter((one) => isUnder(stint, one));
+    const reign =
+      possible.findLast(({ epoch }) => epoch !== null && epoch === stint.epoch) ??
+      possible.at(-1) ??
+      newReign(stint, stints);
+    if (!reigns.includes(reign)) reigns.push(reign);
+    reign.learners.push(stint);
+    reign.id ??= stint.leader;
+    if (stint.served !== null && (stint.leader !== null || reign.own === null)) reign.epoch ??= stint.epoch;
+  }
+  reigns.sort((a, b) => (a.from ?? a.knownAt) - (b.from ?? b.knownAt));
+  reigns.forEach((reign, index) => setEnd(reign, reigns[index + 1], ensemble));
+  return reigns;
+}
+
+/** Its log begins with the loss of a leader, and not with a failure to join one. */
+const hasOnlyLost = ({ begin, end, events }: Stint): boolean =>
+  begin === null &&
+  end?.kind === 'lostLeader' &&
+  (end.reason === 'closed' || end.reason === 'silence') &&
+  !events.some(({ kind }) => kind === 'synced' || kind === 'connected');
+
+function isUnder(stint: Stint, { id, epoch, from, own, learners }: Reign): boolean {
+  if (stint.leader !== null && id !== null && stint.leader !== id) return false;
+  if (stint.served !== null && stint.epoch !== null && epoch !== null) return stint.epoch === epoch;
+  const at = stint.begin === null ? (stint.end?.at ?? servedAt(stint)) - 2 * CLOCK_MS : servedAt(stint);
+  if (own !== null)
+    return (
+      (from === null ? (own.begin?.at ?? 0) : from) - CLOCK_MS <= at && at <= (own.end?.at ?? at) + CLOCK_MS
+    );
+  // Without the leader's log: another learner served at that time, or this one has only joined the same leader again.
+  return learners.some((other) => (other.end?.at ?? at) >= at || (stint.isJoiner && stint.leader === id));
+}
+
+function newReign(stint: Stint, all: readonly Stint[]): Reign {
+  const { served, leader: id, epoch, begin } = stint;
+  const election = all[all.indexOf(stint) - 1];
+  // It has taken part in the election, and has not just found its result.
+  const hasVoted =
+    election?.events.some(
+      ({ kind, word, peer }) => kind === 'vote' && word === 'LOOKING' && peer !== stint.server.id,
+    ) === true;
+  const before = all[all.indexOf(stint) - 2];
+  const hasJustLost =
+    before?.server === stint.server && before.end?.kind === 'lostLeader' && before.leader !== id;
+  const isQuick = (begin?.at ?? 0) - (election?.begin?.at ?? 0) < SAME_ELECTION_MS;
+  const isFresh = begin !== null && hasVoted && (!stint.isJoiner || (isQuick && hasJustLost));
+  const knownAt = servedAt(stint);
+  return {
+    id,
+    epoch: served && epoch,
+    from: isFresh ? knownAt : null,
+    knownAt,
+    to: null,
+    proof: served,
+    endProof: null,
+    own: null,
+    learners: [],
+  };
+}
+
+/** @returns The last loss of a leader that a voter reports, if no learner has served under it afterwards. */
+export function lastLoss({ learners }: Reign, before = Number.POSITIVE_INFINITY): LogEvent | null {
+  const losses = learners.flatMap(({ role, end }) =>
+    role === 'following' && end?.kind === 'lostLeader' && end.at <= before ? [end] : [],
+  );
+  const loss = losses.toSorted((a, b) => a.at - b.at).at(-1);
+  return loss === undefined ||
+    learners.some((stint) => stint.served !== null && stint.begin !== null && servedAt(stint) > loss.at)
+    ? null
+    : loss;
+}
+
+/** @returns The line in which a server finds that nothing listens at another, soon after a time. */
+export const refusalOf = ({ servers }: LogEnsemble, id: number | null, at: number): LogEvent | undefined =>
+  servers.flatMap(
+    ({ events }) =>
+      events.find(
+        (event) =>
+          event.kind === 'cannotDial' &&
+          event.peer === id &&
+          event.reason === 'refused' &&
+          event.at >= at - CLOCK_MS &&
+          event.at < at + 10_000,
+      ) ?? [],
+  )[0];
+
+/** A process writes no line when it is killed: then its learners give the time. */
+function setEnd(reign: Reign, next: Reign | undefined, ensemble: LogEnsemble): void {
+  const ownEnd = reign.own?.end ?? null;
+  if (ownEnd !== null && ownEnd.kind !== 'start') {
+    reign.to = ownEnd.at;
+    reign.endProof = ownEnd;
+    return;
+  }
+  const limit = Math.min(ownEnd?.at ?? Number.POSITIVE_INFINITY, next?.knownAt ?? Number.POSITIVE_INFINITY);
+  const lastOwnAt = ownEnd === null ? (reign.own?.events.at(-1)?.at ?? 0) : ownEnd.lastAt;
+  const found = lastLoss(reign, limit);
+  const loss = found !== null && found.at >= lastOwnAt - CLOCK_MS ? found : null;
+  const lost = new Set(
+    reign.learners
+      .filter(
+        ({ role, end }) =>
+          role === 'following' &&
+          end?.kind === 'lostLeader' &&
+          end.at >= (loss?.at ?? 0) - 2 * ensemble.tickTime,
+      )
+      .map(({ server }) => server),
+  );
+  // One learner that has lost its leader may be alone in that.
+  const isOver =
+    Number.isFinite(limit) ||
+    (loss !== null &&
+      (lost.size >= ensemble.blocking || refusalOf(ensemble, reign.id, loss.at) !== undefined));
+  if (!isOver) return;
+  const lastLearner =
+    reign.learners.flatMap(({ end }) => (end?.kind === 'start' && end.at <= limit ? [end] : [])).at(-1) ??
+    null;
+  reign.endProof = loss ?? ownEnd ?? lastLearner ?? next?.proof ?? null;
+  reign.to = loss?.at ?? Math.max(reign.knownAt, reign.endProof?.lastAt ?? limit);
+}

@@ -1,0 +1,90 @@
+/** What the logs say together: the ensemble, its leaders, and the outages between them. Nothing is listed that no line supports. */
+import type { LogEnsemble } from './logEnsemble.ts';
+import type { LogEvent, ReadLog } from './logReader.ts';
+import { idsByHostOf, isId, isLearner, stintsOf } from './roles.ts';
+import { serversOf } from './servers.ts';
+import { type LogOutage, outagesOf } from './outages.ts';
+import { type Reign, reignsOf } from './reigns.ts';
+
+/** What a `zoo.cfg` adds to the logs. */
+export interface KnownSettings {
+  readonly tickTime?: number;
+  readonly initLimit?: number;
+  readonly syncLimit?: number;
+  readonly voters?: readonly number[];
+  readonly observers?: readonly number[];
+}
+
+export interface Timeline extends LogEnsemble {
+  readonly logs: readonly ReadLog[];
+  readonly reigns: readonly Reign[];
+  readonly outages: readonly LogOutage[];
+}
+
+export function timelineOf(logs: readonly ReadLog[], known: KnownSettings = {}): Timeline {
+  const ensemble = ensembleOf(logs, known);
+  const reigns = reignsOf(ensemble);
+  return {
+    ...ensemble,
+    logs,
+    reigns: reigns.filter(({ proof }) => proof !== null),
+    outages: outagesOf(ensemble, reigns),
+  };
+}
+
+function ensembleOf(logs: readonly ReadLog[], known: KnownSettings): LogEnsemble {
+  const servers = serversOf(logs);
+  const events = servers.flatMap((server) => server.events);
+  const idsByHost = idsByHostOf(servers);
+  const stints = servers.filter(({ isDouble }) => !isDouble).flatMap((server) => stintsOf(server, idsByHost));
+  const last = (kind: LogEvent['kind'], word?: string): LogEvent | undefined =>
+    events.findLast(
+      (event) =>
+        event.kind === kind && (word === undefined || (event.word === word && (event.amount ?? 0) > 0)),
+    );
+  const observing = stints.filter(({ role }) => role === 'observing').map(({ server }) => server.id);
+  // An observer votes for no server.
+  const observers =
+    known.observers ??
+    idsOf([
+      ...observing,
+      ...events.filter(({ kind, leader = 0 }) => kind === 'vote' && leader < 0).map(({ peer }) => peer),
+    ]);
+  const listed = servers
+    .filter((server) => !server.events.some(({ kind }) => kind === 'notListed'))
+    .map(({ id }) => id);
+  const named = events.flatMap(({ kind, peer, leader }) =>
+    kind === 'vote'
+      ? [peer, leader]
+      : ['cannotDial', 'smallerId', 'synchronizes'].includes(kind)
+        ? [peer]
+        : [],
+  );
+  const voters =
+    known.voters ??
+    idsOf([...listed, ...named, ...stints.filter(isLearner).map(({ leader }) => leader)]).filter(
+      (id) => !observers.includes(id),
+    );
+  const syncLimit = last('setting', 'syncLimit')?.amount ?? known.syncLimit;
+  const spans = logs.flatMap(({ span }) => span ?? []);
+  return {
+    servers,
+    stints,
+    voters,
+    observers,
+    blocking: Math.ceil(Math.max(known.voters === undefined ? 3 : 1, voters.length) / 2),
+    release: last('release')?.word || null,
+    tickTime: last('setting', 'tickTime')?.amount ?? known.tickTime ?? 2_000,
+    initLimit: last('setting', 'initLimit')?.amount ?? known.initLimit ?? 10,
+    syncLimit: syncLimit ?? 5,
+    isLimitAssumed: syncLimit === undefined,
+    fromAt:
+      servers.length === 0
+        ? (spans[0] ?? 0)
+        : Math.min(...servers.map((server) => server.events[0]?.at ?? 0)),
+    endAt: servers.length === 0 ? (spans.at(-1) ?? 0) : Math.max(...servers.map(({ endAt }) => endAt)),
+  };
+}
+
+const idsOf = (ids: readonly (number | null | undefined)[]): readonly number[] =>
+  [...new Set(ids.filter(isId))].sort((a, b) => a - b);

@@ -1,0 +1,133 @@
+/** `zablab diagnose` of configuration files as people have them. */
+import { afterAll, describe, expect, it } from 'vitest';
+import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
+import { resolveScenario } from '../../scenarios/index.ts';
+import { folderWith, zablab } from '../cli/terminal.ts';
+
+const limits =
+  'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\nautopurge.purgeInterval=1\n';
+const servers = (hosts = ['a', 'b', 'c']) =>
+  hosts.map((host, index) => `server.${index + 1}=${host}:${2888 + index}:${3888 + index}\n`).join('');
+const plain = limits + servers();
+const indented = (text: string) => text.replaceAll(/^(?=.)/gm, '    ');
+const compose = (image: string, env: (id: number) => string) =>
+  `services:\n${[1, 2, 3].map((id) => `  k${id}:\n    image: ${image}\n    environment: ${env(id)}\n`).join('')}  kafka: { image: kafka }\n`;
+
+const folder = folderWith({
+  'zookeeper.properties': `${plain}maxClientCnxns=60\nadmin.enableServer=false\n`,
+  'risky.cfg': `${plain.replace('/data', '/tmp/zk').replace('Interval=1', 'Interval=0').replace('initLimit=10', 'initLimit=30000')}forceSync=no\n`,
+  'alone.cfg': 'tickTime=2000\ndataDir=/data\nclientPort=2181\n',
+  'static.cfg': `${limits}dynamicConfigFile=/elsewhere/zoo.cfg.dynamic\n`,
+  'zoo.cfg.dynamic': `${servers()}version=100000000\n`,
+  'lost.cfg': `${limits}dynamicConfigFile=gone\n`,
+  'zoo.cfg.j2': `${limits}{% for host in hosts %}\n`,
+  'values.yaml': 'replicaCount: 3\ntickTime: 2000\n',
+  'map.yaml': `apiVersion: v1\nkind: ConfigMap\ndata:\n  zoo.cfg: |\n${indented(plain.replace('=10', '=ten'))}`,
+});
+afterAll(() => folder.remove());
+const diagnosed = (...argv: string[]) => zablab(['diagnose', ...argv], { directory: folder.path });
+const documentOf = async (file: string) =>
+  JSON.parse((await diagnosed(file, '--json')).out) as Record<string, unknown>;
+
+it('a sound file is called sound, with what it survives', async () => {
+  const { out, err } = await diagnosed('zookeeper.properties');
+  expect(out).toMatch(/^This configuration is sound\n/);
+  expect(out).toMatch(/the machine of the leader is lost: 9\.\ds without writes/);
+  expect(out).not.toContain('remedy');
+  expect(err).toBe('zookeeper.properties: not simulated: maxClientCnxns, admin.enableServer\n');
+});
+
+it('risks are named with their lines', async () => {
+  expect(await documentOf('risky.cfg')).toMatchObject({
+    sound: false,
+    risks: [
+      { id: 'forceSync', line: 10 },
+      { id: 'temporaryData', line: 4 },
+      { id: 'longInitLimit' },
+      { id: 'noPurging' },
+    ],
+    faults: expect.arrayContaining([
+      expect.objectContaining({ fault: 'powerFailure', losesWrites: true }),
+    ]) as unknown,
+  });
+});
+
+it('one server has an outage, and is told to become three', async () => {
+  expect(await documentOf('alone.cfg')).toMatchObject({
+    outages: [{}, { lastedMs: 60_000 }],
+    text: expect.stringMatching(/^Run three servers/) as unknown,
+  });
+});
+
+it('a dynamic file is found beside zoo.cfg', async () => {
+  expect(await documentOf('static.cfg')).toMatchObject({ sound: true, servers: 3, remedy: null });
+});
+
+it.each([
+  ['lost.cfg', /^zablab: lost\.cfg:7: the servers are listed in "gone", which is not here/],
+  ['zoo.cfg.j2', /^zablab: zoo\.cfg\.j2:7: this is a template.*pass the output of/],
+  ['values.yaml', /values of a Helm chart: pass the output of "helm template"/],
+  ['map.yaml', /^map\.yaml:6:15: "initLimit" needs an integer/],
+])('%s is refused in one line', async (file, line) => {
+  expect(await diagnosed(file)).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringMatching(line) as unknown,
+  });
+});
+
+describe('three servers without a warning', () => {
+  const list = 'k1:2888:3888,k2:2888:3888,k3:2888:3888';
+  const named = 'server.1=k1:2888:3888;2181 server.2=k2:2888:3888;2181 server.3=k3:2888:3888;2181';
+  const pods = `apiVersion: apps/v1\nkind: StatefulSet\nspec:\n  replicas: 3\n  template: { spec: { containers: [{ image: 'zookeeper:3.6.4' }] } }\n---\n`;
+
+  it.each<[string, string[], object]>([
+    ["one server's file", [limits + servers(['0.0.0.0', 'b', 'c'])], {}],
+    ['one machine', [limits + servers(['localhost', 'localhost', 'localhost'])], {}],
+    [
+      "an observer's file",
+      [`${plain.replace(':3890', ':3890:observer')}server.4=d:1:2\npeerType=observer\n`],
+      { servers: { length: 4 } },
+    ],
+    ['a file for each', [0, 1, 2].map((own) => limits + servers(['a', 'b', 'c'].with(own, '0.0.0.0'))), {}],
+    ['a dynamic file alone', [servers()], { syncLimit: 5 }],
+    [
+      'the official image',
+      [compose('zookeeper:3.8.4', (id) => `{ ZOO_MY_ID: ${id}, ZOO_SERVERS: "${named}" }`)],
+      { syncLimit: 2, release: '3.8.4' },
+    ],
+    [
+      'Bitnami',
+      [
+        compose(
+          'bitnami/zookeeper:3.8',
+          (id) => `["ZOO_SERVER_ID=${id}", "ZOO_SERVERS=${list}", "ZOO_SYNC_LIMIT=\${S:-7}"]`,
+        ),
+      ],
+      { syncLimit: 7, release: '3.8.5' },
+    ],
+    [
+      'Confluent',
+      [
+        compose(
+          'confluentinc/cp-zookeeper:7.4.0',
+          (id) => `{ ZOOKEEPER_SERVER_ID: ${id}, ZOOKEEPER_SERVERS: "${list.replaceAll(',', ';')}" }`,
+        ),
+      ],
+      { tickTime: 3_000 },
+    ],
+    [
+      'a ConfigMap for the pods of a StatefulSet',
+      [`${pods}apiVersion: v1\nkind: ConfigMap\ndata:\n  zoo.cfg: |\n${indented(limits)}`],
+      { release: '3.6.4' },
+    ],
+  ])('%s', (_name, texts, expected) => {
+    const { ensemble } = readConfiguration(
+      texts.map((text) => ({ name: 'file', text })),
+      () => null,
+    );
+    const { run, warnings } = resolveScenario({ zablab: 2, ensemble, steps: [] });
+    expect(run.ensemble).toMatchObject({ servers: { length: 3 }, ...expected });
+    expect(warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored')).toEqual([]);
+  });
+});

@@ -38,7 +38,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   measure: {
     none: '--runs 1',
     story: 'sound.yaml --runs 1',
-    capsule: 'ephemeral.zsim --runs 1 | ephemeral.zsim --runs 1 --json',
+    capsule: 'ephemeral.zsim --runs 1 | ephemeral.zsim --runs 1 --servers 3 --json',
     recording: 'program.ndjson --runs 1',
     configuration: 'zoo.cfg --runs 1',
   },
@@ -77,9 +77,9 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   worker: { none: '' },
   report: { results: 'failed.ndjson' },
   explore: {
-    story: 'sound.yaml --states 50',
-    capsule: 'ephemeral.zsim --states 50',
-    recording: 'program.ndjson --states 50',
+    story: 'sound.yaml --states 50 --save s.bin | sound.yaml --until 1s --within 1ms --detail | half.yaml',
+    capsule: 'ephemeral.zsim --states 50 | ephemeral.zsim --until 500ms --within 1ms --states 50 --save s.bin',
+    recording: 'program.ndjson --states 50 --save s.bin | program.ndjson --within 1ms --detail',
   },
   replay: { capsule: 'ephemeral.zsim' },
   explain: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
@@ -104,7 +104,8 @@ await new Promise((resolve) => listener.close(resolve));
 const values: Readonly<Record<string, readonly string[]>> = {
   servers: ['5'],
   until: ['2500ms', '2100ms', '1ms'],
-  set: ['tickTime=700'],
+  set: ['tickTime=700', 'seed=9', 'ensemble.servers=5'],
+  within: ['10s', '2ms', '1us'],
   max: ['1ms'],
   maxRounds: ['0'],
   do: ['1s kill 1'],
@@ -172,7 +173,7 @@ describe.each(commands)('$name', ({ name, argument, options }) => {
     );
     for (const line of all.split('|'))
       if (ignored.length > 0) ignored = await ignoredBy([name, ...line.split(' ').filter(Boolean)], ignored);
-    expect(ignored.map(([key]) => optionName(key))).toEqual([]);
+    expect(ignored.map(([key]) => optionName(key)).join(' ')).toBe('');
   });
 });
 

@@ -1,6 +1,7 @@
-/** No password is printed, however the address of Redis is written or misplaced. */
+/** No password is printed, however the address of Redis is written or misplaced, and none is copied from a zoo.cfg. */
 import { expect, it } from 'vitest';
 import { redisAddress } from '../../cli/search/queue/address.ts';
+import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
 import { zablab } from './terminal.ts';
 
 it.each([
@@ -30,4 +31,16 @@ it.each([
   const { code, out, err } = await zablab(line.split(' '));
   expect(code).toBe(2);
   expect(out + err).not.toContain('secret');
+});
+
+it.each([
+  'ssl.keyStore.password=hunter2',
+  'ssl.quorum.trustStore.password hunter2',
+  '# ssl.keyStore.password : hunter2',
+  'ssl.keyStore.password=hun\\\n  hunter2',
+])('a story made from a zoo.cfg has no "%s"', (line) => {
+  const text = `${line}\ntickTime=500\ndataDir=/data\nclientPort=2181\n`;
+  const { ensemble } = readConfiguration([{ name: 'zoo.cfg', text }], () => null);
+  expect(JSON.stringify(ensemble)).not.toContain('hun');
+  expect(JSON.stringify(ensemble)).toContain('tickTime=500');
 });

@@ -58,7 +58,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
   const whole = statics.map((one, index) => withMembers(one, dynamic[index] ?? dynamic[0], beside));
   for (const { lines } of whole) refuseTemplate(lines);
   const each = ofEachServer(whole);
-  const texts = each.map(({ lines }) => lines.map(({ text }) => text).join('\n'));
+  const texts = each.map(({ lines }) => withoutPasswords(lines).join('\n'));
   const release = deployments.find((one) => one.release !== null)?.release ?? null;
   const isShared =
     new Set(texts).size === 1 &&
@@ -74,6 +74,18 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
       }),
   };
   return { ensemble, sources: each.map(({ lines }) => lines), isListOnly, release };
+}
+
+const PASSWORD = /^([\s#!]*[\w.-]*(?:password|secret)[\s=:]+)[^\s=:].*/i;
+
+/** The texts become part of stories, capsules, links and reports, which are passed on. No password is simulated. */
+function withoutPasswords(lines: readonly SourcedLine[]): readonly string[] {
+  let isContinued = false;
+  return lines.map(({ text }) => {
+    const shown = isContinued ? '' : text.replace(PASSWORD, '$1PASSWORD');
+    isContinued = (isContinued || PASSWORD.test(text)) && text.trimEnd().endsWith('\\');
+    return shown;
+  });
 }
 
 function sampleFor(members: readonly SourcedLine[]): Settings {

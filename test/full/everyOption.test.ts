@@ -9,21 +9,39 @@ import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
 const half =
   'zablab: 1\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, start: [1, 2] }\n  - { at: 3s, start: [3, 4] }\nuntil: 8s\n';
+const edn = (...lines: readonly string[]): string => lines.map((line) => `{:process ${line}}\n`).join('');
 const files = {
+  'zk1.log': ['LOOKING', 'LEADING']
+    .map(
+      (state, at) =>
+        `2024-05-01 10:00:0${at},000 [myid:1] - INFO  [QuorumPeer[myid=1]:QuorumPeer@1455] - ${state}\n`,
+    )
+    .join(''),
+  'overlaps.ndjson': [
+    '{"history":1}',
+    '{"client":"a","from":0,"to":1,"op":"create","path":"/x","value":"0"}',
+    ...[1, 2, 3].map((n) => `{"client":"c${n}","from":2,"to":9,"op":"set","path":"/x","value":"${n}"}`),
+    '{"client":"c3","from":10,"to":11,"op":"get","path":"/x","value":"1"}',
+  ].join('\n'),
+  'overlaps.edn': edn(
+    ...['invoke', 'ok'].flatMap((type) =>
+      [1, 2, 3].map((n) => `${n}, :type :${type}, :f :write, :value ${n}`),
+    ),
+    '0, :type :invoke, :f :read',
+    '0, :type :ok, :f :read, :value 1',
+  ),
   'half.yaml': half,
   'sound.yaml':
     'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
   'slow.mjs':
     'export default async (client) => { await (await client.connect()).sleep(3000); throw new Error("no"); };',
   'invariant.mjs': 'export default { story: "sound.yaml", always: ({ atMs }) => atMs < 7000 };',
-  'registers.edn': [
+  'registers.edn': edn(
     '0, :type :invoke, :f :read',
     '0, :type :ok, :f :read, :value nil',
     '0, :type :invoke, :f :cas, :value [nil 2]',
     '0, :type :fail, :f :cas, :value [nil 2]',
-  ]
-    .map((line) => `{:process ${line}}\n`)
-    .join(''),
+  ),
 };
 
 /** For each command, its line with each kind of input. After a `|` comes a slower one, for options that do not show in the first. */
@@ -33,12 +51,13 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     story: 'sound.yaml',
     capsule: 'ephemeral.zsim',
     recording: 'program.ndjson',
-    configuration: 'zoo.cfg',
+    configuration: 'zoo.cfg | zoo.cfg --out o.yaml',
+    log: 'zk1.log',
   },
   measure: {
     none: '--runs 1',
     story: 'sound.yaml --runs 1',
-    capsule: 'ephemeral.zsim --runs 1 | ephemeral.zsim --runs 1 --servers 3 --json',
+    capsule: 'ephemeral.zsim --runs 1',
     recording: 'program.ndjson --runs 1',
     configuration: 'zoo.cfg --runs 1',
   },
@@ -78,13 +97,14 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   report: { results: 'failed.ndjson' },
   explore: {
     story: 'sound.yaml --states 50 --save s.bin | sound.yaml --until 1s --within 1ms --detail | half.yaml',
-    capsule: 'ephemeral.zsim --states 50 | ephemeral.zsim --until 500ms --within 1ms --states 50 --save s.bin',
+    capsule:
+      'ephemeral.zsim --states 50 | ephemeral.zsim --until 500ms --within 1ms --states 50 --save s.bin',
     recording: 'program.ndjson --states 50 --save s.bin | program.ndjson --within 1ms --detail',
   },
   replay: { capsule: 'ephemeral.zsim' },
-  explain: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
+  explain: { story: 'half.yaml | ack-outlives-log', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
   shrink: { story: 'half.yaml', capsule: 'ephemeral.zsim', recording: 'program.ndjson' },
-  'check-history': { history: 'stale.ndjson', registers: 'registers.edn' },
+  'check-history': { history: 'stale.ndjson | overlaps.ndjson', registers: 'registers.edn | overlaps.edn' },
   conform: { realRecording: 'recorded.ndjson' },
   list: { none: '' },
   diff: {
@@ -108,7 +128,9 @@ const values: Readonly<Record<string, readonly string[]>> = {
   within: ['10s', '2ms', '1us'],
   max: ['1ms'],
   maxRounds: ['0'],
-  do: ['1s kill 1'],
+  do: ['1s kill 1', '1ms kill 1'],
+  release: ['3.8.0', '3.9.5'],
+  bugs: ['as-released', 'fixed'],
   story: ['sound.yaml'],
   fuzz: ['2'],
   runs: ['3'],
@@ -128,6 +150,10 @@ const values: Readonly<Record<string, readonly string[]>> = {
 
 /** What cannot show with these inputs, and why. */
 const unseen: Readonly<Record<string, string>> = {
+  'measure capsule --seed': 'its latencies are constant',
+  'explore recording --out': 'nothing breaks',
+  'explain capsule --release': 'a variant breaks it in every release',
+  'explain --bugs': 'these stories name their variants',
   'view --open': 'it starts a browser',
   'shell --connect': 'it needs a server: test/shell/network.test.ts has one',
 };

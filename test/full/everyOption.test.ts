@@ -11,6 +11,7 @@ const half =
   'zablab: 1\nensemble: { servers: 4, variants: [half-is-a-quorum] }\nsteps:\n  - { at: 0s, start: [1, 2] }\n  - { at: 3s, start: [3, 4] }\nuntil: 8s\n';
 const edn = (...lines: readonly string[]): string => lines.map((line) => `{:process ${line}}\n`).join('');
 const files = {
+  'four.cfg': `tickTime=500\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n${[1, 2, 3, 4].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`,
   'zk1.log': ['LOOKING', 'LEADING']
     .map(
       (state, at) =>
@@ -89,7 +90,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     story: 'sound.yaml --runs 2 | half.yaml --runs 1',
     capsule: 'ephemeral.zsim --runs 2',
     recording: 'program.ndjson',
-    configuration: 'zoo.cfg --runs 2 | zoo.cfg --bug apply-twice --runs 2',
+    configuration: 'zoo.cfg --runs 2 | four.cfg --bug half-is-a-quorum --runs 1',
     program: 'slow.mjs --runs 2',
     invariant: 'invariant.mjs --runs 2',
   },

@@ -36,6 +36,7 @@ const files = {
     'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
   'slow.mjs':
     'export default async (client) => { await (await client.connect()).sleep(3000); throw new Error("no"); };',
+  'holds.mjs': 'export default { story: "sound.yaml", always: ({ atMs }) => atMs >= 0 };',
   'invariant.mjs': 'export default { story: "sound.yaml", always: ({ atMs }) => atMs < 7000 };',
   'registers.edn': edn(
     '0, :type :invoke, :f :read',
@@ -92,7 +93,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     recording: 'program.ndjson',
     configuration: 'zoo.cfg --runs 2 | four.cfg --bug half-is-a-quorum --runs 1',
     program: 'slow.mjs --runs 2',
-    invariant: 'invariant.mjs --runs 2',
+    invariant: 'invariant.mjs --runs 2 | holds.mjs --runs 2',
   },
   worker: { none: '' },
   report: { results: 'failed.ndjson' },

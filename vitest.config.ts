@@ -44,6 +44,7 @@ export default defineConfig(({ mode }) => ({
     isolate: false,
     server: { deps: { external: [/\/dist\//] } },
     testTimeout: mode === 'full' ? 300_000 : 60_000,
+    expect: { poll: { timeout: 20_000 } },
     hookTimeout: 120_000,
   },
 }));

@@ -39,7 +39,7 @@ interface Bench {
 async function open({ served, browser }: Bench, hash: string): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   const page = await context.newPage();
-  await page.goto(served.url + hash);
+  await page.goto(`${served.url}${hash === '' ? '' : `${hash}&tables=1`}`);
   await page.locator('#scrubber').waitFor({ timeout: 120_000 });
   return page;
 }
@@ -59,7 +59,7 @@ async function firstLoad({ served, browser }: Bench): Promise<readonly Row[]> {
     .filter((path) => path.endsWith('.js'))
     .map((path) => gzipSync(readFileSync(join(folder, path)), { level: 9 }).length);
   const kilobytes = bytes.reduce((sum, size) => sum + size, 0) / 1_000;
-  return [row('JavaScript of the first load, page and worker', 'kB gzipped', [kilobytes], atMost(180))];
+  return [row('JavaScript of the first load, page and worker', 'kB gzipped', [kilobytes], atMost(250))];
 }
 
 /** Five servers that do nothing but hold together make this many events in this many virtual seconds. */

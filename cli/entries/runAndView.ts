@@ -1,4 +1,4 @@
-/** `npm start`: runs the first story in the terminal, then opens it in the page. */
+/** `npm start`: runs the first story in the terminal, then serves the page. */
 import { languageFor } from '../terminal/context.ts';
 import { EXIT } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
@@ -17,9 +17,8 @@ export async function runAndView(argv: readonly string[], io: Io): Promise<numbe
   const code = await main(['run', DEFAULT_STORY, ...argv], io);
   if (code !== EXIT.ok) return code;
   io.stdout.write('\n');
-  if (io.stdout.isTTY || (io.env['ZABLAB_PAGE'] ?? '') !== '')
-    return await main(['view', DEFAULT_STORY, ...argv], io);
-  const command = `npx zablab view ${DEFAULT_STORY}`;
+  if (io.stdout.isTTY || (io.env['ZABLAB_PAGE'] ?? '') !== '') return await main(['view', ...argv], io);
+  const command = 'npx zablab view';
   io.stdout.write(`${tell({ id: 'start.look', params: { command } }, languageFor(argv, io.env))}\n`);
   return EXIT.ok;
 }

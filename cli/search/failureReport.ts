@@ -16,9 +16,12 @@ import {
   seedOfCase,
   type Shrunk,
   type Swarm,
+  tell,
   writeCapsule,
   writeStory,
 } from '../../scenarios/index.ts';
+import { damageOf } from '../../scenarios/analysis/damage/damage.ts';
+import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
 import { answerFor } from '../../scenarios/search/added/answer.ts';
 import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import type { Exhibit, Subject } from '../../scenarios/search/subject.ts';
@@ -28,6 +31,7 @@ import { wordsOf } from '../files/changes.ts';
 import { LINK_CHARACTERS_MAX, pageLink } from '../files/link.ts';
 import { savedStory } from '../live/programs/programStory.ts';
 import { shellWords } from '../terminal/oneLine.ts';
+import type { StoredDamage } from './resultLines.ts';
 import type { FailureGroup } from './summary.ts';
 
 export interface FailureReport {
@@ -49,6 +53,8 @@ export interface FailureReport {
   readonly explanation: Explanation;
   /** The known bug of the release that explains it; null: none does, or none was looked for. */
   readonly knownBug: KnownBug | null;
+  /** Runs the story again to see what is damaged. */
+  readonly findDamage: () => StoredDamage;
   /** Path of the capsule, for messages. */
   readonly capsule: string;
   /** Commands that run the generated story again, and that replay the capsule. */
@@ -84,6 +90,8 @@ export async function failureReport(
   const program = exhibit.story.recorded === undefined ? null : setting.file;
   const faults = program === null ? null : kept.folder.keep(name, writeStory(savedStory(story)), '.yaml');
   const until = 'changes' in setting.options ? setting.options.changes.until : undefined;
+  const begin = parts && (() => beginRun(resolved, parts));
+  const explanation = explainFailure(resolved, failure, begin);
   return {
     group,
     seed,
@@ -94,7 +102,16 @@ export async function failureReport(
     story,
     failure,
     answer: setting.story === null || short === null ? null : answerFor(setting.story, story, property),
-    explanation: explainFailure(resolved, failure, parts && (() => beginRun(resolved, parts))),
+    explanation,
+    findDamage() {
+      const { headline, evidence } = damageOf(resolved, failure, begin);
+      const causes = explanation.lines.map((line) => ({
+        atUs: line.atUs,
+        text: { en: tell(line, 'en'), 'zh-CN': tell(line, 'zh-CN') },
+      }));
+      const bug = failure.own === true ? undefined : fixOf(resolved, property)?.bug;
+      return { headline, evidence, causes, bug: bug ?? null };
+    },
     knownBug: short === null || capsule.failure.own === true ? null : knownBugBehind(resolved, property),
     capsule: path,
     again: shellWords(['zablab', 'fuzz', ...setting.drawOptions, '--only', String(first.index)]),

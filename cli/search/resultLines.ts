@@ -1,4 +1,6 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
+import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
+import { type BugBehind, bugText, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Plan } from './fuzzOptions.ts';
 import type { ChunkResult } from './fuzzTask.ts';
@@ -40,6 +42,13 @@ export interface FailureLine {
   readonly again: string;
   readonly replay: string;
   readonly link: string | null;
+  /** Results of earlier releases have none. */
+  readonly damage?: StoredDamage;
+}
+
+export interface StoredDamage extends Pick<Damage, 'headline' | 'evidence'> {
+  readonly causes: readonly { readonly atUs: number; readonly text: Damage['headline'] }[];
+  readonly bug: BugBehind | null;
 }
 
 export type ResultLine = CampaignLine | ChunkLine | FailureLine;
@@ -121,8 +130,25 @@ function isWhole(line: ResultLine): boolean {
         line.unrecoverable.every(({ because, runs }) => isCount(runs) && isText(because.id))
       );
     case 'failure':
-      return [line.property, ...line.steps, line.link ?? ''].every(isText) && isCount(line.run);
+      return (
+        [line.property, ...line.steps, line.link ?? '', ...textsOf(line.damage)].every(isText) &&
+        isCount(line.run)
+      );
     default:
       return false;
   }
+}
+
+/** @returns All that a report prints of it. */
+function textsOf(damage: StoredDamage | undefined): readonly unknown[] {
+  if (damage === undefined) return [];
+  const { headline, evidence, causes, bug } = damage;
+  return [
+    ...[headline, ...causes.map(({ text }) => text)].flatMap((text) => [text.en, text['zh-CN']]),
+    ...evidenceView<unknown[]>(evidence, 'en', (_, attributes, ...inside) => [
+      ...Object.values(attributes),
+      ...inside.flat(),
+    ]),
+    bug === null ? '' : bugText(bug, 'en'),
+  ];
 }

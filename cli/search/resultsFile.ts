@@ -88,10 +88,22 @@ export class ResultsFile {
     };
   }
 
-  addFailure({ group, capsule, again, replay, link }: FailureReport, steps: readonly string[]): void {
+  addFailure(report: FailureReport, steps: readonly string[]): void {
+    const { group, capsule, again, replay, link } = report;
     const { campaign } = this;
     const { property, first } = group;
-    this.add({ type: 'failure', campaign, property, run: first.index, steps, capsule, again, replay, link });
+    this.add({
+      type: 'failure',
+      campaign,
+      property,
+      run: first.index,
+      steps,
+      capsule,
+      again,
+      replay,
+      link,
+      damage: report.findDamage(),
+    });
   }
 
   close(): void {

@@ -16,7 +16,7 @@ import { readZxid } from './syntax/zxidText.ts';
 
 /** In the order in which they are applied: a server is added before it gets a disk. */
 export const serverFacts = ['role', 'zxid', 'epoch', 'round', 'start'] as const;
-export type ServerFact = (typeof serverFacts)[number];
+type ServerFact = (typeof serverFacts)[number];
 
 export interface ServerSetting {
   /** The option that an error names. */

@@ -30,6 +30,7 @@ const places = {
   variants: ['ensemble', 'variants'],
   bugs: ['bugs'],
   servers: ['ensemble', 'servers'],
+  standalone: ['ensemble', 'standalone'],
   listening: ['ensemble', 'listening'],
   connectToLearnerMasterLimit: ['ensemble', 'connectToLearnerMasterLimit'],
   leaderConnectDelayDuringRetryMs: ['ensemble', 'leaderConnectDelayDuringRetryMs'],
@@ -177,7 +178,7 @@ function change(scenario: Scenario, { option, key: word, value }: ParsedSetting)
   return key === 'until' ? endEarly(changed as Scenario) : (changed as Scenario);
 }
 
-const isFlag = (key: string): boolean => flagNames.some((name) => name === key);
+const isFlag = (key: string): boolean => key === 'standalone' || flagNames.some((name) => name === key);
 const yes: readonly string[] = ['true', 'yes'];
 const no: readonly string[] = ['false', 'no'];
 

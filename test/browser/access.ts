@@ -23,6 +23,8 @@ export const accessDimensions = {
     'present',
     'embed',
     'compare',
+    'run',
+    'election',
   ],
   run: ['voting', 'split', 'broken'],
   theme: ['light', 'dark'],
@@ -40,7 +42,8 @@ const runs: Readonly<Record<Access['run'], string>> = {
 
 function hashOf({ place, run, theme, language }: Access): string {
   const isPreset = place === 'lab' || place === 'present' || place === 'embed';
-  const where = place === 'compare' ? 'beside=seed.2' : isPreset ? `preset=${place}` : `tab=${place}`;
+  const key = isPreset ? 'preset' : place === 'run' || place === 'election' ? 'view' : 'tab';
+  const where = place === 'compare' ? 'beside=seed.2' : `${key}=${place}`;
   return `#${runs[run]}&${where}&theme=${theme}&lang=${language}`;
 }
 

@@ -5,7 +5,7 @@ import type { RunRequest } from '../../viz/app/protocol.ts';
 import { lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
-import { verdictOf } from '../../viz/tables/why/verdict.ts';
+import { verdictOf } from '../../viz/picture/verdict.ts';
 import type { Words } from '../../viz/app/words/words.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { runStory } from '../../viz/worker/runStory.ts';

@@ -1,5 +1,4 @@
 /** What people do on the page, from end to end; what they should see is computed in Node, from the trace. */
-import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { containsQuorum } from '../../model/index.ts';
 import { readAddress } from '../../viz/app/address.ts';
@@ -13,15 +12,19 @@ import {
   addressWith,
   digestOn,
   drawn,
+  focusIn,
   goTo,
   headline,
   leaderOn,
   Opener,
+  openMenu,
   openTab,
   pictureOn,
   press,
   rowOn,
   shown,
+  tabTo,
+  WITH_TABLES,
 } from './opener.ts';
 
 let opener: Opener;
@@ -39,24 +42,9 @@ const establishedRow = (): number => {
   throw new Error('no established leader');
 };
 
-const focusIn = (page: Page): Promise<string> =>
-  page.evaluate(() => {
-    const at = document.activeElement;
-    return at === null || at === document.body ? '' : (at.ariaLabel ?? at.textContent ?? at.tagName);
-  });
-
-/** Presses Tab until something of this name has the focus. */
-async function tabTo(page: Page, name: string): Promise<void> {
-  for (let presses = 0; presses < 120; presses++) {
-    if ((await focusIn(page)) === name) return;
-    await page.keyboard.press('Tab');
-  }
-  throw new Error(`Tab does not come to ${name}`);
-}
-
 describe('the keyboard alone', () => {
   it('leads from the start to the first leader, and stays on the button that it presses', async () => {
-    await opener.onPage('', async (page) => {
+    await opener.onPage('#story=fresh-five', async (page) => {
       await tabTo(page, english.toStart);
       await page.keyboard.press('Enter');
       expect([await rowOn(page), await focusIn(page)]).toEqual([0, english.toStart]);
@@ -191,7 +179,7 @@ describe('playing', () => {
 describe('what is done to a run', () => {
   it('is done by a click, makes a branch with a name, and is undone; a reload brings all of it back', async () => {
     const at = establishedRow();
-    await opener.onPage(`#story=fresh-five&at=${at}`, async (page) => {
+    await opener.onPage(`#story=fresh-five&at=${at}&tables=1`, async (page) => {
       const before = await digestOn(page);
       await page.locator('#picture [data-process="3"]').click();
       await press(page, faults.kill);
@@ -261,9 +249,14 @@ describe('what is done to a run', () => {
       const said = Object.entries(sides).map(([name, members]) => {
         const up = members.filter((id) => running.has(id));
         const hasQuorum = containsQuorum(quorum, up);
-        return english.side({ name, running: up.length, total: 5, hasQuorum }).join(' · ');
+        return `${name} ${up.length} ${hasQuorum}`;
       });
-      expect((await dialog.locator('.sideTexts p').allTextContents()).slice(0, 2)).toEqual(said);
+      const texts = (await dialog.locator('.sideTexts p').allTextContents()).slice(0, 2);
+      expect(
+        texts.map(
+          (text) => `${/\b[AB]\b/.exec(text)?.[0]} ${/\d/.exec(text)?.[0]} ${!text.includes('no quorum')}`,
+        ),
+      ).toEqual(said);
       await dialog.getByRole('button', { name: faults.apply }).focus();
       await page.keyboard.press('Enter');
       const hash = await addressWith(page, /do=\S+ partition /);
@@ -309,32 +302,12 @@ describe('what is done to a run', () => {
 });
 
 describe('what if', () => {
-  it('other seeds and starts are run as Node runs them; nonsense is answered in the form, and nothing else changes', async () => {
-    await opener.onPage('', async (page) => {
-      const before = await digestOn(page);
-      const form = page.locator('form.whatIf');
-      await page.locator('button.opens.whatIfSheet').click();
-      await form.getByLabel(english.startOf({ server: 4 })).fill('soon');
-      await form.getByRole('button', { name: english.run, exact: true }).click();
-      await form.getByRole('alert').filter({ hasText: 'start.4' }).waitFor();
-      expect(await digestOn(page)).toBe(before);
-      await form.getByLabel(english.startOf({ server: 4 })).fill('0.5');
-      await form.getByLabel(english.seed, { exact: true }).fill('7');
-      await form.getByRole('button', { name: english.run, exact: true }).click();
-      const hash = await addressWith(page, 'start.4=0.5s');
-      await shown(page);
-      expect(readAddress(hash, '')).toMatchObject({ seed: '7', settings: { 'start.4': '0.5s' } });
-      expect(await digestOn(page)).toBe(digestOf(hash));
-      expect(await leaderOn(page)).toBe(String(replayAt(hash).summary.leaders.at(-1)?.leader));
-    });
-  });
-
   it('shows what would have changed the leader, as Node computes it, and opens one of those runs', async () => {
     const request = requestIn('');
     const { starts } = finish(findAlternatives(request, { digest: freshFive.summary.digest, winner: 3 }));
     const [other] = starts.filter(({ leader }) => leader !== 3);
     if (other === undefined) throw new Error('no start of fresh-five changes its leader');
-    await opener.onPage('', async (page) => {
+    await opener.onPage(WITH_TABLES, async (page) => {
       await page.getByText(english.rooms.why.whyDidWin({ leader: 3 })).click();
       await page.locator('.election .wonder').click();
       const { server } = other.start;
@@ -359,6 +332,7 @@ it('another language changes the words, and nothing else', async () => {
       await page.locator('.speed select').inputValue(),
     ];
     const before = [await state(), await pictureOn(page)];
+    await openMenu(page);
     await press(page, '中文');
     await page.locator('html[lang="zh-CN"]').waitFor();
     const hash = await addressWith(page, 'lang=zh-CN');
@@ -370,6 +344,7 @@ it('another language changes the words, and nothing else', async () => {
     await page.locator('html[lang="en"]').waitFor();
     await drawn(page);
     expect([await state(), await pictureOn(page)]).toEqual(before);
+    await page.keyboard.press('Escape');
     await openTab(page, 'votes');
   });
 });

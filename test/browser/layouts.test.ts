@@ -14,7 +14,7 @@ import { Trace } from '../../sim/index.ts';
 import { tabs } from '../../viz/app/address.ts';
 import { pairwise } from '../support/pairwise.ts';
 import { chinese, english } from '../../tools/generate/gallery/allWords.ts';
-import { follow, Opener, rowOn } from './opener.ts';
+import { drawn, follow, Opener, rowOn, textsBelow } from './opener.ts';
 
 let opener: Opener;
 beforeAll(async () => {
@@ -28,6 +28,9 @@ const places: readonly string[] = [
   'preset=lab',
   'preset=present',
   'preset=embed',
+  'tables=0',
+  'view=start',
+  'view=election',
 ];
 
 /**
@@ -78,7 +81,7 @@ const sideways = (page: Page): Promise<readonly string[]> =>
     return [`${scrollWidth} in ${clientWidth}: ${wide?.tagName} ${wide?.getAttribute('class')}`];
   });
 
-it('no place scrolls sideways in any window, and all that can be pressed is large enough', async () => {
+it('no place scrolls sideways in any window, and all that can be pressed or read is large enough', async () => {
   await opener.onPage('', async (page) => {
     const found = new Map<string, string>();
     const runs = ['story=split-brain&at=900&sel=s5', 'story=fresh-five&at=150&lang=zh-CN'];
@@ -90,10 +93,12 @@ it('no place scrolls sideways in any window, and all that can be pressed is larg
       await page.setViewportSize({ width: Number(width), height: WIDTHS[Number(width)] ?? 0 });
       await follow(page, `#${run}&${place}`);
       const thumbs = width === '390' ? await tooSmall(page, 44, '.transport .buttons') : [];
-      for (const wrong of [...(await sideways(page)), ...(await tooSmall(page, 24)), ...thumbs])
+      await drawn(page);
+      const small = await textsBelow(page, width === '1440' && place === 'preset=present' ? 20 : 12);
+      for (const wrong of [...(await sideways(page)), ...(await tooSmall(page, 24)), ...thumbs, ...small])
         if (!found.has(wrong)) found.set(wrong, `${width} ${run} ${place}`);
     }
-    expect(Object.fromEntries(found)).toEqual({});
+    expect([...found].map((one) => one.join(': ')).join('\n')).toBe('');
   });
 }, 240_000);
 
@@ -107,7 +112,9 @@ it('twice as large, everything is still there, and the transport leaves room for
         expect(await sideways(page), place).toEqual([]);
         const bar = await page.locator('.transport').boundingBox();
         expect(bar?.y, place).toBeGreaterThan(400 * 0.4);
-        expect(await page.locator('.transport button:visible').count(), place).toBeGreaterThanOrEqual(8);
+        expect(await page.locator('.transport button:visible').count(), place).toBeGreaterThanOrEqual(
+          place.startsWith('tab=') ? 8 : 1,
+        );
       }
       const devTools = await page.context().newCDPSession(page);
       await devTools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
@@ -244,7 +251,7 @@ const focusedName = (page: Page): Promise<string> =>
   page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent ?? '');
 
 it('arrow keys come to every server, client and tab, and around', async () => {
-  await opener.onPage('#story=split-brain&at=900', async (page) => {
+  await opener.onPage('#story=split-brain&at=900&tables=1', async (page) => {
     for (const members of ['#picture [data-process]', '.tabs [role="tab"]']) {
       const names = await page
         .locator(members)

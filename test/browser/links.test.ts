@@ -18,8 +18,8 @@ import {
   addressWith,
   digestOn,
   follow,
-  leaderOn,
   Opener,
+  openMenu,
   openTab,
   pictureOn,
   press,
@@ -47,9 +47,12 @@ describe('a link to a failure', () => {
     const { tell } = await loadSpeech('en', true);
     await opener.onPage(link, async (page) => {
       expect([await rowOn(page), await digestOn(page)]).toEqual([breach.row, digest]);
-      expect(await page.locator('#breachTitle').textContent()).toBe('Violated: quorum behind a decision');
       const items = page.locator('#chainBox .momentList button .sentence');
       await items.first().waitFor();
+      expect(await page.locator('#breachTitle').textContent()).toMatch(
+        /^Server \d leads without the votes of a quorum/,
+      );
+      expect(await page.locator('#breachRule').textContent()).toContain('Violated: quorum behind a decision');
       expect(await items.count()).toBe(chain.length);
       const text = chain.filter(({ id }) => id !== 'line.propertyBroken').map((line) => tell(line));
       expect(await items.allTextContents()).toEqual(expect.arrayContaining(text));
@@ -78,8 +81,7 @@ describe('a link to a failure', () => {
   it('that is incomplete gives one line, and the first story is shown', async () => {
     await opener.onPage(`${link.slice(0, 400)}&lang=zh-CN`, async (page) => {
       expect(await noticeOn(page).allTextContents()).toEqual([chinese.noLink]);
-      expect([await leaderOn(page), await digestOn(page)]).toEqual(['3', replayAt('').summary.digest]);
-      expect(await page.locator('#story').inputValue()).toBe('fresh-five');
+      expect(await digestOn(page)).toBe(replayAt('').summary.digest);
       await press(page, chinese.dismiss);
       expect(await noticeOn(page).count()).toBe(0);
     });
@@ -111,13 +113,13 @@ describe('a file', () => {
     const hash = `#story=fresh-five&do=${encodeURIComponent('2.5s kill 3')}`;
     await opener.onPage(hash, async (page) => {
       const before = await digestOn(page);
-      await page.locator('button.opens.filesSheet').click();
+      await openMenu(page);
       const [download] = await Promise.all([page.waitForEvent('download'), press(page, files.saveStory)]);
       const saved = await readFile(await download.path());
       expect(download.suggestedFilename()).toBe('fresh-five.yaml');
       expect(saved.toString()).toContain('kill: 3');
       await follow(page, '#story=one-write');
-      await page.locator('button.opens.filesSheet').click();
+      await openMenu(page);
       await page
         .locator('input[type="file"]')
         .setInputFiles({ name: 'mine.yaml', mimeType: 'application/yaml', buffer: saved });
@@ -262,7 +264,7 @@ describe('what means harm', () => {
       seed: '<svg onload=globalThis.stranger=4>',
     };
     const branch = encodeURIComponent(`${HARM}: 3s kill 3`);
-    const hash = `#file=${storyToLink(story)}&branch=${branch}&name=${encodeURIComponent(HARM)}&do=3s kill 2`;
+    const hash = `#file=${storyToLink(story)}&branch=${branch}&name=${encodeURIComponent(HARM)}&do=3s kill 2&tables=1`;
     await opener.onPage(hash, async (page) => {
       // Should a text ever come to the page as more than text, the browser still runs none of it.
       const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
@@ -314,9 +316,9 @@ describe('what means harm', () => {
       ['a tag of YAML', 'tag.yaml', 'zablab: !!js/function "function(){ globalThis.stranger = 5 }()"'],
       ['nothing', 'nothing.yaml', ''],
     ];
-    await opener.onPage('', async (page) => {
+    await opener.onPage('#story=fresh-five', async (page) => {
       const before = await digestOn(page);
-      await page.locator('button.opens.filesSheet').click();
+      await openMenu(page);
       const input = page.locator('input[type="file"]');
       const refusal = page.locator('.filesMenu [role="alert"]');
       for (const [about, name, content] of oneIn(3, files)) {

@@ -14,6 +14,9 @@ export interface OpenOptions extends Pick<BrowserContextOptions, 'forcedColors'>
   readonly isMotionReduced?: boolean;
 }
 
+/** The first story at its end, with all controls. */
+export const WITH_TABLES = '#story=fresh-five&tables=1';
+
 const newContext = (browser: Browser): Promise<BrowserContext> => browser.newContext({ locale: 'en-US' });
 
 let started: Promise<Opener> | null = null;
@@ -101,7 +104,7 @@ export class Opener {
 export const shown = async (page: Page): Promise<void> => {
   await page.waitForFunction(
     () =>
-      document.querySelector('.lab #scrubber') !== null &&
+      document.querySelector('.lab :is(#scrubber, .cardPage)') !== null &&
       document.querySelector('[aria-busy="true"], .waiting') === null,
     undefined,
     { timeout: 60_000 },
@@ -152,3 +155,51 @@ export async function addressWith(page: Page, part: string | RegExp): Promise<st
   );
   return new URL(page.url()).hash;
 }
+
+export const openMenu = (page: Page) => page.locator('button.opens.menu').click();
+
+/** The name of what has the focus. */
+export const focusIn = (page: Page): Promise<string> =>
+  page.evaluate(() => {
+    const at = document.activeElement;
+    return at === null || at === document.body ? '' : (at.ariaLabel ?? at.textContent ?? at.tagName);
+  });
+
+/** Presses Tab until something of this name has the focus. */
+export async function tabTo(page: Page, name: string): Promise<void> {
+  for (let presses = 0; presses < 120; presses++) {
+    if ((await focusIn(page)) === name) return;
+    await page.keyboard.press('Tab');
+  }
+  throw new Error(`Tab does not come to ${name}`);
+}
+
+export async function pressByKeyboard(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name, exact: true }).first().waitFor();
+  await tabTo(page, name);
+  await page.keyboard.press('Enter');
+}
+
+/** @returns Each visible text whose letters are smaller than this many pixels, with its size. */
+export const textsBelow = (page: Page, pixels: number): Promise<readonly string[]> =>
+  page.evaluate((least) => {
+    const found = new Set<string>();
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      const element = node.parentElement as Element;
+      const isSeen = element.checkVisibility() && element.closest('.unseen, option') === null;
+      if (!isSeen || node.textContent?.trim() === '' || element.getBoundingClientRect().width < 2) continue;
+      const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
+      const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
+      const size = scale * Number.parseFloat(getComputedStyle(element).fontSize);
+      const name = element.closest('[class]')?.getAttribute('class');
+      if (size < least - 0.05) found.add(`${element.tagName} in ${name}: ${size.toFixed(1)} px`);
+    }
+    return [...found];
+  }, pixels);
+
+/** The log entries beside a server, such as `red committed`. */
+export const entriesAt = (page: Page, server: number): Promise<readonly string[]> =>
+  page
+    .locator(`#picture [data-plate="${server}"] .entry`)
+    .evaluateAll((all) => all.map((one) => `${one.textContent} ${one.classList[2]}`));

@@ -93,7 +93,11 @@ it('every story has the leader, digest, rows and servers that it has in Node, wh
         result.digest,
         result.leader === null ? '' : String(result.leader),
       ]);
-      expect(await headline(page), story.name).toMatch(headlineOf(result));
+      // A story about data or locks says who leads below its headline.
+      const lines = [await headline(page), await page.locator('#because').textContent()];
+      expect(lines.join('\n').replaceAll('. ', '\n').replace(/\.$/, ''), story.name).toMatch(
+        new RegExp(headlineOf(result), 'm'),
+      );
       expect(await page.locator('#scrubber').getAttribute('max')).toBe(String(lastRow));
       const there = await lookAt(
         page,

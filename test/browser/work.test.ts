@@ -53,11 +53,15 @@ it('a move draws each panel that is seen once, and no other; it reads again what
 });
 
 it('the first picture is drawn once', async () => {
-  await opener.onPage('', async (page) => {
-    const { drawn: times } = await countersOn(page);
-    expect(times).toMatchObject({ cluster: 1, verdict: 1, why: 1, votes: 1, transport: 1 });
-    expect(times).not.toHaveProperty('servers');
-  });
+  await opener.onPage(
+    '',
+    async (page) => {
+      const { drawn: times } = await countersOn(page);
+      expect(times).toMatchObject({ cluster: 1, verdict: 1, transport: 1 });
+      expect(times).not.toHaveProperty('votes');
+    },
+    { isMotionReduced: true },
+  );
 });
 
 it('a panel in a tab is drawn while that tab is open, and at no other time', async () => {

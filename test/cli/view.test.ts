@@ -241,7 +241,7 @@ describe('npm start', () => {
     expect(await runAndView([], io)).toBe(0);
     const { out } = await zablab(['run', 'fresh-five']);
     expect(written).toEqual({
-      out: `${out}\nTo view this run in a browser: npx zablab view fresh-five\n`,
+      out: `${out}\nTo watch an election in a browser: npx zablab view\n`,
       err: '',
     });
   });
@@ -251,7 +251,7 @@ describe('npm start', () => {
     expect(await runAndView([], io)).toBe(0);
     expect(written.out).toContain('3 is LEADING');
     expect(written.out).toMatch(
-      /\n\nhttp:\/\/127\.0\.0\.1:\d+\/#story=fresh-five\nOpen this address .*\n\n$/,
+      /\n\nhttp:\/\/127\.0\.0\.1:\d+\/#story=fresh-five&view=start\nOpen this address .*\n\n$/,
     );
   });
 
@@ -262,9 +262,9 @@ describe('npm start', () => {
         env: { NO_COLOR: '1', ZABLAB_PAGE: 'https://example.org/zablab/' },
       });
       expect(await runAndView(['--lang', 'zh-CN'], io)).toBe(0);
-      expect(written.out.endsWith('\n\nhttps://example.org/zablab/#story=fresh-five&lang=zh-CN\n')).toBe(
-        true,
-      );
+      expect(
+        written.out.endsWith('\n\nhttps://example.org/zablab/#story=fresh-five&view=start&lang=zh-CN\n'),
+      ).toBe(true);
     }
   });
 });

@@ -39,7 +39,7 @@ async function shown(...typed: readonly string[]): Promise<Readonly<Record<strin
 
 describe('the link', () => {
   it('contains the name of a built-in story', async () => {
-    expect(await shown()).toEqual({ story: 'fresh-five' });
+    expect(await shown()).toEqual({ story: 'fresh-five', view: 'start' });
     expect(await shown('one-write')).toEqual({ story: 'one-write' });
     const { out } = await zablab(['view', 'fresh-five', '--set', 'start.4=0.5s', '--page', page]);
     expect(out).toBe(`${page}#story=fresh-five&start.4=0.5s\n`);
@@ -73,9 +73,9 @@ describe('the link', () => {
   });
 
   it('contains the language if --lang was given', async () => {
-    expect(await shown('--lang', 'ZH-cn')).toEqual({ story: 'fresh-five', lang: 'zh-CN' });
+    expect(await shown('--lang', 'ZH-cn')).toEqual({ story: 'fresh-five', view: 'start', lang: 'zh-CN' });
     const { out } = await zablab(['--lang', 'en', 'view', '--page', page]);
-    expect(out).toBe(`${page}#story=fresh-five&lang=en\n`);
+    expect(out).toBe(`${page}#story=fresh-five&view=start&lang=en\n`);
   });
 
   it("contains the text of a story file, with the file's name if the story has none", async () => {
@@ -103,10 +103,12 @@ describe('the link', () => {
     const fromEnvironment = await zablab(['view'], { env });
     expect(fromEnvironment).toEqual({
       code: 0,
-      out: 'http://a.example/page/index.html?x=1#story=fresh-five\n',
+      out: 'http://a.example/page/index.html?x=1#story=fresh-five&view=start\n',
       err: '',
     });
-    expect((await zablab(['view', '--page', page], { env })).out).toBe(`${page}#story=fresh-five\n`);
+    expect((await zablab(['view', '--page', page], { env })).out).toBe(
+      `${page}#story=fresh-five&view=start\n`,
+    );
   });
 });
 

@@ -61,6 +61,10 @@ it('the page has each failure with a command and a link; foreign text stays text
     '<code>zablab fuzz --profile everything --servers 4 --bug half-is-a-quorum --seed 1 --only 0',
   );
   expect(page).toContain('<a href="http://127.0.0.1:4173/#run=');
+  expect(page).toMatch(
+    /<h3>Server \d leads without the votes of a quorum[^<]*<\/h3>\n<table class="evidence">/,
+  );
+  expect(page).toContain('half-is-a-quorum, switched on in ZooKeeper');
   expect(page).not.toContain('<script');
   expect(page.match(/<svg /g)).toHaveLength(2);
 });

@@ -20,8 +20,9 @@ describe('two runs side by side', () => {
     await opener.onPage('#story=fresh-five&do=6s+kill+3', async (page) => {
       await press(page, own.compare);
       await shown(page);
+      await page.getByText('Both runs pass; they end with different states').waitFor();
       expect(await headlinesOn(page)).toEqual(['L Server 3 leads epoch 1', 'L Server 5 leads epoch 2']);
-      await page.getByText(compare.divergence({ time: '6.000 s', what: '3 is killed' })).waitFor();
+      await page.getByText('Only in the second, at 6.000 s: 3 is killed.').waitFor();
       await press(page, compare.goThere);
       expect(columns.times[await rowOn(page)]).toBe(6_000_000);
       await goTo(page, 100);
@@ -66,7 +67,7 @@ it('the console does what the shell does, and it is in the link', async () => {
 
 it('an exercise that is solved is marked as solved where its link is opened', async () => {
   await opener.onPage('#lesson=try-stop&story=fresh-five&do=9s+partition+1,2|3,4|5', async (page) => {
-    await page.getByText(exercises.marks.solved({ changes: 1, changesMax: 2 })).waitFor();
+    await page.getByText(exercises.solved, { exact: true }).waitFor();
   });
 });
 

@@ -87,15 +87,12 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [['do', 'serve', 'console'], 'closeSession, killClient, pauseClient'],
   [['serve', 'shell', 'console'], 'status, help cut'],
   [['serve', 'shell'], 'tick 1s, reset'],
-  [['shell', 'console'], 'client 2 1, connect 2'],
+  [['shell', 'console'], 'client 2 1, connect 2, deleteall /a, getAcl /a, ls -R /a'],
   [['console'], 'undo'],
-  [
-    ['shell'],
-    'addauth digest a:b, config, deleteall /a, delquota /a, exit, getAcl /a, getAllChildrenNumber /a',
-  ],
+  [['shell'], 'addauth digest a:b, config, delquota /a, exit, getAllChildrenNumber /a'],
   [['shell'], 'getEphemerals, history, listquota /a, printwatches, quit, reconfig -remove 9, redo 0, rmr /a'],
   [['shell'], 'removewatches /a, setAcl /a auth::r, setquota -n 1 /a, version, whoami'],
-  [['shell'], 'ls -R /a, get -s /a, ls2 /a, set -b /a /w=='],
+  [['shell'], 'get -s /a, ls2 /a, set -b /a /w=='],
 ];
 const samples = works.flatMap(([where, text]) => text.split(', ').map((lines) => ({ where, lines })));
 

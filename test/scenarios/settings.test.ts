@@ -224,11 +224,11 @@ expect:
 });
 
 describe('the facts of one server', () => {
-  const allAtOnce = storyNamed('all-at-once');
-  const run = (...settings) => runScenario(resolveScenario(applySettings(allAtOnce, settings)));
-  const disks = (...settings) =>
+  const allAtOnce = storyNamed('all-at-once') as Scenario;
+  const run = (...settings: string[]) => runScenario(resolveScenario(applySettings(allAtOnce, settings)));
+  const disks = (...settings: string[]) =>
     resolveScenario(applySettings(allAtOnce, settings)).run.ensemble.servers.map(
-      ({ disk }) => `${disk.currentEpoch}/${zxidAsPair(disk.zxid)}`,
+      ({ disk }) => `${disk?.currentEpoch}/${zxidAsPair(disk?.zxid ?? 0)}`,
     );
 
   it('a zxid implies its epoch unless one is given, in either order', () => {
@@ -252,7 +252,7 @@ describe('the facts of one server', () => {
 
   it('a round is the one in which the server first votes', () => {
     const { servers } = resolveScenario(applySettings(allAtOnce, ['round.1=7'])).run.ensemble;
-    expect(servers[0].logicalClock).toBe(6);
+    expect(servers[0]?.logicalClock).toBe(6);
   });
 
   it("the expectations of a user's story stay", () => {

@@ -15,7 +15,7 @@ import {
   writeAddress,
 } from '../../viz/app/address.ts';
 
-const plain = readAddress('', 'fresh-five');
+const plain = readAddress('#story=fresh-five', 'fresh-five');
 
 describe('the address', () => {
   it.each<Partial<Address>>([
@@ -27,7 +27,14 @@ describe('the address', () => {
     },
     { source: { kind: 'capsule', link: 'AbC-_9' }, settings: { 'start.2': '1s' }, at: 12 },
     { source: { kind: 'file', link: 'XyZ' }, interventions: ['3s kill 3', '5s restart 3'] },
-    { selection: { kind: 'message', send: 7 }, preset: 'present', tab: 'events', speed: 2, theme: 'dark' },
+    {
+      selection: { kind: 'message', send: 7 },
+      preset: 'present',
+      tables: true,
+      tab: 'events',
+      speed: 2,
+      theme: 'dark',
+    },
   ])('is read as it was written: %j', (fields) => {
     const address = { ...plain, ...fields };
     expect(readAddress(writeAddress(address), 'other')).toEqual(address);
@@ -50,6 +57,17 @@ describe('the address', () => {
       place: 1,
       branches: [{ name: 'a', interventions: ['1s kill 1'] }],
     });
+  });
+
+  it.each([
+    ['', 'start', null],
+    ['#lang=zh-CN', 'start', null],
+    ['#story=fresh-five', 'run', null],
+    ['#story=fresh-five&tab=log', 'run', true],
+    ['#story=fresh-five&v=0.1.0&digest=0123456789abcdef', 'run', true],
+    ['#view=bugs', 'bugs', null],
+  ])('"%s" opens the view %s; tables: %s', (hash, view, tables) => {
+    expect(readAddress(hash, 'fresh-five')).toMatchObject({ view, tables });
   });
 
   it('is for people: a branch reads as its name and what was done in it', () => {
@@ -105,6 +123,8 @@ const addresses: fc.Arbitrary<Address> = fc
       fc.record({ kind: fc.constant('process' as const), id: fc.nat({ max: 999 }) }),
       fc.record({ kind: fc.constant('message' as const), send: row }),
     ),
+    view: fc.constantFrom('start' as const, 'run' as const, 'election' as const),
+    tables: fc.boolean(),
     preset: fc.constantFrom(...presets),
     tab: fc.constantFrom(...tabs),
     speed: fc.constantFrom(...speeds),

@@ -14,7 +14,7 @@ import {
 import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import { zab } from '../../model/index.ts';
 import { assert } from '../../sim/index.ts';
-import { breachAnnouncement, breachTexts, stepBackIn } from '../../viz/tables/properties/breachTexts.ts';
+import { breachAnnouncement, breachTexts, stepBackIn } from '../../viz/bugs/breachTexts.ts';
 import { momentOf } from '../../viz/trace/moments.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { momentText } from '../../viz/tables/why/momentTexts.ts';

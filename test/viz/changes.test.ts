@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { ScenarioError } from '../../scenarios/index.ts';
 import type { RunRequest } from '../../viz/app/protocol.ts';
 import { mistakeText } from '../../viz/app/words/speech.ts';
-import { changesIn } from '../../viz/tables/why/Changes.tsx';
+import { changesIn } from '../../viz/experiment/Changes.tsx';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';

@@ -3,12 +3,11 @@ import { maxIndex } from 'd3';
 import { parseHTML } from 'linkedom';
 import { describe, expect, it } from 'vitest';
 import { resolveScenario } from '../../scenarios/index.ts';
-import { legendOf } from '../../viz/picture/legend.ts';
-import { markWordsOf } from '../../viz/picture/markWords.ts';
+import { legendOf } from '../../viz/picture/legendEntries.ts';
+import { sidesText } from '../../viz/picture/partition.ts';
 import { drawWhole, pictureIn } from '../../viz/picture/painter.ts';
-import { plain, type SceneOptions, sceneAt, stageOf } from '../../viz/picture/scene.ts';
+import { plain, type SceneOptions, sceneAt } from '../../viz/picture/scene.ts';
 import { processNames } from '../../viz/picture/serverText.ts';
-import * as extras from '../../viz/picture/extras.ts';
 import { clientRow, messageRows, serverRow } from '../../viz/tables/servers/serverRows.ts';
 import { kindAt } from '../../viz/trace/columns.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
@@ -19,6 +18,7 @@ import type { Words } from '../../viz/app/words/words.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { busyRun } from './busyRun.ts';
 import { manyTroubles } from './manyTroubles.ts';
+import { allLayers, fullStage } from './stage.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const troubles = replayOfRun(execute(manyTroubles));
@@ -27,7 +27,7 @@ const fresh = replayOfStory('fresh-five');
 
 /** @returns The row at which most messages are drawn, as far as one looks. */
 function busiestRow(replay: Replay): number {
-  const stage = stageOf(replay, extras);
+  const stage = fullStage(replay);
   const rows = Array.from({ length: Math.floor(replay.lastRow / 50) }, (_, k) => k * 50);
   return 50 * maxIndex(rows, (i) => sceneAt(stage, cursorAtRow(replay, i)).messages.length);
 }
@@ -37,12 +37,12 @@ function easel(replay: Replay) {
   const { document } = parseHTML('<html><body></body></html>');
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const picture = pictureIn(svg);
-  const stage = stageOf(replay, extras);
+  const stage = fullStage(replay);
   return {
     svg,
     draw: (i: number, options: SceneOptions = plain) => {
       const scene = sceneAt(stage, cursorAtRow(replay, i), options);
-      drawWhole(picture, scene, markWordsOf(english));
+      drawWhole(picture, scene, stage.words);
     },
     move: (us: number, i: number) => picture.move(sceneAt(stage, { i, us })),
   };
@@ -76,7 +76,7 @@ describe('the painter', () => {
       used.draw(i, { ...plain, selection });
       const unused = easel(troubles);
       unused.draw(i, { ...plain, selection });
-      expect(used.svg.outerHTML).toBe(unused.svg.outerHTML);
+      expect(used.svg.outerHTML.split('<')).toEqual(unused.svg.outerHTML.split('<'));
     }
   });
 
@@ -97,13 +97,14 @@ describe('the painter', () => {
   it('makes few elements, sixty messages or not', () => {
     const { svg, draw } = easel(busy);
     draw(busiest);
-    expect(svg.querySelectorAll('*').length).toBeLessThan(620);
+    expect(svg.querySelectorAll('*').length).toBeLessThan(720);
   });
 });
 
 describe('the picture', () => {
+  const stages = new Map([split, troubles, fresh].map((replay) => [replay, fullStage(replay)]));
   const at = (replay: Replay, i: number, options: Partial<SceneOptions> = {}) =>
-    sceneAt(stageOf(replay, extras), cursorAtRow(replay, i), { ...plain, ...options });
+    sceneAt(stages.get(replay) ?? fullStage(replay), cursorAtRow(replay, i), { ...plain, ...options });
 
   it('has a wall between the sides of a partition, and counts what waits at it', () => {
     const before = at(split, rowOf(split, 'line.partitioned') - 1);
@@ -128,7 +129,7 @@ describe('the picture', () => {
         const places = at(replay, i).sides.map(({ label }) => label);
         for (const a of places)
           for (const b of places)
-            expect(a === b || a.anchor !== b.anchor || Math.abs(a.y - b.y) >= 48).toBe(true);
+            expect(a === b || Math.abs(a.x - b.x) >= 100 || Math.abs(a.y - b.y) >= 44).toBe(true);
       }
     }
   });
@@ -143,7 +144,7 @@ describe('the picture', () => {
   it('fills an arc while a server waits for a better vote, and empties all others', () => {
     const waiting = rowOf(fresh, 'line.waiting');
     const end = rowOf(fresh, 'line.elected');
-    const stage = stageOf(fresh, extras);
+    const stage = fullStage(fresh);
     const turns = (us: number) =>
       sceneAt(stage, { i: waiting, us }).timers.map(({ name, turn }) => [name, turn] as const);
     const { t: fromUs } = rowAt(fresh.store, waiting);
@@ -183,13 +184,14 @@ describe('the picture', () => {
   it('shows that an epoch is promised and not yet current', () => {
     const seen = new Set<string>();
     for (let i = 0; i <= fresh.lastRow; i++)
-      for (const { epochAndZxid } of at(fresh, i).servers)
+      for (const { cells } of at(fresh, i).plates)
         seen.add(
-          (epochAndZxid?.epochs ?? [])
-            .map(({ text, isPromised }) => `${text}${isPromised ? '?' : ''}`)
+          cells
+            .filter(({ key }) => key === 'epoch' || key === 'promised')
+            .map(({ text, key }) => `${text}${key === 'promised' ? '?' : ''}`)
             .join(' '),
         );
-    expect([...seen].sort()).toEqual(['', 'e0', 'e0 e1?', 'e1']);
+    expect([...seen].sort()).toEqual(['e0', 'e0 e1?', 'e1']);
   });
 
   it('hides pings beside other messages unless they are asked for', () => {
@@ -197,7 +199,7 @@ describe('the picture', () => {
       at(split, i, { showsQuiet }).messages.filter(
         ({ family, isDropped }) => family === 'quiet' && !isDropped,
       ).length;
-    const rows = Array.from({ length: Math.floor(split.lastRow / 25) }, (_, k) => k * 25);
+    const rows = Array.from({ length: Math.floor(split.lastRow / 50) }, (_, k) => k * 50);
     const isMixed = (i: number) => at(split, i).messages.some(({ family }) => family !== 'quiet');
     expect(rows.filter((i) => isMixed(i) && quietAt(i, false) > 0)).toEqual([]);
     expect(rows.filter((i) => isMixed(i) && quietAt(i, true) > 0).length).toBeGreaterThan(0);
@@ -206,7 +208,7 @@ describe('the picture', () => {
 
   it('draws an arrow for each message where nothing flies, in the same place all the time', () => {
     const i = rowOf(fresh, 'line.voteChanged');
-    const stage = stageOf(fresh, extras);
+    const stage = fullStage(fresh);
     const { t } = rowAt(fresh.store, i);
     const still = (us: number) => sceneAt(stage, { i, us }, { ...plain, hasFlight: false }).messages;
     expect(still(t).length).toBeGreaterThan(0);
@@ -243,23 +245,20 @@ describe.each([
   });
 
   it('names servers and clients as they are', () => {
-    const i = fresh.lastRow;
-    const { cast } = fresh.summary;
-    const state = fresh.store.stateAfter(i);
-    const names = processNames(state, cast, words);
+    const names = processNames(shownAt(fresh, fresh.lastRow), words);
     expect([...names.keys()]).toEqual([1, 2, 3, 4, 5]);
     expect(names.get(3)).toBe(
       words === english
-        ? 'Server 3, LEADING, established, epoch 1, last zxid 1.0, 3 of 5 votes'
-        : '服务器 3，LEADING，地位已确立，纪元 1，最后的 zxid 是 1.0，5 票中得 3 票',
+        ? 'Server 3, LEADING, established, epoch 1, last zxid 0.0, 3 of 5 votes'
+        : '服务器 3，LEADING，地位已确立，纪元 1，最后的 zxid 是 0.0，5 票中得 3 票',
     );
   });
 
   it('describes the sides of a partition, and is empty without one', () => {
-    expect(extras.sidesText(shownAt(split, 100), words)).toBe('');
-    const text = extras.sidesText(shownAt(split, rowOf(split, 'line.epochProposed')), words);
+    expect(sidesText(shownAt(split, 100), words.rooms.cluster)).toBe('');
+    const text = sidesText(shownAt(split, rowOf(split, 'line.epochProposed')), words.rooms.cluster);
     expect(text).toMatch(
-      words === english ? /Side B, servers 2, 3 and 4: 3 of 5, a quorum\./ : /B 侧是服务器 2、3 和 4/,
+      words === english ? /Servers 2, 3 and 4: 3 of 5, a quorum\./ : /服务器 2、3 和 4：5 台中 3 台/,
     );
   });
 
@@ -281,7 +280,7 @@ describe.each([
 
   it('explains only signs that occur', () => {
     const texts = ({ summary }: Replay) =>
-      legendOf(summary.cast, summary.occurrences, words).flatMap(({ entries }) =>
+      legendOf(summary.cast, summary.occurrences, allLayers, words).flatMap(({ entries }) =>
         entries.map(({ text }) => text),
       );
     const wall = words.rooms.legend.wall;

@@ -1,33 +1,38 @@
 /** Exercises: the page marks what was done to the run, and no run without a change is a solution. */
 import { expect, it } from 'vitest';
 import type { RunRequest } from '../../viz/app/protocol.ts';
-import { exerciseNamed, exercises, type Mark, markOf } from '../../viz/learn/exercises/exercises.ts';
+import { exerciseNamed, exercises, marksOf } from '../../viz/learn/exercises/exercises.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
-function markOfRun(name: string, changes: Partial<RunRequest>): Mark {
+function markOfRun(name: string, changes: Partial<RunRequest>): string {
   const exercise = exerciseNamed(name);
   if (exercise === null) throw new Error(`there is no exercise ${name}`);
   const source = { kind: 'story', name: exercise.story } as const;
   const request: RunRequest = { source, seed: null, settings: {}, interventions: [], ...changes };
-  return markOf(exercise, runStory(request).summary, request);
+  return marksOf(exercise, runStory(request).summary, request)
+    .map(({ isMet }) => (isMet ? '✓' : '✗'))
+    .join('');
 }
 
-it.each<[string, Mark, Partial<RunRequest>]>([
-  ['try-four', 'solved', { settings: { 'start.4': '0.5s' } }],
-  ['try-four', 'notYet', { settings: { 'start.5': '0.5s' } }],
-  ['try-four', 'tooMany', { settings: { 'start.4': '0.5s', 'start.5': '9s' } }],
-  ['try-stop', 'solved', { interventions: ['9s partition 1,2|3,4|5'] }],
-  ['try-stop', 'notYet', { interventions: ['9s partition 1,2|3,4,5'] }],
-  ['try-stop', 'notYet', { interventions: ['9s kill 1,2,3'] }],
-  ['try-stop', 'notYet', { interventions: ['9s partition 1|2|3|4|5'] }],
-  ['try-three', 'solved', { interventions: ['9s kill 1,2,3', '12s start 1', '12.5s start 3'] }],
-  ['try-three', 'solved', { interventions: ['9s kill 3', '12s start 3', '20s kill 1,2', '25s start 1'] }],
-  ['try-three', 'notYet', { interventions: ['9s kill 1,2,3', '12s start 1'] }],
-  ['try-three', 'notYet', { interventions: ['9s kill 3', '12s kill 2', '15s start 2'] }],
-])('%s is %s with %j', (name, mark, changes) => {
-  expect(markOfRun(name, changes)).toBe(mark);
+it.each<[string, string, Partial<RunRequest>]>([
+  ['try-four', '✓✓✓', { settings: { 'start.4': '0.5s' } }],
+  ['try-four', '✗✓✓', { settings: { 'start.5': '0.5s' } }],
+  ['try-four', '✓✓✗', { settings: { 'start.4': '0.5s', 'start.5': '9s' } }],
+  ['try-stop', '✓✓✓✓', { interventions: ['9s partition 1,2|3,4|5'] }],
+  ['try-stop', '✓✓✗✓', { interventions: ['9s partition 1,2|3,4,5'] }],
+  ['try-stop', '✗✗✗✓', { interventions: ['9s kill 1,2,3'] }],
+  ['try-stop', '✓✗✓✓', { interventions: ['9s partition 1|2|3|4|5'] }],
+  ['try-stop', '✓✗✗✓', { interventions: ['9s partition 1,2|3,4|5', '20s heal'] }],
+  ['try-three', '✓✓✓✓', { interventions: ['9s kill 1,2,3', '12s start 1', '12.5s start 3'] }],
+  ['try-three', '✓✓✓✓', { interventions: ['9s kill 3', '12s start 3', '20s kill 1,2', '25s start 1'] }],
+  ['try-three', '✓✓✓✓', { interventions: ['9s powerOff 1,2,3', '12s start 1,2,3'] }],
+  ['try-three', '✓✓✗✓', { interventions: ['9s kill 1,2,3', '12s start 1'] }],
+  ['try-three', '✓✓✗✓', { interventions: ['8s write 1 /x=2', '9s kill 1,2,3', '12s start 1,2'] }],
+  ['try-three', '✓✗✓✓', { interventions: ['9s kill 3', '12s kill 2', '15s start 2'] }],
+])('%s is marked %s with %j', (name, marks, changes) => {
+  expect(markOfRun(name, changes)).toBe(marks);
 });
 
 it('nothing is solved without a change', () => {
-  for (const { name } of exercises) expect(markOfRun(name, {})).toBe('unchanged');
+  for (const { name } of exercises) expect(markOfRun(name, {})).toContain('✗');
 });

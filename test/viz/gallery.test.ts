@@ -32,9 +32,10 @@ describe('the gallery', () => {
       expect(svg, file).not.toMatch(/NaN|Infinity|undefined|https?:\/\/(?!www\.w3\.org)/);
       const { document } = parseHTML(svg);
       expect(document.querySelector('title')?.textContent, file).not.toBe('');
-      expect(document.querySelectorAll('.server, .lifeline, .row, .mapLeads').length, file).toBeGreaterThan(
-        0,
-      );
+      expect(
+        document.querySelectorAll('.server, .lifeline, .row, [data-track]').length,
+        file,
+      ).toBeGreaterThan(0);
       const defined = new Set([...document.querySelectorAll('[id]')].map(({ id }) => id));
       for (const [, id = ''] of svg.matchAll(/url\(#([^)]+)\)/g)) expect(defined, file).toContain(id);
     }
@@ -43,7 +44,7 @@ describe('the gallery', () => {
   it('has the picture that the README opens with, in both themes', () => {
     const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
     const shown = [...readme.matchAll(/docs\/gallery\/([\w-]+\.svg)/g)].map(([, file]) => file);
-    expect(shown).toEqual(['split-brain-dark.svg', 'split-brain.svg']);
+    expect(shown).toEqual(['red-and-blue-dark.svg', 'red-and-blue.svg']);
     for (const file of shown) expect(files.map((one) => one.file)).toContain(file);
   });
 });

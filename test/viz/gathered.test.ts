@@ -1,12 +1,17 @@
 /** In a partition the servers of each side come together, and move as little as that takes. */
 import { describe, expect, it } from 'vitest';
+import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { gathered } from '../../viz/picture/gathered.ts';
-import { seatsOf } from '../../viz/picture/ring.ts';
+import { layoutOf } from '../../viz/picture/ring.ts';
 
 const servers = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ id: at + 1, isObserver: false }));
 const ring = (count: number) =>
-  new Map(seatsOf({ servers: servers(count), clients: [9] }).map((seat) => [seat.id, seat]));
+  layoutOf(
+    { ...replayOfStory('standalone').summary.cast, servers: servers(count), clients: [9] },
+    new Set(['clients']),
+    { width: 900, height: 560 },
+  );
 
 /** Clockwise from the first. */
 function orderOf(seats: ReturnType<typeof gathered>): readonly number[] {
@@ -18,7 +23,7 @@ function orderOf(seats: ReturnType<typeof gathered>): readonly number[] {
 describe('the sides of a partition', () => {
   it('that are neighbours stay in their order, a little closer to each other', () => {
     const [before, after] = [
-      ring(5),
+      ring(5).seats,
       gathered(ring(5), [
         [1, 5],
         [2, 3, 4],
@@ -58,6 +63,6 @@ describe('the sides of a partition', () => {
   });
 
   it('leave clients where they are', () => {
-    expect(gathered(ring(3), [[1], [2, 3]]).get(9)).toEqual(ring(3).get(9));
+    expect(gathered(ring(3), [[1], [2, 3]]).get(9)).toEqual(ring(3).seats.get(9));
   });
 });

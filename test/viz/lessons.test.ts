@@ -1,52 +1,127 @@
-/** Lessons: under any seed each step comes, and what it says is in the run. */
+/** Lessons: each stop comes, and its picture shows what its text says. */
 import { describe, expect, it } from 'vitest';
-import { tell } from '../../scenarios/index.ts';
-import { isFull } from '../support/amount.ts';
-import { type Lesson, stopsOf } from '../../viz/learn/lesson.ts';
-import { lessons, placeIn, textOf } from '../../viz/learn/lessons.ts';
+import { given } from '../support/given.ts';
+import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
+import { legsTo, type Part, rowOf, stopsOf } from '../../viz/learn/lesson.ts';
+import { lessons, placeIn, placesOf, textOf } from '../../viz/learn/lessons.ts';
+import { requestOf } from '../../viz/learn/taking.ts';
+import type { Size } from '../../viz/picture/ring.ts';
+import { sceneAt, stageOf } from '../../viz/picture/scene.ts';
+import { clusterInEnglish } from '../../viz/picture/words.ts';
+import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
+import { notDrawn, untrueOf } from './sceneFacts.ts';
 
-const SEEDS = [null, '2', 'another', '4', '5', '6', '7', '8', '9', '10'];
+/** The room of the picture in a lesson, in its own units. */
+const ROOMS: Record<string, Size> = {
+  desktop: { width: 720, height: 660 },
+  phone: { width: 570, height: 440 },
+};
 
-/** In the full run each lesson has all of them. */
-const seedsOf = (lesson: Lesson): readonly (string | null)[] =>
-  isFull ? SEEDS : [SEEDS[lessons.indexOf(lesson) % 3] ?? null];
+function scenesOf(part: Part, room: Size, layers?: Part['layers']) {
+  const replay = replayOfRun(runStory(requestOf(part)));
+  const stops = stopsOf(part, replay);
+  const scenes = part.steps.map((step, at) => {
+    const stage = stageOf(replay, clusterInEnglish, new Set(layers ?? step.layers ?? part.layers), room);
+    return sceneAt(stage, cursorAtRow(replay, stops[at] ?? 0));
+  });
+  return { replay, stops, scenes };
+}
 
-describe.each(lessons)('the lesson $name', (lesson) => {
-  it.each(seedsOf(lesson))('stops at each step, and says what happened, with seed %s', (seed) => {
-    const source = { kind: 'story', name: lesson.story } as const;
-    const { summary, columns } = runStory({ source, seed, settings: {}, interventions: [] });
-    const { keys } = summary;
-    const stops = stopsOf(lesson, keys, columns);
+const parts = lessons.flatMap((lesson) => lesson.parts);
+
+describe.each(parts)('the part $name', (part) => {
+  it.each(Object.entries(ROOMS))('shows at each stop what the text says, on a %s', (_, room) => {
+    const { stops, scenes } = scenesOf(part, room);
     expect(stops).not.toContain(null);
-    lesson.steps.forEach(({ seen }, step) => {
-      const [before, here] = [stops[step - 1] ?? -1, stops[step] ?? -1];
-      expect(before).toBeLessThan(here);
-      const sentences = keys
-        .filter(({ row }) => row > before && row <= here)
-        .map((line) => tell(line, 'en'))
-        .join('\n');
-      expect(seen).not.toEqual([]);
-      for (const claim of seen) expect(sentences).toContain(claim);
+    const wrong = part.steps.flatMap(({ scene: claims, headline, says }, step) => {
+      const scene = given(scenes[step]);
+      const named = [headline, says].flatMap((text) => Object.values(text)).join(' ');
+      return [...untrueOf(claims, scene), ...notDrawn(named, scene)].map((what) => `${step}: ${what}`);
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  it('has a verdict within 5 s of an answer, after one to three captions that each come', () => {
+    const { replay, stops } = scenesOf(part, { width: 900, height: 560 });
+    part.steps.slice(1).forEach((step, at) => {
+      const [from, to] = [stops[at] ?? 0, stops[at + 1] ?? 0];
+      const legs = legsTo(step, from, to, replay);
+      expect([1, 2, 3]).toContain(step.way?.length);
+      expect(legs.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(4_500);
+      const rows = [from, ...legs.map(({ row }) => row)];
+      expect(rows, step.headline.en).toEqual([...new Set(rows)].toSorted((a, b) => a - b));
+      for (const [, until = 'end'] of step.way ?? []) expect(rowOf(until, from, replay)).not.toBeNull();
     });
   });
 
-  it('leads from each step to the next, has a right answer to each question, and ends', () => {
-    lesson.steps.forEach(({ next, says }, step) => {
-      expect(next === undefined).toBe(step === lesson.steps.length - 1);
+  it('leads on from each step, with one right choice and a reply of its own for each', () => {
+    part.steps.forEach(({ next, says, scene }, step) => {
+      expect(next === undefined).toBe(step === part.steps.length - 1);
       expect(says['zh-CN']).toMatch(/[\u4e00-\u9fff]/);
-      expect(says.en.length).toBeLessThan(260);
-      const guess = next !== undefined && 'asks' in next ? next : null;
-      expect(guess === null || guess.choices[guess.right] !== undefined).toBe(true);
+      expect([says.en.length < 180, scene.length > 0]).toEqual([true, true]);
+      const choices = next !== undefined && 'asks' in next ? next.choices : null;
+      expect(choices?.filter(({ isRight }) => isRight).length ?? 1).toBe(1);
+      expect(new Set(choices?.map(({ reply }) => reply.en)).size).toBe(choices?.length ?? 0);
     });
   });
 });
 
-it('a place in a lesson is read as it was written; a step too far is the last one', () => {
-  const [lesson] = lessons;
-  if (lesson === undefined) throw new Error('there is no lesson');
-  expect(placeIn(textOf({ lesson, step: 2 }))).toEqual({ lesson, step: 2 });
-  expect(placeIn(lesson.name)).toEqual({ lesson, step: 0 });
-  expect(placeIn(`${lesson.name}.99`)?.step).toBe(lesson.steps.length - 1);
-  expect([placeIn(null), placeIn('no-lesson'), placeIn(`${lesson.name}.x`)?.step]).toEqual([null, null, 0]);
+it('the comparison finds a value that is not drawn, and a claim that is false', () => {
+  const part = given(parts.find(({ name }) => name === 'quorum'));
+  const scene = given(scenesOf(part, { width: 900, height: 560 }, ['votes']).scenes.at(-1));
+  expect(notDrawn('"blue" is on 1.2, says alice about /lock', scene)).toEqual([
+    'blue',
+    '1.2',
+    'alice',
+    '/lock',
+  ]);
+  expect(untrueOf(['4 leads', '3,4 leads', '!4 leads', '!1,2 leads'], scene)).toEqual([
+    '3,4 leads',
+    '!4 leads',
+  ]);
 });
+
+it('the first lesson begins with one server', () => {
+  const { scenes } = scenesOf(given(parts[0]), { width: 900, height: 560 });
+  expect(scenes[0]?.servers.length).toBe(1);
+});
+
+it('each stop has an address; a step too far is the last one', () => {
+  for (const place of lessons.flatMap(placesOf)) expect(placeIn(textOf(place))).toEqual(place);
+  expect([placeIn('quorum')?.part.name, placeIn('snap.99')?.step]).toEqual(['one-server', 1]);
+  expect([placeIn(null), placeIn('no-lesson'), placeIn('snap.x')?.step]).toEqual([null, null, 0]);
+});
+
+const EARLIER = {
+  quorum: 'why-a-quorum',
+  newest: 'recovery-by-zxid',
+  write: 'one-write',
+  'no-answer': 'leader-crash-after-quorum',
+  stale: 'stale-read',
+  four: 'four-servers',
+  observers: 'observers',
+  late: 'late-better-id',
+  rounds: 'recovery-by-clock',
+  established: 'elected-not-established',
+  diff: 'resync-diff',
+  snap: 'resync-snap',
+  trunc: 'resync-trunc',
+  pause: 'paused-leader',
+  'one-way': 'one-way-link',
+  weights: 'weights',
+  session: 'session-moves',
+  expiry: 'dead-client',
+  lock: 'paused-client',
+  watch: 'watch-misses',
+  'lost-reply': 'lost-create',
+  herd: 'herd',
+  master: 'cut-off-master',
+};
+
+it.each(Object.entries(EARLIER))(
+  'the link to the earlier lesson %s opens a part about the same story',
+  (name, story) => {
+    expect(placeIn(`${name}.0`)?.part.story).toBe(story);
+  },
+);

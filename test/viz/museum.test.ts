@@ -24,5 +24,11 @@ it.each(exhibits)('$name goes wrong, and goes well with its fix', ({ link, fix }
     const changes = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
     return runScenario(resolveScenario(applySettings(storyFromLink(link), changes))).isOk;
   };
-  expect([goesWell({}), goesWell(fix)]).toEqual([false, true]);
+  expect([goesWell({}), goesWell(fix.settings)]).toEqual([false, true]);
+});
+
+it('each card says what is damaged, in both languages', () => {
+  const texts = exhibits.flatMap(({ damage }) => Object.values(damage));
+  expect(texts.filter((text) => /undefined|NaN|null| {2}|^$/.test(text))).toEqual([]);
+  expect(new Set(exhibits.map(({ harm }) => harm)).size).toBe(5);
 });

@@ -39,7 +39,6 @@ function stageOf(run: Replay) {
     speed: () => 1,
     server: () => 1,
     goTo,
-    notLoaded: () => undefined,
     show(_run, to) {
       cursor.value = to;
       return true;

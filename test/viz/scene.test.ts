@@ -5,13 +5,13 @@ import { describe, expect, it } from 'vitest';
 import { resolveScenario, stories } from '../../scenarios/index.ts';
 import { laneBetween, pointOn } from '../../viz/picture/lane.ts';
 import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../viz/picture/ring.ts';
-import * as extras from '../../viz/picture/extras.ts';
-import { plain, type Scene, type SceneOptions, sceneAt, stageOf } from '../../viz/picture/scene.ts';
+import { plain, type Scene, type SceneOptions, sceneAt } from '../../viz/picture/scene.ts';
 import { cursorAtRow, type Replay, replayOf } from '../../viz/trace/replay.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { oneIn } from '../support/amount.ts';
 import { busyRun } from './busyRun.ts';
 import { manyTroubles } from './manyTroubles.ts';
+import { fullStage } from './stage.ts';
 import { ranOf, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const scenarios = [
@@ -33,12 +33,12 @@ const anyOptions = (lastRow: number): fc.Arbitrary<SceneOptions> =>
     showsQuiet: fc.boolean(),
   });
 const sceneOf = (replay: Replay, i: number, options: SceneOptions = plain): Scene =>
-  sceneAt(stageOf(replay, extras), cursorAtRow(replay, i), options);
+  sceneAt(fullStage(replay), cursorAtRow(replay, i), options);
 
 describe.each(runs)('the picture of %s', (_name, ran) => {
   const replay = replayOf(ran);
   const { pace, lastRow, store, columns } = replay;
-  const stage = stageOf(replay, extras);
+  const stage = fullStage(replay);
 
   it('is the same however one came to the row', () => {
     fc.assert(
@@ -95,7 +95,7 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
 
   it('never draws a message on the far side of the wall that stops it', () => {
     const stride = Math.max(1, Math.floor(lastRow / 40));
-    const servers = [...stage.seats.values()].filter(({ isClient }) => !isClient);
+    const servers = [...stage.layout.seats.values()].filter(({ isClient }) => !isClient);
     for (let i = 0; i <= lastRow; i += stride) {
       const { messages, sides } = sceneAt(stage, cursorAtRow(replay, i));
       const sideOf = (id: number) => sides.findIndex(({ members }) => members.includes(id));
@@ -119,21 +119,33 @@ describe.each(runs)('the picture of %s', (_name, ran) => {
     }
   });
 
-  it('keeps everything within its frame', () => {
-    const { frame, servers, clients, sides } = sceneAt(stage, cursorAtRow(replay, lastRow));
+  it.each([900, 570])('keeps everything within a frame %i wide, and no two cells overlap', (width) => {
+    const { frame, servers, clients, sides, plates } = sceneAt(
+      fullStage(replay, { width, height: 560 }),
+      cursorAtRow(replay, lastRow),
+    );
     const isWithin = (x: number, y: number, halfWidth: number, halfHeight: number) => {
-      expect(x - halfWidth).toBeGreaterThanOrEqual(0);
-      expect(x + halfWidth).toBeLessThanOrEqual(frame.width);
+      expect(x - halfWidth).toBeGreaterThanOrEqual(frame.x - 0.01);
+      expect(x + halfWidth).toBeLessThanOrEqual(frame.x + frame.width + 0.01);
       expect(y - halfHeight).toBeGreaterThanOrEqual(frame.y);
       expect(y + halfHeight).toBeLessThanOrEqual(frame.y + frame.height);
     };
-    for (const { x, y, radius, ballot, epochAndZxid } of servers) {
-      isWithin(x, y, radius, radius);
-      if (ballot !== null) isWithin(x + ballot.x, y + ballot.y, 22, 15);
-      if (epochAndZxid !== null) isWithin(x + epochAndZxid.x, y + epochAndZxid.y, epochAndZxid.halfWidth, 14);
-    }
+    const cells = plates.flatMap((plate) =>
+      plate.cells.map((cell) => ({ ...cell, x: plate.x + cell.x + cell.width / 2, y: plate.y + cell.y })),
+    );
+    for (const { x, y, radius } of servers) isWithin(x, y, radius, radius);
+    for (const cell of cells) isWithin(cell.x, cell.y, cell.width / 2, cell.height / 2);
     for (const { x, y, radius } of clients) isWithin(x, y + 20, radius, radius);
     for (const { label } of sides) isWithin(label.x, label.y, 0, 24);
+    const overlapping = cells.filter((a) =>
+      cells.some(
+        (b) =>
+          a !== b &&
+          2 * Math.abs(a.x - b.x) < a.width + b.width &&
+          2 * Math.abs(a.y - b.y) < a.height + b.height,
+      ),
+    );
+    expect(overlapping).toEqual([]);
   });
 });
 
@@ -164,21 +176,22 @@ describe('the picture shows what the trace says', () => {
     expect(crowns.at(-1)).toBe('- - - full -');
   });
 
-  it('says in which phase a server is until it serves, and draws it hollow', () => {
+  it('draws a server hollow until it serves, and says when it synchronises', () => {
     const replay = replayOfStory('one-write');
     const seen = new Set<string>();
     for (let i = 0; i <= replay.lastRow; i++) {
-      for (const mark of sceneOf(replay, i).servers) seen.add(`${mark.look} ${mark.phase} ${mark.isHollow}`);
+      for (const mark of sceneOf(replay, i).servers)
+        seen.add(`${mark.look} ${mark.tally === null ? mark.lower : ''} ${mark.isHollow}`);
     }
     expect([...seen].sort()).toEqual([
-      'ABSENT null false',
-      'FOLLOWING discovery true',
-      'FOLLOWING null false',
-      'FOLLOWING synchronization true',
-      'LEADING discovery true',
-      'LEADING null false',
-      'LEADING synchronization true',
-      'LOOKING null false',
+      'ABSENT  false',
+      'FOLLOWING  false',
+      'FOLLOWING  true',
+      'FOLLOWING sync true',
+      'LEADING  false',
+      'LEADING  true',
+      'LEADING sync true',
+      'LOOKING  false',
     ]);
   });
 

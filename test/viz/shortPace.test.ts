@@ -5,9 +5,9 @@ import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 describe('key moments only', () => {
   const replay = replayOfStory('split-brain');
-  const { columns, summary, keys, pace } = replay;
+  const { columns, keys, pace } = replay;
   const short = shortPaceOf(replay);
-  const moments = chiefMoments(columns, summary.overview, summary.keys);
+  const moments = chiefMoments(replay);
 
   it('turns minutes into fifteen seconds', () => {
     expect(pace.lengthMs).toBeGreaterThan(150_000);

@@ -13,6 +13,7 @@ import {
 import { equalValues, Trace } from '../../sim/index.ts';
 import { factsOf } from '../../viz/worker/factReader.ts';
 import { clientStanding, type ClientView } from '../../viz/trace/clientView.ts';
+import { ServiceReader } from '../../viz/worker/serviceReader.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { noFacts, type ServerView } from '../../viz/trace/serverView.ts';
 import { oneIn } from '../support/amount.ts';
@@ -22,17 +23,29 @@ import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 /** To read a whole log takes long: it is done after every this many events, and at the end. */
 const LOGS_EVERY = 16;
 
+/** A server knows the time only during its own events, so an expiry cannot be read at any other. */
+const withoutExpiry = ({ service, ...facts }: ServerView['facts']) => ({
+  ...facts,
+  service: { ...service, sessions: service.sessions.map(({ session }) => session) },
+});
+
 /** What the page shows of a server, and what is so. */
 function shownOf(view: ServerView, withLog: boolean): unknown {
   const { id, isPaused, isLeaving, phase, facts } = view;
   const shown = withLog ? facts : { ...facts, log: noFacts.log };
-  return { id, mode: modeShown(view), isPaused, phase: isLeaving ? 'leaving' : phase, facts: shown };
+  return {
+    id,
+    mode: modeShown(view),
+    isPaused,
+    phase: isLeaving ? 'leaving' : phase,
+    facts: withoutExpiry(shown),
+  };
 }
 
 function actualOf(states: ZabStates, id: number, withLog: boolean): unknown {
   const server = serverAt(states, id);
-  const facts = withLog ? factsOf(states, id) : factsOf(states, id, noFacts.log);
-  const common = { id, mode: modeOf(server), isPaused: states.isPaused(id), facts };
+  const facts = factsOf(states, id, withLog ? undefined : noFacts.log, new ServiceReader().read(server, 0));
+  const common = { id, mode: modeOf(server), isPaused: states.isPaused(id), facts: withoutExpiry(facts) };
   if (server === null) return { ...common, phase: null };
   const { role } = server;
   const isClosing =

@@ -8,14 +8,14 @@ import { momentOf } from '../../viz/trace/moments.ts';
 import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { execute } from '../../viz/worker/execute.ts';
-import * as extras from '../../viz/picture/extras.ts';
-import { type Scene, sceneAt, stageOf } from '../../viz/picture/scene.ts';
+import { type Scene, sceneAt } from '../../viz/picture/scene.ts';
 import { manyTroubles } from './manyTroubles.ts';
+import { fullStage } from './stage.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
 
 const replay = replayOfRun(execute(manyTroubles));
 const { keys, columns, store, lastRow } = replay;
-const stage = stageOf(replay, extras);
+const stage = fullStage(replay);
 const sceneOf = (row: number): Scene => sceneAt(stage, cursorAtRow(replay, row));
 const rowsTold = (id: MessageId): readonly number[] =>
   keys.filter((line) => line.id === id).map(({ row }) => row);

@@ -8,7 +8,7 @@ import type { Replay } from '../../viz/trace/replay.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
 import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
-import { type Verdict, verdictOf } from '../../viz/tables/why/verdict.ts';
+import { type Verdict, verdictOf } from '../../viz/picture/verdict.ts';
 import type { Words } from '../../viz/app/words/words.ts';
 import { loadSpeech } from '../../viz/app/words/speech.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';

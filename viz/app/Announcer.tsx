@@ -101,7 +101,7 @@ function announceRuns({ replay, shown, speech }: Lab, { say, alert }: Voice): ()
 
 /** The card of the breach needs the same code, and reports it if it cannot be loaded. */
 const announceBreach = async (summary: RunSummary, speech: Speech): Promise<string> => {
-  const { breachAnnouncement, breachTexts } = await import('../tables/properties/breachTexts.ts');
+  const { breachAnnouncement, breachTexts } = await import('../bugs/breachTexts.ts');
   const texts = breachTexts(summary, null, speech);
   return texts === null ? '' : breachAnnouncement(texts, speech);
 };

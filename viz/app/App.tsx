@@ -1,188 +1,191 @@
-/** The page: which panels are where, by layout and window size. */
-import type { JSX } from 'preact';
+/** The page: which parts are where, by screen and window size. */
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { ClusterPanel } from '../picture/ClusterPanel.tsx';
+import { troubleOf } from '../bugs/trouble.ts';
+import { Changes } from '../experiment/Changes.tsx';
+import { FaultMenuButton } from '../experiment/faults/FaultMenuButton.tsx';
 import { listenToDrops } from '../experiment/files/dropping.ts';
-import { Offer } from '../learn/Offer.tsx';
 import { askedTerm } from '../learn/terms/Terms.tsx';
+import { ClusterPanel } from '../picture/ClusterPanel.tsx';
+import { Headline } from '../picture/Headline.tsx';
 import { Caption } from '../tables/why/Caption.tsx';
-import { Verdict } from '../tables/why/Verdict.tsx';
+import { Transport } from '../timeline/Transport.tsx';
 import { Announcer } from './Announcer.tsx';
 import { Guard } from './Guard.tsx';
-import type { Lab } from './lab.ts';
-import { isTall, layout } from './layout.ts';
 import { listenToKeys } from './keys.ts';
-import { FaultMenuButton } from './FaultMenuButton.tsx';
+import type { Lab } from './lab.ts';
+import { isProjector, isTall, layout } from './layout.ts';
 import { lazy } from './lazy.tsx';
 import { Notice } from './Notice.tsx';
 import { panelOf, tabsFor } from './panels.tsx';
 import { Tabs } from './Tabs.tsx';
 import { TopBar } from './TopBar.tsx';
-import { Transport } from './Transport.tsx';
 
-const BrokenCard = lazy(() =>
-  import('../tables/properties/BreachCard.tsx').then(({ BreachCard }) => BreachCard),
-);
-
-const TermSheet = lazy(() => import('../learn/terms/TermSheet.tsx').then((sheet) => sheet.TermSheet));
-const LessonCard = lazy(() => import('../learn/LessonCard.tsx').then((card) => card.LessonCard));
-
+const FailureCard = lazy(() => import('../bugs/FailureCard.tsx').then((file) => file.FailureCard));
 const Comparison = lazy(() => import('../bugs/compare/Comparison.tsx').then((file) => file.Comparison));
-
+const Museum = lazy(() => import('../bugs/museum/Museum.tsx').then((file) => file.Museum));
 const DriftNotice = lazy(() =>
   import('../experiment/branches/DriftNotice.tsx').then((file) => file.DriftNotice),
 );
+const CurrentLadder = lazy(() => import('../experiment/Ladder.tsx').then((file) => file.CurrentLadder));
+const Workbench = lazy(() => import('../experiment/Workbench.tsx').then((file) => file.Workbench));
+const Course = lazy(() => import('../learn/Course.tsx').then((file) => file.Course));
+const LessonCard = lazy(() => import('../learn/LessonCard.tsx').then((file) => file.LessonCard));
+const TermSheet = lazy(() => import('../learn/terms/TermSheet.tsx').then((file) => file.TermSheet));
 
-/** Of a run in which something broke, or might have. */
-const BreachCard = ({ lab }: { readonly lab: Lab }): JSX.Element | null => {
-  const summary = lab.replay.value?.summary;
-  return (summary?.breach ?? summary?.capsule ?? null) === null ? null : <BrokenCard lab={lab} />;
-};
+interface Props {
+  readonly lab: Lab;
+}
 
-export function App({ lab }: { readonly lab: Lab }): JSX.Element {
+export function App({ lab }: Props): JSX.Element {
   useEffect(() => listenToKeys(lab), [lab]);
   useEffect(() => listenToDrops(lab), [lab]);
-  const { language, theme, preset, replay, progress, words, lesson } = lab;
+  const { language, theme, replay, progress, words, lesson } = lab;
+  const screen = lab.screen.value;
   const root = document.documentElement;
   root.lang = language.value;
+  root.classList.toggle('projected', screen === 'present' && isProjector.value);
   document.title = words.value.title;
   if (theme.value === null) delete root.dataset['theme'];
   else root.dataset['theme'] = theme.value;
-  const isRunning = progress.value !== null;
+  const isList = screen === 'learn' || screen === 'bugs';
   const hasRun = replay.value !== null;
   return (
     <div
-      class={`lab ${preset.value} ${layout.value}${lesson.value === null ? '' : ' learning'}`}
-      aria-busy={isRunning}
+      class={`lab ${layout.value}${lesson.value === null ? '' : ' learning'}`}
+      data-screen={screen}
+      aria-busy={progress.value !== null}
       data-digest={replay.value?.summary.digest}
     >
-      {preset.value === 'embed' ? null : <TopBar lab={lab} />}
+      {screen === 'embed' ? null : <TopBar lab={lab} />}
       <main>
-        {preset.value === 'embed' ? <h1 class="unseen">{words.value.title}</h1> : null}
+        {screen === 'embed' ? <h1 class="unseen">{words.value.title}</h1> : null}
         <Notice lab={lab} />
         {lab.drift.value === null ? null : <DriftNotice lab={lab} />}
-        <Offer lab={lab} />
-        {lesson.value === null || !hasRun || preset.value === 'present' ? null : <LessonCard lab={lab} />}
-        {hasRun ? <Arrangement lab={lab} /> : <p class="waiting">{words.value.computing}</p>}
+        {hasRun || isList ? <Screen lab={lab} /> : <p class="waiting">{words.value.computing}</p>}
       </main>
-      {hasRun ? <Transport lab={lab} /> : null}
+      {hasRun && !isList ? <Transport lab={lab} /> : null}
       <Announcer lab={lab} />
       {askedTerm.value === null ? null : <TermSheet lab={lab} />}
     </div>
   );
 }
 
-function Arrangement({ lab }: { readonly lab: Lab }): JSX.Element {
-  const preset = lab.preset.value;
-  if (lab.beside.value !== null) return <Comparison lab={lab} />;
-  if (preset === 'present' || preset === 'embed')
-    return (
-      <div class="stageOnly">
-        <Verdict lab={lab} />
+function Screen({ lab }: Props): JSX.Element {
+  const screen = lab.screen.value;
+  if (screen === 'learn') return <Course lab={lab} />;
+  if (screen === 'bugs') return <Museum lab={lab} />;
+  if (screen === 'compare') return <Comparison lab={lab} />;
+  // One component for all others, so that the picture and the lesson stay when the screen changes.
+  return <Stage lab={lab} />;
+}
+
+/** The picture, the text beside it, and the tables if they are open. */
+function Stage({ lab }: Props): JSX.Element {
+  const screen = lab.screen.value;
+  const summary = lab.replay.value?.summary;
+  const isLesson = lab.lesson.value !== null;
+  const hasTrouble =
+    summary !== undefined && troubleOf(summary) !== null && (screen === 'run' || screen === 'tables');
+  const isAll = screen === 'tables' && layout.value === 'wide' && lab.preset.value === 'lab';
+  const hasTime = screen === 'tables' && layout.value === 'wide' && (isTall.value || isAll);
+  return (
+    <div class={`stage${hasTrouble ? ' troubled' : ''}${isAll ? ' all' : ''}`}>
+      <Narrative lab={lab}>
+        <div class="heading">
+          {screen === 'start' ? <p class="about">{lab.words.value.about}</p> : null}
+          {hasTrouble ? <FailureCard lab={lab} /> : null}
+          {screen === 'election' ? null : <Headline lab={lab} />}
+        </div>
+        <div class="aside">
+          {isLesson ? <LessonCard lab={lab} /> : null}
+          <Aside lab={lab} hasTrouble={hasTrouble} />
+          {isAll ? panelOf('properties', lab) : null}
+        </div>
+      </Narrative>
+      <div class="column shown">
         <Guard lab={lab}>
           <ClusterPanel lab={lab} />
         </Guard>
-        {preset === 'present' ? (
-          <>
-            {lab.lesson.value === null ? <Caption lab={lab} /> : <LessonCard lab={lab} />}
-            <PresentedFaults lab={lab} />
-          </>
-        ) : null}
+        {hasTime ? panelOf('time', lab) : null}
       </div>
-    );
-  if (preset === 'lab' && layout.value === 'wide') return <Everything lab={lab} />;
-  return layout.value === 'wide' ? <ThreeColumns lab={lab} /> : <FewColumns lab={lab} />;
-}
-
-/** Only while something is selected or was changed: else there is nothing but the picture. */
-function PresentedFaults({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const isNeeded = lab.selection.value !== null || lab.request.value.interventions.length > 0;
-  return isNeeded ? (
-    <Guard lab={lab}>
-      <FaultMenuButton lab={lab} />
-    </Guard>
-  ) : null;
-}
-
-/** Who leads, and what broke. */
-const Heading = ({ lab }: { readonly lab: Lab }): JSX.Element => (
-  <>
-    <Verdict lab={lab} />
-    <BreachCard lab={lab} />
-  </>
-);
-
-/** The ensemble, and what can be done to it. */
-const Stage = ({ lab }: { readonly lab: Lab }): JSX.Element => (
-  <>
-    <Guard lab={lab}>
-      <ClusterPanel lab={lab} />
-    </Guard>
-    <Guard lab={lab}>
-      <FaultMenuButton lab={lab} />
-    </Guard>
-  </>
-);
-
-/** Starts at the headline for each new run. */
-function Narrative({ lab }: { readonly lab: Lab }): JSX.Element {
-  const column = useRef<HTMLDivElement>(null);
-  const replay = lab.replay.value;
-  useLayoutEffect(() => {
-    if (column.current !== null) column.current.scrollTop = 0;
-  }, [replay]);
-  return (
-    <div class="column narrative" tabIndex={-1} ref={column}>
-      <Heading lab={lab} />
-      {panelOf('why', lab)}
+      {screen === 'election' ? (
+        <div class="column result">
+          <Headline lab={lab} />
+          <CurrentLadder lab={lab} />
+        </div>
+      ) : null}
+      {screen !== 'tables' ? null : (
+        <div class="column asked">
+          {isAll ? (
+            (['votes', 'log', 'servers', 'events', 'about'] as const).map((tab) => panelOf(tab, lab))
+          ) : (
+            <Tabs lab={lab} tabs={tabsFor(layout.value, isTall.value)} />
+          )}
+        </div>
+      )}
     </div>
   );
 }
 
-const ThreeColumns = ({ lab }: { readonly lab: Lab }): JSX.Element => (
-  <>
-    <Narrative lab={lab} />
-    <div class="column shown">
-      <Stage lab={lab} />
-      {isTall.value ? panelOf('time', lab) : null}
-    </div>
-    <div class="column asked">
-      <Tabs lab={lab} tabs={tabsFor('wide', isTall.value)} />
-    </div>
-  </>
-);
+function Aside({ lab, hasTrouble }: Props & { readonly hasTrouble: boolean }): JSX.Element | null {
+  const isLesson = lab.lesson.value !== null;
+  const faults = (
+    <Guard lab={lab}>
+      <FaultMenuButton lab={lab} />
+    </Guard>
+  );
+  const whenSelected = lab.selection.value === null ? null : faults;
+  switch (lab.screen.value) {
+    case 'election':
+      return (
+        <>
+          <Workbench lab={lab} />
+          {whenSelected}
+        </>
+      );
+    case 'present':
+      return (
+        <>
+          {isLesson ? null : <Caption lab={lab} />}
+          {!isLesson && lab.replay.value?.summary.show.headline === 'leader' ? (
+            <CurrentLadder lab={lab} />
+          ) : null}
+          {isLesson ? null : <Changes lab={lab} />}
+          {whenSelected}
+        </>
+      );
+    case 'run':
+      return (
+        <>
+          <Changes lab={lab} />
+          {isLesson || hasTrouble ? null : <Caption lab={lab} />}
+          {faults}
+        </>
+      );
+    case 'tables':
+      return (
+        <>
+          <Changes lab={lab} />
+          {faults}
+          {layout.value === 'wide' ? panelOf('why', lab) : null}
+        </>
+      );
+    default:
+      return null;
+  }
+}
 
-const FewColumns = ({ lab }: { readonly lab: Lab }): JSX.Element => (
-  <>
-    <div class="column shown">
-      <Verdict lab={lab} />
-      <Stage lab={lab} />
+/** Starts at its top for each new story. */
+function Narrative({ lab, children }: Props & { readonly children: ComponentChildren }): JSX.Element {
+  const column = useRef<HTMLDivElement>(null);
+  const { source } = lab.request.value;
+  useLayoutEffect(() => {
+    if (column.current !== null) column.current.scrollTop = 0;
+  }, [JSON.stringify(source)]);
+  return (
+    <div class="column narrative" tabIndex={-1} ref={column}>
+      {children}
     </div>
-    <div class="column asked">
-      <BreachCard lab={lab} />
-      <Tabs lab={lab} tabs={tabsFor(layout.value, isTall.value)} />
-    </div>
-  </>
-);
-
-/** Every panel at once, for those who know their way. */
-const Everything = ({ lab }: { readonly lab: Lab }): JSX.Element => (
-  <>
-    <div class="column narrative" tabIndex={-1}>
-      <Heading lab={lab} />
-      {panelOf('why', lab)}
-      {panelOf('properties', lab)}
-    </div>
-    <div class="column shown">
-      <Stage lab={lab} />
-      {panelOf('time', lab)}
-    </div>
-    <div class="column asked">
-      {panelOf('votes', lab)}
-      {panelOf('log', lab)}
-      {panelOf('servers', lab)}
-      {panelOf('events', lab)}
-      {panelOf('about', lab)}
-    </div>
-  </>
-);
+  );
+}

@@ -6,7 +6,10 @@ import { panelOf } from './panels.tsx';
 
 export function Tabs({ lab, tabs }: { readonly lab: Lab; readonly tabs: readonly Tab[] }): JSX.Element {
   const { tab, words, act } = lab;
-  const open = tabs.includes(tab.value) ? tab.value : (tabs[0] as Tab);
+  // The logs or the trees show a failure; votes rarely do.
+  const damaged = lab.explained.value?.damage.focus.kind;
+  const first = damaged === undefined ? (tabs[0] as Tab) : damaged === 'trees' ? 'data' : 'log';
+  const open = tabs.includes(tab.value) ? tab.value : first;
   const focus = (name: Tab): void => {
     act.openTab(name);
     document.querySelector<HTMLElement>(`#tab-${name}`)?.focus();

@@ -1,68 +1,71 @@
-/** Story, settings and files. In narrow windows most of them are in a menu; help is always last. */
+/** The three ways on, the story, and a menu with all else. */
 import type { JSX } from 'preact';
 import { languages } from '../../scenarios/text/language.ts';
-import { Sheet } from '../experiment/faults/Sheet.tsx';
 import { presets, themes, type Theme } from './address.ts';
 import type { Lab } from './lab.ts';
 import { lazy } from './lazy.tsx';
-import { layout } from './layout.ts';
+import { Sheet } from './Sheet.tsx';
 import { StoryChoice } from './StoryChoice.tsx';
 import './topBar.css';
 
 const Files = lazy(() => import('../experiment/files/FilesMenu.tsx').then(({ FilesMenu }) => FilesMenu));
-const LessonList = lazy<{ readonly lab: Lab; readonly close: () => void }>(() =>
-  import('../learn/LessonList.tsx').then((list) => list.LessonList),
-);
-const WhatIf = lazy(() => import('./WhatIf.tsx').then((room) => room.WhatIf));
+
+const ways = ['learn', 'election', 'bugs'] as const;
 
 export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value;
-  const isWide = layout.value === 'wide';
-  const isNarrow = layout.value === 'narrow';
+  const screen = lab.screen.value;
+  const isPresenting = screen === 'present' && lab.lesson.value === null;
+  const hasStory = lab.lesson.value === null && ['run', 'tables', 'present'].includes(screen);
   return (
     <header class="top">
-      <button
-        type="button"
-        class="skip"
-        onClick={() => document.querySelector<HTMLElement>('.play')?.focus()}
-      >
-        {own.skipToControls}
-      </button>
+      {screen === 'tables' ? (
+        <button
+          type="button"
+          class="skip"
+          onClick={() => document.querySelector<HTMLElement>('.play')?.focus()}
+        >
+          {own.skipToControls}
+        </button>
+      ) : null}
       <h1>
-        <b>zablab</b> <span>{own.subtitle}</span>
+        <button type="button" onClick={() => lab.act.open('start')}>
+          zablab
+        </button>
       </h1>
-      {isNarrow ? null : <StoryChoice lab={lab} />}
-      <Sheet name="lessonsSheet" label={own.lessons} title={own.lessons}>
-        {(close) => <LessonList lab={lab} close={close} />}
-      </Sheet>
-      {isWide ? (
-        <>
-          <Sheet name="whatIfSheet" label={own.whatIf} title={own.starts}>
-            {(close) => <WhatIf lab={lab} close={close} />}
-          </Sheet>
-          <Sheet name="filesSheet" label={own.files} title={own.files}>
-            {() => <Files lab={lab} />}
-          </Sheet>
-          <Look lab={lab} />
-        </>
-      ) : (
-        <Sheet name="menu" label={own.menu} title={own.menu}>
-          {(close) => (
-            <>
-              <Look lab={lab} />
-              <details>
-                <summary>{own.starts}</summary>
-                <WhatIf lab={lab} close={close} />
-              </details>
-              <Files lab={lab} />
-            </>
-          )}
-        </Sheet>
+      {isPresenting ? null : (
+        <nav aria-label={own.waysOn}>
+          {ways.map((way) => (
+            <button
+              type="button"
+              key={way}
+              aria-current={screen === way ? 'page' : undefined}
+              onClick={() => lab.act.open(way)}
+            >
+              {own.ways[way]}
+            </button>
+          ))}
+        </nav>
       )}
-      <button type="button" class="help" onClick={() => showHelp(lab)}>
-        {own.help}
-      </button>
-      {isNarrow ? <StoryChoice lab={lab} /> : null}
+      {hasStory ? <StoryChoice lab={lab} /> : null}
+      <Sheet name="menu" label={own.menu} title={own.menu}>
+        {(close) => (
+          <>
+            <Look lab={lab} />
+            <Files lab={lab} />
+            <button
+              type="button"
+              class="help"
+              onClick={() => {
+                close();
+                showHelp(lab);
+              }}
+            >
+              {own.help}
+            </button>
+          </>
+        )}
+      </Sheet>
     </header>
   );
 }
@@ -125,6 +128,7 @@ const themeNamed = (name: string): Theme | null => themes.find((theme) => theme 
 /** All about the page is in the panel of that name: in layouts without panels there is another layout first. */
 function showHelp({ act, preset }: Lab): void {
   if (preset.peek() !== 'explore') act.setPreset('explore');
+  act.compare(null);
   act.openTab('about');
   requestAnimationFrame(() => {
     const tab = document.querySelector<HTMLElement>('#tab-about');

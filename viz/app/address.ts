@@ -8,6 +8,10 @@ import type { RunRequest } from './protocol.ts';
 export const presets = ['explore', 'lab', 'present', 'embed'] as const;
 export type Preset = (typeof presets)[number];
 
+/** `start`: the first screen. `run`: any story. `election`: the workbench. The other two list lessons and bugs. */
+const views = ['start', 'run', 'election', 'learn', 'bugs'] as const;
+export type View = (typeof views)[number];
+
 export const themes = ['light', 'dark'] as const;
 export type Theme = (typeof themes)[number];
 
@@ -47,9 +51,12 @@ export interface Fingerprint {
 }
 
 export interface Address extends RunRequest {
-  /** Row of the trace; null: the breach of a capsule, else the end. */
+  /** Row of the trace; null: the failure if there is one, the start in Present, else the end. */
   readonly at: number | null;
   readonly selection: Selection;
+  readonly view: View;
+  /** Whether the tables are open; null: as this browser remembers. */
+  readonly tables: boolean | null;
   readonly preset: Preset;
   readonly tab: Tab;
   readonly speed: Speed;
@@ -93,6 +100,10 @@ export function readAddress(hash: string, defaultStory: string): Address {
     interventions: interventionsIn(params.getAll('do')),
     at: rowIn(params.get('at')),
     selection: selectionIn(params.get('sel') ?? ''),
+    view:
+      oneOf(views, params.get('view')) ??
+      ([...params.keys()].every((key) => lookKeys.includes(key)) ? 'start' : 'run'),
+    tables: tablesIn(params),
     preset: oneOf(presets, params.get('preset')) ?? (params.get('embed') === '1' ? 'embed' : 'explore'),
     tab: oneOf(tabs, params.get('tab')) ?? 'why',
     speed: speeds.find((known) => String(known) === speed) ?? 1,
@@ -103,14 +114,23 @@ export function readAddress(hash: string, defaultStory: string): Address {
     branchName: nameIn(params.get('name') ?? ''),
     fingerprint: fingerprintIn(params),
     lesson: nameIn(params.get('lesson') ?? ''),
-    beside: nameIn(params.get('beside') ?? ''),
+    beside: params.get('beside')?.trim().slice(0, 500) || null,
   };
 }
 
 const ownKeys: readonly string[] =
-  'run story file seed do at sel preset embed tab speed lang theme lesson beside branch place name v digest trail'.split(
+  'run story file seed do at sel view tables preset embed tab speed lang theme lesson beside branch place name v digest trail'.split(
     ' ',
   );
+
+/** An address with nothing else is that of the first screen. */
+const lookKeys: readonly string[] = ['lang', 'theme', 'tables'];
+
+/** Earlier releases always showed the tables. They wrote a digest into each link, and no `tables`. */
+function tablesIn(params: URLSearchParams): boolean | null {
+  if (params.has('tables')) return params.get('tables') === '1';
+  return params.has('tab') || params.has('digest') ? true : null;
+}
 
 function sourceIn(params: URLSearchParams, defaultStory: string): RunRequest['source'] {
   const run = params.get('run');
@@ -190,6 +210,15 @@ function fingerprintIn(params: URLSearchParams): Fingerprint | null {
 }
 
 export function writeAddress(address: Address): string {
+  const params =
+    address.view === 'learn' || address.view === 'bugs' ? new URLSearchParams() : runParameters(address);
+  if (address.view !== 'run') params.set('view', address.view);
+  if (address.language !== null) params.set('lang', address.language);
+  if (address.theme !== null) params.set('theme', address.theme);
+  return `#${params.toString()}`;
+}
+
+function runParameters(address: Address): URLSearchParams {
   const { source, seed, settings, interventions, at, selection, fingerprint } = address;
   const params = new URLSearchParams(
     source.kind === 'story'
@@ -207,11 +236,10 @@ export function writeAddress(address: Address): string {
   if (at !== null) params.set('at', String(at));
   if (selection !== null)
     params.set('sel', selection.kind === 'process' ? `s${selection.id}` : `m${selection.send}`);
+  if (address.tables !== null) params.set('tables', address.tables ? '1' : '0');
   if (address.preset !== 'explore') params.set('preset', address.preset);
   if (address.tab !== 'why') params.set('tab', address.tab);
   if (address.speed !== 1) params.set('speed', String(address.speed));
-  if (address.language !== null) params.set('lang', address.language);
-  if (address.theme !== null) params.set('theme', address.theme);
   if (address.lesson !== null) params.set('lesson', address.lesson);
   if (address.beside !== null) params.set('beside', address.beside);
   if (fingerprint !== null) {
@@ -219,5 +247,5 @@ export function writeAddress(address: Address): string {
     params.set('digest', fingerprint.digest);
     if (fingerprint.trail !== '') params.set('trail', fingerprint.trail);
   }
-  return `#${params.toString()}`;
+  return params;
 }

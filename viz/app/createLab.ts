@@ -8,7 +8,10 @@ import { AddressBar } from './addressBar.ts';
 import { drawings } from './counters.ts';
 import type { Act, Lab } from './lab.ts';
 import { reportNotLoaded } from './lazy.tsx';
-import { playerOn } from './playing.ts';
+import { firstLegs, legsToResult } from './quickPlay.ts';
+import { tables } from './preferences.ts';
+import type { Replay } from '../trace/replay.ts';
+import { lessMotion, playerOn } from './playing.ts';
 import { DEFAULT_STORY, isPlain, languageIn } from './requests.ts';
 import { Runs } from './runs.ts';
 import { type LabState, labState } from './state.ts';
@@ -22,7 +25,12 @@ export async function createLab(): Promise<Lab> {
   const runs = new Runs(state, bar);
   const { player, ...acts } = actsOn(state, runs);
   loadWantedSpeech(state);
-  effect(() => bar.show(writeAddress(address.value)));
+  // A link says whether the tables are open. The first screen has no address of its own, so it plays again when it is loaded again.
+  const linked = computed(() => writeAddress({ ...address.value, tables: state.screen.value === 'tables' }));
+  const isFirst = computed(() => state.screen.value === 'start' && isPlain(address.value));
+  const firstAddress = (): string =>
+    writeAddress({ ...address.value, view: 'learn' }).replace(/view=learn&?/, '');
+  effect(() => bar.show(isFirst.value ? firstAddress() : linked.value));
   addEventListener('hashchange', () => {
     player.stop();
     runs.follow(readAddress(location.hash, DEFAULT_STORY));
@@ -46,7 +54,7 @@ export async function createLab(): Promise<Lab> {
     tab: part((all) => all.tab),
     lesson: part((all) => all.lesson),
     beside: part((all) => all.beside),
-    link: computed(() => `${location.href.replace(/#.*$/su, '')}${writeAddress(address.value)}`),
+    link: computed(() => `${location.href.replace(/#.*$/su, '')}${linked.value}`),
     canUndo: computed(() => undone(undoing.value, plan.value) !== null),
     canRedo: computed(() => undoing.value.future.length > 0),
     act: acts,
@@ -78,7 +86,7 @@ function loadWantedSpeech({ address, speech, arePanelWordsWanted, notice, words 
 function actsOn(state: LabState, runs: Runs): Act & Pick<ReturnType<typeof playerOn>, 'player'> {
   const { address, shown, request, change, drift } = state;
   const { seeker } = runs;
-  const { player, move } = playerOn({
+  const { player, move, playLegs } = playerOn({
     ...state,
     speed: () => address.value.speed,
     server: () => {
@@ -86,15 +94,20 @@ function actsOn(state: LabState, runs: Runs): Act & Pick<ReturnType<typeof playe
       return selection?.kind === 'process' ? selection.id : (shown.value?.row.node ?? 0);
     },
     goTo: (i) => seeker.goTo(i),
-    notLoaded: () => reportNotLoaded(state),
     show: (run, to) => seeker.show(run, to),
   });
-  // A fault during playback does not stop it: the changed run plays on.
-  let playsOn = false;
+  // What is done once the run that was asked for is shown.
+  let onArrival: ((run: Replay) => void) | null = null;
   effect(() => {
-    if (state.replay.value === null || !playsOn) return;
-    playsOn = false;
-    untracked(() => move('play'));
+    const run = state.replay.value;
+    if (run === null) return;
+    const then = onArrival;
+    onArrival = null;
+    untracked(() => {
+      if (then !== null) then(run);
+      else if (state.screen.value === 'start' && isPlain(address.value) && !lessMotion().matches)
+        playLegs(firstLegs(run));
+    });
   });
   const runWith: Runs['runWith'] = (fields, options) => {
     player.stop();
@@ -116,6 +129,21 @@ function actsOn(state: LabState, runs: Runs): Act & Pick<ReturnType<typeof playe
       seeker.goTo(i);
     },
     move,
+    playLegs,
+    open(view) {
+      player.stop();
+      runs.open(view);
+    },
+    setView: (view) => change({ view }),
+    setTables(choice) {
+      tables.set(choice);
+      const { view, preset } = address.value;
+      change({
+        tables: choice === 'open',
+        view: view === 'start' ? view : 'run',
+        preset: preset === 'lab' ? 'explore' : preset,
+      });
+    },
     select: (selection) => change({ selection }),
     setSpeed(speed) {
       const { direction } = player;
@@ -126,20 +154,22 @@ function actsOn(state: LabState, runs: Runs): Act & Pick<ReturnType<typeof playe
     },
     setLanguage: (language) => change({ language }),
     setTheme: (theme) => change({ theme }),
-    setPreset: (preset) => change({ preset }),
-    openTab: (tab) => change({ tab }),
+    setPreset: (preset) => change({ preset, view: address.value.view === 'election' ? 'election' : 'run' }),
+    openTab: (tab) => change({ tab, tables: true, view: 'run' }),
     setLesson: (lesson) => change({ lesson }),
     compare: (beside) => change({ beside }),
     ask(wanted, initialRow) {
       player.stop();
       runs.ask(wanted, initialRow ?? null);
     },
-    vary: (changes) => runWith({ ...changes, at: null }, { initialRow: null, isStep: true, isForm: true }),
+    vary: (changes) => runWith({ ...changes, at: null }, { initialRow: null, isStep: false, isForm: true }),
     ...branching,
     async interveneHere(words, options) {
       const isPlaying = state.playing.value === 'forwards' || options?.plays === true;
-      await branching.interveneHere(words);
-      playsOn = isPlaying;
+      await branching.interveneHere(words, options);
+      // A fault during playback does not stop it: the changed run plays on.
+      if (!isPlaying || state.progress.value === null) return;
+      onArrival = options?.isQuick === true ? (run) => playLegs(legsToResult(run)) : () => move('play');
     },
     forgetFingerprint: () => runs.forgetFingerprint(),
     keepFingerprint() {
@@ -166,7 +196,7 @@ function lazyBranchActions({ notice, words }: LabState, context: BranchContext):
   };
   return {
     intervene: (text, options) => act((actions) => actions.intervene(text, options)),
-    interveneHere: async (words) => (await load()).interveneHere(words),
+    interveneHere: async (words, options) => (await load()).interveneHere(words, options),
     behind: async (instant) => (await load()).behind(instant),
     undo: () => act((actions) => actions.undo()),
     redo: () => act((actions) => actions.redo()),

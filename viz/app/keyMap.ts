@@ -2,7 +2,7 @@
 import type { Move } from './lab.ts';
 
 /** Keys as people see them, for the map in the page. */
-export const keyMap: readonly { readonly keys: string; readonly move: Move }[] = [
+export const keyMap = [
   { keys: 'Space', move: 'play' },
   { keys: 'R', move: 'playBackwards' },
   { keys: '→', move: 'stepForward' },
@@ -14,7 +14,7 @@ export const keyMap: readonly { readonly keys: string; readonly move: Move }[] =
   { keys: 'M', move: 'alongMessage' },
   { keys: 'Home', move: 'toStart' },
   { keys: 'End', move: 'toEnd' },
-];
+] as const satisfies readonly { readonly keys: string; readonly move: Move }[];
 
 /** Keys that move nothing. */
 export const otherKeys = [

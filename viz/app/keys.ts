@@ -10,7 +10,7 @@ export function listenToKeys(lab: Lab): () => void {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey) return;
     const clicked = lab.preset.peek() === 'present' ? moveOfClicker(event) : null;
     if (clicked === null && isTyping(event.target)) return;
-    if (clicked === 'nextKey' && lab.shown.peek()?.i !== 0) showAnswer();
+    if (clicked === 'nextChief' && lab.shown.peek()?.i !== 0) showAnswer();
     if (isCharacter(event.key) && singleKeys.value.peek() === 'off') return;
     const move = moveOf(event) ?? clicked;
     if (move !== null) {
@@ -61,9 +61,9 @@ function isTyping(target: EventTarget | null): boolean {
 }
 
 /** Remote controls for presentations send these keys, often while the focus is still on the list of layouts or stories. */
-export function moveOfClicker({ key, target, ctrlKey }: KeyboardEvent): 'nextKey' | 'previousKey' | null {
+export function moveOfClicker({ key, target, ctrlKey }: KeyboardEvent): 'nextChief' | 'previousChief' | null {
   if (ctrlKey || target instanceof HTMLTextAreaElement) return null;
-  return key === 'PageDown' ? 'nextKey' : key === 'PageUp' ? 'previousKey' : null;
+  return key === 'PageDown' ? 'nextChief' : key === 'PageUp' ? 'previousChief' : null;
 }
 
 /** If the question of the story is shown. */
@@ -72,7 +72,8 @@ const showAnswer = (): void => document.querySelector('.asks details')?.setAttri
 function moveOf({ key, shiftKey, altKey, target }: KeyboardEvent): Move | null {
   if (key === ' ') {
     const pressesSomething =
-      target instanceof Element && target.closest('button, summary, a, [role=button]') !== null;
+      target instanceof Element &&
+      target.closest('button, summary, a, [role=button], [type=checkbox]') !== null;
     return pressesSomething ? null : 'play';
   }
   switch (key) {

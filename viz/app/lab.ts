@@ -7,6 +7,10 @@ import type { Language, LocalText } from '../../scenarios/text/language.ts';
 import type { TellingMessage } from '../../scenarios/text/tellingTypes.ts';
 import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
+import type { LayerName } from '../../scenarios/story/words/show.ts';
+import type { Layers } from '../picture/ring.ts';
+import type { Leg } from '../trace/timedPace.ts';
+import type { Screen } from './screens.ts';
 import type { Plan } from '../experiment/branches/plan.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import type { Instant } from '../trace/instants.ts';
@@ -16,7 +20,7 @@ import type { Explained } from './protocol.ts';
 import type { WhatIf } from './protocol.ts';
 import type { Words } from './words/words.ts';
 import type { Speech } from './words/speech.ts';
-import type { Preset, Selection, Speed, Tab, Theme } from './address.ts';
+import type { Preset, Selection, Speed, Tab, Theme, View } from './address.ts';
 import type { Asked, Mistake, Query, Reply, RunRequest, Source } from './protocol.ts';
 
 export type Direction = 'forwards' | 'backwards';
@@ -54,6 +58,12 @@ export interface Lab {
   readonly wantPanelWords: () => void;
   readonly theme: ReadonlySignal<Theme | null>;
   readonly preset: ReadonlySignal<Preset>;
+  readonly screen: ReadonlySignal<Screen>;
+  readonly layers: ReadonlySignal<Layers>;
+  /** What the lesson chooses for the picture; null: the story chooses. */
+  readonly staging: Signal<Staging | null>;
+  /** Where the two runs of a comparison part. */
+  readonly partingUs: Signal<number | null>;
   readonly tab: ReadonlySignal<Tab>;
   /** The lesson that is taken, and its step. What has not happened yet is hidden then. */
   readonly lesson: ReadonlySignal<string | null>;
@@ -81,6 +91,11 @@ export interface Lab {
   readonly act: Act;
 }
 
+export interface Staging {
+  readonly layers: readonly LayerName[];
+  readonly headline: LocalText;
+}
+
 export interface Linked {
   readonly source: Source;
   /** Of its story, if it has one; else the name of what broke, or of the story. */
@@ -91,6 +106,14 @@ export interface Act {
   /** Brings the cursor to a row, at once or when its window has come. */
   goTo(row: number): void;
   move(move: Move): void;
+  /** Plays from row to row in the given times. With reduced motion it goes to the last at once. */
+  playLegs(legs: readonly Leg[]): void;
+  /** Leaves what is shown for one of the ways on, or for the first screen. */
+  open(view: Exclude<View, 'run'>): void;
+  /** Shows the same run in another way. */
+  setView(view: View): void;
+  /** Opens or closes the tables, and remembers that. */
+  setTables(choice: 'open' | 'closed'): void;
   select(selection: Selection): void;
   setSpeed(speed: Speed): void;
   setLanguage(language: Language): void;
@@ -102,7 +125,7 @@ export interface Act {
   compare(beside: string | null): void;
   /** Runs something else. By default it is shown at its end: who leads is what one wants to see first. */
   ask(request: RunRequest, initialRow?: number): void;
-  /** Runs the story with other settings, as a form has them; the form shows what is wrong with them. */
+  /** Runs the story with other settings, as the workbench has them; it shows what is wrong with them. */
   vary(changes: Pick<RunRequest, 'seed' | 'settings'>): void;
   /**
    * One more intervention, as `writeIntervention` writes it. The end of the run continues with it, as does what was done last in a branch; anywhere else in
@@ -111,9 +134,10 @@ export interface Act {
   intervene(intervention: string, options?: { readonly held: number }): void;
   /**
    * An intervention without its moment (`kill 3`): directly after the event at the cursor. A run that plays continues playing; `plays`: it
-   * begins to, so that what was asked for can be seen.
+   * begins to, so that what was asked for can be seen. `isQuick`: it makes no branch unless it would undo something, and plays to its result
+   * in a few seconds.
    */
-  interveneHere(words: string, options?: { readonly plays: boolean }): Promise<void>;
+  interveneHere(words: string, options?: { readonly plays: boolean; readonly isQuick?: true }): Promise<void>;
   /** How many events of that instant have happened, for the moment of an intervention that comes after an event of this run. */
   behind(instant: Instant): Promise<number>;
   undo(): void;
@@ -142,6 +166,8 @@ export type Move =
   | 'stepForward'
   | 'previousKey'
   | 'nextKey'
+  | 'previousChief'
+  | 'nextChief'
   | 'previousOfServer'
   | 'nextOfServer'
   | 'alongMessage'

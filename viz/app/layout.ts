@@ -23,3 +23,12 @@ TALL.addEventListener('change', () => {
 
 /** Whether there is room for something under the picture. */
 export const isTall: ReadonlySignal<boolean> = tall;
+
+const PROJECTOR = matchMedia('(min-width: 1000px) and (min-height: 560px)');
+const projector = signal(PROJECTOR.matches);
+PROJECTOR.addEventListener('change', () => {
+  projector.value = PROJECTOR.matches;
+});
+
+/** Whether there is room for the large text of Present. */
+export const isProjector: ReadonlySignal<boolean> = projector;

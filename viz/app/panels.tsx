@@ -1,17 +1,14 @@
 /** The panels, by the names of their tabs. */
 import type { JSX } from 'preact';
-import { VotesPanel } from '../tables/votes/VotesPanel.tsx';
-import { WhyPanel } from '../tables/why/WhyPanel.tsx';
 import { type Tab, tabs } from './address.ts';
 import { Guard } from './Guard.tsx';
 import type { Lab } from './lab.ts';
 import { lazy, type PanelComponent } from './lazy.tsx';
 import type { Layout } from './layout.ts';
 
-/** Those that are open at first come with the page. */
 const panels: Readonly<Record<Tab, PanelComponent>> = {
-  why: WhyPanel,
-  votes: VotesPanel,
+  why: lazy(() => import('../tables/why/WhyPanel.tsx').then(({ WhyPanel }) => WhyPanel)),
+  votes: lazy(() => import('../tables/votes/VotesPanel.tsx').then(({ VotesPanel }) => VotesPanel)),
   log: lazy(() => import('../tables/log/LogPanel.tsx').then(({ LogPanel }) => LogPanel)),
   time: lazy(() =>
     import('../tables/spaceTime/SpaceTimePanel.tsx').then(({ SpaceTimePanel }) => SpaceTimePanel),

@@ -2,10 +2,11 @@
 import { effect, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Cursor } from '../trace/pace.ts';
-import type { shortPaceOf as shortPace } from '../trace/shortPace.ts';
+import { chiefMoments, shortPaceOf } from '../trace/shortPace.ts';
+import { type Leg, timedPace } from '../trace/timedPace.ts';
 import { cursorAtRow, type Replay } from '../trace/replay.ts';
 import type { Speed } from './address.ts';
-import type { Direction, Move } from './lab.ts';
+import type { Act, Direction, Move } from './lab.ts';
 import { Player, type PlayedRun } from './player.ts';
 
 /** What this needs of the lab. */
@@ -17,29 +18,40 @@ interface Stage {
   /** Whose rows are followed. */
   readonly server: () => ProcessId;
   readonly goTo: (row: number) => void;
-  /** Code that playing needs has not come. */
-  readonly notLoaded: () => void;
   /** @returns False where the window of that row has not come yet. */
   readonly show: (run: Replay, to: Cursor) => boolean;
 }
 
-export function playerOn(stage: Stage): { readonly player: Player; readonly move: (to: Move) => void } {
-  const lessMotion = matchMedia('(prefers-reduced-motion: reduce)');
+export const lessMotion = (): MediaQueryList => matchMedia('(prefers-reduced-motion: reduce)');
+
+export function playerOn(stage: Stage): { readonly player: Player } & Pick<Act, 'move' | 'playLegs'> {
   const player = new Player({
     show(to) {
       const run = stage.replay.value;
-      if (run !== null && !stage.show(run, to)) player.stop();
+      // If its window has not come, the cursor follows as soon as it has.
+      if (run !== null && !stage.show(run, to)) stage.goTo(to.i);
     },
     stopped: () => {
       stage.playing.value = null;
     },
-    prefersLessMotion: () => lessMotion.matches,
+    prefersLessMotion: () => lessMotion().matches,
   });
   // What played until now was another run: its times and rows are not those of the one that has come.
   effect(() => {
     if (stage.replay.value !== null) player.stop();
   });
-  return { player, move: (to) => move(stage, player, to) };
+  return { player, move: (to) => move(stage, player, to), playLegs: (legs) => playLegs(stage, player, legs) };
+}
+
+function playLegs(stage: Stage, player: Player, legs: readonly Leg[]): void {
+  const [run, last] = [stage.replay.value, legs.at(-1)];
+  if (run === null || last === undefined) return;
+  player.stop();
+  if (lessMotion().matches) return stage.goTo(last.row);
+  const from = stage.cursor.value;
+  player.speed = 1;
+  player.play({ pace: timedPace(run, from, legs), stepFrom: () => from }, from, 'forwards');
+  stage.playing.value = player.direction;
 }
 
 function move(stage: Stage, player: Player, to: Move): void {
@@ -54,16 +66,6 @@ function move(stage: Stage, player: Player, to: Move): void {
   stage.goTo(placeOf(run, to, stage.cursor.value.i, stage.server()));
 }
 
-/** Null until key moments are played for the first time. */
-let shortPaceOf: typeof shortPace | null = null;
-
-function playWhenLoaded(stage: Stage, player: Player, run: Replay, direction: Direction): void {
-  import('../trace/shortPace.ts').then((loaded) => {
-    ({ shortPaceOf } = loaded);
-    if (stage.replay.value === run && player.direction === null) play(stage, player, run, direction);
-  }, stage.notLoaded);
-}
-
 /** Forwards from the end begins at the beginning. */
 function play(stage: Stage, player: Player, run: Replay, direction: Direction): void {
   const { cursor, playing, speed, goTo } = stage;
@@ -71,10 +73,9 @@ function play(stage: Stage, player: Player, run: Replay, direction: Direction): 
   if (isOver && !run.store.has(0)) return goTo(0);
   const chosen = speed();
   const isShort = chosen === 'moments';
-  if (isShort && shortPaceOf === null) return playWhenLoaded(stage, player, run, direction);
   const weight = isShort ? 'key' : 'detail';
   const played: PlayedRun = {
-    pace: isShort && shortPaceOf !== null ? shortPaceOf(run) : run.pace,
+    pace: isShort ? shortPaceOf(run) : run.pace,
     stepFrom: (i, way) =>
       cursorAtRow(run, way === 'forwards' ? run.steps.next(i, weight) : run.steps.previous(i, weight)),
   };
@@ -104,6 +105,10 @@ function placeOf(
       return steps.previous(i, 'key');
     case 'nextKey':
       return steps.next(i, 'key');
+    case 'previousChief':
+      return chiefMoments(run).findLast((row) => row < i) ?? 0;
+    case 'nextChief':
+      return chiefMoments(run).find((row) => row > i) ?? lastRow;
     case 'previousOfServer':
       return steps.previousOf(server, i);
     case 'nextOfServer':

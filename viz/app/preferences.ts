@@ -31,8 +31,8 @@ export const verbosity = preference('verbosity', verbosities, 'every');
 /** Shortcuts of a single letter, digit or sign: who speaks to the page or misses keys wants none (WCAG 2.1.4). */
 export const singleKeys = preference('singleKeys', ['on', 'off'], 'on');
 
-/** The first lesson is offered until it was started or declined. */
-export const offer = preference('offer', ['open', 'closed'], 'open');
+/** Whether the tables are shown beside the picture. */
+export const tables = preference('tables', ['open', 'closed'], 'closed');
 
 /** Where nothing may be kept, everything is as it was first. */
 export function recall(key: string): string | null {

@@ -3,6 +3,7 @@ import type {
   Failure,
   Line,
   LocalText,
+  LostSession,
   Outage,
   ScenarioError,
   Start,
@@ -11,10 +12,15 @@ import type {
   Words,
 } from '../../scenarios/index.ts';
 import type { Mood, ProcessId } from '../../sim/index.ts';
-import type { Inspection, InspectionAsked } from '../tables/data/inspection.ts';
-import type { Cast } from '../trace/clusterState.ts';
+import type { Inspection, InspectionAsked, Subtree } from '../tables/data/inspection.ts';
+import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
+import type { Evidence, Focus } from '../../scenarios/analysis/damage/evidence.ts';
+import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
+import type { Show } from '../../scenarios/story/words/show.ts';
+import type { Cast, ClusterState } from '../trace/clusterState.ts';
+import type { Proposals } from '../trace/entries.ts';
 import type { Columns } from '../trace/columns.ts';
-import type { Overview } from '../trace/overview.ts';
+import type { ClientMoment, Overview, SessionFrom } from '../trace/overview.ts';
 import type { Stop } from '../trace/flights.ts';
 import type { Occurrences } from '../trace/occurrences.ts';
 import type { LeaderFrom } from '../trace/leadership.ts';
@@ -83,6 +89,21 @@ interface Queries {
   readonly story: { readonly asked: { readonly request: RunRequest }; readonly answer: string };
   /** Trees, sessions and watches after a row of the run that is shown; null: the worker has another run by now. */
   readonly inspected: { readonly asked: InspectionAsked; readonly answer: Inspection | null };
+  /** Logs or trees after a row of the run that is shown; null: the worker has another run by now. */
+  readonly evidence: {
+    readonly asked: { readonly digest: string; readonly row: number; readonly focus: Focus };
+    readonly answer: Evidence | null;
+  };
+  /** Null: that server is down, or the worker has another run by now. */
+  readonly subtree: {
+    readonly asked: {
+      readonly digest: string;
+      readonly row: number;
+      readonly server: ProcessId;
+      readonly path: string;
+    };
+    readonly answer: Subtree | null;
+  };
   /** The trace of the last run; null: nothing was run. */
   readonly trace: { readonly asked: { readonly request: RunRequest }; readonly answer: TraceExport | null };
 }
@@ -149,6 +170,18 @@ export interface PropertyOutcome {
   readonly rows: readonly number[];
 }
 
+/** A server before the run. */
+export interface Member {
+  readonly id: ProcessId;
+  readonly isObserver: boolean;
+  /** Microseconds; `later`: a step that waits for an event may start it. */
+  readonly start: number | 'later' | 'never';
+  /** In which it first votes. */
+  readonly round: number;
+  readonly epoch: number;
+  readonly zxid: number;
+}
+
 export interface RunSummary {
   /** Of the story. */
   readonly name: string;
@@ -161,6 +194,15 @@ export interface RunSummary {
   /** The answer to it; null as that. */
   readonly answer: LocalText | null;
   readonly cast: Cast;
+  readonly members: readonly Member[];
+  readonly show: Required<Show>;
+  readonly proposals: Proposals;
+  /** Both ascending by row. */
+  readonly sessions: readonly SessionFrom[];
+  readonly clientMoments: readonly ClientMoment[];
+  /** At the end of the run; and for each server a text that is equal for equal trees, or null if it is down. */
+  readonly last: ClusterState;
+  readonly treeHashes: readonly (string | null)[];
   /** What each server runs as it first starts. */
   readonly releases: readonly { readonly server: ProcessId; readonly release: string }[];
   /** Variants of the protocol that are on, by name. */
@@ -187,8 +229,12 @@ export interface RunSummary {
   readonly breach: Breach | null;
   /** Null of a story. */
   readonly capsule: CapsuleFacts | null;
-  /** What its author wrote, without the changes of this run: what a form offers to change. */
-  readonly authored: { readonly seed: string; readonly starts: readonly Start[] };
+  /** What `explain` finds in a recording. */
+  readonly lostSession:
+    | (LostSession & { readonly row: number; readonly client: string | number | null })
+    | null;
+  /** What the story says, without the changes of this run. */
+  readonly authored: { readonly seed: string; readonly servers: readonly ProcessId[] };
   /** Of each intervention of the request its first row, −1 where the run did not come so far. */
   readonly interventions: readonly number[];
 }
@@ -216,6 +262,9 @@ export interface Explained {
   readonly values: TellingMessage | null;
   /** From fault to breach, in the order of the run. */
   readonly chain: readonly Line[];
+  readonly damage: Damage;
+  /** Null: no bug is switched on, and no known fix helps. */
+  readonly fix: Fix | null;
 }
 
 /** What the page shows about a capsule besides its run. */
@@ -230,9 +279,6 @@ export interface CapsuleFacts {
   /** The release that recorded it. */
   readonly zablab: string;
   readonly fidelity: Fidelity;
-  /** Of its story, as the form shows them. */
-  readonly seed: string;
-  readonly starts: readonly Start[];
 }
 
 /** The run that was recorded, event by event; one in which this much of what was recorded came up again; or one that was asked to be another. */

@@ -8,6 +8,9 @@ import type { RunRequest, RunSummary } from './protocol.ts';
 
 export const DEFAULT_STORY = 'fresh-five';
 
+/** The workbench begins with it. */
+export const ELECTION_STORY = 'all-at-once';
+
 export const fingerprintOf = ({ digest, zablab, trail }: RunSummary): Fingerprint => ({
   digest,
   zablab,

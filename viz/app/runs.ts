@@ -8,17 +8,28 @@ import {
   type Plan,
   planIn,
   type Undoing,
-  withShown,
+  showingSame,
 } from '../experiment/branches/plan.ts';
 import { isMemoryLink } from '../experiment/files/memoryLink.ts';
 import { cursorAtRow, type Replay, replayOf } from '../trace/replay.ts';
 import type { WhatIf } from './protocol.ts';
 import { mistakeText } from './words/speech.ts';
-import { type Address, readAddress } from './address.ts';
+import { type Address, readAddress, type View } from './address.ts';
 import type { AddressBar } from './addressBar.ts';
 import type { Act } from './lab.ts';
 import type { Mistake, Opened, Refusal, RunRequest } from './protocol.ts';
-import { DEFAULT_STORY, driftOf, fingerprintOf, isPlain, isSameRun, requestIn, titleOf } from './requests.ts';
+import {
+  DEFAULT_STORY,
+  driftOf,
+  ELECTION_STORY,
+  fingerprintOf,
+  isPlain,
+  isSameRun,
+  requestIn,
+  titleOf,
+} from './requests.ts';
+import { troubleOf } from '../bugs/trouble.ts';
+import { firstRowOf } from './quickPlay.ts';
 import { Seeker } from './seeker.ts';
 import { Simulation } from './simulation.ts';
 import type { LabState } from './state.ts';
@@ -89,9 +100,29 @@ export class Runs {
     const { address, plan, undoing } = this.state;
     const isSame = JSON.stringify(request.source) === JSON.stringify(address.value.source);
     const fresh: Plan = { branches: [{ name: null, interventions }], shown: 0 };
-    const next = isSame ? withShown(plan.value, interventions) : fresh;
+    const next = isSame ? showingSame(plan.value, interventions) : fresh;
     if (!isSame) undoing.value = nothingDone;
-    this.runWith({ ...request, ...fieldsOf(next), at: null }, { initialRow, isStep: true });
+    const view = address.value.view === 'election' ? 'election' : 'run';
+    this.runWith({ ...request, ...fieldsOf(next), view, at: null }, { initialRow, isStep: true });
+  }
+
+  /** The lists keep the run behind them. The workbench keeps its own election. */
+  open(view: Exclude<View, 'run'>): void {
+    const { address, undoing, change } = this.state;
+    const { language, theme, source } = address.value;
+    const left = { view, lesson: null, beside: null, selection: null, preset: 'explore', speed: 1 } as const;
+    const isKept =
+      view === 'election' ? source.kind === 'story' && source.name === ELECTION_STORY : view !== 'start';
+    if (isKept) {
+      this.bar.hold();
+      change(left);
+      this.bar.letGo(true);
+      if (view === 'election') this.seeker.goTo(Number.MAX_SAFE_INTEGER);
+      return;
+    }
+    undoing.value = nothingDone;
+    const fresh = readAddress('', view === 'start' ? DEFAULT_STORY : ELECTION_STORY);
+    this.runWith({ ...fresh, ...left, language, theme }, { initialRow: null, isStep: true });
   }
 
   /** The user has followed a link on the same page, or gone back. */
@@ -110,7 +141,7 @@ export class Runs {
       undoing.value = nothingDone;
       address.value = next;
     });
-    if (!isShown || replay.value === null) return this.start();
+    if (!isShown || replay.value === null || next.view === 'start') return this.start();
     this.compareFingerprint(replay.value);
     this.settled = { address: address.value, undoing: nothingDone };
     if (next.at !== null) this.seeker.goTo(next.at);
@@ -200,7 +231,7 @@ export class Runs {
       replay.value = next;
       cursor.value = at;
       arrivals.value++;
-      if (summary.breach !== null || summary.capsule !== null) arePanelWordsWanted.value = true;
+      if (troubleOf(summary) !== null) arePanelWordsWanted.value = true;
       if (summary.isCutShort && summary.capsule === null)
         notice.value = words.value.tooLong({ time: moment(summary.endedAtUs) });
       this.compareFingerprint(next);
@@ -213,9 +244,14 @@ export class Runs {
   }
 
   private initialRowIn(next: Replay): number {
-    const { capsule, breach } = next.summary;
     const landed = typeof this.initialRow === 'function' ? this.initialRow(next) : this.initialRow;
-    return landed ?? (capsule === null ? null : breach?.row) ?? next.lastRow;
+    if (landed !== null) return landed;
+    const address = this.state.address.value;
+    const screen = this.state.screen.value;
+    if (screen === 'start' && isPlain(address)) return firstRowOf(next);
+    if (screen === 'present') return 0;
+    // A built-in story has its answer at the end, also if it is about a violation.
+    return (address.source.kind === 'story' ? null : troubleOf(next.summary)?.row) ?? next.lastRow;
   }
 
   /** What a link says of its run is kept where that is another one. */

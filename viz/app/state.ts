@@ -8,9 +8,12 @@ import type { Explained } from './protocol.ts';
 import type { WhatIf } from './protocol.ts';
 import type { Speech } from './words/speech.ts';
 import type { Address } from './address.ts';
-import type { Direction, Linked, Shown } from './lab.ts';
+import type { Direction, Linked, Shown, Staging } from './lab.ts';
 import type { Drift } from '../trace/trail.ts';
 import type { Mistake, RunRequest } from './protocol.ts';
+import type { Layers } from '../picture/ring.ts';
+import { tables } from './preferences.ts';
+import { layerNamesOf, screenOf } from './screens.ts';
 import { isSameRun, requestIn } from './requests.ts';
 
 export type LabState = ReturnType<typeof labState>;
@@ -21,8 +24,18 @@ export function labState(asked: Address, announced: Speech) {
   const speech = signal<Speech>(announced);
   const replay = signal<Replay | null>(null);
   const cursor = signal<Cursor>({ i: 0, us: 0 });
+  const staging = signal<Staging | null>(null);
+  const screen = computed(() => screenOf(address.value, tables.value.value));
+  // A text, so that the picture is laid out again only for other layers.
+  const layerText = computed(() =>
+    layerNamesOf(screen.value, replay.value?.summary ?? null, staging.value).join(),
+  );
   return {
     address,
+    staging,
+    screen,
+    layers: computed(() => new Set(layerText.value.split(',')) as Layers),
+    partingUs: signal<number | null>(null),
     speech,
     /** Whether the words of panels are needed. */
     arePanelWordsWanted: signal(false),

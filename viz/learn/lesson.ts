@@ -1,66 +1,133 @@
-/** A lesson: a built-in story, and the events of it at which it explains and asks something. Plain data. */
-import type { LocalText } from '../../scenarios/text/language.ts';
+/** A lesson: one or more runs, and the events at which it stops to explain and ask something. Plain data. */
 import type { Line } from '../../scenarios/index.ts';
+import type { LayerName } from '../../scenarios/story/words/show.ts';
+import type { LocalText } from '../../scenarios/text/language.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { Columns } from '../trace/columns.ts';
-import { lastRowOfEvent } from '../trace/instants.ts';
+import type { RunRequest } from '../app/protocol.ts';
+import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
+import type { Replay } from '../trace/replay.ts';
+import type { Leg } from '../trace/timedPace.ts';
 
-type Both = Required<LocalText>;
+export type Both = Required<LocalText>;
 type NameOf<Id> = Id extends `${string}.${infer Name}` ? Name : never;
-type LineName = NameOf<Line['id']>;
+
+export const both = (en: string, chinese: string): Both => ({ en, 'zh-CN': chinese });
 
 export interface Lesson {
   /** In the address, as `lesson=NAME`. */
   readonly name: string;
-  /** The name of its story. */
-  readonly story: string;
   readonly title: Both;
-  /** How long it takes. */
+  /** One sentence, for the list of lessons. */
+  readonly about: Both;
   readonly minutes: number;
-  /** The last one ends the lesson. */
+  readonly parts: readonly Part[];
+}
+
+/** What a lesson shows of one run. */
+export interface Part extends Partial<Pick<RunRequest, 'settings' | 'interventions'>> {
+  /** In the address, as `lesson=NAME.STEP`. */
+  readonly name: string;
+  readonly story: string;
+  /** For the steps that choose none. */
+  readonly layers: readonly LayerName[];
   readonly steps: readonly Step[];
 }
 
-interface Step {
-  /** The run stops at the first such key moment after the step before, or at one of its ends. */
-  readonly at: { readonly line: LineName; readonly by?: ProcessId } | 'start' | 'end';
-  /** A sentence or two about what has just happened. */
+/** The first such key moment after the one before, or one of the ends of the run. */
+export type Moment =
+  | 'start'
+  | 'end'
+  | {
+      readonly line: NameOf<Line['id']>;
+      readonly by?: ProcessId;
+      /** This many such moments are passed over. */
+      readonly skip?: number;
+      /** The last event before its instant. */
+      readonly isJustBefore?: true;
+    };
+
+export interface Step {
+  /** At most three captions on the way from the step before. Each is shown until the run reaches its moment; the last needs none. */
+  readonly way?: readonly (readonly [caption: Both, until?: Moment])[];
+  readonly at: Moment;
+  readonly headline: Both;
   readonly says: Both;
-  /** What leads to the next step; absent in the last one. */
+  readonly layers?: readonly LayerName[];
+  /** Shows the ladder of the election. */
+  readonly hasLadder?: true;
+  /** What the picture shows here, in the words of `test/viz/sceneFacts.ts`. A test checks it, and that the picture has what the text names. */
+  readonly scene: readonly string[];
+  /** What leads to the next step of this part. */
   readonly next?: Guess | { readonly press: Both };
-  /** Sentences of the run, in English, between the step before and this one. They confirm what this step says. */
-  readonly seen: readonly string[];
 }
 
 /** The learner says what will happen, then sees it. */
-export interface Guess {
+interface Guess {
   readonly asks: Both;
-  readonly choices: readonly (Both | ProcessId)[];
-  /** The place of the right one. */
-  readonly right: number;
+  readonly choices: readonly Choice[];
+}
+
+export interface Choice {
+  readonly text: Both | ProcessId;
+  readonly isRight: boolean;
+  /** Shown after the run has answered. */
+  readonly reply: Both;
+}
+
+export const right = (text: Choice['text'], en: string, chinese: string): Choice => ({
+  text,
+  isRight: true,
+  reply: both(en, chinese),
+});
+export const wrong = (text: Choice['text'], en: string, chinese: string): Choice => ({
+  text,
+  isRight: false,
+  reply: both(en, chinese),
+});
+
+export const YES = both('Yes', '是');
+export const NO = both('No', '否');
+export const NO_SERVER = both('no server', '没有服务器');
+
+/** By then the followers of a new leader serve, too. */
+const FOLLOWERS_US = 4_000;
+
+type Run = Pick<Replay, 'keys' | 'columns' | 'lastRow'>;
+
+/** @returns Null if the run has no such moment after row `before`. */
+export function rowOf(moment: Moment, before: number, { keys, columns, lastRow }: Run): number | null {
+  if (moment === 'start' || moment === 'end') return moment === 'start' ? 0 : lastRow;
+  const { line, by, skip = 0, isJustBefore } = moment;
+  const found = keys.filter(
+    ({ id, node, row }) => row > before && id.endsWith(`.${line}`) && (by === undefined || node === by),
+  )[skip];
+  if (found === undefined) return null;
+  if (line === 'leaderActive') return firstRowAt(columns.times, found.atUs + FOLLOWERS_US) - 1;
+  // All that belongs to that event is shown, too.
+  return isJustBefore === true
+    ? firstRowAt(columns.times, found.atUs) - 1
+    : lastRowOfEvent(columns, found.row);
 }
 
 /** @returns For each step the row at which the run stops; null: this run does not come so far. */
-export function stopsOf(
-  { steps }: Pick<Lesson, 'steps'>,
-  keys: readonly Line[],
-  columns: Columns,
-): readonly (number | null)[] {
-  const lastRow = columns.length - 1;
+export function stopsOf({ steps }: Pick<Part, 'steps'>, run: Run): readonly (number | null)[] {
   const stops: (number | null)[] = [];
-  for (const { at } of steps) {
-    const before = stops.length === 0 ? -1 : (stops.at(-1) ?? lastRow);
-    const found =
-      at === 'start' || at === 'end'
-        ? at === 'start'
-          ? 0
-          : lastRow
-        : keys.find(
-            ({ id, node, row }) =>
-              row > before && id.endsWith(`.${at.line}`) && (at.by === undefined || node === at.by),
-          )?.row;
-    // What belongs to that moment is shown, too.
-    stops.push(found === undefined ? null : lastRowOfEvent(columns, found));
-  }
+  for (const { at } of steps)
+    stops.push(rowOf(at, stops.length === 0 ? -1 : (stops.at(-1) ?? run.lastRow), run));
   return stops;
+}
+
+/** From an answer to its verdict. */
+const WAY_MS = 4_200;
+const CAPTION_MS_MAX = 2_500;
+
+/** @returns One leg for each caption of the step, or one in all. */
+export function legsTo({ way = [] }: Step, from: number, to: number, run: Run): readonly Leg[] {
+  const ms = Math.min(CAPTION_MS_MAX, WAY_MS / Math.max(1, way.length));
+  let before = from;
+  const legs = way.slice(0, -1).map(([, until = 'end']) => {
+    before = Math.min(to, rowOf(until, before, run) ?? to);
+    return { row: before, ms };
+  });
+  return [...legs, { row: to, ms }];
 }

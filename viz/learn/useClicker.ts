@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { moveOfClicker } from '../app/keys.ts';
 
 /** @param moves - Null: the learner is doing something else. */
-export function useClicker(moves: Readonly<Record<'nextKey' | 'previousKey', () => void>> | null): void {
+export function useClicker(moves: Readonly<Record<'nextChief' | 'previousChief', () => void>> | null): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const move = moveOfClicker(event);

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Look } from '../app/style/palette.ts';
 import './badge.css';
-import { badgeSvg } from './badge.ts';
+import { badgeSvg } from './badgeSvg.ts';
 
 export const Badge = ({
   look,

@@ -1,7 +1,7 @@
 /** The signs of this run and what they mean, under headings. */
 import type { JSX } from 'preact';
 import type { Lab } from '../app/lab.ts';
-import { legendOf } from './legend.ts';
+import { legendOf } from './legendEntries.ts';
 
 export function Signs({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const replay = lab.replay.value;
@@ -9,7 +9,7 @@ export function Signs({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { cast, occurrences } = replay.summary;
   return (
     <>
-      {legendOf(cast, occurrences, lab.words.value).map(({ title, entries }) => (
+      {legendOf(cast, occurrences, lab.layers.value, lab.words.value).map(({ title, entries }) => (
         <section key={title}>
           <h3>{title}</h3>
           <ul>

@@ -1,23 +1,24 @@
-/** The buttons below the picture: zoom, pings, table, legend. */
+/** The buttons below the picture: zoom, pings, legend. */
 import type { ReadonlySignal, Signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Lab } from '../app/lab.ts';
-import { seatsOf } from './ring.ts';
+import type { Seat } from './ring.ts';
 import type { Zoom } from './zoom.ts';
 
 interface ToolbarProps {
   readonly lab: Lab;
   readonly showsQuiet: Signal<boolean>;
   readonly zoom: ReadonlySignal<Zoom | null>;
+  readonly seatOf: (process: number) => Seat | null;
   readonly children: ComponentChildren;
 }
 
-export function Toolbar({ lab, showsQuiet, zoom, children }: ToolbarProps): JSX.Element {
+export function Toolbar({ lab, showsQuiet, zoom, seatOf, children }: ToolbarProps): JSX.Element {
   const words = lab.words.value;
   const own = words.rooms.cluster;
   const messages = lab.replay.value?.summary.occurrences.messages;
   const hasQuiet = messages?.has('ping') === true || messages?.has('handshake') === true;
-  const isBare = lab.preset.value === 'present' || lab.preset.value === 'embed';
+  const picked = lab.selection.value;
   return (
     <div class="pictureTools">
       <div class="zoomTools" role="group" aria-label={own.toolbar}>
@@ -25,7 +26,7 @@ export function Toolbar({ lab, showsQuiet, zoom, children }: ToolbarProps): JSX.
         <ZoomButton
           label={own.zoomIn}
           sign="M-6,0H6M0,-6V6"
-          press={() => zoom.value?.larger(selectedSeat(lab))}
+          press={() => zoom.value?.larger(picked?.kind === 'process' ? seatOf(picked.id) : null)}
         />
         <ZoomButton
           label={own.fit}
@@ -45,11 +46,6 @@ export function Toolbar({ lab, showsQuiet, zoom, children }: ToolbarProps): JSX.
             {own.quiet}
           </button>
         ) : null}
-        {isBare ? null : (
-          <button type="button" onClick={() => openTable(lab)}>
-            {own.table}
-          </button>
-        )}
       </div>
       {children}
     </div>
@@ -69,20 +65,3 @@ const ZoomButton = ({ label, sign, press }: ZoomButtonProps): JSX.Element => (
     </svg>
   </button>
 );
-
-function selectedSeat({ selection, replay }: Lab) {
-  const picked = selection.value;
-  const run = replay.value;
-  if (run === null || picked?.kind !== 'process') return null;
-  return seatsOf(run.summary.cast).find(({ id }) => id === picked.id) ?? null;
-}
-
-/** Every server in words, wherever that is: in its tab, or on the page already. */
-function openTable({ act }: Lab): void {
-  act.openTab('servers');
-  requestAnimationFrame(() => {
-    const panel = document.querySelector<HTMLElement>('.panel.servers');
-    panel?.scrollIntoView({ block: 'nearest' });
-    panel?.querySelector<HTMLElement>('[tabindex]')?.focus();
-  });
-}

@@ -1,21 +1,25 @@
 /** A client: a square with its number, the outcome of its last request, and its connection. */
 import type { Reply } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { ClusterState } from '../trace/clusterState.ts';
+import { shortened } from '../../scenarios/run/logEntry.ts';
+import type { ClientService } from '../trace/service.ts';
+import type { PictureWords } from './words.ts';
 import { clientStanding, type ClientView } from '../trace/clientView.ts';
 import { clientSign } from '../app/words/clientText.ts';
 import type { Focus } from './focus.ts';
 import { xy } from './lane.ts';
 import { type Outcome, outcomeOf } from './outcome.ts';
 import { isCut, type NetworkState } from '../trace/networkState.ts';
-import { directionFrom, type Point, type Seats, seatIn, towards } from './ring.ts';
+import { directionFrom, type Layers, type Point, type Seats, seatIn, towards } from './ring.ts';
 import { bracketsPath } from './shapes.ts';
 
 export interface ClientMark extends Point {
   readonly key: string;
   readonly id: ProcessId;
-  /** Null: it has only a number. */
-  readonly name: string | null;
+  /** Below it; empty if there is no room. */
+  readonly name: string;
+  /** `believed`: the lock is gone with its session, and it has not heard of that. */
+  readonly padlock: 'held' | 'believed' | null;
   /** In its square: its number, or the first letter of its name. */
   readonly sign: string;
   /** What its last answer says; empty: nothing. */
@@ -29,45 +33,59 @@ export interface ClientMark extends Point {
   readonly link: { readonly path: string; readonly state: 'dialled' | 'open' | 'cut' } | null;
 }
 
-/** More does not fit between two clients. */
-const RESULT_MAX = 12;
-
 /** @returns What a read has found, or why a request was refused: the same in every language. */
-function resultOf({ last, waiting }: ClientView): string {
-  if (last === null || waiting.length > 0) return '';
+function resultOf({ last }: ClientView): string {
+  if (last === null) return '';
   const { outcome, operation } = last;
-  const found =
-    outcome.kind === 'answered' && operation?.type === 'get'
-      ? JSON.stringify(outcome.value ?? '')
-      : outcome.kind === 'replied'
-        ? replyText(outcome.reply)
-        : '';
-  const signs = Array.from(found);
-  return signs.length > RESULT_MAX ? `${signs.slice(0, RESULT_MAX - 1).join('')}…` : found;
+  return outcome.kind === 'answered' && operation?.type === 'get'
+    ? JSON.stringify(outcome.value ?? '')
+    : outcome.kind === 'replied'
+      ? replyText(outcome.reply)
+      : '';
 }
 
 function replyText({ error, body }: Reply): string {
   if (error !== 'OK') return error;
-  return body?.type === 'data' ? JSON.stringify(body.data ?? '') : '';
+  return body?.type === 'data' && (body.data ?? '') !== '' ? JSON.stringify(body.data) : '';
 }
 
+interface Context {
+  readonly focus: Focus | null;
+  readonly selected: ProcessId | null;
+  readonly layers: Layers;
+  readonly words: PictureWords;
+  /** The room for one client. */
+  readonly width: number;
+}
+
+const LETTER = 11;
+/** The client itself, its padlock, and the same of the next one. */
+const AROUND = 90;
+
+const fitted = (text: string, room: number): string =>
+  room < 4 * LETTER ? '' : shortened(text, Math.floor(room / LETTER));
+
 export function clientMarks(
-  { clients, network }: ClusterState,
+  all: readonly ClientService[],
+  network: NetworkState,
   seats: Seats,
-  { focus, selected }: { readonly focus: Focus | null; readonly selected: ProcessId | null },
+  { focus, selected, layers, words, width }: Context,
 ): readonly ClientMark[] {
-  return clients.map((client) => {
+  return all.map(({ client, holds, believes }) => {
+    const outcome = outcomeOf(client);
+    const padlock = holds.length > 0 ? 'held' : believes.length > 0 ? 'believed' : null;
     const { x, y, radius } = seatIn(seats, client.id);
     return {
       key: `c${client.id}`,
       id: client.id,
-      name: typeof client.label === 'string' ? client.label : null,
+      name: fitted(typeof client.label === 'string' ? client.label : words.client, width),
+      padlock: layers.has('locks') ? padlock : null,
       sign: clientSign(client.label),
-      result: resultOf(client),
+      result: fitted(outcome === 'expired' ? words.sessionExpired : resultOf(client), width - AROUND),
       x,
       y,
       radius,
-      outcome: outcomeOf(client),
+      outcome,
       isFocused: focus?.server === client.id,
       isSelected: selected === client.id,
       brackets: bracketsPath(radius + 9),

@@ -1,15 +1,15 @@
 /** Places for the servers of a partition: on the ring as before, those of one side beside each other. */
 import type { ProcessId } from '../../sim/index.ts';
-import { CENTRE, distanceBetween, type Seat, type Seats, towards } from './ring.ts';
+import { type Layout, onOrbit, type Seat, type Seats, type Size } from './ring.ts';
 
 type Side = readonly ProcessId[];
 
 /** How far a server stays from the middle of its side, as a share of what it was: the rest widens the gap between the sides. */
-const CLOSER = 0.86;
+const CLOSER = 0.94;
 const WHOLE_TURN = 2 * Math.PI;
 
 /** @returns The seats of the arrangement for which the servers move least. Clients keep theirs. */
-export function gathered(seats: Seats, sides: readonly Side[]): Seats {
+export function gathered({ seats, orbit }: Pick<Layout, 'seats' | 'orbit'>, sides: readonly Side[]): Seats {
   const ring = [...seats.values()].filter(({ isClient }) => !isClient).toSorted((a, b) => a.angle - b.angle);
   const angles = ring.map(({ angle }) => angle);
   let best: readonly Seat[] = ring;
@@ -27,7 +27,12 @@ export function gathered(seats: Seats, sides: readonly Side[]): Seats {
       if (way < least - 1e-9) [best, least] = [moved, way];
     }
   }
-  const closer = sides.flatMap((side) => drawnTogether(best.filter(({ id }) => side.includes(id))));
+  const closer = sides.flatMap((side) =>
+    drawnTogether(
+      best.filter(({ id }) => side.includes(id)),
+      orbit,
+    ),
+  );
   // Below the lowest server of the ring the picture ends, or the clients begin.
   const lowest = Math.max(...ring.map(({ y }) => y));
   return new Map([
@@ -48,14 +53,14 @@ function ordersOf(sides: readonly Side[]): readonly (readonly ProcessId[])[] {
 }
 
 /** Towards the middle of their side. They sit one after another, clockwise. */
-function drawnTogether(side: readonly Seat[]): readonly Seat[] {
+function drawnTogether(side: readonly Seat[], orbit: Size): readonly Seat[] {
   const [first] = side;
   if (first === undefined) return [];
   const turns = side.map(({ angle }) => (angle - first.angle + WHOLE_TURN) % WHOLE_TURN);
   const middle = Math.max(...turns) / 2;
   return side.map((seat, place) => {
     const angle = first.angle + middle + ((turns[place] ?? 0) - middle) * CLOSER;
-    return { ...seat, angle, ...towards(CENTRE, angle, distanceBetween(CENTRE, seat)) };
+    return { ...seat, angle, ...onOrbit(orbit, angle) };
   });
 }
 

@@ -1,82 +1,75 @@
-/** Places for the labels of partition sides: at the edges of the picture, near their servers. */
-import { frameOf, PICTURE_SIZE, type Point, type Seat, type Seats } from './ring.ts';
+/** Places for the labels of partition sides: near their servers, where nothing else is drawn. */
+import { polygonContains } from 'd3';
+import { type Frame, type Layout, plateFrame, type Point, type Seat, type Seats } from './ring.ts';
 
-export type LabelPlace = Point & { readonly anchor: 'start' | 'end' };
+export type Outline = [number, number][];
 
-interface Box {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
+/** Two lines. */
+const WIDTH = 116;
+const HEIGHT = 46;
+const STEP = 14;
+
+interface Side {
+  readonly members: readonly Seat[];
+  readonly outlines: readonly Outline[];
 }
 
-/** Two lines of a label. */
-const WIDTH = 150;
-const HEIGHT = 48;
-const EDGE = 4;
-const STEP = 12;
-/** What lies beside a server: ballot, epoch and zxid. */
-const PAPERS = { halfWidth: 62, height: 40 };
-
-/**
- * @param sides - Of each its members, group by group of neighbours: servers of other sides may be between two groups.
- * @returns One place for each side.
- */
+/** @returns The middle of each label. */
 export function labelPlaces(
-  sides: readonly (readonly (readonly Seat[])[])[],
+  sides: readonly Side[],
   seats: Seats,
-): readonly LabelPlace[] {
-  const taken = [...seats.values()].map(boxOfSeat);
-  const { y: top, height } = frameOf(seats);
-  const heights = Array.from(
-    { length: Math.floor((height - HEIGHT) / STEP) },
-    (_, k) => top + HEIGHT / 2 + k * STEP,
+  layout: Layout,
+  wall: readonly Point[],
+): readonly Point[] {
+  const { x, y, width, height } = layout.frame;
+  const taken = [...seats.values()].flatMap((seat) =>
+    seat.isClient ? [around(seat, 90, 110)] : [plateFrame(seat, layout)],
   );
-  const places = heights.flatMap((y): readonly LabelPlace[] => [
-    { x: EDGE, y, anchor: 'start' },
-    { x: PICTURE_SIZE - EDGE, y, anchor: 'end' },
-  ]);
-  return sides.map((groups) => {
-    const most = Math.max(...groups.map(({ length }) => length));
-    const middles = groups.filter(({ length }) => length === most).map(meanOf);
-    const cost = (place: LabelPlace): number =>
-      overlaps(boxOf(place), taken) +
-      Math.min(...middles.map((middle) => Math.hypot(place.x - middle.x, place.y - middle.y)));
-    const [cheapest] = places.toSorted((a, b) => cost(a) - cost(b));
-    const best = cheapest ?? ({ ...meanOf(groups.flat()), anchor: 'start' } as const);
-    taken.push(boxOf(best));
+  taken.push(...wall.map((point) => around(point, 26, 26)));
+  const outlines = sides.flatMap((side) => side.outlines);
+  const steps = (from: number, length: number): readonly number[] =>
+    Array.from({ length: Math.max(1, Math.floor(length / STEP)) }, (_, k) => from + k * STEP);
+  const places = steps(y + HEIGHT / 2, height - HEIGHT).flatMap((atY) =>
+    steps(x + WIDTH / 2 + 2, width - WIDTH).map((atX) => ({ x: atX, y: atY })),
+  );
+  const crossed = places.map(
+    (place) =>
+      1_000 *
+      probesOf(place).filter((probe) => outlines.some((outline) => polygonContains(outline, probe))).length,
+  );
+  const servers = sides.flatMap(({ members }) => members);
+  return sides.map(({ members }) => {
+    const others = servers.filter((seat) => !members.includes(seat));
+    const costs = places.map((place, at) => {
+      const own = nearest(place, members);
+      const misleading = nearest(place, others) < own ? 2_000 : 0;
+      return own + misleading + (crossed[at] ?? 0) + covered(around(place, WIDTH, HEIGHT), taken);
+    });
+    const best = places[costs.indexOf(Math.min(...costs))] ?? { x: 0, y: 0 };
+    taken.push(around(best, WIDTH, HEIGHT));
     return best;
   });
 }
 
-const meanOf = (points: readonly Point[]): Point => ({
-  x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
-  y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
+const around = ({ x, y }: Point, width: number, height: number): Frame => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
 });
 
-/** A server with its papers, which lie above or below it; a client with its name. */
-function boxOfSeat({ x, y, radius, angle, isClient }: Seat): Box {
-  const isLow = isClient || Math.sin(angle) >= 0.2;
-  const halfWidth = isClient ? radius + 12 : Math.max(radius, PAPERS.halfWidth);
-  return {
-    left: x - halfWidth,
-    right: x + halfWidth,
-    top: y - radius - (isLow ? 8 : PAPERS.height),
-    bottom: y + radius + (isLow ? PAPERS.height : 8),
-  };
-}
+const probesOf = ({ x, y }: Point): Outline =>
+  [-0.5, 0, 0.5].flatMap((right) =>
+    [-0.5, 0.5].map((down): [number, number] => [x + right * WIDTH, y + down * HEIGHT]),
+  );
 
-const boxOf = ({ x, y, anchor }: LabelPlace): Box => ({
-  left: anchor === 'start' ? x : x - WIDTH,
-  right: anchor === 'start' ? x + WIDTH : x,
-  top: y - HEIGHT / 2,
-  bottom: y + HEIGHT / 2,
-});
+const nearest = (place: Point, seats: readonly Seat[]): number =>
+  Math.min(...seats.map(({ x, y }) => Math.hypot(place.x - x, place.y - y)));
 
-/** @returns How much of a box is covered: more than any distance, if anything is. */
-const overlaps = (box: Box, others: readonly Box[]): number =>
+/** @returns The area of a box that others cover. */
+const covered = (box: Frame, others: readonly Frame[]): number =>
   others.reduce((sum, other) => {
-    const width = Math.min(box.right, other.right) - Math.max(box.left, other.left);
-    const height = Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top);
-    return width > 0 && height > 0 ? sum + 1_000 + width * height : sum;
+    const width = Math.min(box.x + box.width, other.x + other.width) - Math.max(box.x, other.x);
+    const height = Math.min(box.y + box.height, other.y + other.height) - Math.max(box.y, other.y);
+    return width > 0 && height > 0 ? sum + width * height : sum;
   }, 0);

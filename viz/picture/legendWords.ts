@@ -26,8 +26,14 @@ export const legendInEnglish = {
   lost: 'lost',
 
   // Other signs.
-  epochAndZxid: 'current epoch, and last zxid in memory (epoch.counter)',
-  texture: 'each epoch has its own texture',
+  epochAndZxid: 'current epoch and last zxid (epoch.counter); from its disk while it is down',
+  proposed: 'log entry, hollow: proposed. Entries that open or close a session are left out',
+  committed: 'log entry, solid: committed',
+  truncated: 'log entry, struck out: truncated, or lost in a crash',
+  session: 'a session: the ring drains while the leader hears nothing from the client',
+  padlock: 'owns an ephemeral znode, such as a lock; of sequential ones, the first',
+  believed: 'its session has ended with the lock, and it does not know yet',
+  watch: 'a watch on a znode',
   promised: 'dashed: an epoch the server has promised to follow',
   ownVote: 'the server it votes for during an election',
   heard: 'a vote it has received; filled if it agrees',

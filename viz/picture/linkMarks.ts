@@ -105,7 +105,8 @@ export function learnerLinkMarks({ servers }: ClusterState, seats: Seats): reado
 }
 
 export function focusMark(focus: Focus | null, seats: Seats): FocusMark | null {
-  if (focus === null || focus.from === null || focus.server === 0) return null;
+  if (focus === null || focus.from === null || !seats.has(focus.from) || !seats.has(focus.server))
+    return null;
   const lane = laneBetween(seatIn(seats, focus.from), seatIn(seats, focus.server));
   return {
     key: directionKey(focus.from, focus.server),

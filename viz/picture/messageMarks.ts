@@ -34,6 +34,7 @@ export interface MessageMark extends Point, MessageLook {
 export interface MessageOptions {
   /** Messages fly. Otherwise each stays where it was sent, with an arrow along its way. */
   readonly hasFlight: boolean;
+  readonly hasNames: boolean;
   /** Pings and handshakes are shown even beside other messages. */
   readonly showsQuiet: boolean;
   /** Row that sent the selected message. */
@@ -62,8 +63,10 @@ export function messageMarks(
   options: MessageOptions,
 ): readonly MessageMark[] {
   const { i, us, focus } = at;
-  const dropped = focus === null || focus.dropped === null ? undefined : future(focus.dropped);
-  const flights = onTheWay(state, future, i);
+  const isDrawn = ({ from, to }: InFlight): boolean => seats.has(from) && seats.has(to);
+  const lost = focus?.dropped ?? null;
+  const dropped = lost === null || !isDrawn(lost) ? undefined : future(lost);
+  const flights = onTheWay(state, future, i).filter(isDrawn);
   const isQuiet = ({ message }: Flight): boolean => messageLook(message).family === 'quiet';
   const loud = flights.filter((flight) => !isQuiet(flight));
   const isQuietShown = options.showsQuiet || (loud.length === 0 && dropped === undefined);
@@ -186,7 +189,9 @@ function markOf(
     progress,
     ...point,
     ...look,
-    text: progress > TEXT_UNTIL ? [] : text,
+    // It is drawn too small for a letter.
+    sign: isWaiting ? '' : look.sign,
+    text: progress > TEXT_UNTIL || !options.hasNames ? [] : text,
     textSide: isLong ? 'right' : sideFrom(sender, lane.start),
     colour: colourOf(look, state, from),
     tail: `M${xy(pointOn(lane, Math.max(0, progress - TAIL)))}L${xy(point)}`,

@@ -1,6 +1,7 @@
 /** Pointer and keyboard control of the picture: servers and clients are buttons; arrow keys move between them. */
 import type { ProcessId } from '../../sim/index.ts';
 import type { Selection } from '../app/address.ts';
+import type { ServerAction } from './plates.ts';
 import type { Seat, Seats } from './ring.ts';
 
 export interface Operable {
@@ -12,6 +13,7 @@ export interface Operable {
 interface Listener {
   readonly selection: () => Selection;
   select(selection: Selection): void;
+  act(server: ProcessId, action: ServerAction): void;
   /** The keyboard has come to a server or client. */
   arrive(seat: Seat): void;
 }
@@ -21,18 +23,21 @@ export function operable(svg: SVGSVGElement, content: SVGGElement, listener: Lis
   let order: readonly Seat[] = [];
   let current: ProcessId | null = null;
   for (const layer of content.children)
-    if (!layer.matches('.servers, .clients')) layer.setAttribute('aria-hidden', 'true');
+    if (!layer.matches('.servers, .plates, .clients')) layer.setAttribute('aria-hidden', 'true');
   const elementOf = (id: ProcessId | null): SVGGElement | null =>
     id === null ? null : content.querySelector<SVGGElement>(`[data-process="${id}"]`);
 
   const toggle = (picked: NonNullable<Selection>): void =>
     listener.select(isSame(picked, listener.selection()) ? null : picked);
   const onClick = ({ target }: MouseEvent): void => {
+    if (pressed(target, listener)) return;
     const picked = target instanceof Element ? pickedAt(target) : null;
     if (picked !== null) toggle(picked);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if ((event.key === 'Enter' || event.key === ' ') && pressed(event.target, listener))
+      return event.preventDefault();
     const picked = event.target instanceof Element ? pickedAt(event.target) : null;
     if (picked?.kind !== 'process') return;
     const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
@@ -80,6 +85,14 @@ export function operable(svg: SVGSVGElement, content: SVGGElement, listener: Lis
       svg.removeEventListener('focusin', onFocus);
     },
   };
+}
+
+/** @returns Whether the target is a button at a server. */
+function pressed(target: EventTarget | null, listener: Listener): boolean {
+  const button = target instanceof Element ? target.closest<SVGElement>('[data-action]') : null;
+  const server = button?.closest<SVGElement>('[data-plate]')?.dataset['plate'];
+  if (server !== undefined) listener.act(Number(server), button?.dataset['action'] as ServerAction);
+  return server !== undefined;
 }
 
 /** Servers clockwise from the top, then clients from left to right. */

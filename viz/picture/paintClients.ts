@@ -2,9 +2,10 @@
 import type { ClientMark } from './clientMarks.ts';
 import { placed } from './lane.ts';
 import { signPaths } from './messageLook.ts';
-import type { MarkWords } from './markWords.ts';
+import { paintCells } from './paintPlates.ts';
+import type { ZnodeLine, ZnodeMarks } from './znodeMarks.ts';
 import type { Outcome } from './outcome.ts';
-import { glyphPaths } from './shapes.ts';
+import { EYE_PATH, glyphPaths, PADLOCK } from './shapes.ts';
 import { attr, type Layer, text } from './attributes.ts';
 
 const outcomePaths: Readonly<Record<Outcome, string | null>> = {
@@ -17,12 +18,7 @@ const outcomePaths: Readonly<Record<Outcome, string | null>> = {
   dead: glyphPaths.cross ?? null,
 };
 
-export function paintClients(
-  links: Layer,
-  layer: Layer,
-  clients: readonly ClientMark[],
-  words: MarkWords,
-): void {
+export function paintClients(links: Layer, layer: Layer, clients: readonly ClientMark[]): void {
   const lines = links
     .selectAll<SVGPathElement, ClientMark>('path')
     .data(
@@ -40,15 +36,27 @@ export function paintClients(
       group.append('path').attr('class', 'brackets');
       group.append('rect').attr('rx', 4);
       group.append('text').attr('class', 'id');
-      group.append('text').attr('class', 'name').attr('y', 31);
-      group.append('text').attr('class', 'result').attr('y', 48);
+      group.append('text').attr('class', 'name').attr('y', 43);
+      group.append('text').attr('class', 'result').attr('x', 38).attr('y', 6);
+      const padlock = group.append('g').attr('transform', 'translate(-44,-6)');
+      for (const [name, path] of Object.entries(PADLOCK))
+        padlock.append('path').attr('class', name).attr('d', path);
+      padlock.attr('class', 'padlock');
       const sign = group.append('g').attr('class', 'outcome').attr('transform', 'translate(20,-15)');
       sign.append('circle').attr('r', 10);
       sign.append('path').attr('transform', 'scale(6)');
       return group;
     });
-  attr(groups, 'class', ({ outcome, isFocused, isSelected }) =>
-    ['client', outcome, isFocused && 'focused', isSelected && 'selected'].filter(Boolean).join(' '),
+  attr(groups, 'class', ({ outcome, padlock, isFocused, isSelected }) =>
+    [
+      'client',
+      outcome,
+      padlock !== null && `${padlock}Lock`,
+      isFocused && 'focused',
+      isSelected && 'selected',
+    ]
+      .filter(Boolean)
+      .join(' '),
   );
   attr(groups, 'transform', placed);
   attr(groups.select('.brackets'), 'd', ({ brackets }) => brackets);
@@ -58,10 +66,27 @@ export function paintClients(
   attr(squares, 'width', ({ radius }) => 2 * radius);
   attr(squares, 'height', ({ radius }) => 2 * radius);
   text(groups.select('.id'), ({ sign }) => sign);
-  text(groups.select('.name'), ({ name }) => name ?? words.client);
-  text(groups.select('.result'), ({ outcome, result }) =>
-    outcome === 'expired' ? words.sessionExpired : result,
-  );
+  text(groups.select('.name'), ({ name }) => name);
+  text(groups.select('.result'), ({ result }) => result);
   attr(groups.select('.outcome'), 'display', ({ outcome }) => (outcome === 'idle' ? 'none' : null));
   attr(groups.select('.outcome path'), 'd', ({ outcome }) => outcomePaths[outcome]);
+}
+
+export function paintZnodes(layer: Layer, { cells, lines }: ZnodeMarks): void {
+  const ties = layer
+    .selectAll<SVGGElement, ZnodeLine>('g.tie')
+    .data(lines, ({ key }) => key)
+    .join((entering) => {
+      const tie = entering.insert('g', ':first-child').attr('class', ({ kind }) => `tie ${kind}`);
+      tie.append('path').attr('class', 'line');
+      tie
+        .filter(({ kind }) => kind === 'watches')
+        .append('path')
+        .attr('class', 'eye')
+        .attr('d', EYE_PATH);
+      return tie;
+    });
+  attr(ties.select('.line'), 'd', ({ path }) => path);
+  attr(ties.select('.eye'), 'transform', ({ middle }) => placed(middle));
+  paintCells(layer, () => cells);
 }

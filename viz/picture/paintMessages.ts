@@ -151,7 +151,7 @@ const textPlaces = {
   right: { x: 18, y: 3, anchor: 'start' },
 } as const;
 
-const LINE = 16;
+const LINE = 19;
 
 /** Lines grow away from the message. */
 function lineTransform(index: number, count: number, side: MessageMark['textSide']): string {

@@ -1,7 +1,7 @@
 /** Draws the sides of a partition and the wall between them. */
 import { placed } from './lane.ts';
 import { attr, type Layer, text } from './attributes.ts';
-import type { MarkWords } from './markWords.ts';
+import type { PictureWords } from './words.ts';
 import { CROSS_PATH } from './shapes.ts';
 import type { SideMark } from './sideMarks.ts';
 import type { WallMark } from './wallMarks.ts';
@@ -14,13 +14,13 @@ interface Marks {
 export function paintPartition(
   layer: Readonly<Record<'sides' | 'labels' | 'walls', Layer>>,
   scene: Marks,
-  words: MarkWords,
+  words: PictureWords,
 ): void {
   paintSides(layer.sides, layer.labels, scene, words);
   paintWall(layer.walls, scene);
 }
 
-function paintSides(backdrops: Layer, labels: Layer, { sides }: Marks, words: MarkWords): void {
+function paintSides(backdrops: Layer, labels: Layer, { sides }: Marks, words: PictureWords): void {
   const hulls = backdrops
     .selectAll<SVGPathElement, SideMark>('path')
     .data(sides, ({ key }) => key)
@@ -33,7 +33,6 @@ function paintSides(backdrops: Layer, labels: Layer, { sides }: Marks, words: Ma
     .join('text');
   attr(texts, 'class', ({ hasQuorum }) => `sideLabel ${hasQuorum ? 'quorum' : 'minority'}`);
   attr(texts, 'transform', ({ label }) => placed(label));
-  attr(texts, 'style', ({ label }) => `text-anchor:${label.anchor}`);
   const lines = texts
     .selectAll<SVGTSpanElement, string>('tspan')
     .data((side) => words.side(side))

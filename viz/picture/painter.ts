@@ -8,12 +8,15 @@ import { paintTextures } from './textures.ts';
 import type { MovingScene, Scene, StillScene } from './scene.ts';
 import { CROSS_PATH, ONE_WAY_PATH } from './shapes.ts';
 import type { TimerMark } from './timerMarks.ts';
-import type { MarkWords } from './markWords.ts';
+import { paintClients, paintZnodes } from './paintClients.ts';
+import { paintPartition } from './paintPartition.ts';
+import { paintPlates } from './paintPlates.ts';
+import type { PictureWords } from './words.ts';
 import { attr, type Layer } from './attributes.ts';
 
 export interface Picture {
   /** What changes with the row. */
-  draw(scene: StillScene, words: MarkWords): void;
+  draw(scene: StillScene, words: PictureWords): void;
   /** What changes with the time. */
   move(scene: MovingScene): void;
   /** What is moved and scaled to zoom. */
@@ -30,6 +33,8 @@ const LAYERS = [
   'focus',
   'timers',
   'servers',
+  'plates',
+  'znodes',
   'clients',
   'labels',
   'tails',
@@ -48,12 +53,14 @@ export function pictureIn(svg: SVGSVGElement): Picture {
     draw(scene, words) {
       const { x, y, width, height } = scene.frame;
       attr(root, 'viewBox', () => [x, y, width, height].map(tenth).join(' '));
-      scene.extras?.paintPartition(layer, scene, words);
+      paintPartition(layer, scene, words);
       paintLinks(layer.links, layer.crosses, scene);
       paintFocus(layer.focus, scene);
       paintLearnerLinks(layer.learnerLinks, scene);
-      paintServers(layer.servers, scene.servers, words);
-      scene.extras?.paintClients(layer.clientLinks, layer.clients, scene.clients, words);
+      paintServers(layer.servers, scene.servers);
+      paintPlates(layer.plates, scene.plates);
+      paintZnodes(layer.znodes, scene.znodes);
+      paintClients(layer.clientLinks, layer.clients, scene.clients);
     },
     move(scene) {
       paintTimers(layer.timers, scene.timers);
@@ -63,7 +70,7 @@ export function pictureIn(svg: SVGSVGElement): Picture {
 }
 
 /** Everything at once: for pictures that do not move. */
-export function drawWhole(picture: Picture, scene: Scene, words: MarkWords): void {
+export function drawWhole(picture: Picture, scene: Scene, words: PictureWords): void {
   picture.draw(scene, words);
   picture.move(scene);
 }

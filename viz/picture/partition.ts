@@ -1,13 +1,14 @@
-/** A partition in the picture: where its servers gather, its sides, the wall between them, and all this as text. Loaded with the first cut. */
+/** A partition in the picture: where its servers gather, its sides, the wall between them, and all this as text. */
 import type { ProcessId } from '../../sim/index.ts';
 import type { Shown } from '../app/lab.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
+import type { NetworkState } from '../trace/networkState.ts';
 import type { QuorumConfig } from '../trace/tally.ts';
-import type { Words } from '../app/words/words.ts';
 import { gathered } from './gathered.ts';
-import { type Seats, seatsOf } from './ring.ts';
-import { type SideMark, sideMarks, sidesOf } from './sideMarks.ts';
-import { type WallMark, wallMark } from './wallMarks.ts';
+import type { Layout, Seats } from './ring.ts';
+import { type SideMark, sideShapes, type SideShape, sidesOf, standingOfSide } from './sideMarks.ts';
+import { blockedBetween, type WallMark, wallShape } from './wallMarks.ts';
+import type { PictureWords } from './words.ts';
 
 export interface Partition {
   /** The servers of each side beside each other. */
@@ -16,45 +17,59 @@ export interface Partition {
   readonly wall: WallMark;
 }
 
-/** A row that plays is drawn many times. */
-const byState = new WeakMap<ClusterState, Partition | null>();
-const seatsByCuts = new WeakMap<readonly string[], Seats>();
-
-/** @returns Null if each server can reach all others, directly or through others. */
-export function partitionIn(state: ClusterState, config: QuorumConfig, from: Seats): Partition | null {
-  const before = byState.get(state);
-  if (before !== undefined) return before;
-  const groups = sidesOf(state);
-  const found = groups.length < 2 ? null : partitionOf(groups, state, config, from);
-  byState.set(state, found);
-  return found;
+interface Shapes {
+  readonly groups: readonly (readonly ProcessId[])[];
+  readonly seats: Seats;
+  readonly sides: readonly SideShape[];
+  readonly wall: Omit<WallMark, 'waiting'>;
 }
 
-function partitionOf(
-  groups: readonly (readonly ProcessId[])[],
-  state: ClusterState,
-  config: QuorumConfig,
-  from: Seats,
-): Partition {
-  const { network } = state;
-  const seats = seatsByCuts.get(network.cuts) ?? gathered(from, groups);
-  seatsByCuts.set(network.cuts, seats);
-  return { seats, sides: sideMarks(groups, state, config, seats), wall: wallMark(groups, network, seats) };
+/** The shapes depend on the cuts alone, which change rarely. */
+const known = new WeakMap<
+  NetworkState['cuts'],
+  { readonly layout: Layout; readonly shapes: Shapes | null }
+>();
+
+function shapesIn(state: ClusterState, layout: Layout): Shapes | null {
+  const { cuts } = state.network;
+  if (cuts.length === 0) return null;
+  const before = known.get(cuts);
+  if (before?.layout === layout) return before.shapes;
+  const groups = sidesOf(state);
+  const shapes = groups.length < 2 ? null : shapesOf(groups, layout);
+  known.set(cuts, { layout, shapes });
+  return shapes;
+}
+
+function shapesOf(groups: Shapes['groups'], layout: Layout): Shapes {
+  const seats = gathered(layout, groups);
+  const wall = wallShape(groups, seats, layout.orbit);
+  return { groups, seats, wall, sides: sideShapes(groups, seats, layout, wall.points) };
+}
+
+export const seatsIn = (state: ClusterState, layout: Layout): Seats =>
+  shapesIn(state, layout)?.seats ?? layout.seats;
+
+/** @returns Null if each server can reach all others, directly or through others. */
+export function partitionIn(state: ClusterState, config: QuorumConfig, layout: Layout): Partition | null {
+  const shapes = shapesIn(state, layout);
+  if (shapes === null) return null;
+  return {
+    seats: shapes.seats,
+    sides: shapes.sides.map((side) => ({ ...side, ...standingOfSide(side.members, state, config) })),
+    wall: { ...shapes.wall, waiting: blockedBetween(shapes.groups, state.network) },
+  };
 }
 
 /** @returns An empty text if each server can reach all others. */
-export function sidesText({ state, replay }: Shown, words: Words): string {
-  const { cast } = replay.summary;
-  const partition = partitionIn(state, cast.config, new Map(seatsOf(cast).map((seat) => [seat.id, seat])));
-  if (partition === null) return '';
-  return words.rooms.cluster.partition({
-    sides: partition.sides.map(({ name, members, running, votersInAll, hasQuorum }) => ({
-      name,
+export function sidesText({ state, replay }: Shown, words: PictureWords): string {
+  const groups = state.network.cuts.length === 0 ? [] : sidesOf(state);
+  if (groups.length < 2) return '';
+  return words.partition({
+    sides: groups.map((members) => ({
       members,
-      running,
-      total: votersInAll,
-      hasQuorum,
+      ...standingOfSide(members, state, replay.summary.cast.config),
     })),
-    waiting: partition.wall.waiting,
+    waiting: blockedBetween(groups, state.network),
   });
 }

@@ -1,7 +1,8 @@
 /**
- * Positions in the picture. Servers on a ring in the order of their ids, the first on top, clockwise; observers a little outside. Clients in
- * a row below, each in its place whichever server it talks to.
+ * Positions in the picture. Servers on an ellipse in the order of their ids, the first on top, clockwise, each with a plate for its data. Clients in a
+ * row below, and their znodes below them. The layout fills the room that it is given, so that texts keep their size on each screen.
  */
+import type { LayerName } from '../../scenarios/story/words/show.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Cast } from '../trace/clusterState.ts';
 
@@ -10,9 +11,17 @@ export interface Point {
   readonly y: number;
 }
 
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A rectangle as SVG wants it. */
+export type Frame = Point & Size;
+
 export interface Seat extends Point {
   readonly id: ProcessId;
-  /** Direction from the centre, in radians. */
+  /** Its place on the ring, in radians. */
   readonly angle: number;
   readonly radius: number;
   readonly isClient: boolean;
@@ -20,55 +29,165 @@ export interface Seat extends Point {
 
 export type Seats = ReadonlyMap<ProcessId, Seat>;
 
-/** Width of the picture, and the height of the ring at most, in its own units. */
-export const PICTURE_SIZE = 600;
-export const CENTRE: Point = { x: PICTURE_SIZE / 2, y: PICTURE_SIZE / 2 };
-const SEAT_RADIUS_MAX = 46;
-/** A rectangle as SVG wants it. */
-export interface Frame extends Point {
-  readonly width: number;
-  readonly height: number;
+/** `actions`: Kill and Write at each server. */
+export type Layers = ReadonlySet<LayerName | 'actions'>;
+
+export type PlateRow = 'actions' | 'facts' | 'starts' | 'log';
+
+export interface Layout {
+  readonly seats: Seats;
+  readonly frame: Frame;
+  /** Half axes of the ring, whose centre is (0, 0). */
+  readonly orbit: Size;
+  /** Plates are left and right of the ring if there is room, else above and below the servers. */
+  readonly plate: Size & {
+    readonly isBeside: boolean;
+    readonly gap: number;
+    readonly rows: readonly PlateRow[];
+  };
+  /** The width for each client, and the height at which znodes are. */
+  readonly clientWidth: number;
+  readonly znodesY: number;
 }
 
-/** From a seat's edge to the edge of the picture: room for its epoch and zxid. */
-const MARGIN = 48;
-const OBSERVERS_OUTSIDE = 34;
-const CLIENT_RADIUS = 17;
-/** From what stands below the lowest servers to the centre of a client; from there to the edge. */
-const CLIENT_BELOW = 34;
-const CLIENT_MARGIN = 58;
+export const CENTRE: Point = { x: 0, y: 0 };
+/** No text of the picture is smaller, in its own units. */
+export const TEXT_SIZE = 18;
+export const rowHeights: Readonly<Record<PlateRow, number>> = { actions: 44, facts: 32, starts: 30, log: 34 };
+/** From the edge of a server to its plate: room for its rings. */
+const PLATE_GAP = 15;
+const CLIENT_RADIUS = 18;
 
-export function seatsOf({ servers, clients }: Pick<Cast, 'servers' | 'clients'>): readonly Seat[] {
-  const serverSeats = ringOf(servers);
-  const y = Math.max(...serverSeats.map((seat) => seat.y + seat.radius)) + MARGIN + CLIENT_BELOW;
-  const clientSeats = clients.map((id, index): Seat => {
-    const x = (PICTURE_SIZE * (index + 0.5)) / clients.length;
+const BESIDE_FROM = 840;
+/** More servers leave no room for plates. */
+const PLATES_MAX = 9;
+const EDGE = 4;
+/** The vote of a server is beside it, too. */
+const VOTE_WIDTH = 28;
+const CLIENT_ABOVE = 46;
+const CLIENT_BELOW = 56;
+const ZNODES = 62;
+
+type Drawn = Pick<Cast, 'servers' | 'clients' | 'quorum'>;
+
+/** @param room - In units of the picture. If it is too low, the frame is higher. */
+export function layoutOf(cast: Drawn, layers: Layers, room: Size): Layout {
+  const radii = room.width >= BESIDE_FROM ? [45, 40, 35] : [36, 33];
+  const layouts = radii.map((radius) => layoutWith(radius, cast, layers, room));
+  return (
+    layouts.find(({ frame }) => frame.height <= room.height + 0.01) ?? layoutWith(30, cast, layers, room)
+  );
+}
+
+function layoutWith(largest: number, cast: Drawn, layers: Layers, room: Size): Layout {
+  const count = cast.servers.length;
+  const plate = plateOf(cast, layers, room);
+  const radius = count <= 5 ? largest : Math.max(22, Math.min(largest, 230 / count));
+  const angles = cast.servers.map(
+    (_, index) => (index / count) * 2 * Math.PI - (count === 2 ? Math.PI : Math.PI / 2),
+  );
+  const [top, bottom] = [Math.min, Math.max].map((end) => end(...angles.map(Math.sin))) as [number, number];
+  const outside = radius + PLATE_GAP + EDGE + (plate.isBeside ? 0 : plate.height);
+  const above = Math.max(outside, plate.isBeside ? plate.height : 0);
+  const under = count < 3 && !plate.isBeside ? 2.5 * radius : above;
+  const clients = layers.has('clients') ? cast.clients : [];
+  const hasZnodes = layers.has('locks') || layers.has('watches');
+  const below = clients.length === 0 ? 0 : CLIENT_ABOVE + CLIENT_BELOW + (hasZnodes ? ZNODES : 0);
+  const aside = plate.isBeside ? radius + plate.gap + plate.width : Math.max(radius + 30, plate.width / 2);
+  const widest = room.width / 2 - aside - EDGE;
+  const least = count <= 3 ? 2.3 * radius : 0.58 * count * radius;
+  const free = (room.height - above - under - below) / Math.max(1, bottom - top);
+  const height = count < 3 ? 0 : Math.max(least, Math.min(free, 1.15 * widest, 80 * count));
+  const orbit = { width: count === 1 ? 0 : Math.min(widest, Math.max(200, 1.55 * height)), height };
+  const servers = cast.servers.map(({ id }, index): Seat => {
+    const angle = angles[index] ?? 0;
+    return { id, angle, radius, isClient: false, ...onOrbit(orbit, angle) };
+  });
+  const y = bottom * height + under + CLIENT_ABOVE;
+  const clientWidth = Math.min(220, room.width / Math.max(1, clients.length));
+  const row = clients.map((id, index): Seat => {
+    const x = clientWidth * (index - (clients.length - 1) / 2);
     return { id, angle: Math.PI / 2, radius: CLIENT_RADIUS, x, y, isClient: true };
   });
-  return [...serverSeats, ...clientSeats];
+  const used = above + (bottom - top) * height + under + below;
+  const spare = Math.max(0, room.height - used);
+  return {
+    seats: new Map([...servers, ...row].map((seat) => [seat.id, seat])),
+    frame: {
+      x: -room.width / 2,
+      y: top * height - above - spare / 2,
+      width: room.width,
+      height: used + spare,
+    },
+    orbit,
+    plate,
+    clientWidth,
+    znodesY: y + CLIENT_BELOW + ZNODES - 20,
+  };
 }
 
-function ringOf(servers: Cast['servers']): readonly Seat[] {
-  const count = servers.length;
-  const hasObservers = servers.some(({ isObserver }) => isObserver);
-  const outermost = PICTURE_SIZE / 2 - MARGIN;
-  const radius = Math.min(SEAT_RADIUS_MAX, (outermost * Math.PI) / (count + Math.PI) / 1.35);
-  const ring = outermost - radius - (hasObservers ? OBSERVERS_OUTSIDE : 0);
-  return servers.map(({ id, isObserver }, index) => {
-    const angle = (index / count) * 2 * Math.PI - Math.PI / 2;
-    const seat = towards(CENTRE, angle, ring + (isObserver ? OBSERVERS_OUTSIDE : 0));
-    return { id, angle, radius, ...seat, isClient: false };
-  });
-}
-
-/** @returns The full width, and of the height what the seats take: a ring of five leaves the lower edge free. */
-export function frameOf(seats: Seats): Frame {
-  const tops = [...seats.values()].map(({ y, radius }) => y - radius);
-  const bottoms = [...seats.values()].map(
-    ({ y, radius, isClient }) => y + radius + (isClient ? CLIENT_MARGIN : MARGIN),
+function plateOf({ servers, quorum }: Drawn, layers: Layers, room: Size): Layout['plate'] {
+  const hasFacts = layers.has('epochs') || layers.has('rounds') || quorum.kind === 'hierarchical';
+  const wanted = {
+    facts: hasFacts,
+    starts: layers.has('starts'),
+    log: layers.has('logs'),
+    actions: layers.has('actions'),
+  };
+  const rows = (['facts', 'starts', 'log', 'actions'] as const).filter(
+    (row) => wanted[row] && servers.length <= PLATES_MAX,
   );
-  const y = Math.max(0, Math.min(...tops) - MARGIN);
-  return { x: 0, y, width: PICTURE_SIZE, height: Math.max(...bottoms) - y };
+  const isBeside = room.width >= BESIDE_FROM;
+  const share = servers.length <= 3 ? 0.44 : servers.length <= 5 ? 0.37 : 0.27;
+  const width = isBeside ? Math.min(330, 0.25 * room.width) : share * room.width;
+  return {
+    isBeside,
+    gap: PLATE_GAP + (isBeside && layers.has('votes') ? VOTE_WIDTH : 0),
+    rows,
+    width: rows.length === 0 ? 0 : width,
+    height: rows.reduce((sum, row) => sum + rowHeights[row], 0),
+  };
+}
+
+export const onOrbit = ({ width, height }: Size, angle: number): Point => ({
+  x: width * Math.cos(angle),
+  y: height * Math.sin(angle),
+});
+
+export interface PlateFrame extends Frame {
+  readonly align: 'start' | 'middle' | 'end';
+  /** Its rows are counted from the server, so upwards here. */
+  readonly isAbove: boolean;
+}
+
+/** @returns Where the plate of a server is: outside the ring, where no link and no message is. */
+export function plateFrame(
+  { x, y, radius, angle }: Seat,
+  { plate, frame }: Pick<Layout, 'plate' | 'frame'>,
+): PlateFrame {
+  const { width, height, isBeside } = plate;
+  const away = radius + plate.gap;
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  if (isBeside) {
+    const isLeft = cos < -0.01;
+    // At the top and the bottom, links leave sideways.
+    const shift = Math.abs(cos) < 0.3 ? 0.4 * height * Math.sign(sin) : 0;
+    const left = isLeft ? x - away - width - EDGE : x + away + EDGE;
+    return {
+      x: left,
+      y: y - height / 2 + shift,
+      width,
+      height,
+      align: isLeft ? 'end' : 'start',
+      isAbove: false,
+    };
+  }
+  const isAbove = sin < 0.2;
+  const left = Math.max(
+    frame.x + EDGE,
+    Math.min(x + 30 * cos - width / 2, frame.x + frame.width - EDGE - width),
+  );
+  return { x: left, y: isAbove ? y - away - height : y + away, width, height, align: 'middle', isAbove };
 }
 
 /** @returns The point `distance` away in that direction. */
@@ -86,3 +205,10 @@ export function seatIn(seats: Seats, id: ProcessId): Seat {
   if (seat === undefined) throw new RangeError(`process ${id} has no seat`);
   return seat;
 }
+
+/** @returns About how wide a text is; fonts differ between machines. */
+export const widthOf = (text: string): number =>
+  Array.from(text).reduce(
+    (sum, sign) => sum + (sign > '\u2e80' ? 18 : /[ .,:/ijlrtf]/.test(sign) ? 7 : 11.4),
+    0,
+  );

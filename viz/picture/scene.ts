@@ -1,45 +1,48 @@
 /**
- * The picture as data: a pure function of the story's cast, the trace and the cursor. However one arrives at a cursor, playing, stepping
+ * The picture as data: a pure function of the run, the cursor, the layers and the room. However one arrives at a cursor, playing, stepping
  * back or jumping, the marks are the same.
  */
 import type { ProcessId } from '../../sim/index.ts';
 import type { Selection } from '../app/address.ts';
-import type { ClusterState } from '../trace/clusterState.ts';
 import { timeAt } from '../trace/columns.ts';
-import type { Cursor } from '../trace/pace.ts';
 import { committingLeaders } from '../trace/leaders.ts';
+import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
-import type { ClientMark } from './clientMarks.ts';
+import { serviceIn } from '../trace/service.ts';
+import { type ClientMark, clientMarks } from './clientMarks.ts';
 import { type Focus, focusOf } from './focus.ts';
 import {
-  type LearnerLinkMark,
-  learnerLinkMarks,
   type FocusMark,
   focusMark,
+  type LearnerLinkMark,
+  learnerLinkMarks,
   type LinkMark,
   linkMarks,
 } from './linkMarks.ts';
 import { type MessageMark, messageMarks } from './messageMarks.ts';
-import { type Frame, frameOf, type Seats, seatsOf } from './ring.ts';
+import { partitionIn, seatsIn } from './partition.ts';
+import { type PlateMark, plateMarks } from './plates.ts';
+import { type Frame, type Layers, type Layout, layoutOf, type Seats, type Size } from './ring.ts';
 import { type ServerMark, serverMarks } from './serverMarks.ts';
-import type * as code from './extras.ts';
 import type { SideMark } from './sideMarks.ts';
-import { type TimerMark, timerMarks } from './timerMarks.ts';
+import { sessionMarks, type TimerMark, timerMarks } from './timerMarks.ts';
 import type { WallMark } from './wallMarks.ts';
+import type { PictureWords } from './words.ts';
+import { type ZnodeMarks, znodeMarks } from './znodeMarks.ts';
 
 /** What changes with the row alone. Layers from the back to the front. */
 export interface StillScene {
   readonly seats: Seats;
-  /** Null: not loaded. */
-  readonly extras: Extras | null;
   readonly frame: Frame;
   readonly sides: readonly SideMark[];
   readonly links: readonly LinkMark[];
   readonly wall: WallMark | null;
   readonly learnerLinks: readonly LearnerLinkMark[];
   readonly focus: FocusMark | null;
+  readonly znodes: ZnodeMarks;
   readonly clients: readonly ClientMark[];
   readonly servers: readonly ServerMark[];
+  readonly plates: readonly PlateMark[];
 }
 
 /** What changes with the time between two rows, too. */
@@ -62,24 +65,22 @@ export const plain: SceneOptions = { selection: null, hasFlight: true, showsQuie
 /** A run, ready to be drawn at any cursor. */
 export interface Stage {
   readonly replay: Replay;
+  readonly words: PictureWords;
+  readonly layers: Layers;
   /** While no link is cut. */
-  readonly seats: Seats;
-  readonly extras: Extras | null;
+  readonly layout: Layout;
 }
 
-/** Finds and draws partitions and clients. */
-type Extras = typeof code;
+/** For a picture that has no screen: in a file, or in a test. */
+const USUAL_ROOM: Size = { width: 900, height: 560 };
 
-/** @param extras - Null: without it, cuts are drawn as single links, and clients not at all. */
-export const stageOf = (replay: Replay, extras: Extras | null): Stage => ({
-  replay,
-  seats: new Map(seatsOf(replay.summary.cast).map((seat) => [seat.id, seat])),
-  extras,
-});
-
-function partitionAt({ replay, seats, extras }: Stage, state: ClusterState) {
-  if (state.network.cuts.length === 0 || extras === null) return null;
-  return extras.partitionIn(state, replay.summary.cast.config, seats);
+export function stageOf(
+  replay: Replay,
+  words: PictureWords,
+  layers: Layers = new Set(replay.summary.show.layers),
+  room: Size = USUAL_ROOM,
+): Stage {
+  return { replay, words, layers, layout: layoutOf(replay.summary.cast, layers, room) };
 }
 
 /** @param cursor - At a row whose window is here. */
@@ -88,50 +89,71 @@ export const sceneAt = (stage: Stage, cursor: Cursor, options: SceneOptions = pl
   ...movingAt(stage, cursor, options),
 });
 
-export function stillAt(stage: Stage, i: number, { selection }: SceneOptions): StillScene {
-  const { replay } = stage;
+export function stillAt(
+  { replay, words, layers, layout }: Stage,
+  i: number,
+  { selection }: SceneOptions,
+): StillScene {
   const { store, summary } = replay;
-  const { cast } = summary;
-  const state: ClusterState = store.stateAfter(i);
-  const focus = focusAt(replay, i);
+  const { config } = summary.cast;
+  const state = store.stateAfter(i);
+  // The event at the cursor is a detail, like the names of messages.
+  const focus = layers.has('epochs') ? focusAt(replay, i) : null;
   const selected: ProcessId | null = selection?.kind === 'process' ? selection.id : null;
-  const found = partitionAt(stage, state);
-  const seats = found?.seats ?? stage.seats;
+  const found = partitionIn(state, config, layout);
+  const seats = found?.seats ?? layout.seats;
   const sides = found?.sides ?? [];
-  const members = sides.map((side) => side.members);
+  const service = layers.has('clients') ? serviceIn(state) : [];
   return {
     seats,
-    extras: stage.extras,
-    // That of the whole ring: the picture keeps its size.
-    frame: frameOf(stage.seats),
+    frame: layout.frame,
     sides,
-    links: linkMarks(state, seats, members),
+    links: linkMarks(
+      state,
+      seats,
+      sides.map((side) => side.members),
+    ),
     wall: found?.wall ?? null,
     learnerLinks: learnerLinkMarks(state, seats),
     focus: focusMark(focus, seats),
-    clients: stage.extras?.clientMarks(state, seats, { focus, selected }) ?? [],
-    servers: serverMarks(state, cast.config, seats, {
-      committing: committingLeaders(state, cast.config),
+    znodes: znodeMarks(service, layers, layout),
+    clients: clientMarks(service, state.network, seats, {
       focus,
       selected,
+      layers,
+      words,
+      width: layout.clientWidth,
     }),
+    servers: serverMarks(state, config, seats, {
+      committing: committingLeaders(state, config),
+      focus,
+      selected,
+      layers,
+      words,
+    }),
+    plates: plateMarks({ state, proposals: summary.proposals, i, summary, layers, words }, layout, seats),
   };
 }
 
 export function movingAt(
-  stage: Stage,
+  { replay, layers, layout }: Stage,
   { i, us }: Cursor,
   { selection, hasFlight, showsQuiet }: SceneOptions,
 ): MovingScene {
-  const { replay } = stage;
   const state = replay.store.stateAfter(i);
-  const seats = partitionAt(stage, state)?.seats ?? stage.seats;
+  const seats = seatsIn(state, layout);
   const selectedSend = selection?.kind === 'message' ? selection.send : null;
   const at = { i, us, focus: focusAt(replay, i) };
+  const hasNames = layers.has('epochs');
+  const timers = layers.has('votes') ? timerMarks(state.servers, seats, us) : [];
   return {
-    timers: timerMarks(state.servers, seats, us),
+    timers: [
+      ...timers.filter(({ name }) => hasNames || name === 'finalize'),
+      ...(layers.has('sessions') ? sessionMarks(serviceIn(state), seats, us) : []),
+    ],
     messages: messageMarks(state, (message) => replay.future(message), seats, at, {
       hasFlight,
+      hasNames,
       showsQuiet,
       selectedSend,
     }),

@@ -1,16 +1,31 @@
-/** How a server is drawn: state, crown, votes, epoch and zxid. */
-import { type Phase, weightOf } from '../../model/index.ts';
+/** How a server is drawn: state, crown and votes. */
 import type { ProcessId } from '../../sim/index.ts';
-import { type BesideServer, besideServer } from './besideServer.ts';
+import type { PictureWords } from './words.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import type { Focus } from './focus.ts';
 import { type Glyph, type Look, looks, type Outline, type Shape } from '../app/style/palette.ts';
-import { directionFrom, type Point, type Seat, type Seats, seatIn, towards } from './ring.ts';
-import { lookOf, type ServerView, type Standing, standingOf } from '../trace/serverView.ts';
+import {
+  directionFrom,
+  type Layers,
+  type Point,
+  type Seat,
+  type Seats,
+  seatIn,
+  towards,
+  widthOf,
+} from './ring.ts';
+import {
+  ballotCastBy,
+  type DiskTrouble,
+  lookOf,
+  type ServerView,
+  type Standing,
+  standingOf,
+} from '../trace/serverView.ts';
 import { arcPath, bracketsPath, shapePath } from './shapes.ts';
 import { type QuorumConfig, type Tally, tallyOf } from '../trace/tally.ts';
 
-export interface ServerMark extends Point, BesideServer {
+export interface ServerMark extends Point {
   readonly key: string;
   readonly id: ProcessId;
   readonly radius: number;
@@ -28,10 +43,13 @@ export interface ServerMark extends Point, BesideServer {
   readonly isSelected: boolean;
   /** What brackets it when it is selected. */
   readonly brackets: string;
-  /** Where it is between its election and its service, or that it leaves its role. */
-  readonly phase: Exclude<Phase, 'election' | 'broadcast'> | 'leaving' | null;
-  /** What its vote weighs, where votes differ in weight. */
-  readonly weight: number | null;
+  /** Below its number: its tally, or where it is between its election and its service. */
+  readonly lower: string;
+  /** The place of the sign of its state, from its centre. */
+  readonly badge: Point;
+  /** The server that it votes for while it looks for a leader; drawn in place of that sign. */
+  readonly ballot: number | null;
+  readonly disk: (Point & { readonly troubles: readonly DiskTrouble[] }) | null;
   /** While it looks for a leader: how many agree with it. */
   readonly tally: Tally | null;
   /** One arc for each vote that a quorum takes. */
@@ -57,16 +75,20 @@ export function serverMarks(
     readonly committing: readonly ProcessId[];
     readonly focus: Focus | null;
     readonly selected: ProcessId | null;
+    readonly layers: Layers;
+    readonly words: PictureWords;
   },
 ): readonly ServerMark[] {
-  const { quorum } = config;
   return servers.map((server) => {
     const seat = seatIn(seats, server.id);
     const look = lookOf(server);
     const { outline, glyph } = looks[look];
     const shape = shapeOf(server, look);
     const isLooking = server.state === 'LOOKING' && !server.isStandalone;
-    const tally = isLooking ? tallyOf(server, config) : null;
+    const isVoting = isLooking && at.layers.has('votes');
+    const tally = isVoting ? tallyOf(server, config) : null;
+    const side = Math.cos(seat.angle) < -0.01 ? -1 : 1;
+    const { disk } = server.facts;
     return {
       key: `s${server.id}`,
       id: server.id,
@@ -84,12 +106,13 @@ export function serverMarks(
       isFocused: at.focus?.server === server.id,
       isSelected: at.selected === server.id,
       brackets: bracketsPath(seat.radius + BRACKETS_OUTSIDE),
-      phase: phaseShown(server),
-      weight: quorum.kind === 'hierarchical' && !server.isObserver ? weightOf(quorum, server.id) : null,
-      ...besideServer(server, seat, isLooking),
+      lower: lowerText(server, tally, seat.radius, at.words),
+      badge: { x: side * 1.1 * seat.radius, y: -0.3 * seat.radius },
+      ballot: isVoting ? (ballotCastBy(server)?.leader ?? null) : null,
+      disk: disk.length === 0 ? null : { troubles: disk, x: -side * 1.02 * seat.radius, y: 0 },
       tally,
       tallyRing: tally === null ? [] : tallyRingOf(tally, seat.radius),
-      heardVotes: tally === null ? [] : heardVotesOf(server, seat, seats),
+      heardVotes: tally === null || !at.layers.has('epochs') ? [] : heardVotesOf(server, seat, seats),
     };
   });
 }
@@ -100,10 +123,17 @@ function shapeOf({ state, isObserver }: ServerView, look: Look): Shape {
   return looks[isObserver && beneath === 'LOOKING' ? 'OBSERVING' : beneath].shape;
 }
 
-function phaseShown({ isUp, isLeaving, phase }: ServerView): ServerMark['phase'] {
-  if (!isUp) return null;
-  if (isLeaving) return 'leaving';
-  return phase === 'election' || phase === 'broadcast' ? null : phase;
+/** A word that does not fit is left out: the server is hollow then, too. */
+function lowerText(
+  { isUp, isLeaving, phase }: ServerView,
+  tally: Tally | null,
+  radius: number,
+  words: PictureWords,
+): string {
+  const name = isLeaving ? 'leaving' : phase;
+  const isOnItsWay = isUp && name !== null && name !== 'election' && name !== 'broadcast';
+  const text = isOnItsWay ? words.phases[name] : tally === null ? '' : `${tally.count}/${tally.needed}`;
+  return radius >= 30 && widthOf(text) <= 1.5 * radius ? text : '';
 }
 
 function crownOf(server: ServerView, committing: readonly ProcessId[]): Crown | null {
@@ -124,12 +154,12 @@ function heardVotesOf({ id, vote, heard }: ServerView, seat: Seat, seats: Seats)
       voter: from,
       digit: theirs.leader,
       agrees: theirs.leader === vote?.leader,
-      ...towards({ x: 0, y: 0 }, directionFrom(seat, seatIn(seats, from)), seat.radius + 26),
+      ...towards({ x: 0, y: 0 }, directionFrom(seat, seatIn(seats, from)), seat.radius + 28),
     }));
 }
 
 const TALLY_OUTSIDE = 5;
-const BRACKETS_OUTSIDE = 20;
+const BRACKETS_OUTSIDE = 13;
 
 function tallyRingOf({ count, needed }: Tally, radius: number): ServerMark['tallyRing'] {
   const gap = needed === 1 ? 0.001 : 0.025;

@@ -1,23 +1,32 @@
 /** A server or client of the picture in one line: its accessible name. */
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { Cast, ClusterState } from '../trace/clusterState.ts';
+import type { Shown } from '../app/lab.ts';
+import type { Cast } from '../trace/clusterState.ts';
+import { lastEntries, positionOf } from '../trace/entries.ts';
+import { type ClientService, serviceIn } from '../trace/service.ts';
 import { committingLeaders } from '../trace/leaders.ts';
-import { clientStanding, type ClientView } from '../trace/clientView.ts';
+import { clientStanding } from '../trace/clientView.ts';
 import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serverView.ts';
 import { tallyOf } from '../trace/tally.ts';
 import type { Words } from '../app/words/words.ts';
 import { outcomeOf } from './outcome.ts';
 
 /** @returns By the numbers of the processes. */
-export function processNames(state: ClusterState, cast: Cast, words: Words): ReadonlyMap<ProcessId, string> {
-  const { servers, clients } = state;
+export function processNames({ state, replay, i }: Shown, words: Words): ReadonlyMap<ProcessId, string> {
+  const { cast, proposals } = replay.summary;
   const committing = committingLeaders(state, cast.config);
+  const logOf = (server: ServerView): string =>
+    words.rooms.cluster.log(lastEntries(server, { state, proposals, i }, ENTRIES_MAX));
   return new Map([
-    ...servers.map((server) => [server.id, serverName(server, cast, committing, words)] as const),
-    ...clients.map((client) => [client.id, clientName(client, words)] as const),
+    ...state.servers.map(
+      (server) => [server.id, serverName(server, cast, committing, words) + logOf(server)] as const,
+    ),
+    ...serviceIn(state).map((service) => [service.client.id, clientName(service, words)] as const),
   ]);
 }
+
+const ENTRIES_MAX = 3;
 
 function serverName(
   server: ServerView,
@@ -27,6 +36,7 @@ function serverName(
 ): string {
   const { id, isUp, isLeaving, isStandalone, phase, state, voters, facts } = server;
   const { memory } = facts;
+  const { epoch, zxid } = positionOf(server);
   const isLooking = state === 'LOOKING' && !isStandalone;
   const isOnItsWay = isUp && (phase === 'discovery' || phase === 'synchronization');
   return words.rooms.cluster.server({
@@ -35,9 +45,9 @@ function serverName(
     state,
     standing: standingOf(server, committing),
     phase: !isUp ? null : isLeaving ? words.leavesRole : isOnItsWay ? words.phaseNames[phase] : null,
-    epoch: memory?.currentEpoch ?? null,
+    epoch,
     promised: memory === null || memory.acceptedEpoch === memory.currentEpoch ? null : memory.acceptedEpoch,
-    zxid: memory === null ? null : zxidAsPair(memory.lastProcessedZxid),
+    zxid: zxidAsPair(zxid),
     votesFor: isLooking ? (ballotCastBy(server)?.leader ?? null) : null,
     tally: isLooking ? tallyOf(server, config) : null,
     electedBy:
@@ -46,10 +56,13 @@ function serverName(
   });
 }
 
-const clientName = (client: ClientView, words: Words): string =>
+const clientName = ({ client, holds, believes, watches }: ClientService, words: Words): string =>
   words.rooms.cluster.clientName({
     client: client.label,
     server: client.link?.server ?? null,
     standing: clientStanding(client),
     outcome: outcomeOf(client),
+    holds,
+    believes,
+    watches,
   });

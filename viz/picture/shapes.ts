@@ -51,7 +51,7 @@ export const familyPaths: Readonly<Record<Family, string>> = {
   sync: polygonPath(4, 19, Math.PI / 4),
   newLeader: polygonPath(6, 16, 0),
   broadcast: polygonPath(3, 18, -Math.PI / 2),
-  client: 'M-22,-11H22A11,11 0 0 1 22,11H-22A11,11 0 0 1 -22,-11Z',
+  client: 'M-24,-13H24A13,13 0 0 1 24,13H-24A13,13 0 0 1 -24,-13Z',
   quiet: circlePath(4),
 };
 
@@ -73,3 +73,7 @@ export function bracketsPath(half: number): string {
 /** Nothing passes this way: an arrow that ends at a bar, pointing to the right. */
 export const CROSS_PATH = 'M-9,-9L9,9M-9,9L9,-9';
 export const ONE_WAY_PATH = 'M-22,0H-6M-13,-6L-6,0L-13,6M0,-10V10';
+
+/** A padlock of 26 by 32 units around (0, 0). */
+export const PADLOCK = { body: 'M-13,-3H13V17H-13Z', shackle: 'M-8,-3V-8A8,8 0 0 1 8,-8V-3' } as const;
+export const EYE_PATH = 'M-13,0Q0,-14 13,0Q0,14 -13,0ZM0,-2.5A2.5,2.5 0 1 1 0,2.5A2.5,2.5 0 1 1 0,-2.5Z';

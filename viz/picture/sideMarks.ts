@@ -5,48 +5,59 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import { isCut } from '../trace/networkState.ts';
 import type { QuorumConfig } from '../trace/tally.ts';
-import { labelPlaces } from './labelPlaces.ts';
+import { labelPlaces, type Outline } from './labelPlaces.ts';
 import { xy } from './lane.ts';
-import { type Point, type Seat, type Seats, seatIn, towards } from './ring.ts';
+import { type Layout, type Point, type Seat, type Seats, seatIn, towards } from './ring.ts';
 
-export interface SideMark {
+export interface SideShape {
   readonly key: string;
-  /** A, B, C … */
-  readonly name: string;
   readonly members: readonly ProcessId[];
-  /** Voters that run. */
-  readonly running: number;
-  readonly votersInAll: number;
-  readonly hasQuorum: boolean;
   /** Around its members; neighbours on the ring are within one line. */
   readonly path: string;
-  readonly label: Point & { readonly anchor: 'start' | 'end' };
+  readonly label: Point;
 }
 
-/** @param sides - As `sidesOf` finds them; at least two. */
-export function sideMarks(
-  sides: readonly (readonly ProcessId[])[],
-  state: ClusterState,
-  config: QuorumConfig,
+export interface SideStanding {
+  /** Voters that run, and those of the whole ensemble. */
+  readonly running: number;
+  readonly total: number;
+  readonly hasQuorum: boolean;
+}
+
+export type SideMark = SideShape & SideStanding;
+
+/** @param groups - As `sidesOf` finds them; at least two. */
+export function sideShapes(
+  groups: readonly (readonly ProcessId[])[],
   seats: Seats,
-): readonly SideMark[] {
+  layout: Layout,
+  wall: readonly Point[],
+): readonly SideShape[] {
+  const sides = groups.map((members) => ({
+    members: members.map((id) => seatIn(seats, id)),
+    outlines: runsOf(members, groups.flat(), seats).map(outlineOf),
+  }));
+  const places = labelPlaces(sides, seats, layout, wall);
+  return groups.map((members, index) => ({
+    key: members.join(','),
+    members,
+    path: (sides[index]?.outlines ?? [])
+      .map((outline) => `M${outline.map(([x, y]) => xy({ x, y })).join('L')}Z`)
+      .join(''),
+    label: places[index] ?? { x: 0, y: 0 },
+  }));
+}
+
+export function standingOfSide(
+  members: readonly ProcessId[],
+  { servers }: ClusterState,
+  config: QuorumConfig,
+): SideStanding {
   const { voters } = config.quorum;
-  const runs = sides.map((members) => runsOf(members, sides.flat(), seats));
-  const places = labelPlaces(runs, seats);
-  return sides.map((members, index) => {
-    const isRunning = (id: ProcessId) => state.servers.some((server) => server.id === id && server.isUp);
-    const running = members.filter((id) => voters.includes(id) && isRunning(id));
-    return {
-      key: members.join(','),
-      name: String.fromCharCode(65 + index),
-      members,
-      running: running.length,
-      votersInAll: voters.length,
-      hasQuorum: isQuorumOf({ config }, running),
-      path: (runs[index] ?? []).map(hullPath).join(''),
-      label: places[index] ?? { x: 0, y: 0, anchor: 'start' },
-    };
-  });
+  const running = members.filter(
+    (id) => voters.includes(id) && servers.some((server) => server.id === id && server.isUp),
+  );
+  return { running: running.length, total: voters.length, hasQuorum: isQuorumOf({ config }, running) };
 }
 
 /** @returns Groups within which there is a way from each to each in both directions. */
@@ -87,14 +98,14 @@ function runsOf(
   return runs;
 }
 
-const AROUND = 30;
+const AROUND = 13;
 
-function hullPath(seats: readonly Seat[]): string {
+function outlineOf(seats: readonly Seat[]): Outline {
   const around = seats.flatMap((seat) =>
     Array.from({ length: 24 }, (_, k): [number, number] => {
       const { x, y } = towards(seat, (k / 24) * 2 * Math.PI, seat.radius + AROUND);
       return [x, y];
     }),
   );
-  return `M${(polygonHull(around) ?? around).map(([x, y]) => xy({ x, y })).join('L')}Z`;
+  return polygonHull(around) ?? around;
 }

@@ -1,7 +1,16 @@
 /** The wall between the sides of a partition. */
 import type { ProcessId } from '../../sim/index.ts';
 import { isCut, type NetworkState } from '../trace/networkState.ts';
-import { CENTRE, directionFrom, distanceBetween, type Point, type Seats, seatIn, towards } from './ring.ts';
+import {
+  CENTRE,
+  directionFrom,
+  onOrbit,
+  type Point,
+  type Seats,
+  type Size,
+  seatIn,
+  towards,
+} from './ring.ts';
 import { xy } from './lane.ts';
 
 export interface WallMark {
@@ -11,29 +20,22 @@ export interface WallMark {
   readonly courses: readonly [string, string];
   /** Where it says how many messages wait at it. */
   readonly sign: Point;
+  /** Some points on it, which labels keep clear of. */
+  readonly points: readonly Point[];
   /** Messages on their way that do not come through. */
   readonly waiting: number;
 }
 
 /** From the middle of a wall to the middle of a row of its bricks. */
 const COURSE = 3.6;
-const OUTSIDE = 12;
+const OUTSIDE = 16;
 /** From the centre, where a wall with two ends bends. */
 const BEND = 44;
 
 /** @param sides - At least two. */
-export function wallMark(
-  sides: readonly (readonly ProcessId[])[],
-  network: NetworkState,
-  seats: Seats,
-): WallMark {
-  const sideOf = new Map(sides.flatMap((members, side) => members.map((id) => [id, side] as const)));
-  const ends = gapsBetween(sides.flat(), sideOf, seats);
+export function wallShape(sides: Sides, seats: Seats, orbit: Size): Omit<WallMark, 'waiting'> {
+  const ends = gapsBetween(sides.flat(), sideByServer(sides), seats, orbit);
   const lines = ends.length === 2 ? [bent(ends)] : ends.map((end) => [end, CENTRE]);
-  const waiting = network.inFlight.filter(
-    ({ from, to }) =>
-      sideOf.has(from) && sideOf.get(from) !== sideOf.get(to) && sideOf.has(to) && isCut(network, from, to),
-  ).length;
   return {
     key: sides.map((members) => members.join(',')).join('|'),
     path: pathOf(lines),
@@ -42,8 +44,24 @@ export function wallMark(
       pathOf(lines.map((line) => beside(line, -COURSE))),
     ],
     sign: ends[0] ?? CENTRE,
-    waiting,
+    points: ends.flatMap(({ x, y }) =>
+      [0.2, 0.4, 0.6, 0.8, 1].map((share) => ({ x: share * x, y: share * y })),
+    ),
   };
+}
+
+type Sides = readonly (readonly ProcessId[])[];
+
+const sideByServer = (sides: Sides): ReadonlyMap<ProcessId, number> =>
+  new Map(sides.flatMap((members, side) => members.map((id) => [id, side] as const)));
+
+/** @returns How many messages wait at the wall. */
+export function blockedBetween(sides: Sides, network: NetworkState): number {
+  const sideOf = sideByServer(sides);
+  return network.inFlight.filter(
+    ({ from, to }) =>
+      sideOf.has(from) && sideOf.get(from) !== sideOf.get(to) && sideOf.has(to) && isCut(network, from, to),
+  ).length;
 }
 
 /** @returns Points at the edge of the ring, where neighbours are of different sides; clockwise. */
@@ -51,14 +69,15 @@ function gapsBetween(
   members: readonly ProcessId[],
   sideOf: ReadonlyMap<ProcessId, number>,
   seats: Seats,
+  orbit: Size,
 ): readonly Point[] {
   const ring = members.map((id) => seatIn(seats, id)).toSorted((a, b) => a.angle - b.angle);
-  const outermost = Math.max(...ring.map((seat) => distanceBetween(CENTRE, seat) + seat.radius)) + OUTSIDE;
+  const edge = { width: orbit.width + OUTSIDE, height: Math.max(orbit.height, BEND) + OUTSIDE };
   return ring.flatMap((seat, at) => {
     const next = ring[(at + 1) % ring.length] ?? seat;
     if (sideOf.get(seat.id) === sideOf.get(next.id)) return [];
     const turn = next.angle > seat.angle ? next.angle - seat.angle : next.angle - seat.angle + 2 * Math.PI;
-    return [towards(CENTRE, seat.angle + turn / 2, outermost)];
+    return [onOrbit(edge, seat.angle + turn / 2)];
   });
 }
 

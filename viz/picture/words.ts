@@ -4,6 +4,8 @@ import type { Look } from '../app/style/palette.ts';
 import type { ClientStanding } from '../trace/clientView.ts';
 import type { Standing } from '../trace/serverView.ts';
 import { type ClientLabel, clientText } from '../app/words/clientText.ts';
+import type { Entry } from '../trace/entries.ts';
+import type { SideStanding } from './sideMarks.ts';
 import type { Outcome } from './outcome.ts';
 
 const standings: Readonly<Record<Standing, string>> = {
@@ -31,6 +33,11 @@ const outcomes: Readonly<Record<Outcome, string | null>> = {
   dead: null,
 };
 
+export interface Tie {
+  readonly clients: readonly string[];
+  readonly path: string;
+}
+
 export const clusterInEnglish = {
   toolbar: 'Zoom',
   zoomIn: 'Zoom in',
@@ -38,16 +45,45 @@ export const clusterInEnglish = {
   fit: 'Show all',
   quiet: 'Pings',
   quietHelp: 'Also show pings and handshakes',
-  table: 'As a table',
+  client: 'client',
+  sessionExpired: 'expired',
+  weight: (p: { weight: number }) => `weight ${p.weight}`,
+  round: (p: { round: number }) => `round ${p.round}`,
+  startsAt: (p: { time: string }) => `starts at ${p.time}`,
+  starts: { never: 'stays down', later: 'starts later' },
+  phases: { discovery: 'discovery', synchronization: 'sync', leaving: 'leaving' },
+  /** In two lines. */
+  side: (p: SideStanding) => [`${p.running} of ${p.total}`, p.hasQuorum ? 'quorum' : 'no quorum'],
+  actions: { kill: 'Kill', start: 'Start', write: 'Write' },
+  actionAt: {
+    kill: (p: { server: number }) => `Kill server ${p.server}`,
+    start: (p: { server: number }) => `Start server ${p.server}`,
+    write: (p: { server: number }) => `Write through server ${p.server}`,
+  },
+  value: (p: {
+    path: string;
+    value: string;
+    servers: readonly number[];
+    isEverywhere: boolean;
+    isCommitted: boolean;
+  }) =>
+    `${p.path} = ${p.value} is ${p.isCommitted ? 'saved' : 'proposed'} on ${p.isEverywhere ? 'all servers' : list(p.servers, 'en')}`,
+  holds: (p: Tie) => `${list(p.clients, 'en')} holds ${p.path}`,
+  believes: (p: Tie) => `${list(p.clients, 'en')} has lost ${p.path} and does not know it`,
+  watches: (p: Tie) => `${list(p.clients, 'en')} ${p.clients.length === 1 ? 'watches' : 'watch'} ${p.path}`,
+  log: (entries: readonly Entry[]): string =>
+    entries.length === 0
+      ? ''
+      : `; log: ${entries.map(({ label, standing }) => `${label} ${standing}`).join(', ')}`,
   server: (p: {
     id: number;
     look: Look;
     state: string | null;
     standing: Standing | null;
     phase: string | null;
-    epoch: number | null;
+    epoch: number;
     promised: number | null;
-    zxid: string | null;
+    zxid: string;
     votesFor: number | null;
     tally: { count: number; needed: number } | null;
     electedBy: { count: number; total: number } | null;
@@ -59,9 +95,9 @@ export const clusterInEnglish = {
       p.look === 'PAUSED' ? p.state : null,
       p.standing === null ? null : standings[p.standing],
       p.phase,
-      p.epoch === null ? null : `epoch ${p.epoch}`,
+      `epoch ${p.epoch}`,
       p.promised === null ? null : `promised epoch ${p.promised}`,
-      p.zxid === null ? null : `last zxid ${p.zxid}`,
+      `last zxid ${p.zxid}`,
       p.votesFor === null ? null : `votes for ${p.votesFor}`,
       p.tally === null ? null : `${p.tally.count} of the ${p.tally.needed} votes it needs`,
       p.electedBy === null ? null : `${p.electedBy.count} of ${p.electedBy.total} votes`,
@@ -74,13 +110,22 @@ export const clusterInEnglish = {
     server: number | null;
     standing: ClientStanding;
     outcome: Outcome;
+    holds: readonly string[];
+    believes: readonly string[];
+    watches: readonly string[];
   }): string =>
-    [clientText(p.client, 'Client'), clientStandings[p.standing](p.server), outcomes[p.outcome]]
+    [
+      clientText(p.client, 'Client'),
+      clientStandings[p.standing](p.server),
+      outcomes[p.outcome],
+      ...p.holds.map((path) => `holds ${path}`),
+      ...p.believes.map((path) => `believes that it holds ${path}`),
+      ...p.watches.map((path) => `watches ${path}`),
+    ]
       .filter((part) => part !== null)
       .join(', '),
   partition: (p: {
     sides: readonly {
-      name: string;
       members: readonly number[];
       running: number;
       total: number;
@@ -91,9 +136,11 @@ export const clusterInEnglish = {
     [
       'The network is partitioned.',
       ...p.sides.map(
-        ({ name, members, running, total, hasQuorum }) =>
-          `Side ${name}, servers ${list(members, 'en')}: ${running} of ${total}, ${hasQuorum ? 'a quorum' : 'no quorum'}.`,
+        ({ members, running, total, hasQuorum }) =>
+          `${members.length === 1 ? 'Server' : 'Servers'} ${list(members, 'en')}: ${running} of ${total}, ${hasQuorum ? 'a quorum' : 'no quorum'}.`,
       ),
       p.waiting === 1 ? '1 message is blocked.' : `${p.waiting} messages are blocked.`,
     ].join(' '),
 };
+
+export type PictureWords = typeof clusterInEnglish;

@@ -1,14 +1,14 @@
 /** The timeline as text, and its legend. */
 import type { JSX } from 'preact';
 import type { Lab } from '../app/lab.ts';
-import type { TroubleKind } from '../trace/overview.ts';
 import type { Replay } from '../trace/replay.ts';
-import { runTextOf } from './runText.ts';
-import { troubleSigns } from './signs.ts';
+import { runTextOf } from './runLines.ts';
+import { signPaths } from './signs.ts';
 
 export function RunText({ lab, replay }: { readonly lab: Lab; readonly replay: Replay }): JSX.Element {
   const { runText: own, minimap } = lab.words.value.rooms;
   const { summary, lanes } = runTextOf(replay, own, lab.speech.value.tell);
+  const names = { ...own.kinds, ...own.ofClients, broken: own.signOf.broken };
   return (
     <div class="runText" role="region" tabIndex={0} aria-label={minimap.inWords}>
       <p>{summary}</p>
@@ -29,27 +29,17 @@ export function RunText({ lab, replay }: { readonly lab: Lab; readonly replay: R
       ))}
       <h3>{own.signs}</h3>
       <ul class="mapSigns">
-        {(Object.keys(troubleSigns) as TroubleKind[]).map((kind) => (
+        {Object.entries(names).map(([kind, name]) => (
           <li key={kind}>
-            <svg viewBox="-5 -5 10 10" aria-hidden="true" class={`mapTrouble ${kind}`}>
-              <path class="sign" d={troubleSigns[kind]} />
+            <svg viewBox="-6 -6 12 12" aria-hidden="true">
+              <path class={`mapSign ${kind}`} d={signPaths[kind as keyof typeof names]} />
             </svg>
-            {own.kinds[kind]}
+            {name}
           </li>
         ))}
         <li>
-          <svg viewBox="-8 -8 16 16" aria-hidden="true">
-            <path class="mapBroken" d="M0,-7l7,7l-7,7l-7,-7Z" />
-          </svg>
-          {own.signOf.broken}
-        </li>
-        <li>
           <i class="mapSample leads" aria-hidden="true" />
           {own.signOf.leading}
-        </li>
-        <li>
-          <i class="mapSample elected" aria-hidden="true" />
-          {own.signOf.elected}
         </li>
         <li>
           <i class="mapSample overlap" aria-hidden="true" />
@@ -60,6 +50,7 @@ export function RunText({ lab, replay }: { readonly lab: Lab; readonly replay: R
           {own.signOf.outage}
         </li>
       </ul>
+      <p>{own.tracks}</p>
     </div>
   );
 }

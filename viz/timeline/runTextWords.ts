@@ -41,9 +41,16 @@ export const runTextInEnglish = {
   violation: (p: { at: string }) => `At ${p.at}`,
   more: (p: { count: number }) => `… and ${p.count} more`,
   signs: 'Legend',
+  ofClients: {
+    request: 'a request',
+    disconnected: 'a client loses its connection',
+    expired: 'a session expires',
+    watch: 'a watch fires',
+  },
+  tracks:
+    'The bar of a server is high while it leads, half as high while it follows, and thin while it looks for a leader. That of a session is thin while its client is away. A jagged gap is compressed time.',
   signOf: {
     leading: 'leads, established',
-    elected: 'elected, not established',
     overlap: 'two leaders at once',
     broken: 'violated property',
     outage: 'outage: no write could succeed',

@@ -4,7 +4,10 @@ import { list } from '../../scenarios/text/format.ts';
 export const minimapInEnglish = {
   inWords: 'Run as text',
   leads: (p: { server: number }) => `${p.server} leads`,
-  isElected: (p: { server: number }) => `${p.server} elected`,
+  zoomIn: 'Zoom the timeline in',
+  zoomOut: 'Zoom the timeline out',
   leadsAtOnce: (p: { servers: readonly number[] }) => list(p.servers, 'en'),
   noWrites: 'no writes',
 };
+
+export type TimelineWords = typeof minimapInEnglish;

@@ -132,8 +132,10 @@ function electionAfter(
   change: (fields: Partial<ServerView>) => ClusterState,
 ): ClusterState {
   switch (row.kind) {
-    case 'roundStart':
-      return change({ ...undecided, state: 'LOOKING', round: row.data.round, vote: row.data.vote });
+    case 'roundStart': {
+      const { round, vote } = row.data;
+      return change({ ...undecided, state: 'LOOKING', round, vote, candidacy: { row: row.i, round, vote } });
+    }
     case 'roundAdopted':
       return change({ round: row.data.round, heard: [], isFinalizing: false });
     case 'voteCompared':
@@ -182,9 +184,9 @@ function afterDecision({
 }
 
 /** In one event a server may apply many transactions, one row each. */
-const applied = ({ memory, disk, log }: Facts, zxid: Zxid): Facts => ({
+const applied = ({ memory, log, ...others }: Facts, zxid: Zxid): Facts => ({
+  ...others,
   memory: memory === null ? null : { ...memory, lastProcessedZxid: zxid },
-  disk,
   log: { ...log, applied: withZxid(log.applied, zxid) },
 });
 

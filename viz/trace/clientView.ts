@@ -9,7 +9,8 @@ import type {
 } from '../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import { type KnownRow, known } from './rows.ts';
-import { answeredIn, isHousekeeping } from '../../model/outcomes/replies.ts';
+import { isEphemeral } from '../../model/requests/checkCreate.ts';
+import { type Answered, answeredIn, isHousekeeping } from '../../model/outcomes/replies.ts';
 
 export type SimpleOperation = Exclude<
   Extract<ClientObservation, { kind: 'clientAsks' }>['operation'],
@@ -31,6 +32,8 @@ export interface ClientView {
   readonly session: ClientSession | null;
   /** Ids of all sessions it has had: one that it has lost may still be open. */
   readonly sessionIds: readonly string[];
+  /** Ephemeral znodes that it has created and not deleted, until it hears that its session has ended. */
+  readonly ephemerals: readonly string[];
   /** Requests that wait for an answer, by their numbers, oldest first. */
   readonly waiting: readonly number[];
   readonly answered: number;
@@ -81,6 +84,7 @@ export const idleClient = (id: ProcessId, label: string | number): ClientView =>
   link: null,
   session: null,
   sessionIds: [],
+  ephemerals: [],
   waiting: [],
   answered: 0,
   last: null,
@@ -104,7 +108,7 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
     case 'kill':
     case 'powerOff':
     case 'exit':
-      return { ...client, condition: 'dead', link: null, session: null, waiting: [] };
+      return { ...client, condition: 'dead', link: null, session: null, ephemerals: [], waiting: [] };
     case 'pause':
       return { ...client, condition: 'paused' };
     case 'resume':
@@ -121,8 +125,10 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
     case 'sessionChanged': {
       const { state, timeoutMs, session } = row.data;
       const held = session === null ? client : withSession(client, session);
-      return { ...held, session: { state, timeoutMs } };
+      return inState(held, state, timeoutMs);
     }
+    case 'relayed':
+      return afterReply(afterRelayed(client, row.data), row);
     case 'clientAsks': {
       const { server, cxid, operation } = row.data;
       return asking(client, server, cxid, operation);
@@ -142,9 +148,41 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
   }
 }
 
-function afterReply(client: ClientView, row: KnownRow): ClientView {
+const inState = (client: ClientView, state: ClientSession['state'], timeoutMs: number): ClientView => ({
+  ...client,
+  session: { state, timeoutMs },
+  ephemerals: state === 'expired' || state === 'closed' ? [] : client.ephemerals,
+});
+
+/** A real client reports nothing, so its session is read from what it receives. */
+function afterRelayed(
+  client: ClientView,
+  { message, request }: Extract<KnownRow, { kind: 'relayed' }>['data'],
+): ClientView {
+  if (request?.type === 'closeSession') return inState(client, 'closed', client.session?.timeoutMs ?? 0);
+  if (message.type !== 'sessionOpened') return client;
+  const { session, timeoutMs } = message;
+  return session === null
+    ? inState(client, 'expired', timeoutMs)
+    : inState(withSession(client, session.id), 'connected', timeoutMs);
+}
+
+function withEphemerals(client: ClientView, { request, reply: { error, body } }: Answered): ClientView {
+  if (error !== 'OK') return client;
+  if (request.type === 'delete')
+    return { ...client, ephemerals: client.ephemerals.filter((path) => path !== request.path) };
+  const isCreated = 'flags' in request && isEphemeral(request.flags) && body !== null && 'path' in body;
+  return isCreated
+    ? { ...client, ephemerals: [...client.ephemerals.slice(-EPHEMERALS_MAX), body.path] }
+    : client;
+}
+
+const EPHEMERALS_MAX = 24;
+
+function afterReply(before: ClientView, row: KnownRow): ClientView {
   const answered = answeredIn(row);
-  if (answered === null || isHousekeeping(answered.request)) return client;
+  if (answered === null || isHousekeeping(answered.request)) return before;
+  const client = withEphemerals(before, answered);
   const { server, xid, request, reply, value } = answered;
   const isSimple = row.kind === 'clientAnswered';
   return answeredWith(client, xid, {
@@ -170,14 +208,18 @@ function afterSending(client: ClientView, server: ProcessId, message: ZabMessage
 const asking = (client: ClientView, server: ProcessId, number: number, operation: Operation): ClientView => ({
   ...client,
   waiting: [...client.waiting, number],
-  last: { server, operation, outcome: { kind: 'waits' } },
+  last: shownLast(client, { server, operation, outcome: { kind: 'waits' } }),
 });
+
+/** A simple client closes its session after each request; the request is what matters. */
+const shownLast = ({ last }: ClientView, next: LastRequest): LastRequest =>
+  next.operation?.type === 'closeSession' && last !== null ? last : next;
 
 const answeredWith = (client: ClientView, number: number, last: LastRequest): ClientView => ({
   ...client,
   waiting: client.waiting.filter((other) => other !== number),
   answered: client.answered + 1,
-  last,
+  last: shownLast(client, last),
 });
 
 const withSession = (client: ClientView, session: string): ClientView =>

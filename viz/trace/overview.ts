@@ -47,3 +47,18 @@ export interface Overview {
   /** The highest epoch that some server has accepted, from which row on. */
   readonly epochs: readonly EpochFrom[];
 }
+
+/** `away`: its session is open, but it is disconnected, paused or dead. */
+export type SessionLook = 'connected' | 'away' | 'none';
+
+export interface SessionFrom {
+  readonly row: number;
+  readonly client: ProcessId;
+  readonly look: SessionLook;
+}
+
+export interface ClientMoment {
+  readonly row: number;
+  readonly client: ProcessId;
+  readonly kind: 'request' | 'disconnected' | 'expired' | 'watch';
+}

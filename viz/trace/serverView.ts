@@ -33,6 +33,8 @@ export interface ServerView {
   readonly round: number;
   /** Whom it votes for now. */
   readonly vote: Vote | null;
+  /** Its vote for itself, and the round, when it last began to look for a leader. Kept for the rest of the run. */
+  readonly candidacy: { readonly row: number; readonly round: number; readonly vote: Vote | null } | null;
   /** Votes of this round that it has received: its `recvset`. */
   readonly heard: readonly HeardVote[];
   /** Whose votes decided, once it has decided; the tally until then is counted from `heard`. */
@@ -105,8 +107,25 @@ export interface Facts {
   } | null;
   /** What is wrong with its disk, running or not. */
   readonly disk: readonly DiskTrouble[];
+  /** The current epoch on its disk. */
+  readonly storedEpoch: number;
   readonly log: LogFacts;
+  readonly service: ServiceFacts;
 }
+
+/** The first few of each. */
+export interface ServiceFacts {
+  /** `expiresUs`: when this server will end the session; null if it does not count its time. */
+  readonly sessions: readonly {
+    readonly session: string;
+    readonly timeoutMs: number;
+    readonly expiresUs: number | null;
+  }[];
+  readonly ephemerals: readonly { readonly session: string; readonly path: string }[];
+  readonly watches: readonly { readonly session: string; readonly path: string }[];
+}
+
+export const noService: ServiceFacts = { sessions: [], ephemerals: [], watches: [] };
 
 /** What a server has of the history, on disk and in memory. */
 export interface LogFacts {
@@ -138,7 +157,7 @@ export const noLog: LogFacts = {
   inSnapshot: noZxids,
 };
 
-export const noFacts: Facts = { memory: null, disk: [], log: noLog };
+export const noFacts: Facts = { memory: null, disk: [], storedEpoch: 0, log: noLog, service: noService };
 
 /** What a server knows of an election before it has heard of any vote. */
 export const undecided = {
@@ -173,6 +192,7 @@ export const notStarted = (member: Pick<ServerView, 'id' | 'isObserver' | 'isSta
   lives: 0,
   facts: noFacts,
   compared: null,
+  candidacy: null,
   received: [],
   cuts: [],
   ratePpm: 1_000_000,

@@ -1,7 +1,5 @@
-/** Plays only what leads to the chief moments of a run: starts, leaders, faults, and answers to clients. It takes 15 seconds. */
-import type { Line } from '../../scenarios/index.ts';
+/** Plays only what leads to the chief moments of a run: starts, votes, leaders, faults, and answers to clients. It takes 15 seconds. */
 import { type Columns, timeAt, weightAt } from './columns.ts';
-import type { Overview } from './overview.ts';
 import { type Pace, paceOf, travelMs } from './pace.ts';
 import type { Replay } from './replay.ts';
 
@@ -12,8 +10,9 @@ const BEFORE = { rows: 10, restMs: 25 } as const;
 /** A partition cuts one link after another, and several servers start at once: they are one moment. */
 const APART_US = 20_000;
 
-export function shortPaceOf({ columns, summary: { overview, keys } }: Replay): Pace {
-  const moments = chiefMoments(columns, overview, keys);
+export function shortPaceOf(run: Replay): Pace {
+  const { columns } = run;
+  const moments = chiefMoments(run);
   const before = new Set(moments.flatMap((row) => detailsBefore(columns, row)));
   const othersMs = paceOf(columns, (i) => (before.has(i) ? BEFORE.restMs : 0), quickly, new Set()).lengthMs;
   const shareMs = (LENGTH_MS - othersMs) / Math.max(1, moments.length);
@@ -30,16 +29,15 @@ export function shortPaceOf({ columns, summary: { overview, keys } }: Replay): P
 const quickly = (us: number): number => travelMs(us) / 4;
 
 /** @returns Rows at which it rests, ascending. */
-export function chiefMoments(
-  columns: Columns,
-  { leading, troubles }: Overview,
-  keys: readonly Line[],
-): readonly number[] {
+export function chiefMoments({ columns, summary: { overview, keys } }: Replay): readonly number[] {
+  const { leading, troubles } = overview;
   const rows = [
     ...leading.flatMap(({ established, to }) => (established === null ? [] : [established, to])),
     ...troubles.flatMap(({ from, to }) => [from, to]),
     ...keys.flatMap(({ id, row }) =>
-      /(?:started|clientAnswered|clientFails|watchFired|Expired)$/.test(id) ? [row] : [],
+      /(?:started|voteChanged|learnerActive|clientAnswered|clientFails|watchFired|Expired)$/.test(id)
+        ? [row]
+        : [],
     ),
   ].filter((row) => row !== null);
   return rows

@@ -66,7 +66,16 @@ export async function explainBreach(
   { scenario, begin }: { readonly scenario: ResolvedScenario; readonly begin: () => ZabRun },
   { failure }: Breach,
 ): Promise<Explained> {
-  const { explainFailure } = await import('../../scenarios/analysis/explain/explain.ts');
+  const [{ explainFailure }, { damageOf }, { fixOf }] = await Promise.all([
+    import('../../scenarios/analysis/explain/explain.ts'),
+    import('../../scenarios/analysis/damage/damage.ts'),
+    import('../../scenarios/analysis/damage/fix.ts'),
+  ]);
   const { lines, values } = explainFailure(scenario, failure, begin);
-  return { chain: lines, values };
+  return {
+    chain: lines,
+    values,
+    damage: damageOf(scenario, failure, begin),
+    fix: fixOf(scenario, failure.property),
+  };
 }

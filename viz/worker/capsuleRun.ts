@@ -9,7 +9,6 @@ import {
   type ResolvedScenario,
   resolveScenario,
   type Scenario,
-  startTimes,
 } from '../../scenarios/index.ts';
 import type { CapsuleFacts, Fidelity } from '../app/protocol.ts';
 import { capsuleInLink, REPLAY_EVENTS_MAX } from './imports.ts';
@@ -77,7 +76,7 @@ const aboutStory = (scenario: ResolvedScenario, { failure, events }: Capsule): A
 });
 
 function factsOf({ story, failure, zablab }: Capsule, fidelity: Fidelity): CapsuleFacts {
-  const { run, texts } = resolveScenario(story);
+  const { texts } = resolveScenario(story);
   const { property, atUs, message } = failure;
   return {
     title: texts.title,
@@ -87,7 +86,5 @@ function factsOf({ story, failure, zablab }: Capsule, fidelity: Fidelity): Capsu
     recordedAtUs: atUs,
     zablab,
     fidelity,
-    seed: run.seed,
-    starts: startTimes(run).starts,
   };
 }

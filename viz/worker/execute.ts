@@ -2,6 +2,7 @@
 import { beginRun, type ResolvedScenario } from '../../scenarios/index.ts';
 import { breachOf } from './breach.ts';
 import { type About, type ExecutedRun, executingWith, finish, type Progress } from './executeWith.ts';
+import { outsidersOf } from './outsiders.ts';
 
 /** As `executingWith`. */
 export const executing = (
@@ -14,6 +15,7 @@ export const executing = (
     findBreach: breachOf,
     about,
     ignoresExpectations,
+    outsiders: outsidersOf(scenario),
   });
 
 /** @returns The run, executed to its end without giving way. */

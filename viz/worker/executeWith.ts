@@ -6,17 +6,18 @@ import {
   type ResolvedScenario,
   type RunResult,
   resultOf,
-  startTimes,
   VERSION,
   type ZabRun,
 } from '../../scenarios/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
-import type { Breach, RunSummary } from '../app/protocol.ts';
+import type { RunSummary } from '../app/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import type { Columns } from '../trace/columns.ts';
 import type { breachOf } from './breach.ts';
-import { Reader } from './reader.ts';
+import type { Outsiders } from './outsiders.ts';
+import { type Limits, Reader } from './reader.ts';
+import { authoredIn, membersOf, showOf, treeHashesOf } from './setting.ts';
 import { PageRecording } from './recording.ts';
 import type { TraceWindow } from '../trace/window.ts';
 
@@ -59,6 +60,8 @@ export interface Execution {
   readonly ignoresExpectations?: boolean;
   /** What the properties find in this run, where that is known and the run does not check them. */
   readonly verdicts?: readonly PropertyVerdict[];
+  /** The real clients of a recording. */
+  readonly outsiders?: Outsiders | null;
 }
 
 /**
@@ -68,16 +71,18 @@ export interface Execution {
  */
 export function* executingWith(
   scenario: ResolvedScenario,
-  { begin, findBreach, about = null, ignoresExpectations = false, verdicts }: Execution,
+  { begin, findBreach, about = null, ignoresExpectations = false, verdicts, outsiders = null }: Execution,
 ): Generator<Progress, ExecutedRun> {
   const { untilUs = scenario.run.untilUs, eventsMax = EVENTS_MAX } = about ?? {};
   const run = begin();
-  const reader = Reader.of(scenario, run, castOf(scenario, run));
+  const cast = castOf(scenario, run, outsiders?.ids ?? []);
+  const reader = Reader.of(scenario, run, cast);
   const recording = new PageRecording(reader, {
     untilUs,
     eventsMax,
     mayObject: about !== null,
     ignoresExpectations,
+    attributed: outsiders?.attributed,
   });
   while (recording.advance()) yield { atUs: run.world.nowUs, untilUs, events: run.world.eventCount };
   const columns = recording.columns();
@@ -87,7 +92,7 @@ export function* executingWith(
   const judged = verdicts === undefined ? result : { ...result, properties: verdicts };
   return {
     scenario,
-    summary: summaryOf(scenario, recording, judged, { untilUs, breach, ignoresExpectations }),
+    summary: summaryOf(scenario, recording, judged, { untilUs, breach, ignoresExpectations, cast }),
     columns,
     recording,
     begin,
@@ -96,17 +101,14 @@ export function* executingWith(
 
 function summaryOf(
   scenario: ResolvedScenario,
-  { reader, keys, leaders, occurrences, overview, trail }: PageRecording,
+  { reader, keys, leaders, occurrences, overview, clients, trail }: PageRecording,
   result: RunResult,
   {
     untilUs,
     breach,
     ignoresExpectations,
-  }: {
-    readonly untilUs: number;
-    readonly breach: Breach | null;
-    readonly ignoresExpectations: boolean;
-  },
+    cast,
+  }: Pick<RunSummary, 'breach' | 'cast'> & Pick<Limits, 'untilUs' | 'ignoresExpectations'>,
 ): RunSummary {
   const isCutShort = result.endedAtUs < untilUs;
   const endings = narrateEnding(scenario, result);
@@ -118,7 +120,14 @@ function summaryOf(
     title: scenario.texts.title,
     asks: ignoresExpectations ? null : scenario.texts.asks,
     answer: ignoresExpectations ? null : scenario.texts.answer,
-    cast: castOf(scenario, reader.run),
+    cast,
+    members: membersOf(scenario),
+    show: showOf(scenario, cast, clients),
+    proposals: clients.proposals,
+    sessions: clients.sessions,
+    clientMoments: clients.moments,
+    last: reader.last,
+    treeHashes: treeHashesOf(reader.run, cast),
     releases: servers.map(({ id, release }) => ({ server: id, release: release ?? ensembleRelease })),
     variants,
     digest: result.digest,
@@ -144,7 +153,8 @@ function summaryOf(
     isCutShort,
     breach,
     capsule: null,
-    authored: { seed: scenario.run.seed, starts: startTimes(scenario.run).starts },
+    lostSession: null,
+    authored: authoredIn(scenario),
     interventions: [],
   };
 }
@@ -157,11 +167,11 @@ export function finish<Result>(running: Generator<unknown, Result>): Result {
   }
 }
 
-function castOf({ run }: ResolvedScenario, { world }: ZabRun): Cast {
+function castOf({ run }: ResolvedScenario, { world }: ZabRun, outsiders: readonly number[]): Cast {
   const { ensemble } = run;
   const ids = ensemble.servers.map(({ id }) => id);
   const quorum = quorumSystemOf(ensemble.servers);
-  const clients = world.states().ids.filter((id) => !ids.includes(id));
+  const clients = [...new Set([...world.states().ids, ...outsiders])].filter((id) => !ids.includes(id));
   return {
     servers: ensemble.servers.map(({ id, role }) => ({ id, isObserver: role === 'observer' })),
     clients,
@@ -174,14 +184,13 @@ function castOf({ run }: ResolvedScenario, { world }: ZabRun): Cast {
 
 const WINDOWS_AT_ONCE = 4;
 
-/** @param at - The row that is shown first; null: the breach of a capsule, else the last. */
+/** @param at - The row that is shown first; null: the failure if there is one, else the last. */
 export function firstWindows(
   { recording, summary, columns }: Pick<ExecutedRun, 'recording' | 'summary' | 'columns'>,
   at: number | null,
 ): readonly TraceWindow[] {
   const { firsts } = recording;
-  const { capsule, breach } = summary;
-  const row = at ?? (capsule === null ? null : breach?.row) ?? columns.length - 1;
+  const row = at ?? summary.breach?.row ?? columns.length - 1;
   const shown = Math.max(
     0,
     firsts.findLastIndex((first) => first <= row),

@@ -1,30 +1,38 @@
 /** Reads from the model, after each event, what servers know: the page copies it, and works nothing out. */
-import { asServer, type ZabProcess } from '../../model/index.ts';
+import { asServer, epochOf, type ZabProcess } from '../../model/index.ts';
 import { equalValues, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import type { FactsFrom } from '../trace/serverView.ts';
-import { type DiskTrouble, type Facts, type LogFacts, noFacts } from '../trace/serverView.ts';
+import { type DiskTrouble, type Facts, type LogFacts, noFacts, noService } from '../trace/serverView.ts';
 import { LogReader } from './logReader.ts';
+import { ServiceReader } from './serviceReader.ts';
 
 /** Finds what changes. */
 export class FactReader {
   private readonly last: Map<ProcessId, Facts>;
   private readonly logs: LogReader;
+  private readonly services: ServiceReader;
 
-  constructor(last: ReadonlyMap<ProcessId, Facts> = new Map(), logs: LogReader = new LogReader()) {
+  constructor(
+    last: ReadonlyMap<ProcessId, Facts> = new Map(),
+    logs = new LogReader(),
+    services = new ServiceReader(),
+  ) {
     this.last = new Map(last);
     this.logs = logs;
+    this.services = services;
   }
 
   fork(): FactReader {
-    return new FactReader(this.last, this.logs.fork());
+    return new FactReader(this.last, this.logs.fork(), this.services.fork());
   }
 
   /**
    * @param row - Where a change is shown.
    * @returns Null if nothing changed.
    */
-  read(states: ProcessStates<ZabProcess>, server: ProcessId, row: number): FactsFrom | null {
-    const facts = factsOf(states, server, this.logs.read(states, server));
+  read(states: ProcessStates<ZabProcess>, server: ProcessId, row: number, nowUs: number): FactsFrom | null {
+    const service = this.services.read(asServer(states.stateOf(server)), nowUs);
+    const facts = factsOf(states, server, this.logs.read(states, server), service);
     if (areSame(facts, this.last.get(server) ?? noFacts)) return null;
     this.last.set(server, facts);
     return { row, server, facts };
@@ -34,6 +42,8 @@ export class FactReader {
 /** Asked after every event: a log that has not changed is the very same one. */
 const areSame = (a: Facts, b: Facts): boolean =>
   (a.log === b.log || equalValues(a.log, b.log)) &&
+  a.service === b.service &&
+  a.storedEpoch === b.storedEpoch &&
   a.memory?.currentEpoch === b.memory?.currentEpoch &&
   a.memory?.acceptedEpoch === b.memory?.acceptedEpoch &&
   a.memory?.lastProcessedZxid === b.memory?.lastProcessedZxid &&
@@ -43,6 +53,7 @@ export function factsOf(
   states: ProcessStates<ZabProcess>,
   id: ProcessId,
   log: LogFacts = new LogReader().read(states, id),
+  service = noService,
 ): Facts {
   const server = asServer(states.stateOf(id));
   const memory =
@@ -53,7 +64,9 @@ export function factsOf(
           acceptedEpoch: server.acceptedEpoch,
           lastProcessedZxid: server.database.lastProcessedZxid,
         };
-  return { memory, disk: diskTroubles(states, id), log };
+  const stored = states.diskOf(id).contents.cells['currentEpoch'];
+  const storedEpoch = typeof stored === 'number' ? stored : epochOf(log.lastLogged);
+  return { memory, disk: diskTroubles(states, id), storedEpoch, log, service };
 }
 
 function diskTroubles(states: ProcessStates<ZabProcess>, id: ProcessId): readonly DiskTrouble[] {

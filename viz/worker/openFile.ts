@@ -1,4 +1,4 @@
-/** Reads an opened story or failure with the checks of the command line. */
+/** Reads an opened story, failure or recording with the checks of the command line. */
 import {
   CAPSULE_BYTES_MAX,
   capsuleToLink,
@@ -11,6 +11,7 @@ import {
   storyToLink,
   tooLarge,
 } from '../../scenarios/index.ts';
+import { isRecorded, readRecorded } from '../../scenarios/live/readRecorded.ts';
 import { readStory } from '../../scenarios/story/syntax/readStory.ts';
 import type { Opened } from '../app/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../experiment/files/memoryLink.ts';
@@ -21,12 +22,17 @@ import { rememberCapsule, rememberStory } from './imports.ts';
  * @throws ScenarioError with its position at the first mistake.
  */
 export function openFile(name: string, bytes: Uint8Array): Opened {
+  if (isRecorded(new TextDecoder().decode(bytes.subarray(0, 100))))
+    return opened(name, readRecorded(textOf(bytes, notText())).story);
   return name.toLowerCase().endsWith('.zsim') ? openCapsule(bytes) : openStory(name, bytes);
 }
 
 function openStory(name: string, bytes: Uint8Array): Opened {
   if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
-  const { scenario } = readStory(textOf(bytes, notText()));
+  return opened(name, readStory(textOf(bytes, notText())).scenario);
+}
+
+function opened(name: string, scenario: Scenario): Opened {
   const story = named(scenario, name);
   const link = linkOr(() => storyToLink(story));
   return {

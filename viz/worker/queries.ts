@@ -23,6 +23,20 @@ export const answerers: Answerers = {
     const ids = executed.summary.cast.servers.map(({ id }) => id);
     return run === null ? null : inspect(run, ids, asked);
   },
+  evidence: async ({ digest, row, focus }, executed) => {
+    const { evidenceIn } = await import('../../scenarios/analysis/damage/evidence.ts');
+    if (executed?.summary.digest !== digest) return null;
+    const ids = executed.summary.cast.servers.map(({ id }) => id);
+    const run = executed.recording.runAfter(row);
+    return run === null
+      ? null
+      : evidenceIn(run, { ...focus, servers: focus.servers.filter((id) => ids.includes(id)) });
+  },
+  subtree: async ({ digest, row, server, path }, executed) => {
+    const { subtreeIn } = await import('./inspect/subtree.ts');
+    const run = executed?.summary.digest === digest ? executed.recording.runAfter(row) : null;
+    return run === null || !run.world.ids.includes(server) ? null : subtreeIn(run, server, path);
+  },
   trace: async ({ request }, executed) =>
     executed === null ? null : (await import('./exports.ts')).traceFile(request, executed),
 };

@@ -32,6 +32,8 @@ export interface Limits {
   readonly mayObject: boolean;
   /** The expectations of a story are about the run as it was written, not about a changed one. */
   readonly ignoresExpectations: boolean;
+  /** Gives a row of the relay to its client; absent if the run has no relay. */
+  readonly attributed?: ((row: TraceRow) => TraceRow) | undefined;
 }
 
 /** Hears of all that is read. */
@@ -84,11 +86,16 @@ export class Reader {
     const states = run.world.states();
     let state = stateBefore(cast);
     for (const { id } of cast.servers) {
-      const known = facts.read(states, id, 0);
+      const known = facts.read(states, id, 0, 0);
       if (known !== null) state = withFacts(state, id, known.facts, 0);
     }
     const at = { state, lastLines: noLines, leader: null, windowNumber: 0 };
     return new Reader(run, beginNarration(scenario), facts, at);
+  }
+
+  /** After the last row that was read. */
+  get last(): ClusterState {
+    return this.state;
   }
 
   fork(): Reader {
@@ -141,7 +148,7 @@ export class Reader {
     trace: Trace,
     from: number,
     window: { data: unknown[]; lines: (Line | null)[]; facts: FactsFrom[] },
-    { ignoresExpectations }: Limits,
+    { ignoresExpectations, attributed }: Limits,
     listener: Listener,
   ): void {
     const end = trace.firstRow + trace.length;
@@ -150,9 +157,12 @@ export class Reader {
     for (let i = from; i < end; i++) rows.push(rowAt(trace, i));
     const facts = this.factsOf(rows);
     if (facts.length > 0) window.facts.push(...facts);
-    for (const row of rows) {
-      const narrated = narrate(this.narration, row);
-      const line = ignoresExpectations && row.kind === 'expect' ? null : narrated;
+    for (const original of rows) {
+      const row = attributed?.(original) ?? original;
+      const narrated = narrate(this.narration, original);
+      const own =
+        narrated === null || row.node === original.node ? narrated : { ...narrated, node: row.node };
+      const line = ignoresExpectations && row.kind === 'expect' ? null : own;
       const after = afterRow(this.state, row);
       this.state = facts.length === 0 ? after : withFactsOf(after, facts, row.i);
       this.lastLines = linesAfter(this.lastLines, line);
@@ -172,7 +182,8 @@ export class Reader {
       // An event is of one process, and at most of a few.
       if (isOutside(row) || nodes.includes(node)) continue;
       nodes.push(node);
-      const change = this.facts.read(this.run.world.states(), node, this.rowThatShows(node) ?? i);
+      const { world } = this.run;
+      const change = this.facts.read(world.states(), node, this.rowThatShows(node) ?? i, world.nowUs);
       if (change !== null) changes = [...changes, change];
     }
     return changes.length < 2 ? changes : changes.toSorted((a, b) => a.row - b.row);

@@ -11,6 +11,7 @@ import type { LeaderFrom } from '../trace/leadership.ts';
 import { known } from '../trace/rows.ts';
 import { TrailBuilder } from '../trace/trail.ts';
 import type { TraceWindow } from '../trace/window.ts';
+import { ClientReader } from './clientReader.ts';
 import { OverviewReader } from './overviewReader.ts';
 import { FlightLog } from './flightLog.ts';
 import { type Limits, type Listener, noListener, type Reader } from './reader.ts';
@@ -31,6 +32,7 @@ export class PageRecording {
   readonly leaders: LeaderFrom[] = [];
   readonly occurrences = new OccurrencesFound();
   readonly overview = new OverviewReader();
+  readonly clients = new ClientReader();
   readonly trail = new TrailBuilder();
   /** At the end. */
   readonly reader: Reader;
@@ -54,6 +56,7 @@ export class PageRecording {
         this.flights.note(row);
         this.occurrences.note(row);
         this.overview.note(row, state);
+        this.clients.note(row, state);
         if (line?.weight === 'key') this.keys.push(line);
       },
       leader: (row, leader) => this.leaders.push({ row, leader }),

@@ -8,14 +8,16 @@ import {
   type Scenario,
   ScenarioError,
   stories,
-  startTimes,
+  lostSessions,
   storyNamed,
   suggest,
 } from '../../scenarios/index.ts';
 import type { RunRequest, RunSummary, Source } from '../app/protocol.ts';
+import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
 import { executingCapsule } from './capsuleRun.ts';
 import { capsuleInLink, storyInLink } from './imports.ts';
 import { interventionRows } from './interventionRows.ts';
+import { authoredIn } from './setting.ts';
 import { executing } from './execute.ts';
 import { finish, type ExecutedRun, type Progress } from './executeWith.ts';
 
@@ -24,30 +26,29 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
   const { source, interventions } = request;
   const executed = yield* source.kind === 'capsule'
     ? executingCapsule(source.link, (story) => changed(story, request), isChanged(request))
-    : executing(resolveScenario(changed(authored(source), request)), null, isChanged(request));
-  const { capsule, ...summary } = executed.summary;
-  const story = capsule === null || interventions.length > 0 ? storyOfSource(source) : null;
+    : executing(resolveScenario(changed(authored(source), request)), null, changesStory(request));
+  const story = storyOfSource(source);
+  const run = changed(story, request);
   return {
     ...executed,
     summary: {
-      ...summary,
-      capsule,
-      authored: capsule ?? authoredIn(story as Scenario, request),
-      interventions:
-        interventions.length === 0
-          ? []
-          : interventionRows(changed(story as Scenario, request), interventions, executed.columns),
+      ...executed.summary,
+      authored: authoredIn(resolveScenario(story)),
+      lostSession: run.recorded === undefined ? null : lastLostSession(run, executed),
+      interventions: interventions.length === 0 ? [] : interventionRows(run, interventions, executed.columns),
     },
   };
 }
 
-/** What a form offers to change. Settings may add servers, which have start times too. */
-function authoredIn(story: Scenario, { settings }: RunRequest): RunSummary['authored'] {
-  const others = Object.entries(settings).filter(([key]) => !key.startsWith('start.'));
-  const { run } = resolveScenario(
-    changed(story, { seed: null, settings: Object.fromEntries(others), interventions: [] }),
-  );
-  return { seed: run.seed, starts: startTimes(run).starts };
+/** The last one is what ended a test. */
+function lastLostSession(recording: Scenario, { columns, summary }: ExecutedRun): RunSummary['lostSession'] {
+  const lost = lostSessions(recording).at(-1);
+  if (lost === undefined) return null;
+  const found = lost.lines.at(-1)?.row ?? Math.min(firstRowAt(columns.times, lost.atUs), columns.length - 1);
+  const row = lastRowOfEvent(columns, found);
+  const client =
+    summary.last.clients.find(({ sessionIds }) => sessionIds.includes(lost.session))?.label ?? null;
+  return { ...lost, row, client };
 }
 
 /** The run, executed to its end without giving way. */
@@ -81,6 +82,11 @@ export const storyOfSource = (source: Source): Scenario =>
 
 const isChanged = ({ seed, settings, interventions }: Changes): boolean =>
   seed !== null || Object.keys(settings).length > 0 || interventions.length > 0;
+
+/** With another release or without a bug it is the same story, and its expectations are judged. */
+const changesStory = ({ settings, ...others }: Changes): boolean =>
+  isChanged({ ...others, settings: {} }) ||
+  Object.keys(settings).some((key) => !['release', 'variants', 'bugs'].includes(key));
 
 function authored(source: Exclude<Source, { readonly kind: 'capsule' }>): Scenario {
   if (source.kind === 'file') return storyInLink(source.link);

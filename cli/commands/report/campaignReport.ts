@@ -1,7 +1,10 @@
 /** The results of campaigns as one HTML file: what was found, how much is left to find, and how fast it went. */
 import { grouped, moment, say } from '../../../scenarios/index.ts';
+import { bugText, EVIDENCE_CSS, evidenceView } from '../../../scenarios/analysis/damage/damageView.ts';
+import type { StoredDamage } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
 import { rate } from '../../terminal/language/fuzz.ts';
+import { LOCAL_PAGE } from '../../files/link.ts';
 import { element, escapeMarkup, page, label, ticks } from '../../output/svg.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
 import type { MergedResults } from './mergedResults.ts';
@@ -24,6 +27,7 @@ export function campaignReport(
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
   const verdicts = verdictsOf({ exercised: results.exercised, groups: found });
   return page(text('report.title'), context.language, [
+    element('style', {}, EVIDENCE_CSS),
     ...campaigns.map(({ options, zablab }) =>
       element(
         'p',
@@ -37,6 +41,9 @@ export function campaignReport(
     ...(found.length === 0
       ? [paragraph(text(runs === 0 ? 'report.noRuns' : 'report.nothing'))]
       : found.map((one) => foundPart(one, context))),
+    ...(found.some(({ failure }) => failure?.link?.startsWith(LOCAL_PAGE) === true)
+      ? [paragraph(text('report.needsPage'))]
+      : []),
     ...(Object.keys(results.exercised).length === 0
       ? []
       : [
@@ -92,6 +99,7 @@ type TextId =
   | 'report.found'
   | 'report.properties'
   | 'report.nothing'
+  | 'report.needsPage'
   | 'report.noRuns'
   | 'report.saturation'
   | 'report.speed'
@@ -105,6 +113,9 @@ function foundPart(
 ): string {
   const again = shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]);
   const link = failure?.link ?? null;
+  const damage = failure?.damage;
+  const name = fullName(property, context);
+  const times = context.text(reportMessage('report.runs', { runs, first }));
   const address =
     link === null
       ? null
@@ -113,8 +124,9 @@ function foundPart(
     'section',
     {},
     [
-      element('h3', {}, escapeMarkup(fullName(property, context))),
-      element('p', {}, escapeMarkup(context.text(reportMessage('report.runs', { runs, first })))),
+      element('h3', {}, escapeMarkup(damage?.headline[context.language] ?? name)),
+      ...(damage === undefined ? [] : damagePart(damage, context)),
+      element('p', {}, escapeMarkup(damage === undefined ? times : `${name}: ${times}`)),
       ...(failure === null ? [] : [element('pre', {}, escapeMarkup(failure.steps.join('\n')))]),
       element(
         'p',
@@ -123,6 +135,25 @@ function foundPart(
       ),
     ].join('\n'),
   );
+}
+
+/** As on the page: the logs or trees, the bug, and the causes. */
+function damagePart({ evidence, bug, causes }: StoredDamage, { language }: Context): readonly string[] {
+  const table = evidenceView<{ readonly html: string }>(evidence, language, (tag, attributes, ...inside) => ({
+    html: element(
+      tag,
+      attributes,
+      inside.map((one) => (typeof one === 'string' ? escapeMarkup(one) : one.html)).join(''),
+    ),
+  }));
+  const items = causes.map(({ atUs, text }) =>
+    element('li', {}, escapeMarkup(`${moment(atUs)}: ${text[language]}`)),
+  );
+  return [
+    table.html,
+    ...(bug === null ? [] : [element('p', {}, escapeMarkup(bugText(bug, language)))]),
+    element('ol', {}, items.join('')),
+  ];
 }
 
 interface LineChart {

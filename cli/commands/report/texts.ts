@@ -29,11 +29,12 @@ const english = {
     `${runs(p.runs)}, ${grouped(p.events)} events, ${count(p.found, 'violated property', 'violated properties')}`,
   'report.found': () => 'Violated properties',
   'report.nothing': () => 'No property was violated.',
+  'report.needsPage': () => 'These links open while "zablab view" runs on this machine.',
   'report.runs': (p: { runs: number; first: number }) => `in ${runs(p.runs)}; first in run ${p.first}`,
   'report.saturation': () => 'Different situations seen, by number of runs',
   'report.unseen': (p: { seenOnce: number; runs: number }) =>
     p.seenOnce === 0
-      ? 'Each situation was seen in several runs: more runs of this kind are unlikely to find another.'
+      ? 'Each situation was seen in several runs. That does not rule out a rare violation.'
       : `${count(p.seenOnce, 'situation')} seen in one run only: about 1 in ${grouped(Math.round(p.runs / p.seenOnce))} further runs will show something new.`,
   'report.missing': (p: { names: readonly string[] }) => `Not reached: ${list(p.names, 'en')}`,
   'report.properties': () => 'Properties',
@@ -62,11 +63,12 @@ const chinese: Translation<typeof english> = {
   'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被破坏`,
   'report.found': () => '被破坏的性质',
   'report.nothing': () => '没有性质被破坏。',
+  'report.needsPage': () => '在本机运行 “zablab view” 时，这些链接才能打开。',
   'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
   'report.saturation': () => '随运行次数增加而见到的不同情形',
   'report.unseen': (p) =>
     p.seenOnce === 0
-      ? '每种情形都在多次运行中出现过：同类运行再多，也很难见到新的情形。'
+      ? '每种情形都在多次运行中出现过。这不能排除罕见的破坏。'
       : `有 ${p.seenOnce} 种情形只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的情形。`,
   'report.missing': (p) => `未出现：${list(p.names, 'zh-CN')}`,
   'report.properties': () => '性质',

@@ -34,7 +34,7 @@ export const viewCommand = {
     json,
   },
   examples: [
-    ['zablab view', 'serve the page on this machine; it shows fresh-five', 'fresh-five，由本机提供网页'],
+    ['zablab view', 'serve the page on this machine, at its first screen', '由本机提供网页，从首页开始'],
     ['zablab view one-write --open', 'another story, and open the browser', '另一个故事，立即在浏览器中打开'],
     [
       'zablab view fresh-five --set start.4=0.5s',

@@ -1,9 +1,9 @@
 /** Writes the page as one file that shows a run: it opens from a disk, without Node and without a network. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withAddress } from '../../../scenarios/story/link/pageFile.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { type Place, writeOutput } from '../../files/files.ts';
-import { escapeMarkup } from '../../output/svg.ts';
 import { pageLink, type PageParameters } from '../../files/link.ts';
 import { viewMessage } from './texts.ts';
 
@@ -18,8 +18,7 @@ const ONE_FILE = 'zablab.html';
 export function exportPage(folder: string, file: string, place: Place, shown: PageParameters): number {
   const built = join(folder, ONE_FILE);
   if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
-  const address = `<meta name="zablab-address" content="${escapeMarkup(pageLink('', shown))}" />`;
-  const page = Buffer.from(readFileSync(built, 'utf8').replace('</head>', () => `${address}\n</head>`));
+  const page = Buffer.from(withAddress(readFileSync(built, 'utf8'), pageLink('', shown)));
   writeOutput(file, '--export', page, place);
   return page.length;
 }

@@ -44,7 +44,7 @@ const defaultHost = (): ViewHost => ({
 
 /** @returns The exit code: 0 also after Ctrl-C, the normal way to stop the server. */
 export async function view(
-  [word = DEFAULT_STORY]: readonly string[],
+  [word]: readonly string[],
   options: ViewOptions,
   context: Context,
   host = defaultHost(),
@@ -67,7 +67,7 @@ export async function view(
 }
 
 async function exported(
-  word: string,
+  word: string | undefined,
   file: string,
   options: ViewOptions,
   context: Context,
@@ -124,12 +124,19 @@ function portOf({ port, page }: ViewOptions): number | null {
   return numberOf('--port', port, 0, PORT_MAX);
 }
 
-function viewParameters(word: string, options: ViewOptions, { io, language }: Context): PageParameters {
-  const shown = pageParameters(
-    openInput(word, viewCommand.argument.takes, io),
+/** Without a story and without changes, the page opens its first screen. */
+function viewParameters(
+  word: string | undefined,
+  options: ViewOptions,
+  { io, language }: Context,
+): PageParameters {
+  const story = pageParameters(
+    openInput(word ?? DEFAULT_STORY, viewCommand.argument.takes, io),
     settingsOf(options),
     options.do ?? [],
   );
+  const shown: PageParameters =
+    word === undefined && story.length === 1 ? [...story, ['view', 'start']] : story;
   // Without `--lang` the page uses the language of the browser.
   return options.lang === undefined
     ? shown

@@ -43,7 +43,7 @@ export const english = {
   'wrong.optionWithValue': (p: { option: string }) => `"${p.option}" takes no value`,
   'wrong.optionWithoutValue': (p: { option: string; example: string }) =>
     `"${p.option}" needs a value: ${p.option} ${p.example}`,
-  'start.look': (p: { command: string }) => `To view this run in a browser: ${p.command}`,
+  'start.look': (p: { command: string }) => `To watch an election in a browser: ${p.command}`,
   'wrong.historyForgotten': () =>
     'missing history: give a file with the operations of clients, such as history.ndjson or history.edn',
   'serve.leader': (p: { server: number | null }) =>

@@ -1,13 +1,28 @@
 /** The gallery of bugs in the page: a short story for each bug that ZooKeeper had, and for some invented ones. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { bugNamed, bugRecords, DEFAULT_RELEASE, fixedIn } from '../../../model/index.ts';
+import {
+  bugNamed,
+  bugRecords,
+  DEFAULT_RELEASE,
+  fixedIn,
+  openBugs,
+  type Release,
+} from '../../../model/index.ts';
+import { variants } from '../../../model/bugs/texts.ts';
+import { damageOf } from '../../../scenarios/analysis/damage/damage.ts';
 import { applySettings, readStory, type Scenario, storyToLink } from '../../../scenarios/index.ts';
 import { variantsInEnglish } from '../../../scenarios/text/variants.ts';
 import { variantsInChinese } from '../../../scenarios/text/zh-CN/variants.ts';
 import type { Exhibit } from '../../../viz/bugs/museum/exhibit.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 
-type Source = Pick<Exhibit, 'name' | 'title' | 'fix'> & { readonly story: Scenario };
+interface Source extends Pick<Exhibit, 'name' | 'title'> {
+  readonly story: Scenario;
+  /** The release that has the fix; null: the fix is to switch the variant off. */
+  readonly fixedIn: string | null;
+  /** Of a story that only misses an expectation. */
+  readonly unmet?: Pick<Exhibit, 'harm' | 'damage'>;
+}
 
 /** What breaks is left out: the page reports it as the run finds it. */
 function storyAt(path: string): Scenario {
@@ -15,13 +30,13 @@ function storyAt(path: string): Scenario {
   return story;
 }
 
-function ofVariant(name: string, story: Scenario, fix: Exhibit['fix'] = { variants: '' }): Source {
+function ofVariant(name: string, story: Scenario, fixed: string | null = null): Source {
   const ids = bugRecords.find((bug) => bug.name === name)?.jiraIds ?? [];
   const title = {
     en: variantsInEnglish['variant.title']({ name }),
     'zh-CN': variantsInChinese['variant.title']({ name }),
   };
-  return { name: ids.join(', ') || name, title, fix, story };
+  return { name: ids.join(', ') || name, title, fixedIn: fixed, story };
 }
 
 const storyOfRelease = (id: number): Scenario => ({
@@ -29,14 +44,27 @@ const storyOfRelease = (id: number): Scenario => ({
   bugs: 'fixed',
 });
 
+const unmet: Readonly<Record<number, Source['unmet']>> = {
+  1653: {
+    harm: 'stuck',
+    damage: { en: 'Server 3 refuses to start again', 'zh-CN': '服务器 3 拒绝再次启动' },
+  },
+  2872: {
+    harm: 'lost',
+    damage: { en: 'Server 1 loses the transactions of its snapshot', 'zh-CN': '服务器 1 丢失了快照中的事务' },
+  },
+  3756: {
+    harm: 'stuck',
+    damage: { en: 'The election takes seconds longer than it must', 'zh-CN': '选举比必要的时间多花了好几秒' },
+  },
+};
+
 /** A bug without a variant: its fix is a later release. */
 const ofRelease = (id: number, en: string, chinese: string, story = storyOfRelease(id)): Source => ({
   name: `ZOOKEEPER-${id}`,
   title: { en, 'zh-CN': chinese },
-  fix: {
-    release:
-      fixedIn([`ZOOKEEPER-${id}`], bugNamed(String(id))?.release ?? DEFAULT_RELEASE) ?? DEFAULT_RELEASE,
-  },
+  fixedIn: fixedIn([`ZOOKEEPER-${id}`], bugNamed(String(id))?.release ?? DEFAULT_RELEASE) ?? DEFAULT_RELEASE,
+  ...(unmet[id] === undefined ? {} : { unmet: unmet[id] }),
   story,
 });
 
@@ -46,7 +74,7 @@ const sources = (): readonly Source[] => [
       ofVariant(file.replace('.yaml', ''), storyAt(folder + file)),
     ),
   ),
-  ofVariant('log-writer-first', storyOfRelease(4685), { release: '3.9.3' }),
+  ofVariant('log-writer-first', storyOfRelease(4685), '3.9.3'),
   // It shows only after a TRUNC that another bug sends.
   ofVariant(
     'ZOOKEEPER-5094',
@@ -80,15 +108,33 @@ const sources = (): readonly Source[] => [
   ofRelease(4925, 'the committed log has a hole after a DIFF', 'DIFF 之后已提交日志出现空洞'),
 ];
 
-function exhibitOf({ name, title, fix, story }: Source): Exhibit {
+function exhibitOf(source: Source): Exhibit {
+  const { name, title, fixedIn: release, story } = source;
   const link = storyToLink({ ...story, title });
-  const { summary } = runStory({
+  const { summary, scenario } = runStory({
     source: { kind: 'file', link },
     seed: null,
     settings: {},
     interventions: [],
   });
-  return { name, title, link, row: summary.breach?.row ?? null, fix };
+  const found = summary.breach === null ? null : damageOf(scenario, summary.breach.failure);
+  const harmed = found === null ? source.unmet : { harm: found.harm, damage: found.headline };
+  if (harmed === undefined) throw new Error(`nothing goes wrong in the story of ${name}`);
+  const bug = { names: name.split(', '), release: scenario.run.ensemble.release };
+  const fix: Exhibit['fix'] =
+    release === null
+      ? { bug: { ...bug, fix: 'switchedOn' }, settings: { variants: '' } }
+      : { bug: { ...bug, fix: { release } }, settings: { release } };
+  return { name, title, link, ...harmed, affects: affectedBy(source, bug.release), fix };
+}
+
+/** The modelled releases without the fix; for an older bug, those that its description names. */
+function affectedBy({ name, fixedIn: release, story }: Source, ranIn: Release): string | null {
+  if (openBugs.some((bug) => name.split(', ').includes(bug))) return `≤ ${DEFAULT_RELEASE}`;
+  const fixed = release ?? fixedIn(name.split(', ').slice(0, 1), ranIn);
+  const sentence =
+    variants.find((variant) => story.ensemble.variants?.includes(variant.name))?.sentence ?? '';
+  return /\((3\.[^)]*)\)\.$/.exec(sentence)?.[1] ?? (fixed === null ? null : `< ${fixed}`);
 }
 
 const numberOf = ({ name }: Source): number => Number(/^ZOOKEEPER-(\d+)/.exec(name)?.[1] ?? Infinity);

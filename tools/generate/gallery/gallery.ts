@@ -6,6 +6,16 @@ import { minimapEntry, spaceTimeEntry } from './galleryOfTime.ts';
 export const entries: readonly GalleryEntry[] = [
   clusterEntry(
     {
+      name: 'red-and-blue',
+      caption:
+        'In a partition, 5 and 1 have only proposed "red", so it is hollow. 2, 3 and 4 are a quorum, and have committed "blue".',
+      story: 'why-a-quorum',
+    },
+    lineOf('line.healed', null, -1),
+    { themes: ['light', 'dark'], layers: ['logs'] },
+  ),
+  clusterEntry(
+    {
       name: 'first-votes',
       caption: 'Two of five run: both vote for 2, and a quorum takes three.',
       story: 'fresh-five',
@@ -47,7 +57,6 @@ export const entries: readonly GalleryEntry[] = [
       story: 'split-brain',
     },
     lineOf('line.elected', 4),
-    { themes: ['light', 'dark'] },
   ),
   clusterEntry(
     {
@@ -112,7 +121,7 @@ export const entries: readonly GalleryEntry[] = [
   minimapEntry({
     name: 'paused-leader-lanes',
     caption:
-      'A whole run in lanes: leaders (hatched until established, in red where two lead at once), epochs, faults, key moments.',
+      'A whole run on a time axis: who leads (hatched in red where two lead at once), and a track for each server and client.',
     story: 'paused-leader',
   }),
 ];

@@ -1,13 +1,13 @@
 /** Draws pictures for the documents: the page's own painters over a document without a browser, with its style sheets inside. */
+import type { LayerName } from '../../../scenarios/story/words/show.ts';
 import { readFileSync } from 'node:fs';
 import { parseHTML } from 'linkedom';
 import type { Cursor } from '../../../viz/trace/pace.ts';
 import type { Replay } from '../../../viz/trace/replay.ts';
 import { drawWhole, pictureIn } from '../../../viz/picture/painter.ts';
-import { markWordsOf } from '../../../viz/picture/markWords.ts';
-import * as extras from '../../../viz/picture/extras.ts';
+import { svgFile } from '../../../viz/picture/standalone.ts';
 import { plain, type SceneOptions, sceneAt, stageOf } from '../../../viz/picture/scene.ts';
-import { paletteCss, type Theme } from '../../../viz/app/style/palette.ts';
+import type { Theme } from '../../../viz/app/style/palette.ts';
 import { english } from './allWords.ts';
 import { replayOfStory } from './replays.ts';
 
@@ -45,27 +45,11 @@ function svgOf(entry: GalleryEntry, theme: Theme): string {
   const { document } = parseHTML('<html><body></body></html>');
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   entry.draw(svg);
-  const style = [paletteCss(), FRAME, ...entry.styles.map(styleSheet)].join('');
-  const attributes = `xmlns="http://www.w3.org/2000/svg" class="picture" data-theme="${theme}" role="img"`;
-  const viewBox = svg.getAttribute('viewBox') ?? '';
-  return (
-    `<svg ${attributes} viewBox="${viewBox}">\n<title>${entry.caption}</title>\n<style>${style}</style>\n` +
-    `${svg.innerHTML.replaceAll('<g class="', '\n<g class="')}\n</svg>\n`
+  const sheets = entry.styles.map((path) =>
+    readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'),
   );
+  return svgFile(svg, { title: entry.caption, theme, sheets });
 }
-
-const FRAME =
-  'svg{background:var(--page);color:var(--ink);font-family:system-ui,"Segoe UI",Roboto,"Noto Sans",sans-serif}';
-
-/** @returns The rules, without comments, and without those for colours that a reader forces: a picture in a document has its own. */
-const styleSheet = (path: string): string =>
-  readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
-    .replaceAll(/\/\*[^]*?\*\//g, '')
-    .replaceAll(/@media \(forced-colors: active\) \{[^]*?\n\}/g, '')
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll(/ ?([{};,]) ?/g, '$1')
-    .replaceAll(': ', ':')
-    .trim();
 
 /** Where in a run. */
 export type Moment = (replay: Replay) => Cursor;
@@ -82,14 +66,18 @@ export const lineOf =
     if (line === undefined) throw new RangeError(`no ${id} in this run`);
     const us = line.atUs + laterUs;
     const later = laterUs === 0 ? -1 : columns.times.findLastIndex((time) => time <= us);
-    return { i: Math.max(line.row, later), us };
+    return { i: laterUs < 0 ? later : Math.max(line.row, later), us };
   };
 
 /** @returns A picture of the ensemble at a row of a story. */
 export function clusterEntry(
   { name, caption, story }: { readonly name: string; readonly caption: string; readonly story: string },
   moment: Moment,
-  more: { readonly themes?: readonly Theme[]; readonly options?: Partial<SceneOptions> } = {},
+  more: {
+    readonly themes?: readonly Theme[];
+    readonly options?: Partial<SceneOptions>;
+    readonly layers?: readonly LayerName[];
+  } = {},
 ): GalleryEntry {
   const replay = replayOfStory(story);
   const cursor = moment(replay);
@@ -101,8 +89,14 @@ export function clusterEntry(
     themes: more.themes ?? ['light'],
     styles: ['viz/picture/picture.css'],
     draw(svg) {
-      const scene = sceneAt(stageOf(replay, extras), cursor, { ...plain, ...more.options });
-      drawWhole(pictureIn(svg), scene, markWordsOf(english));
+      const stage = stageOf(replay, english.rooms.cluster, more.layers && new Set(more.layers));
+      const scene = sceneAt(stage, cursor, { ...plain, ...more.options });
+      // Chosen layers are about data, not about messages.
+      drawWhole(
+        pictureIn(svg),
+        more.layers === undefined ? scene : { ...scene, messages: [] },
+        english.rooms.cluster,
+      );
     },
   };
 }

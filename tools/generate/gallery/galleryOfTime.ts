@@ -1,8 +1,9 @@
 /** Pictures of a run in time for the documents: its lifelines, and its lanes. The page's own components, without the page around them. */
 import { h } from 'preact';
 import type { Theme } from '../../../viz/app/style/palette.ts';
-import { Lanes, lanesFor } from '../../../viz/timeline/Lanes.tsx';
-import { minimapScene } from '../../../viz/timeline/minimapScene.ts';
+import { heightOf, Tracks } from '../../../viz/timeline/Tracks.tsx';
+import { tracksOf } from '../../../viz/timeline/timelineScene.ts';
+import { timeScale } from '../../../viz/timeline/timeScale.ts';
 import { acrossPath, Picture } from '../../../viz/tables/spaceTime/Picture.tsx';
 import type { ViewOptions } from '../../../viz/tables/spaceTime/spaceTimeScene.ts';
 import { viewOf } from '../../../viz/tables/spaceTime/view.ts';
@@ -64,13 +65,16 @@ export function minimapEntry(
     story,
     row: replay.lastRow,
     themes,
-    styles: ['viz/timeline/minimap.css'],
+    styles: ['viz/timeline/timeline.css'],
     draw(svg) {
-      const scene = minimapScene(replay, WIDTH);
-      const places = lanesFor(scene, false);
-      svg.setAttribute('viewBox', `-8 -2 ${WIDTH + 16} ${places.height + 4}`);
-      const own = english.rooms.minimap;
-      drawInto(svg, h('g', { class: 'minimap' }, h(Lanes, { scene, places, own, id: name })));
+      const scale = timeScale(
+        replay.keys.map(({ atUs }) => atUs),
+        { fromUs: 0, toUs: replay.summary.endedAtUs },
+        WIDTH,
+      );
+      const tracks = tracksOf(replay, scale, english.rooms.minimap);
+      svg.setAttribute('viewBox', `-30 -2 ${WIDTH + 38} ${heightOf(tracks.length, 12) + 4}`);
+      drawInto(svg, h(Tracks, { scale, tracks, letter: 12, id: name }));
     },
   };
 }

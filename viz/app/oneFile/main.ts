@@ -1,7 +1,7 @@
 /** Entry point of the page that is one file: the page and its worker have most of their code in common. */
 import '../style/page.css';
 import '../style/panels.css';
-import '../style/transport.css';
+import '../../timeline/transport.css';
 import '../style/layout.css';
 
 if (typeof document !== 'undefined' && location.hash === '') {

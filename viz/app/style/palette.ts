@@ -89,7 +89,7 @@ export const looks: Readonly<Record<Look, Token>> = {
 
 export const lookNames = Object.keys(looks) as readonly Look[];
 
-/** Colours of the page itself. `accent` marks where to look and what to press; `bad` is a cut or a drop, always with a cross. */
+/** Colours of the page itself. `accent` marks where to look and what to press; `bad` is a cut or a drop, always with a cross. The last four are for values with these names. */
 export const surfaces = {
   light: {
     page: '#FFFFFF',
@@ -99,6 +99,10 @@ export const surfaces = {
     line: '#7B8794',
     accent: '#0B4FB3',
     bad: '#B3261E',
+    red: '#C62828',
+    blue: '#1446C8',
+    green: '#17703A',
+    gold: '#8A6500',
   },
   dark: {
     page: '#0F141A',
@@ -108,6 +112,10 @@ export const surfaces = {
     line: '#7F8C9A',
     accent: '#8CBEFF',
     bad: '#FF8A80',
+    red: '#FF7B72',
+    blue: '#79A8FF',
+    green: '#6FD58A',
+    gold: '#F2C94C',
   },
 } as const;
 

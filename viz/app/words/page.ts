@@ -12,11 +12,15 @@ function measure({ needed, total, unit }: Measure): string {
 
 export const pageInEnglish = {
   title: 'zablab: how a ZooKeeper ensemble agrees',
-  subtitle: 'How a ZooKeeper ensemble agrees',
+  about: 'zablab simulates ZooKeeper: five servers elect a leader and keep copies of your data.',
+  waysOn: 'Parts of zablab',
+  ways: { learn: 'Learn', election: 'Experiment', bugs: 'Bugs' },
+  tables: 'Tables',
+  writing: (p: { value: string }) => `A client asks to save "${p.value}"`,
+  leadsPlainly: (p: { leader: number }) => `Server ${p.leader} leads`,
   languageName: 'Language',
   story: 'Story',
   seed: 'Seed',
-  starts: 'What if? Change the seed, start times or settings',
   changes: (p: { shown: readonly string[]; more: number }) =>
     `Changed: ${p.shown.join('; ')}${p.more === 0 ? '' : `; and ${p.more} more`}.`,
   startsAt: (p: { server: string; time: string }) => `${p.server} starts at ${p.time}`,
@@ -25,14 +29,10 @@ export const pageInEnglish = {
   compare: 'Compare',
   startOf: (p: { server: number }) => `Server ${p.server}`,
   whatIf: 'What if?',
-  files: 'Files',
   fileGone:
     'This address refers to an opened file that was too large for a link. Open the file again. The first story is shown instead.',
   menu: 'Menu',
   help: 'Help',
-  lessons: 'Lessons',
-  offer: 'New here? In ten minutes you can say why server 3 won, and what a quorum is for.',
-  startLesson: 'Start the first lesson',
   close: 'Close',
   storyGroups: {
     elections: 'Elections',
@@ -45,7 +45,6 @@ export const pageInEnglish = {
     operation: 'Operations',
     corners: 'Corner cases',
   },
-  run: 'Run again',
   ourFault: (p: { message: string }) => `The simulator stopped because of an internal error: ${p.message}`,
 
   // What broke, and links to it.
@@ -103,16 +102,14 @@ export const pageInEnglish = {
   tooFew: (p: { running: number } & Measure) =>
     `Too few voters are running to elect a leader: ${measure(p)}. Start ${p.needed - p.running} more.`,
   noVotes: (p: Measure) => `No server has voted yet: ${measure(p)}.`,
-  mostVotes: (p: { candidate: number; voters: readonly number[]; counted: number } & Measure) =>
-    `${names(p.voters)} ${p.voters.length === 1 ? 'votes' : 'vote'} for ${p.candidate}. ${
-      p.unit === 'groups'
-        ? `${measure(p)}.`
-        : p.counted >= p.needed
-          ? 'That is a quorum; they wait briefly for a better vote.'
-          : p.voters.length >= p.needed
-            ? `No server has counted more than ${p.counted} of these votes yet; ${p.needed} are needed.`
-            : `${p.needed} votes are needed.`
-    }`,
+  mostVotes: (p: { candidate: number; voters: readonly number[]; counted: number } & Measure) => {
+    const { candidate, voters, counted, needed } = p;
+    if (p.unit === 'groups')
+      return `${names(voters)} ${voters.length === 1 ? 'votes' : 'vote'} for ${candidate}: ${measure(p)}.`;
+    if (voters.length < needed)
+      return `Server ${candidate} has ${voters.length} of the ${needed} votes it needs.`;
+    return `Server ${candidate} has the ${needed} votes it needs. ${counted >= needed ? 'Its voters wait briefly for a better vote.' : 'No server has counted all of them yet.'}`;
+  },
   beforeAll: 'Nothing has happened yet.',
 
   // Tables.
@@ -142,7 +139,6 @@ export const pageInEnglish = {
   tooManyBranches: 'Too many branches, or too many changes in one branch. Delete some first.',
   computing: 'Computing …',
   dismiss: 'Dismiss',
-  notNow: 'Not now',
   panels: 'Panels',
   presets: { explore: 'Explore', lab: 'Lab', present: 'Present', embed: 'Embed' },
   preset: 'Layout',
@@ -181,14 +177,6 @@ export const pageInEnglish = {
     `row ${p.row} of ${p.rows} · event ${p.event} of ${p.events}`,
 
   // The picture.
-  side: (p: { name: string; running: number; total: number; hasQuorum: boolean }) => [
-    `side ${p.name}: ${p.running} of ${p.total}`,
-    p.hasQuorum ? 'quorum' : 'no quorum',
-  ],
-  client: 'client',
-  sessionExpired: 'expired',
-  weight: (p: { weight: number }) => `weight ${p.weight}`,
-  phases: { discovery: 'discovery', synchronization: 'sync', leaving: 'leaving' },
   looks: {
     LOOKING: 'LOOKING: no leader known',
     FOLLOWING: 'FOLLOWING',

@@ -1,6 +1,6 @@
 /** Words of panels, menus and legends that are loaded when they are opened: English. */
 import { aboutInEnglish } from '../../tables/about/words.ts';
-import { settingsInEnglish } from '../settingsWords.ts';
+import { settingsInEnglish } from '../../experiment/words.ts';
 import { branchesInEnglish } from '../../experiment/branches/words.ts';
 import { legendInEnglish } from '../../picture/legendWords.ts';
 import { compareInEnglish } from '../../bugs/compare/words.ts';
@@ -17,7 +17,7 @@ import { propertiesInEnglish } from '../../tables/properties/words.ts';
 import { serversInEnglish } from '../../tables/servers/words.ts';
 import { spaceTimeInEnglish } from '../../tables/spaceTime/words.ts';
 import { termsInEnglish } from '../../learn/terms/words.ts';
-import { museumInEnglish } from '../../bugs/museum/words.ts';
+import { museumInEnglish } from '../../bugs/words.ts';
 import { outsideInEnglish } from '../../tables/votes/outsideWords.ts';
 import { electionInEnglish } from '../../tables/why/electionWords.ts';
 

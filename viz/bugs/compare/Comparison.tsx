@@ -3,19 +3,22 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { releases } from '../../../model/release.ts';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Line } from '../../../scenarios/index.ts';
-import { FaultMenuButton } from '../../app/FaultMenuButton.tsx';
+import type { Focus } from '../../../scenarios/analysis/damage/evidence.ts';
+import { FaultMenuButton } from '../../experiment/faults/FaultMenuButton.tsx';
 import type { Lab } from '../../app/lab.ts';
-import { propertyLabel } from '../../app/propertyLabel.ts';
+import type { RunSummary } from '../../app/protocol.ts';
 import { isSameRun } from '../../app/requests.ts';
 import { useMistake } from '../../app/useMistake.ts';
 import { shownIn } from '../../experiment/branches/plan.ts';
 import { Badge } from '../../picture/Badge.tsx';
 import { ClusterPanel } from '../../picture/ClusterPanel.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
-import { changesIn } from '../../tables/why/Changes.tsx';
-import { verdictOf } from '../../tables/why/verdict.ts';
+import { changesIn } from '../../experiment/Changes.tsx';
+import { verdictOf } from '../../picture/verdict.ts';
 import { type Beside, besideIn, requestBeside } from './beside.ts';
+import { EvidenceTable, useEvidence } from '../EvidenceTable.tsx';
+import { troubleOf } from '../trouble.ts';
+import { differenceOf, endsWithoutLeader, fails } from './difference.ts';
 import type { Divergence } from './divergence.ts';
 import { secondRunOf } from './secondRun.ts';
 import './compare.css';
@@ -29,57 +32,78 @@ export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
   useEffect(() => second.ask(request), [JSON.stringify(request)]);
   const divergence = second.divergence.value;
   const mistake = useMistake(lab, second.refusal.value);
-  const share = divergence === null ? null : divergence.row / Math.max(1, lab.replay.value?.lastRow ?? 1);
-  useEffect(() => markInTimeline(share), [share]);
-  const isHere = second.lab.replay.value !== null && lab.progress.value === null;
+  const atUs = divergence?.atUs ?? null;
+  useEffect(() => {
+    lab.partingUs.value = atUs;
+    return () => {
+      lab.partingUs.value = null;
+    };
+  }, [lab, atUs]);
+  const [left, right] = [second.lab.replay.value?.summary, lab.replay.value?.summary];
+  const difference =
+    left === undefined || right === undefined || lab.progress.value !== null
+      ? null
+      : differenceOf(left, right);
+  const damage = (second.lab.explained.value ?? lab.explained.value)?.damage;
+  const isFix = beside.kind === 'without';
+  const focus: Focus | null =
+    damage?.focus ??
+    (right === undefined ||
+    difference === null ||
+    (difference.servers.length === 0 && difference.failing === 'neither')
+      ? null
+      : { kind: 'logs', servers: right.cast.servers.map(({ id }) => id), marked: null });
   return (
-    <section class="comparison" aria-labelledby="comparisonTitle" aria-busy={!isHere && mistake === null}>
+    <section
+      class="comparison"
+      aria-labelledby="comparisonTitle"
+      aria-busy={difference === null && mistake === null}
+    >
       <header>
-        <h2 id="comparisonTitle">{own.title}</h2>
-        <Choice lab={lab} beside={beside} />
-        <p role="status" class="divergence">
-          {mistake !== null
-            ? mistake
-            : !isHere
+        <h2
+          id="comparisonTitle"
+          class={isFix && difference?.failing === 'other' ? 'fixed' : ''}
+          aria-live="polite"
+        >
+          {mistake ??
+            (difference === null
               ? lab.words.value.computing
-              : divergence === null
-                ? own.same
-                : own.divergence(sentenceOf(divergence, lab))}
-        </p>
-        {divergence === null || !isHere ? null : (
-          <button type="button" class="strong" onClick={() => lab.act.goTo(divergence.row)}>
-            {own.goThere}
-          </button>
-        )}
+              : own.result({ ...difference, isFix, hasOtherEvents: divergence !== null }))}
+        </h2>
+        {isFix ? null : <Choice lab={lab} beside={beside} />}
         <button type="button" class="leave" onClick={() => lab.act.compare(null)}>
           {lab.words.value.close}
         </button>
+        {divergence === null || difference === null ? null : (
+          <p class="divergence">
+            {own.divergence(sentenceOf(divergence, lab))}{' '}
+            <button type="button" onClick={() => lab.act.goTo(divergence.row)}>
+              {own.goThere}
+            </button>
+          </p>
+        )}
       </header>
-      <Side lab={second.lab} name={nameOf(beside, lab)} only={divergence?.only[0] ?? null} isShown={false} />
+      <Side lab={second.lab} name={nameOf(beside, lab)} focus={focus} picture="besidePicture" />
       <Side
         lab={lab}
-        name={own.shown({ changes: changesOf(lab) })}
-        only={divergence?.only[1] ?? null}
-        isShown
+        name={(isFix ? own.fixed : own.shown)({ changes: changesOf(lab) })}
+        focus={focus}
+        picture="picture"
       />
-      <FaultMenuButton lab={lab} />
+      {isFix ? null : <FaultMenuButton lab={lab} />}
     </section>
   );
 }
 
-/** @returns A function that takes the mark away. */
-function markInTimeline(share: number | null): () => void {
-  const { style } = document.documentElement;
-  if (share !== null) style.setProperty('--parts', String(Math.min(1, share)));
-  return () => style.removeProperty('--parts');
-}
-
-/** What happens at that very moment, if it is a key moment. */
+/** The first key moment that only one of the runs has. */
 function sentenceOf({ atUs, only }: Divergence, { speech }: Lab) {
-  const line = only.find((one) => one?.atUs === atUs) ?? null;
+  const [line] = only.filter((one) => one !== null).toSorted((a, b) => a.atUs - b.atUs);
   return {
     time: atUs < START_US ? null : moment(atUs),
-    what: line === null ? null : speech.value.tell(line),
+    first:
+      line === undefined
+        ? null
+        : { what: speech.value.tell(line), time: moment(line.atUs), isShown: line === only[1] },
   };
 }
 
@@ -91,6 +115,7 @@ function nameOf(beside: Beside, { words, plan }: Lab): string {
   const own = words.value.rooms.compare;
   switch (beside.kind) {
     case 'story':
+    case 'without':
       return own.asWritten;
     case 'branch':
       return own.branch({ name: plan.value.branches[beside.place]?.name ?? words.value.rooms.branches.main });
@@ -104,37 +129,46 @@ function nameOf(beside: Beside, { words, plan }: Lab): string {
 interface SideProps {
   readonly lab: Lab;
   readonly name: string;
-  /** What happens in this run alone, first. */
-  readonly only: Line | null;
-  /** Whether it is the run of the timeline. */
-  readonly isShown: boolean;
+  /** What both sides show of their servers; null: nothing differs. */
+  readonly focus: Focus | null;
+  /** The id of its picture. */
+  readonly picture: string;
 }
 
-function Side({ lab, name, only, isShown }: SideProps): JSX.Element {
-  const own = lab.words.value.rooms.compare;
+/** A run that fails shows its damage; another shows the same servers at its end. */
+function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
+  const replay = lab.replay.value;
+  const damage = lab.explained.value?.damage;
+  const marked = focus?.marked ?? null;
+  const isAsked = replay !== null && focus !== null && replay.summary.breach === null;
+  const atEnd = useEvidence(
+    lab,
+    isAsked
+      ? { row: replay.lastRow, focus: { ...focus, marked: marked && { ...marked, isRemoved: false } } }
+      : null,
+  );
   return (
-    <section class="compared" aria-label={name}>
+    <section class="compared" aria-label={name} tabIndex={0}>
       <h3>{name}</h3>
+      {replay === null ? null : <Outcome lab={lab} summary={replay.summary} />}
+      {focus === null ? null : <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} />}
       <Headline lab={lab} />
-      <Broken lab={lab} />
-      <p class="only">
-        <span class="quiet">{own.onlyHere}</span>{' '}
-        {only === null ? own.nothingElse : `${moment(only.atUs)} ${lab.speech.value.tell(only)}`}
-      </p>
-      {isShown ? <ClusterPanel lab={lab} /> : <ClusterPanel lab={lab} id="besidePicture" />}
+      <ClusterPanel lab={lab} id={picture} />
     </section>
   );
 }
 
-function Broken({ lab }: { readonly lab: Lab }): JSX.Element | null {
-  const breach = lab.replay.value?.summary.breach ?? null;
-  if (breach === null) return null;
-  const property = propertyLabel(breach.property, lab.speech.value);
-  return (
-    <p class="broken">
-      {moment(breach.atUs)} {lab.words.value.broken({ property })}
-    </p>
-  );
+function Outcome({ lab, summary }: { readonly lab: Lab; readonly summary: RunSummary }): JSX.Element {
+  const { tell, words } = lab.speech.value;
+  const own = words.rooms.compare;
+  if (!fails(summary))
+    return (
+      <p>
+        <b class="outcome">{own.holds}</b> {endsWithoutLeader(summary) ? own.endsEarly : ''}
+      </p>
+    );
+  const what = lab.explained.value?.damage.headline ?? summary.breach?.line ?? troubleOf(summary)?.unmet;
+  return <p class="outcome broken">✗ {what === undefined || what === null ? '' : tell(what)}</p>;
 }
 
 function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {

@@ -1,7 +1,7 @@
 /** A second run with a worker of its own, shown at the time of the first. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Lab, Shown } from '../../app/lab.ts';
-import type { Mistake, RunRequest } from '../../app/protocol.ts';
+import type { Explained, Mistake, RunRequest } from '../../app/protocol.ts';
 import { Simulation } from '../../app/simulation.ts';
 import { firstRowAt } from '../../trace/instants.ts';
 import { type Replay, replayOf } from '../../trace/replay.ts';
@@ -22,11 +22,14 @@ export function secondRunOf(first: Lab): SecondRun {
   const refusal = signal<Mistake | null>(null);
   const shown = signal<Shown | null>(null);
   const request = signal(first.request.peek());
+  const explained = signal<Explained | null>(null);
   const arrivals = signal(0);
   const simulation = new Simulation({
     stories: () => undefined,
     progress: () => undefined,
-    explained: () => undefined,
+    explained(found) {
+      explained.value = found;
+    },
     whatIf: () => undefined,
     ran(run) {
       replay.value = replayOf(run);
@@ -60,12 +63,21 @@ export function secondRunOf(first: Lab): SecondRun {
       shown.value = { replay: run, i, row, state: run.store.stateAfter(i) };
   });
   return {
-    lab: { ...first, replay, shown, request, arrivals },
+    lab: {
+      ...first,
+      replay,
+      shown,
+      request,
+      arrivals,
+      explained,
+      act: { ...first.act, query: (kind, asked) => simulation.query(kind, asked) },
+    },
     divergence,
     refusal,
     ask(wanted) {
       request.value = wanted;
       refusal.value = null;
+      explained.value = null;
       replay.value = null;
       shown.value = null;
       simulation.run(wanted, null);

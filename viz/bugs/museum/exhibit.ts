@@ -1,4 +1,6 @@
-/** A bug of the gallery. */
+/** A bug of the museum. */
+import type { Fix } from '../../../scenarios/analysis/damage/fix.ts';
+import type { Harm } from '../../../scenarios/analysis/damage/sentences.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 
 export interface Exhibit {
@@ -7,8 +9,11 @@ export interface Exhibit {
   readonly title: Required<LocalText>;
   /** A short story that goes wrong with it, as in `#file=`. */
   readonly link: string;
-  /** The row of the trace at which a property is violated; null: only an expectation is not met. */
-  readonly row: number | null;
-  /** The settings with which the same story goes well. */
-  readonly fix: Readonly<Record<string, string>>;
+  readonly harm: Harm;
+  /** What goes wrong in that story. */
+  readonly damage: Required<LocalText>;
+  /** The releases that had it, as far as they are known; null: none did, or they are not known. */
+  readonly affects: string | null;
+  /** With its settings the same story goes well. */
+  readonly fix: Fix;
 }

@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { BranchText } from '../../app/address.ts';
 import { NAME_CHARACTERS_MAX } from '../../app/address.ts';
 import type { Lab } from '../../app/lab.ts';
-import { Sheet } from '../faults/Sheet.tsx';
+import { Sheet } from '../../app/Sheet.tsx';
 import { lastRowOfEvent } from '../../trace/instants.ts';
 import { shownIn } from './plan.ts';
 import './branches.css';

@@ -73,8 +73,8 @@ export type BranchActions = Pick<
 export function branchActions(context: BranchContext): BranchActions {
   const { plan, undoing, replay, cursor, shown } = context;
   return {
-    intervene: (text, options) => intervene(context, text, options?.held ?? null),
-    interveneHere: (words) => interveneHere(context, words),
+    intervene: (text, options) => intervene(context, text, { held: options?.held ?? null }),
+    interveneHere: (words, options) => interveneHere(context, words, options),
     behind: (instant) => behind(context, instant),
     undo: () => goBack(context, undone(undoing.value, plan.value)),
     redo: () => goBack(context, redone(undoing.value, plan.value)),
@@ -126,13 +126,20 @@ function goBack(context: BranchContext, found: Undone | null): void {
   follow(context, found.plan, { initialRow, isStep: false });
 }
 
-/** @param held - Row that sent the message that is to be held; null: it holds none. */
-function intervene(context: BranchContext, text: string, held: number | null): void {
+interface How {
+  /** Row that sent the message that is to be held; null: it holds none. */
+  readonly held: number | null;
+  readonly isQuick?: true | undefined;
+}
+
+function intervene(context: BranchContext, text: string, { held, isQuick }: How): void {
   const { shown, progress, plan, words, notice } = context;
   const at = shown.value;
   if (at === null || progress.value !== null) return;
   const own = words.value;
-  const { happened, continues } = continuationAt(at.replay, shownIn(plan.value).interventions, at.i);
+  const { interventions } = shownIn(plan.value);
+  const { happened, continues: isAtHead } = continuationAt(at.replay, interventions, at.i);
+  const continues = isAtHead || (isQuick === true && happened.length === interventions.length);
   const next = continues
     ? extended(plan.value, text)
     : forked(plan.value, happened, text, nameFor(text, own.branchName));
@@ -152,14 +159,19 @@ function intervene(context: BranchContext, text: string, held: number | null): v
   decide(context, next, { initialRow, isStep: !continues });
 }
 
-async function interveneHere(context: BranchContext, what: string): Promise<void> {
+async function interveneHere(
+  context: BranchContext,
+  what: string,
+  options?: Pick<How, 'isQuick'>,
+): Promise<void> {
   const at = context.shown.value;
   if (at === null || context.progress.value !== null) return;
   context.stop();
   const instant = instantAfter(at.replay.columns, at.i);
   const moment = momentAt(instant.us, await behind(context, instant));
   const slash = moment.behind === undefined ? '' : `/${moment.behind}`;
-  if (context.shown.value === at) intervene(context, `${moment.at}${slash} ${what}`, null);
+  if (context.shown.value === at)
+    intervene(context, `${moment.at}${slash} ${what}`, { held: null, isQuick: options?.isQuick });
 }
 
 /** Events of interventions do not count: which those are is only known where one of them has that very time. */

@@ -38,9 +38,16 @@ export const withBranch = (plan: Plan, place: number, change: (branch: BranchTex
 export const withInterventions = (plan: Plan, change: (all: readonly string[]) => readonly string[]): Plan =>
   withBranch(plan, plan.shown, ({ name, interventions }) => ({ name, interventions: change(interventions) }));
 
-/** @returns The plan in which the shown branch does this instead. */
-export const withShown = (plan: Plan, interventions: readonly string[]): Plan =>
-  withInterventions(plan, () => interventions);
+/** @returns The plan that shows a branch with these interventions. If there is none, the shown one gets them and loses its name. */
+export function showingSame(plan: Plan, interventions: readonly string[]): Plan {
+  const isSame = (branch: BranchText): boolean =>
+    JSON.stringify(branch.interventions) === JSON.stringify(interventions);
+  if (isSame(shownIn(plan))) return plan;
+  const shown = plan.branches.findIndex(isSame);
+  return shown >= 0
+    ? { ...plan, shown }
+    : withBranch(plan, plan.shown, () => ({ name: null, interventions }));
+}
 
 /** @returns The plan in which the shown branch has one intervention less. */
 export const without = (plan: Plan, intervention: number): Plan =>

@@ -4,8 +4,11 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import type { Lab } from '../../app/lab.ts';
-import { newClientName } from '../faults/clientRequests.ts';
+import { newClientName, requestWords } from '../faults/clientRequests.ts';
 import { stateWord } from '../faults/stateWord.ts';
+import { aclText } from '../../tables/data/nodeTexts.ts';
+import { timeAt } from '../../trace/columns.ts';
+import { lastRowOfEvent } from '../../trace/instants.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { mistakeText } from '../../app/words/speech.ts';
 import { type Command, commandIn, type Speaker } from './command.ts';
@@ -37,10 +40,14 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
       void mistakeText({ path: [], problem, within: null, position: null }, lab.language.value).then((text) =>
         answer(line, text),
       );
-    } else obey(command, line);
+    } else obey(command, line, now);
   };
-  const obey = (command: Command, line: string): void => {
+  const obey = (command: Command, line: string, now: Speaker): void => {
     switch (command.kind) {
+      case 'getAcl':
+      case 'listAll':
+      case 'deleteAll':
+        return void walk(lab, command, now).then((lines) => answer(line, ...lines));
       case 'help':
         return answer(line, ...command.usages, ...(command.verbs.length > 0 ? [own.verbs(command)] : []));
       case 'status':
@@ -52,7 +59,7 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
         speaker.value = command.speaker;
         return answer(line, own.speaks(command.speaker));
       case 'do':
-        void lab.act.interveneHere(command.words);
+        void lab.act.interveneHere(command.words, { plays: false, isQuick: true });
         whenRun(lab, (replay) => answer(line, ...(replay === null ? [] : answersIn(lab, replay))));
     }
   };
@@ -125,6 +132,43 @@ function Prompt({ lab, lines, run }: PromptProps): JSX.Element {
   );
 }
 
+const LISTED_MAX = 200;
+const DELETED_MAX = 20;
+
+/** Reads the tree that the speaker's server has at the cursor. `deleteall` then sends a request for each znode, children first. */
+async function walk(
+  lab: Lab,
+  { kind, path }: Extract<Command, { readonly path: string }>,
+  speaker: Speaker,
+): Promise<readonly string[]> {
+  const at = lab.shown.peek();
+  const { console: own, data } = lab.words.peek().rooms;
+  const connected = at?.state.clients.find(({ label }) => label === speaker.client)?.link?.server;
+  const server = speaker.through ?? connected ?? at?.state.servers.find(({ isServing }) => isServing)?.id;
+  if (at === null || server === undefined) return [own.noServer];
+  const reply = await lab.act.query('subtree', { digest: at.replay.summary.digest, row: at.i, server, path });
+  const found = 'answer' in reply ? reply.answer : null;
+  if (found === null) return [own.noServer];
+  if (found.length === 0) return [`NONODE: ${path}`];
+  if (kind === 'getAcl') return found[0]?.acl.map((entry) => aclText(entry, data)) ?? [];
+  const paths = found.map((node) => node.path);
+  if (kind === 'listAll') return paths.length > LISTED_MAX ? [...paths.slice(0, LISTED_MAX), '…'] : paths;
+  if (paths.length > DELETED_MAX) return [own.tooMany({ count: paths.length, max: DELETED_MAX })];
+  const answers: string[] = [];
+  for (const one of paths.toReversed()) {
+    const ran = new Promise<Replay | null>((done) => whenRun(lab, done));
+    const form = { client: speaker.client, path: one, data: '', isEphemeral: false };
+    await lab.act.interveneHere(requestWords('delete', form, speaker.through), {
+      plays: false,
+      isQuick: true,
+    });
+    const replay = await ran;
+    if (replay === null) break;
+    answers.push(...answersIn(lab, replay));
+  }
+  return answers;
+}
+
 function readLine(line: string, speaker: Speaker): Command | ScenarioError {
   try {
     return commandIn(line, speaker);
@@ -134,7 +178,7 @@ function readLine(line: string, speaker: Speaker): Command | ScenarioError {
   }
 }
 
-/** Shows the end of the next run, so that the next command continues it. Null: it was refused, and the page says why. */
+/** Shows the next run where the command has had its effect. Null: it was refused, and the page says why. */
 function whenRun(lab: Lab, tell: (replay: Replay | null) => void): void {
   const before = lab.replay.peek();
   let isAsked = false;
@@ -144,19 +188,37 @@ function whenRun(lab: Lab, tell: (replay: Replay | null) => void): void {
     if (!isAsked || lab.progress.value !== null || replay === null) return;
     queueMicrotask(() => {
       stop();
-      if (replay !== before) lab.act.goTo(replay.lastRow);
+      if (replay !== before) lab.act.goTo(settledRow(replay));
       untracked(() => tell(replay === before ? null : replay));
     });
   });
 }
 
+/** Longer than the last wait of an election, and shorter than any session. */
+const QUIET_US = 1_000_000;
+
+/** @returns The first reply after the last intervention; without one, the last key moment before a quiet second. */
+function settledRow({ summary, keys, columns }: Replay): number {
+  let row = summary.interventions.at(-1) ?? 0;
+  const later = keys.filter((line) => line.row >= row);
+  const isAsked = later.some(
+    (line) => summary.cast.clients.includes(line.node) && line.atUs - timeAt(columns, row) < QUIET_US,
+  );
+  const reply = isAsked ? later.find(({ id }) => /(?:Answered|Fails|requestLost)$/.test(id)) : undefined;
+  row = reply?.row ?? row;
+  for (const line of later) if (line.row > row && line.atUs - timeAt(columns, row) < QUIET_US) row = line.row;
+  return lastRowOfEvent(columns, row);
+}
+
 /** What clients were answered since the last intervention; without an answer, also the state of the servers. */
-function answersIn(lab: Lab, { summary, keys }: Replay): readonly string[] {
+function answersIn(lab: Lab, replay: Replay): readonly string[] {
+  const { summary, keys } = replay;
+  const until = settledRow(replay);
   const from = summary.interventions.at(-1) ?? 0;
   const { clients } = summary.cast;
   const heard = keys.filter(
     ({ id, node, row }) =>
-      row >= from && clients.includes(node) && !/(?:clientAsks|sessionConnected)$/.test(id),
+      row >= from && row <= until && clients.includes(node) && !/(?:clientAsks|sessionConnected)$/.test(id),
   );
   const isAnswered = heard.some(({ id }) => /(?:Answered|Fails)$/.test(id));
   const texts = heard.slice(0, ANSWERS_MAX).map((line) => lab.speech.value.tell(line));

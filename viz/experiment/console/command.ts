@@ -1,4 +1,5 @@
 /** A line of the console, in the words of `zablab shell`: what it does to the run, or to the console. */
+import { pathMistake } from '../../../model/requests/path.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { isService } from '../../../scenarios/story/resolve/clients.ts';
@@ -25,6 +26,8 @@ export type Command =
   /** An intervention without its moment. */
   | { readonly kind: 'do'; readonly words: string }
   | { readonly kind: 'speak'; readonly speaker: Speaker }
+  /** The page knows each tree, so these need no requests to find what is below a path. */
+  | { readonly kind: 'getAcl' | 'listAll' | 'deleteAll'; readonly path: string }
   | { readonly kind: 'status' | 'undo' }
   | { readonly kind: 'help'; readonly usages: readonly string[]; readonly verbs: readonly string[] };
 
@@ -32,6 +35,8 @@ export type Command =
 export function commandIn(line: string, speaker: Speaker): Command {
   const words = wordsOf(line);
   const [name = '', first] = words;
+  const walk = walkIn(words);
+  if (walk !== null) return walk;
   requireVerb(name, 'console');
   if (name === 'status' || name === 'undo') {
     refuseSurplus(first, name);
@@ -45,6 +50,28 @@ export function commandIn(line: string, speaker: Speaker): Command {
   } catch (error) {
     throw new ScenarioError([], problemOf(error));
   }
+}
+
+const walks = [
+  { kind: 'getAcl', usage: 'getAcl path' },
+  { kind: 'listAll', usage: 'ls -R path' },
+  { kind: 'deleteAll', usage: 'deleteall path' },
+] as const;
+
+/** @returns Null if the line is another command. */
+function walkIn(words: readonly string[]): Command | null {
+  for (const { kind, usage } of walks) {
+    const beginning = usage.split(' ').slice(0, -1);
+    if (!beginning.every((word, at) => words[at] === word)) continue;
+    const [path = '', surplus] = words.slice(beginning.length);
+    if (pathMistake(path) !== null || surplus !== undefined)
+      throw new ScenarioError([], {
+        id: 'intervention.usage',
+        params: { usage, example: usage.replace('path', '/a') },
+      });
+    return { kind, path };
+  }
+  return null;
 }
 
 function commandOf(typed: Typed, { client, through }: Speaker): Command {
@@ -81,5 +108,9 @@ function helpFor(name: string | undefined): Command {
   if (name !== undefined) return { kind: 'help', usages: usagesOf(name, 'console'), verbs: [] };
   const forms = formsIn('console');
   const usages = forms.flatMap(({ syntax, usage }) => (syntax === 'zkCli' ? [usage] : []));
-  return { kind: 'help', usages, verbs: namesOf(forms.filter(({ syntax }) => syntax !== 'zkCli')) };
+  return {
+    kind: 'help',
+    usages: [...usages, ...walks.map(({ usage }) => usage)],
+    verbs: namesOf(forms.filter(({ syntax }) => syntax !== 'zkCli')),
+  };
 }

@@ -10,4 +10,7 @@ export const consoleInEnglish = {
     p.through === null
       ? `Requests come from ${p.client}.`
       : `Requests of ${p.client} go to server ${p.through}.`,
+  noServer: 'No server that this client could ask is serving.',
+  tooMany: (p: { count: number; max: number }) =>
+    `That is ${p.count} znodes; the console deletes at most ${p.max} at once.`,
 };

@@ -4,7 +4,7 @@ import type { Lab, Shown } from '../../app/lab.ts';
 import type { ClientView } from '../../trace/clientView.ts';
 import { ActionButton } from './ActionButton.tsx';
 import { RequestForm } from './RequestForm.tsx';
-import { Sheet } from './Sheet.tsx';
+import { Sheet } from '../../app/Sheet.tsx';
 
 /** Longer than the timeout that clients ask for: the session expires meanwhile. */
 const PAUSE = ' for 10s';

@@ -59,7 +59,12 @@ function Editor({ lab, at }: { readonly lab: Lab; readonly at: Shown }): JSX.Ele
       <div role="status" class="sideTexts">
         {apart.map((name) => (
           <p key={name}>
-            {lab.words.value.side(sideText(name, sides, servers, at.replay.summary.cast.config)).join(' · ')}
+            {[
+              own.sideNames[name],
+              ...lab.words.value.rooms.cluster.side(
+                sideText(name, sides, servers, at.replay.summary.cast.config),
+              ),
+            ].join(' · ')}
           </p>
         ))}
         <p class="quiet">{isReady ? own.sideBoth : own.sideEmpty}</p>

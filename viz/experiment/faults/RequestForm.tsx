@@ -29,11 +29,16 @@ const hasMotion = (): boolean => !matchMedia('(prefers-reduced-motion: reduce)')
 /** A znode that no story has. */
 const FIRST_PATH = '/test';
 
+/** So that Read and Write find something with the form as it opens. */
+const lastWritten = ({ replay, i }: Shown): string | undefined =>
+  [...replay.summary.proposals.values()].findLast(({ row, written }) => row <= i && written !== null)?.written
+    ?.path;
+
 export function RequestForm({ lab, at, clients, through, close }: RequestFormProps): JSX.Element {
   const own = lab.words.value.rooms.faults;
   const [form, setForm] = useState<Form>(() => ({
     client: clients[0] ?? 1,
-    path: picked.peek()?.replace(/^=/u, '') ?? FIRST_PATH,
+    path: picked.peek()?.replace(/^=/u, '') ?? lastWritten(at) ?? FIRST_PATH,
     data: '1',
     isEphemeral: false,
   }));

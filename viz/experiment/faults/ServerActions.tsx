@@ -20,7 +20,7 @@ import {
 } from './faultActions.ts';
 import { askingClients } from './clientRequests.ts';
 import { RequestForm } from './RequestForm.tsx';
-import { Sheet } from './Sheet.tsx';
+import { Sheet } from '../../app/Sheet.tsx';
 
 interface ServerProps {
   readonly lab: Lab;

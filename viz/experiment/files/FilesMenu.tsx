@@ -1,4 +1,4 @@
-/** Opens files, and saves or shares the run: as a link, a story, a trace or a command. */
+/** Opens files, and saves or shares the run: as a link, a picture, a page, a story, a trace or a command. */
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Lab } from '../../app/lab.ts';
@@ -7,24 +7,26 @@ import { commandLine } from './commandLine.ts';
 import { isMemoryLink } from './memoryLink.ts';
 import { FILE_TYPES } from './openFile.ts';
 import { Copying } from './Copying.tsx';
+import { pageFile, pictureFile } from './ownFiles.ts';
 import { fileName, save } from './saving.ts';
 import { opened, openFile } from './openFile.ts';
 import './files.css';
 
-export function FilesMenu({ lab }: { readonly lab: Lab }): JSX.Element {
-  const own = lab.words.value.rooms.files;
-  return (
-    <div class="filesMenu">
-      <Opening lab={lab} />
-      <fieldset class="section">
-        <legend>{own.keep}</legend>
-        <Link lab={lab} />
-        <Command lab={lab} />
-        <Saving lab={lab} />
-      </fieldset>
-    </div>
-  );
-}
+export const FilesMenu = ({ lab }: { readonly lab: Lab }): JSX.Element => (
+  <div class="filesMenu">
+    <Opening lab={lab} />
+    <Keeping lab={lab} />
+  </div>
+);
+
+export const Keeping = ({ lab }: { readonly lab: Lab }): JSX.Element => (
+  <fieldset class="section filesMenu">
+    <legend>{lab.words.value.rooms.files.keep}</legend>
+    <Link lab={lab} />
+    <Command lab={lab} />
+    <Saving lab={lab} />
+  </fieldset>
+);
 
 function Opening({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value.rooms.files;
@@ -103,8 +105,22 @@ function Saving({ lab }: { readonly lab: Lab }): JSX.Element {
     save(file, fileName(name, 'ndjson'));
     setTold(isComplete ? own.savedRows({ rows }) : own.savedFirstRows({ rows }));
   };
+  const saveOwn = async (made: Promise<Blob | null> | Blob | null, end: string): Promise<void> => {
+    const file = await made;
+    if (file !== null) save(file, fileName(name, end));
+    setTold(file === null ? own.failed : own.saved({ name: fileName(name, end) }));
+  };
+  const { source } = lab.request.value;
   return (
     <div class="saving">
+      <button type="button" onClick={() => void saveOwn(pictureFile(lab), 'svg')}>
+        {own.savePicture}
+      </button>
+      {source.kind !== 'story' && isMemoryLink(source.link) ? null : (
+        <button type="button" onClick={() => void saveOwn(pageFile(lab), 'html')}>
+          {own.savePage}
+        </button>
+      )}
       <button type="button" onClick={() => void saveStory()}>
         {own.saveStory}
       </button>

@@ -6,7 +6,10 @@ import type { Lab } from '../../app/lab.ts';
 import type { Mistake } from '../../app/protocol.ts';
 
 /** What can be opened, for the dialog of the browser. */
-export const FILE_TYPES = '.yaml,.yml,.json,.zsim';
+export const FILE_TYPES = '.yaml,.yml,.json,.zsim,.ndjson,.jsonl';
+
+/** A larger recording has more events than the page can hold. */
+const RECORDING_BYTES_MAX = 32_000_000;
 
 export type Outcome =
   | { readonly kind: 'opened'; readonly isLinkable: boolean }
@@ -16,7 +19,11 @@ export type Outcome =
 /** @returns What is wrong with a file of that size; null: nothing is. */
 export function sizeMistake(name: string, bytes: number): Mistake | null {
   const isCapsule = name.toLowerCase().endsWith('.zsim');
-  const bytesMax = isCapsule ? CAPSULE_BYTES_MAX : STORY_BYTES_MAX;
+  const bytesMax = isCapsule
+    ? CAPSULE_BYTES_MAX
+    : /\.(?:ya?ml|json)$/i.test(name)
+      ? STORY_BYTES_MAX
+      : RECORDING_BYTES_MAX;
   if (bytes <= bytesMax) return null;
   const params = { bytes, bytesMax };
   return {
@@ -41,6 +48,9 @@ export async function open({ act }: Pick<Lab, 'act'>, file: File): Promise<Outco
   if ('mistake' in reply)
     return reply.mistake === null ? { kind: 'unreadable' } : { kind: 'wrong', mistake: reply.mistake };
   const { source, isLinkable } = reply.answer;
+  act.setLesson(null);
+  act.compare(null);
+  act.setView('run');
   act.ask({ source, seed: null, settings: {}, interventions: [] });
   return { kind: 'opened', isLinkable };
 }

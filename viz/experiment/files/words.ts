@@ -3,7 +3,7 @@ import { grouped } from '../../../scenarios/text/format.ts';
 
 export const filesInEnglish = {
   open: 'Open a file',
-  chooseFile: 'Story (.yaml, .json) or failure (.zsim)',
+  chooseFile: 'Story (.yaml, .json), failure (.zsim) or recording (.ndjson)',
   openHelp: 'You can also drop the file on the page. It is not uploaded.',
   opened: (p: { name: string }) => `Opened ${p.name}.`,
   openedInMemory: (p: { name: string }) =>
@@ -17,11 +17,13 @@ export const filesInEnglish = {
   copy: 'Copy',
   copied: 'Copied.',
   selected: 'Selected. Press Ctrl+C to copy.',
+  savePicture: 'Save the picture (SVG)',
+  savePage: 'Save as one HTML file',
   saveStory: 'Save as a story (YAML)',
   saveTrace: 'Save the trace (NDJSON)',
   working: 'Working …',
   failed: 'Nothing to save.',
-  saved: (p: { name: string }) => `Saved as ${p.name}, including the injected faults.`,
+  saved: (p: { name: string }) => `Saved as ${p.name}.`,
   savedRows: (p: { rows: number }) => `Saved ${grouped(p.rows)} rows.`,
   savedFirstRows: (p: { rows: number }) =>
     `Saved the first ${grouped(p.rows)} rows. The whole trace is too large for a browser; use the command with --trace.`,

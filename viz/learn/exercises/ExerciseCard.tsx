@@ -1,16 +1,19 @@
-/** The task, and what the page thinks of the run so far. */
+/** The task, and which of its conditions the run meets. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { textIn } from '../../../scenarios/text/language.ts';
 import type { Lab } from '../../app/lab.ts';
 import { DEFAULT_STORY, isPlain } from '../../app/requests.ts';
 import { Copying } from '../../experiment/files/Copying.tsx';
-import { changesIn, type Exercise, markOf } from './exercises.ts';
+import { isOneFile, pageFile } from '../../experiment/files/ownFiles.ts';
+import { fileName, save } from '../../experiment/files/saving.ts';
+import { type Exercise, marksOf } from './exercises.ts';
 
 /** Shows the story of the exercise, unchanged, with everything that can be done to it. */
-export function attempt({ act }: Lab, { name, story }: Exercise): void {
+export function attempt({ act }: Lab, { name, story, view }: Exercise): void {
   act.setLesson(name);
   act.setPreset('explore');
+  act.setView(view);
   act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] });
 }
 
@@ -23,27 +26,56 @@ export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element 
   const own = lab.words.value.rooms.exercises;
   const language = lab.language.value;
   const summary = lab.replay.value?.summary ?? null;
-  const request = lab.request.value;
-  const mark = summary === null || lab.progress.value !== null ? null : markOf(exercise, summary, request);
+  const marks = summary === null ? [] : marksOf(exercise, summary, lab.request.value);
+  const isSolved = lab.progress.value === null && marks.every(({ isMet }) => isMet);
   useEffect(() => {
     // Opened by a link that names the exercise alone.
-    if (isPlain(lab.request.peek()) && exercise.story !== DEFAULT_STORY) attempt(lab, exercise);
+    if (isPlain(lab.request.peek()) && (exercise.story !== DEFAULT_STORY || exercise.view === 'election'))
+      attempt(lab, exercise);
   }, [lab, exercise]);
   return (
     <section class="lesson exercise" aria-labelledby="exerciseTitle">
-      <div>
+      <header>
         <h2 id="exerciseTitle">{textIn(exercise.title, language)}</h2>
-        <p>{textIn(exercise.task, language)}</p>
-        <p class={mark ?? ''} role="status">
-          {mark === null
-            ? lab.words.value.computing
-            : own.marks[mark]({ changes: changesIn(request), changesMax: exercise.changesMax })}
-        </p>
-        {mark === 'solved' ? <Copying lab={lab} label={own.handIn} text={lab.link.value} /> : null}
-      </div>
-      <button type="button" class="leave" onClick={() => lab.act.setLesson(null)}>
-        {lab.words.value.rooms.lessons.leave}
-      </button>
+        <button type="button" class="leave" onClick={() => lab.act.setLesson(null)}>
+          {lab.words.value.rooms.lessons.leave}
+        </button>
+      </header>
+      <p>{textIn(exercise.task, language)}</p>
+      <ul>
+        {marks.map(({ text, isMet }, place) => (
+          <li key={place} class={isMet ? 'met' : ''}>
+            <b role="img" aria-label={isMet ? own.met : own.notMet}>
+              {isMet ? '✓' : '✗'}
+            </b>
+            {textIn(text, language)}
+          </li>
+        ))}
+      </ul>
+      <p class={isSolved ? 'solved' : 'quiet'} role="status">
+        {isSolved ? own.solved : own.notYet}
+      </p>
+      {isSolved ? <HandIn lab={lab} exercise={exercise} /> : null}
     </section>
+  );
+}
+
+/** A link to a file on the learner's disk would not open anywhere else, so a file is handed in instead. */
+function HandIn({ lab, exercise }: ExerciseCardProps): JSX.Element {
+  const own = lab.words.value.rooms.exercises;
+  const saveFile = async (): Promise<void> => {
+    const file = await pageFile(lab);
+    if (file === null) lab.notice.value = lab.words.value.notLoaded;
+    else save(file, fileName(exercise.name, 'html'));
+  };
+  return (
+    <>
+      {isOneFile() ? null : <Copying lab={lab} label={own.handIn} text={lab.link.value} />}
+      <p>
+        <button type="button" onClick={() => void saveFile()}>
+          {own.handInFile}
+        </button>
+      </p>
+    </>
   );
 }

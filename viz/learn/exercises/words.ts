@@ -1,17 +1,11 @@
 /** Words about exercises: English. The tasks are in `exercises.ts`. */
-export interface Changes {
-  readonly changes: number;
-  readonly changesMax: number;
-}
-
 export const exercisesInEnglish = {
   title: 'Exercises',
-  intro: 'The page marks your solution, and its link is what you hand in.',
-  marks: {
-    unchanged: () => 'Select a server to inject a fault, or change the start times under "What if?".',
-    tooMany: (p: Changes) => `${p.changes} changes; at most ${p.changesMax} are allowed. Undo some.`,
-    notYet: (p: Changes) => `Not solved yet, with ${p.changes} of ${p.changesMax} changes.`,
-    solved: (p: Changes) => `Solved, with ${p.changes} of ${p.changesMax} changes.`,
-  },
+  intro: 'Change a run. The page marks it, and gives you a link or a file to hand in.',
+  met: 'met:',
+  notMet: 'not met:',
+  solved: 'Solved.',
+  notYet: 'Not solved yet.',
   handIn: 'Link to hand in',
+  handInFile: 'Save a file to hand in',
 };

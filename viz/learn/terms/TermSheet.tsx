@@ -7,7 +7,7 @@ import type { Lab, Shown } from '../../app/lab.ts';
 import { measureOf } from '../../trace/tally.ts';
 import { askedTerm } from './Terms.tsx';
 import type { termsInEnglish } from './words.ts';
-import '../../experiment/faults/sheet.css';
+import '../../app/sheet.css';
 
 type Term = keyof (typeof termsInEnglish)['sentences'];
 

@@ -31,6 +31,8 @@ const outcomes: Readonly<Record<Outcome, string | null>> = {
   dead: null,
 };
 
+const entryStandings = { proposed: '已提议', committed: '已提交', truncated: '已截断' };
+
 export const clusterInChinese: typeof clusterInEnglish = {
   toolbar: '图',
   zoomIn: '放大',
@@ -38,7 +40,29 @@ export const clusterInChinese: typeof clusterInEnglish = {
   fit: '显示全图',
   quiet: '心跳',
   quietHelp: '同时显示 ping 和握手',
-  table: '表格',
+  client: '客户端',
+  sessionExpired: '已过期',
+  weight: ({ weight }) => `权重 ${weight}`,
+  round: ({ round }) => `第 ${round} 轮`,
+  startsAt: ({ time }) => `${time} 启动`,
+  starts: { never: '不启动', later: '稍后启动' },
+  phases: { discovery: '发现', synchronization: '同步', leaving: '退出' },
+  side: ({ running, total, hasQuorum }) => [`${total} 台中 ${running} 台`, hasQuorum ? '过半' : '未过半'],
+  actions: { kill: '杀死', start: '启动', write: '写入' },
+  actionAt: {
+    kill: ({ server }) => `杀死服务器 ${server}`,
+    start: ({ server }) => `启动服务器 ${server}`,
+    write: ({ server }) => `通过服务器 ${server} 写入`,
+  },
+  value: (p) =>
+    `${p.path} = ${p.value} ${p.isCommitted ? '已保存在' : '已提议，记录在'}${p.isEverywhere ? '所有服务器' : ` ${list(p.servers, 'zh-CN')} `}上`,
+  holds: (p) => `${list(p.clients, 'zh-CN')} 持有 ${p.path}`,
+  believes: (p) => `${list(p.clients, 'zh-CN')} 已失去 ${p.path}，却还不知道`,
+  watches: (p) => `${list(p.clients, 'zh-CN')} 监视着 ${p.path}`,
+  log: (entries) =>
+    entries.length === 0
+      ? ''
+      : `；日志：${entries.map(({ label, standing }) => `${label} ${entryStandings[standing]}`).join('，')}`,
   server: (p) =>
     [
       `服务器 ${p.id}`,
@@ -52,9 +76,9 @@ export const clusterInChinese: typeof clusterInEnglish = {
       p.look === 'PAUSED' ? p.state : null,
       p.standing === null ? null : standings[p.standing],
       p.phase,
-      p.epoch === null ? null : `纪元 ${p.epoch}`,
+      `纪元 ${p.epoch}`,
       p.promised === null ? null : `已承诺纪元 ${p.promised}`,
-      p.zxid === null ? null : `最后的 zxid 是 ${p.zxid}`,
+      `最后的 zxid 是 ${p.zxid}`,
       p.votesFor === null ? null : `投给 ${p.votesFor}`,
       p.tally === null ? null : `需要 ${p.tally.needed} 票，现有 ${p.tally.count} 票`,
       p.electedBy === null ? null : `${p.electedBy.total} 票中得 ${p.electedBy.count} 票`,
@@ -62,16 +86,23 @@ export const clusterInChinese: typeof clusterInEnglish = {
     ]
       .filter((part) => part !== null)
       .join('，'),
-  clientName: ({ client, server, standing, outcome }) =>
-    [clientText(client, '客户端'), clientStandings[standing](server), outcomes[outcome]]
+  clientName: ({ client, server, standing, outcome, holds, believes, watches }) =>
+    [
+      clientText(client, '客户端'),
+      clientStandings[standing](server),
+      outcomes[outcome],
+      ...holds.map((path) => `持有 ${path}`),
+      ...believes.map((path) => `以为自己仍持有 ${path}`),
+      ...watches.map((path) => `监视 ${path}`),
+    ]
       .filter((part) => part !== null)
       .join('，'),
   partition: ({ sides, waiting }) =>
     [
       '网络已分区。',
       ...sides.map(
-        ({ name, members, running, total, hasQuorum }) =>
-          `${name} 侧是服务器 ${list(members, 'zh-CN')}：${total} 台中 ${running} 台，${hasQuorum ? '达到法定人数' : '不够法定人数'}。`,
+        ({ members, running, total, hasQuorum }) =>
+          `服务器 ${list(members, 'zh-CN')}：${total} 台中 ${running} 台，${hasQuorum ? '达到法定人数' : '不够法定人数'}。`,
       ),
       `被挡住的消息：${waiting} 条。`,
     ].join(''),

@@ -8,7 +8,7 @@ import type { Lab } from '../../app/lab.ts';
 import { Panel } from '../../app/Panel.tsx';
 import { singleKeys, verbosities, verbosity } from '../../app/preferences.ts';
 import type { RunSummary } from '../../app/protocol.ts';
-import { provenanceOf } from '../properties/breachTexts.ts';
+import { provenanceOf } from '../../bugs/breachTexts.ts';
 import type { Replay } from '../../trace/replay.ts';
 import './about.css';
 

@@ -33,10 +33,11 @@ export const aboutInEnglish = {
   // How it is used.
   use: 'How to use this page',
   uses: [
-    'Play the run, or step through it. Each step shows what happened and why. Shift with an arrow key goes to the next key moment.',
-    'Select a server to kill, pause or disconnect it. The changed run is a new branch; undo goes back.',
-    'Open “Why did … win?” to see who voted and which comparison decided the election, then what would have changed the result.',
-    'Choose another story at the top. The address of the page holds everything you see: copy it to share it.',
+    'Beside each server are the last entries of its log: hollow when proposed, solid when committed, struck out when truncated.',
+    'Play the run, or step through it. Shift with an arrow key goes to the next key moment.',
+    'Kill a server or write to it with the buttons below it. Select it to pause or disconnect it. Undo goes back.',
+    'Learn is a course. Experiment poses an election of your own. Bugs replays failures of real releases.',
+    'The address of the page holds everything you see: copy it to share it.',
   ],
   settings: 'Settings',
   verbosity: 'Screen reader announcements',

@@ -109,3 +109,6 @@ export interface WatchFacts {
   readonly path: string;
   readonly kind: 'data' | 'children' | 'persistent' | 'recursive';
 }
+
+/** A znode and all below it. */
+export type Subtree = readonly { readonly path: string; readonly acl: NodeFields['acl'] }[];

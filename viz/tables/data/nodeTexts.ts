@@ -37,6 +37,12 @@ export function nodeTexts(
 
 type Texts = Readonly<Partial<Record<FieldText['name'], string>>>;
 
+/** The clock of a story begins at 0; that of a recording is the real one. */
+const timeText = (ms: number): string =>
+  ms < YEAR_MS ? moment(ms * 1_000) : new Date(ms).toISOString().replace('T', ' ').replace('Z', ' UTC');
+
+const YEAR_MS = 365 * 24 * 3_600_000;
+
 function textsOf(
   { data, stat, acl, lifetime }: NodeFields,
   words: DataWords,
@@ -44,7 +50,7 @@ function textsOf(
 ): Texts {
   const text = data === null || data === '' ? words.noData : dataText(data);
   const at = (zxid: number, ms: number): string =>
-    zxid === 0 ? words.fromTheStart : words.zxidAt({ zxid: zxidAsPair(zxid), time: moment(ms * 1_000) });
+    zxid === 0 ? words.fromTheStart : words.zxidAt({ zxid: zxidAsPair(zxid), time: timeText(ms) });
   const isCut = (data?.length ?? 0) < stat.dataLength;
   return {
     data: isCut ? words.cutData({ text, bytes: stat.dataLength }) : text,
@@ -73,7 +79,7 @@ const letters = [
   ['a', 16],
 ] as const;
 
-function aclText({ scheme, id, perms }: Acl, words: DataWords): string {
+export function aclText({ scheme, id, perms }: Acl, words: DataWords): string {
   const held = letters.filter(([, bit]) => (perms & bit) !== 0).map(([letter]) => letter);
   const who = scheme === 'world' && id === 'anyone' ? words.anyone : `${scheme}:${id}`;
   return words.mayDo({

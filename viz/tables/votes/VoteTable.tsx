@@ -12,7 +12,7 @@ interface VoteTableProps {
   readonly selected: number | null;
 }
 
-/** What one looks for first comes first: the rest may lie beyond the edge. */
+/** The last has no column: it is below the tally. */
 const COLUMNS = ['server', 'leader', 'tally', 'round', 'peerEpoch', 'zxid', 'recvset', 'waits'] as const;
 
 export function VoteTable({ lab, rows, selected }: VoteTableProps): JSX.Element {
@@ -25,7 +25,7 @@ export function VoteTable({ lab, rows, selected }: VoteTableProps): JSX.Element 
           <caption class="unseen">{words.caption}</caption>
           <thead>
             <tr>
-              {columns.map(({ name, help }) => (
+              {columns.slice(0, -1).map(({ name, help }) => (
                 <th scope="col" key={name} title={help}>
                   {name}
                 </th>
@@ -89,7 +89,12 @@ function Row({
         </button>
       </th>
       <td class="leader">{vote?.leader ?? (isObserver && round !== null ? words.observes : '')}</td>
-      <td class="tally">{tally === null ? null : <Tally lab={lab} tally={tally} />}</td>
+      <td class="tally">
+        {tally === null ? null : <Tally lab={lab} tally={tally} />}
+        {waitsFor === null ? null : (
+          <span class="waits">{words.waitsFor[waitsFor.for]({ time: moment(waitsFor.untilUs) })}</span>
+        )}
+      </td>
       <td>{round ?? ''}</td>
       <td>{vote?.peerEpoch ?? ''}</td>
       <td>{vote === null ? '' : zxidAsPair(vote.zxid)}</td>
@@ -104,9 +109,6 @@ function Row({
           </span>
         ))}
       </td>
-      <td class="waits">
-        {waitsFor === null ? '' : words.waitsFor[waitsFor.for]({ time: moment(waitsFor.untilUs) })}
-      </td>
     </tr>
   );
 }
@@ -117,7 +119,7 @@ function Tally({ lab, tally }: { readonly lab: Lab; readonly tally: TallyShown }
   return (
     <>
       <span class="tallyLine">
-        <b>{words.tally({ count, total })}</b>
+        <b>{words.tally({ count, total: needed })}</b>
         <span class={isQuorum ? 'meter full' : 'meter'} aria-hidden="true">
           {Array.from({ length: total }, (_, place) => (
             <i key={place} class={place < count ? 'on' : ''} data-needed={place + 1 === needed} />

@@ -60,12 +60,12 @@ export const votesInEnglish = {
       help: 'zxid in a notification: the last transaction of the proposed server, as epoch.counter.',
     },
     peerEpoch: {
-      name: 'peerEpoch',
+      name: 'Its epoch',
       help: 'peerEpoch in a notification: the current epoch of the proposed server.',
     },
     recvset: {
-      name: 'recvset',
-      help: 'Not sent: the votes this server has received in this round, as voter→proposed. A frame and = mark those that equal its own vote.',
+      name: 'Received',
+      help: 'recvset in the server, not sent: the votes this server has received in this round, as voter→proposed. A frame and = mark those that equal its own vote.',
     },
     tally: {
       name: 'Agree',
@@ -120,8 +120,8 @@ export const votesInEnglish = {
   outcome,
   toComparison: 'Go to this comparison',
   atComparison: 'This comparison is the current row',
-  previous: (p: { server: number }) => `Previous by ${p.server}`,
-  next: (p: { server: number }) => `Next by ${p.server}`,
+  previous: (p: { server: number }) => `Server ${p.server}: previous comparison`,
+  next: (p: { server: number }) => `Server ${p.server}: next comparison`,
 
   // outofelection.
   outside: (p: { count: number }) =>

@@ -41,7 +41,7 @@ export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
 }
 
 /** From the beginning, with everything hidden that has not happened yet. */
-function guessFirst({ act }: Lab): void {
+export function guessFirst({ act }: Lab): void {
   act.setLesson('guess');
   act.setPreset('present');
   act.goTo(0);

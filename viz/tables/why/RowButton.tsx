@@ -14,6 +14,7 @@ interface RowButtonProps {
 
 /** Of a row whose window has not come it says when it happened, and asks for the window. */
 export function RowButton({ lab, shown, row }: RowButtonProps): JSX.Element {
+  void lab.arrivals.value; // Draws again when a window has come.
   const { store, columns } = shown.replay;
   const isHere = store.has(row);
   useEffect(() => {

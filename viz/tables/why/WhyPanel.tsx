@@ -7,7 +7,7 @@ import { Panel } from '../../app/Panel.tsx';
 import { clientText } from '../../app/words/clientText.ts';
 import { ElectionBlock } from './ElectionBlock.tsx';
 import { MomentButton, MomentList } from './MomentList.tsx';
-import { Question } from './Question.tsx';
+import { isAsked, Question } from './Question.tsx';
 import { RowButton } from './RowButton.tsx';
 import { brokenAt } from './announcements.ts';
 import { type SyncBounds, type Why, whyAt } from './why.ts';
@@ -32,11 +32,17 @@ interface BlockProps {
 function Blocks({ lab, shown }: BlockProps): JSX.Element {
   const why = whyAt(shown.replay, shown.i);
   const { moments } = lab.words.value.rooms.why;
+  // At the end of a story its answer says more than a met expectation.
+  const isOnlyExpectation = isAsked(shown) && why.line?.id === 'line.asExpected';
   return (
     <>
       <Question lab={lab} shown={shown} />
-      <Happened lab={lab} shown={shown} why={why} />
-      <Reasons lab={lab} shown={shown} why={why} />
+      {isOnlyExpectation ? null : (
+        <>
+          <Happened lab={lab} shown={shown} why={why} />
+          <Reasons lab={lab} shown={shown} why={why} />
+        </>
+      )}
       <ElectionBlock lab={lab} shown={shown} />
       <Next lab={lab} shown={shown} why={why} />
       <section class="block">
@@ -151,7 +157,9 @@ function Ways({ lab, shown }: Pick<WhyProps, 'lab' | 'shown'>): JSX.Element {
   const { i, replay } = shown;
   const { steps } = replay;
   const { clients, clientLabels } = replay.summary.cast;
-  const name = clientText(clientLabels[clients.indexOf(server)] ?? String(server), words.value.client);
+  const name = clients.includes(server)
+    ? clientText(clientLabels[clients.indexOf(server)] ?? server, words.value.rooms.cluster.client)
+    : words.value.startOf({ server });
   const way = (label: string, move: Move, to: number): JSX.Element => (
     <button type="button" aria-disabled={to === i} onClick={() => act.move(move)}>
       {label}

@@ -5,7 +5,7 @@ import type { Shown } from '../../app/lab.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
 import type { Speech } from '../../app/words/speech.ts';
-import { verdictOf } from './verdict.ts';
+import { verdictOf } from '../../picture/verdict.ts';
 
 /** @returns The sentence of a row with its time, and what broke there. */
 export function announcementAt(shown: Shown, speech: Speech): string {

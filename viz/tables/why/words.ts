@@ -1,7 +1,7 @@
 /** Words of the panel Why: English. */
 export const whyInEnglish = {
   asks: 'Question',
-  tellMe: 'Tell me',
+  tellMe: 'Show the answer',
   guessFirst: 'Guess first',
   happened: 'What happened',
   atThisRow: 'now',
@@ -12,12 +12,12 @@ export const whyInEnglish = {
     beginning: 'The run starts here.',
     story: 'This is a step of the story; nothing in the run caused it.',
     request: 'It follows from a request of a client.',
-    expectation: 'The story checks its expectations here.',
+    expectation: 'No event causes this: it compares the run with what the story expects.',
   },
   loading: 'Loading …',
   next: 'Next',
   nextKey: 'Next key moment',
-  nextOf: (p: { server: number }) => `Next of server ${p.server}`,
+  nextOf: (p: { server: number }) => `Next key moment of server ${p.server}`,
   nothingNext: 'The run ends here.',
   inFlight: (p: { messages: number }) =>
     p.messages === 0
@@ -25,8 +25,8 @@ export const whyInEnglish = {
       : p.messages === 1
         ? '1 message in flight.'
         : `${p.messages} messages in flight.`,
-  backOf: (p: { name: string }) => `Previous of ${p.name}`,
-  onOf: (p: { name: string }) => `Next of ${p.name}`,
+  backOf: (p: { name: string }) => `${p.name}: previous event`,
+  onOf: (p: { name: string }) => `${p.name}: next event`,
   alongMessage: 'Other end of this message',
   moments: 'Key moments',
   earlierMoments: (p: { count: number }) => `${p.count} earlier`,

@@ -32,9 +32,11 @@ export const runTextInChinese: typeof runTextInEnglish = {
   violation: ({ at }) => `${at}`,
   more: ({ count }) => `……另有 ${count} 条`,
   signs: '图例',
+  ofClients: { request: '请求', disconnected: '客户端断开连接', expired: '会话过期', watch: '监视触发' },
+  tracks:
+    '服务器的条带：领导时最高，跟随时一半高，寻找 Leader 时很细。会话的条带在客户端不在线时很细。锯齿形的缺口是被压缩的时间。',
   signOf: {
     leading: '领导，已确立',
-    elected: '已当选，尚未确立',
     overlap: '两台同时领导',
     broken: '性质被违反',
     outage: '中断：任何写入都不会成功',

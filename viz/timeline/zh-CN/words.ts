@@ -5,7 +5,8 @@ import type { minimapInEnglish } from '../words.ts';
 export const minimapInChinese: typeof minimapInEnglish = {
   inWords: '全程文字版',
   leads: ({ server }) => `${server} 领导`,
-  isElected: ({ server }) => `${server} 当选`,
+  zoomIn: '放大时间轴',
+  zoomOut: '缩小时间轴',
   leadsAtOnce: ({ servers }) => list(servers, 'zh-CN'),
   noWrites: '无法写入',
 };

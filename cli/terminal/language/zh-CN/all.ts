@@ -30,7 +30,7 @@ export const chinese: Translation<typeof english> = {
   'wrong.optionTwice': (p) => `“${p.option}” 给出了两个不同的值：只应有一个`,
   'wrong.optionWithValue': (p) => `“${p.option}” 不带值`,
   'wrong.optionWithoutValue': (p) => `“${p.option}” 需要一个值：${p.option} ${p.example}`,
-  'start.look': (p) => `要在网页中前后查看：${p.command}`,
+  'start.look': (p) => `要在网页中观看选举：${p.command}`,
   'wrong.historyForgotten': () => '缺少历史：请给出包含客户端操作的文件，例如 history.ndjson 或 history.edn',
   'serve.leader': (p) =>
     p.server === null ? '没有领导者：写入要等到有法定人数' : `服务器 ${p.server} 成为领导者`,

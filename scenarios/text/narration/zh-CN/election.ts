@@ -64,7 +64,7 @@ const unconfirmed: Readonly<Record<Seen<'leaderUnconfirmed'>['reason'], (leader:
 };
 
 const retries = ({ resent }: Seen<'backOff'>): string =>
-  resent ? '向所有服务器重发选票' : '重新拨号给所有服务器';
+  resent ? '向所有服务器重发选票' : '重新连接所有服务器';
 
 export const electionInChinese: Translation<typeof electionInEnglish> = {
   'line.started': (p) => {

@@ -14,11 +14,15 @@ function measure({ needed, total, unit }: Measure): string {
 
 export const pageInChinese: typeof pageInEnglish = {
   title: 'zablab：ZooKeeper 集群怎样达成一致',
-  subtitle: 'ZooKeeper 集群怎样达成一致',
+  about: 'zablab 模拟 ZooKeeper：五台服务器选出一个 Leader，并各自保存一份数据。',
+  waysOn: 'zablab 的各部分',
+  ways: { learn: '学习', election: '实验', bugs: '缺陷' },
+  tables: '表格',
+  writing: ({ value }) => `客户端请求保存 “${value}”`,
+  leadsPlainly: ({ leader }) => `服务器 ${leader} 是 Leader`,
   languageName: '语言',
   story: '故事',
   seed: '种子',
-  starts: '如果……会怎样？改动种子、启动时刻或设置',
   changes: ({ shown, more }) => `已改动：${shown.join('；')}${more === 0 ? '' : `；另有 ${more} 处`}。`,
   startsAt: ({ server, time }) => `${server} 在 ${time} 启动`,
   withoutBugs: '没有开启缺陷',
@@ -26,13 +30,9 @@ export const pageInChinese: typeof pageInEnglish = {
   compare: '对比',
   startOf: ({ server }) => `服务器 ${server}`,
   whatIf: '如果……？',
-  files: '文件',
   fileGone: '这个地址指的是一个放不进链接的文件：请重新打开那个文件。现在显示的是第一个故事。',
   menu: '菜单',
   help: '帮助',
-  lessons: '课程',
-  offer: '第一次来？十分钟后，你就能说出为什么是服务器 3 当选，以及法定人数有什么用。',
-  startLesson: '开始第一课',
   close: '关闭',
   storyGroups: {
     elections: '选举',
@@ -45,7 +45,6 @@ export const pageInChinese: typeof pageInEnglish = {
     operation: '运维',
     corners: '边角情形',
   },
-  run: '重新运行',
   ourFault: ({ message }) => `模拟器因内部错误停止：${message}`,
 
   broken: ({ property }) => `被破坏：${property}`,
@@ -58,14 +57,14 @@ export const pageInChinese: typeof pageInEnglish = {
   noLink: '这个链接不完整，或者不是 zablab 的链接：请完整复制，再试一次。现在显示的是第一个故事。',
   badLink: ({ why }) => `这个链接打不开：${why}。现在显示的是第一个故事。`,
 
-  leads: ({ leader, epoch }) => `服务器 ${leader} 领导纪元（epoch）${epoch}`,
+  leads: ({ leader, epoch }) => `服务器 ${leader} 是 Leader（epoch ${epoch}）`,
   leadsBecause: (p) =>
     `${p.followers.length === 0 ? '没有服务器跟随它' : `${names(p.followers)} 跟随它`}。它可以提交写入：${measure(p)}。`,
-  leadsCutOff: ({ leader, epoch }) => `服务器 ${leader} 领导纪元（epoch）${epoch}，但无法提交写入`,
+  leadsCutOff: ({ leader, epoch }) => `服务器 ${leader} 是 Leader（epoch ${epoch}），但无法提交写入`,
   cutOffBecause: (p) =>
-    `它${p.followers.length === 0 ? '联系不到任何跟随者' : `只能联系到 ${names(p.followers)}`}，而${measure(p)}。如果法定人数没有及时答复，它就卸任。`,
+    `它${p.followers.length === 0 ? '联系不到任何跟随者' : `只能与 ${names(p.followers)} 通信`}，而${measure(p)}。如果法定人数没有及时答复，它就卸任。`,
   notLoggedBecause: '过半的服务器没有记录它的提议：磁盘卡住，或消息未送达。',
-  pausedBecause: '它已暂停。如果暂停太久，跟随者会选举新的领导者。',
+  pausedBecause: '它已暂停。如果暂停太久，跟随者会选举新的 Leader。',
   splitBrain: ({ leaders }) => `脑裂（split brain）：${names(leaders)} 同时领导`,
   splitBrainBecause: ({ leaders }) =>
     leaders
@@ -80,25 +79,21 @@ export const pageInChinese: typeof pageInEnglish = {
   nextEpoch: '接下来，法定人数要承诺跟随它的新纪元；在此之前它不提供服务。',
   nextHistory: ({ epoch }) =>
     `纪元 ${epoch} 已得到承诺。接下来，法定人数要接过它的历史；在此之前它不提供服务。`,
-  stillBelieve: ({ leaders }) => `${names(leaders)} 仍以领导者身份运行，但无法提交写入。`,
+  stillBelieve: ({ leaders }) => `${names(leaders)} 仍以 Leader 身份运行，但无法提交写入。`,
   electedAlone: (p) => `投票给它的服务器中，仍支持它的太少：${measure(p)}。`,
   runsAlone: ({ server }) => `服务器 ${server} 单机运行`,
   runsAloneBecause: '单机模式（standalone）：不需要选举，也不需要等待，启动后就提供服务。',
-  noLeader: '还没有领导者',
-  ledLast: '已经没有领导者了',
-  ledUntilNow: (p) => `上一个领导者是 ${p.leader}。其余服务器要选出新的：${measure(p)}。`,
-  tooFew: (p) => `运行中的投票者太少，选不出领导者：${measure(p)}。请再启动 ${p.needed - p.running} 台。`,
+  noLeader: '还没有 Leader',
+  ledLast: '已经没有 Leader 了',
+  ledUntilNow: (p) => `上一个 Leader 是 ${p.leader}。其余服务器要选出新的：${measure(p)}。`,
+  tooFew: (p) => `运行中的投票者太少，选不出 Leader：${measure(p)}。请再启动 ${p.needed - p.running} 台。`,
   noVotes: (p) => `还没有服务器投票：${measure(p)}。`,
-  mostVotes: (p) =>
-    `${names(p.voters)} 投给 ${p.candidate}。${
-      p.unit === 'groups'
-        ? `${measure(p)}。`
-        : p.counted >= p.needed
-          ? '已达到法定人数（quorum）；它们再等片刻，看有没有更优的选票。'
-          : p.voters.length >= p.needed
-            ? `还没有服务器数到其中 ${p.counted} 张以上；需要 ${p.needed} 票。`
-            : `需要 ${p.needed} 票。`
-    }`,
+  mostVotes: (p) => {
+    const { candidate, voters, counted, needed } = p;
+    if (p.unit === 'groups') return `${names(voters)} 投给 ${candidate}：${measure(p)}。`;
+    if (voters.length < needed) return `服务器 ${candidate} 需要 ${needed} 票，现有 ${voters.length} 票。`;
+    return `服务器 ${candidate} 已有所需的 ${needed} 票。${counted >= needed ? '投票者再等片刻，看有没有更优的选票。' : '还没有服务器收齐这些票。'}`;
+  },
   beforeAll: '什么都还没有发生。',
 
   picture: '集群',
@@ -119,7 +114,6 @@ export const pageInChinese: typeof pageInEnglish = {
   tooManyBranches: '分支太多，或者一个分支里的改动太多：请先删除一些。',
   computing: '正在计算……',
   dismiss: '知道了',
-  notNow: '以后再说',
   panels: '面板',
   presets: { explore: '探索', lab: '实验室', present: '演示', embed: '嵌入' },
   preset: '布局',
@@ -154,14 +148,6 @@ export const pageInChinese: typeof pageInEnglish = {
   rowOf: ({ row, rows, event, events }) =>
     `第 ${row} 行，共 ${rows} 行 · 第 ${event} 个事件，共 ${events} 个`,
 
-  side: ({ name, running, total, hasQuorum }) => [
-    `${name} 侧：${total} 台中 ${running} 台`,
-    hasQuorum ? '达到法定人数' : '不够法定人数',
-  ],
-  client: '客户端',
-  sessionExpired: '已过期',
-  weight: ({ weight }) => `权重 ${weight}`,
-  phases: { discovery: '发现', synchronization: '同步', leaving: '退出' },
   looks: {
     LOOKING: 'LOOKING：不知道谁是领导者',
     FOLLOWING: 'FOLLOWING',

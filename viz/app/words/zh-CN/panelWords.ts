@@ -1,6 +1,6 @@
 /** Words of panels, menus and legends that are loaded when they are opened: Chinese. */
 import { aboutInChinese } from '../../../tables/about/zh-CN/words.ts';
-import { settingsInChinese } from '../../zh-CN/settingsWords.ts';
+import { settingsInChinese } from '../../../experiment/zh-CN/words.ts';
 import { branchesInChinese } from '../../../experiment/branches/zh-CN/words.ts';
 import { legendInChinese } from '../../../picture/zh-CN/legendWords.ts';
 import { compareInChinese } from '../../../bugs/compare/zh-CN/words.ts';
@@ -17,7 +17,7 @@ import { propertiesInChinese } from '../../../tables/properties/zh-CN/words.ts';
 import { serversInChinese } from '../../../tables/servers/zh-CN/words.ts';
 import { spaceTimeInChinese } from '../../../tables/spaceTime/zh-CN/words.ts';
 import { termsInChinese } from '../../../learn/terms/zh-CN/words.ts';
-import { museumInChinese } from '../../../bugs/museum/zh-CN/words.ts';
+import { museumInChinese } from '../../../bugs/zh-CN/words.ts';
 import { outsideInChinese } from '../../../tables/votes/zh-CN/outsideWords.ts';
 import { electionInChinese } from '../../../tables/why/zh-CN/electionWords.ts';
 import type { PanelWords } from '../panelWords.ts';

@@ -4,7 +4,7 @@ import type { filesInEnglish } from '../words.ts';
 
 export const filesInChinese: typeof filesInEnglish = {
   open: '打开文件',
-  chooseFile: '故事（.yaml、.json）或故障记录（.zsim）',
+  chooseFile: '故事（.yaml、.json）、失败（.zsim）或录制文件（.ndjson）',
   openHelp: '也可以把文件拖到页面上。文件不会上传。',
   opened: ({ name }) => `已打开 ${name}。`,
   openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,
@@ -17,11 +17,13 @@ export const filesInChinese: typeof filesInEnglish = {
   copy: '复制',
   copied: '已复制。',
   selected: '已选中：请按 Ctrl+C。',
+  savePicture: '保存图片（SVG）',
+  savePage: '保存为单个 HTML 文件',
   saveStory: '保存为故事（YAML）',
   saveTrace: '保存轨迹（NDJSON）',
   working: '正在处理 …',
   failed: '没有可以保存的内容。',
-  saved: ({ name }) => `已保存为 ${name}，包括注入的故障。`,
+  saved: ({ name }) => `已保存为 ${name}。`,
   savedRows: ({ rows }) => `已保存：${grouped(rows)} 行。`,
   savedFirstRows: ({ rows }) =>
     `已保存前 ${grouped(rows)} 行。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,

@@ -44,10 +44,10 @@ export const votesInChinese: typeof votesInEnglish = {
     },
     leader: { name: '投给', help: '通知里的 leader：它提名的服务器的 id。' },
     zxid: { name: '其 zxid', help: '通知里的 zxid：被提名者的最后一个事务，写作 纪元.计数。' },
-    peerEpoch: { name: 'peerEpoch', help: '通知里的 peerEpoch：被提名者的当前纪元。' },
+    peerEpoch: { name: '其纪元', help: '通知里的 peerEpoch：被提名者的当前纪元。' },
     recvset: {
-      name: 'recvset',
-      help: '从不上网：本轮中该服务器收到的选票，写作 投票者→被提名者。带框并标有 = 的与它自己的选票相同。',
+      name: '已收到',
+      help: '服务器里的 recvset，不发送：本轮中该服务器收到的选票，写作 投票者→被提名者。带框并标有 = 的与它自己的选票相同。',
     },
     tally: { name: '一致', help: '从不上网：有多少投票者的提名与该服务器完全相同，以及法定人数是多少。' },
     waits: {

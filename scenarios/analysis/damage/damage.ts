@@ -1,0 +1,91 @@
+/** What a violation has damaged: a sentence that says what was lost or who disagrees, and where that can be seen. */
+import { asServer, type LogRecord, type Zxid, zxidAsPair } from '../../../model/index.ts';
+import type { ProcessId, TraceRow } from '../../../sim/index.ts';
+import type { Failure } from '../../run/failure.ts';
+import { logEntryOf } from '../../run/logEntry.ts';
+import type { ZabRun } from '../../run/runWith.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { LocalText } from '../../text/language.ts';
+import { traceToBreach } from '../explain/traceToBreach.ts';
+import { type Evidence, evidenceIn, type Focus } from './evidence.ts';
+import { type Facts, type Harm, harmOf, sentenceOf } from './sentences.ts';
+
+export interface Damage {
+  readonly harm: Harm;
+  readonly headline: Required<LocalText>;
+  readonly focus: Focus;
+  /** At the violation. */
+  readonly evidence: Evidence;
+}
+
+const ABOUT_TREES = ['equal trees', 'no ephemeral outlives its session'];
+
+/** Runs the scenario again up to the violation. @param begin - As for `explainFailure`. */
+export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: () => ZabRun): Damage {
+  const { rows, breach, values, run } = traceToBreach(scenario, failure, begin);
+  const { property } = failure;
+  const ids = scenario.run.ensemble.servers.map(({ id }) => id);
+  const numberAt = (key: string): number | null => (typeof values[key] === 'number' ? values[key] : null);
+  const leader = numberAt('leader') ?? leaderIn(run, ids);
+  const named = [
+    numberAt('server'),
+    ...listed(values['leaders']),
+    numberAt('leader'),
+    numberAt('peer'),
+    ...breach.map((row) => rows[row]?.node),
+    leader,
+  ];
+  const found = [...new Set(named)].filter((id): id is ProcessId => ids.some((one) => one === id));
+  const [server = ids[0] ?? 0, other = ids.find((id) => id !== server) ?? server] = found;
+  const zxid =
+    [numberAt('zxid'), numberAt('found'), numberAt('acked'), numberAt('lastProcessedZxid')].find(
+      (one) => one !== null && one > 0,
+    ) ?? null;
+  const label = zxid === null ? '' : labelOf(rows, zxid);
+  const focus: Focus = {
+    kind: ABOUT_TREES.includes(property) ? 'trees' : 'logs',
+    servers: breach.length === 0 ? ids : [...new Set([server, other])],
+    marked: zxid === null ? null : { zxid, label, isRemoved: property === 'truncation durability' },
+  };
+  const facts: Facts = {
+    values,
+    server,
+    other,
+    leader: leader ?? other,
+    entry: zxid === null ? '' : `${zxidAsPair(zxid)}${label === '' ? '' : ` (${label})`}`,
+    lagging: laggingIn(run, ids),
+  };
+  return {
+    harm: harmOf(property),
+    headline: sentenceOf(failure, facts),
+    focus,
+    evidence: evidenceIn(run, focus),
+  };
+}
+
+const listed = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** Of two, that of the later epoch. */
+function leaderIn({ world }: ZabRun, ids: readonly ProcessId[]): ProcessId | null {
+  const leaders = ids
+    .flatMap((id) => asServer(world.stateOf(id)) ?? [])
+    .filter(({ role }) => role.kind === 'leading');
+  return leaders.toSorted((a, b) => b.acceptedEpoch - a.acceptedEpoch)[0]?.id ?? null;
+}
+
+/** @returns The running servers that have applied less than another. */
+function laggingIn({ world }: ZabRun, ids: readonly ProcessId[]): readonly ProcessId[] {
+  const running = ids.flatMap((id) => asServer(world.stateOf(id)) ?? []);
+  const lastOf = ({ database }: (typeof running)[number]): Zxid => database.tree.history.last()?.zxid ?? 0;
+  return running
+    .filter((server) => running.some((other) => lastOf(other) > lastOf(server)))
+    .map(({ id }) => id);
+}
+
+function labelOf(rows: readonly TraceRow[], zxid: Zxid): string {
+  const records = rows.flatMap(({ kind, data }) =>
+    kind === 'proposed' ? (data as { readonly record: LogRecord }).record : [],
+  );
+  const record = records.findLast((one) => one.zxid === zxid);
+  return record === undefined ? '' : logEntryOf(record).label;
+}

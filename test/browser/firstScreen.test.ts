@@ -1,0 +1,104 @@
+/** The first screen: quiet, already electing, and with Kill and Write at each server. */
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, it } from 'vitest';
+import { prepare, violationsHere } from './access.ts';
+import {
+  entriesAt,
+  follow,
+  headline,
+  leaderOn,
+  Opener,
+  press,
+  pressByKeyboard,
+  rowOn,
+  shown,
+  textsBelow,
+} from './opener.ts';
+
+let opener: Opener;
+beforeAll(async () => {
+  opener = await Opener.start();
+});
+
+/** Controls and words outside the picture, and the picture's share of the window. */
+const measure = (page: Page) =>
+  page.evaluate(() => {
+    const isCounted = (one: Element) => one.checkVisibility() && one.closest('#picture, .unseen') === null;
+    const controls = [...document.querySelectorAll('button, a, input, select, summary')].filter(isCounted);
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    let text = '';
+    while (walker.nextNode() !== null)
+      if (isCounted(walker.currentNode.parentElement as Element))
+        text += ` ${walker.currentNode.textContent}`;
+    const { width, height, bottom } = (document.querySelector('#picture') as Element).getBoundingClientRect();
+    return {
+      controls: controls.length,
+      words: text.match(/\p{L}{2,}/gu)?.length ?? 0,
+      share: (width * height) / (innerWidth * innerHeight),
+      isInView: bottom <= innerHeight && document.documentElement.scrollHeight <= innerHeight,
+    };
+  });
+
+it('has at most 15 controls and 60 words, a picture of half the window, and nothing that axe finds', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      expect(await leaderOn(page)).toBe('');
+      for (const size of [
+        { width: 1_440, height: 900 },
+        { width: 390, height: 664 },
+      ]) {
+        await page.setViewportSize(size);
+        await expect.poll(() => textsBelow(page, 12)).toEqual([]);
+        const { controls, words, share, isInView } = await measure(page);
+        expect(
+          [controls <= 15, words <= 60, share >= 0.5, isInView],
+          `${controls} ${words} ${share}`,
+        ).toEqual([true, true, true, true]);
+      }
+      // With less motion it stands still.
+      expect(await page.getByRole('button', { name: 'Pause', exact: true }).count()).toBe(0);
+      await prepare(page);
+      for (const hash of [
+        '#view=start&theme=dark',
+        '#view=learn&lang=zh-CN',
+        '#view=bugs&theme=dark',
+        '#lesson=trunc.1',
+        '#lesson=try-stop',
+      ]) {
+        await follow(page, hash);
+        expect(await violationsHere(page), hash).toEqual([]);
+      }
+    },
+    { isMotionReduced: true },
+  );
+});
+
+it('elects by itself', async () => {
+  await opener.onPage('', async (page) => {
+    const first = await rowOn(page);
+    await expect.poll(() => rowOn(page)).toBeGreaterThan(first);
+    expect(await page.getByRole('button', { name: 'Pause', exact: true }).count()).toBe(1);
+  });
+});
+
+it('Write and Kill act at once, by keyboard; the tables are one press away, and stay open', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await page.keyboard.press('End');
+      await pressByKeyboard(page, 'Write through server 1');
+      await expect.poll(() => entriesAt(page, 5)).toEqual(['red committed']);
+      await pressByKeyboard(page, 'Kill server 3');
+      await expect.poll(() => headline(page)).toBe('Server 5 leads');
+      expect(await entriesAt(page, 3)).toEqual(['red committed']);
+      await press(page, 'Tables');
+      await page.locator('#tab-votes').waitFor();
+      await page.goto(`${opener.url}#story=one-write`);
+      await page.reload();
+      await shown(page);
+      expect(await page.locator('#tab-votes').isVisible()).toBe(true);
+    },
+    { isMotionReduced: true },
+  );
+});

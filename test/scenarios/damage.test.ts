@@ -1,0 +1,48 @@
+/** What a violation has damaged, as the page and the report show it. */
+import { expect, it } from 'vitest';
+import { given } from '../support/given.ts';
+import { properties } from '../../model/index.ts';
+import { damageOf } from '../../scenarios/analysis/damage/damage.ts';
+import { hasDamageSentence } from '../../scenarios/analysis/damage/sentences.ts';
+import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
+import { resolveScenario, storyFromLink } from '../../scenarios/index.ts';
+import { exhibits } from '../../viz/bugs/museum/exhibits.ts';
+import { runStory } from '../../viz/worker/runStory.ts';
+
+function damageOfBug(bug: string) {
+  const { link } = given(exhibits.find(({ name }) => name.includes(bug)));
+  const { breach } = runStory({
+    source: { kind: 'file', link },
+    seed: null,
+    settings: {},
+    interventions: [],
+  }).summary;
+  const { failure } = given(breach);
+  const scenario = resolveScenario(storyFromLink(link));
+  const { headline, evidence } = damageOf(scenario, failure);
+  const marked = evidence.rows.filter(({ isMarked }) => isMarked);
+  return {
+    headline: headline.en,
+    marked: marked.map(({ name, cells }) => `${name}: ${cells.map(({ standing }) => standing).join(', ')}`),
+    texts: marked.map(({ cells }) => new Set(cells.map(({ text }) => text)).size),
+    fix: fixOf(scenario, failure.property)?.settings,
+  };
+}
+
+it('each property that can be violated has a sentence for its damage', () => {
+  const names = properties.filter(({ mood }) => mood !== 'sometimes').map(({ name }) => name);
+  expect(names.filter((name) => !hasDamageSentence(name))).toEqual([]);
+});
+
+it('a lost transaction is marked in both logs', () => {
+  expect(damageOfBug('ZOOKEEPER-4643')).toEqual({
+    headline: 'Server 2 has to delete 2.1, which was committed or applied',
+    marked: ['2.1: removed, missing'],
+    texts: [1],
+    fix: { variants: '' },
+  });
+});
+
+it('where trees differ, the znode is marked', () => {
+  expect(damageOfBug('ZOOKEEPER-3145')).toMatchObject({ marked: ['/: applied, applied'], texts: [2] });
+});

@@ -1,0 +1,169 @@
+/** A failure, from its damage to its cause: what was lost, where that is seen, the bug, and the steps that led there. */
+import type { JSX } from 'preact';
+import { bugText } from '../../scenarios/analysis/damage/damageView.ts';
+import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
+import type { Line } from '../../scenarios/index.ts';
+import { moment } from '../../scenarios/text/format.ts';
+import { countDrawing } from '../app/counters.ts';
+import type { Lab } from '../app/lab.ts';
+import type { RunSummary } from '../app/protocol.ts';
+import { clientText } from '../app/words/clientText.ts';
+import { MomentList } from '../tables/why/MomentList.tsx';
+import { breachTexts, stepBackIn } from './breachTexts.ts';
+import './bugs.css';
+import { EvidenceTable, useEvidence } from './EvidenceTable.tsx';
+import { exhibits } from './museum/exhibits.ts';
+import { troubleOf } from './trouble.ts';
+
+interface Props {
+  readonly lab: Lab;
+  readonly summary: RunSummary;
+}
+
+export function FailureCard({ lab }: Pick<Props, 'lab'>): JSX.Element | null {
+  countDrawing('breach');
+  const summary = lab.replay.value?.summary ?? null;
+  if (summary === null) return null;
+  const unmet = troubleOf(summary)?.unmet ?? null;
+  const isBroken = summary.breach !== null || summary.lostSession !== null || unmet !== null;
+  return (
+    <section class={isBroken ? 'breach' : 'breach holds'} aria-labelledby="breachTitle">
+      {summary.breach === null && summary.lostSession !== null ? (
+        <LostSession lab={lab} lost={summary.lostSession} />
+      ) : unmet === null ? (
+        <Violation lab={lab} summary={summary} />
+      ) : (
+        <Unmet lab={lab} summary={summary} line={unmet} />
+      )}
+    </section>
+  );
+}
+
+function Violation({ lab, summary }: Props): JSX.Element | null {
+  const { speech, words, act } = lab;
+  const explained = lab.explained.value;
+  const texts = breachTexts(summary, explained, speech.value);
+  if (texts === null) return null;
+  const { breach } = summary;
+  const isWaiting = breach !== null && explained === null;
+  return (
+    <>
+      <h2 id="breachTitle" aria-busy={isWaiting}>
+        {explained === null ? texts.title : speech.value.tell(explained.damage.headline)}
+      </h2>
+      {breach === null ? null : <EvidenceTable lab={lab} evidence={explained?.damage.evidence ?? null} />}
+      {breach === null ? null : <Bug lab={lab} fix={explained?.fix ?? null} />}
+      {explained === null ? null : <Chain lab={lab} chain={explained.chain} />}
+      <p class="quiet rule">
+        {explained === null ? null : <b id="breachRule">{words.value.oneAfterTheOther([texts.title])} </b>}
+        <span id="breachSentence">{texts.sentence}</span>
+      </p>
+      <p class="breachWhen">
+        <span id="breachWhen">{texts.when}</span>
+        {breach === null ? null : (
+          <button type="button" id="goToBreach" onClick={() => act.goTo(breach.row)}>
+            {words.value.rooms.properties.goToBreach}
+          </button>
+        )}
+      </p>
+      {texts.provenance === '' ? null : (
+        <p class="quiet" id="provenance">
+          {texts.provenance}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** No property is violated, so there is no chain of causes: the last key moments take its place. */
+function Unmet({ lab, summary, line }: Props & { readonly line: Line }): JSX.Element {
+  const servers = summary.cast.servers.map(({ id }) => id);
+  const evidence = useEvidence(lab, { row: line.row, focus: { kind: 'logs', servers, marked: null } });
+  const before = summary.keys.filter(({ row, id }) => row < line.row && !/asExpected$/i.test(id));
+  return (
+    <>
+      <h2 id="breachTitle">{lab.speech.value.tell(line)}</h2>
+      <EvidenceTable lab={lab} evidence={evidence} />
+      <Bug lab={lab} fix={null} />
+      <Chain lab={lab} chain={before.slice(-LAST_MOMENTS)} title={lab.words.value.rooms.museum.before} />
+    </>
+  );
+}
+
+const LAST_MOMENTS = 8;
+
+function LostSession({
+  lab,
+  lost,
+}: Pick<Props, 'lab'> & { readonly lost: NonNullable<RunSummary['lostSession']> }): JSX.Element {
+  const { museum: own, cluster } = lab.words.value.rooms;
+  const client = lost.client === null ? lost.session : clientText(lost.client, cluster.client);
+  return (
+    <>
+      <h2 id="breachTitle">{own.lostSession({ client, time: moment(lost.atUs) })}</h2>
+      <p id="breachSentence">{own.whyLost(lost.why)}</p>
+      <Chain lab={lab} chain={lost.lines} />
+    </>
+  );
+}
+
+/** The museum knows the bug of each of its stories; for any other the worker has looked for one. */
+function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | null }): JSX.Element | null {
+  const { source, settings, ...run } = lab.request.value;
+  const isAsWritten = Object.keys(settings).length === 0;
+  const fix =
+    exhibits.find(({ link }) => isAsWritten && source.kind === 'file' && link === source.link)?.fix ?? found;
+  if (fix === null) return null;
+  const own = lab.words.value.rooms.museum;
+  const runFixed = (): void => {
+    lab.act.compare(
+      `without.${new URLSearchParams(Object.keys(fix.settings).map((key) => [key, settings[key] ?? '-'])).toString()}`,
+    );
+    lab.act.ask({ ...run, source, settings: { ...settings, ...fix.settings } }, lab.shown.peek()?.i);
+  };
+  const [issue] = fix.bug.names.filter((name) => /^ZOOKEEPER-\d+$/.test(name));
+  const text = bugText(fix.bug, lab.language.value);
+  return (
+    <p class="bug">
+      {issue === undefined ? (
+        <span>{text}</span>
+      ) : (
+        <a href={`https://issues.apache.org/jira/browse/${issue}`} rel="noreferrer" target="_blank">
+          {text}
+        </a>
+      )}
+      <button type="button" class="strong" onClick={runFixed}>
+        {own.withFix}
+      </button>
+    </p>
+  );
+}
+
+/** The steps from fault to damage, and the way back along them. */
+function Chain({
+  lab,
+  chain,
+  title,
+}: Pick<Props, 'lab'> & { readonly chain: readonly Line[]; readonly title?: string }): JSX.Element | null {
+  const own = lab.words.value.rooms.properties;
+  if (chain.length === 0) return null;
+  const i = lab.shown.value?.i ?? 0;
+  const back = stepBackIn(chain, i);
+  const label = title ?? own.chain({ count: chain.length });
+  return (
+    <div id="chainBox">
+      <h3 id="chainTitle">{label}</h3>
+      <MomentList lab={lab} lines={chain} i={i} label={label} />
+      <button
+        type="button"
+        class="oneStepBack"
+        aria-disabled={back === null}
+        onClick={() => {
+          if (back !== null) lab.act.goTo(back.row);
+        }}
+      >
+        {own.stepBack}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/** The bugs as cards, grouped by the harm that they do. */
+import type { JSX } from 'preact';
+import { harms } from '../../../scenarios/analysis/damage/sentences.ts';
+import type { Lab } from '../../app/lab.ts';
+import type { Exhibit } from './exhibit.ts';
+import { exhibits } from './exhibits.ts';
+
+export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
+  const own = lab.words.value.rooms.museum;
+  return (
+    <div class="cardPage museum">
+      <h2>{own.title}</h2>
+      <p>{own.intro}</p>
+      {harms.map((harm) => (
+        <section key={harm}>
+          <h3>{own.harms[harm]}</h3>
+          <ul class="cards">
+            {exhibits
+              .filter((exhibit) => exhibit.harm === harm)
+              .map((exhibit) => (
+                <Card lab={lab} exhibit={exhibit} key={exhibit.name} />
+              ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }): JSX.Element {
+  const { name, title, link, damage, affects } = exhibit;
+  const { tell, words } = lab.speech.value;
+  const own = words.rooms.museum;
+  const open = (): void =>
+    lab.act.ask({ source: { kind: 'file', link }, seed: null, settings: {}, interventions: [] });
+  return (
+    <li>
+      <button type="button" onClick={open}>
+        {tell(title)}
+      </button>
+      <p>{words.oneAfterTheOther([tell(damage)])}</p>
+      <p class="quiet">
+        {name.startsWith('ZOOKEEPER-') ? name : own.invented}
+        {affects === null ? '' : ` · ${own.affects({ releases: affects })}`}
+      </p>
+    </li>
+  );
+}

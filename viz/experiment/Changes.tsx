@@ -1,0 +1,47 @@
+/** Lists the changes to the story, and resets them. Without it, a link to a changed run would look like the story. */
+import type { JSX } from 'preact';
+import type { Lab } from '../app/lab.ts';
+import type { RunRequest } from '../app/protocol.ts';
+import type { Words } from '../app/words/words.ts';
+
+/** More would push the picture out of view; the menu of faults and the form list all of them. */
+const SHOWN_MAX = 3;
+
+export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
+  const own = lab.words.value;
+  const request = lab.request.value;
+  const all = changesIn(request, own);
+  const whatIf = (
+    <button type="button" class="whatIf" onClick={() => lab.act.setView('election')}>
+      {own.whatIf}
+    </button>
+  );
+  const isPresented = lab.screen.value === 'present';
+  if (all.length === 0) return isPresented ? null : <p class="changes">{whatIf}</p>;
+  const reset = (): void =>
+    lab.act.ask({ source: request.source, seed: null, settings: {}, interventions: [] });
+  return (
+    <p class="changes">
+      {own.changes({ shown: all.slice(0, SHOWN_MAX), more: Math.max(0, all.length - SHOWN_MAX) })}{' '}
+      <button type="button" onClick={reset}>
+        {own.resetChanges}
+      </button>{' '}
+      <button type="button" onClick={() => lab.act.compare('story')}>
+        {own.compare}
+      </button>{' '}
+      {isPresented ? null : whatIf}
+    </p>
+  );
+}
+
+/** @returns One text for each difference from the story as written. */
+export function changesIn({ seed, settings, interventions }: RunRequest, own: Words): readonly string[] {
+  const changed = Object.entries(settings).map(([key, value]) => {
+    const [, server] = /^start\.(\d+)$/.exec(key) ?? [];
+    if (key === 'variants' && value === '') return own.withoutBugs;
+    return server === undefined || value === 'never'
+      ? `${key}=${value}`
+      : own.startsAt({ server, time: value });
+  });
+  return [...(seed === null ? [] : [`${own.seed} ${seed}`]), ...changed, ...interventions];
+}

@@ -1,0 +1,286 @@
+/** A row for each server of the story. Each edit runs at once; input that is refused stays, to be corrected. */
+import type { JSX } from 'preact';
+import { useEffect, useId, useState } from 'preact/hooks';
+import { zxidAsPair } from '../../model/zxid.ts';
+import type { Lab } from '../app/lab.ts';
+import type { Member, RunSummary } from '../app/protocol.ts';
+import { ELECTION_STORY } from '../app/requests.ts';
+import { Sheet } from '../app/Sheet.tsx';
+import { StoryChoice } from '../app/StoryChoice.tsx';
+import { useMistake } from '../app/useMistake.ts';
+import { guessFirst } from '../tables/why/Question.tsx';
+import { impossibleIn, type RungName, rungNames } from './election.ts';
+import { randomExample } from './examples.ts';
+import './experiment.css';
+import { Keeping } from './files/FilesMenu.tsx';
+import {
+  type Column,
+  columns,
+  fieldText,
+  otherSettingsText,
+  SERVERS_MAX,
+  type Settings,
+  withField,
+  withNewServer,
+  withOtherSettings,
+  withoutServer,
+  withTimeToElect,
+} from './rows.ts';
+
+export function Workbench({ lab }: { readonly lab: Lab }): JSX.Element | null {
+  const summary = lab.replay.value?.summary;
+  if (summary === undefined) return null;
+  const { capsule } = summary;
+  // What chance decided then is part of such a run: it cannot be changed.
+  if (capsule?.fidelity.kind === 'byMeaning')
+    return (
+      <p>
+        {lab.words.value.rooms.properties.byMeaning({
+          zablab: capsule.zablab,
+          percent: capsule.fidelity.percent,
+        })}
+      </p>
+    );
+  return <Form lab={lab} summary={summary} key={JSON.stringify(lab.request.value.source)} />;
+}
+
+interface Props {
+  readonly lab: Lab;
+  readonly summary: RunSummary;
+}
+
+interface Editing extends Props {
+  readonly settings: Settings;
+  readonly edit: (settings: Settings) => void;
+}
+
+function Form({ lab, summary }: Props): JSX.Element {
+  const own = lab.words.value.rooms.settings;
+  const request = lab.request.value;
+  const [draft, setDraft] = useState<Settings | null>(null);
+  const settings = lab.refusal.value === null ? request.settings : (draft ?? request.settings);
+  const edit = (next: Settings): void => {
+    setDraft(next);
+    lab.act.vary({ seed: request.seed, settings: withTimeToElect(next, summary.endedAtUs) });
+  };
+  const wrong = useMistake(lab, lab.refusal.value);
+  const impossible = impossibleIn(summary.members);
+  const editing = { lab, summary, settings, edit };
+  return (
+    <section class="workbench" aria-labelledby="workbenchTitle">
+      <h2 id="workbenchTitle">{own.title}</h2>
+      <table>
+        <thead>
+          <tr>
+            {(['server', ...columns] as const).map((name) => (
+              <th scope="col" key={name}>
+                {own.columns[name]}
+              </th>
+            ))}
+            <td />
+          </tr>
+        </thead>
+        <tbody>
+          {summary.members.map((member) => (
+            <Row {...editing} member={member} key={member.id} />
+          ))}
+        </tbody>
+      </table>
+      <p role="alert" class="refusal">
+        {wrong ??
+          (impossible === null ? '' : own.impossible({ ...impossible, zxid: zxidAsPair(impossible.zxid) }))}
+      </p>
+      <Tools {...editing} />
+      <More {...editing} />
+    </section>
+  );
+}
+
+function Row({ lab, summary, settings, edit, member }: Editing & { readonly member: Member }): JSX.Element {
+  const own = lab.words.value.rooms.settings;
+  const { id } = member;
+  const start = settings[`start.${id}`] ?? member.start;
+  const isRunning = start !== 'never';
+  const isOfStory = summary.authored.servers.includes(id);
+  return (
+    <tr class={isRunning ? '' : 'down'}>
+      <th scope="row">
+        <label>
+          <input
+            type="checkbox"
+            aria-label={own.runs({ server: id })}
+            checked={isRunning}
+            onChange={() => edit(withField(settings, id, 'start', isRunning ? 'never' : '0'))}
+          />{' '}
+          {id}
+          {member.isObserver ? <small> {own.observer}</small> : null}
+        </label>
+      </th>
+      {columns.map((column) => (
+        <td key={column}>
+          <Field
+            lab={lab}
+            column={column}
+            server={id}
+            text={fieldText(settings, member, column)}
+            type={(text) => edit(withField(settings, id, column, text))}
+          />
+        </td>
+      ))}
+      <td>
+        <button
+          type="button"
+          aria-label={own.remove({ server: id })}
+          title={own.remove({ server: id })}
+          onClick={() => edit(withoutServer(settings, id, isOfStory))}
+        >
+          ×
+        </button>
+      </td>
+    </tr>
+  );
+}
+
+interface FieldProps {
+  readonly lab: Lab;
+  readonly column: Column;
+  readonly server: number;
+  readonly text: string;
+  readonly type: (text: string) => void;
+}
+
+/** While it has the focus it shows what is typed, such as `0.`, and not what the run made of that. */
+function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
+  const own = lab.words.value.rooms.settings;
+  const [typed, setTyped] = useState<string | null>(null);
+  return (
+    <input
+      inputMode="decimal"
+      autocomplete="off"
+      maxLength={20}
+      aria-label={own.field({ column: own.columns[column], server })}
+      value={typed ?? text}
+      onFocus={({ currentTarget }) => currentTarget.select()}
+      onBlur={() => setTyped(null)}
+      onInput={({ currentTarget: { value } }) => {
+        setTyped(value);
+        type(value.replace(/\.$/, ''));
+      }}
+    />
+  );
+}
+
+function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
+  const own = lab.words.value.rooms.settings;
+  const [rung, setRung] = useState<RungName>('zxid');
+  const { members } = summary;
+  const draw = (): void =>
+    lab.act.ask({
+      source: { kind: 'story', name: ELECTION_STORY },
+      seed: null,
+      settings: randomExample(rung, Math.random),
+      interventions: [],
+    });
+  return (
+    <>
+      <p class="act">
+        {members.length >= SERVERS_MAX
+          ? null
+          : (['voter', 'observer'] as const).map((role) => (
+              <button type="button" key={role} onClick={() => edit(withNewServer(settings, members, role))}>
+                {own.add[role]}
+              </button>
+            ))}
+        <button type="button" onClick={() => lab.act.vary({ seed: null, settings: {} })}>
+          {own.asWritten}
+        </button>
+      </p>
+      <p class="act">
+        <button type="button" onClick={draw}>
+          {own.randomExample}
+        </button>
+        <label class="field">
+          {own.decidedBy}{' '}
+          <select
+            value={rung}
+            onChange={({ currentTarget }) => setRung(rungNames[currentTarget.selectedIndex] ?? rung)}
+          >
+            {rungNames.map((name) => (
+              <option value={name} key={name}>
+                {own.rungs[name]}
+              </option>
+            ))}
+          </select>
+        </label>
+      </p>
+      <div class="act">
+        <button type="button" class="strong" onClick={() => guessFirst(lab)}>
+          {own.askClass}
+        </button>
+        <Sheet name="saveSheet" label={own.save} title={own.save}>
+          {() => <Keeping lab={lab} />}
+        </Sheet>
+      </div>
+    </>
+  );
+}
+
+/** Other stories, the seed, and all other settings of `--set`. */
+function More({ lab, summary, settings, edit }: Editing): JSX.Element {
+  const words = lab.words.value;
+  const own = words.rooms.settings;
+  const id = useId();
+  const { seed } = lab.request.value;
+  const others = otherSettingsText(settings);
+  const [text, setText] = useState(others);
+  useEffect(() => setText(others), [others]);
+  return (
+    <>
+      <div class="act">
+        <StoryChoice lab={lab} />
+      </div>
+      <details class="more">
+        <summary>{own.more}</summary>
+        <label class="field">
+          <span>{words.seed}</span>{' '}
+          <input
+            size={14}
+            maxLength={200}
+            autocomplete="off"
+            spellcheck={false}
+            aria-describedby={id}
+            value={seed ?? summary.authored.seed}
+            onChange={({ currentTarget: { value } }) =>
+              lab.act.vary({
+                seed: [summary.authored.seed, ''].includes(value.trim()) ? null : value.trim(),
+                settings,
+              })
+            }
+          />
+        </label>
+        <p class="quiet" id={id}>
+          {own.seedHelp}
+        </p>
+        <label class="others">
+          <span>{own.otherSettings}</span>
+          <textarea
+            rows={2}
+            maxLength={2_000}
+            spellcheck={false}
+            placeholder={'tickTime=500\nlatency=2ms'}
+            value={text}
+            onInput={({ currentTarget }) => setText(currentTarget.value)}
+          />
+        </label>
+        <p class="act">
+          <button type="button" onClick={() => edit(withOtherSettings(settings, text))}>
+            {own.apply}
+          </button>
+          <button type="button" onClick={() => lab.act.compare('seed.1')}>
+            {words.compare}
+          </button>
+        </p>
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+/** Words of the workbench and its ladder: English. */
+import { list } from '../../scenarios/text/format.ts';
+
+export interface Outcome {
+  readonly best: number;
+  readonly behind: readonly number[];
+}
+
+const names = (servers: readonly number[]): string => list(servers, 'en');
+
+export const settingsInEnglish = {
+  title: 'Set up an election',
+  columns: { server: 'Running', start: 'Starts at (s)', round: 'Round', epoch: 'Epoch', zxid: 'Last zxid' },
+  field: (p: { column: string; server: number }) => `Server ${p.server}: ${p.column}`,
+  runs: (p: { server: number }) => `Server ${p.server}: running`,
+  observer: 'observer',
+  remove: (p: { server: number }) => `Remove server ${p.server}`,
+  add: { voter: 'Add a server', observer: 'Add an observer' },
+  asWritten: 'Reset',
+  impossible: (p: { server: number; epoch: number; zxid: string }) =>
+    `No real ensemble has these disks. A quorum logged ${p.zxid} before epoch ${p.epoch}, so server ${p.server} would have got it when it entered that epoch.`,
+  randomExample: 'Random example',
+  decidedBy: 'about the',
+  askClass: 'Ask the class',
+  save: 'Save',
+  more: 'Seed and other settings',
+  seedHelp: 'Each seed gives different network delays.',
+  otherSettings: 'Other settings, one per line',
+  apply: 'Run with these',
+
+  compared: 'Server',
+  rungs: { round: 'round', peerEpoch: 'epoch', zxid: 'zxid', sid: 'id' },
+  deciding: 'decides',
+  decides: {
+    round: (p: Outcome) =>
+      `The round comes first: ${names(p.behind)} must move to the highest round and vote again`,
+    peerEpoch: (p: Outcome) => `${p.best} has the latest epoch, so zxids and ids do not count`,
+    zxid: (p: Outcome) => `${p.best} has a newer zxid than ${names(p.behind)}, so ids do not count`,
+    sid: (p: Outcome) =>
+      `${names([...p.behind, p.best])} have the same epoch and zxid, so the largest id wins`,
+  },
+  absent: (p: { servers: readonly number[] }) =>
+    `${names(p.servers)} had no part in it: down, late or cut off. More than half of all voters are enough`,
+};

@@ -1,0 +1,49 @@
+/** Words of the workbench and its ladder: Chinese. The terms of Chinese tutorials stand beside ours. */
+import { list } from '../../../scenarios/text/format.ts';
+import type { settingsInEnglish } from '../words.ts';
+
+const names = (servers: readonly number[]): string => list(servers, 'zh-CN');
+
+export const settingsInChinese: typeof settingsInEnglish = {
+  title: '设定一次选举（半数机制：得票过半者当选）',
+  columns: {
+    server: '运行（myid）',
+    start: '启动时刻（秒）',
+    round: '轮次（逻辑时钟）',
+    epoch: '纪元（epoch）',
+    zxid: 'zxid（数据 id）',
+  },
+  field: ({ column, server }) => `服务器 ${server}：${column}`,
+  runs: ({ server }) => `服务器 ${server}：运行`,
+  observer: '观察者',
+  remove: ({ server }) => `移除服务器 ${server}`,
+  add: { voter: '添加服务器', observer: '添加观察者' },
+  asWritten: '恢复',
+  impossible: ({ server, epoch, zxid }) =>
+    `真实的集群不会有这样的磁盘：过半的服务器在 epoch ${epoch} 之前就记录了 ${zxid}，所以服务器 ${server} 进入该 epoch 时一定会得到它。`,
+  randomExample: '随机出题',
+  decidedBy: '考查',
+  askClass: '向全班提问',
+  save: '保存',
+  more: '种子和其他设置',
+  seedHelp: '每个种子对应另一组网络延迟。',
+  otherSettings: '其他设置，每行一个',
+  apply: '用这些设置运行',
+
+  compared: '服务器',
+  rungs: {
+    round: '轮次（逻辑时钟）',
+    peerEpoch: '纪元（epoch）',
+    zxid: 'zxid（数据 id）',
+    sid: '编号（myid）',
+  },
+  deciding: '决定',
+  decides: {
+    round: ({ behind }) => `先比轮次：${names(behind)} 要进入最高的一轮，重新投票`,
+    peerEpoch: ({ best }) => `${best} 的纪元最新，所以不再比较 zxid 和编号`,
+    zxid: ({ best, behind }) => `${best} 的 zxid 比 ${names(behind)} 的新，所以不再比较编号`,
+    sid: ({ best, behind }) => `${names([...behind, best])} 的纪元和 zxid 相同，所以编号最大者当选`,
+  },
+  absent: ({ servers }) =>
+    `${names(servers)} 没有参与（停机、来迟或被隔离）。按半数机制，全体投票者的过半数就够了`,
+};

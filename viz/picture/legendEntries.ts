@@ -1,0 +1,246 @@
+/** The legend: only signs that occur in this run. */
+import type { Cast } from '../trace/clusterState.ts';
+import type { Occurrences } from '../trace/occurrences.ts';
+import { type Look, looks } from '../app/style/palette.ts';
+import type { Words } from '../app/words/words.ts';
+import { badgeSvg } from './badgeSvg.ts';
+import { type Family, signPaths, familyOf } from './messageLook.ts';
+import type { Layers } from './ring.ts';
+import {
+  EYE_PATH,
+  ONE_WAY_PATH,
+  PADLOCK,
+  bracketsPath,
+  CROWN_PATH,
+  DISK_PATH,
+  familyPaths,
+  shapePath,
+} from './shapes.ts';
+
+export interface LegendGroup {
+  readonly title: string;
+  readonly entries: readonly LegendEntry[];
+}
+
+interface LegendEntry {
+  /** SVG, made of our own paths alone. */
+  readonly icon: string;
+  readonly text: string;
+}
+
+type Entry = LegendEntry & { readonly isNeeded: boolean };
+
+export function legendOf(cast: Cast, run: Occurrences, layers: Layers, words: Words): readonly LegendGroup[] {
+  return [
+    servers(cast, run, words),
+    messages(run, words.rooms.legend),
+    others(cast, run, layers, words.rooms.legend),
+  ].map(({ title, entries }) => ({
+    title,
+    entries: entries.filter(({ isNeeded }) => isNeeded),
+  }));
+}
+
+interface Group {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+}
+
+function servers({ servers: all, quorum }: Cast, { kinds, hasLateStart }: Occurrences, words: Words): Group {
+  const look = (name: Look, isNeeded: boolean): Entry => ({
+    icon: badgeSvg(name),
+    text: words.looks[name],
+    isNeeded,
+  });
+  const own = words.rooms.legend;
+  const hasElection = kinds.has('roundStart');
+  const hasLeader = kinds.has('leaderStarts');
+  const goesDown = kinds.has('kill') || kinds.has('powerOff') || kinds.has('exit');
+  return {
+    title: own.servers,
+    entries: [
+      look('LOOKING', hasElection),
+      look('FOLLOWING', hasElection && quorum.voters.length > 1),
+      { icon: crownIcon('open'), text: own.elected, isNeeded: hasLeader },
+      { icon: crownIcon('full'), text: own.established, isNeeded: kinds.has('leaderActive') },
+      { icon: crownIcon('deserted'), text: own.deserted, isNeeded: kinds.has('steppedDown') },
+      look(
+        'OBSERVING',
+        all.some(({ isObserver }) => isObserver),
+      ),
+      look('STANDALONE', !hasElection),
+      { icon: badgeSvg('FOLLOWING', 'hollow'), text: own.hollow, isNeeded: hasLeader },
+      look('CRASHED', goesDown),
+      look('PAUSED', kinds.has('pause')),
+      look('ABSENT', hasLateStart),
+      { icon: diskIcon, text: own.disk, isNeeded: kinds.has('diskFault') },
+    ],
+  };
+}
+
+function messages({ kinds, messages: types }: Occurrences, own: Words['rooms']['legend']): Group {
+  const families = new Set<Family>([...types].map((type) => familyOf[type]));
+  const family = (name: Family, sign: string, text: string): Entry => ({
+    icon: messageIcon(name, sign),
+    text,
+    isNeeded: families.has(name),
+  });
+  return {
+    title: own.messages,
+    entries: [
+      family('notification', '3', own.vote),
+      family('discovery', '1', own.discovery),
+      family('sync', 'plus', own.sync),
+      family('newLeader', 'N', own.newLeader),
+      family('broadcast', '', own.broadcast),
+      family('client', 'set', own.client),
+      family('quiet', '', own.quiet),
+      { icon: fillIcon, text: own.filled, isNeeded: families.has('discovery') },
+      { icon: heldIcon, text: own.held, isNeeded: kinds.has('messageHeld') },
+      { icon: stuckIcon, text: own.stuck, isNeeded: kinds.has('linkCut') },
+      { icon: lostIcon, text: own.lost, isNeeded: kinds.has('drop') },
+    ],
+  };
+}
+
+function others(
+  { clients }: Cast,
+  { kinds }: Occurrences,
+  layers: Layers,
+  own: Words['rooms']['legend'],
+): Group {
+  const hasElection = kinds.has('roundStart');
+  return {
+    title: own.others,
+    entries: [
+      { icon: epochAndZxidIcon, text: own.epochAndZxid, isNeeded: layers.has('epochs') },
+      ...(['proposed', 'committed', 'truncated'] as const).map((standing) => ({
+        icon: cellIcon(`entry ${standing} plain`, 'x=1'),
+        text: own[standing],
+        isNeeded: layers.has('logs'),
+      })),
+      { icon: promisedIcon, text: own.promised, isNeeded: kinds.has('learnerConnects') },
+      { icon: ballotIcon, text: own.ownVote, isNeeded: hasElection },
+      { icon: heardVoteIcon, text: own.heard, isNeeded: hasElection },
+      { icon: tallyRingIcon, text: own.quorum, isNeeded: hasElection },
+      { icon: waitIcon, text: own.waits, isNeeded: hasElection },
+      { icon: finalizeIcon, text: own.finalizes, isNeeded: kinds.has('finalizeWaitStart') },
+      { icon: learnerLinkIcon, text: own.follows, isNeeded: kinds.has('learnerConnects') },
+      { icon: slowIcon, text: own.slow, isNeeded: kinds.has('fault delay') },
+      { icon: cutIcon, text: own.cut, isNeeded: kinds.has('linkCut') },
+      { icon: oneWayIcon, text: own.oneWay, isNeeded: kinds.has('linkCut') },
+      { icon: wallIcon, text: own.wall, isNeeded: kinds.has('linkCut') },
+      { icon: hereIcon, text: own.here, isNeeded: true },
+      { icon: selectedIcon, text: own.selected, isNeeded: true },
+      { icon: clientIcon, text: own.clientMark, isNeeded: clients.length > 0 },
+      {
+        icon: sessionIcon,
+        text: own.session,
+        isNeeded: layers.has('sessions') && kinds.has('requestAnswered'),
+      },
+      { icon: padlockIcon('heldLock'), text: own.padlock, isNeeded: layers.has('locks') },
+      { icon: padlockIcon('believedLock'), text: own.believed, isNeeded: layers.has('locks') },
+      { icon: watchIcon, text: own.watch, isNeeded: layers.has('watches') },
+    ],
+  };
+}
+
+function icon(content: string, box = '-13 -13 26 26'): string {
+  const [, , width = 1, height = 1] = box.split(' ').map(Number);
+  const shape = width > 1.5 * height ? 'legendIcon wide' : 'legendIcon';
+  return `<svg class="${shape}" viewBox="${box}" aria-hidden="true">${content}</svg>`;
+}
+
+const crownIcon = (crown: 'open' | 'full' | 'deserted'): string => {
+  const look = crown === 'open' ? 'hollow' : '';
+  return icon(
+    `<g class="server thick crowned ${crown} ${look}" style="--fill:var(--leading-fill);--onFill:var(--leading-ink)">` +
+      `<g transform="scale(.26)"><path class="body" d="${shapePath(looks.LEADING.shape, 40)}"/></g>` +
+      `<path class="rim" transform="scale(.26)" d="${shapePath(looks.LEADING.shape, 40)}"/>` +
+      `<path class="crown" transform="translate(0,4) scale(5.5)" d="${CROWN_PATH}"/></g>`,
+  );
+};
+
+const colours: Readonly<Partial<Record<Family, string>>> = {
+  notification: '--state:var(--looking-fill)',
+  client: '--state:var(--accent);--onState:var(--page)',
+};
+
+function messageIcon(family: Family, sign: string): string {
+  const colour = colours[family] ?? '--state:var(--leading-fill);--onState:var(--leading-ink)';
+  const path = signPaths[sign];
+  const drawn =
+    path === undefined
+      ? `<text class="letter">${sign}</text>`
+      : `<path class="sign" transform="scale(7)" d="${path}"/>`;
+  return icon(
+    `<g class="message ${family} filled" style="${colour}"><path class="envelope" d="${familyPaths[family]}"/>${drawn}</g>`,
+    family === 'client' ? '-40 -20 80 40' : '-20 -20 40 40',
+  );
+}
+
+const two = (left: string, right: string): string =>
+  `<g transform="translate(-12,0) scale(.75)">${left}</g><g transform="translate(13,0) scale(.75)">${right}</g>`;
+
+const fillIcon = icon(
+  two(
+    `<g class="message broadcast filled" style="--state:var(--leading-fill)"><path class="envelope" d="${familyPaths.broadcast}"/></g>`,
+    `<g class="message broadcast empty" style="--state:var(--following-fill)"><path class="envelope" d="${familyPaths.broadcast}"/></g>`,
+  ),
+  '-26 -26 52 52',
+);
+const heldIcon = icon(
+  '<g class="message held"><path class="disc" d="M0,-10A10,10 0 1 1 0,10A10,10 0 1 1 0,-10Z"/><path class="bars" d="M-3,-4V4M3,-4V4"/></g>',
+);
+const lostIcon = icon('<g class="message dropped"><path class="lost" d="M-8,-8L8,8M-8,8L8,-8"/></g>');
+const cellIcon = (look: string, text: string): string =>
+  icon(
+    `<g class="cell ${look}"><rect x="-32" y="-13" width="64" height="26" rx="4"/><text>${text}</text>${look.includes('truncated') ? '<path d="M-34,11L34,-11"/>' : ''}</g>`,
+    '-35 -15 70 30',
+  );
+const epochAndZxidIcon = cellIcon('fact', 'e2 2.7');
+const promisedIcon = cellIcon('fact promised', 'e2');
+const sessionIcon = icon(
+  '<circle class="timer session" r="9" pathLength="1" stroke-dasharray="0.7 2" transform="rotate(-90)"/>',
+);
+const padlockIcon = (look: string): string =>
+  icon(
+    `<g class="${look}"><g class="padlock"><path class="body" d="${PADLOCK.body}"/><path class="shackle" d="${PADLOCK.shackle}"/></g></g>`,
+    '-20 -20 40 40',
+  );
+const watchIcon = icon(
+  `<g class="tie watches"><path class="line" d="M-24,0H24"/><path class="eye" d="${EYE_PATH}"/></g>`,
+  '-24 -13 48 26',
+);
+const waitIcon = icon(
+  '<circle class="timer" r="9" pathLength="1" stroke-dasharray="0.65 2" transform="rotate(-90)"/>',
+);
+const finalizeIcon = icon(
+  '<circle class="timer finalize" r="9" pathLength="1" stroke-dasharray="0.4 2" transform="rotate(-90)"/>',
+);
+const oneWayIcon = icon(
+  `<path class="cross oneWay" transform="translate(8,0)" d="${ONE_WAY_PATH}"/>`,
+  '-18 -13 36 26',
+);
+const wallIcon = icon(
+  '<g class="wall"><path class="bricks" d="M-13,0H13"/><path class="mortar" d="M-13,0H13"/>' +
+    '<path class="joints upper" d="M-13,-3.6H13"/><path class="joints lower" d="M-13,3.6H13"/></g>',
+);
+const hereIcon = icon('<path class="focusLane" d="M-12,0H6"/><path class="focusHead" d="M12,0L2,-6V6Z"/>');
+const selectedIcon = icon(`<g class="selected"><path class="brackets" d="${bracketsPath(10)}"/></g>`);
+const stuckIcon = icon(
+  `<g class="message notification stuck" transform="scale(.7)" style="--state:var(--looking-fill)"><path class="envelope" d="${familyPaths.notification}"/></g>`,
+);
+const ballotIcon = icon(
+  '<g class="ballot" transform="scale(.6)"><path class="paper" d="M-21,-14H15L21,-8V14H-21Z"/>' +
+    '<path class="arrow" d="M-14,0H-3M-7.5,-4.5L-3,0L-7.5,4.5"/><text x="8">3</text></g>',
+);
+const heardVoteIcon = icon('<g class="heardVotes"><g class="agrees"><circle r="9"/><text>3</text></g></g>');
+const tallyRingIcon = icon('<g class="tallyRing"><circle class="filled" r="9" /></g>');
+const learnerLinkIcon = icon('<path class="learnerLink following" d="M-13,0H13"/>');
+const slowIcon = icon('<path class="link slow" d="M-13,0H13"/>');
+const cutIcon = icon('<path class="link cut" d="M-13,0H13"/><path class="cross" d="M-6,-6L6,6M-6,6L6,-6"/>');
+const diskIcon = icon(`<g class="disk"><circle r="12"/><path transform="scale(7)" d="${DISK_PATH}"/></g>`);
+const clientIcon = icon(
+  '<g class="client"><rect x="-9" y="-9" width="18" height="18" rx="3"/><text>1</text></g>',
+);

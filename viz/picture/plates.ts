@@ -1,0 +1,141 @@
+/** What is drawn beside a server, running or not: its epoch and zxid, its last log entries, and what can be done to it. */
+import { weightOf } from '../../model/quorum.ts';
+import { zxidAsPair } from '../../model/zxid.ts';
+import { duration } from '../../scenarios/text/format.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import type { RunSummary } from '../app/protocol.ts';
+import { type At, lastEntries, positionOf } from '../trace/entries.ts';
+import type { ServerView } from '../trace/serverView.ts';
+import {
+  type Layers,
+  type Layout,
+  type PlateRow,
+  plateFrame,
+  type Point,
+  rowHeights,
+  type Seats,
+  seatIn,
+  widthOf,
+} from './ring.ts';
+import type { PictureWords } from './words.ts';
+
+export type ServerAction = 'kill' | 'start' | 'write';
+
+/** A rectangle with a text. Its place is that of its left edge and its middle, from the centre of its server. */
+export interface Cell extends Point {
+  readonly key: string;
+  /** `fact`, `note`, `action`, or `entry` with its standing and colour. */
+  readonly look: string;
+  readonly text: string;
+  readonly width: number;
+  readonly height: number;
+  readonly action: { readonly name: ServerAction; readonly label: string } | null;
+}
+
+export interface PlateMark extends Point {
+  readonly id: ProcessId;
+  readonly cells: readonly Cell[];
+}
+
+/** Values that are drawn in their colour. Write uses them in turn. */
+export const colourNames = ['red', 'blue', 'green', 'gold'] as const;
+
+interface Context extends At {
+  readonly summary: Pick<RunSummary, 'cast' | 'members'>;
+  readonly layers: Layers;
+  readonly words: PictureWords;
+}
+
+type Content = Pick<Cell, 'key' | 'look' | 'text' | 'action'>;
+
+const GAP = 6;
+/** Facts may be this much wider than their plate. */
+const OVERHANG = 10;
+const ENTRIES_MAX = 6;
+const content = (key: string, look: string, text: string): Content => ({ key, look, text, action: null });
+const cellWidth = ({ text, action }: Content): number => widthOf(text) + (action === null ? 14 : 26);
+
+export function plateMarks(context: Context, layout: Layout, seats: Seats): readonly PlateMark[] {
+  return context.state.servers.map((server) => {
+    const seat = seatIn(seats, server.id);
+    const frame = plateFrame(seat, layout);
+    let used = 0;
+    const cells = layout.plate.rows.flatMap((row) => {
+      const height = rowHeights[row];
+      const y = frame.isAbove ? frame.y + frame.height - used - height / 2 : frame.y + used + height / 2;
+      used += height;
+      const all = contentOf(row, server, context);
+      const fitting =
+        row === 'log'
+          ? lastFitting(all, frame.width)
+          : row === 'facts'
+            ? firstFitting(all, frame.width + OVERHANG)
+            : all;
+      const spare = frame.width - totalWidth(fitting);
+      let x = frame.x + { start: 0, middle: spare / 2, end: spare }[frame.align];
+      x = Math.max(layout.frame.x, Math.min(x, layout.frame.x + layout.frame.width - totalWidth(fitting)));
+      return fitting.map((one): Cell => {
+        const width = cellWidth(one);
+        x += width + GAP;
+        return { ...one, width, height: height - 6, x: x - width - GAP - seat.x, y: y - seat.y };
+      });
+    });
+    return { id: server.id, x: seat.x, y: seat.y, cells };
+  });
+}
+
+const totalWidth = (row: readonly Content[]): number =>
+  row.reduce((sum, one) => sum + cellWidth(one) + GAP, -GAP);
+
+const lastFitting = (row: readonly Content[], width: number): readonly Content[] =>
+  row.length <= 1 || totalWidth(row) <= width ? row : lastFitting(row.slice(1), width);
+
+const firstFitting = (row: readonly Content[], width: number): readonly Content[] =>
+  lastFitting(row.toReversed(), width).toReversed();
+
+function contentOf(row: PlateRow, server: ServerView, context: Context): readonly Content[] {
+  switch (row) {
+    case 'facts':
+      return factsOf(server, context);
+    case 'starts':
+      return startOf(server, context);
+    case 'log':
+      return lastEntries(server, context, ENTRIES_MAX).map(({ zxid, label, standing }) => {
+        const colour = colourNames.find((name) => name === label) ?? 'plain';
+        return content(`entry ${zxid}`, `entry ${standing} ${colour}`, label);
+      });
+    case 'actions':
+      return (server.isUp ? (['kill', 'write'] as const) : (['start'] as const)).map((name, place) => ({
+        ...content(`action ${place}`, 'action', context.words.actions[name]),
+        action: { name, label: context.words.actionAt[name]({ server: server.id }) },
+      }));
+  }
+}
+
+function factsOf(server: ServerView, { summary, layers, words }: Context): readonly Content[] {
+  const { quorum } = summary.cast;
+  const { id, isObserver, lives, facts } = server;
+  const { epoch, zxid } = positionOf(server);
+  const promised = facts.memory?.acceptedEpoch ?? epoch;
+  const first = summary.members.find((member) => member.id === id)?.round ?? 1;
+  const round = server.round > 0 ? server.round : lives <= 1 ? first : null;
+  const hasWeight = quorum.kind === 'hierarchical' && !isObserver;
+  return [
+    ...(hasWeight ? [content('weight', 'fact', words.weight({ weight: weightOf(quorum, id) }))] : []),
+    ...(layers.has('rounds') && round !== null ? [content('round', 'fact', words.round({ round }))] : []),
+    ...(layers.has('epochs')
+      ? [
+          content('epoch', 'fact', `e${epoch}`),
+          ...(promised > epoch ? [content('promised', 'fact promised', `e${promised}`)] : []),
+          content('zxid', 'fact zxid', zxidAsPair(zxid)),
+        ]
+      : []),
+  ];
+}
+
+function startOf({ id, lives }: ServerView, { summary, words }: Context): readonly Content[] {
+  const start = summary.members.find((member) => member.id === id)?.start ?? 'never';
+  if (lives > 0 && start !== 0) return [];
+  const text = typeof start === 'number' ? words.startsAt({ time: duration(start) }) : words.starts[start];
+  return [content('start', 'note', text)];
+}

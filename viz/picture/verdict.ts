@@ -1,0 +1,149 @@
+/** The headline: who leads at the cursor, whether writes can be committed, and why; or how far an election is. */
+import type { ProcessId } from '../../sim/index.ts';
+import type { Look } from '../app/style/palette.ts';
+import type { Cast, ClusterState } from '../trace/clusterState.ts';
+import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
+import type { Leadership } from '../trace/leadership.ts';
+import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
+import { type Measure, measureOf, type QuorumConfig, tallyOf } from '../trace/tally.ts';
+import type { Words } from '../app/words/words.ts';
+
+export interface Verdict {
+  /** The one server that leads; null: none, or several that can all commit writes. */
+  readonly leader: ProcessId | null;
+  /** A quorum has its history, and it serves clients. */
+  readonly isEstablished: boolean;
+  /** Whether some leader can commit writes now. */
+  readonly canCommit: boolean;
+  readonly badge: { readonly look: Look; readonly fill: 'solid' | 'hollow' };
+  readonly headline: string;
+  readonly because: string;
+}
+
+/**
+ * @param leadership - Who leads with the votes of a quorum, and who did so last, as the model says.
+ * @param isOutage - Whether no write succeeds. A leader with a quorum of followers does not know that while their disks hang, or while a firewall
+ * drops its packets.
+ */
+export function verdictOf(
+  state: ClusterState,
+  cast: Cast,
+  { leader, lastLeader }: Leadership,
+  words: Words,
+  isOutage = false,
+): Verdict {
+  const alone = state.servers.find(({ isStandalone }) => isStandalone);
+  if (alone !== undefined) return standaloneVerdict(alone, words);
+  const measure = measureOf(cast.config);
+  const all = leadersIn(state, cast.config);
+  const committing = all.filter(({ canCommit }) => canCommit);
+  if (committing.length > 1) return splitBrain(committing, words);
+  const first = committing[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
+  if (first !== undefined) return leaderVerdict(first, all, { leader, measure, words, isOutage });
+
+  const running = state.servers.filter(({ isUp, isObserver }) => isUp && !isObserver).length;
+  if (lastLeader !== null && measure.unit === 'voters' && running < measure.needed)
+    return noLeader(words.ledLast, words.tooFew({ running, ...measure }));
+  const isBereft = lastLeader !== null && state.servers.every((server) => server.state !== 'LOOKING');
+  const hasBegun = state.servers.some(({ lives }) => lives > 0);
+  const headline = lastLeader !== null ? words.ledLast : hasBegun ? words.noLeader : words.beforeAll;
+  const votes = electionText(state, cast.config, measure, words) ?? words.noVotes(measure);
+  return noLeader(headline, isBereft ? words.ledUntilNow({ leader: lastLeader, ...measure }) : votes);
+}
+
+const noLeader = (
+  headline: string,
+  because: string,
+  badge: Verdict['badge'] = { look: 'LOOKING', fill: 'solid' },
+): Verdict => ({ leader: null, isEstablished: false, canCommit: false, badge, headline, because });
+
+function standaloneVerdict(alone: ServerView, words: Words): Verdict {
+  const look = lookOf(alone);
+  const fill = alone.isServing ? 'solid' : 'hollow';
+  const headline = alone.isServing
+    ? words.runsAlone({ server: alone.id })
+    : `${words.startOf({ server: alone.id })}: ${words.looks[look]}`;
+  const canCommit = alone.isServing && !alone.isPaused;
+  return { ...noLeader(headline, words.runsAloneBecause, { look, fill }), canCommit };
+}
+
+/** Two leaders that commit writes independently of each other. No correct ensemble gets here. */
+const splitBrain = (leaders: readonly LeaderNow[], words: Words): Verdict => ({
+  leader: null,
+  isEstablished: true,
+  canCommit: true,
+  badge: { look: 'LEADING', fill: 'solid' },
+  headline: words.splitBrain({ leaders: leaders.map(({ server }) => server.id) }),
+  because: words.splitBrainBecause({
+    leaders: leaders.map(({ server, followers }) => ({ leader: server.id, followers })),
+  }),
+});
+
+interface Context {
+  /** Who leads with the votes of a quorum, as the model says. */
+  readonly leader: ProcessId | null;
+  readonly measure: Measure;
+  readonly words: Words;
+  readonly isOutage: boolean;
+}
+
+function leaderVerdict(
+  { server, isEstablished, followers, canCommit: hasQuorum }: LeaderNow,
+  all: readonly LeaderNow[],
+  { leader, measure, words, isOutage }: Context,
+): Verdict {
+  const canCommit = hasQuorum && !isOutage;
+  const { id, isPaused, phase, facts, voters, round } = server;
+  const epoch = facts.memory?.currentEpoch ?? 0;
+  const others = all.filter((other) => other.server.id !== id).map((other) => other.server.id);
+  const suffix = others.length === 0 ? '' : words.stillBelieve({ leaders: others });
+  if (isEstablished) {
+    const because = canCommit
+      ? words.leadsBecause({ followers, ...measure })
+      : isPaused
+        ? words.pausedBecause
+        : hasQuorum
+          ? words.notLoggedBecause
+          : words.cutOffBecause({ followers, ...measure });
+    return {
+      leader: id,
+      isEstablished,
+      canCommit,
+      badge: { look: 'LEADING', fill: canCommit ? 'solid' : 'hollow' },
+      headline: canCommit ? words.leads({ leader: id, epoch }) : words.leadsCutOff({ leader: id, epoch }),
+      because: because + suffix,
+    };
+  }
+  const elected = words.electedBecause({ voters: voters ?? [], round, ...measure });
+  const next = phase === 'synchronization' ? words.nextHistory({ epoch }) : elected + words.nextEpoch;
+  return {
+    leader: id,
+    isEstablished,
+    canCommit,
+    badge: { look: 'LEADING', fill: 'hollow' },
+    headline: words.elected({ leader: id }),
+    because: (id === leader ? next : words.electedAlone(measure)) + suffix,
+  };
+}
+
+/** @returns Who votes for the candidate with the most votes, and how many of these votes one server has counted so far. */
+function electionText(
+  { servers }: ClusterState,
+  config: QuorumConfig,
+  measure: Measure,
+  words: Words,
+): string | null {
+  const ballots = servers.flatMap((server) => {
+    const vote = server.isUp && server.state === 'LOOKING' ? ballotCastBy(server) : null;
+    return vote === null ? [] : [{ server, candidate: vote.leader }];
+  });
+  const votersFor = (candidate: ProcessId): readonly ServerView[] =>
+    ballots.filter((ballot) => ballot.candidate === candidate).map(({ server }) => server);
+  const [candidate] = ballots
+    .map((ballot) => ballot.candidate)
+    .toSorted((a, b) => votersFor(b).length - votersFor(a).length || b - a);
+  if (candidate === undefined) return null;
+  const voters = votersFor(candidate);
+  const counted = Math.max(...voters.map((server) => tallyOf(server, config)?.count ?? 0));
+  return words.mostVotes({ candidate, voters: voters.map(({ id }) => id), counted, ...measure });
+}

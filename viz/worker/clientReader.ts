@@ -1,0 +1,80 @@
+/** Watches a whole run for the tracks of its clients, and for the transactions that are proposed. */
+import type { Zxid } from '../../model/index.ts';
+import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
+import { logEntryOf } from '../../scenarios/run/logEntry.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import { seenIn } from '../../sim/trace.ts';
+import { type ClientView, clientStanding } from '../trace/clientView.ts';
+import type { ClusterState } from '../trace/clusterState.ts';
+import type { Proposal } from '../trace/entries.ts';
+import type { ClientMoment, SessionFrom, SessionLook } from '../trace/overview.ts';
+import type { KnownRow } from '../trace/rows.ts';
+
+/** More marks than pixels show nothing more. */
+const REQUESTS_MAX = 5_000;
+
+export class ClientReader {
+  readonly proposals = new Map<Zxid, Proposal>();
+  readonly sessions: SessionFrom[] = [];
+  readonly moments: ClientMoment[] = [];
+  hasLocks = false;
+  hasWatches = false;
+  private readonly last = new Map<ProcessId, ClientView>();
+  private expiries = noExpiries;
+  private requests = 0;
+
+  /** @param state - After the row. */
+  note(row: KnownRow, state: ClusterState): void {
+    if (row.kind === 'proposed') {
+      const { record } = row.data;
+      const earlier = this.proposals.get(record.zxid) ?? null;
+      this.proposals.set(record.zxid, { ...logEntryOf(record), row: row.i, earlier });
+    }
+    if (state.clients.length === 0) return;
+    const client = state.clients.find(({ id }) => id === row.node);
+    if (client === undefined) this.noteServer(row, state);
+    else this.noteClient(row, client);
+  }
+
+  private noteServer(row: KnownRow, { servers, clients }: ClusterState): void {
+    const service = servers.find(({ id }) => id === row.node)?.facts.service;
+    this.hasLocks ||= service !== undefined && service.ephemerals.length > 0;
+    this.hasWatches ||= service !== undefined && service.watches.length > 0;
+    if (this.expiries === noExpiries && row.kind !== 'sessionExpired') return;
+    this.expiries = expiriesAfter(this.expiries, seenIn(row));
+    for (const { session } of this.expiries.ended) {
+      const client = clients.find(({ sessionIds }) => sessionIds.includes(session))?.id;
+      if (client === undefined) continue;
+      this.moments.push({ row: row.i, client, kind: 'expired' });
+      this.sessions.push({ row: row.i, client, look: 'none' });
+    }
+  }
+
+  private noteClient(row: KnownRow, now: ClientView): void {
+    const { i, node: client } = row;
+    const mark = (kind: ClientMoment['kind']): number => this.moments.push({ row: i, client, kind });
+    if (row.kind === 'watchFired' || (row.kind === 'relayed' && row.data.message.type === 'watchEvent'))
+      mark('watch');
+    const before = this.last.get(client);
+    if (before === now) return;
+    this.last.set(client, now);
+    if (now.waiting.length > (before?.waiting.length ?? 0) && this.requests++ < REQUESTS_MAX) mark('request');
+    const [was, look] = [before === undefined ? 'none' : lookOf(before), lookOf(now)];
+    if (was === look) return;
+    // A client that has not heard of the end of its session is not shown as having one.
+    const isOver = this.sessions.findLast((one) => one.client === client)?.look === 'none';
+    if (look === 'away' && isOver) return;
+    this.sessions.push({ row: i, client, look });
+    if (was === 'connected' && look === 'away' && now.condition !== 'paused') mark('disconnected');
+  }
+}
+
+function lookOf(client: ClientView): SessionLook {
+  const standing = clientStanding(client);
+  if (standing === 'connected') return 'connected';
+  const state = client.session?.state;
+  const isOver = state === 'expired' || state === 'closed';
+  const hasSession =
+    standing === 'dead' ? client.sessionIds.length > 0 : state !== undefined && client.sessionIds.length > 0;
+  return hasSession && !isOver ? 'away' : 'none';
+}

@@ -1,0 +1,53 @@
+/** What a story sets up: its servers before the run, and what its picture shows. */
+import { asServer, epochOf } from '../../model/index.ts';
+import { type ResolvedScenario, startTimes, type ZabRun } from '../../scenarios/index.ts';
+import { layerNames, type LayerName } from '../../scenarios/story/words/show.ts';
+import type { Member, RunSummary } from '../app/protocol.ts';
+import type { Cast } from '../trace/clusterState.ts';
+import type { ClientReader } from './clientReader.ts';
+
+export function membersOf({ run }: ResolvedScenario): readonly Member[] {
+  const { starts, isComplete } = startTimes(run);
+  return run.ensemble.servers.map(({ id, role, logicalClock = 0, disk }) => ({
+    id,
+    isObserver: role === 'observer',
+    start: starts.find(({ server }) => server === id)?.atUs ?? (isComplete ? 'never' : 'later'),
+    round: logicalClock + 1,
+    epoch: disk?.currentEpoch ?? Math.max(0, epochOf(disk?.zxid ?? 0)),
+    zxid: disk?.zxid ?? 0,
+  }));
+}
+
+/** @returns The choice of the story; by default, each layer for which the run has something. */
+export function showOf(
+  scenario: ResolvedScenario,
+  { clients }: Cast,
+  seen: ClientReader,
+): RunSummary['show'] {
+  const { show = {} } = scenario.texts;
+  const members = membersOf(scenario);
+  const { hasLocks, hasWatches, proposals } = seen;
+  const headline = show.headline ?? (hasLocks ? 'locks' : hasWatches ? 'watches' : 'leader');
+  const isAboutServers = headline === 'leader' || headline === 'data';
+  const isWanted: Readonly<Record<LayerName, boolean>> = {
+    votes: true,
+    rounds: members.some(({ round }) => round > 1),
+    epochs: isAboutServers,
+    logs: proposals.size > 0 || members.some(({ zxid }) => zxid > 0),
+    starts: false,
+    clients: clients.length > 0,
+    sessions: clients.length > 0,
+    locks: hasLocks,
+    watches: hasWatches,
+  };
+  return { headline, layers: show.layers ?? layerNames.filter((name) => isWanted[name]) };
+}
+
+/** @returns For each server a text that is equal for equal znodes and sessions; null if it is down. */
+export const treeHashesOf = ({ world }: ZabRun, { servers }: Cast): readonly (string | null)[] =>
+  servers.map(({ id }) => asServer(world.stateOf(id))?.database.tree.hash.join() ?? null);
+
+export const authoredIn = ({ run }: ResolvedScenario): RunSummary['authored'] => ({
+  seed: run.seed,
+  servers: run.ensemble.servers.map(({ id }) => id),
+});

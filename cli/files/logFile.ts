@@ -22,6 +22,8 @@ export interface OpenStream {
 export const STANDARD_INPUT = '-';
 
 const CHUNK_BYTES = 1 << 18;
+/** Tuned: V8 takes fresh pages from the system for each larger string. */
+const PIECE_BYTES = 1 << 16;
 const BEGINNING_BYTES = 65_536;
 
 /** @throws InputError if it cannot be read. */
@@ -90,7 +92,8 @@ export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
   let decode: ((bytes: Buffer) => string) | null = null;
   for await (const chunk of chunks) {
     decode ??= decoderFor(chunk);
-    reader.read(decode(chunk));
+    for (let at = 0; at < chunk.length; at += PIECE_BYTES)
+      reader.read(decode(chunk.subarray(at, at + PIECE_BYTES)));
   }
   const log = reader.end();
   if (log.isZooKeeper) return log;

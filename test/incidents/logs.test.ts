@@ -8,8 +8,11 @@ import { deriveStory } from '../../scenarios/analysis/logs/deriveStory.ts';
 import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { messages, TEXT_MIN } from '../../scenarios/analysis/logs/messages.ts';
 import { reportOf } from '../../scenarios/analysis/logs/report.ts';
+import { chartFromLink } from '../../scenarios/analysis/logs/roleChart.ts';
 import { isoTime, timeIn } from '../../scenarios/analysis/logs/time.ts';
 import { type Timeline, timelineOf } from '../../scenarios/analysis/logs/timeline.ts';
+import { packed } from '../../scenarios/story/link/packed.ts';
+import { storyFromLink } from '../../scenarios/story/link/storyLink.ts';
 import { zablab } from '../cli/terminal.ts';
 import { corpus, namesIn, textOf, truthOf, unpacked } from './corpus.ts';
 
@@ -245,6 +248,22 @@ describe('zablab diagnose LOG…', () => {
       'zablab run derived.yaml --set syncLimit=2',
     );
     expect(readdirSync(directory)).toContain('derived.yaml');
+  });
+
+  it('`view` gives the link of the reconstruction, or else of the roles', async () => {
+    const viewed = (...argv: string[]) =>
+      zablab(['view', ...argv, '--page', 'https://example.org/'], { directory });
+    const linked = async (key: string, ...files: string[]): Promise<string> =>
+      new URLSearchParams((await viewed(...files)).out.trim().split('#')[1]).get(key) ?? '';
+    expect(storyFromLink(await linked('file', ...logs, 'zoo.cfg')).name).toBe('reconstruction');
+    const excerpt = textOf('incidents/leader-partitioned/zk1.log').split('\n').slice(0, 110);
+    writeFileSync(join(directory, 'part.log'), excerpt.join('\n'));
+    const link = await linked('logs', 'part.log');
+    expect(chartFromLink(link)?.tracks).toMatchObject([{ name: '1' }]);
+    expect(chartFromLink(link.slice(0, -20))).toBeNull();
+    expect(chartFromLink(packed({ ...chartFromLink(link), tracks: [{ name: '1', bars: [{}] }] }))).toBeNull();
+    expect((await viewed('zk1.log', 'story.yaml')).err).toContain('cannot be viewed together');
+    expect((await viewed('zk1.log', '--seed', '2')).err).toContain('--seed changes a story');
   });
 
   it('prints no control character of a log or a name', async () => {

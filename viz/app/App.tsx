@@ -29,6 +29,7 @@ const DriftNotice = lazy(() =>
 );
 const CurrentLadder = lazy(() => import('../experiment/Ladder.tsx').then((file) => file.CurrentLadder));
 const Workbench = lazy(() => import('../experiment/Workbench.tsx').then((file) => file.Workbench));
+const LogRoles = lazy(() => import('../experiment/files/LogRoles.tsx').then((file) => file.LogRoles));
 const Course = lazy(() => import('../learn/Course.tsx').then((file) => file.Course));
 const LessonCard = lazy(() => import('../learn/LessonCard.tsx').then((file) => file.LessonCard));
 const TermSheet = lazy(() => import('../learn/terms/TermSheet.tsx').then((file) => file.TermSheet));
@@ -48,7 +49,7 @@ export function App({ lab }: Props): JSX.Element {
   document.title = words.value.title;
   if (theme.value === null) delete root.dataset['theme'];
   else root.dataset['theme'] = theme.value;
-  const isList = screen === 'learn' || screen === 'bugs';
+  const isList = screen === 'learn' || screen === 'bugs' || screen === 'logs';
   const hasRun = replay.value !== null;
   return (
     <div
@@ -75,6 +76,7 @@ function Screen({ lab }: Props): JSX.Element {
   const screen = lab.screen.value;
   if (screen === 'learn') return <Course lab={lab} />;
   if (screen === 'bugs') return <Museum lab={lab} />;
+  if (screen === 'logs') return <LogRoles lab={lab} />;
   if (screen === 'compare') return <Comparison lab={lab} />;
   // One component for all others, so that the picture and the lesson stay when the screen changes.
   return <Stage lab={lab} />;
@@ -94,6 +96,9 @@ function Stage({ lab }: Props): JSX.Element {
       <Narrative lab={lab}>
         <div class="heading">
           {screen === 'start' ? <p class="about">{lab.words.value.about}</p> : null}
+          {summary?.name === 'reconstruction' && summary.title !== null ? (
+            <p class="quiet reconstruction">{lab.speech.value.tell(summary.title)}</p>
+          ) : null}
           {hasTrouble ? <FailureCard lab={lab} /> : null}
           {screen === 'election' ? null : <Headline lab={lab} />}
         </div>

@@ -10,7 +10,8 @@ export type Preset = (typeof presets)[number];
 
 /** `start`: the first screen. `run`: any story. `election`: the workbench. The other two list lessons and bugs. */
 const views = ['start', 'run', 'election', 'learn', 'bugs'] as const;
-export type View = (typeof views)[number];
+/** `logs`: the roles that the logs of servers show. */
+export type View = (typeof views)[number] | 'logs';
 
 export const themes = ['light', 'dark'] as const;
 export type Theme = (typeof themes)[number];
@@ -75,6 +76,8 @@ export interface Address extends RunRequest {
   readonly lesson: string | null;
   /** A second run that is shown beside this one, in the words of `compare/beside.ts`. */
   readonly beside: string | null;
+  /** Of the view `logs`: see `roleChart.ts`. */
+  readonly logs?: string;
 }
 
 /** Of playing; 1 is normal. `moments` plays what leads to the chief moments, and nothing else. */
@@ -88,6 +91,7 @@ export function readAddress(hash: string, defaultStory: string): Address {
   const params = new URLSearchParams(hash.replace(/^#/, ''));
   const tag = params.get('lang');
   const speed = params.get('speed') ?? '1';
+  const logs = params.get('logs');
   const branches = params
     .getAll('branch')
     .slice(0, BRANCHES_MAX - 1)
@@ -115,11 +119,12 @@ export function readAddress(hash: string, defaultStory: string): Address {
     fingerprint: fingerprintIn(params),
     lesson: nameIn(params.get('lesson') ?? ''),
     beside: params.get('beside')?.trim().slice(0, 500) || null,
+    ...(logs !== null && { view: 'logs', logs }),
   };
 }
 
 const ownKeys: readonly string[] =
-  'run story file seed do at sel view tables preset embed tab speed lang theme lesson beside branch place name v digest trail'.split(
+  'run story file seed do at sel view tables preset embed tab speed lang theme lesson beside logs branch place name v digest trail'.split(
     ' ',
   );
 
@@ -210,9 +215,11 @@ function fingerprintIn(params: URLSearchParams): Fingerprint | null {
 }
 
 export function writeAddress(address: Address): string {
-  const params =
-    address.view === 'learn' || address.view === 'bugs' ? new URLSearchParams() : runParameters(address);
-  if (address.view !== 'run') params.set('view', address.view);
+  const params = ['learn', 'bugs', 'logs'].includes(address.view)
+    ? new URLSearchParams()
+    : runParameters(address);
+  if (address.view === 'logs') params.set('logs', address.logs ?? '');
+  else if (address.view !== 'run') params.set('view', address.view);
   if (address.language !== null) params.set('lang', address.language);
   if (address.theme !== null) params.set('theme', address.theme);
   return `#${params.toString()}`;

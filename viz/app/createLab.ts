@@ -50,6 +50,7 @@ export async function createLab(): Promise<Lab> {
       state.arePanelWordsWanted.value = true;
     },
     theme: part((all) => all.theme),
+    logs: part((all) => all.logs ?? ''),
     preset: part((all) => all.preset),
     tab: part((all) => all.tab),
     lesson: part((all) => all.lesson),

@@ -57,6 +57,8 @@ export interface Lab {
   /** Loads the words of panels. */
   readonly wantPanelWords: () => void;
   readonly theme: ReadonlySignal<Theme | null>;
+  /** The link of the roles that logs show; empty without one. */
+  readonly logs: ReadonlySignal<string>;
   readonly preset: ReadonlySignal<Preset>;
   readonly screen: ReadonlySignal<Screen>;
   readonly layers: ReadonlySignal<Layers>;

@@ -16,6 +16,7 @@ import type { Inspection, InspectionAsked, Subtree } from '../tables/data/inspec
 import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
 import type { Evidence, Focus } from '../../scenarios/analysis/damage/evidence.ts';
 import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
+import type { LogView } from '../../scenarios/analysis/logs/logView.ts';
 import type { Show } from '../../scenarios/story/words/show.ts';
 import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import type { Proposals } from '../trace/entries.ts';
@@ -85,6 +86,8 @@ interface Queries {
     readonly asked: { readonly name: string; readonly bytes: Uint8Array };
     readonly answer: Opened;
   };
+  /** Logs that the user opens, as a parameter of the address; null: none of the files is one. */
+  readonly logs: { readonly asked: { readonly files: readonly File[] }; readonly answer: LogView | null };
   /** A run as a story file. */
   readonly story: { readonly asked: { readonly request: RunRequest }; readonly answer: string };
   /** Trees, sessions and watches after a row of the run that is shown; null: the worker has another run by now. */

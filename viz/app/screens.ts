@@ -12,11 +12,12 @@ export type Screen =
   | 'compare'
   | 'election'
   | 'learn'
-  | 'bugs';
+  | 'bugs'
+  | 'logs';
 
 /** @param remembered - The choice of this browser, for an address that makes none. */
 export function screenOf({ view, preset, beside, tables }: Address, remembered: 'open' | 'closed'): Screen {
-  if (view === 'learn' || view === 'bugs') return view;
+  if (view === 'learn' || view === 'bugs' || view === 'logs') return view;
   if (beside !== null) return 'compare';
   if (preset === 'present' || preset === 'embed') return preset;
   if (view === 'election') return view;

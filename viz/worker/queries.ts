@@ -15,6 +15,7 @@ export const answerers: Answerers = {
   interventionPlace: async ({ request, us, events }) =>
     (await import('./runStory.ts')).interventionPlace(request, us, events),
   opened: async ({ name, bytes }) => (await import('./openFile.ts')).openFile(name, bytes),
+  logs: async ({ files }) => (await import('./openLogs.ts')).openLogs(files),
   story: async ({ request }) => (await import('./exports.ts')).storyText(request),
   inspected: async (asked, executed) => {
     const { inspect } = await import('./inspect/inspect.ts');

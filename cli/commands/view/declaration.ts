@@ -9,9 +9,9 @@ export const viewCommand = {
     '在网页中前后查看故事、文件或录下的失败',
   ],
   argument: {
-    usage: ['[story, capsule or link]', '[故事、胶囊或链接]'],
-    max: 1,
-    takes: [...STORY_KINDS, 'link'],
+    usage: ['[story, capsule, link or log…]', '[故事、胶囊、链接或日志…]'],
+    max: Number.POSITIVE_INFINITY,
+    takes: [...STORY_KINDS, 'link', 'log'],
   },
   options: {
     ...storyOptions,
@@ -47,6 +47,11 @@ export const viewCommand = {
       '自己的故事：全文都在链接中',
     ],
     ['zablab view failure.zsim', 'a recorded failure, at the time of the failure', '胶囊，停在被破坏的时刻'],
+    [
+      'zablab view zk1.log zk2.log zk3.log',
+      'a reconstruction from the logs of servers, or else their roles on a timeline',
+      '根据服务器日志重建的运行；无法重建时，在时间线上显示各服务器的角色',
+    ],
     [
       'zablab view split-brain --export split.html',
       'one file to send or to keep, with the whole page in it',

@@ -1,18 +1,17 @@
-/** `zablab view`: opens a story, a file or a recorded run in the page. */
+/** `zablab view`: opens a story, a file, a recorded run or logs in the page. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
-import { numberOf, settingsOf } from '../../files/changes.ts';
-import { openInput } from '../../files/storySource.ts';
+import { numberOf } from '../../files/changes.ts';
 import { exportPage } from './exportPage.ts';
 import { pageLink, pageAddress, type PageParameters } from '../../files/link.ts';
 import { builtPage, servePage } from './servePage.ts';
-import { pageParameters } from '../../files/viewTarget.ts';
+import { shownFor } from './shown.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { DEFAULT_STORY } from '../arguments/sharedOptions.ts';
-import { viewCommand } from './declaration.ts';
+import type { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
 
 export type ViewOptions = OptionsOf<typeof viewCommand>;
@@ -44,17 +43,17 @@ const defaultHost = (): ViewHost => ({
 
 /** @returns The exit code: 0 also after Ctrl-C, the normal way to stop the server. */
 export async function view(
-  [word]: readonly string[],
+  words: readonly string[],
   options: ViewOptions,
   context: Context,
   host = defaultHost(),
 ): Promise<number> {
   const { io } = context;
-  if (options.export !== undefined) return exported(word, options.export, options, context, host);
+  if (options.export !== undefined) return exported(words, options.export, options, context, host);
   const port = portOf(options);
   // `--port` on the command line takes precedence over ZABLAB_PAGE in the environment.
   const page = port === null ? pageAddress(options.page, io.env) : null;
-  const shown = viewParameters(word, options, context);
+  const shown = await viewParameters(words, options, context);
   if (page !== null) {
     const link = pageLink(page, shown);
     if (options.json === true) printJson({ link }, context);
@@ -67,7 +66,7 @@ export async function view(
 }
 
 async function exported(
-  word: string | undefined,
+  words: readonly string[],
   file: string,
   options: ViewOptions,
   context: Context,
@@ -77,7 +76,7 @@ async function exported(
   for (const other of ['port', 'page'] as const)
     if (options[other] !== undefined)
       throw new InputError({ id: 'wrong.together', params: { one: '--export', other: `--${other}` } });
-  const bytes = exportPage(host.folder, file, io, viewParameters(word, options, context));
+  const bytes = exportPage(host.folder, file, io, await viewParameters(words, options, context));
   const kilobytes = Math.ceil(bytes / 1_000);
   if (options.json === true) printJson({ file, bytes }, context);
   else io.stdout.write(`${context.text(viewMessage('view.exported', { file: oneLine(file), kilobytes }))}\n`);
@@ -125,18 +124,14 @@ function portOf({ port, page }: ViewOptions): number | null {
 }
 
 /** Without a story and without changes, the page opens its first screen. */
-function viewParameters(
-  word: string | undefined,
+async function viewParameters(
+  words: readonly string[],
   options: ViewOptions,
   { io, language }: Context,
-): PageParameters {
-  const story = pageParameters(
-    openInput(word ?? DEFAULT_STORY, viewCommand.argument.takes, io),
-    settingsOf(options),
-    options.do ?? [],
-  );
+): Promise<PageParameters> {
+  const story = await shownFor(words.length === 0 ? [DEFAULT_STORY] : words, options, io);
   const shown: PageParameters =
-    word === undefined && story.length === 1 ? [...story, ['view', 'start']] : story;
+    words.length === 0 && story.length === 1 ? [...story, ['view', 'start']] : story;
   // Without `--lang` the page uses the language of the browser.
   return options.lang === undefined
     ? shown

@@ -9,7 +9,7 @@ import { FILE_TYPES } from './openFile.ts';
 import { Copying } from './Copying.tsx';
 import { pageFile, pictureFile } from './ownFiles.ts';
 import { fileName, save } from './saving.ts';
-import { opened, openFile } from './openFile.ts';
+import { opened, openFiles } from './openFile.ts';
 import './files.css';
 
 export const FilesMenu = ({ lab }: { readonly lab: Lab }): JSX.Element => (
@@ -44,10 +44,10 @@ function Opening({ lab }: { readonly lab: Lab }): JSX.Element {
         id={id}
         type="file"
         accept={FILE_TYPES}
+        multiple
         aria-describedby={`${id}-help`}
         onChange={({ currentTarget }) => {
-          const [file] = currentTarget.files ?? [];
-          if (file !== undefined) void openFile(lab, file);
+          void openFiles(lab, [...(currentTarget.files ?? [])]);
           currentTarget.value = ''; // The same file can be chosen again after it was corrected.
         }}
       />

@@ -1,11 +1,11 @@
-/** Opens a file that was dropped on the page. */
+/** Opens files that were dropped on the page. */
 import type { Lab } from '../../app/lab.ts';
 import { loadSpeech, mistakeText } from '../../app/words/speech.ts';
-import { opened, openFile } from './openFile.ts';
+import { opened, openFiles } from './openFile.ts';
 
 /** Reports the outcome in the notice, because no form is open. */
-export async function openDropped(lab: Lab, file: File): Promise<void> {
-  await openFile(lab, file);
+export async function openDropped(lab: Lab, files: readonly File[]): Promise<void> {
+  await openFiles(lab, files);
   const outcome = opened.peek();
   if (outcome === null) return;
   const { name } = outcome;

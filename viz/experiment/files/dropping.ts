@@ -7,10 +7,10 @@ export function listenToDrops(lab: Lab): () => void {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
   };
   const onDrop = (event: DragEvent): void => {
-    const [file] = event.dataTransfer?.files ?? [];
-    if (file === undefined) return;
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
     event.preventDefault(); // Else the browser would leave the page and show the file.
-    void import('./dropped.ts').then(({ openDropped }) => openDropped(lab, file));
+    void import('./dropped.ts').then(({ openDropped }) => openDropped(lab, files));
   };
   document.addEventListener('dragover', onOver);
   document.addEventListener('drop', onDrop);

@@ -1,12 +1,13 @@
-/** Opens the file of a story or a failure: checks its size here, its content in the worker. */
+/** Opens the file of a story or a failure, or logs: checks its size here, its content in the worker. */
 import { signal } from '@preact/signals';
 import { CAPSULE_BYTES_MAX } from '../../../scenarios/search/capsule/read.ts';
 import { STORY_BYTES_MAX } from '../../../scenarios/story/syntax/storyFile.ts';
+import { readAddress, writeAddress } from '../../app/address.ts';
 import type { Lab } from '../../app/lab.ts';
 import type { Mistake } from '../../app/protocol.ts';
 
 /** What can be opened, for the dialog of the browser. */
-export const FILE_TYPES = '.yaml,.yml,.json,.zsim,.ndjson,.jsonl';
+export const FILE_TYPES = '.yaml,.yml,.json,.zsim,.ndjson,.jsonl,.log,.out,.txt,.gz';
 
 /** A larger recording has more events than the page can hold. */
 const RECORDING_BYTES_MAX = 32_000_000;
@@ -68,8 +69,32 @@ export const opened = signal<(Outcome & { readonly name: string }) | null>(null)
 /** Names can be as long as one likes. */
 const NAME_CHARACTERS_MAX = 60;
 
-export async function openFile(lab: Lab, file: File): Promise<void> {
+/** Logs come in many files, and under any name. Of other files the first is opened. */
+export async function openFiles(lab: Lab, files: readonly File[]): Promise<void> {
+  const [file] = files;
+  if (file === undefined) return;
   opened.value = null;
   const name = Array.from(file.name).slice(0, NAME_CHARACTERS_MAX).join('');
-  opened.value = { ...(await open(lab, file)), name };
+  const outcome = await open(lab, file);
+  const logs = outcome.kind === 'opened' ? [] : files.filter((one) => !/\.(?:ya?ml|zsim)$/i.test(one.name));
+  const isLogs = logs.length > 0 && (await openLogs(lab, logs));
+  opened.value = { ...(isLogs ? { kind: 'opened', isLinkable: true } : outcome), name };
+}
+
+/** Goes to the address that `zablab view` gives for them. @returns Whether one of them is a log. */
+async function openLogs(
+  { act, language, theme, notice, words }: Lab,
+  files: readonly File[],
+): Promise<boolean> {
+  notice.value = words.peek().computing;
+  const reply = await act.query('logs', { files });
+  notice.value = null;
+  if ('mistake' in reply || reply.answer === null) return false;
+  const [key, link] = reply.answer;
+  location.hash = writeAddress({
+    ...readAddress(`${key}=${link}`, ''),
+    language: language.peek(),
+    theme: theme.peek(),
+  });
+  return true;
 }

@@ -3,12 +3,17 @@ import { grouped } from '../../../scenarios/text/format.ts';
 
 export const filesInEnglish = {
   open: 'Open a file',
-  chooseFile: 'Story (.yaml, .json), failure (.zsim) or recording (.ndjson)',
+  chooseFile: 'Story (.yaml, .json), failure (.zsim), recording (.ndjson) or logs of servers',
   openHelp: 'You can also drop the file on the page. It is not uploaded.',
   opened: (p: { name: string }) => `Opened ${p.name}.`,
   openedInMemory: (p: { name: string }) =>
     `Opened ${p.name}. It is too large for a link, so it is lost when you close the page.`,
   unreadable: (p: { name: string }) => `${p.name} cannot be read.`,
+  rolesOnly:
+    'The roles that the logs show. Nothing here is simulated: no story was found whose run agrees with these logs.',
+  logOf: (p: { name: string }) => `Server ${p.name}`,
+  noWrites: 'No writes',
+  badLogsLink: 'This link is damaged or cut off. Open the logs again.',
   keep: 'Save or share this run',
   link: 'Link to this row',
   noLink: 'This run is too large for a link. Save it as a story.',

@@ -4,11 +4,15 @@ import type { filesInEnglish } from '../words.ts';
 
 export const filesInChinese: typeof filesInEnglish = {
   open: '打开文件',
-  chooseFile: '故事（.yaml、.json）、失败（.zsim）或录制文件（.ndjson）',
+  chooseFile: '故事（.yaml、.json）、失败（.zsim）、录制文件（.ndjson）或服务器日志',
   openHelp: '也可以把文件拖到页面上。文件不会上传。',
   opened: ({ name }) => `已打开 ${name}。`,
   openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,
   unreadable: ({ name }) => `${name} 无法读取。`,
+  rolesOnly: '日志所示的角色。这里没有任何模拟：未找到运行结果与这些日志相符的故事。',
+  logOf: ({ name }) => `服务器 ${name}`,
+  noWrites: '无法写入',
+  badLogsLink: '这个链接已损坏或不完整。请重新打开日志。',
   keep: '保存或分享这次运行',
   link: '指向这一行的链接',
   noLink: '这次运行太大，放不进链接。请保存为故事。',

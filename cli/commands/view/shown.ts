@@ -1,0 +1,48 @@
+/** What the words of `zablab view` name: one story, capsule or link, or the logs of an ensemble. */
+import { logViewOf } from '../../../scenarios/analysis/logs/logView.ts';
+import { timelineOf } from '../../../scenarios/analysis/logs/timeline.ts';
+import { settingsOf, wordsOf } from '../../files/changes.ts';
+import { knownSettingsIn } from '../../files/configurationStory.ts';
+import type { PageParameters } from '../../files/link.ts';
+import { openAll } from '../../files/operatorFiles.ts';
+import { openInput } from '../../files/storySource.ts';
+import { pageParameters } from '../../files/viewTarget.ts';
+import { InputError } from '../../terminal/errors.ts';
+import type { Io } from '../../terminal/io.ts';
+import type { OptionsOf } from '../arguments/declaration.ts';
+import { viewCommand } from './declaration.ts';
+import { viewMessage } from './texts.ts';
+
+/** @throws InputError if a file is wrong, or the files do not belong together. */
+export async function shownFor(
+  words: readonly string[],
+  options: OptionsOf<typeof viewCommand>,
+  io: Io,
+): Promise<PageParameters> {
+  const { takes } = viewCommand.argument;
+  // A configuration may come with logs: they lack the list of servers.
+  const { logs, directories, others } = await openAll(
+    words,
+    words.length > 1 ? [...takes, 'configuration'] : takes,
+    io,
+  );
+  const [log] = logs;
+  const files = others.flatMap((input) =>
+    log !== undefined && input.kind === 'configuration' ? [input] : [],
+  );
+  const [input, extra] = [
+    ...others.filter((one) => !files.some((file) => file === one)),
+    ...directories.map(({ shown }) => openInput(shown, takes, io)),
+  ];
+  if (input !== undefined && log !== undefined)
+    throw new InputError(viewMessage('wrong.notLogs', { one: input.shown, other: log.file }));
+  if (extra !== undefined)
+    throw new InputError({
+      id: 'wrong.tooManyArguments',
+      params: { command: 'view', argument: extra.shown, expected: 1 },
+    });
+  if (input !== undefined) return pageParameters(input, settingsOf(options), options.do ?? []);
+  const [option] = wordsOf(options);
+  if (option !== undefined) throw new InputError(viewMessage('wrong.optionWithLogs', { option }));
+  return [[...logViewOf(timelineOf(logs, knownSettingsIn(files)))]];
+}

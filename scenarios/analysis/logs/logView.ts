@@ -1,0 +1,70 @@
+/** What the page shows of logs: the derived story if its run agrees with them, else the roles that they show. */
+import { storyToLink } from '../../story/link/storyLink.ts';
+import { deriveStory } from './deriveStory.ts';
+import { reportOf } from './report.ts';
+import { CHART_ITEMS_MAX, chartToLink, type RoleBar, type RoleChart } from './roleChart.ts';
+import type { Stint } from './roles.ts';
+import { type Statement, text, type Texts } from './statement.ts';
+import type { Timeline } from './timeline.ts';
+
+/** A parameter of the page's address. */
+export type LogView = readonly [key: 'file' | 'logs', link: string];
+
+/** Of each kind of statement the last ones. */
+const SENTENCES_MAX = 5;
+
+export function logViewOf(timeline: Timeline): LogView {
+  const derived = deriveStory(timeline);
+  return derived?.agrees === true
+    ? ['file', storyToLink(derived.story)]
+    : ['logs', chartToLink(chartOf(timeline))];
+}
+
+function chartOf(timeline: Timeline): RoleChart {
+  const { servers, stints, endAt } = timeline;
+  const own = servers.slice(0, CHART_ITEMS_MAX).map((server) => ({
+    server,
+    bars: stints.filter((stint) => stint.server === server).map(barOf),
+  }));
+  // Of logs with more changes, the chart has the end.
+  const fromAt = Math.max(
+    timeline.fromAt,
+    ...own.map(({ bars }) => bars.at(-CHART_ITEMS_MAX - 1)?.to ?? timeline.fromAt),
+  );
+  const since = <Span extends Omit<RoleBar, 'role'>>(spans: readonly Span[]): readonly Span[] =>
+    spans
+      .filter(({ to }) => to >= fromAt)
+      .slice(-CHART_ITEMS_MAX)
+      .map((span) => ({ ...span, from: Math.max(0, span.from - fromAt), to: span.to - fromAt }));
+  const { verdict, leaders, elections, outages, troubles, knownBugs, notes, advice } = reportOf(timeline);
+  return {
+    fromAt,
+    lastedMs: endAt - fromAt,
+    verdict,
+    tracks: own
+      .toSorted((a, b) => (a.server.id ?? 0) - (b.server.id ?? 0))
+      .map(({ server, bars }) => ({ name: String(server.id ?? server.name), bars: since(bars) })),
+    outages: since(timeline.outages.map(({ from, to }) => ({ from, to: to ?? endAt }))),
+    sentences: [
+      ...[leaders, elections, outages, troubles, knownBugs, notes].flatMap((statements) =>
+        statements.slice(-SENTENCES_MAX).map(cited),
+      ),
+      ...advice.slice(0, SENTENCES_MAX),
+    ],
+  };
+}
+
+/** A process that was started again is known to have run until its last line. */
+function barOf({ role, events, end, server }: Stint): RoleBar {
+  const from = events[0]?.at ?? server.endAt;
+  const to = end === null ? server.endAt : end.kind === 'start' ? end.lastAt : end.at;
+  return { role, from, to: Math.max(from, to) };
+}
+
+function cited({ text: said, basis, sources }: Statement): Texts {
+  const places = sources.map(({ file, line }) => `${file}:${line}`).join(', ');
+  return text(
+    `${said.en} (${basis}: ${places})`,
+    `${said['zh-CN']}（${basis === 'shown' ? '日志所示' : '推断'}：${places}）`,
+  );
+}

@@ -19,6 +19,16 @@ const reasonsIn = (text: string, options = {}) =>
   checkHistory(readHistory(text, options)).findings.flatMap(({ reason }) => reason ?? []);
 
 const lock = (client: string, more = {}): Step => [`${client} create /lock`, { vanishes: true, ...more }];
+const queue: readonly Step[] = [
+  'a create /q',
+  ['a create /q/1', { ephemeral: true }],
+  ['b create /q/2', { ephemeral: true }],
+  ['b children /q', { children: ['2'] }],
+];
+
+it('a history without a reply has no verdict', () => {
+  expect(checkHistory(readHistory(textOf([['a create /p', { to: null }]]))).isDecided).toBe(false);
+});
 
 describe.each<readonly [string, string | null, readonly Step[]]>([
   ['two owners, and the first one writes later', 'liveOwner', [lock('a'), lock('b'), 'a create /x']],
@@ -45,6 +55,17 @@ describe.each<readonly [string, string | null, readonly Step[]]>([
     'the lock is seen to be gone',
     'liveOwner',
     [lock('a'), ['b set /lock', { result: 'NONODE' }], 'a create /x'],
+  ],
+  ['its owner creates it again', 'liveOwner', [lock('a'), lock('a')]],
+  ['its owner cannot delete it', 'liveOwner', [lock('a'), ['a delete /lock', { result: 'NONODE' }]]],
+  ['the second in a queue misses the first', 'liveOwner', [...queue, 'a create /x']],
+  ['the first in a queue may have expired', null, queue],
+  ['or has left it', null, [...queue.slice(0, 3), 'a delete /q/1', ...queue.slice(3), 'a create /x']],
+  ['a child of an ephemeral znode', 'noOrder', [lock('a', { ephemeral: true }), 'a create /lock/c']],
+  [
+    'a list of the root without an own child',
+    'ownWriteMissing',
+    ['a create /p', ['a children /', { children: [] }]],
   ],
   ['a parent is deleted before its child', 'noOrder', ['a create /p', 'a create /p/c', 'a delete /p']],
   ['and after it', null, ['a create /p', 'a create /p/c', 'a delete /p/c', 'a delete /p']],

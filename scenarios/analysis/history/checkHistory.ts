@@ -5,6 +5,7 @@
  * Source: M. Herlihy and J. Wing, "Linearizability: A Correctness Condition for Concurrent Objects" (1990), theorem 1.
  */
 import { type Finding, type Guarantee, guarantees, type Reason } from './guarantees.ts';
+import { missedEphemerals } from './missedEphemerals.ts';
 import { byRequest, changes, type History, INITIAL, type Operation } from './operation.ts';
 import { type Demand, search, type Verdict } from './search.ts';
 import { treeFactsOf, withDescendants } from './treeRules.ts';
@@ -17,7 +18,7 @@ import { PARENT } from './writeSteps.ts';
 export interface HistoryReport {
   /** Whether nothing contradicts what is expected. */
   readonly isOk: boolean;
-  /** False if a verdict is `unknown`, or no operation is about a key. */
+  /** False if a verdict is `unknown`, or no operation about a key has a reply. */
   readonly isDecided: boolean;
   readonly operations: number;
   readonly sessions: number;
@@ -47,11 +48,19 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
     facts.length === 0 ? operations : [...operations, ...facts].sort(byRequest);
   // What a list of children shows is a read of each child.
   const seen = withFacts(tree.facts.filter(({ outcome }) => outcome === 'ok'));
-  const contradictions = [
-    ...checkViews({ ...history, operations: seen }, seen === operations ? byKey : keyed(seen), absentAtFirst),
-    ...tree.contradictions,
-  ];
   const signs = signsOfLife(operations);
+  const ofViews = checkViews(
+    { ...history, operations: seen },
+    seen === operations ? byKey : keyed(seen),
+    absentAtFirst,
+  );
+  const contradictions = [
+    ...ofViews,
+    ...tree.contradictions,
+    ...(ofViews.every(({ guarantee }) => guarantee === 'reads after sync')
+      ? missedEphemerals(seen, signs)
+      : []),
+  ];
   const contradicted = new Set(contradictions.flatMap(({ witness }) => witness.map(({ key }) => key)));
   const orders = new Map<Guarantee, Order>();
   for (const [key, own] of tree.facts.length === 0 ? byKey : keyed(withFacts(tree.facts)))
@@ -69,7 +78,9 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
     .map((guarantee) => findingOf(guarantee, history, contradictions, orders));
   return {
     isOk: findings.every(({ verdict, isExpected }) => verdict !== 'broken' || !isExpected),
-    isDecided: byKey.size > 0 && findings.every(({ verdict }) => verdict !== 'unknown'),
+    isDecided:
+      [...byKey.values()].some((own) => own.some(isAnswered)) &&
+      findings.every(({ verdict }) => verdict !== 'unknown'),
     operations: new Set(operations.filter(({ verb }) => verb !== INITIAL).map(({ line }) => line)).size,
     sessions: new Set(
       operations.filter(({ verb }) => verb !== PARENT && verb !== INITIAL).map(({ session }) => session),
@@ -78,6 +89,9 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
     findings,
   };
 }
+
+const isAnswered = ({ outcome, verb }: Operation): boolean =>
+  outcome !== 'lost' && verb !== INITIAL && verb !== PARENT;
 
 const keyed = (operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> =>
   groupBy(
@@ -193,6 +207,6 @@ function findingOf(
   const isChecked =
     guarantee === 'reads after sync'
       ? operations.some(({ verb }) => verb === 'sync')
-      : operations.length > 0 && (guarantee !== 'timeliness' || hasTimes);
+      : operations.some(isAnswered) && (guarantee !== 'timeliness' || hasTimes);
   return { guarantee, verdict: isChecked ? 'holds' : 'none', isExpected, reason: null, witness: [] };
 }

@@ -2,12 +2,14 @@
  * What an operation shows of the parent and the children of its znode. Each such fact is an operation on that other key, so keys
  * are still searched one by one.
  */
-import { parentOf } from '../../../model/tree/dataTree.ts';
+import { parentOf as pathAbove } from '../../../model/tree/dataTree.ts';
 import { changes, type Operation } from './operation.ts';
 import { type Contradiction, groupBy } from './views.ts';
 
 type ByKey = ReadonlyMap<string, readonly Operation[]>;
 
+/** The model names the root '', and a history '/'. */
+const parentOf = (key: string): string => pathAbove(key) || '/';
 const hasParent = (key: string): boolean => key.startsWith('/') && key !== '/';
 
 /** A fact of a write holds between its request and its reply, as the error of a failed write does. */
@@ -100,6 +102,13 @@ export function treeFactsOf(
       .filter(({ from }) => from < Infinity)
       .sort((a, b) => (a.from < b.from ? -1 : Number(a.from > b.from))),
   );
+  /** @returns A creation of the key, if it was an ephemeral znode whenever it existed. */
+  const ephemeralOf = memoised((key) => {
+    const made = (byKey.get(key) ?? []).filter(({ effect }) => effect === 'create' || effect === 'write');
+    return absentAtFirst.has(key) && made.every(({ isEphemeral }) => isEphemeral === true)
+      ? made.slice(0, 1)
+      : [];
+  });
   const openOf = memoised((parent) => memoised(() => new OpenChildren(childrenOf(parent))));
   // A `write` creates parents, and a sequential `create` without a reply a child, that no operation names.
   const hasWrites = operations.some(({ verb }) => verb === 'write');
@@ -119,8 +128,15 @@ export function treeFactsOf(
     const shows = (other: string, effect: 'present' | 'absent'): void => {
       if (byKey.has(other) && !inMulti.has(`${multi} ${other}`)) facts.push(factOf(operation, other, effect));
     };
-    if (verb === 'create' && hasParent(key) && outcome === 'ok') shows(parentOf(key), 'present');
-    else if (verb === 'create' && hasParent(key) && result === 'NONODE' && multi === 0)
+    if (verb === 'create' && hasParent(key) && outcome === 'ok') {
+      shows(parentOf(key), 'present');
+      for (const parent of ephemeralOf(parentOf(key)))
+        contradictions.push({
+          guarantee: 'linearizable writes',
+          reason: 'noOrder',
+          witness: [parent, operation],
+        });
+    } else if (verb === 'create' && hasParent(key) && result === 'NONODE' && multi === 0)
       shows(parentOf(key), 'absent');
     else if (outcome === 'ok' && (verb === 'delete' || operation.children !== undefined))
       for (const child of openOf(key)(verb === 'delete' ? '' : session).missingIn(operation))

@@ -17,11 +17,21 @@ export function signsOfLife(operations: readonly Operation[]): SignsOfLife {
 
 /** @param operations - On one key. An ephemeral znode cannot vanish before the last sign of life of its session. */
 export function withVanishing(operations: readonly Operation[], signs: SignsOfLife): readonly Operation[] {
+  const aliveUntil = new Map<Operation, number>();
+  // A request on this key shows that the session lived when it took effect. If no other overlaps it, that may as well be at its reply.
+  let busyUntil = -Infinity;
+  for (const [index, one] of operations.entries()) {
+    const next = operations[index + 1]?.from ?? Infinity;
+    if (signs.get(one.session) === one && busyUntil < one.from && one.to < next)
+      aliveUntil.set(one, Math.min(next, one.to + 1));
+    busyUntil = Math.max(busyUntil, one.to);
+  }
   const ends = operations
     .filter((operation) => operation.vanishes && changes(operation))
     .map((origin): Operation => {
-      const aliveAt = origin.isEphemeral === true ? signs.get(origin.session)?.from : undefined;
-      const from = Math.max(origin.from, aliveAt ?? origin.from);
+      const sign = origin.isEphemeral === true ? signs.get(origin.session) : undefined;
+      const from =
+        sign === undefined ? origin.from : Math.max(origin.from, aliveUntil.get(sign) ?? sign.from);
       return {
         ...origin,
         effect: 'delete',

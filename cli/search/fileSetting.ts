@@ -66,7 +66,12 @@ export async function fileSetting(
 
 async function codeOptions(input: Input, changes: Changes, place: Place): Promise<SubjectOptions> {
   const code = { shown: input.shown, path: 'path' in input ? input.path : input.shown };
-  return { code, hash: (await OwnCode.open(code, place)).bundle.hash, changes };
+  const own = await OwnCode.open(code, place);
+  try {
+    return { code, hash: await own.hash(), changes };
+  } finally {
+    own.close();
+  }
 }
 
 /** A `zoo.cfg` has no steps: its servers only start. */

@@ -7,7 +7,7 @@ import type { Program } from '../live/programs/bundle.ts';
 /** A module of the user: a program or an invariant. */
 interface CodeOptions {
   readonly code: Program;
-  /** Of its files. A worker on another machine must have the same. */
+  /** Of its files, and of the story of an invariant. A worker on another machine must have the same. */
   readonly hash: string;
   readonly changes: Changes;
 }

@@ -33,7 +33,7 @@ async function newSubject(options: SubjectOptions): Promise<Subject> {
   const { code, hash, changes } = options;
   for (const path of [code.path, resolve(code.shown)].filter((one) => existsSync(one))) {
     const own = await OwnCode.open({ ...code, path });
-    if (own.bundle.hash === hash) return await own.subject(changes);
+    if ((await own.hash()) === hash) return await own.subject(changes);
   }
   throw new InputError({ id: 'wrong.otherCode', params: { path: code.shown } });
 }

@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { filesOf } from '../../cli/commands/check/checkedFiles.ts';
 import { sarifReport } from '../../cli/commands/check/sarif.ts';
 import { contextOf } from '../../cli/terminal/context.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
@@ -58,6 +59,34 @@ it('runs every program and invariant, and lists every other file with the reason
   const junit = readFileSync(join(folder.path, 'reports/j.xml'), 'utf8');
   expect(junit).toContain('skipped="7"');
   expect(junit).toMatch(/line="8".*\n.*\nTo repeat it: zablab run \.\/unmet\.yaml/);
+});
+
+it('a program or an invariant is checked although another one imports it', async () => {
+  const own = folderWith({
+    'a.mjs':
+      ['b.mjs', 'c.ts', 'd.cjs', 'e.mjs', 'f.mjs'].map((name) => `import './${name}';\n`).join('') +
+      'export default (c) => {};',
+    'b.mjs': 'export default async function (c) { await c.connect(); }',
+    'c.ts': 'const main = async (lab: Client) => work(lab);\nexport default main;',
+    'd.cjs': 'async function main(c) { await c.connect(); }\nmodule.exports = main;',
+    'e.mjs': 'export default { story: "x.yaml", always: () => false };',
+    'f.mjs': 'export default async function (client, path) { await client.connect(); }',
+  });
+  const files = await filesOf(['.'], [], { directory: own.path } as never);
+  own.remove();
+  expect(files.filter((file) => 'why' in file).map(({ shown }) => shown)).toEqual(['./f.mjs']);
+});
+
+it.each([
+  ['lock.test.ts', 'helper.ts'],
+  ['invariant.mjs', 'ok.yaml'],
+])('a report does not replace what %s reads', async (module, input) => {
+  const before = readFileSync(join(folder.path, input), 'utf8');
+  expect(await check(`${module} --junit ${input}`)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('is an input') as string,
+  });
+  expect(readFileSync(join(folder.path, input), 'utf8')).toBe(before);
 });
 
 it('takes several paths, and checks a file once', async () => {

@@ -49,6 +49,18 @@ const fuzz = async (line: string) => {
 };
 const typed = (command: string) => zablab(command.replace(/^zablab /, ''));
 
+it('the results of an invariant are not used again after its story has changed', async () => {
+  writeFileSync(
+    join(folder.path, 'three.mjs'),
+    `export default { story: 'size.yaml', always: ({ servers }) => servers.length === 3 };`,
+  );
+  const codeWith = async (story: string) => {
+    writeFileSync(join(folder.path, 'size.yaml'), story);
+    return (await zablab('fuzz three.mjs --runs 1 --workers 1 --results three.ndjson')).code;
+  };
+  expect([await codeWith(one), await codeWith(one.replace('servers: 3', 'servers: 1'))]).toEqual([0, 1]);
+});
+
 describe('a story', () => {
   it('keeps its steps, and the answer names the added faults between them', async () => {
     const { code, err, document } = await fuzz('grow.yaml --runs 6');

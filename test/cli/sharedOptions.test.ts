@@ -103,6 +103,13 @@ it.each([
 });
 
 it.each([
+  'measure --servers 1 --set servers=2 --runs 1',
+  'run good.yaml --release 3.4.5 --set release=3.8.0',
+])('%s uses --set beside the option', async (line) => {
+  expect((await typed(line)).code).toBe(0);
+});
+
+it.each([
   ['fuzz --set until=1s', '--set until does not apply'],
   ['fuzz --set start.1=1s', '--set start.1 does not apply'],
   ['fuzz --set tikTime=1', 'did you mean "tickTime"'],

@@ -39,6 +39,14 @@ const failureOf = async (name: string, options: InvariantOptions): Promise<strin
   );
 
 describe('an invariant over a story', () => {
+  it.each([
+    ({ servers }: EnsembleView) => servers.find((one) => one.read('/config') !== null),
+    ({ servers }: EnsembleView) => servers.map(({ mode }) => mode === 'observer'),
+    () => () => false,
+  ])('does not pass with a result that could never fail: %#', async (always) => {
+    expect(await failureOf('result', { story, runs: 1, always })).toContain('expected true or false');
+  });
+
   it('does not pass if it is async, has no runs, or has a typo where a violation is expected', async () => {
     const later = (() => Promise.resolve(false)) as never;
     expect(await failureOf('async', { story, runs: 1, always: later })).toContain('not async');

@@ -31,6 +31,15 @@ export default async function (client: any) {
   clearInterval(timer);
   console.log(Mode.Fast, new Box(3).size, Date.now() - began, ticks, import.meta.url.endsWith('/all.ts'));
 }`,
+  'leaves.cjs': `const found = [process.env.LEFT, process.listenerCount('SIGTERM'), fetch.left].join();
+process.env.LEFT = '1';
+process.on('SIGTERM', () => {});
+globalThis.fetch = { left: 1 };
+module.exports = (client) => { if (found !== ',0,') throw new Error(found); };`,
+  'logs.cjs':
+    'module.exports = (client) => { require("fs").writeSync(1, "logged"); process.kill(process.pid, "SIGCONT"); };',
+  'generator.mjs': 'export default async function* (client) { throw new Error("never"); }',
+  'stackless.mjs': 'export default (client) => { throw Object.assign(new Error("odd"), { stack: [] }); };',
   'late.mjs':
     'export default async (client) => {\n  setTimeout(() => { throw new Error("deadline"); }, 3000).unref();\n  await client.sleep(9000);\n};',
   'retry.mjs':
@@ -61,6 +70,10 @@ it('TypeScript, packages and timers work, and what the program prints is not in 
 
 it.each([
   ['late.mjs', 1, /failed at 3\.\d+ s, line 2:28: Error: deadline/],
+  ['leaves.cjs --fuzz 2', 0, /^2 runs, none failed/],
+  ['logs.cjs', 1, /^logged.*process\.kill/],
+  ['generator.mjs', 2, /expected a program/],
+  ['stackless.mjs', 1, /Error: odd/],
   ['all.ts --until 1m', 1, /is still waiting at .*, line 14:9/],
   ['syntax.ts', 2, /^zablab: syntax\.ts:2:9: cannot load this program/],
   ['idle.mjs --story unmet.yaml', 1, /not met: .*found: 3 leads/],

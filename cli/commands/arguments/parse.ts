@@ -2,7 +2,7 @@
 import { suggest } from '../../../scenarios/index.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { type Declaration, optionName, type Options, type Values } from './declaration.ts';
-import { globalOptions } from './sharedOptions.ts';
+import { ensembleOptions, globalOptions } from './sharedOptions.ts';
 
 export const isOption = (word: string): boolean => word.startsWith('-') && word !== '-';
 
@@ -53,7 +53,8 @@ export function parse(
       params: { command: command.name, argument, expected: max },
     });
   if (words.length === 0 && missing !== undefined) throw new InputError(missing);
-  requireOneValue(options);
+  // A command with a `--set` of its own compares with it.
+  if (command.options['set'] === ensembleOptions.set) requireOneValue(options);
   return { words, options };
 }
 
@@ -61,7 +62,8 @@ export function parse(
 function requireOneValue(options: Values<Options>): void {
   for (const setting of typeof options['set'] === 'object' ? options['set'] : []) {
     const [key = '', value] = setting.split(/=(.*)/s).map((part) => part.trim());
-    if (typeof options[key] === 'string' && options[key] !== value)
+    // A remedy is the typed command with `--set release=…` after it.
+    if (key !== 'release' && typeof options[key] === 'string' && options[key] !== value)
       throw new InputError({ id: 'wrong.together', params: { one: optionName(key), other: `--set ${key}` } });
   }
 }

@@ -20,7 +20,7 @@ import { Interruption } from '../../search/fuzzTask.ts';
 import { isOnGitHub, Reports, withoutCommands } from './reports.ts';
 import { summaryText } from './summaryText.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, inputErrorLine, InternalError, StoryFileError } from '../../terminal/errors.ts';
+import { EXIT, InputError, inputErrorLine, InternalError, StoryFileError } from '../../terminal/errors.ts';
 import type { Output } from '../../terminal/io.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -116,6 +116,9 @@ async function checkOne(
     return ran === null ? null : { ...about, ...ran };
   } catch (error) {
     if (error instanceof Interruption) return null;
+    // A module names its other inputs only when it is loaded. No report may then be written over one.
+    if (error instanceof InputError && 'id' in error.problem && error.problem.id === 'wrong.usedFile')
+      throw error;
     const line = inputErrorLine(error, language);
     if (line === null) return { ...about, kind: 'fault', error };
     const position = error instanceof StoryFileError ? error.error.position : null;

@@ -39,7 +39,7 @@ export function codeCandidate(
     folder,
     changes: wordsOf(changes),
     async run(isInterrupted) {
-      const code = await OwnCode.open(file.open(), { directory: context.io.directory });
+      const code = await OwnCode.open(file.open(), context.io);
       try {
         const about = await code.describe();
         const checking = { code, limits, changes, isInterrupted, context };

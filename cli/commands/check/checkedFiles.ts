@@ -45,8 +45,19 @@ const isHidden = (name: string): boolean => name.startsWith('.') || name === 'no
 const OF_TOOLS =
   /^(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|[jt]sconfig(?:\..+)?\.json|(?:biome|deno|knip|renovate)\.json|pnpm-(?:lock|workspace)\.yaml|.+\.config\.[cm]?[jt]s|.+\.d\.[cm]?ts)$/i;
 const TEST_RUNNERS = /^(?:node:test|vitest|mocha|ava|@jest\/globals|zablab\/(?:vitest|node-test))$/;
-/** `export default async function (client) {`: a program, even if another one imports it. */
-const NAMES_CLIENT = /^export default (?:async\s*)?(?:(?:function\b[^(]*)?\(\s*client\b|client\s*=>)/m;
+const EXPORT = String.raw`(?:\bexport\s+default\b|\bmodule\.exports\s*=)`;
+
+/** Whether a module that another one imports is checked itself: an invariant, or a function whose only parameter is a client. */
+function isCheckedItself(source: string): boolean {
+  const [, name] = new RegExp(String.raw`${EXPORT}\s*(\w+)\s*(?:;|$)`, 'm').exec(source) ?? [];
+  const head = name === undefined ? EXPORT : String.raw`(?:\bfunction\s+${name}\b|\b${name}\b[^=\n(]*=(?!>))`;
+  if (new RegExp(String.raw`${head}\s*\{`).test(source))
+    return /\balways\b/.test(source) && /\bstory\b/.test(source);
+  const parameters = String.raw`${head}\s*(?:async\b\s*)?(?:(?:function\b[^(]*)?\(([^),]+),?\s*\)|(\w+\s*=>))`;
+  const [, inBrackets, bare] = new RegExp(parameters).exec(source) ?? [];
+  const parameter = inBrackets ?? bare;
+  return parameter !== undefined && (/\bclient\b/i.test(parameter) || /\bconnect\s*\(/.test(source));
+}
 
 /**
  * @param words - Folders and files, as typed.
@@ -209,7 +220,7 @@ async function withoutOtherScripts(
       why,
     });
     const importer = importers.get(withoutExtension(file.path)) ?? file.shown;
-    if (importer !== file.shown && !NAMES_CLIENT.test(readFileSync(file.path, 'utf8')))
+    if (importer !== file.shown && !isCheckedItself(readFileSync(file.path, 'utf8')))
       return skipped(checkMessage('skip.imported', { importer }));
     if (outline.hasDefault) return file;
     return skipped(

@@ -109,7 +109,7 @@ export async function searchStory(
 ): Promise<Found | null> {
   const { name, folder } = setting;
   const { always, faults = true } = invariant;
-  const story = storyOf(invariant.story, context.io.directory);
+  const story = storyOf(invariant.story, { directory: context.io.directory });
   const { watched: stated, unseen } =
     typeof always === 'function'
       ? { watched: propertyOf(name, watched(always, setting.running), story), unseen: [] }
@@ -149,7 +149,7 @@ export async function searchProgram(
   context: Context,
 ): Promise<Found | null> {
   const { name, path, folder, seed } = setting;
-  const within = story === undefined ? undefined : storyOf(story, context.io.directory);
+  const within = story === undefined ? undefined : storyOf(story, { directory: context.io.directory });
   const loaded = { main, untilUs: untilOf(until, 'until') };
   const onTurn = (atUs: number | null): void => {
     noteTurn();

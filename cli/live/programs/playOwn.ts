@@ -1,5 +1,5 @@
 /** Runs a program of the user in this thread: with seeded globals and virtual timers, and with a check that it uses nothing else. */
-import { inspect } from 'node:util';
+import { inspect, types } from 'node:util';
 import type { NewsListener } from '../../../scenarios/client/program/programClient.ts';
 import { messageOf } from '../../../scenarios/client/program/programErrors.ts';
 import {
@@ -8,7 +8,7 @@ import {
   type ProgramEnd,
   ProgramRun,
 } from '../../../scenarios/client/program/programRun.ts';
-import { type Language, moment, type Scenario } from '../../../scenarios/index.ts';
+import { type Language, moment, type Scenario, ScenarioError, tellError } from '../../../scenarios/index.ts';
 import { BEGINS_MS } from '../../../scenarios/live/host.ts';
 import { LOOP, type Purpose } from '../../../scenarios/search/programs/programSubject.ts';
 import { type RecordedRun, RunRecorder, storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
@@ -154,7 +154,10 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
       if (loaded === null) return;
       [beginsUs, scope.random] = [0, randomOf(seed, 'run')];
       run.untilUs = request.untilUs ?? loaded.untilUs ?? run.untilUs;
-      await scopes.run(scope, loaded.main, client);
+      const result: unknown = await scopes.run(scope, loaded.main, client);
+      // None of its code has run.
+      if (types.isGeneratorObject(result))
+        wrong = new InputError({ id: 'wrong.programExport', params: { path: shown } });
     };
     const played = await run.play(main, { idle: turn, outside });
     if (wrong !== undefined) throw wrong;
@@ -168,14 +171,16 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
 }
 
 export const placeOf = (error: unknown, placeIn: PlaceIn): string | null =>
-  error instanceof Error ? placeIn(error.stack ?? '') : null;
+  error instanceof Error && typeof error.stack === 'string' ? placeIn(error.stack) : null;
 
 const errorText = (error: unknown, language: Language): string =>
-  error instanceof Error
-    ? `${error.name}: ${messageOf(error, language)}`
-    : typeof error === 'string'
-      ? error
-      : inspect(error);
+  error instanceof ScenarioError
+    ? tellError(error, language)
+    : error instanceof Error
+      ? `${error.name}: ${messageOf(error, language)}`
+      : typeof error === 'string'
+        ? error
+        : inspect(error);
 
 /** Such an error is never the violation that a canary expects. */
 export const isMistake = (error: unknown): error is Error =>

@@ -1,5 +1,5 @@
 /**
- * What a program finds as `Math.random`, `Date`, the clocks, `randomUUID` and `process.exit`. Outside a program they are what
+ * What a program finds as `Math.random`, `Date`, the clocks, `randomUUID`, `process.exit` and `process.kill`. Outside a program they are what
  * they were.
  */
 import crypto from 'node:crypto';
@@ -29,6 +29,14 @@ export function replaceGlobals(): void {
     const scope = scopes.getStore();
     if (scope === undefined) return exit(code);
     const error = new Error(`process.exit(${code ?? ''})`);
+    scope.fail(error);
+    throw error;
+  };
+  const kill = process.kill.bind(process);
+  process.kill = (pid, signal) => {
+    const scope = scopes.getStore();
+    if (scope === undefined || pid !== process.pid || signal === 0) return kill(pid, signal);
+    const error = new Error('process.kill(process.pid)');
     scope.fail(error);
     throw error;
   };

@@ -10,7 +10,13 @@ import type { ShrinkTask, WorkerError } from '../fuzzTask.ts';
 export type Description =
   /** `seeds`: the runs that `zablab check` repeats. */
   | { readonly kind: 'program'; readonly seeds: readonly string[]; readonly hasParameter: boolean }
-  | { readonly kind: 'invariant'; readonly story: Scenario; readonly added: 'faults' | 'delays' }
+  /** `files`: the paths from which its story was read. */
+  | {
+      readonly kind: 'invariant';
+      readonly story: Scenario;
+      readonly added: 'faults' | 'delays';
+      readonly files: readonly string[];
+    }
   | { readonly kind: 'other' };
 
 export type CodeTask =

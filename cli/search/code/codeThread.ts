@@ -1,5 +1,4 @@
 /** The entry of the thread in which a module of the user runs. */
-import { Console } from 'node:console';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { runInThisContext } from 'node:vm';
@@ -9,6 +8,7 @@ import { applySettings, beginRun, resolveScenario } from '../../../scenarios/ind
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
+import type { Place } from '../../files/files.ts';
 import type { Bundle } from '../../live/programs/bundle.ts';
 import { BUNDLE_NAME, placedIn, placesInBundle } from '../../live/programs/places.ts';
 import { type OwnProgram, placeOf, playOwn } from '../../live/programs/playOwn.ts';
@@ -20,6 +20,7 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { faultOf, shrinkFailure } from '../fuzzChunk.ts';
 import { type CodeTask, type Description, type Printed, PULSE, type ThreadMessage } from './codeTask.ts';
 import { checkOptions, type Invariant, invariantRules, propertyOf, storyOf } from './invariant.ts';
+import { captureOutput, noteState } from './threadState.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
 const { shown: path } = bundle;
@@ -42,14 +43,7 @@ function print(printed: Printed): void {
   else if (printing.count === PRINTS_IN_TURN_MAX + 1) send({ type: 'stdout', text: '…\n' });
 }
 
-for (const type of ['stdout', 'stderr'] as const)
-  process[type].write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
-    print({ type, text: typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString() });
-    const callback = rest.at(-1);
-    if (typeof callback === 'function') process.nextTick(callback);
-    return true;
-  };
-globalThis.console = new Console({ stdout: process.stdout, stderr: process.stderr, ignoreErrors: false });
+captureOutput(print);
 
 /** Of the run that is under way, or was the last. */
 let fail = (_error: unknown): void => {};
@@ -70,22 +64,13 @@ const required = Object.assign(
   nodeRequire,
 );
 let compiled: ((require: unknown, deliver: (exports: Exports) => void) => Promise<void>) | undefined;
-let before:
-  | { readonly globals: ReadonlySet<string | symbol>; readonly modules: ReadonlySet<string> }
-  | undefined;
+let restore: (() => void) | undefined;
 
 /** Runs the module again, without the globals and the modules that its last run has left. */
 async function freshExports(): Promise<Exports> {
   fail = scopes.getStore()?.fail ?? fail;
-  before ??= {
-    globals: new Set(Reflect.ownKeys(globalThis)),
-    modules: new Set(Object.keys(nodeRequire.cache)),
-  };
-  for (const key of Reflect.ownKeys(globalThis))
-    if (!before.globals.has(key)) Reflect.deleteProperty(globalThis, key);
-  for (const key of Object.keys(nodeRequire.cache))
-    if (!before.modules.has(key) && !key.endsWith('.node')) Reflect.deleteProperty(nodeRequire.cache, key);
-  process.exitCode = undefined;
+  restore ??= noteState(nodeRequire.cache);
+  restore();
   compiled ??= runInThisContext(
     `(async (require, __zablabExports) => {${bundle.code}\n})`,
     BUNDLE_NAME,
@@ -107,8 +92,9 @@ const program: OwnProgram = {
     const { default: exported, until } = await freshExports();
     if (typeof exported !== 'function') throw new InputError({ id: 'wrong.programExport', params: { path } });
     const main: Main = async (client) => {
-      await (exported as Main)(client);
+      const result: unknown = await (exported as Main)(client);
       if (Number(process.exitCode ?? 0) !== 0) throw new Error(`process.exitCode = ${process.exitCode}`);
+      return result;
     };
     return { main, untilUs: untilOf(until, 'until') };
   },
@@ -130,13 +116,17 @@ async function loadedExports(): Promise<Exports> {
 }
 
 const isInvariant = (value: unknown): value is Invariant =>
-  typeof value === 'object' && value !== null && ('story' in value || 'always' in value);
+  typeof value === 'object' &&
+  value !== null &&
+  ('story' in value || 'always' in value || typeof Reflect.get(value, 'program') === 'function');
 
 function described({ default: exported, seeds = ['1'] }: Exports): Description {
   if (isInvariant(exported)) {
     checkOptions(exported, invariantRules, ['story', 'always'], path);
-    const story = storyOf(exported.story, dirname(bundle.path));
-    return { kind: 'invariant', story, added: exported.faults === false ? 'delays' : 'faults' };
+    const place: Required<Place> = { directory: dirname(bundle.path), usedFiles: [] };
+    const story = storyOf(exported.story, place);
+    const files = place.usedFiles.map((file) => file.path);
+    return { kind: 'invariant', story, files, added: exported.faults === false ? 'delays' : 'faults' };
   }
   const source = typeof exported === 'function' ? String(exported) : null;
   if (source === null || /^class\b/.test(source)) return { kind: 'other' };

@@ -1,5 +1,6 @@
 /** An invariant of the user over a story, as a property. */
 import { fileURLToPath } from 'node:url';
+import { inspect, types } from 'node:util';
 import type { ZabProcess } from '../../../model/index.ts';
 import {
   type EventKind,
@@ -8,12 +9,13 @@ import {
   type Scenario,
   suggest,
 } from '../../../scenarios/index.ts';
-import { type EnsembleView, ensembleView } from '../../../scenarios/run/ensembleView.ts';
+import { type EnsembleView, ensembleView, ServerView } from '../../../scenarios/run/ensembleView.ts';
 import type { TimedProperty } from '../../../scenarios/run/play.ts';
 import type { ZabStates } from '../../../scenarios/run/serverFacts.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { eventKinds } from '../../../scenarios/story/words/events.ts';
 import type { Property } from '../../../sim/index.ts';
+import type { Place } from '../../files/files.ts';
 import { findStory } from '../../files/storySource.ts';
 import { isMistake } from '../../live/programs/playOwn.ts';
 import { InputError } from '../../terminal/errors.ts';
@@ -39,7 +41,10 @@ export const isBoolean: OptionRule = ['true | false', (value) => typeof value ==
 
 /** A property of the mood `sometimes` cannot be violated. */
 const isProperty = (value: Partial<Property<ZabProcess>> | null): boolean =>
-  Array.isArray(value?.watches) && value.watches.length > 0 && value.mood !== 'sometimes';
+  typeof value?.observe === 'function' &&
+  Array.isArray(value.watches) &&
+  value.watches.length > 0 &&
+  value.mood !== 'sometimes';
 
 export const invariantRules = {
   story: [
@@ -77,12 +82,16 @@ export function checkOptions(
 }
 
 /** @throws An input error about the story. */
-export function storyOf(story: Invariant['story'], directory: string): Scenario {
-  if (story instanceof URL) return findStory(fileURLToPath(story), { directory }).scenario;
-  if (typeof story === 'string') return findStory(story, { directory }).scenario;
+export function storyOf(story: Invariant['story'], place: Place): Scenario {
+  if (story instanceof URL) return findStory(fileURLToPath(story), place).scenario;
+  if (typeof story === 'string') return findStory(story, place).scenario;
   resolveScenario(story);
   return story;
 }
+
+/** Not the object that an assertion returns. */
+const isData = (value: unknown): boolean =>
+  value instanceof ServerView || typeof value === 'string' || typeof value === 'number';
 
 /** Every event may change what an invariant is about. @param mistake - What is thrown for an error in its code. */
 export function propertyOf(
@@ -93,6 +102,7 @@ export function propertyOf(
 ): Property<ZabProcess> | TimedProperty {
   if (typeof holds !== 'function') return holds;
   const { servers } = castOf(story);
+  const seen = { nothing: false, data: false };
   /** @returns Null if it holds. */
   const violation = (states: ZabStates, atUs: number): { readonly message?: string } | null => {
     try {
@@ -101,11 +111,32 @@ export function propertyOf(
         result.catch(() => {});
         throw new TypeError(tell({ id: 'invariant.wrongAsync', params: {} }, 'en'));
       }
+      // `servers.find(…)` returns nothing, too, and `servers.map(…)` is true whatever it contains.
+      seen.nothing ||= result === undefined;
+      seen.data ||= isData(result);
+      const isAlwaysTrue =
+        typeof result === 'function' ||
+        types.isGeneratorObject(result) ||
+        (Array.isArray(result) && result.includes(false));
+      if (isAlwaysTrue || (seen.nothing && seen.data))
+        throw new TypeError(
+          tell(
+            {
+              id: 'invariant.wrongResult',
+              params: {
+                found: isAlwaysTrue ? (Array.isArray(result) ? '[… false …]' : 'function') : 'undefined',
+              },
+            },
+            'en',
+          ),
+        );
       // A function of assertions returns nothing.
       return result === undefined || Boolean(result) ? null : {};
     } catch (error) {
       if (isMistake(error)) throw mistake(error);
-      return { message: error instanceof Error ? error.message : String(error) };
+      return {
+        message: error instanceof Error ? error.message : typeof error === 'string' ? error : inspect(error),
+      };
     }
   };
   const watching = ownProperty({

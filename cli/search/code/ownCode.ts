@@ -1,4 +1,5 @@
 /** A module of the user, a client program or an invariant, as the rest of zablab uses it. All its code runs in supervised threads. */
+import { createHash } from 'node:crypto';
 import {
   applySettings,
   type EventKind,
@@ -55,12 +56,14 @@ const POLL_MS = 50;
 export class OwnCode {
   readonly bundle: Bundle;
   private readonly supervisor: Supervisor;
+  private readonly place: Place | undefined;
   /** A run that was stuck is not waited for again. By its story; under '', the module itself is stuck. */
   private readonly stuck = new Map<string, Stuck>();
   /** Nor is one that made requests until its time was over. */
   private busy: { readonly story: string; readonly result: ProgramResult } | null = null;
 
-  private constructor(bundle: Bundle) {
+  private constructor(bundle: Bundle, place?: Place) {
+    this.place = place;
     this.bundle = bundle;
     this.supervisor = new Supervisor(bundle);
   }
@@ -69,13 +72,25 @@ export class OwnCode {
   static async open(program: Program, place?: Place): Promise<OwnCode> {
     const bundle = await bundleOf(program);
     if (place !== undefined) for (const file of bundle.files) useFile(file, null, place);
-    return new OwnCode(bundle);
+    return new OwnCode(bundle, place);
   }
 
   /** Loads the module. One that never finishes loading is a program, whose runs fail. @throws InputError about it. */
   async describe(): Promise<Description> {
     const about = await this.unlessStuck('', () => this.supervisor.ask<Description>({ type: 'describe' }));
-    return about instanceof Stuck ? { kind: 'program', seeds: ['1'], hasParameter: true } : about;
+    if (about instanceof Stuck) return { kind: 'program', seeds: ['1'], hasParameter: true };
+    if (about.kind === 'invariant' && this.place !== undefined)
+      for (const file of about.files) useFile(file, null, this.place);
+    return about;
+  }
+
+  /** @returns The hash of all that decides its runs: its files, and the story of an invariant. @throws InputError about it. */
+  async hash(): Promise<string> {
+    const { code, hash } = this.bundle;
+    // Loading takes a thread, and a module without this word is no invariant.
+    const about = code.includes('always') ? await this.describe() : null;
+    if (about?.kind !== 'invariant') return hash;
+    return createHash('sha256').update(hash).update(JSON.stringify(about.story)).digest('hex').slice(0, 16);
   }
 
   /** Runs a program once. @throws InputError if it is not a program, or waits for a file or the network. */

@@ -26,6 +26,7 @@ export const invariantInEnglish = {
     `the invariant had nothing to judge in ${count(p.runs, 'run')}`,
   'invariant.cutShort': (p: { runs: number }) => `${count(p.runs, 'run')} stopped early: too many events`,
   'invariant.wrongAsync': () => 'always: expected a function that is not async',
+  'invariant.wrongResult': (p: { found: string }) => `always: expected true or false, found ${p.found}`,
   'invariant.held': (p: { runs: number }) =>
     `expected a violation, but the invariant held in ${count(p.runs, 'run')}`,
   'invariant.shrinking': (p: { steps: number }) => `violated; shrinking, ${count(p.steps, 'step')} left`,

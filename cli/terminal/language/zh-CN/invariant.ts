@@ -15,6 +15,7 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.unchecked': (p) => `在 ${p.runs} 次运行中，不变式没有可判定的内容`,
   'invariant.cutShort': (p) => `${p.runs} 次运行提前结束：事件过多`,
   'invariant.wrongAsync': () => 'always：应为非 async 函数',
+  'invariant.wrongResult': (p) => `always：应返回 true 或 false，实为 ${p.found}`,
   'invariant.held': (p) => `应当被破坏，但在 ${p.runs} 次运行中都成立`,
   'invariant.shrinking': (p) => `被破坏；正在缩短，还剩 ${p.steps} 步`,
 };

@@ -2,7 +2,6 @@
 import type { ProcessId } from '../../sim/index.ts';
 import type { Shown } from '../app/lab.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { NetworkState } from '../trace/networkState.ts';
 import type { QuorumConfig } from '../trace/tally.ts';
 import { gathered } from './gathered.ts';
 import type { Layout, Seats } from './ring.ts';
@@ -25,20 +24,18 @@ interface Shapes {
 }
 
 /** The shapes depend on the cuts alone, which change rarely. */
-const known = new WeakMap<
-  NetworkState['cuts'],
-  { readonly layout: Layout; readonly shapes: Shapes | null }
->();
+const known = new WeakMap<Layout, Map<string, Shapes | null>>();
 
 function shapesIn(state: ClusterState, layout: Layout): Shapes | null {
   const { cuts } = state.network;
   if (cuts.length === 0) return null;
-  const before = known.get(cuts);
-  if (before?.layout === layout) return before.shapes;
-  const groups = sidesOf(state);
-  const shapes = groups.length < 2 ? null : shapesOf(groups, layout);
-  known.set(cuts, { layout, shapes });
-  return shapes;
+  const ofLayout = known.get(layout) ?? new Map<string, Shapes | null>();
+  const key = cuts.join();
+  if (!ofLayout.has(key)) {
+    const groups = sidesOf(state);
+    known.set(layout, ofLayout.set(key, groups.length < 2 ? null : shapesOf(groups, layout)));
+  }
+  return ofLayout.get(key) ?? null;
 }
 
 function shapesOf(groups: Shapes['groups'], layout: Layout): Shapes {

@@ -33,6 +33,14 @@ it('a card opens on the damage, with the entry marked, and "Run with the fix" en
       ).toEqual(['✗', '✓']);
       await prepare(page);
       expect(await violationsHere(page)).toEqual([]);
+      await page.goBack();
+      await page.getByRole('button', { name: 'Run with the fix' }).waitFor();
+
+      await page.setViewportSize({ width: 390, height: 664 });
+      await press(page, 'Bugs');
+      await page.getByRole('listitem').filter({ hasText: 'ZOOKEEPER-1653' }).getByRole('button').click();
+      await page.locator('#breachTitle').getByText('Server 3 refuses to start again').waitFor();
+      expect(await page.evaluate(() => scrollY)).toBe(0);
     },
     { isMotionReduced: true },
   );

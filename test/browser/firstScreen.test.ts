@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { prepare, violationsHere } from './access.ts';
 import {
+  addressWith,
   entriesAt,
   follow,
   headline,
@@ -86,12 +87,19 @@ it('Write and Kill act at once, by keyboard; the tables are one press away, and 
   await opener.onPage(
     '',
     async (page) => {
-      await page.keyboard.press('End');
       await pressByKeyboard(page, 'Write through server 1');
       await expect.poll(() => entriesAt(page, 5)).toEqual(['red committed']);
       await pressByKeyboard(page, 'Kill server 3');
       await expect.poll(() => headline(page)).toBe('Server 5 leads');
       expect(await entriesAt(page, 3)).toEqual(['red committed']);
+      // Presses that come while a run is computed are not lost.
+      await page.evaluate(() => {
+        for (const server of [1, 2])
+          document
+            .querySelector(`[data-plate="${server}"] [data-action="kill"]`)
+            ?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      });
+      await addressWith(page, /kill 1.*kill 2/);
       await press(page, 'Tables');
       await page.locator('#tab-votes').waitFor();
       await page.goto(`${opener.url}#story=one-write`);

@@ -38,6 +38,8 @@ it('the first lesson is taken by keyboard alone, and each answer has its reply',
         'One server, one value',
         ['green committed'],
       ]);
+      await page.goBack();
+      await pressByKeyboard(page, `1. ${lessons[0]?.title.en}`);
       await pressByKeyboard(page, 'Yes');
       await says(page, `${own.wrong} The value is on disk`);
       await pressByKeyboard(page, own.goOn);
@@ -110,7 +112,7 @@ it('explains a word that is pressed, and asks who will lead before it shows it',
       await sheet.getByText(terms.now.quorum({ needed: 3, total: 5 })).waitFor();
       await page.keyboard.press('Escape');
       await sheet.waitFor({ state: 'detached' });
-      await press(page, 'Guess first');
+      await press(page, 'Guess who leads');
       await says(page, 'Which server leads first?');
       expect(await leaderOn(page)).toBe('');
       await press(page, '5');

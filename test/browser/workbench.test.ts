@@ -72,5 +72,10 @@ it('draws an example for a rung, and adds and removes servers', async () => {
     await page.locator('#picture [data-process="6"]').waitFor();
     await press(page, 'Remove server 5');
     await expect.poll(() => leaderOn(page)).toBe('4');
+    for (const server of [1, 2]) await page.getByLabel(`Server ${server}: running`).click();
+    await page.getByText('4 has the best vote so far, but a leader needs').waitFor();
+    expect(await decidedOn(page)).toBeNull();
+    await page.getByLabel('Server 2: running').click();
+    await addressWith(page, /^(?!.*start\.2).*start\.1=never/);
   });
 });

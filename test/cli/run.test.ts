@@ -342,3 +342,9 @@ describe('an internal error', () => {
     expect(err).toMatch(/\n {4}at /);
   });
 });
+
+it('says why posed disks are impossible', async () => {
+  const settings = ['zxid.1=1.9', 'zxid.2=1.9', 'zxid.3=1.9', 'epoch.4=2'].flatMap((one) => ['--set', one]);
+  const { err } = await zablab(['run', 'all-at-once', ...settings]);
+  expect(err).toMatch(/^zablab: No real ensemble has these disks\. A quorum logged 1\.9 before epoch 2/);
+});

@@ -1,5 +1,9 @@
 /** Two runs side by side: what is compared, and where they part. */
 import { describe, expect, it } from 'vitest';
+import { differenceOf } from '../../viz/bugs/compare/difference.ts';
+import { exhibits } from '../../viz/bugs/museum/exhibits.ts';
+import { given } from '../support/given.ts';
+import { runStory } from '../../viz/worker/runStory.ts';
 import type { Line } from '../../scenarios/index.ts';
 import { planIn } from '../../viz/experiment/branches/plan.ts';
 import { besideIn, requestBeside } from '../../viz/bugs/compare/beside.ts';
@@ -48,4 +52,15 @@ describe('two runs', () => {
     const divergence = one && other && divergenceOf(one, other, textOf);
     expect(divergence?.only.map((line) => line?.id)).toEqual(['line.clientAsks', 'line.clientAsks']);
   });
+});
+
+it('a run with faults does not pass an expectation that it is not checked against', () => {
+  const { link } = given(exhibits.find(({ name }) => name === 'ZOOKEEPER-2872'));
+  const summaryOf = (...interventions: string[]) =>
+    runStory({ source: { kind: 'file', link }, seed: null, settings: {}, interventions }).summary;
+  expect(differenceOf(summaryOf(), summaryOf('9s kill 2'))).toEqual({
+    failing: 'unjudged',
+    servers: expect.arrayContaining([2]) as number[],
+  });
+  expect(differenceOf(summaryOf(), summaryOf())).toEqual({ failing: 'both', servers: [] });
 });

@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { given } from '../support/given.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { impossibleIn } from '../../scenarios/story/impossibleDisks.ts';
 import { ELECTION_STORY } from '../../viz/app/requests.ts';
-import { electionLadder, impossibleIn, rungNames } from '../../viz/experiment/election.ts';
+import { electionLadder, rungNames } from '../../viz/experiment/election.ts';
 import { randomExample } from '../../viz/experiment/examples.ts';
 import { withField, withNewServer, withoutServer, withTimeToElect } from '../../viz/experiment/rows.ts';
 
@@ -31,7 +32,9 @@ describe('the ladder', () => {
 
   it('an epoch without what a majority had logged before it is impossible', () => {
     const { summary } = replayOfStory(ELECTION_STORY, { ...zxids, 'zxid.5': '1.2', 'epoch.5': '2' });
-    expect(impossibleIn(summary.members)).toEqual({ server: 5, epoch: 2, zxid: 2 ** 32 + 8 });
+    expect(impossibleIn(summary.members)?.en).toContain('logged 1.8 before epoch 2, so server 5');
+    const ahead = replayOfStory(ELECTION_STORY, { ...zxids, 'zxid.1': '3.5' }).summary;
+    expect(impossibleIn(ahead.members)?.en).toContain('only after a quorum has entered epoch 3');
   });
 });
 

@@ -51,6 +51,9 @@ export function App({ lab }: Props): JSX.Element {
   else root.dataset['theme'] = theme.value;
   const isList = screen === 'learn' || screen === 'bugs' || screen === 'logs';
   const hasRun = replay.value !== null;
+  useLayoutEffect(() => {
+    if (!isList) scrollTo(0, 0);
+  }, [isList, screen === 'compare']);
   return (
     <div
       class={`lab ${layout.value}${lesson.value === null ? '' : ' learning'}`}

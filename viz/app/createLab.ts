@@ -135,15 +135,17 @@ function actsOn(state: LabState, runs: Runs): Act & Pick<ReturnType<typeof playe
       player.stop();
       runs.open(view);
     },
+    together: (changes, entry = 'push') => runs.together(changes, entry),
     setView: (view) => change({ view }),
     setTables(choice) {
       tables.set(choice);
       const { view, preset } = address.value;
-      change({
+      const next = {
         tables: choice === 'open',
         view: view === 'start' ? view : 'run',
         preset: preset === 'lab' ? 'explore' : preset,
-      });
+      } as const;
+      runs.together(() => change(next), view === 'election' ? 'push' : 'replace');
     },
     select: (selection) => change({ selection }),
     setSpeed(speed) {

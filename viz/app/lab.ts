@@ -126,7 +126,9 @@ export interface Act {
   /** Shows a second run beside this one. */
   compare(beside: string | null): void;
   /** Runs something else. By default it is shown at its end: who leads is what one wants to see first. */
-  ask(request: RunRequest, initialRow?: number): void;
+  ask(request: RunRequest, initialRow?: number | ((run: Replay) => number)): void;
+  /** Makes several changes one entry of the history of the browser: a new one by default. */
+  together(changes: () => void, entry?: 'push' | 'replace'): void;
   /** Runs the story with other settings, as the workbench has them; it shows what is wrong with them. */
   vary(changes: Pick<RunRequest, 'seed' | 'settings'>): void;
   /**

@@ -96,7 +96,15 @@ export class Runs {
     this.start();
   }
 
-  ask({ interventions, ...request }: RunRequest, initialRow: number | null): void {
+  /** Makes several changes one entry of the browser's history; with `replace`, the current one. */
+  together(changes: () => void, entry: 'push' | 'replace'): void {
+    this.bar.hold();
+    changes();
+    this.isStep = entry === 'push';
+    if (this.state.progress.value === null) this.rest(this.isStep);
+  }
+
+  ask({ interventions, ...request }: RunRequest, initialRow: InitialRow | null): void {
     const { address, plan, undoing } = this.state;
     const isSame = JSON.stringify(request.source) === JSON.stringify(address.value.source);
     const fresh: Plan = { branches: [{ name: null, interventions }], shown: 0 };

@@ -41,7 +41,13 @@ export function layerNamesOf(
       return [...own, 'epochs'];
     case 'run':
       return isIntact ? [...own, 'actions'] : own;
-    default:
-      return staging?.layers ?? own;
+    default: {
+      // A class needs to know which servers start when, to say who will lead.
+      const hasStarts =
+        screen === 'present' &&
+        own.includes('epochs') &&
+        summary?.members.some(({ start }) => start !== 0) === true;
+      return staging?.layers ?? (hasStarts ? [...own, 'starts'] : own);
+    }
   }
 }

@@ -9,10 +9,11 @@ import type { Lab } from '../app/lab.ts';
 import type { RunSummary } from '../app/protocol.ts';
 import { clientText } from '../app/words/clientText.ts';
 import { MomentList } from '../tables/why/MomentList.tsx';
+import { firstRowAt } from '../trace/instants.ts';
 import { breachTexts, stepBackIn } from './breachTexts.ts';
 import './bugs.css';
 import { EvidenceTable, useEvidence } from './EvidenceTable.tsx';
-import { exhibits } from './museum/exhibits.ts';
+import { exhibitOf } from './museum/exhibitOf.ts';
 import { troubleOf } from './trouble.ts';
 
 interface Props {
@@ -79,10 +80,12 @@ function Violation({ lab, summary }: Props): JSX.Element | null {
 function Unmet({ lab, summary, line }: Props & { readonly line: Line }): JSX.Element {
   const servers = summary.cast.servers.map(({ id }) => id);
   const evidence = useEvidence(lab, { row: line.row, focus: { kind: 'logs', servers, marked: null } });
+  const damage = exhibitOf(lab.request.value)?.damage;
   const before = summary.keys.filter(({ row, id }) => row < line.row && !/asExpected$/i.test(id));
   return (
     <>
-      <h2 id="breachTitle">{lab.speech.value.tell(line)}</h2>
+      <h2 id="breachTitle">{lab.speech.value.tell(damage ?? line)}</h2>
+      {damage === undefined ? null : <p class="quiet">{lab.speech.value.tell(line)}</p>}
       <EvidenceTable lab={lab} evidence={evidence} />
       <Bug lab={lab} fix={null} />
       <Chain lab={lab} chain={before.slice(-LAST_MOMENTS)} title={lab.words.value.rooms.museum.before} />
@@ -111,16 +114,20 @@ function LostSession({
 function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | null }): JSX.Element | null {
   const { source, settings, ...run } = lab.request.value;
   const isAsWritten = Object.keys(settings).length === 0;
-  const fix =
-    exhibits.find(({ link }) => isAsWritten && source.kind === 'file' && link === source.link)?.fix ?? found;
+  const exhibit = isAsWritten ? exhibitOf({ source }) : undefined;
+  const fix = exhibit?.fix ?? found;
   if (fix === null) return null;
   const own = lab.words.value.rooms.museum;
-  const runFixed = (): void => {
-    lab.act.compare(
-      `without.${new URLSearchParams(Object.keys(fix.settings).map((key) => [key, settings[key] ?? '-'])).toString()}`,
-    );
-    lab.act.ask({ ...run, source, settings: { ...settings, ...fix.settings } }, lab.shown.peek()?.i);
-  };
+  const runFixed = (): void =>
+    lab.act.together(() => {
+      lab.act.compare(
+        `without.${new URLSearchParams(Object.keys(fix.settings).map((key) => [key, settings[key] ?? '-'])).toString()}`,
+      );
+      const us = lab.us.peek();
+      lab.act.ask({ ...run, source, settings: { ...settings, ...fix.settings } }, ({ columns }) =>
+        Math.max(0, firstRowAt(columns.times, us + 1) - 1),
+      );
+    });
   const [issue] = fix.bug.names.filter((name) => /^ZOOKEEPER-\d+$/.test(name));
   const text = bugText(fix.bug, lab.language.value);
   return (
@@ -132,6 +139,9 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
           {text}
         </a>
       )}
+      {typeof exhibit?.affects === 'string' && fix.bug.fix === 'switchedOn' ? (
+        <span>{own.hadIt({ releases: exhibit.affects })}</span>
+      ) : null}
       <button type="button" class="strong" onClick={runFixed}>
         {own.withFix}
       </button>

@@ -37,13 +37,14 @@ interface LadderProps {
 
 function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: LadderProps): JSX.Element {
   const own = lab.words.value.rooms.settings;
-  const lit = rungs.filter(({ standing }) => standing === 'decides' || standing === 'levels');
+  const lit = rungs.filter(({ standing }) => standing === 'levels' || (isOver && standing === 'decides'));
   const sentences = [
     ...lit.map(({ name, behind }) => own.decides[name]({ best, behind })),
+    ...(isOver ? [] : [own.bestSoFar({ best })]),
     ...(isOver && absent.length > 0 ? [own.absent({ servers: absent })] : []),
   ];
   return (
-    <div class="electionLadder" data-decided={lit.at(-1)?.name}>
+    <div class={`electionLadder${candidates.length > 6 ? ' many' : ''}`} data-decided={lit.at(-1)?.name}>
       <table>
         <thead>
           <tr>
@@ -57,10 +58,11 @@ function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: La
         </thead>
         <tbody>
           {rungs.map(({ name, standing, cells }) => (
-            <tr key={name} class={standing}>
+            <tr key={name} class={standing === 'decides' && !isOver ? 'narrows' : standing}>
               <th scope="row">
                 {own.rungs[name]}
-                {standing === 'decides' ? <span> ◀ {own.deciding}</span> : null}
+                {standing === 'decides' && isOver ? <span> ◀ {own.deciding}</span> : null}
+                {standing === 'levels' ? <span> ◀ {own.levelling}</span> : null}
               </th>
               {cells.map(({ text, standing: place }, at) => (
                 <td key={candidates[at]} class={place}>

@@ -1,7 +1,7 @@
 /** A row for each server of the story. Each edit runs at once; input that is refused stays, to be corrected. */
 import type { JSX } from 'preact';
-import { useEffect, useId, useState } from 'preact/hooks';
-import { zxidAsPair } from '../../model/zxid.ts';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { impossibleIn } from '../../scenarios/story/impossibleDisks.ts';
 import type { Lab } from '../app/lab.ts';
 import type { Member, RunSummary } from '../app/protocol.ts';
 import { ELECTION_STORY } from '../app/requests.ts';
@@ -9,7 +9,7 @@ import { Sheet } from '../app/Sheet.tsx';
 import { StoryChoice } from '../app/StoryChoice.tsx';
 import { useMistake } from '../app/useMistake.ts';
 import { guessFirst } from '../tables/why/Question.tsx';
-import { impossibleIn, type RungName, rungNames } from './election.ts';
+import { type RungName, rungNames } from './election.ts';
 import { randomExample } from './examples.ts';
 import './experiment.css';
 import { Keeping } from './files/FilesMenu.tsx';
@@ -87,8 +87,10 @@ function Form({ lab, summary }: Props): JSX.Element {
         </tbody>
       </table>
       <p role="alert" class="refusal">
-        {wrong ??
-          (impossible === null ? '' : own.impossible({ ...impossible, zxid: zxidAsPair(impossible.zxid) }))}
+        {wrong ?? ''}
+      </p>
+      <p role="status" class="quiet">
+        {wrong !== null || impossible === null ? '' : lab.speech.value.tell(impossible)}
       </p>
       <Tools {...editing} />
       <More {...editing} />
@@ -101,6 +103,13 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
   const { id } = member;
   const start = settings[`start.${id}`] ?? member.start;
   const isRunning = start !== 'never';
+  /** The start that it had when it was switched off; empty: that of the story. */
+  const before = useRef('0');
+  const toggle = (): void => {
+    if (isRunning) before.current = settings[`start.${id}`] ?? '';
+    edit(withField(settings, id, 'start', isRunning ? 'never' : before.current));
+  };
+  const isLastVoter = summary.members.every((other) => other === member || other.isObserver);
   const isOfStory = summary.authored.servers.includes(id);
   return (
     <tr class={isRunning ? '' : 'down'}>
@@ -110,7 +119,7 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
             type="checkbox"
             aria-label={own.runs({ server: id })}
             checked={isRunning}
-            onChange={() => edit(withField(settings, id, 'start', isRunning ? 'never' : '0'))}
+            onChange={toggle}
           />{' '}
           {id}
           {member.isObserver ? <small> {own.observer}</small> : null}
@@ -132,6 +141,7 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
           type="button"
           aria-label={own.remove({ server: id })}
           title={own.remove({ server: id })}
+          disabled={isLastVoter}
           onClick={() => edit(withoutServer(settings, id, isOfStory))}
         >
           ×
@@ -214,9 +224,11 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
         </label>
       </p>
       <div class="act">
-        <button type="button" class="strong" onClick={() => guessFirst(lab)}>
-          {own.askClass}
-        </button>
+        {lab.lesson.value === null ? (
+          <button type="button" class="strong" onClick={() => guessFirst(lab)}>
+            {own.askClass}
+          </button>
+        ) : null}
         <Sheet name="saveSheet" label={own.save} title={own.save}>
           {() => <Keeping lab={lab} />}
         </Sheet>

@@ -2,7 +2,6 @@
 import { compareVotes, type Vote } from '../../model/vote.ts';
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { Member } from '../app/protocol.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import type { QuorumConfig } from '../trace/tally.ts';
 
@@ -86,24 +85,4 @@ export function electionLadder(
     };
   });
   return { candidates: candidates.map(({ id }) => id), best: best.id, rungs };
-}
-
-/**
- * A server enters an epoch only with the history of its leader, and that leader has all that a majority had logged before.
- *
- * @returns A server that lacks such a transaction, and that transaction; null if there is none.
- */
-export function impossibleIn(
-  members: readonly Member[],
-): { readonly server: ProcessId; readonly epoch: number; readonly zxid: number } | null {
-  const voters = members.filter(({ isObserver }) => !isObserver);
-  for (const { id, epoch, zxid } of members) {
-    const older = voters
-      .filter((voter) => voter.epoch < epoch)
-      .map((voter) => voter.zxid)
-      .toSorted((a, b) => b - a);
-    const ofMajority = older[Math.floor(voters.length / 2)] ?? 0;
-    if (ofMajority > zxid) return { server: id, epoch, zxid: ofMajority };
-  }
-  return null;
 }

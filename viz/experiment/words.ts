@@ -17,8 +17,6 @@ export const settingsInEnglish = {
   remove: (p: { server: number }) => `Remove server ${p.server}`,
   add: { voter: 'Add a server', observer: 'Add an observer' },
   asWritten: 'Reset',
-  impossible: (p: { server: number; epoch: number; zxid: string }) =>
-    `No real ensemble has these disks. A quorum logged ${p.zxid} before epoch ${p.epoch}, so server ${p.server} would have got it when it entered that epoch.`,
   randomExample: 'Random example',
   decidedBy: 'about the',
   askClass: 'Ask the class',
@@ -31,6 +29,9 @@ export const settingsInEnglish = {
   compared: 'Server',
   rungs: { round: 'round', peerEpoch: 'epoch', zxid: 'zxid', sid: 'id' },
   deciding: 'decides',
+  levelling: 'first',
+  bestSoFar: (p: { best: number }) =>
+    `${p.best} has the best vote so far, but a leader needs the votes of more than half of all voters`,
   decides: {
     round: (p: Outcome) =>
       `The round comes first: ${names(p.behind)} must move to the highest round and vote again`,

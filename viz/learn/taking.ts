@@ -18,12 +18,14 @@ export const isRunOf = ({ part }: Place, request: RunRequest): boolean =>
   part.name === GUESS || isSameRun(requestOf(part), request);
 
 /** Shows the place, whatever was shown before. */
-export function take({ act }: Lab, place: Place): void {
-  act.setLesson(textOf(place));
-  act.setPreset('present');
-  act.select(null);
-  if (place.part.name === GUESS) act.goTo(0);
-  else act.ask(requestOf(place.part), 0);
+export function take({ act }: Lab, place: Place, entry: 'push' | 'replace' = 'push'): void {
+  act.together(() => {
+    act.setLesson(textOf(place));
+    act.setPreset('present');
+    act.select(null);
+    if (place.part.name === GUESS) act.goTo(0);
+    else act.ask(requestOf(place.part), 0);
+  }, entry);
 }
 
 export function leave({ act }: Lab): void {

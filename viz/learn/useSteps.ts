@@ -49,7 +49,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
       isByLink ||
       (lab.preset.peek() !== 'present' && lab.progress.peek() === null && isRunOf(place, lab.request.peek()))
     )
-      take(lab, place);
+      take(lab, place, 'replace');
   }, [part.name]);
   useLayoutEffect(() => {
     isGoing.value = false;

@@ -48,7 +48,7 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
 }
 
 /** The first screen draws no client, so it says what became of a Write. @returns Null unless that was done last. */
-function lastWriteText({ request, words, speech }: Lab, shown: Shown): string | null {
+function lastWriteText({ request, words }: Lab, shown: Shown): string | null {
   const { replay, i } = shown;
   const [value] = valuesWritten(request.value.interventions.slice(-1));
   const from = replay.summary.interventions.at(-1) ?? -1;
@@ -56,7 +56,7 @@ function lastWriteText({ request, words, speech }: Lab, shown: Shown): string | 
   const failed = replay.keys.find(
     ({ id, row }) => row >= from && row <= i && /client(?:Fails|Refused)$/.test(id),
   );
-  if (failed !== undefined) return speech.value.tell(failed);
+  if (failed !== undefined) return words.value.notConfirmed({ value });
   const hasArrived = [...replay.summary.proposals.values()].some(
     ({ row, written }) => row >= from && row <= i && written !== null,
   );

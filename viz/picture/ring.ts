@@ -61,6 +61,7 @@ const CLIENT_RADIUS = 18;
 const BESIDE_FROM = 840;
 /** More servers leave no room for plates. */
 const PLATES_MAX = 9;
+const NARROW_LOGS_MAX = 7;
 const EDGE = 4;
 /** The vote of a server is beside it, too. */
 const VOTE_WIDTH = 28;
@@ -128,6 +129,7 @@ function layoutWith(largest: number, cast: Drawn, layers: Layers, room: Size): L
 
 function plateOf({ servers, quorum }: Drawn, layers: Layers, room: Size): Layout['plate'] {
   const hasFacts = layers.has('epochs') || layers.has('rounds') || quorum.kind === 'hierarchical';
+  const isBeside = room.width >= BESIDE_FROM;
   const wanted = {
     facts: hasFacts,
     starts: layers.has('starts'),
@@ -135,9 +137,8 @@ function plateOf({ servers, quorum }: Drawn, layers: Layers, room: Size): Layout
     actions: layers.has('actions'),
   };
   const rows = (['facts', 'starts', 'log', 'actions'] as const).filter(
-    (row) => wanted[row] && servers.length <= PLATES_MAX,
+    (row) => wanted[row] && servers.length <= (row === 'log' && !isBeside ? NARROW_LOGS_MAX : PLATES_MAX),
   );
-  const isBeside = room.width >= BESIDE_FROM;
   const share = servers.length <= 3 ? 0.44 : servers.length <= 5 ? 0.37 : 0.27;
   const width = isBeside ? Math.min(330, 0.25 * room.width) : share * room.width;
   return {

@@ -30,11 +30,15 @@ function aboutData(
   const at = { state, i, proposals: replay.summary.proposals };
   const logs = state.servers.map((server) => ({
     id: server.id,
+    isUp: server.isUp,
     entries: lastEntries(server, at, LOOKED_AT).filter(
       ({ written, standing }) => written !== null && standing !== 'truncated',
     ),
   }));
-  const newest = logs.flatMap(({ entries }) => entries).toSorted((a, b) => b.zxid - a.zxid)[0];
+  const running = logs.filter(({ isUp }) => isUp);
+  const newest = (running.length > 0 ? running : logs)
+    .flatMap(({ entries }) => entries)
+    .toSorted((a, b) => b.zxid - a.zxid)[0];
   const path = newest?.written?.path;
   if (path === undefined) return [];
   const held = logs.flatMap(({ id, entries }) => {

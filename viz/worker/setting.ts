@@ -1,6 +1,7 @@
 /** What a story sets up: its servers before the run, and what its picture shows. */
-import { asServer, epochOf } from '../../model/index.ts';
+import { asServer } from '../../model/index.ts';
 import { type ResolvedScenario, startTimes, type ZabRun } from '../../scenarios/index.ts';
+import { posedOf } from '../../scenarios/story/impossibleDisks.ts';
 import { layerNames, type LayerName } from '../../scenarios/story/words/show.ts';
 import type { Member, RunSummary } from '../app/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
@@ -8,13 +9,10 @@ import type { ClientReader } from './clientReader.ts';
 
 export function membersOf({ run }: ResolvedScenario): readonly Member[] {
   const { starts, isComplete } = startTimes(run);
-  return run.ensemble.servers.map(({ id, role, logicalClock = 0, disk }) => ({
-    id,
-    isObserver: role === 'observer',
-    start: starts.find(({ server }) => server === id)?.atUs ?? (isComplete ? 'never' : 'later'),
-    round: logicalClock + 1,
-    epoch: disk?.currentEpoch ?? Math.max(0, epochOf(disk?.zxid ?? 0)),
-    zxid: disk?.zxid ?? 0,
+  return run.ensemble.servers.map((own) => ({
+    ...posedOf(own),
+    start: starts.find(({ server }) => server === own.id)?.atUs ?? (isComplete ? 'never' : 'later'),
+    round: (own.logicalClock ?? 0) + 1,
   }));
 }
 

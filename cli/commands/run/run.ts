@@ -11,6 +11,7 @@ import {
   HistoryRecorder,
   type ResolvedScenario,
 } from '../../../scenarios/index.ts';
+import { impossibleIn, posedOf } from '../../../scenarios/story/impossibleDisks.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../../terminal/context.ts';
@@ -127,6 +128,9 @@ async function execute(
   resolved.warnings.forEach((warning, index) =>
     io.stderr.write(`${oneLine(tellWarning(warning, language, word, warnedAt[index]))}\n`),
   );
+  const isPosed = about.settings.some((setting) => /^(?:zxid|epoch)\./.test(setting));
+  const impossible = isPosed ? impossibleIn(resolved.run.ensemble.servers.map(posedOf)) : null;
+  if (impossible !== null) io.stderr.write(`zablab: ${impossible[language]}\n`);
   narrator.begin();
   const isOver = await runInSlices(running, untilUs, {
     isInterrupted,

@@ -26,13 +26,14 @@ const english = {
   roles: {
     down: 'down',
     looking: 'no leader',
+    elected: 'elected',
     leading: 'leader',
     following: 'follower',
     observing: 'observer',
     standalone: 'standalone',
   },
   standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing' },
-  noChange: 'no data',
+  noChange: 'not a write',
   marked: 'marked',
   empty: 'All logs are empty.',
   bug: ({ names, release, fix }: BugBehind): string =>
@@ -46,6 +47,7 @@ const chinese: typeof english = {
   roles: {
     down: '已停机',
     looking: '没有 Leader',
+    elected: '已当选',
     leading: 'Leader',
     following: 'Follower',
     observing: 'Observer',

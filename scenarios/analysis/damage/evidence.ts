@@ -12,6 +12,7 @@ import { textOf } from '../../../model/wire/utf8.ts';
 import type { ProcessId, SharedLog } from '../../../sim/index.ts';
 import { logEntryOf, shortened } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';
+import { modeOf } from '../../run/serverFacts.ts';
 
 /** What to look at. */
 export interface Focus {
@@ -25,7 +26,7 @@ export interface Evidence {
   readonly kind: Focus['kind'];
   readonly servers: readonly {
     readonly id: ProcessId;
-    readonly role: 'down' | Server['role']['kind'];
+    readonly role: 'down' | 'elected' | Server['role']['kind'];
     readonly epoch: number | null;
   }[];
   /** A zxid or a path, and what each server has of it. */
@@ -50,7 +51,7 @@ export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Fo
   const running = ids.map((id) => asServer(world.stateOf(id)));
   const servers = ids.map(
     (id, at) =>
-      ({ id, role: running[at]?.role.kind ?? 'down', epoch: running[at]?.currentEpoch ?? null }) as const,
+      ({ id, role: roleOf(running[at] ?? null), epoch: running[at]?.currentEpoch ?? null }) as const,
   );
   if (kind === 'trees') return { kind, servers, rows: treeRows(running) };
   const logs = ids.map((id, at) => {
@@ -65,7 +66,12 @@ export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Fo
     for (const record of server?.database.tree.history.toArray(0) ?? []) add(record, 'applied');
     return cells;
   });
-  if (marked?.isRemoved === true) logs[0]?.set(marked.zxid, { text: marked.label, standing: 'removed' });
+  if (marked?.isRemoved === true) {
+    // A log is cut at its end, so all later entries go, too.
+    for (const [zxid, { text }] of logs[0] ?? [])
+      if (zxid > marked.zxid) logs[0]?.set(zxid, { text, standing: 'removed' });
+    logs[0]?.set(marked.zxid, { text: marked.label, standing: 'removed' });
+  }
   const zxids = [
     ...new Set([...logs.flatMap((log) => [...log.keys()]), ...(marked === null ? [] : [marked.zxid])]),
   ].toSorted((a, b) => a - b);
@@ -77,6 +83,11 @@ export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Fo
     cells: logs.map((log) => log.get(zxid) ?? MISSING),
   }));
   return { kind, servers, rows };
+}
+
+function roleOf(server: Readonly<Server> | null): Evidence['servers'][number]['role'] {
+  if (server === null) return 'down';
+  return server.role.kind === 'leading' && modeOf(server) !== 'leader' ? 'elected' : server.role.kind;
 }
 
 /** What differs comes first; so does an ephemeral znode whose session has ended. */

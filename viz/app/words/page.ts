@@ -16,6 +16,8 @@ export const pageInEnglish = {
   waysOn: 'Parts of zablab',
   ways: { learn: 'Learn', election: 'Experiment', bugs: 'Bugs' },
   tables: 'Tables',
+  notConfirmed: (p: { value: string }) =>
+    `"${p.value}" is not confirmed: a write needs a leader with a quorum.`,
   writing: (p: { value: string }) => `A client asks to save "${p.value}"`,
   leadsPlainly: (p: { leader: number }) => `Server ${p.leader} leads`,
   languageName: 'Language',

@@ -17,6 +17,7 @@ import { changesIn } from '../../experiment/Changes.tsx';
 import { verdictOf } from '../../picture/verdict.ts';
 import { type Beside, besideIn, requestBeside } from './beside.ts';
 import { EvidenceTable, useEvidence } from '../EvidenceTable.tsx';
+import { exhibitOf } from '../museum/exhibitOf.ts';
 import { troubleOf } from '../trouble.ts';
 import { differenceOf, endsWithoutLeader, fails } from './difference.ts';
 import type { Divergence } from './divergence.ts';
@@ -144,7 +145,10 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
   const atEnd = useEvidence(
     lab,
     isAsked
-      ? { row: replay.lastRow, focus: { ...focus, marked: marked && { ...marked, isRemoved: false } } }
+      ? {
+          row: troubleOf(replay.summary)?.row ?? replay.lastRow,
+          focus: { ...focus, marked: marked && { ...marked, isRemoved: false } },
+        }
       : null,
   );
   return (
@@ -167,7 +171,11 @@ function Outcome({ lab, summary }: { readonly lab: Lab; readonly summary: RunSum
         <b class="outcome">{own.holds}</b> {endsWithoutLeader(summary) ? own.endsEarly : ''}
       </p>
     );
-  const what = lab.explained.value?.damage.headline ?? summary.breach?.line ?? troubleOf(summary)?.unmet;
+  const what =
+    lab.explained.value?.damage.headline ??
+    summary.breach?.line ??
+    exhibitOf(lab.request.value)?.damage ??
+    troubleOf(summary)?.unmet;
   return <p class="outcome broken">✗ {what === undefined || what === null ? '' : tell(what)}</p>;
 }
 

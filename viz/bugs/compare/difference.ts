@@ -7,8 +7,8 @@ import { lookOf } from '../../trace/serverView.ts';
 import { troubleOf } from '../trouble.ts';
 
 export interface Difference {
-  /** Which of the two runs violate a property or miss an expectation. */
-  readonly failing: 'neither' | 'other' | 'shown' | 'both';
+  /** Which of the two runs violate a property or miss an expectation. `unjudged`: one misses an expectation, and the other has none. */
+  readonly failing: 'unjudged' | 'neither' | 'other' | 'shown' | 'both';
   /** Servers whose state, epoch, last zxid or znodes differ at the end. */
   readonly servers: readonly ProcessId[];
 }
@@ -26,8 +26,20 @@ export function differenceOf(other: RunSummary, shown: RunSummary): Difference {
         ]),
       ),
   ) as [Map<ProcessId, string>, Map<ProcessId, string>];
+  // Interventions drop the expectations of a story.
+  const isUnjudged = (failed: RunSummary, changed: RunSummary): boolean =>
+    fails(failed) && failed.breach === null && !fails(changed) && changed.interventions.length > 0;
   return {
-    failing: fails(other) ? (fails(shown) ? 'both' : 'other') : fails(shown) ? 'shown' : 'neither',
+    failing:
+      isUnjudged(other, shown) || isUnjudged(shown, other)
+        ? 'unjudged'
+        : fails(other)
+          ? fails(shown)
+            ? 'both'
+            : 'other'
+          : fails(shown)
+            ? 'shown'
+            : 'neither',
     servers: [...new Set([...left.keys(), ...right.keys()])].filter((id) => left.get(id) !== right.get(id)),
   };
 }

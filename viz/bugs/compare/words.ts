@@ -14,6 +14,8 @@ export const compareInEnglish = {
     p.changes.length === 0 ? 'This run' : `With your change: ${p.changes.join(', ')}`,
   fixed: (p: { changes: readonly string[] }) => `With the fix: ${p.changes.join(', ')}`,
   result(p: Difference & { isFix: boolean; hasOtherEvents: boolean }): string {
+    if (p.failing === 'unjudged')
+      return 'One run misses an expectation of the story; the run with your faults is not checked against it';
     if (p.isFix)
       return p.failing === 'shown' || p.failing === 'both'
         ? '✗ The story still fails with the fix'

@@ -156,7 +156,7 @@ function intervene(context: BranchContext, text: string, { held, isQuick }: How)
     context.change({ selection: { kind: 'message', send: held + end - row + 1 } });
     return at.i + end - row + 2;
   };
-  decide(context, next, { initialRow, isStep: !continues });
+  decide(context, next, { initialRow, isStep: !continues || isQuick === true });
 }
 
 async function interveneHere(

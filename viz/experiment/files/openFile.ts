@@ -49,10 +49,12 @@ export async function open({ act }: Pick<Lab, 'act'>, file: File): Promise<Outco
   if ('mistake' in reply)
     return reply.mistake === null ? { kind: 'unreadable' } : { kind: 'wrong', mistake: reply.mistake };
   const { source, isLinkable } = reply.answer;
-  act.setLesson(null);
-  act.compare(null);
-  act.setView('run');
-  act.ask({ source, seed: null, settings: {}, interventions: [] });
+  act.together(() => {
+    act.setLesson(null);
+    act.compare(null);
+    act.setView('run');
+    act.ask({ source, seed: null, settings: {}, interventions: [] });
+  });
   return { kind: 'opened', isLinkable };
 }
 

@@ -5,9 +5,10 @@ import { drawWhole, pictureIn } from '../../picture/painter.ts';
 import sheet from '../../picture/picture.css?raw';
 import { plain, sceneAt, stageOf } from '../../picture/scene.ts';
 import { svgFile } from '../../picture/standalone.ts';
+import { cursorAtRow } from '../../trace/replay.ts';
 
 /** @returns The picture at the cursor, without its buttons; null if no run is shown. */
-export function pictureFile({ shown, us, layers, words }: Lab): Blob | null {
+export function pictureFile({ shown, us, layers, words, screen }: Lab): Blob | null {
   const at = shown.peek();
   if (at === null) return null;
   const own = words.peek();
@@ -17,7 +18,11 @@ export function pictureFile({ shown, us, layers, words }: Lab): Blob | null {
     new Set([...layers.peek()].filter((name) => name !== 'actions')),
   );
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-  drawWhole(pictureIn(svg), sceneAt(stage, { i: at.i, us: us.peek() }, plain), stage.words);
+  // The workbench is saved as the leader is elected: then each server still has the data that was posed.
+  const elected = screen.peek() === 'election' ? (at.state.lastElection?.row ?? -1) : -1;
+  const isElection = elected >= 0 && at.replay.store.has(elected);
+  const cursor = isElection ? cursorAtRow(at.replay, elected) : { i: at.i, us: us.peek() };
+  drawWhole(pictureIn(svg), sceneAt(stage, cursor, plain), stage.words);
   const title = document.querySelector('#headline > span:last-child')?.textContent ?? own.picture;
   return new Blob([svgFile(svg, { title, theme: 'light', sheets: [sheet] })], { type: 'image/svg+xml' });
 }

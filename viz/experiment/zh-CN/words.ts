@@ -19,8 +19,6 @@ export const settingsInChinese: typeof settingsInEnglish = {
   remove: ({ server }) => `移除服务器 ${server}`,
   add: { voter: '添加服务器', observer: '添加观察者' },
   asWritten: '恢复',
-  impossible: ({ server, epoch, zxid }) =>
-    `真实的集群不会有这样的磁盘：过半的服务器在 epoch ${epoch} 之前就记录了 ${zxid}，所以服务器 ${server} 进入该 epoch 时一定会得到它。`,
   randomExample: '随机出题',
   decidedBy: '考查',
   askClass: '向全班提问',
@@ -38,6 +36,8 @@ export const settingsInChinese: typeof settingsInEnglish = {
     sid: '编号（myid）',
   },
   deciding: '决定',
+  levelling: '先比',
+  bestSoFar: ({ best }) => `目前 ${best} 的选票最优，但按半数机制，Leader 需要全体投票者中过半数的选票`,
   decides: {
     round: ({ behind }) => `先比轮次：${names(behind)} 要进入最高的一轮，重新投票`,
     peerEpoch: ({ best }) => `${best} 的纪元最新，所以不再比较 zxid 和编号`,

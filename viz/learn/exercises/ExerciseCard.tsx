@@ -10,11 +10,17 @@ import { fileName, save } from '../../experiment/files/saving.ts';
 import { type Exercise, marksOf } from './exercises.ts';
 
 /** Shows the story of the exercise, unchanged, with everything that can be done to it. */
-export function attempt({ act }: Lab, { name, story, view }: Exercise): void {
-  act.setLesson(name);
-  act.setPreset('explore');
-  act.setView(view);
-  act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] });
+export function attempt(
+  { act }: Lab,
+  { name, story, view }: Exercise,
+  entry: 'push' | 'replace' = 'push',
+): void {
+  act.together(() => {
+    act.setLesson(name);
+    act.setPreset('explore');
+    act.setView(view);
+    act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] });
+  }, entry);
 }
 
 interface ExerciseCardProps {
@@ -31,7 +37,7 @@ export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element 
   useEffect(() => {
     // Opened by a link that names the exercise alone.
     if (isPlain(lab.request.peek()) && (exercise.story !== DEFAULT_STORY || exercise.view === 'election'))
-      attempt(lab, exercise);
+      attempt(lab, exercise, 'replace');
   }, [lab, exercise]);
   return (
     <section class="lesson exercise" aria-labelledby="exerciseTitle">

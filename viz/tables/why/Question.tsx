@@ -14,7 +14,7 @@ export const isAsked = ({ i, replay }: Shown): boolean =>
   replay.summary.asks !== null && (i === 0 || i >= replay.lastRow);
 
 export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
-  const { asks, answer, digest } = shown.replay.summary;
+  const { asks, answer, digest, show } = shown.replay.summary;
   const own = lab.words.value.rooms.why;
   const language = lab.language.value;
   if (asks === null || !isAsked(shown)) return null;
@@ -22,9 +22,11 @@ export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
     <section class="block asks">
       <h3>{own.asks}</h3>
       <p id="asks">{textIn(asks, language)}</p>
-      <button type="button" class="guessFirst" onClick={() => guessFirst(lab)}>
-        {own.guessFirst}
-      </button>
+      {show.headline === 'leader' ? (
+        <button type="button" class="guessFirst" onClick={() => guessFirst(lab)}>
+          {own.guessFirst}
+        </button>
+      ) : null}
       {answer === null ? null : (
         <details
           key={digest}
@@ -42,7 +44,9 @@ export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
 
 /** From the beginning, with everything hidden that has not happened yet. */
 export function guessFirst({ act }: Lab): void {
-  act.setLesson('guess');
-  act.setPreset('present');
-  act.goTo(0);
+  act.together(() => {
+    act.setLesson('guess');
+    act.setPreset('present');
+    act.goTo(0);
+  });
 }

@@ -2,7 +2,7 @@
 export const whyInEnglish = {
   asks: 'Question',
   tellMe: 'Show the answer',
-  guessFirst: 'Guess first',
+  guessFirst: 'Guess who leads',
   happened: 'What happened',
   atThisRow: 'now',
   lastEvent: 'last event',

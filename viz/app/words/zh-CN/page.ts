@@ -18,6 +18,7 @@ export const pageInChinese: typeof pageInEnglish = {
   waysOn: 'zablab 的各部分',
   ways: { learn: '学习', election: '实验', bugs: '缺陷' },
   tables: '表格',
+  notConfirmed: ({ value }) => `“${value}” 没有得到确认：写入需要一个拥有法定人数的 Leader。`,
   writing: ({ value }) => `客户端请求保存 “${value}”`,
   leadsPlainly: ({ leader }) => `服务器 ${leader} 是 Leader`,
   languageName: '语言',

@@ -13,6 +13,7 @@ export const compareInChinese: typeof compareInEnglish = {
   shown: (p) => (p.changes.length === 0 ? '当前运行' : `有你的改动：${p.changes.join('、')}`),
   fixed: ({ changes }) => `修复后：${changes.join('，')}`,
   result(p) {
+    if (p.failing === 'unjudged') return '一次运行不符合故事的预期；加入了故障的那次运行不按预期检查';
     if (p.isFix)
       return p.failing === 'shown' || p.failing === 'both'
         ? '✗ 修复后，这个故事仍然失败'

@@ -4,7 +4,7 @@ import type { whyInEnglish } from '../words.ts';
 export const whyInChinese: typeof whyInEnglish = {
   asks: '问题',
   tellMe: '看答案',
-  guessFirst: '先猜一猜',
+  guessFirst: '猜猜谁当选',
   happened: '发生了什么',
   atThisRow: '此刻',
   lastEvent: '最近一条',

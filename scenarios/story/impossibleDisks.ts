@@ -1,0 +1,48 @@
+/** Disks that no real ensemble can have together. */
+import { epochOf, type Zxid, zxidAsPair } from '../../model/zxid.ts';
+import type { LocalText } from '../text/language.ts';
+import type { ResolvedScenario } from './resolve/resolved.ts';
+
+export interface Posed {
+  readonly id: number;
+  readonly isObserver: boolean;
+  readonly epoch: number;
+  readonly zxid: Zxid;
+}
+
+export const posedOf = ({
+  id,
+  role,
+  disk,
+}: ResolvedScenario['run']['ensemble']['servers'][number]): Posed => ({
+  id,
+  isObserver: role === 'observer',
+  epoch: disk?.currentEpoch ?? Math.max(0, epochOf(disk?.zxid ?? 0)),
+  zxid: disk?.zxid ?? 0,
+});
+
+/** @returns Why they are impossible; null if no reason is known. */
+export function impossibleIn(servers: readonly Posed[]): Required<LocalText> | null {
+  const voters = servers.filter(({ isObserver }) => !isObserver);
+  const half = Math.floor(voters.length / 2);
+  // A server enters an epoch only with the history of its leader, and that leader has all that a majority had logged before.
+  for (const { id, epoch, zxid } of servers) {
+    const older = voters.filter((voter) => voter.epoch < epoch).map((voter) => voter.zxid);
+    const ofMajority = older.toSorted((a, b) => b - a)[half] ?? 0;
+    if (ofMajority > Math.max(0, zxid))
+      return {
+        en: `No real ensemble has these disks. A quorum logged ${zxidAsPair(ofMajority)} before epoch ${epoch}, so server ${id} would have got it when it entered that epoch.`,
+        'zh-CN': `真实的集群不会有这样的磁盘：过半的服务器在 epoch ${epoch} 之前就记录了 ${zxidAsPair(ofMajority)}，所以服务器 ${id} 进入该 epoch 时一定会得到它。`,
+      };
+  }
+  // Empty disks may have been replaced.
+  const isPossible = (epoch: number): boolean =>
+    voters.filter((voter) => voter.epoch >= epoch || voter.epoch === 0).length > half;
+  const ahead = servers.find(({ zxid }) => zxid > 0 && !isPossible(epochOf(zxid)));
+  if (ahead === undefined) return null;
+  const [zxid, epoch] = [zxidAsPair(ahead.zxid), epochOf(ahead.zxid)];
+  return {
+    en: `No real ensemble has these disks. Server ${ahead.id} has ${zxid}, but a leader proposes it only after a quorum has entered epoch ${epoch}.`,
+    'zh-CN': `真实的集群不会有这样的磁盘：服务器 ${ahead.id} 有 ${zxid}，但只有过半的服务器进入 epoch ${epoch} 之后，Leader 才会提议它。`,
+  };
+}

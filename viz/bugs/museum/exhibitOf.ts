@@ -1,0 +1,7 @@
+import type { RunRequest } from '../../app/protocol.ts';
+import type { Exhibit } from './exhibit.ts';
+import { exhibits } from './exhibits.ts';
+
+/** @returns The exhibit whose story a run has. */
+export const exhibitOf = ({ source }: Pick<RunRequest, 'source'>): Exhibit | undefined =>
+  exhibits.find(({ link }) => source.kind === 'file' && link === source.link);

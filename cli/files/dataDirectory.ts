@@ -1,6 +1,6 @@
 /** Finds data directories, and reads their files as streams. Nothing is opened for writing. */
 import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { createGunzip } from 'node:zlib';
 import snappy from 'snappyjs';
 import {
@@ -11,7 +11,7 @@ import {
   viewOf,
 } from '../../scenarios/analysis/disks/formats.ts';
 import type { DiskFiles } from '../../scenarios/analysis/disks/serverDisk.ts';
-import { systemCode } from '../terminal/errors.ts';
+import { InputError, systemCode } from '../terminal/errors.ts';
 import { readError } from './inputFile.ts';
 
 /** The folder of one server. Its `dataDir` and `dataLogDir` are in it, or it is one of them. */
@@ -63,13 +63,40 @@ export function dataDirectoriesIn(shown: string, root: string): readonly DataDir
       myids.length,
       databases.filter((path) => existsSync(join(path, 'currentEpoch'))).length,
     );
+    // A copy must not count as another voter.
+    if (count > 1 && myids.length === 1)
+      throw new InputError({
+        en: `${shown}: there are several databases here, and one myid: move copies elsewhere, or pass the folder of each server`,
+        'zh-CN': `${shown}：这里有多个数据库，却只有一个 myid：请把副本移到别处，或分别传入各服务器的目录`,
+      });
     if (count > 1)
       return foldersIn(root).flatMap((name) => dataDirectoriesIn(join(shown, name), join(root, name)));
     const myid = myids[0] ?? (databases[0] === root ? smallFile(join(root, '..', 'myid')) : null);
     return myid === null && databases.length === 0 ? [] : [{ shown, root, databases, myid }];
   } catch (error) {
-    throw readError(error, shown);
+    throw error instanceof InputError ? error : readError(error, shown);
   }
+}
+
+const hasFile = ({ databases }: DataDirectory, name: RegExp): boolean =>
+  databases.some((folder) => readdirSync(folder).some((one) => name.test(one)));
+
+/** In `zk1/data zk1/datalog` the second is no server: it is the `dataLogDir` of the one beside it. */
+export function withLogDirectories(all: readonly DataDirectory[]): readonly DataDirectory[] {
+  const ownerOf = (one: DataDirectory): DataDirectory | undefined => {
+    if (one.myid !== null || !hasFile(one, /^log\./) || hasFile(one, /Epoch$|^snapshot\./)) return undefined;
+    const beside = all.filter(({ root, myid }) => myid !== null && dirname(root) === dirname(one.root));
+    return beside.length === 1 ? beside.find((owner) => !hasFile(owner, /^log\./)) : undefined;
+  };
+  const owners = all.map(ownerOf);
+  return all
+    .filter((_, index) => owners[index] === undefined)
+    .map((one) => ({
+      ...one,
+      databases: [one, ...all.filter((_, index) => owners[index] === one)].flatMap(
+        ({ databases }) => databases,
+      ),
+    }));
 }
 
 /** @throws InputError if a file cannot be read. Damage is no error. */

@@ -86,7 +86,7 @@ function decoderFor(first: Buffer): (bytes: Buffer) => string {
   return (bytes) => decoder.decode(bytes, { stream: true });
 }
 
-/** @throws InputError if nothing in it is ZooKeeper's. */
+/** @throws InputError if nothing in it is ZooKeeper's, or if its servers cannot be told apart. */
 export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
   const reader = new LogReader(shown);
   let decode: ((bytes: Buffer) => string) | null = null;
@@ -96,6 +96,11 @@ export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
       reader.read(decode(chunk.subarray(at, at + PIECE_BYTES)));
   }
   const log = reader.end();
+  if (log.isMixed)
+    throw new InputError({
+      en: `${shown}: the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes`,
+      'zh-CN': `${shown}：这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志`,
+    });
   if (log.isZooKeeper) return log;
   throw new InputError({
     en: `${shown}: this log has no message of a ZooKeeper server: pass the log of a server, at level INFO`,

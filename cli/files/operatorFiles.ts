@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { STORY_BYTES_MAX } from '../../scenarios/index.ts';
 import { InputError } from '../terminal/errors.ts';
-import { dataDirectoriesIn, type DataDirectory } from './dataDirectory.ts';
+import { dataDirectoriesIn, type DataDirectory, withLogDirectories } from './dataDirectory.ts';
 import type { FileKinds } from './fileKinds.ts';
 import type { Place } from './files.ts';
 import { readError, wrongKind } from './inputFile.ts';
@@ -24,6 +24,7 @@ export async function openAll(
   place: Place,
 ): Promise<OperatorFiles> {
   const found = { logs: [] as ReadLog[], directories: [] as DataDirectory[], others: [] as Input[] };
+  const empty: OpenStream[] = [];
   for (const word of words) {
     const path = resolve(place.directory, word);
     const stats = word !== STANDARD_INPUT && word !== '' && existsSync(path) ? statSync(path) : null;
@@ -40,14 +41,17 @@ export async function openAll(
       continue;
     }
     const stream = word === STANDARD_INPUT || stats !== null ? await openStream(word, place) : null;
-    if (stream !== null && isLog(stream)) found.logs.push(await readLog(stream));
+    if (stream?.beginning === '' && isLog(stream)) empty.push(stream);
+    else if (stream !== null && isLog(stream)) found.logs.push(await readLog(stream));
     else if (stream !== null && stats?.isFile() !== true) found.others.push(await collected(stream, takes));
     else {
       await stream?.chunks.return();
       found.others.push(openInput(word, takes, place));
     }
   }
-  return found;
+  // A log that has just been rotated is empty. Without another one it is refused.
+  if (found.logs.length === 0 && empty[0] !== undefined) await readLog(empty[0]);
+  return { ...found, directories: withLogDirectories(found.directories) };
 }
 
 function isLog({ kind, shown, beginning }: OpenStream): boolean {

@@ -131,3 +131,64 @@ describe('three servers without a warning', () => {
     expect(warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored')).toEqual([]);
   });
 });
+
+describe('what a manifest refers to', () => {
+  const list = 'k1:2888:3888;k2:2888:3888;k3:2888:3888';
+  const files: Record<string, string> = {
+    '.env': 'SYNC="7" # ticks\n',
+    'zk.env': `ZOOKEEPER_SERVERS=${list}\r\nZOOKEEPER_SYNC_LIMIT=7\r\n`,
+    './conf/zoo.cfg': plain.replace('syncLimit=5', 'syncLimit=7'),
+  };
+  const ensembleOf = (text: string) =>
+    readConfiguration([{ name: 'file', text }], (_, name) =>
+      files[name] === undefined ? null : { name, text: files[name] },
+    ).ensemble;
+  const official = (more: string) => compose('zookeeper', (id) => `{ ZOO_MY_ID: ${id} }\n    ${more}`);
+  const confluent = (more: (id: number) => string) =>
+    compose('cp-zookeeper', (id) => `{ ZOOKEEPER_SERVER_ID: ${id}, ${more(id)} }`);
+  const pod = `apiVersion: v1\nkind: Pod\nspec: { containers: [{ image: cp-zookeeper, env: [{ name: ZOOKEEPER_SERVERS, valueFrom: { configMapKeyRef: { key: list } } }, { name: ZOOKEEPER_SYNC_LIMIT, value: 7 }] }] }\n`;
+
+  it.each([
+    ['.env', confluent(() => `ZOOKEEPER_SERVERS: "${list}", ZOOKEEPER_SYNC_LIMIT: "\${SYNC:-3}"`)],
+    ['env_file', compose('cp-zookeeper', (id) => `{ ZOOKEEPER_SERVER_ID: ${id} }\n    env_file: zk.env`)],
+    ['a mounted folder', official('volumes: ["./conf:/conf:ro"]')],
+    [
+      'a config',
+      `${official('configs: [{ source: c, target: /conf/zoo.cfg }]')}configs: { c: { file: ./conf/zoo.cfg } }\n`,
+    ],
+    ['a key of a ConfigMap', `${pod}---\napiVersion: v1\nkind: ConfigMap\ndata: { list: "${list}" }\n`],
+    [
+      'client ports on one host, and a client',
+      `${confluent((id) => `ZOOKEEPER_SERVERS: "localhost:1:2;localhost:3:4;localhost:5:6", ZOOKEEPER_SYNC_LIMIT: 7, ZOOKEEPER_CLIENT_PORT: ${id}2181`)}  app: { environment: { ZOOKEEPER_SERVERS: "k1:2181" } }\n`,
+    ],
+  ])('%s', (_name, text) => {
+    const { run, warnings } = resolveScenario({ zablab: 2, ensemble: ensembleOf(text), steps: [] });
+    expect(run.ensemble).toMatchObject({ servers: { length: 3 }, syncLimit: 7 });
+    expect(warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored')).toEqual([]);
+  });
+
+  it.each([official('volumes: ["./gone:/conf"]'), official('extends: base'), pod])(
+    'is refused if it is missing: %#',
+    (text) => {
+      expect(() => ensembleOf(text)).toThrow(/pass th/);
+    },
+  );
+
+  it("has Confluent's groups", () => {
+    const text = confluent(() => `ZOOKEEPER_SERVERS: "${list}", ZOOKEEPER_GROUPS: "1:2;3"`);
+    expect(ensembleOf(text).zooCfg).toContain('group.1=1:2\ngroup.2=3');
+  });
+
+  it('leaves out passwords and the digest of the superuser', () => {
+    const text = `${plain}DigestAuthenticationProvider.superDigest=super:hush\nssl.keyStore.password=hush\n`;
+    expect(JSON.stringify(ensembleOf(text))).not.toContain('hush');
+  });
+});
+
+it('`measure` takes several files, and says why the outage of one server has no end', async () => {
+  const measured = (...argv: string[]) =>
+    zablab(['measure', ...argv, '--runs', '1'], { directory: folder.path });
+  expect((await measured('lost.cfg', 'zoo.cfg.dynamic')).out).toContain('\n3 servers');
+  expect((await measured('alone.cfg')).out).toContain('With 1 server no other can take over');
+  expect(await measured('alone.cfg', 'paused-leader')).toMatchObject({ code: 2 });
+});

@@ -1,5 +1,5 @@
 /** The recorded data directories against real starts from them, and the same directories with damage. */
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -47,6 +47,30 @@ it('names the safe order, and no znode', async () => {
   expect(out).toMatch(/^Start 3 first, or 5 transactions are lost\n/);
   expect(out).not.toContain('/order');
   expect((await diagnosed('diverged')).out).toContain('3 and 2 diverge at 0x100000004');
+});
+
+it('a dataLogDir or a copy is no server, and without logs no order is called safe', async () => {
+  const directory = join(root, 'apart');
+  cpSync(join(root, 'empty-and-lagging'), directory, { recursive: true });
+  const logs = ['zk1', 'zk2', 'zk3'].flatMap((name) =>
+    readdirSync(join(directory, name), { recursive: true, encoding: 'utf8' })
+      .filter((path) => /log\.\w+$/.test(path))
+      .map((path) => {
+        mkdirSync(join(directory, name, 'txn/version-2'), { recursive: true });
+        renameSync(
+          join(directory, name, path),
+          join(directory, name, 'txn/version-2', path.replace(/.*[\\/]/, '')),
+        );
+        return `${name}/txn`;
+      }),
+  );
+  const data = ['diagnose', 'zk1/data', 'zk2/data', 'zk3/data'];
+  expect((await zablab([...data, ...new Set(logs)], { directory })).out).toMatch(
+    /^Start 3 first, or 5 .*\n3 /,
+  );
+  expect((await zablab(data, { directory })).out).toMatch(/^No order can be named/);
+  cpSync(join(directory, 'zk3/data/version-2'), join(directory, 'zk3/old/version-2'), { recursive: true });
+  expect((await diagnosed('apart')).err).toContain('zk3: there are several databases here');
 });
 
 describe('damage', () => {

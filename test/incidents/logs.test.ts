@@ -139,6 +139,57 @@ describe('the same logs give the same answer', () => {
   });
 });
 
+describe('logs whose lines rarely name their server', () => {
+  const logs = logsOf('leader-killed');
+  const entries = (text: string) => text.trimEnd().split(/\n(?=\[\d{4})/);
+  const changed = (change: (entry: string) => string) =>
+    logs.map(([file, text]) => [file, entries(text).map(change).join('\n')] as const);
+  const timeOf = (entry: string) => timeIn(entry) ?? 0;
+  const json = (time: (at: number) => unknown) =>
+    changed((entry) => JSON.stringify({ timestamp: time(timeOf(entry)), message: entry.slice(26) }));
+  const merged = (prefix: (index: number) => string): string =>
+    logs
+      .flatMap(([, text], index) => entries(text).map((entry) => entry.replaceAll(/^/gm, prefix(index))))
+      .toSorted((a, b) => timeOf(a) - timeOf(b))
+      .join('\n');
+  const quarters = (text: string) => {
+    const all = entries(text);
+    const size = Math.ceil(all.length / 4);
+    return [3, 2, 1, 0].map((part) => `${all.slice(part * size, (part + 1) * size).join('\n')}\n`);
+  };
+  const midnight = Date.parse('2026-12-25T12:09:10Z');
+
+  it.each<[string, (readonly [string, string])[]]>([
+    ['milliseconds as text', json(String)],
+    ['seconds with a fraction', json((at) => at / 1_000)],
+    ['escaped JSON', json(isoTime).map(([file, text]) => [file, text.replaceAll('=', '\\u003d')])],
+    [
+      'no date, at midnight',
+      changed((one) => isoTime(timeOf(one) - midnight + 864e5).slice(11, 23) + one.slice(25)),
+    ],
+    ['grep', [['all', merged((index) => `logs/zk${index}.log:`)]]],
+    ['stern', [['all', merged((index) => `zk-${index} zookeeper `)]]],
+    ['syslog', [['all', merged((index) => `Dec 25 12:00:00 h${index} zookeeper: `)]]],
+    ['the newest piece first', logs.map(([file, text]) => [file, quarters(text).join('')])],
+    [
+      'dates in the names of rotated files',
+      logs.flatMap(([file, text]) =>
+        quarters(text).map(
+          (part, age) => [age === 0 ? file : file.replace('.log', `-2026-12-25.${age}.log`), part] as const,
+        ),
+      ),
+    ],
+  ])('%s', (_name, files) => {
+    const timeline = timelineFrom(files);
+    expect(leadersIn(timeline)).toEqual(['3@1', '2@2']);
+    expect(timeline.outages.map(({ from, to }) => Math.round(((to ?? 0) - from) / 100))).toEqual([8]);
+  });
+
+  it('mixed without a prefix, they give no leader', () => {
+    expect(read(merged(() => ''))).toMatchObject({ isMixed: true, streams: [] });
+  });
+});
+
 describe('a few lines of one server', () => {
   const line = (second: number, message: string): string =>
     `2020-01-02 03:04:${10 + second},000 [myid:1] - WARN  [x:Y@1] - ${message}\n`;
@@ -160,6 +211,10 @@ describe('a few lines of one server', () => {
     [
       `${line(0, 'Exception when following the leader')}java.net.SocketTimeoutException: Read timed out\n${election}`,
       /lost its leader: nothing arrived.*Fetch the logs of the other servers/,
+    ],
+    [
+      `${line(0, 'Exception when following the leader')}2020-01-02T03:04:10.0Z Caused by: Read timed out\n${election}`,
+      /lost its leader: nothing arrived/,
     ],
     [line(0, 'Processing ruok command from /127.0.0.1:1'), /Healthy/],
   ])('%#', (text, sentence) => {
@@ -211,6 +266,7 @@ describe('the reader', () => {
         expect([isoTime(at), timeIn(isoTime(at))]).toEqual([new Date(at).toISOString(), at]);
       }),
     );
+    expect(timeIn('25 Dec 2026 12:00:00,001 INFO')).toBe(Date.parse('2026-12-25T12:00:00.001Z'));
     expect(timeIn('2026-12-25T20:00:00,000+0800 [main] INFO')).toBe(Date.parse('2026-12-25T12:00:00Z'));
   });
 });
@@ -241,6 +297,12 @@ describe('zablab diagnose LOG…', () => {
       ],
       outages: [{ from: expect.stringMatching(/^2026-12-25T12:09:28/) as unknown, cause: 'cutOff' }],
     });
+  });
+
+  it('takes an empty log beside others, and not alone', async () => {
+    writeFileSync(join(directory, 'new.log'), '');
+    expect((await diagnosed('new.log', ...logs)).out).toBe((await diagnosed(...logs)).out);
+    expect((await diagnosed('new.log')).err).toContain('new.log: this log has no message');
   });
 
   it('writes a story, with a what-if', async () => {

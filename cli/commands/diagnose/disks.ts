@@ -47,8 +47,12 @@ export async function diagnoseDisks(
       .startsWithSnapshot && listed?.snapshotTrustEmpty !== true;
   const ids = idsOf(directories, listed);
   const disks: ServerDisk[] = [];
-  for (const [index, directory] of directories.entries())
-    disks.push(serverDiskOf(await readDataDirectory(directory, ids[index] ?? 0), { needsSnapshot }));
+  let hasLogs = false;
+  for (const [index, directory] of directories.entries()) {
+    const files = await readDataDirectory(directory, ids[index] ?? 0);
+    hasLogs ||= files.logs.length > 0;
+    disks.push(serverDiskOf(files, { needsSnapshot }));
+  }
   disks.sort((a, b) => a.id - b.id);
   const huge = disks.find(
     (disk) => disk.wouldStart && Math.max(disk.acceptedEpoch ?? 0, disk.lastZxid / 2 ** 32) > EPOCH_MAX,
@@ -61,7 +65,11 @@ export async function diagnoseDisks(
     throw new InputError(message('disks.noStory', { path: options.out.path }));
   if (safest !== undefined) options.out?.write(safest.story);
   const said = (one: CliMessage): string => oneLine(context.text(one));
-  const verdict = said(verdictOf(disks, starts, safest));
+  const verdict = said(
+    hasLogs || disks.every(({ isEmpty }) => isEmpty)
+      ? verdictOf(disks, starts, safest)
+      : message('disks.noLogs'),
+  );
   const damage = disks.flatMap((disk) =>
     disk.damage.map((one) => oneLine(`${one.file}: ${one[context.language]}`)),
   );

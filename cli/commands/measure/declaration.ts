@@ -8,7 +8,11 @@ export const measureCommand = {
     'measure how long an ensemble takes no writes after each kind of fault',
     '测量集群在各种故障之后有多久无法写入',
   ],
-  argument: { usage: ['[zoo.cfg or story]', '[zoo.cfg 或故事]'], max: 1, takes: ENSEMBLE_KINDS },
+  argument: {
+    usage: ['[zoo.cfg… or story]', '[zoo.cfg… 或故事]'],
+    max: Number.POSITIVE_INFINITY,
+    takes: ENSEMBLE_KINDS,
+  },
   options: {
     ...ensembleOptions,
     set: { ...ensembleOptions.set, text: ['compare with this setting; repeatable', '与此设置比较；可重复'] },

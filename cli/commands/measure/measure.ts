@@ -19,6 +19,7 @@ import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { numberOf, settingsOf } from '../../files/changes.ts';
+import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import {
@@ -39,17 +40,15 @@ type MeasureOptions = OptionsOf<typeof measureCommand>;
 const RUNS = 50;
 const RUNS_MAX = 10_000;
 
-/** @param file - A `zoo.cfg` or a story; by default three servers with default settings. @returns 1 if an outage was too long. */
+/** @param words - Configuration files or a story; by default three servers with default settings. @returns 1 if an outage was too long. */
 export async function measure(
-  [file]: readonly string[],
+  words: readonly string[],
   options: MeasureOptions,
   context: Context,
 ): Promise<number> {
   const runs = runsOf(options.runs);
   const limits = (options.max ?? []).map(limitOf);
-  const found =
-    file === undefined ? null : storyIn(openInput(file, measureCommand.argument.takes, context.io));
-  const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
+  const { base, changed } = ensemblesOf(scenarioIn(words, context), options);
   const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const ensembles = [
     { change: null, base },
@@ -99,6 +98,21 @@ export async function measure(
   for (const params of tooMany)
     stderr.write(`${context.text(measureMessage('measure.tooManyRounds', params))}\n`);
   return isOk ? EXIT.ok : EXIT.broken;
+}
+
+/** @throws InputError if there are several files, and not all are configuration files. */
+function scenarioIn(words: readonly string[], { io }: Context): Scenario | null {
+  const open = (word: string) => openInput(word, measureCommand.argument.takes, io);
+  const [word, extra] = words;
+  if (word === undefined) return null;
+  if (extra === undefined) return storyIn(open(word)).scenario;
+  const files = words.map((one) => {
+    const input = open(one);
+    if (input.kind === 'configuration') return input;
+    const params = { command: 'measure', argument: one === word ? extra : one, expected: 1 };
+    throw new InputError({ id: 'wrong.tooManyArguments', params });
+  });
+  return configurationStory(...files).scenario;
 }
 
 /** @returns Null after an interruption. */

@@ -72,6 +72,8 @@ export function measureLines(
   const columns = Math.max(PICTURE_MIN, Math.min(PICTURE_MAX, stdout.columns - taken));
   const scale = scaleOf([...times, 1_000_000], columns);
   const runs = measurements[0]?.samples.length ?? 0;
+  const voters = ensemble.servers.filter(({ role }) => role !== 'observer').length;
+  const isTooFew = voters < 3 && timesOf(measurements[0]?.samples ?? [], 'leader-killed').includes(null);
   return [
     paint.bold(context.text(measureMessage('measure.heading', { runs }))),
     paint.dim(ensembleText(ensemble, context)),
@@ -86,6 +88,7 @@ export function measureLines(
         ),
       ),
     ),
+    ...(isTooFew ? ['', context.text(measureMessage('measure.tooFew', { voters }))] : []),
   ];
 }
 

@@ -14,6 +14,8 @@ const english = {
   'measure.longest': () => 'longest',
   'measure.rounds': () => 'rounds',
   'measure.never': () => 'no end',
+  'measure.tooFew': (p: { voters: number }) =>
+    `With ${count(p.voters, 'server')} no other can take over: the outage lasts until the leader is back. Run three servers.`,
   'measure.tooLong': (p: { what: string; change: string | null; longest: string | null; limit: string }) =>
     `${p.what}${p.change === null ? '' : ` (${p.change})`}: ${
       p.longest === null ? 'an outage does not end' : `an outage lasts ${p.longest}`
@@ -39,6 +41,7 @@ const chinese: Translation<typeof english> = {
   'measure.longest': () => '最长',
   'measure.rounds': () => '轮数',
   'measure.never': () => '未结束',
+  'measure.tooFew': (p) => `只有 ${p.voters} 台服务器，无法接替：中断会持续到领导者恢复。请运行三台服务器。`,
   'measure.tooLong': (p) =>
     `${p.what}${p.change === null ? '' : `（${p.change}）`}：${
       p.longest === null ? '有一次中断未结束' : `有一次中断持续 ${p.longest}`

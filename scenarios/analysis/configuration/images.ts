@@ -6,6 +6,7 @@ export type Environment = ReadonlyMap<string, Place & { readonly value: string }
 interface Image {
   readonly id: string;
   readonly servers: string;
+  readonly port?: string;
   /** From variable to key. */
   readonly keys: Readonly<Record<string, string>>;
   readonly defaults: Readonly<Record<string, string>>;
@@ -33,6 +34,7 @@ const official: Image = {
 
 const bitnami: Image = {
   id: 'ZOO_SERVER_ID',
+  port: 'ZOO_PORT_NUMBER',
   servers: 'ZOO_SERVERS',
   keys: {
     ...ZOO,
@@ -45,6 +47,7 @@ const bitnami: Image = {
 
 const confluent: Image = {
   id: 'ZOOKEEPER_SERVER_ID',
+  port: 'ZOOKEEPER_CLIENT_PORT',
   servers: 'ZOOKEEPER_SERVERS',
   keys: {
     ZOOKEEPER_TICK_TIME: 'tickTime',
@@ -55,11 +58,18 @@ const confluent: Image = {
     ZOOKEEPER_MIN_SESSION_TIMEOUT: 'minSessionTimeout',
     ZOOKEEPER_MAX_SESSION_TIMEOUT: 'maxSessionTimeout',
     ZOOKEEPER_SNAP_COUNT: 'snapCount',
+    ZOOKEEPER_SYNC_ENABLED: 'syncEnabled',
     ZOOKEEPER_CNX_TIMEOUT: 'cnxTimeout',
     ZOOKEEPER_LEADER_SERVES: 'leaderServes',
   },
   defaults: { initLimit: '10', syncLimit: '5', dataDir: '/var/lib/zookeeper/data' },
 };
+
+/** Confluent's lists with semicolons, whose entries become numbered keys. */
+const NUMBERED: ReadonlyMap<string, string> = new Map([
+  ['ZOOKEEPER_GROUPS', 'group'],
+  ['ZOOKEEPER_WEIGHTS', 'weight'],
+]);
 
 const images = [official, bitnami, confluent];
 
@@ -70,9 +80,10 @@ const JAVA_OPTIONS: readonly string[] = ['JVMFLAGS', 'SERVER_JVMFLAGS', 'KAFKA_O
 export const isSetting = (name: string): boolean =>
   images.some(({ servers, keys }) => name === servers || Object.hasOwn(keys, name));
 
+/** Clients have a list of servers, too, with one port for each. */
 export const isZooKeeper = (image: string, env: Environment): boolean =>
   /(?:^|[/-])zookeeper(?:[:@]|$)/i.test(image) ||
-  images.some(({ id, servers }) => env.has(id) || env.has(servers));
+  images.some(({ id, servers }) => env.has(id) || /:\d+:\d+/.test(env.get(servers)?.value ?? ''));
 
 export const hasServers = (env: Environment): boolean =>
   images.some(({ servers }) => (env.get(servers)?.value.trim() ?? '') !== '');
@@ -96,6 +107,11 @@ export function settingsOfImage(name: string, env: Environment, place: Place): S
   for (const [variable, at] of env) {
     const key = Object.hasOwn(image.keys, variable) ? image.keys[variable] : undefined;
     if (key !== undefined && at.value !== '') put(`${key}=${at.value}`, at);
+    if (variable === image.port && /^\d+$/.test(at.value)) put(`clientPort=${at.value}`, at);
+    if (image === confluent && NUMBERED.has(variable) && at.value !== '')
+      at.value
+        .split(';')
+        .forEach((entry, index) => put(`${NUMBERED.get(variable)}.${index + 1}=${entry}`, at));
     if (variable === 'ZOO_CFG_EXTRA')
       for (const entry of at.value.split(/\s+/)) if (entry.includes('=')) put(entry, at);
     if (JAVA_OPTIONS.includes(variable))

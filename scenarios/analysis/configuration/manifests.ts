@@ -91,19 +91,35 @@ function documentsOf({ name, text }: TextFile): readonly unknown[] {
   });
 }
 
-/** `${NAME:-default}` is its default. */
-const withDefaults = (value: string): string => value.replaceAll(/\$\{\w+:?-([^}]*)\}/g, '$1');
+/** `$NAME`, `${NAME}` and `${NAME:-default}`. One without a value stays as it is. */
+const substituted = (value: string, variables: Environment): string =>
+  value.replaceAll(
+    /\$\{(\w+)(?::?-([^}]*)|:?\?[^}]*)?\}|\$(\w+)/g,
+    (whole, braced?: string, fallback?: string, bare?: string) =>
+      variables.get(braced ?? bare ?? '')?.value || (fallback ?? whole),
+  );
+
+/** Of `.env` or an `env_file`. */
+const variablesIn = (file: TextFile | null): Environment =>
+  new Map(
+    (file === null ? [] : linesOf(file)).flatMap(({ text, file: name, line }) => {
+      const [, key, quoted, plain = ''] =
+        /^\s*(?:export +)?(\w+)\s*=\s*(?:["'](.*)["']|(.*?))\s*(?:\s#.*)?$/.exec(text) ?? [];
+      return key === undefined ? [] : [[key, { file: name, line, value: quoted ?? plain }] as const];
+    }),
+  );
 
 /** @param entries - Names and values. @param from - Offset of their service in the file. */
 function environmentOf(
   { name: file, text }: TextFile,
   entries: readonly (readonly [string, unknown])[],
   from: number,
+  variables: Environment = new Map(),
 ): Environment {
   return new Map(
     entries.map(([name, given]) => {
       const place = { file, line: lineAt(text, name, from) };
-      const value = withDefaults(textOf(given));
+      const value = substituted(textOf(given), variables);
       // In a host name or a path a placeholder does no harm.
       const [open] = /SERVERS$|DIR$/.test(name) && /[:/]/.test(value) ? [] : (PLACEHOLDER.exec(value) ?? []);
       if (open !== undefined && isSetting(name)) throw templateError(place, open);
@@ -117,32 +133,62 @@ const assignments = (value: unknown): readonly (readonly [string, unknown])[] =>
     ? value.map((entry) => [textOf(entry).split('=', 1)[0] ?? '', textOf(entry).replace(/^[^=]*=?/, '')])
     : Object.entries(fieldsOf(value));
 
-function ofCompose(file: TextFile, root: unknown, beside: (path: string) => TextFile | null): Deployment {
-  const services = Object.entries(fieldsOf(dig(root, 'services') ?? root)).flatMap(([key, service]) => {
-    const from = file.text.search(new RegExp(`^\\s*["']?${key.replaceAll(/\W/g, '.')}["']?:`, 'm'));
-    const image = withDefaults(textOf(dig(service, 'image')));
-    const env = environmentOf(file, assignments(dig(service, 'environment')), Math.max(0, from));
-    return isZooKeeper(image, env)
-      ? [{ service, image, env, place: { file: file.name, line: lineAt(file.text, key, Math.max(0, from)) } }]
-      : [];
-  });
-  const settings = services.map(({ service, image, env, place }): Settings => {
-    const own = settingsOfImage(image, env, place);
-    const mounts = listOf(dig(service, 'volumes')).map(
+/** @returns The file that a service has as its `zoo.cfg`, by a volume or a config; a folder may be one that the image fills. */
+function mountOf(
+  root: unknown,
+  service: unknown,
+): { readonly path: string; readonly isFolder: boolean } | null {
+  const mounts = [
+    ...listOf(dig(service, 'volumes')).map(
       (one) => textOf(one) || `${textOf(dig(one, 'source'))}:${textOf(dig(one, 'target'))}`,
+    ),
+    ...listOf(dig(service, 'configs')).map((one) => {
+      const source = textOf(dig(one, 'source'));
+      return `${textOf(dig(root, 'configs', source, 'file')) || source}:${textOf(dig(one, 'target'))}`;
+    }),
+  ];
+  const [path] = mounts.flatMap(
+    (mount) => /^(.+):[^:]*(?:zoo\.cfg|zookeeper\.properties)(?::[\w,]+)?$/.exec(mount)?.[1] ?? [],
+  );
+  if (path !== undefined) return { path, isFolder: false };
+  const [folder] = mounts.flatMap(
+    (mount) => /^([./~$].*):[^:]*\/conf\/?(?::[\w,]+)?$/.exec(mount)?.[1] ?? [],
+  );
+  return folder === undefined ? null : { path: `${folder.replace(/\/$/, '')}/zoo.cfg`, isFolder: true };
+}
+
+function ofCompose(file: TextFile, root: unknown, beside: (path: string) => TextFile | null): Deployment {
+  const variables = variablesIn(beside('.env'));
+  const services = Object.entries(fieldsOf(dig(root, 'services') ?? root)).flatMap(([key, service]) => {
+    const from = Math.max(
+      0,
+      file.text.search(new RegExp(`^\\s*["']?${key.replaceAll(/\W/g, '.')}["']?:`, 'm')),
     );
-    const [path] = mounts.flatMap(
-      (mount) => /^([^:]+):[^:]*(?:zoo\.cfg|zookeeper\.properties)(?::\w+)?$/.exec(mount)?.[1] ?? [],
-    );
-    const envFile = [dig(service, 'env_file')].flat().map(textOf)[0] ?? '';
-    const mounted = path === undefined ? null : beside(path);
+    const image = substituted(textOf(dig(service, 'image')), variables);
+    const envFiles = [dig(service, 'env_file') ?? []]
+      .flat()
+      .map((one) => textOf(one) || textOf(dig(one, 'path')))
+      .map((path) => ({ path, found: beside(path) }));
+    const env: Environment = new Map([
+      ...envFiles.flatMap(({ found }) => [...variablesIn(found)]),
+      ...environmentOf(file, assignments(dig(service, 'environment')), from, variables),
+    ]);
+    const missing = envFiles.find(({ found }) => found === null)?.path;
+    const place = { file: file.name, line: lineAt(file.text, key, from) };
+    return isZooKeeper(image, env) ? [{ service, image, env, missing, place }] : [];
+  });
+  const settings = services.map(({ service, image, env, missing, place }): Settings => {
+    if (dig(service, 'extends') !== undefined) throw templateError(place, 'extends');
+    const own = settingsOfImage(image, env, place);
+    const mount = mountOf(root, service);
+    const mounted = mount === null ? null : beside(substituted(mount.path, variables));
     if (mounted !== null) return { lines: linesOf(mounted), id: own.id };
-    if (path !== undefined)
+    if (mount !== null && !(mount.isFolder && hasServers(env)))
       throw new ConfigurationError(place, {
-        en: `this service reads ${path}, which is not here: pass that file`,
-        'zh-CN': `该服务读取 ${path}，但这里没有这个文件：请传入该文件`,
+        en: `this service reads ${mount.path}, which is not here: pass that file`,
+        'zh-CN': `该服务读取 ${mount.path}，但这里没有这个文件：请传入该文件`,
       });
-    if (envFile !== '' && !hasServers(env)) throw templateError(place, `env_file: ${envFile}`);
+    if (missing !== undefined && !hasServers(env)) throw templateError(place, `env_file: ${missing}`);
     return own;
   });
   return { settings, dynamic: [], release: releaseOfImage(services[0]?.image ?? '') };
@@ -164,12 +210,15 @@ function ofKubernetes(file: TextFile, documents: readonly unknown[]): Deployment
   const workloads = documents.flatMap((one) =>
     listOf(dig(one, 'spec', 'template', 'spec', 'containers') ?? dig(one, 'spec', 'containers')).flatMap(
       (container) => {
-        const own = listOf(dig(container, 'env')).flatMap((entry) =>
-          dig(entry, 'value') === undefined
-            ? []
-            : [[textOf(dig(entry, 'name')), dig(entry, 'value')] as const],
-        );
         const image = textOf(dig(container, 'image'));
+        const own = listOf(dig(container, 'env')).flatMap((entry) => {
+          const name = textOf(dig(entry, 'name'));
+          const key = dig(entry, 'valueFrom', 'configMapKeyRef', 'key');
+          const value = dig(entry, 'value') ?? data.find(([known]) => known === key)?.[1];
+          if (value === undefined && key !== undefined && isSetting(name) && isZooKeeper(image, new Map()))
+            throw templateError({ file: file.name, line: lineAt(file.text, name) }, name);
+          return value === undefined ? [] : [[name, value] as const];
+        });
         const isOurs = isZooKeeper(image, environmentOf(file, own, 0));
         return isOurs
           ? [

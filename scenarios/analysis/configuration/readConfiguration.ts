@@ -76,7 +76,7 @@ export function readConfiguration(files: readonly TextFile[], beside: Beside): R
   return { ensemble, sources: each.map(({ lines }) => lines), isListOnly, release };
 }
 
-const PASSWORD = /^([\s#!]*[\w.-]*(?:password|secret)[\s=:]+)[^\s=:].*/i;
+const PASSWORD = /^([\s#!]*[\w.-]*(?:password|passwd|secret|token|superDigest)[\s=:]+)[^\s=:].*/i;
 
 /** The texts become part of stories, capsules, links and reports, which are passed on. No password is simulated. */
 function withoutPasswords(lines: readonly SourcedLine[]): readonly string[] {

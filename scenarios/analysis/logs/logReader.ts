@@ -1,7 +1,7 @@
 /** Reads a log in pieces of any size, and keeps only its events. Memory does not grow with the log: of a very long one the last events are kept. */
 import { type EventKind, type Fields, type MessageRow, type Reason } from './messages.ts';
 import { scan } from './scanner.ts';
-import { timeIn } from './time.ts';
+import { DAY_MS, timeIn } from './time.ts';
 
 export interface LogEvent extends Fields {
   readonly kind: EventKind;
@@ -33,6 +33,8 @@ export interface ReadLog {
   readonly isZooKeeper: boolean;
   /** Whether early events were dropped. */
   readonly isCut: boolean;
+  /** The lines of several servers alternate, and those about roles do not say whose they are. Then it has no streams. */
+  readonly isMixed: boolean;
 }
 
 interface OpenStream {
@@ -42,6 +44,9 @@ interface OpenStream {
   /** The events from here on are of a process whose id is not known yet. */
   unnamedFrom: number;
   at: number;
+  /** How often a line was of another server than the one just before it. */
+  switches: number;
+  hasUnnamedRole: boolean;
   /** The last event, with its line even if it was only counted. */
   last: LogEvent | null;
   lastLine: number;
@@ -55,6 +60,10 @@ const STREAMS_MAX = 64;
 const LINE_MAX = 1 << 20;
 /** A time that steps back further begins the log of another server. */
 const STEP_BACK_MS = 60_000;
+/** The threads of one process write their lines in order within this time. */
+export const DISORDER_MS = 1_000;
+/** Logs that follow each other in a file do not switch this often between two lines of the same second. */
+const SWITCHES_MAX = 2;
 /** A reason is on the next line, or after some lines of other servers. */
 const REASON_WITHIN = 6;
 
@@ -72,10 +81,21 @@ const REPEATING: Readonly<Partial<Record<EventKind, number>>> = {
   slowSync: 10,
 };
 
-/** Of Compose, `kubectl logs --prefix` and the journal. */
-const PREFIX =
-  // oxlint-disable-next-line no-control-regex -- Compose colours its prefixes
-  /^(?:\u001b\[[\d;]*m)*(?:([\w.@-]+) *(?:\u001b\[[\d;]*m)*\||\[(pod\/[^\]]+)\]|(?:[A-Z][a-z]{2} +\d+ [\d:.]+|\d{4}-[\d-]+T\S+) ([\w.-]+) [\w.-]+\[\d+\]:)/;
+const COLOURS = String.raw`(?:\u001b\[[\d;]*m)*`;
+/** Each has one group: the name of the writer. */
+const PREFIXES: readonly string[] = [
+  // Compose, and not a layout that begins with the level.
+  String.raw`(?!(?:INFO|WARN|ERROR|DEBUG)\b)([\w.@-]+) *${COLOURS}\|`,
+  // kubectl logs --prefix
+  String.raw`\[(pod/[^\]]+)\]`,
+  // The journal and syslog.
+  String.raw`(?:[A-Z][a-z]{2} +\d+ [\d:.]+|\d{4}-[\d-]+T\S+) (?!(?:INFO|WARN|ERROR|DEBUG|Caused)\b)([\w.-]+) [\w.-]+(?:\[\d+\])?: `,
+  // grep over several files.
+  String.raw`([\w./-]+\.(?:log|out|txt)(?:\.[\d.-]+)?(?:\.gz)?):`,
+  // stern: pod and container.
+  String.raw`([a-z][a-z\d-]*-\d+)${COLOURS} ${COLOURS}[a-z][a-z\d-]*${COLOURS} `,
+];
+const PREFIX = new RegExp(String.raw`^(?:\ufeff|\xef\xbb\xbf)?${COLOURS}(?:${PREFIXES.join('|')})`);
 const OWN_ID = /(?:myid[=:] ?|[Mm]y id = +|myId: ?)(\d{1,9})\b|(\d{1,9}) is accepting connections/;
 const OF_ZOOKEEPER = /zookeeper|o\.a\.z\.|myid|NIOServerCnxn|QuorumPeer/i;
 
@@ -110,10 +130,20 @@ export class LogReader {
   end(): ReadLog {
     if (this.rest !== '') this.read('\n');
     const { file, lines, span, isCut } = this;
-    const streams = [...this.streams.values()]
+    const all = [...this.streams.values()];
+    const isMixed = all.some(({ switches, hasUnnamedRole }) => switches > SWITCHES_MAX && hasUnnamedRole);
+    const streams = (isMixed ? [] : all)
       .map(({ name, events }) => ({ name, events }))
       .filter(({ events }) => events.length > 0);
-    return { file, lines, streams, span, isCut, isZooKeeper: this.isZooKeeper || streams.length > 0 };
+    return {
+      file,
+      lines,
+      streams,
+      span,
+      isCut,
+      isMixed,
+      isZooKeeper: this.isZooKeeper || isMixed || streams.length > 0,
+    };
   }
 
   /** @param text - Whole lines. */
@@ -142,16 +172,20 @@ export class LogReader {
     const name = prefixOf(line);
     const stream = this.streams.get(name) ?? this.newStream(name);
     if ('reason' in row) return this.noteReason(stream, row.reason);
-    const fields = row.read === undefined ? {} : row.read(line.slice(column), line);
+    const fields = row.read === undefined ? {} : row.read(unescaped(line.slice(column)), unescaped(line));
     if (fields === null) return;
     const { kind } = row;
-    const at = timeIn(line) ?? stream.at;
+    const at = onDayOf(stream.at, timeIn(line) ?? stream.at);
+    if (at < stream.at - DISORDER_MS) stream.repeating.clear();
     if (kind === 'start' || at < stream.at - STEP_BACK_MS) {
       stream.id = null;
       stream.unnamedFrom = stream.events.length;
     }
+    const before = stream.id;
+    const isNamed = noteId(stream, unescaped(line));
+    if (before !== null && before !== stream.id && Math.abs(at - stream.at) < DISORDER_MS) stream.switches++;
+    stream.hasUnnamedRole ||= !isNamed && (kind === 'established' || kind === 'following');
     stream.at = at;
-    noteId(stream, line);
     stream.lastLine = this.lines + 1;
     const repeating = REPEATING[kind];
     if (repeating === undefined && stream.repeating.size > 0 && kind !== 'connectionBroken')
@@ -166,7 +200,13 @@ export class LogReader {
     }
     const lastAt =
       kind === 'start'
-        ? (timeBefore(text, start, (other) => prefixOf(other) === name) ?? stream.last?.lastAt ?? at)
+        ? Math.min(
+            at,
+            onDayOf(
+              at,
+              timeBefore(text, start, (other) => prefixOf(other) === name) ?? stream.last?.lastAt ?? at,
+            ),
+          )
         : at;
     const {
       peer = Number.NaN,
@@ -212,6 +252,8 @@ export class LogReader {
       id: null,
       unnamedFrom: 0,
       at: 0,
+      switches: 0,
+      hasUnnamedRole: false,
       last: null,
       lastLine: 0,
       repeating: new Map(),
@@ -243,18 +285,34 @@ export class LogReader {
 
 function prefixOf(line: string): string {
   const found = PREFIX.exec(line);
-  return found === null ? '' : (found[1] ?? found[2] ?? found[3] ?? '');
+  return found === null ? '' : found.slice(1).join('');
 }
 
-/** The first lines of a process do not say whose they are. */
-function noteId(stream: OpenStream, line: string): void {
+/** Encoders of JSON write `=`, `<` and `>` as escapes. */
+const unescaped = (line: string): string =>
+  line.includes('\\u003')
+    ? line.replaceAll(/\\u00(3[c-e])/gi, (_, code: string) => String.fromCodePoint(Number.parseInt(code, 16)))
+    : line;
+
+/** Times without a date count their days from 0; no dated log is this old. */
+const UNDATED_MAX_MS = 3_650 * DAY_MS;
+
+/** A time without a date that steps back by more than half a day is after midnight. */
+const onDayOf = (beforeAt: number, at: number): number =>
+  at < DAY_MS && beforeAt < UNDATED_MAX_MS
+    ? at + DAY_MS * Math.max(0, Math.round((beforeAt - at) / DAY_MS))
+    : at;
+
+/** The first lines of a process do not say whose they are. @returns Whether this one does. */
+function noteId(stream: OpenStream, line: string): boolean {
   const found = OWN_ID.exec(line);
-  if (found === null) return;
+  if (found === null) return false;
   const id = Number(found[1] ?? found[2]);
   if (stream.id === null)
     for (let index = stream.unnamedFrom; index < stream.events.length; index++)
       (stream.events[index] as LogEvent).id ??= id;
   stream.id = id;
+  return true;
 }
 
 function isRepetition(event: LogEvent, { word, leader, zxid, amount = 0 }: Fields): boolean {

@@ -1,5 +1,5 @@
 /** From files to servers: which events belong together, and how the clocks of the servers differ. */
-import type { LogEvent, ReadLog } from './logReader.ts';
+import { DISORDER_MS, type LogEvent, type ReadLog } from './logReader.ts';
 
 /** One machine's events, in their order and by the common clock. */
 export interface LogServer {
@@ -26,8 +26,25 @@ interface Part {
 const firstAt = ({ events }: Part): number => events[0]?.at ?? 0;
 const lastAt = ({ events }: Part): number => events.at(-1)?.at ?? 0;
 
-/** `zk1.log.2.gz` and `zk1.log.2026-12-24` are of the same server as `zk1.log`. */
-const stemOf = (name: string): string => name.replace(/(?<=\.(?:log|out|txt))[.-][^/\\]*$/, '');
+/** `zk1.log.2.gz`, `zk1.log.2026-12-24` and `zk1-2026-12-24.0.log` are of the same server as `zk1.log`. */
+const stemOf = (name: string): string =>
+  name
+    .replace(/(?<=\.(?:log|out|txt))[.-][^/\\]*$/, '')
+    .replace(/[._-]\d{4}-?\d\d-?\d\d(?:[._-]\d+)*(?=\.(?:log|out|txt)$)/, '');
+
+/** `cat zk.log*` puts the newest file first. Pieces that overlap stay as they are: there the clock was set back. */
+function inOrder(events: LogEvent[]): LogEvent[] {
+  const pieces: LogEvent[][] = [];
+  events.forEach((event, index) => {
+    if (event.at < (events[index - 1]?.at ?? Number.POSITIVE_INFINITY) - DISORDER_MS) pieces.push([]);
+    pieces.at(-1)?.push(event);
+  });
+  const sorted = pieces.toSorted((a, b) => (a[0]?.at ?? 0) - (b[0]?.at ?? 0));
+  const overlaps = sorted.some(
+    ([first], index) => (first?.at ?? 0) < (sorted[index - 1]?.at(-1)?.at ?? 0) - DISORDER_MS,
+  );
+  return overlaps ? events : sorted.flat();
+}
 
 function partsOf({ file, streams, span }: ReadLog): readonly Part[] {
   return streams.flatMap(({ name, events }) => {
@@ -40,15 +57,17 @@ function partsOf({ file, streams, span }: ReadLog): readonly Part[] {
       parts.set(id, part);
       part.push({ ...event });
     }
-    return [...parts].map(([key, own]) => ({
-      id: key,
-      name: name === '' ? file : `${file} (${name})`,
-      events: own,
-      endAt: Math.max(
-        own.at(-1)?.lastAt ?? 0,
-        streams.length === 1 && parts.size === 1 ? (span?.[1] ?? 0) : 0,
-      ),
-    }));
+    return [...parts]
+      .map(([key, own]) => [key, inOrder(own)] as const)
+      .map(([key, own]) => ({
+        id: key,
+        name: name === '' ? file : `${file} (${name})`,
+        events: own,
+        endAt: Math.max(
+          own.at(-1)?.lastAt ?? 0,
+          streams.length === 1 && parts.size === 1 ? (span?.[1] ?? 0) : 0,
+        ),
+      }));
   });
 }
 
@@ -56,8 +75,12 @@ const keyOf = ({ at, kind, peer }: LogEvent): string => `${at} ${kind} ${peer}`;
 
 export function serversOf(logs: readonly ReadLog[]): readonly LogServer[] {
   const parts = logs.flatMap(partsOf).toSorted((a, b) => firstAt(a) - firstAt(b));
-  for (const part of parts)
-    part.id ??= parts.find(({ id, name }) => id !== null && stemOf(name) === stemOf(part.name))?.id ?? null;
+  for (const part of parts.filter(({ id }) => id === null)) {
+    const [id = null, other] = new Set(
+      parts.flatMap((one) => (stemOf(one.name) === stemOf(part.name) ? (one.id ?? []) : [])),
+    );
+    if (other === undefined) part.id = id;
+  }
   const machines: Part[] = [];
   for (const part of parts) {
     // Rotated files follow each other, and copies have events in common. Two machines with one id write at the same time.

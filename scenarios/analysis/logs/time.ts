@@ -19,7 +19,10 @@ function daysOf(year: number, month: number, day: number): number {
 const DATED =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ]+(\d\d):(\d\d):(\d\d)(?:[,.](\d{1,3})\d*)?(?:([+-]\d\d):?(\d\d))?/g;
 const EPOCH =
-  /"(?:timeMillis|timestamp|ts|time)": ?(\d{13})|"epochSecond": ?(\d{10}), ?"nanoOfSecond": ?(\d+)/;
+  /"(?:timeMillis|@?timestamp|ts|time)": ?"?(\d{10})\.?(\d{0,3})|"epochSecond": ?(\d{10}), ?"nanoOfSecond": ?(\d+)/;
+const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+/** The `DATE` of log4j, and Tomcat's form of it. */
+const NAMED_MONTH = new RegExp(String.raw`(\d\d)[ -](${MONTHS.join('|')})[ -](\d{4}) (?=\d\d:)`);
 const UNDATED = /(?<![\d:.])(\d\d):(\d\d):(\d\d)(?:[,.](\d{3}))?(?![\d:])/;
 
 const timeOfDay = (hours = '', minutes = '', seconds = '', fraction = ''): number =>
@@ -43,11 +46,14 @@ export function timeIn(line: string): number | null {
   DATED.lastIndex = 0;
   const first = DATED.exec(line);
   if (first !== null) return dated(first[7] === undefined ? (DATED.exec(line) ?? first) : first);
-  const [, ms, seconds, nanos] = EPOCH.exec(line) ?? [];
-  if (ms !== undefined || seconds !== undefined)
-    return Number(ms ?? Number(seconds) * 1_000 + Math.floor(Number(nanos) / 1e6));
+  const [, whole, fraction = '', seconds, nanos] = EPOCH.exec(line) ?? [];
+  if (whole !== undefined) return Number(whole + fraction.padEnd(3, '0'));
+  if (seconds !== undefined) return Number(seconds) * 1_000 + Math.floor(Number(nanos) / 1e6);
   const undated = UNDATED.exec(line);
-  return undated && timeOfDay(undated[1], undated[2], undated[3], undated[4]);
+  if (undated === null) return null;
+  const [, day, month, year] = NAMED_MONTH.exec(line) ?? [];
+  const days = month === undefined ? 0 : daysOf(Number(year), MONTHS.indexOf(month) + 1, Number(day));
+  return days * DAY_MS + timeOfDay(undated[1], undated[2], undated[3], undated[4]);
 }
 
 const padded = (value: number, length = 2): string => String(value).padStart(length, '0');

@@ -2,24 +2,30 @@
 import { beforeAll, expect, it } from 'vitest';
 import { isFull } from '../support/amount.ts';
 import { pairwise } from '../support/pairwise.ts';
-import { accessDimensions, prepare, violationsOn } from './access.ts';
+import { type Access, accessDimensions, prepare, violationsOn } from './access.ts';
 import { Opener } from './opener.ts';
 
-/** A third fewer combinations than of all values, which `npm run test:full` tries. */
-const dimensions = isFull
-  ? accessDimensions
-  : ({ ...accessDimensions, run: ['split', 'broken'], width: ['1440', '390'] } as const);
+/** Each place once, with the other values in turn. `npm run test:full` tries each pair of values. */
+const combinations: readonly Access[] = isFull
+  ? pairwise(accessDimensions)
+  : accessDimensions.place.map((place, at) => ({
+      place,
+      run: at % 3 === 0 ? 'broken' : 'split',
+      theme: at % 2 === 0 ? 'light' : 'dark',
+      language: at % 4 < 2 ? 'en' : 'zh-CN',
+      width: at % 5 < 3 ? '1440' : '390',
+    }));
 
 let opener: Opener;
 beforeAll(async () => {
   opener = await Opener.start();
 });
 
-it('axe finds nothing where every two of place, run, theme, language and width meet', async () => {
+it('axe finds nothing in any place', async () => {
   await opener.onPage('', async (page) => {
     await prepare(page);
     const found: Record<string, readonly string[]> = {};
-    for (const access of pairwise(dimensions)) {
+    for (const access of combinations) {
       const violations = await violationsOn(page, access);
       if (violations.length > 0) found[Object.values(access).join(' ')] = violations;
     }

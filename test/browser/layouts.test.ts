@@ -12,6 +12,7 @@ import {
 } from '../../scenarios/index.ts';
 import { Trace } from '../../sim/index.ts';
 import { tabs } from '../../viz/app/address.ts';
+import { oneIn } from '../support/amount.ts';
 import { pairwise } from '../support/pairwise.ts';
 import { chinese, english } from '../../tools/generate/gallery/allWords.ts';
 import { drawn, follow, Opener, rowOn, textsBelow } from './opener.ts';
@@ -213,10 +214,12 @@ async function tabThrough(page: Page, key: 'Tab' | 'Shift+Tab', within: string) 
   return { missed: names, hidden };
 }
 
-it.each([
-  ['wide', 1_440, 900],
-  ['narrow', 390, 844],
-] as const)(
+it.each(
+  oneIn(2, [
+    ['narrow', 390, 844],
+    ['wide', 1_440, 900],
+  ] as const),
+)(
   'Tab comes to everything on a %s page, is trapped nowhere, and shows where it is',
   async (_name, width, height) => {
     const hash = '#story=split-brain&at=900&sel=s5';
@@ -269,7 +272,7 @@ it('arrow keys come to every server, client and tab, and around', async () => {
   });
 });
 
-it.each(languages)(
+it.each(oneIn(2, languages, 1))(
   'a screen reader gets the sentences of the terminal for twenty steps, in %s',
   async (language) => {
     const from = 235;

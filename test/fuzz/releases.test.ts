@@ -14,6 +14,8 @@ import {
   runScenario,
   type Scenario,
 } from '../../scenarios/index.ts';
+import { convergenceOf } from '../../scenarios/search/fuzz/convergence.ts';
+import { given } from '../support/given.ts';
 
 const folder = new URL('releases/', import.meta.url);
 
@@ -101,10 +103,23 @@ describe('bugs of releases', () => {
   });
 });
 
-it.each([
-  ['all-3.4.5/722', { id: 'fuzz.lateLeader', params: { leader: 4 } }],
-  ['all-3.4.5/2373', { id: 'fuzz.differentVotes', params: { servers: [1, 2] } }],
-])('run %s of 3.4.5 names why it did not recover', (seed, because) => {
-  const { verdict } = fuzzCase({ profile: 'everything', release: '3.4.5' }, seed);
-  expect(verdict).toEqual({ kind: 'unrecoverable', because });
+it('a run of 3.4.5 names why it did not recover', () => {
+  const { verdict } = fuzzCase({ profile: 'everything', release: '3.4.5' }, 'all-3.4.5/722');
+  expect(verdict).toEqual({
+    kind: 'unrecoverable',
+    because: { id: 'fuzz.lateLeader', params: { leader: 4 } },
+  });
+});
+
+it('servers of 3.4.5 that cannot join a leader of another round violate a property, by a known bug', () => {
+  const { played, resolved, swarm } = fuzzCase({ profile: 'everything', release: '3.4.5' }, 'all-3.4.5/2373');
+  const { property } = given(played.failure);
+  expect([property, knownBugBehind(resolved, property)?.names]).toEqual([
+    'a write reaches everybody',
+    ['ZOOKEEPER-1732'],
+  ]);
+  expect(convergenceOf(played.run, given(swarm))).toEqual({
+    kind: 'unrecoverable',
+    because: { id: 'fuzz.differentVotes', params: { servers: [1, 2] } },
+  });
 });

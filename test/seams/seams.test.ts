@@ -10,6 +10,7 @@ import { Recorder } from '../../cli/live/serve/recorder.ts';
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import type { Scenario } from '../../scenarios/index.ts';
 import { answerOf, folderWith } from '../cli/host.ts';
+import { oneIn } from '../support/amount.ts';
 
 const folder = folderWith({
   'program.mjs': `export default async (client) => {
@@ -98,9 +99,11 @@ interface Result {
   readonly properties: readonly { readonly name: string; readonly mood: string; readonly held: boolean }[];
 }
 
-describe.each(Object.entries(ways))('%s', (_way, ask) => {
-  describe.each(Object.entries(ensembles))('%s', (_kind, servers) => {
-    describe.each(['3.4.14', '3.5.9', DEFAULT_RELEASE])('%s', (release) => {
+describe.each(Object.entries(ways))('%s', (way, ask) => {
+  describe.each(Object.entries(ensembles))('%s', (kind, servers) => {
+    // Each way and each kind meet each release; `npm run test:full` tries all combinations.
+    const turn = Object.keys(ways).indexOf(way) + Object.keys(ensembles).indexOf(kind);
+    describe.each(oneIn(3, ['3.4.14', '3.5.9', DEFAULT_RELEASE], turn % 3))('%s', (release) => {
       async function play(isLost: boolean) {
         const story = {
           zablab: 1,

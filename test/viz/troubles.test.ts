@@ -9,6 +9,7 @@ import { cursorAtRow } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { type Scene, sceneAt } from '../../viz/picture/scene.ts';
+import { isFull } from '../support/amount.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { fullStage } from './stage.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
@@ -117,8 +118,8 @@ describe('the picture', () => {
     expect(linksAt(lastRow, 'cut')).toEqual([]);
   });
 
-  it('can be drawn at every row', () => {
-    for (let row = 0; row <= lastRow; row += 7) {
+  it('can be drawn all along the run', () => {
+    for (let row = 0; row <= lastRow; row += isFull ? 7 : 29) {
       for (const { progress, x, y } of sceneOf(row).messages) {
         expect(progress >= 0 && progress <= 1 && Number.isFinite(x) && Number.isFinite(y)).toBe(true);
       }

@@ -110,6 +110,10 @@ describe('the same logs give the same answer', () => {
 
   it.each([
     ['with CRLF', each((line) => `${line}\r`)],
+    [
+      'with CR alone',
+      each((line) => line).map(([file, text]) => [file, text.replaceAll('\n', '\r')] as const),
+    ],
     ['from the journal', each((line, index) => `Dec 25 12:11:48 host${index} zkServer.sh[77]: ${line}`)],
     ["as Docker's JSON", each((line) => JSON.stringify({ log: `${line}\n`, stream: 'stdout' }))],
     [

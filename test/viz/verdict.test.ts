@@ -3,6 +3,8 @@
  * the rows of the trace, which are read here without the code of the page.
  */
 import { describe, expect, it } from 'vitest';
+import { subjectOf } from '../../viz/picture/subject.ts';
+import { clusterInEnglish } from '../../viz/picture/words.ts';
 import { stories } from '../../scenarios/index.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
@@ -211,4 +213,12 @@ it('says how many servers must be started if too few are left', () => {
   expect(verdictAt(replay, replay.lastRow, english).because).toBe(
     'Too few voters are running to elect a leader: 3 of 5 make a quorum. Start 1 more.',
   );
+});
+
+it('the headline about data names no value that was deleted', () => {
+  const about = (...interventions: string[]) => {
+    const replay = replayOfStory('one-write', {}, interventions);
+    return subjectOf('data', { replay, i: replay.lastRow, state: replay.summary.last }, clusterInEnglish);
+  };
+  expect([about(), about('4s delete /x')]).toEqual([['/x = 1 is saved on all servers'], []]);
 });

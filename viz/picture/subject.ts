@@ -23,6 +23,10 @@ export function subjectOf(
 
 const LOOKED_AT = 8;
 
+/** A label has the last part of a path, or its beginning. */
+const deletes = (label: string, path: string): boolean =>
+  label.startsWith('−') && `${withoutZeros(path)}/`.includes(`/${label.slice(1)}/`.replace('…/', ''));
+
 function aboutData(
   { replay, state, i }: Pick<Shown, 'replay' | 'state' | 'i'>,
   words: PictureWords,
@@ -31,9 +35,12 @@ function aboutData(
   const logs = state.servers.map((server) => ({
     id: server.id,
     isUp: server.isUp,
-    entries: lastEntries(server, at, LOOKED_AT).filter(
-      ({ written, standing }) => written !== null && standing !== 'truncated',
-    ),
+    entries: lastEntries(server, at, LOOKED_AT)
+      .filter(({ standing }) => standing !== 'truncated')
+      .filter(
+        ({ written }, place, all) =>
+          written !== null && !all.slice(place + 1).some(({ label }) => deletes(label, written.path)),
+      ),
   }));
   const running = logs.filter(({ isUp }) => isUp);
   const newest = (running.length > 0 ? running : logs)

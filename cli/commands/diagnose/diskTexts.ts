@@ -40,8 +40,8 @@ export const diskMessage = messagesOf(
       `${en(p.first)}: ${p.leader === null ? 'no leader' : `${p.leader} leads epoch ${p.epoch}; ${p.discarded === 0 ? 'nothing is discarded' : `${transactions(p.discarded)} discarded, ${p.lost === 0 ? 'none of them answered' : `${p.lost === p.discarded ? 'which' : `of which ${p.lost}`} may have been answered`}`}`}`,
     'disks.startFirst': (p: { first: Ids; lost: number }) =>
       `Start ${en(p.first)} first, or ${transactions(p.lost)} lost`,
-    'disks.noLogs': () =>
-      'No order can be named: there is no transaction log here. Unless nothing was ever written, pass each dataLogDir, too',
+    'disks.noLogs': (p: { ids: Ids }) =>
+      `No order can be named: there is no transaction log of ${en(p.ids)}. If there is a dataLogDir, pass it, too; if not, the starts below hold`,
     'disks.anyOrder': (p: { refusing: Ids }) =>
       `Any order is safe: no answered transaction is lost${p.refusing.length === 0 ? '' : `, but ${en(p.refusing)} would not start`}`,
     'disks.noneSafe': (p: { lost: number; holders: Ids }) =>
@@ -80,8 +80,8 @@ export const diskMessage = messagesOf(
     'disks.start': (p) =>
       `${zh(p.first)}：${p.leader === null ? '没有领导者' : `${p.leader} 领导纪元 ${p.epoch}；${p.discarded === 0 ? '不丢弃任何事务' : `丢弃 ${p.discarded} 个事务，${p.lost === 0 ? '均未应答' : `其中 ${p.lost} 个可能已经应答`}`}`}`,
     'disks.startFirst': (p) => `先启动 ${zh(p.first)}，否则会丢失 ${p.lost} 个事务`,
-    'disks.noLogs': () =>
-      '无法给出启动顺序：这里没有事务日志。除非从未写入过数据，请把各 dataLogDir 一并传入',
+    'disks.noLogs': (p) =>
+      `无法给出启动顺序：没有 ${p.ids.join('、')} 的事务日志。如有 dataLogDir，请一并传入；如果没有，下面的启动结果成立`,
     'disks.anyOrder': (p) =>
       `任何顺序都安全：不会丢失已应答的事务${p.refusing.length === 0 ? '' : `，但 ${zh(p.refusing)} 无法启动`}`,
     'disks.noneSafe': (p) =>

@@ -47,11 +47,12 @@ export async function diagnoseDisks(
       .startsWithSnapshot && listed?.snapshotTrustEmpty !== true;
   const ids = idsOf(directories, listed);
   const disks: ServerDisk[] = [];
-  let hasLogs = false;
+  const withoutLogs: ServerDisk[] = [];
   for (const [index, directory] of directories.entries()) {
     const files = await readDataDirectory(directory, ids[index] ?? 0);
-    hasLogs ||= files.logs.length > 0;
-    disks.push(serverDiskOf(files, { needsSnapshot }));
+    const disk = serverDiskOf(files, { needsSnapshot });
+    disks.push(disk);
+    if (files.logs.length === 0 && !disk.isEmpty) withoutLogs.push(disk);
   }
   disks.sort((a, b) => a.id - b.id);
   const huge = disks.find(
@@ -59,6 +60,12 @@ export async function diagnoseDisks(
   );
   if (huge !== undefined) throw new InputError(message('disks.hugeEpoch', { name: huge.name }));
   const members = listed?.servers ?? membersOf(disks);
+  // After a SNAP a server may have no log, but then it is not behind the others. Its log may be in a folder that was not given.
+  const unknown = withoutLogs.filter(
+    ({ lastZxid }) =>
+      disks.every((other) => other.isEmpty || withoutLogs.includes(other)) ||
+      disks.some((other) => other.lastZxid > lastZxid),
+  );
   const starts = members.length > 1 ? startsOf({ disks, members, release }) : [];
   const safest = starts.filter(({ leader }) => leader !== null).toSorted((a, b) => lostBy(a) - lostBy(b))[0];
   if (options.out !== null && safest === undefined)
@@ -66,9 +73,9 @@ export async function diagnoseDisks(
   if (safest !== undefined) options.out?.write(safest.story);
   const said = (one: CliMessage): string => oneLine(context.text(one));
   const verdict = said(
-    hasLogs || disks.every(({ isEmpty }) => isEmpty)
+    unknown.length === 0
       ? verdictOf(disks, starts, safest)
-      : message('disks.noLogs'),
+      : message('disks.noLogs', { ids: unknown.map(({ id }) => id) }),
   );
   const damage = disks.flatMap((disk) =>
     disk.damage.map((one) => oneLine(`${one.file}: ${one[context.language]}`)),

@@ -89,8 +89,8 @@ const table: Readonly<Record<Harm, Readonly<Record<string, Sentence>>>> = {
           `Leader ${p.server} 的日志里有 ${p.entry}，它发出的历史里却没有`,
         ];
       return [
-        `Server ${p.server} has ${p.entry} in its ${isLog ? 'log' : 'tree'} where its leader, ${p.leader}, does not`,
-        `服务器 ${p.server} 的${isLog ? '日志' : '数据树'}里有 ${p.entry}，其 Leader ${p.leader} 在此处却没有`,
+        `Server ${p.server} has ${p.entry} in its ${isLog ? 'log' : 'tree'}, where the history of its leader, ${p.leader}, does not have it`,
+        `服务器 ${p.server} 的${isLog ? '日志' : '数据树'}里有 ${p.entry}，其 Leader ${p.leader} 的历史在此处却没有`,
       ];
     },
     agreement: appliesOther,

@@ -131,7 +131,8 @@ function exhibitOf(source: Source): Exhibit {
 /** The modelled releases without the fix; for an older bug, those that its description names. */
 function affectedBy({ name, fixedIn: release, story }: Source, ranIn: Release): string | null {
   if (openBugs.some((bug) => name.split(', ').includes(bug))) return `≤ ${DEFAULT_RELEASE}`;
-  const fixed = release ?? fixedIn(name.split(', ').slice(0, 1), ranIn);
+  const [first = ''] = name.split(', ');
+  const fixed = release ?? fixedIn([first], bugRecords.find((bug) => bug.name === first)?.release ?? ranIn);
   const sentence =
     variants.find((variant) => story.ensemble.variants?.includes(variant.name))?.sentence ?? '';
   return /\((3\.[^)]*)\)\.$/.exec(sentence)?.[1] ?? (fixed === null ? null : `< ${fixed}`);

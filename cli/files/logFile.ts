@@ -80,10 +80,6 @@ async function peeked(
 
 /** All that the reader looks for is ASCII, so bytes need no decoding, unless PowerShell has saved them as UTF-16. */
 function decoderFor(first: Buffer): (bytes: Buffer) => string {
-  const beginning = first.subarray(0, BEGINNING_BYTES);
-  // Lines end with a carriage return alone.
-  if (beginning.includes('\r') && !beginning.includes('\n') && !beginning.includes(0))
-    return (bytes) => bytes.toString('latin1').replaceAll('\r', '\n');
   const mark = first.toString('hex', 0, 2);
   if (mark !== 'fffe' && mark !== 'feff') return (bytes) => bytes.toString('latin1');
   const decoder = new TextDecoder(mark === 'fffe' ? 'utf-16le' : 'utf-16be');

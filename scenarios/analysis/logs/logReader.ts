@@ -109,13 +109,17 @@ export class LogReader {
   private span: [number, number] | null = null;
   private isZooKeeper = false;
   private isCut = false;
+  private endsWithReturn: boolean | undefined;
 
   constructor(file: string) {
     this.file = file;
   }
 
-  /** @param piece - The next characters of the log: a line with its end, or many. */
-  read(piece: string): void {
+  /** @param characters - The next ones of the log: a line with its end, or many. */
+  read(characters: string): void {
+    // Lines may end with a carriage return alone.
+    this.endsWithReturn ??= /\r[^\n]|\n/.exec(characters)?.[0].startsWith('\r');
+    const piece = this.endsWithReturn === true ? characters.replaceAll('\r', '\n') : characters;
     const first = piece.indexOf('\n') + 1;
     if (first === 0) {
       if (this.rest.length < LINE_MAX) this.rest += piece;

@@ -88,7 +88,7 @@ it('no place scrolls sideways in any window, and all that can be pressed or read
     const runs = ['story=split-brain&at=900&sel=s5', 'story=fresh-five&at=150&lang=zh-CN'];
     // One window size after the other, because resizing takes longer than a link.
     const windows = pairwise({ width: Object.keys(WIDTHS), place: places, run: runs });
-    for (const { width, run, place } of windows.toSorted(
+    for (const { width, run, place } of oneIn(3, windows).toSorted(
       (one, other) => Number(one.width) - Number(other.width),
     )) {
       await page.setViewportSize({ width: Number(width), height: WIDTHS[Number(width)] ?? 0 });
@@ -108,7 +108,7 @@ it('twice as large, everything is still there, and the transport leaves room for
   await opener.onPage(
     '#story=split-brain&at=900',
     async (page) => {
-      for (const place of places) {
+      for (const place of oneIn(2, places)) {
         await follow(page, `#story=split-brain&at=900&${place}`);
         expect(await sideways(page), place).toEqual([]);
         const bar = await page.locator('.transport').boundingBox();
@@ -121,7 +121,7 @@ it('twice as large, everything is still there, and the transport leaves room for
       await devTools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
       await page.setViewportSize({ width: 1_024, height: 900 });
       await page.locator('.lab.narrow').waitFor(); // Breakpoints are in letters, not in pixels.
-      for (const place of places) {
+      for (const place of oneIn(2, places, 1)) {
         await follow(page, `#story=split-brain&at=900&${place}`);
         expect(await sideways(page), `large text, ${place}`).toEqual([]);
       }

@@ -211,7 +211,7 @@ describe('what means harm', () => {
     };
     await opener.onPage('#story=fresh-five&at=5', async (page) => {
       const before = await digestOn(page);
-      for (const [about, hash] of oneIn(3, Object.entries(bad))) {
+      for (const [about, hash] of oneIn(5, Object.entries(bad))) {
         await follow(page, hash);
         await noticeOn(page).waitFor();
         const text = (await noticeOn(page).textContent()) ?? '';

@@ -85,7 +85,7 @@ function saidIn([state = '', phase = '', epoch = '', zxid = '']: readonly string
 
 it('every story has the leader, digest, rows and servers that it has in Node, whichever way one scrubs', async () => {
   await opener.onPage('#story=standalone&tab=servers', async (page) => {
-    for (const story of oneIn(4, stories)) {
+    for (const story of oneIn(6, stories)) {
       const following = follow(page, `#story=${story.name}&tab=servers`);
       const { result, lastRow, moments } = inNode(story);
       await following;

@@ -10,7 +10,7 @@ afterAll(() => folder.remove());
 
 describe('the summary of a run', () => {
   it.each([
-    ...oneIn(6, stories).map(({ name }) => [name]),
+    ...oneIn(12, stories).map(({ name }) => [name]),
     ['fresh-five', '--set', 'start.4=0.5s'],
     ['fresh-five', '--seed', '7', '--servers', '3'],
   ])('suggests commands that run: %s %s %s', async (...argv) => {

@@ -80,7 +80,7 @@ describe('zablab run', () => {
   it.each(['en', 'zh-CN'])(
     'fits 80 columns, with aligned times (%s)',
     async (lang) => {
-      for (const { name } of oneIn(4, stories, lang === 'en' ? 0 : 2)) {
+      for (const { name } of oneIn(10, stories, lang === 'en' ? 0 : 2)) {
         const { out } = await zablab(['run', name, '--lang', lang]);
         expect(out.split('\n').filter((line) => widthOf(line) > 80)).toEqual([]);
         const times = out.split('\n').filter((line) => /^ *\d+\.\d{3} s {2}/.test(line));

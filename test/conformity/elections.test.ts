@@ -6,13 +6,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { conformityOf } from '../../scenarios/index.ts';
 import { electionLines, rawOf, rawOfKind, type RawRecording, recordingOf } from './recordings.ts';
+import { oneIn } from '../support/amount.ts';
 
 const sources = readdirSync('scenarios/analysis/conformity', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.ts'))
   .map((name) => readFileSync(`scenarios/analysis/conformity/${name}`, 'utf8'));
 
 describe('recorded elections', () => {
-  it.each(electionLines.map((line) => [rawOf(line).case, line]))(
+  it.each(oneIn(3, electionLines).map((line) => [rawOf(line).case, line]))(
     '%s: a seed gives all that was recorded',
     (_name, line) => {
       const { difference, seed } = conformityOf(recordingOf(rawOf(line)));

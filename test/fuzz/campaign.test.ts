@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../scenarios/index.ts';
-import { isFull } from '../support/amount.ts';
+import { oneIn, isFull } from '../support/amount.ts';
 
 /** `everything` is another name of `writes`, and `all` has its own tests. */
 type Named = Exclude<ProfileName, 'everything' | 'all'>;
@@ -65,7 +65,7 @@ describe('a case', () => {
   });
 });
 
-describe.each(Object.keys(RUNS) as Named[])('a campaign of %s', (profile) => {
+describe.each(oneIn(2, Object.keys(RUNS) as Named[]))('a campaign of %s', (profile) => {
   it('breaks nothing, reaches the interesting states, and always knows why a server did not recover', {
     timeout: 120_000,
   }, () => {

@@ -14,6 +14,7 @@ import type { WriteCommand } from '../../model/index.ts';
 import type { Action } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 import { everyKey } from './everyKey.ts';
+import { isFull } from '../support/amount.ts';
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -136,7 +137,7 @@ describe('a randomly changed story', () => {
         const error = errorOf(() => resolveScenario(checkScenario(value)));
         expect(error ?? '').not.toMatch(/undefined|NaN|\[object|\n/);
       }),
-      { numRuns: 3_000 },
+      { numRuns: isFull ? 3_000 : 1_000 },
     );
   });
 
@@ -150,7 +151,7 @@ describe('a randomly changed story', () => {
           errorOf(() => resolveScenario(checkScenario(JSON.parse(JSON.stringify(value))))),
         );
       }),
-      { numRuns: 500 },
+      { numRuns: isFull ? 500 : 150 },
     );
   });
 
@@ -164,7 +165,7 @@ describe('a randomly changed story', () => {
         fc.pre(!scenario.run.steps.some(({ action }) => isBusy(action)));
         expect(runScenario(scenario).endedAtUs).toBe(scenario.run.untilUs);
       }),
-      { numRuns: 150 },
+      { numRuns: isFull ? 150 : 50 },
     );
   });
 });

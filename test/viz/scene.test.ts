@@ -15,7 +15,7 @@ import { fullStage } from './stage.ts';
 import { ranOf, replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const scenarios = [
-  ...oneIn(4, stories).map((story) => resolveScenario(story)),
+  ...oneIn(8, stories).map((story) => resolveScenario(story)),
   manyTroubles,
   resolveScenario({ ...busyRun, until: '3.5s' }),
 ];

@@ -86,7 +86,7 @@ function clientIn(states: ZabStates, { id }: ClientView): unknown {
 /** What a client asks by itself is not shown. */
 const ownRequests: readonly string[] = ['ping', 'setWatches', 'setWatches2'];
 
-const runs = [...oneIn(2, stories, 1).map((story) => resolveScenario(story)), manyTroubles];
+const runs = [...oneIn(4, stories, 1).map((story) => resolveScenario(story)), manyTroubles];
 
 describe.each(runs.map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
   it('is shown as it is: mode, phase, epochs, last zxid, disks, clients, messages on their way', () => {

@@ -3,6 +3,7 @@ import { h, type JSX, type VNode } from 'preact';
 import { EVIDENCE_CSS, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
 import type { Evidence } from '../../scenarios/analysis/damage/evidence.ts';
 import { useEffect, useState } from 'preact/hooks';
+import './bugs.css';
 import type { Lab } from '../app/lab.ts';
 import type { Asked } from '../app/protocol.ts';
 

@@ -75,7 +75,7 @@ export function evidenceView<Node>(
     make(
       'th',
       { scope: 'col' },
-      words.server(id),
+      servers.length > 3 ? String(id) : words.server(id),
       make('small', {}, `${words.roles[role]}${epoch === null ? '' : `, epoch ${epoch}`}`),
     ),
   );

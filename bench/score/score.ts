@@ -1,6 +1,6 @@
 /**
  * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug, and how soon a plain rotation of the named profiles does.
- * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds. Without names, both write `docs/museum.md`.
+ * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds. Without names, both write `bench/score/README.md`.
  */
 import { parseArgs } from 'node:util';
 import { Tinypool } from 'tinypool';

@@ -1,4 +1,4 @@
-/** Writes the generated parts of `docs/museum.md`. */
+/** Writes the generated parts of `bench/score/README.md`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { propertyTitle } from '../../model/index.ts';
 import type { Trial } from './trial.ts';
@@ -15,7 +15,7 @@ export interface Scored {
 }
 
 export function writePart(name: string, part: string): void {
-  const page = 'docs/museum.md';
+  const page = 'bench/score/README.md';
   const [begin, end] = [`<!-- ${name}: begin -->`, `<!-- ${name}: end -->`];
   const text = readFileSync(page, 'utf8');
   const [before, after] = [text.indexOf(begin), text.indexOf(end)];

@@ -1,4 +1,4 @@
-/** The examples of docs/testing.md in other languages pass, with the clients that Debian has. */
+/** The examples of docs/serve.md in other languages pass, with the clients that Debian has. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -60,7 +60,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 it.each(examples)('the example in $language passes', (example) => {
   const { language, file, packages, commands, env = {}, adapted = (code) => code } = example;
-  writeFileSync(join(folder, file), adapted(codeOf('docs/testing.md', language)));
+  writeFileSync(join(folder, file), adapted(codeOf('docs/serve.md', language)));
   for (const [command = '', ...words] of commands) {
     const run = spawnSync(command, words, {
       cwd: folder,

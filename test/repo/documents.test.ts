@@ -93,9 +93,9 @@ describe('docs/stories.md', () => {
   });
 });
 
-describe('docs/testing.md', () => {
+describe('docs/serve.md', () => {
   it('shows tests that pass as they stand', () => {
-    const script = codeOf('docs/testing.md', 'js');
+    const script = codeOf('docs/serve.md', 'js');
     const run = spawnSync(process.execPath, ['--test-reporter=tap', '--input-type=module', '-e', script], {
       encoding: 'utf8',
       timeout: 30_000,

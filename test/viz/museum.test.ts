@@ -13,7 +13,7 @@ it('the gallery is up to date: npm run gallery', () => {
 
 it('has each bug of ZooKeeper that can be switched on', () => {
   const shown = exhibits.flatMap(({ name }) => name.split(', '));
-  // ZOOKEEPER-882 violates nothing (docs/museum.md), so no story can show it.
+  // ZOOKEEPER-882 violates nothing (bench/score/README.md), so no story can show it.
   expect(bugNames.filter((name) => name.startsWith('ZOOKEEPER-') && !shown.includes(name))).toEqual([
     'ZOOKEEPER-882',
   ]);

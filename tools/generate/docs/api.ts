@@ -101,7 +101,7 @@ const groups: readonly (readonly [title: string, path: RegExp])[] = [
 /** What each entry of `package.json` is for, in the order of the page. */
 const purposes: Readonly<Record<string, string>> = {
   zablab: 'stories, runs, sentences, fuzzing. `zablab/scenarios` is the same.',
-  'zablab/serve': 'an ensemble that serves real clients, [for your tests](testing.md)',
+  'zablab/serve': 'an ensemble that serves real clients, [for your tests](serve.md)',
   'zablab/recipes': '[locks, queues and elections](recipes.md) for client programs',
   'zablab/vitest': '[your own invariants](invariants.md), as tests of vitest',
   'zablab/node-test': 'the same for `node:test`',

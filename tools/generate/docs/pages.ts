@@ -2,10 +2,10 @@
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { referencePage } from '../../../cli/commands/arguments/helpPages.ts';
 import { apiPage } from './api.ts';
+import { bugsPage } from './bugs.ts';
 import { eventsPage } from './events.ts';
 import { propertiesPage } from './properties.ts';
 import { releasesPage } from './releases.ts';
-import { variantsPage } from './variants.ts';
 
 export const pages: Readonly<Record<string, string>> = {
   'docs/api.md': apiPage,
@@ -13,5 +13,5 @@ export const pages: Readonly<Record<string, string>> = {
   'docs/events.md': eventsPage,
   'docs/properties.md': propertiesPage,
   'docs/releases.md': releasesPage,
-  'docs/variants.md': variantsPage,
+  'docs/bugs.md': bugsPage,
 };

@@ -1,8 +1,8 @@
-/** `docs/variants.md`: the bugs that a story can switch on. */
+/** `docs/bugs.md`: the bugs that a story can switch on. */
 import { variants } from '../../../model/index.ts';
 import { table } from './markdown.ts';
 
-export const variantsPage = `# Bugs to switch on
+export const bugsPage = `# Bugs to switch on
 
 A variant is the model with one rule broken on purpose. \`ensemble: { variants: [half-is-a-quorum] }\`
 switches one on in a story, \`zablab fuzz --bug half-is-a-quorum\` searches for a run that shows it.

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { chmodSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 
 const int = (value) => [0, 0, value >> 8, value & 255];
@@ -21,11 +21,23 @@ const requests = [
   frame([...int(2), 255, 255, 255, 245]),
 ].flat();
 
+/** Gives each entry a file for `require`, with types. Node can require a module; `serve.cjs` is a bundle, for loaders that cannot. */
+function writeCommonJsEntries() {
+  const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const fromBin = (path) => path.replace('./dist/', '../').replace('.d.ts', '.js');
+  for (const [name, entry] of Object.entries(exports)) {
+    if (entry.require === undefined) continue;
+    // Before TypeScript 5.8 CommonJS cannot import a module, although only its types are needed.
+    writeFileSync(entry.require.types, `// @ts-ignore\nexport * from '${fromBin(entry.types)}';\n`);
+    if (name !== './serve')
+      writeFileSync(entry.require.default, `module.exports = require('${fromBin(entry.default)}');\n`);
+  }
+}
+
 export function finishBuild() {
   // For those who start the program by the name that this file had.
   writeFileSync('dist/bin/main.js', "#!/usr/bin/env node\nimport './main.cjs';\n");
-  // The types of `serve.cjs`. Before TypeScript 5.8 CommonJS cannot import a module, although only its types are needed.
-  writeFileSync('dist/bin/serve.d.cts', "// @ts-ignore\nexport * from '../cli/entries/serve.js';\n");
+  writeCommonJsEntries();
   // `npx zablab` in a fresh clone starts the first file directly, so it must be executable.
   for (const file of ['dist/bin/main.cjs', 'dist/bin/main.js', 'dist/cli/main.js']) chmodSync(file, 0o755);
 

@@ -103,7 +103,7 @@ function recordedRun(file: InputFile): ComparedRun {
   const header = readTrace(file, () => {});
   const { version, story, seed, digest, events } = header;
   const own = ownVersion();
-  const again = version === own ? executeAgain(header, shown) : null;
+  const again = executeAgain(header, shown);
   if (again !== null && again.digest === digest && hasTheseRows(file, again)) return again;
   const rows: TraceRow[] = [];
   readTrace(file, (row) => rows.push(row));

@@ -9,7 +9,6 @@ import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { clientProcess } from '../../story/resolve/servers.ts';
 import type { CountedVerdict } from '../../run/propertyResults.ts';
 import { beginRun } from '../../run/run.ts';
-import { VERSION } from '../../run/version.ts';
 import { type Bound, budgetOf } from './bound.ts';
 import { checked } from './checkedProperties.ts';
 import { storyOfPath } from './counterexample.ts';
@@ -58,7 +57,8 @@ export class Exploration {
   /** @returns The same for the same search: a saved one continues only from its own beginning. */
   get identity(): string {
     return digestOf({
-      version: VERSION,
+      // Fixed, so that searches saved by 0.1.0 continue. The file names the build that saved it.
+      version: '0.1.0',
       hashes: HASHES_VERSION,
       run: this.resolved.run,
       budget: this.budget,

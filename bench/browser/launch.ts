@@ -1,5 +1,5 @@
 /**
- * A Chromium for the tests, in this order: the one that ZABLAB_BROWSER names, an installed Chrome or Chromium,
+ * A Chromium for the tests, in this order: the one that ZABLAB_BROWSER names, an installed Chrome, Chromium or Edge,
  * the one packaged in `@sparticuz/chromium` (Linux on x64). If none starts, one line says what to install.
  */
 import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,6 +25,8 @@ const macPaths = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
 ];
+/** Below the folders for programs. Each Windows has Edge. */
+const windowsPaths = ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'];
 const commandNames = ['google-chrome', 'google-chrome-stable', 'chromium', 'chromium-browser'];
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -75,7 +77,11 @@ async function launch({ executablePath, env }: Candidate): Promise<Browser> {
 function installedBrowsers(): readonly Candidate[] {
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
   const onPath = commandNames.flatMap((name) => folders.map((folder) => join(folder, name)));
-  return [...onPath, ...macPaths]
+  const programs = ['ProgramFiles', 'ProgramFiles(x86)', 'LOCALAPPDATA'].flatMap(
+    (name) => process.env[name] ?? [],
+  );
+  const onWindows = windowsPaths.flatMap((path) => programs.map((folder) => join(folder, path)));
+  return [...onPath, ...macPaths, ...onWindows]
     .filter((path) => existsSync(path))
     .map((executablePath) => ({ executablePath, env: process.env }));
 }

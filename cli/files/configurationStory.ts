@@ -1,6 +1,6 @@
 /** Configuration files as a story: the ensemble starts, and the machine of its leader is lost for a minute. */
 import { readFileSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import {
   type Beside,
   type ReadConfiguration,
@@ -21,6 +21,7 @@ import {
 import type { KnownSettings } from '../../scenarios/analysis/logs/timeline.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';
 import { asText, type InputFile, readWith } from './inputFile.ts';
+import { joinShown } from '../terminal/oneLine.ts';
 
 export interface Configuration {
   readonly scenario: Scenario;
@@ -106,7 +107,7 @@ function read(files: readonly InputFile[]): ReadConfiguration {
   };
   const paths = new Map(files.map(({ shown, path }) => [shown, path]));
   const beside: Beside = (file, path): TextFile | null => {
-    const name = isAbsolute(path) ? path : join(dirname(file), path);
+    const name = isAbsolute(path) ? path : joinShown(dirname(file), path);
     const found = resolve(dirname(paths.get(file) ?? file), path);
     try {
       const stats = statSync(found);

@@ -13,6 +13,7 @@ import {
 import type { DiskFiles } from '../../scenarios/analysis/disks/serverDisk.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { readError } from './inputFile.ts';
+import { joinShown } from '../terminal/oneLine.ts';
 
 /** The folder of one server. Its `dataDir` and `dataLogDir` are in it, or it is one of them. */
 export interface DataDirectory {
@@ -70,7 +71,7 @@ export function dataDirectoriesIn(shown: string, root: string): readonly DataDir
         'zh-CN': `${shown}：这里有多个数据库，却只有一个 myid：请把副本移到别处，或分别传入各服务器的目录`,
       });
     if (count > 1)
-      return foldersIn(root).flatMap((name) => dataDirectoriesIn(join(shown, name), join(root, name)));
+      return foldersIn(root).flatMap((name) => dataDirectoriesIn(joinShown(shown, name), join(root, name)));
     const myid = myids[0] ?? (databases[0] === root ? smallFile(join(root, '..', 'myid')) : null);
     return myid === null && databases.length === 0 ? [] : [{ shown, root, databases, myid }];
   } catch (error) {
@@ -113,7 +114,7 @@ export async function readDataDirectory(
         .filter(({ path, digits }) => digits !== undefined && statSync(path).isFile())
         .map(({ path, digits = '' }) => ({
           path,
-          file: join(shown, relative(root, path)),
+          file: joinShown(shown, relative(root, path)),
           zxid: Number.parseInt(digits, 16),
         }))
         .sort((a, b) => a.zxid - b.zxid);

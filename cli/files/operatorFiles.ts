@@ -1,6 +1,6 @@
 /** Sorts what an operator passes: logs, data directories, and all other files. A folder without a database stands for the logs in it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { STORY_BYTES_MAX } from '../../scenarios/index.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -10,6 +10,7 @@ import type { Place } from './files.ts';
 import { readError, wrongKind } from './inputFile.ts';
 import { type OpenStream, openStream, readLog, STANDARD_INPUT } from './logFile.ts';
 import { type Input, openInput } from './storySource.ts';
+import { joinShown } from '../terminal/oneLine.ts';
 
 export interface OperatorFiles {
   readonly logs: readonly ReadLog[];
@@ -67,7 +68,7 @@ async function logsIn(word: string, path: string, place: Place): Promise<readonl
   const logs: ReadLog[] = [];
   try {
     for (const entry of readdirSync(path, { withFileTypes: true }).filter((one) => one.isFile())) {
-      const stream = await openStream(join(word, entry.name), place);
+      const stream = await openStream(joinShown(word, entry.name), place);
       if (stream.kind === 'log' && /zookeeper|myid|o\.a\.z|Notification/i.test(stream.beginning))
         logs.push(await readLog(stream));
       else await stream.chunks.return();

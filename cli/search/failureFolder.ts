@@ -1,9 +1,10 @@
 /** The folder in which a campaign saves its capsules. It is created with the first one. */
 import { accessSync, constants, statSync } from 'node:fs';
-import { dirname, extname, join, resolve } from 'node:path';
+import { dirname, extname, resolve } from 'node:path';
 import { type Scenario, writeStory } from '../../scenarios/index.ts';
 import { InputError, systemCode } from '../terminal/errors.ts';
 import { keepOutput, openOutput, type Place, writeOutput } from '../files/files.ts';
+import { joinShown } from '../terminal/oneLine.ts';
 
 export const DEFAULT_FOLDER = 'zablab-failures';
 
@@ -26,7 +27,7 @@ export class FailureFolder {
 
   /** Saves a file, and replaces none. @param name - Without extension. @returns The path, for messages. */
   keep(name: string, content: string | Uint8Array, extension = '.zsim'): string {
-    return keepOutput(join(this.shown, name + extension), '--out', content, this.place);
+    return keepOutput(joinShown(this.shown, name + extension), '--out', content, this.place);
   }
 
   private requireWritable(): void {

@@ -1,4 +1,5 @@
 /** Makes untrusted text safe to print in one line of a terminal. */
+import { join, sep } from 'node:path';
 
 /**
  * @returns `text` with control characters escaped, so that a file name cannot break the line or set colours.
@@ -11,3 +12,6 @@ export function oneLine(text: string): string {
 }
 
 export { shellWords } from '../../scenarios/text/shellWords.ts';
+
+/** Joins a path that is printed. Windows accepts slashes, too, so output and commands are the same on each system. */
+export const joinShown = (...parts: readonly string[]): string => join(...parts).replaceAll(sep, '/');

@@ -1,8 +1,9 @@
 /** Bad input: one clear line on standard error, exit code 2, nothing on standard output, no stack trace. */
-import { chmodSync, existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { folderWith, smallStory, zablab } from './terminal.ts';
+import { isPosix } from '../support/system.ts';
 
 const header = JSON.stringify({
   version: '0.0.1',
@@ -63,7 +64,8 @@ beforeAll(() => {
   mkdirSync(join(folder.path, 'directory'));
   mkdirSync(join(folder.path, 'locked'));
   chmodSync(join(folder.path, 'locked'), 0o500);
-  symlinkSync('/dev/zero', join(folder.path, 'endless.yaml'));
+  writeFileSync(join(folder.path, 'huge.yaml'), '');
+  truncateSync(join(folder.path, 'huge.yaml'), 70_000_000);
 });
 afterAll(() => folder.remove());
 
@@ -73,7 +75,7 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   [['rnu', 'fresh-five'], /^zablab: unknown command "rnu": did you mean "run"\?$/],
   [
     ['frobnicate'],
-    /^zablab: unknown command "frobnicate" \(known: run, diagnose, measure, view, serve, shell, check, fuzz, .*, help\)$/,
+    /^zablab: unknown command "frobnicate" \(known: run, list, view, shell, diff, serve, check, .*, help\)$/,
   ],
   [
     ['fresh-five'],
@@ -127,7 +129,7 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   [['run', 'negative.yaml'], /^negative\.yaml:4:11: .*negative/],
   [['run', 'late.yaml'], /^late\.yaml:4:\d+: .*after the end/],
   [['run', 'large.yaml'], /^large\.yaml: .*too large/],
-  [['run', 'endless.yaml'], /^zablab: endless\.yaml:1:1: .*too large/],
+  [['run', 'huge.yaml'], /^huge\.yaml: this story is too large/],
   [['run', 'binary.yaml'], /^binary\.yaml: .*not UTF-8 text/],
   [['run', 'nul.yaml'], /^nul\.yaml: .*not UTF-8 text/],
   [['run', 'empty.yaml'], /^empty\.yaml.*empty/],
@@ -165,7 +167,6 @@ const cases: readonly (readonly [typed: readonly string[], line: RegExp])[] = [
   // Traces
   [['run', 'good.yaml', '--trace', 'directory'], /^zablab: --trace directory: .*it is a directory$/],
   [['run', 'good.yaml', '--trace', 'good.yaml/x'], /cannot create the directory good\.yaml$/],
-  [['run', 'good.yaml', '--trace', '/dev/null'], /expected a regular file, found a device or a pipe/],
   [['run', 'good.yaml', '--trace', './good.yaml'], /^zablab: --trace \.\/good\.yaml: this file is an input/],
   [['diff', 'missing.ndjson', 'fresh-five'], /^zablab: missing\.ndjson: no such file$/],
   [['diff', 'directory', 'fresh-five'], /directory: expected a file, found a directory/],
@@ -268,7 +269,17 @@ describe('bad input is one line and exit code 2', () => {
     expect(err).toBe('zablab: a\\n\\x1b[31mb.yaml: no such file\n');
   });
 
-  it('a read-only folder', async () => {
+  it.runIf(isPosix)('devices', async () => {
+    const endless = await zablab(['run', '/dev/zero']);
+    expect(endless).toMatchObject({ code: 2, err: expect.stringContaining('too large') as string });
+    const replaced = await zablab(['run', 'fresh-five', '--trace', '/dev/null']);
+    expect(replaced).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('found a device or a pipe') as string,
+    });
+  });
+
+  it.runIf(isPosix)('a read-only folder', async () => {
     // Root may write anywhere, so the test runs this as another user.
     const isRoot = process.geteuid?.() === 0;
     if (isRoot) process.seteuid?.(65_534);
@@ -310,7 +321,7 @@ describe('bad input is one line and exit code 2', () => {
     }
   });
 
-  it('a read-only folder for capsules', async () => {
+  it.runIf(isPosix)('a read-only folder for capsules', async () => {
     const isRoot = process.geteuid?.() === 0;
     if (isRoot) process.seteuid?.(65_534);
     try {

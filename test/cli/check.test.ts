@@ -27,13 +27,13 @@ beforeAll(() => {
   writeFileSync(inFolder('good', 'deep', 'notes.md'), '# none');
   writeFileSync(inFolder('good', '.hidden', 'x.yaml'), 'no story');
   writeFileSync(inFolder('good', 'node_modules', 'x.yaml'), 'no story');
-  symlinkSync('..', inFolder('good', 'loop'));
+  symlinkSync(folder.path, inFolder('good', 'loop'), 'junction');
   writeFileSync(inFolder('bad', 'fails.yaml'), failing);
   writeFileSync(inFolder('bad', 'nasty.yaml'), nasty);
   writeFileSync(inFolder('wrong', 'a.yaml'), smallStory.replace('start: all', 'start: 9'));
   writeFileSync(inFolder('wrong', 'b.yaml'), smallStory);
   writeFileSync(inFolder('wrong', 'c.json'), '{"zablab": 1');
-  symlinkSync('nowhere.yaml', inFolder('wrong', 'd.yaml'));
+  symlinkSync(inFolder('nowhere'), inFolder('wrong', 'd.yaml'), 'junction');
   writeFileSync(inFolder('one.yaml'), smallStory);
 });
 afterAll(() => folder.remove());
@@ -169,7 +169,7 @@ describe('zablab check --json', () => {
     const document = JSON.parse(out) as CheckDocument;
     expect(code).toBe(2);
     expect(err).toContain('✓ wrong/b.yaml');
-    expect(document).toMatchObject({ version: '0.1.0', wrong: 3, ok: false });
+    expect(document).toMatchObject({ version: '0.2.0', wrong: 3, ok: false });
     expect(document.passed + document.failed + document.wrong).toBe(document.stories.length);
     const [a, b] = document.stories.filter(({ story }) => story.startsWith('wrong/'));
     expect(a).toEqual({

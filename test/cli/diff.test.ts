@@ -39,14 +39,17 @@ describe('equal runs', () => {
     expect(out).toMatch(/^Equal: the same \d+ events and the same digest\.$/m);
   });
 
-  it('compares a trace of another version row by row', async () => {
+  it.each([
+    ['gives the same run', '$&', false],
+    ['gives another run', '"scenario":{"later":1,', true],
+  ])('a trace of another version whose story %s', async (_, story, byRows) => {
     const name = changed('older.ndjson', ([first = '', ...rows]) => [
-      first.replace('"version":"0.1.0"', '"version":"0.0.9"'),
+      first.replace('"version":"0.2.0"', '"version":"0.0.9"').replace('"scenario":{', story),
       ...rows,
     ]);
     const { code, out } = await diff(name, 'one.ndjson');
     expect(code).toBe(0);
-    expect(out).toContain('older.ndjson was written by zablab 0.0.9');
+    expect(out.includes('older.ndjson was written by zablab 0.0.9')).toBe(byRows);
   });
 });
 

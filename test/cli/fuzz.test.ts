@@ -81,8 +81,8 @@ describe('zablab fuzz, with a failure', () => {
 
   it('prints a command that runs the failing run alone', async () => {
     const again = behind('repeat', found.out);
-    expect(again).toMatch(/^zablab fuzz .* --seed 'a b' --only \d+$/);
-    const words = again.replace("'a b'", 'a_b').split(' ').slice(1);
+    expect(again).toMatch(/^zablab fuzz .* --seed "a b" --only \d+$/);
+    const words = again.replace('"a b"', 'a_b').split(' ').slice(1);
     const { code, out } = await type(words.map((word) => (word === 'a_b' ? 'a b' : word)));
     expect(code).toBe(1);
     expect(out).toContain('quorum behind a decision');
@@ -111,7 +111,7 @@ describe('zablab fuzz, with a failure', () => {
     const { elapsedMs, failures, ...rest } = document;
     expect(elapsedMs).toBeGreaterThan(0);
     expect(rest).toMatchObject({
-      version: '0.1.0',
+      version: '0.2.0',
       profile: 'all',
       bug: 'half-is-a-quorum',
       release: '3.9.5',
@@ -293,22 +293,25 @@ it('shrinks a story that ends earlier after steps are removed', async () => {
   expect(out).toMatch(/^shrunk {2}from \d+ steps to \d/m);
 });
 
-it('refuses a path where no directory can be created, without an endless loop', async () => {
-  const one = [
-    'fuzz',
-    '--bug',
-    'half-is-a-quorum',
-    '--servers',
-    '4',
-    '--only',
-    '0',
-    '--out',
-    '/proc/nothing',
-  ];
-  const { code, err } = await type(one);
-  expect(code).toBe(2);
-  expect(err).toMatch(/cannot create the directory \/proc\/nothing/);
-});
+it.runIf(process.platform === 'linux')(
+  'refuses a path where no directory can be created, without an endless loop',
+  async () => {
+    const one = [
+      'fuzz',
+      '--bug',
+      'half-is-a-quorum',
+      '--servers',
+      '4',
+      '--only',
+      '0',
+      '--out',
+      '/proc/nothing',
+    ];
+    const { code, err } = await type(one);
+    expect(code).toBe(2);
+    expect(err).toMatch(/cannot create the directory \/proc\/nothing/);
+  },
+);
 
 it('shrink writes the format of the file extension', async () => {
   const { code, err } = await type(['shrink', 'half-is-a-quorum', '--out', 'short.txt']);

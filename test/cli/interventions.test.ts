@@ -27,9 +27,9 @@ describe('zablab run STORY --do INTERVENTION', () => {
 
   it('prints the changes, and keeps them in its suggestions', async () => {
     const { out } = await zablab(['run', 'fresh-five', '--do', '6s cut 1>3'], { columns: 120 });
-    expect(out.replaceAll('\u00a0', ' ')).toContain("Changed for this run: --do '6s cut 1>3'");
-    expect(out).toContain("zablab run fresh-five --do '6s cut 1>3' --seed 2");
-    expect(out).toContain("zablab run fresh-five --do '6s cut 1>3' --detail");
+    expect(out.replaceAll('\u00a0', ' ')).toContain('Changed for this run: --do "6s cut 1>3"');
+    expect(out).toContain('zablab run fresh-five --do "6s cut 1>3" --seed 2');
+    expect(out).toContain('zablab run fresh-five --do "6s cut 1>3" --detail');
     const detailed = await zablab(['run', 'fresh-five', '--do', '6s cut 1>3', '--detail']);
     expect(digestIn(detailed.out)).toBe(digestIn(out));
   });
@@ -105,7 +105,7 @@ describe('zablab run STORY --do INTERVENTION', () => {
 
   it('needs a value, and the help page lists every verb in both languages', async () => {
     expect((await zablab(['run', 'fresh-five', '--do'])).err).toContain(
-      `"--do" needs a value: --do '1.24s kill 3'`,
+      `"--do" needs a value: --do "1.24s kill 3"`,
     );
     for (const language of ['en', 'zh-CN']) {
       const { out } = await zablab(['run', '--help', '--lang', language]);
@@ -119,7 +119,7 @@ describe('zablab diff A --do INTERVENTION', () => {
   it('shows the intervention as the first event that differs', async () => {
     const { code, out } = await zablab(['diff', 'fresh-five', '--do', '6s kill leader'], { columns: 120 });
     expect(code).toBe(1);
-    expect(out).toContain("B  fresh-five --do '6s kill leader', seed 1");
+    expect(out).toContain('B  fresh-five --do "6s kill leader", seed 1');
     expect(out).toMatch(/^B +6\.000000 s +fault/m);
   });
 
@@ -128,7 +128,7 @@ describe('zablab diff A --do INTERVENTION', () => {
       columns: 120,
     });
     expect(code).toBe(1);
-    expect(out).toContain("B  fresh-five --do '6s heal all', seed 2");
+    expect(out).toContain('B  fresh-five --do "6s heal all", seed 2');
     writeFileSync(join(folder.path, 'kept.ndjson'), '');
     const refused = await zablab(['diff', 'small.yaml', 'kept.ndjson', '--do', '1s kill 1'], here);
     expect(refused.code).toBe(2);

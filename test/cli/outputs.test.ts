@@ -1,9 +1,10 @@
 /** No output replaces an input, another output, or a file that the user did not name. */
-import { existsSync, linkSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { linkSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { keepOutput, openOutput, writeOutput } from '../../cli/files/files.ts';
+import { keepOutput, writeOutput } from '../../cli/files/files.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
+import { canLink, withFullDisk } from '../support/system.ts';
 
 const files = {
   's.yaml': smallStory,
@@ -37,7 +38,7 @@ it.each([
   'check s.yaml --summary s.yaml',
 ])('%s is refused', async (line) => {
   const { directory, read, typed } = place();
-  symlinkSync('s.yaml', join(directory, 'link.yaml'));
+  (canLink ? symlinkSync : linkSync)(join(directory, 's.yaml'), join(directory, 'link.yaml'));
   linkSync(join(directory, 's.yaml'), join(directory, 'hard.yaml'));
   const { code, err } = await typed(line);
   expect(err).toMatch(
@@ -70,13 +71,15 @@ it('a name that zablab chooses gets a number if it is taken by something else', 
   expect(here.read('mine.yaml')).toBe('my notes');
 });
 
-it('writes through a link whose target does not exist yet', () => {
+it.runIf(canLink)('writes through a link whose target does not exist yet', () => {
   const here = place();
   symlinkSync('later.txt', join(here.directory, 'link'));
   writeOutput('link', '--out', 'text', here);
   expect(here.read('later.txt')).toBe('text');
 });
 
-it.runIf(existsSync('/dev/full'))('reports a full disk', () => {
-  expect(() => openOutput('/dev/full', '--record', place(), 'append').finish('x')).toThrow('no space left');
+it('reports a full disk, and keeps the old file', () => {
+  const here = place();
+  withFullDisk(() => expect(() => writeOutput('mine.yaml', '--out', 'x', here)).toThrow('no space left'));
+  expect(here.read('mine.yaml')).toBe('my notes');
 });

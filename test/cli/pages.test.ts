@@ -14,9 +14,9 @@ const pages = [
   ...commands.map(({ name }) => [name, '--help']),
 ];
 
-/** Splits a command like a shell: text in single quotes is one word. */
+/** Splits a command like a shell: text in double quotes is one word. */
 const wordsOf = (line: string): readonly string[] =>
-  [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
 
 describe('help pages', () => {
   it.each(pages)('zablab %s %s fits 80 columns in both languages', async (...argv) => {
@@ -69,7 +69,7 @@ describe('help pages', () => {
 
   it('--version prints the version of the package', async () => {
     for (const option of ['--version', '-V'])
-      expect(await zablab([option])).toEqual({ code: 0, out: 'zablab 0.1.0\n', err: '' });
+      expect(await zablab([option])).toEqual({ code: 0, out: 'zablab 0.2.0\n', err: '' });
   });
 });
 

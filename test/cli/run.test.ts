@@ -6,6 +6,7 @@ import { widthOf } from '../../cli/terminal/width.ts';
 import { stories } from '../../scenarios/index.ts';
 import { oneIn } from '../support/amount.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
+import { canLink } from '../support/system.ts';
 
 const folder = folderWith({
   'small.yaml': smallStory,
@@ -92,7 +93,7 @@ describe('zablab run', () => {
 
   it('quotes a file name with a space in its suggestions', async () => {
     const { out } = await zablab(['run', 'my story.yaml'], here);
-    expect(out).toContain("zablab run 'my story.yaml'");
+    expect(out).toContain('zablab run "my story.yaml"');
   });
 
   it('prints colours only to terminals that support them', async () => {
@@ -294,7 +295,7 @@ describe('zablab run --trace', () => {
     const header = JSON.parse(first) as Readonly<Record<string, unknown>>;
     expect(Object.keys(header).slice(0, 4)).toEqual(['version', 'story', 'seed', 'digest']);
     expect(header).toMatchObject({
-      version: '0.1.0',
+      version: '0.2.0',
       story: 'small',
       seed: 'a/1',
       digest: documentOf(out).digest,
@@ -305,14 +306,17 @@ describe('zablab run --trace', () => {
     lines.forEach((line, i) => expect(JSON.parse(line)).toMatchObject({ i }));
   });
 
-  it('replaces a file only when the new one is complete, and follows symbolic links', async () => {
-    writeFileSync(join(folder.path, 'target.ndjson'), 'old');
-    symlinkSync('target.ndjson', join(folder.path, 'link.ndjson'));
-    await zablab(['run', 'small.yaml', '--trace', 'target.ndjson'], { ...here, interrupts: true });
-    await zablab(['run', 'small.yaml', '--trace', 'link.ndjson'], here);
-    expect(readFileSync(join(folder.path, 'target.ndjson'), 'utf8')).toMatch(/^\{"version":/);
-    expect(readdirSync(folder.path).filter((name) => name.endsWith('.part'))).toEqual([]);
-  });
+  it.runIf(canLink)(
+    'replaces a file only when the new one is complete, and follows symbolic links',
+    async () => {
+      writeFileSync(join(folder.path, 'target.ndjson'), 'old');
+      symlinkSync('target.ndjson', join(folder.path, 'link.ndjson'));
+      await zablab(['run', 'small.yaml', '--trace', 'target.ndjson'], { ...here, interrupts: true });
+      await zablab(['run', 'small.yaml', '--trace', 'link.ndjson'], here);
+      expect(readFileSync(join(folder.path, 'target.ndjson'), 'utf8')).toMatch(/^\{"version":/);
+      expect(readdirSync(folder.path).filter((name) => name.endsWith('.part'))).toEqual([]);
+    },
+  );
 });
 
 describe('an internal error', () => {
@@ -330,7 +334,7 @@ describe('an internal error', () => {
     expect(code).toBe(70);
     expect(err.trimEnd().split('\n')).toEqual([
       'zablab: internal error of zablab: TypeError: the pen broke',
-      'zablab: to reproduce it with zablab 0.1.0: zablab run fresh-five --seed 1 --set start.4=0.5s',
+      'zablab: to reproduce it with zablab 0.2.0: zablab run fresh-five --seed 1 --set start.4=0.5s',
     ]);
     expect(readdirSync(folder.path).filter((name) => name.startsWith('.x') || name === 'x.ndjson')).toEqual(
       [],

@@ -88,7 +88,7 @@ it('serve takes its servers and settings from a zoo.cfg', async () => {
   expect(read('cfg.ndjson')).toContain('"zooCfg":"tickTime=700\\ndataDir=/data');
 });
 
-const withoutEnsemble = ['worker', 'report', 'replay', 'check-history', 'conform', 'list'];
+const withoutEnsemble = ['list', 'check-history', 'replay', 'report', 'worker', 'conform'];
 
 it.each([
   ...['servers', 'release', 'seed', 'set'].map((key) => [key, withoutEnsemble] as const),

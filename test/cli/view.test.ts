@@ -1,5 +1,5 @@
 /** `zablab view` and `npm start`: serving the page, opening a browser, interruption. */
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { request } from 'node:http';
@@ -13,6 +13,7 @@ import type { Io } from '../../cli/terminal/io.ts';
 import { builtPage, servePage } from '../../cli/commands/view/servePage.ts';
 import { view } from '../../cli/commands/view/view.ts';
 import { type Answer, binary, folderWith, repository, zablab } from './terminal.ts';
+import { isPosix } from '../support/system.ts';
 
 const folder = folderWith({ 'no-page.txt': '' });
 afterAll(() => folder.remove());
@@ -75,11 +76,12 @@ async function serving(...typed: readonly string[]): Promise<{ link: URL; child:
   }
 }
 
-function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<number | null> {
+/** @returns Whether the signal has ended it in an orderly way. Windows has no signals, and kills the process. */
+async function endsOn(child: ChildProcess, signal: NodeJS.Signals): Promise<boolean> {
   child.removeAllListeners('close');
   const code = new Promise<number | null>((settle) => child.on('close', settle));
   child.kill(signal);
-  return code;
+  return (await code) === (isPosix ? 0 : null);
 }
 
 /** Sends a path unchanged, which `fetch` would normalise. @returns The status. */
@@ -115,7 +117,7 @@ describe.concurrent('the built command', () => {
         expect(await asset.text()).toBe(readFileSync(join(repository, 'dist/page', path), 'utf8'));
       }
     } finally {
-      expect(await ended(child, 'SIGINT')).toBe(0);
+      expect(await endsOn(child, 'SIGINT')).toBe(true);
     }
   });
 
@@ -140,12 +142,12 @@ describe.concurrent('the built command', () => {
       expect(await statusOf(link, '/index.html', 'GET', { range: 'bytes=9-2' })).toBe(200);
       expect(await statusOf(link, '/')).toBe(200);
     } finally {
-      expect(await ended(child, 'SIGTERM')).toBe(0);
+      expect(await endsOn(child, 'SIGTERM')).toBe(true);
     }
   });
 });
 
-it('keeps serving when a file cannot be read any longer', async () => {
+it.runIf(isPosix)('keeps serving when a file cannot be read any longer', async () => {
   // A socket has a name and a size, but cannot be opened as a file.
   const site = folderWith({ 'index.html': 'page' });
   const socket = createServer().listen(join(site.path, 'gone.js'));
@@ -270,7 +272,7 @@ describe('npm start', () => {
 });
 
 it('the package contains the page and its server', () => {
-  const packed = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+  const packed = execSync('npm pack --dry-run --json --ignore-scripts', {
     cwd: repository,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'ignore'],

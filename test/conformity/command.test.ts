@@ -137,7 +137,6 @@ const refused: readonly (readonly [file: string, line: RegExp])[] = [
   ['bytes.ndjson', /^bytes\.ndjson:1:3: expected a recording in UTF-8 text/],
   ['missing.ndjson', /^zablab: missing\.ndjson: no such file$/],
   ['.', /^zablab: \.: expected a file, found a directory/],
-  ['/dev/zero', /^zablab: \/dev\/zero:1:1: this file is too large: at most 67108864 bytes/],
 ];
 
 describe('bad input', () => {

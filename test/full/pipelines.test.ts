@@ -30,7 +30,7 @@ function place(story: string) {
       .replace('--fuzz 5m', '--fuzz 40')
       .replace('--runs 1000000', '--runs 40')
       .replace('/20', '/4');
-    const stubs = `zablab() { "${process.execPath}" "${binary}" "$@"; }; npx() { "$@"; }; npm() { :; };`;
+    const stubs = `zablab() { "${process.execPath}" "${binary}" "$@"; }; npx() { shift; "$@"; }; npm() { :; };`;
     const env = {
       PATH: process.env['PATH'],
       CI_NODE_INDEX: `${part}`,

@@ -172,7 +172,7 @@ beforeAll(async () => {
     (['innocent', 'planted'] as const).map(async (name) => {
       const root = join(folder, name);
       for (const file of configuration) cpSync(join(repository, file), join(root, file));
-      symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'));
+      symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'), 'junction');
       write(root, Object.entries(innocent));
       if (name === 'planted')
         write(
@@ -197,7 +197,9 @@ describe.each(checks)('npm run check:%s', (check) => {
   it.each(planted.filter(([by]) => by === check))('is red: %s %s', (_check, path, _text, because) => {
     const { failed, output } = outcomeOf('planted', check);
     expect(failed).toBe(true);
-    const named = output.split('\n').some((line) => line.includes(path) && line.includes(because));
+    const named = output
+      .split('\n')
+      .some((line) => line.replaceAll('\\', '/').includes(path) && line.includes(because));
     expect(named, `${path} (${because}) is not named in\n${output}`).toBe(true);
   });
 

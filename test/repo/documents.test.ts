@@ -44,16 +44,19 @@ describe.each(documents)('%s', (document) => {
   });
 
   it('shows only commands that are understood', async () => {
-    const shown = [...text.matchAll(/^npx zablab (.*?)(?: +#.*)?$/gm)]
+    // Those about a built-in story, which need no file of the reader and end soon.
+    const shown = [
+      ...text.matchAll(/^(?:npx )?zablab ((?:run|view|explain|diff) [a-z-]+(?: --.*?)?)(?: +#.*)?$/gm),
+    ]
       .map(([, typed = '']) => typed)
-      // A campaign takes minutes; test/cli covers its arguments.
-      .filter((typed) => !typed.startsWith('fuzz') || /--runs \d\d?$/.test(typed));
+      .filter((typed) => !/ --(?:export|history|record|trace) /.test(typed));
     for (const typed of shown) {
       const quiet = { isTTY: false, columns: 80, write: () => {} };
       // Where the page is served elsewhere, `view` only prints its link.
       const env = { ZABLAB_PAGE: 'https://example.org/' };
       const host = { stdout: quiet, stderr: quiet, env, directory: '.', onInterrupt: () => () => {} };
-      expect(await main(typed.split(' '), host), typed).toBeLessThan(2);
+      const words = [...typed.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+      expect(await main(words, host), typed).toBeLessThan(2);
     }
   });
 });

@@ -20,11 +20,19 @@ const { failed } = fc.check(fc.property(four, (one) => breachOf(one) === null), 
 console.log(JSON.stringify([leader, stories.length > 5, typeof World, typeof zab, failed]));
 `;
 
+const required = `
+import zablab = require('zablab');
+import recipes = require('zablab/recipes');
+const story: zablab.Scenario | undefined = zablab.storyNamed('fresh-five');
+console.log(story?.name, typeof recipes.acquireLock);
+`;
+
 it('its entries compile under plain strict settings, library checks included, and run', () => {
-  const project = consumerOf({ 'use.ts': consumer });
+  const project = consumerOf({ 'use.ts': consumer, 'required.cts': required });
   try {
     expect(project.mistakes).toBe('');
     expect(JSON.parse(project.run('use.js').stdout)).toEqual([3, true, 'function', 'function', true]);
+    expect(project.run('required.cjs').stdout).toBe('fresh-five function\n');
   } finally {
     project.remove();
   }

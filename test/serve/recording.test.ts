@@ -1,6 +1,6 @@
 /** What clients did is recorded, and repeated exactly. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/entries/serve.ts';
@@ -15,6 +15,7 @@ import {
   tellError,
 } from '../../scenarios/index.ts';
 import { anyone, TestClient } from './testClient.ts';
+import { withFullDisk } from '../support/system.ts';
 
 function mistakeIn(text: string): string {
   try {
@@ -97,11 +98,13 @@ describe('a recording', () => {
 
   it('ends where the disk is full, and says so once', () => {
     const stops: string[] = [];
-    const recorder = new Recorder(openOutput('/dev/full', '--record', { directory: '.' }, 'append'), (why) =>
+    const recorder = new Recorder(openOutput(devNull, '--record', { directory: '.' }, 'append'), (why) =>
       stops.push(why),
     );
-    recorder.keep();
-    for (const us of [1, 2]) recorder.add({ kind: 'clocks', us }, { t: us, behind: 0 });
+    withFullDisk(() => {
+      recorder.keep();
+      for (const us of [1, 2]) recorder.add({ kind: 'clocks', us }, { t: us, behind: 0 });
+    });
     expect(stops).toEqual(['ENOSPC']);
   });
 });

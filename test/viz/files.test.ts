@@ -1,5 +1,5 @@
 /** Opening files, and taking home what is shown. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, execSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,6 +32,7 @@ import { openFile } from '../../viz/worker/openFile.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { capsuleNamed } from '../capsules/capsules.ts';
+import { isPosix } from '../support/system.ts';
 
 const plain: RunRequest = {
   source: { kind: 'story', name: 'fresh-five' },
@@ -52,14 +53,21 @@ const runOf = ({ source }: Opened) => runStory({ ...plain, source });
 describe('the command line of a run', () => {
   it('is what one would type', () => {
     expect(commandLine(changed, 'x.yaml')).toBe(
-      "npx zablab run fresh-five --seed 7 --set start.4=0.5s --do '3s kill 3' --do '4.5s partition 1|2,3,4,5'",
+      'zablab run fresh-five --seed 7 --set start.4=0.5s --do "3s kill 3" --do "4.5s partition 1|2,3,4,5"',
     );
     expect(commandLine({ ...changed, source: { kind: 'file', link: 'abc' } }, 'mine.yaml')).toBe(
-      'npx zablab run mine.yaml',
+      'zablab run mine.yaml',
     );
   });
 
-  it('comes whole through a shell, whatever is in it', () => {
+  it('comes whole through the shell of this system', () => {
+    const words = ['3s kill 3', '1|2,3', '1>3 & (4)', 'C:\\my files\\a.yaml', "it's", '50%', '=a', '@b', ''];
+    const line = `"${process.execPath}" -p "JSON.stringify(process.argv.slice(1))" ${shellWords(words)}`;
+    expect(JSON.parse(execSync(line, { encoding: 'utf8' }))).toEqual(words);
+    expect(shellWords(words).replace("it's", '')).not.toContain("'");
+  });
+
+  it.runIf(isPosix)('comes whole through a POSIX shell, whatever is in it', () => {
     const text = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'\'"\\$`!*?~;&|<>()[]{}# \n\t-=é汉'.split('')),

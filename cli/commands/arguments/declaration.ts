@@ -38,6 +38,8 @@ export const optionName = (key: string): string => `--${key.replaceAll(/[A-Z]/g,
 export interface Declaration {
   readonly name: string;
   readonly title: Text;
+  /** The part of the manual that describes it. */
+  readonly group: 'start' | 'learn' | 'test' | 'operate' | 'find';
   readonly argument?: {
     readonly usage: Text;
     readonly max: number;

@@ -23,10 +23,37 @@ const USAGE: Text = ['Usage', '用法'];
 const EXAMPLES: Text = ['Examples', '示例'];
 const EXIT_CODES: Text = ['Exit codes', '退出码'];
 
+/** The parts of the manual that have commands, in its order. */
+const groups: Readonly<Record<Declaration['group'], Text>> = {
+  start: ['Start', '入门'],
+  learn: ['Learn', '学习'],
+  test: ['Test your code', '测试你的代码'],
+  operate: ['Operate', '运维'],
+  find: ['Find bugs', '查找缺陷'],
+};
+
+const helpRow: Row = [
+  ['zablab help [command]', 'zablab help [命令]'],
+  'print the page of a command',
+  '某个命令的说明',
+];
+
+const environment: readonly Row[] = [
+  ['ZABLAB_LANG', 'en or zh-CN; by default the locale decides', 'en 或 zh-CN；默认由区域设置决定'],
+  ['ZABLAB_PAGE', 'the address of a page that you host, for links', '自行托管的网页地址，用于链接'],
+  ['ZABLAB_QUEUE', 'the address of Redis, as in --queue', 'Redis 的地址，同 --queue'],
+  ['ZABLAB_DEBUG', 'if set, an internal error prints its stack', '设置后，内部错误会打印调用栈'],
+];
+
 const exitCodes: readonly Row[] = [
   ['0', 'success: everything is as expected', '一切符合预期'],
   ['1', 'an expectation or a property failed', '有预期未满足，或有性质被破坏'],
   ['2', 'invalid input; one line says what is wrong and where', '输入有误：用一行说明错在哪里'],
+  [
+    '3',
+    'no verdict: nothing was checked, or a search was cut short',
+    '没有结论：未检查任何内容，或搜索未完成',
+  ],
   ['70', 'internal error; prints a command that reproduces it', 'zablab 自身的错误：用一行说明如何重现'],
   ['130', 'interrupted', '被中断'],
 ];
@@ -35,13 +62,15 @@ export const mainPage = (commands: readonly Declaration[]): Page => ({
   command: 'zablab',
   title: ['a laboratory for Apache ZooKeeper', 'Apache ZooKeeper 的实验室'],
   sections: [
-    {
-      heading: USAGE,
+    ...Object.entries(groups).map(([group, heading]) => ({
+      heading,
       rows: [
-        ...commands.map(({ name, title }): Row => [`zablab ${name}`, ...title]),
-        [['zablab help [command]', 'zablab help [命令]'], 'print the page of a command', '某个命令的说明'],
+        ...commands.flatMap((one): Row[] =>
+          one.group === group ? [[`zablab ${one.name}`, ...one.title]] : [],
+        ),
+        ...(group === 'start' ? [helpRow] : []),
       ],
-    },
+    })),
     {
       heading: EXAMPLES,
       rows: [
@@ -67,6 +96,7 @@ export const mainPage = (commands: readonly Declaration[]): Page => ({
         ['--version, -V', 'print the version', '版本号'],
       ],
     },
+    { heading: ['Environment', '环境变量'], rows: environment },
     { heading: EXIT_CODES, rows: exitCodes },
   ],
 });
@@ -144,16 +174,10 @@ export function referencePage(commands: readonly Declaration[]): string {
     `${title[0].replace(/^./, (letter) => letter.toUpperCase())}.`,
     ...sections.map(markdownOf),
   ]);
-  const kinds = Object.values(fileKinds).map(
-    (kind): Row => [`zablab ${kind.command}`, kind.en, kind['zh-CN']],
-  );
   return `${[
     '# Commands',
-    '`npm run docs` writes this page from the declarations in `cli/commands`. `zablab help COMMAND`\nprints the same, also in Chinese.',
+    '`npm run docs` writes this page from the declarations in `cli/commands`. `zablab help COMMAND`\nprints the same, also in Chinese. [Files](files.md) describes what commands read and write.',
     ...pages,
-    '## Files',
-    'A file is recognised by its content, whatever its name. It may be gzipped, in UTF-8 or UTF-16, with\nLF or CRLF. Only a client program must be plain UTF-8 and have an extension that Node loads. A\ncommand that does not take a file names one that does.',
-    markdownOf({ heading: ['Command for each kind', '各类文件的命令'], rows: kinds }),
   ].join('\n\n')}\n`;
 }
 

@@ -36,7 +36,7 @@ export const ensembleOptions = {
 export const storyOptions = {
   ...ensembleOptions,
   until: valued('TIME', '90s', ['end of the run in virtual time: 90s, 2m', '何时结束，按虚拟时间：90s、2m']),
-  do: repeated("'TIME VERB …'", "'1.24s kill 3'", [
+  do: repeated('"TIME VERB …"', '"1.24s kill 3"', [
     'inject a fault or a request at this time (repeatable); TIME/N means after N events of that time',
     '在该时刻增加一个故障或请求，可重复给出；TIME/N：在该瞬间的 N 个事件之后',
   ]),

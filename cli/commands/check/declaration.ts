@@ -4,6 +4,7 @@ import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const checkCommand = {
   name: 'check',
+  group: 'test',
   title: [
     'run all stories, client programs and recorded failures, and report which fail',
     '运行全部故事、客户端程序和记录的失败，逐一说明是否符合预期',

@@ -3,6 +3,7 @@ import { json } from '../arguments/sharedOptions.ts';
 
 export const checkHistoryCommand = {
   name: 'check-history',
+  group: 'test',
   title: [
     'check what clients saw against the guarantees of ZooKeeper',
     '按 ZooKeeper 的保证检查客户端看到的内容',

@@ -3,6 +3,7 @@ import { json } from '../arguments/sharedOptions.ts';
 
 export const conformCommand = {
   name: 'conform',
+  group: 'find',
   title: ['compare recordings of a real ZooKeeper with the model', '把真实 ZooKeeper 的录制数据与模型比较'],
   argument: {
     usage: ['<file>', '<文件>'],

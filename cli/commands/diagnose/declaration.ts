@@ -4,6 +4,7 @@ import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const diagnoseCommand = {
   name: 'diagnose',
+  group: 'operate',
   title: [
     'explain outages from a story, a configuration, logs or data directories, and say what to do',
     '根据故事、配置、日志或数据目录解释中断，并给出对策',

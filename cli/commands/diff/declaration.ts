@@ -4,6 +4,7 @@ import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const diffCommand = {
   name: 'diff',
+  group: 'learn',
   title: [
     'find the first event in which two runs differ, and print both states after it',
     '两次运行中第一个不同的事件，以及此后双方的状态',
@@ -27,7 +28,7 @@ export const diffCommand = {
       'a saved run and a new one',
       '保存的一次运行，与今天的一次',
     ],
-    ["zablab diff fresh-five --do '6s kill leader'", 'what an intervention changes', '一项干预改变了什么'],
+    ['zablab diff fresh-five --do "6s kill leader"', 'what an intervention changes', '一项干预改变了什么'],
     ['zablab diff one-write --release 3.4.14', 'what an older release does differently', '旧版本有何不同'],
   ],
   notes: [

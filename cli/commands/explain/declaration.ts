@@ -4,6 +4,7 @@ import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const explainCommand = {
   name: 'explain',
+  group: 'find',
   title: ['print the shortest chain of causes from a fault to a failure', '从故障到性质被破坏的最短因果链'],
   argument: {
     usage: ['<capsule or story>', '<胶囊或故事>'],

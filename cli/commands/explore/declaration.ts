@@ -4,6 +4,7 @@ import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const exploreCommand = {
   name: 'explore',
+  group: 'find',
   title: ['explore every order of events after the end of a story', '尝试从故事结尾开始可能发生的一切顺序'],
   argument: {
     usage: ['<story>', '<故事>'],

@@ -17,6 +17,7 @@ const inventedBugs: string = bugNames.filter((name) => !name.startsWith(JIRA)).j
 
 export const fuzzCommand = {
   name: 'fuzz',
+  group: 'find',
   title: [
     'search for bugs: many runs with random faults, each checked against all properties',
     '带随机故障的大量运行：是否有一次破坏某条性质？',

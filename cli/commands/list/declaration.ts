@@ -3,6 +3,7 @@ import { json } from '../arguments/sharedOptions.ts';
 
 export const listCommand = {
   name: 'list',
+  group: 'start',
   title: ['list the built-in stories', 'zablab 自带的故事'],
   options: { json },
   examples: [

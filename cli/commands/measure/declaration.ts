@@ -4,6 +4,7 @@ import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const measureCommand = {
   name: 'measure',
+  group: 'operate',
   title: [
     'measure how long an ensemble takes no writes after each kind of fault',
     '测量集群在各种故障之后有多久无法写入',

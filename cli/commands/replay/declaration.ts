@@ -3,6 +3,7 @@ import { json } from '../arguments/sharedOptions.ts';
 
 export const replayCommand = {
   name: 'replay',
+  group: 'find',
   title: [
     'repeat a recorded failure and compare it with the recording',
     '再次运行一次失败：是否仍被破坏，且与记录一致？',

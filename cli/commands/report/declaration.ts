@@ -3,6 +3,7 @@ import { json } from '../arguments/sharedOptions.ts';
 
 export const reportCommand = {
   name: 'report',
+  group: 'find',
   title: ['show the results of campaigns as a page', '把随机运行的结果显示为网页'],
   argument: {
     usage: ['<results …>', '<结果 …>'],

@@ -14,6 +14,7 @@ const interventionRows: readonly (readonly [string, string])[] = [
 
 export const runCommand = {
   name: 'run',
+  group: 'start',
   title: ['run a story and print what happened, and why', '运行一个故事，讲述发生了什么以及为什么'],
   argument: {
     usage: ['<story or program>', '<故事或程序>'],
@@ -62,7 +63,7 @@ export const runCommand = {
       '同一个故事，服务器 4 提早启动',
     ],
     [
-      "zablab run fresh-five --do '6s kill leader'",
+      'zablab run fresh-five --do "6s kill leader"',
       'the same story, but its leader is killed',
       '同一个故事，领导者中途死亡',
     ],

@@ -4,6 +4,7 @@ import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const serveCommand = {
   name: 'serve',
+  group: 'test',
   title: [
     'run a simulated ensemble that real ZooKeeper clients connect to, for tests',
     '运行一个模拟集群，供真实的 ZooKeeper 客户端在测试中连接',

@@ -3,6 +3,7 @@ import { liveOptions } from '../arguments/sharedOptions.ts';
 
 export const shellCommand = {
   name: 'shell',
+  group: 'learn',
   title: [
     'type the commands of zkCli, to simulated servers or to real ones',
     '输入 zkCli 的命令，发给模拟服务器或真实服务器',

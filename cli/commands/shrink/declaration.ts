@@ -4,6 +4,7 @@ import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const shrinkCommand = {
   name: 'shrink',
+  group: 'find',
   title: [
     'find the shortest story that still has the same failure',
     '把会破坏性质的故事缩到最短，而仍被破坏',

@@ -4,6 +4,7 @@ import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const viewCommand = {
   name: 'view',
+  group: 'learn',
   title: [
     'view a story or a recorded failure in a browser, forwards and backwards',
     '在网页中前后查看故事、文件或录下的失败',

@@ -3,6 +3,7 @@ import { workers } from '../arguments/sharedOptions.ts';
 
 export const workerCommand = {
   name: 'worker',
+  group: 'find',
   title: [
     'run what "zablab fuzz --queue" distributes to several machines',
     '执行 “zablab fuzz --queue” 分配给多台机器的运行',

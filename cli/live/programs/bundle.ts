@@ -5,11 +5,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { basename, dirname, extname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Loader, Plugin } from 'esbuild';
 import { InputError } from '../../terminal/errors.ts';
-import { oneLine } from '../../terminal/oneLine.ts';
+import { joinShown, oneLine } from '../../terminal/oneLine.ts';
 
 export interface Program {
   /** As typed. */
@@ -139,7 +139,7 @@ function loadError(error: unknown, shown: string): unknown {
   const { location, text } = first;
   const isPlaced = location !== null && !location.file.startsWith('<');
   const path = isPlaced
-    ? `${join(dirname(shown), location.file)}:${location.line}:${location.column + 1}`
+    ? `${joinShown(dirname(shown), location.file)}:${location.line}:${location.column + 1}`
     : shown;
   return new InputError({ id: 'wrong.programLoad', params: { path, why: oneLine(text) } });
 }

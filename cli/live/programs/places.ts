@@ -1,8 +1,9 @@
 /** Finds the place in the user's code that a stack names. */
 import { SourceMap, type SourceMapPayload } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Bundle } from './bundle.ts';
+import { joinShown } from '../../terminal/oneLine.ts';
 
 /** @returns The innermost place: `12:3` in the program itself, `lib/lock.ts:12:3` in another file; null if there is none. */
 export type PlaceIn = (stack: string) => string | null;
@@ -40,8 +41,8 @@ export function placesInBundle({ shown, entry, map }: Bundle): PlaceIn {
       const place = `${found.originalLine + 1}:${found.originalColumn + 1}`;
       if (file === entry) return place;
       if (/^(?:<|node-module:)/.test(file)) continue;
-      if (!file.includes('node_modules/')) return `${join(dirname(shown), file)}:${place}`;
-      inPackage ??= `${join(dirname(shown), file)}:${place}`;
+      if (!file.includes('node_modules/')) return `${joinShown(dirname(shown), file)}:${place}`;
+      inPackage ??= `${joinShown(dirname(shown), file)}:${place}`;
     }
     return inPackage;
   };

@@ -1,4 +1,5 @@
 # GitHub Actions: copy this file to .github/workflows/zookeeper.yml.
+# The project has installed zablab, as docs/install.md describes.
 # Four machines share the files in stories/, and each searches them for five minutes.
 name: zookeeper
 on: [push, pull_request]
@@ -18,7 +19,7 @@ jobs:
         with: { node-version: 22, cache: npm }
       - run: npm ci
       - run: >
-          npx zablab check stories --no-built-in --shard ${{ matrix.part }}/4
+          npx --no-install zablab check stories --no-built-in --shard ${{ matrix.part }}/4
           --fuzz 5m --seed ${{ github.run_id }} --sarif zablab.sarif
       # A private repository needs code scanning for this step. Failures are shown beside the code without it, too.
       - uses: github/codeql-action/upload-sarif@v4

@@ -3,7 +3,7 @@
  * import all files of a folder, so the imports are written out, by `npm run pin`. Stories stand by their groups; within a group they keep the
  * order that they have in `contents.ts`, which may be changed by hand, and new ones come last.
  */
-import { execFileSync } from 'node:child_process';
+import { execSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { contents } from '../../../scenarios/story/builtIn/contents.ts';
 import { type Story, storyGroups } from '../../../scenarios/story/builtIn/story.ts';
@@ -63,7 +63,7 @@ ${lines(entry)}
 `;
 
 const formatted = (text: string): string =>
-  execFileSync('npx', ['biome', 'format', '--stdin-file-path=list.ts'], { input: text, encoding: 'utf8' });
+  execSync('npx biome format --stdin-file-path=list.ts', { input: text, encoding: 'utf8' });
 
 /** The text of each of the two files. */
 export const storyList: Readonly<Record<string, string>> = {

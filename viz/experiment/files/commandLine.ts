@@ -1,4 +1,4 @@
-/** The command for the current run, quoted for POSIX shells. */
+/** The command for the current run. */
 import type { RunRequest } from '../../app/protocol.ts';
 import { shellWords } from '../../../scenarios/text/shellWords.ts';
 
@@ -6,10 +6,7 @@ import { shellWords } from '../../../scenarios/text/shellWords.ts';
 const option = (name: string, value: string): readonly string[] =>
   value.startsWith('-') ? [`${name}=${value}`] : [name, value];
 
-/**
- * @param file - Name of the story file with all changes in it, if it is not a built-in story.
- * @returns The words after `npx`.
- */
+/** @param file - Name of the story file with all changes in it, if it is not a built-in story. */
 export function commandWords(request: RunRequest, file: string): readonly string[] {
   const { source, seed, settings, interventions } = request;
   if (source.kind !== 'story') return ['zablab', 'run', file];
@@ -24,4 +21,4 @@ export function commandWords(request: RunRequest, file: string): readonly string
 }
 
 export const commandLine = (request: RunRequest, file: string): string =>
-  shellWords(['npx', ...commandWords(request, file)]);
+  shellWords(commandWords(request, file));

@@ -1,0 +1,91 @@
+/** Follows docs/install.md as it is written, outside the checkout. It installs the last commit, and needs the npm registry. */
+import { spawnSync } from 'node:child_process';
+import {
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../scenarios/index.ts';
+import { folderWith, repository } from '../cli/host.ts';
+
+const page = readFileSync('docs/install.md', 'utf8').replaceAll(
+  'https://git.example.org/zablab.git',
+  pathToFileURL(repository).href,
+);
+const folder = folderWith({});
+afterAll(() => folder.remove(), 300_000);
+
+const prefix = join(folder.path, 'global');
+/** That of a user: without what `npm run` adds, and with an empty folder for global packages. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(?:npm_(?!config)|path$)/i.test(name)),
+  ),
+  PATH: [prefix, join(prefix, 'bin'), ...(process.env['PATH'] ?? '').split(delimiter)]
+    .filter((path) => !path.includes('node_modules'))
+    .join(delimiter),
+  npm_config_prefix: prefix,
+  npm_config_local_prefix: undefined,
+  NO_COLOR: '1',
+};
+
+function typed(lines: string, cwd: string): string {
+  const script = lines.trim().replaceAll('\n', ' && ');
+  const { status, stdout, stderr } = spawnSync(script, { cwd, env, shell: true, encoding: 'utf8' });
+  expect(status, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+const follow = (heading: string, cwd: string): string =>
+  typed(/```sh\n([^]*?)```/.exec(page.split(`# ${heading}\n`)[1] ?? '')?.[1] ?? 'exit 1', cwd);
+
+function newProject(name: string): string {
+  const path = join(folder.path, name);
+  mkdirSync(path);
+  writeFileSync(join(path, 'package.json'), '{ "private": true }');
+  return path;
+}
+
+function expectItWorks(project: string): void {
+  const printed = follow('Try it', project);
+  expect(printed).toContain('3 is LEADING');
+  expect(printed).toMatch(/\b50 runs/);
+  expect(printed).toMatch(/^127\.0\.0\.1:\d+,.*\r?\nok .*leader/m);
+  expect(readFileSync(join(project, 'split.html'), 'utf8').length).toBeGreaterThan(500_000);
+}
+
+describe('from a tarball', () => {
+  const project = newProject('my-project');
+  const tarball = `zablab-${VERSION}.tgz`;
+
+  it('into a project', () => {
+    follow('From a tarball', folder.path);
+    expectItWorks(project);
+  }, 900_000);
+
+  it('for all projects', () => {
+    expect(follow('For all projects', project)).toContain(`zablab ${VERSION}`);
+  });
+
+  it.each(
+    readdirSync('docs/examples').filter((name) => existsSync(join('docs/examples', name, 'package.json'))),
+  )('the example %s', (name) => {
+    const copy = join(folder.path, name);
+    cpSync(join(project, 'node_modules/zablab/docs/examples', name), copy, { recursive: true });
+    copyFileSync(join(project, tarball), join(copy, tarball));
+    expect(typed('npm install\nnpm test', copy)).toMatch(/pass|✓/);
+  });
+});
+
+it('from a Git URL', () => {
+  const project = newProject('other-project');
+  follow('From a Git URL', project);
+  expectItWorks(project);
+}, 900_000);

@@ -115,6 +115,8 @@ export interface SyncProcessor {
   readonly isBroken: boolean;
   /** Up to here the file has what memory says it has: every append before has completed. */
   readonly soundLength: number;
+  /** The faults that keep the thread waiting, by name. */
+  readonly stalls: readonly string[];
 }
 
 /** A client's connection here. */
@@ -293,6 +295,7 @@ const newSyncProcessor: SyncProcessor = {
   isEnding: false,
   isBroken: false,
   soundLength: 0,
+  stalls: [],
 };
 
 /**

@@ -60,7 +60,7 @@ import type { ZabMessage } from './message.ts';
 import { CLIENT_PORT, QUORUM_PORT } from './ports.ts';
 import { onCommitted, onQueued, onSynced } from './processors/commitProcessor.ts';
 import { onOwnRequest, onSubmitted } from './processors/prepProcessor.ts';
-import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './processors/syncProcessor.ts';
+import { onEndOfLog, onFlushed, onSnapshotWritten, onStall, onToLog } from './processors/syncProcessor.ts';
 import { copyServer, newServer, type Server, type ZabProcess } from './server.ts';
 import { onContainerCheck } from './sessions/containers.ts';
 import { onExpireCommand } from './sessions/expireCommand.ts';
@@ -123,6 +123,7 @@ function handle(self: Server, input: LaterInput, out: ZabOutbox): void {
     case 'closed':
       return onClosed(self, input, out);
     case 'command':
+      if (input.command.do === 'stallLog') return onStall(self, input.command, out);
       assert(input.command.do === 'expire', 'other commands are for clients');
       return onExpireCommand(self, input.command.session, out);
     case 'datagram':

@@ -188,6 +188,8 @@ export interface Outbox<V extends Vocabulary> {
   observe(observation: V['observation']): void;
   /** The process ends itself, as `kill` would end it. */
   exit(code: number): void;
+  /** Makes a `Fault` happen after this time, even if this process has ended by then. For faults that depend on what a process sees. */
+  cause(fault: object, delayUs: number): void;
 }
 
 /** What a story puts on a disk before the run begins; durable. */

@@ -8,8 +8,8 @@
 import { ScenarioError, tellError } from '../../scenarios/index.ts';
 import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
 import { openOutput } from '../files/files.ts';
-import { answerVerb } from '../live/serve/answerVerb.ts';
-import { EnsembleServer } from '../live/serve/ensembleServer.ts';
+import { answerVerb, unfiredLine } from '../live/serve/answerVerb.ts';
+import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts';
 import { Recorder } from '../live/serve/recorder.ts';
 
 export interface ServeOptions extends EnsembleOptions {
@@ -126,6 +126,10 @@ export class Ensemble {
   }
 }
 
+function onNews(news: ServerNews): void {
+  if (news.kind === 'unfired') process.emitWarning(unfiredLine(news.trigger, 'en').replace('warning: ', ''));
+}
+
 /** The ensemble keeps running: a full disk must not end the tests. */
 const recorderOf = (path: string): Recorder =>
   new Recorder(openOutput(path, 'record', { directory: process.cwd() }, 'append'), (why) =>
@@ -139,7 +143,9 @@ export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
   const { port = 0, host = '127.0.0.1', record } = options;
   const recording = record === undefined ? {} : { recorder: recorderOf(record) };
   try {
-    return new Ensemble(await EnsembleServer.start(servingStory(options), { port, host, ...recording }));
+    return new Ensemble(
+      await EnsembleServer.start(servingStory(options), { port, host, onNews, ...recording }),
+    );
   } catch (error) {
     recording.recorder?.close();
     if (!(error instanceof ScenarioError)) throw error;

@@ -4,9 +4,10 @@
  */
 import { assert, AssertionError, assertNever, type Input } from '../../sim/index.ts';
 import type { Operation, ZabMessage } from '../message.ts';
-import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
+import type { ClientOutbox, ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
 import type { Client, OwnCommand } from './clientState.ts';
 import { connect, disconnect, expectReply, nextServer, retry } from './failover.ts';
+import { Tap } from './faults/tap.ts';
 import { KernelTransport } from './kernelTransport.ts';
 import { anyServerPolicy, namedServerPolicy } from './policy.ts';
 import { isRelayed, onRelayCommand, onRelayInput, type RelayInput } from './relay.ts';
@@ -16,6 +17,12 @@ const { retry: RECONNECT, silence: SILENCE } = anyServerPolicy.timers;
 
 export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: ZabOutbox): void {
   if (input.drawn.length > 0) self.randomWord = input.drawn.at(-1) as number;
+  const isDisturbed = self.faults !== null || (input.kind === 'command' && input.command.do === 'disturb');
+  if (isDisturbed) new Tap(self, input, out, handleInput).run();
+  else handleInput(self, input, out);
+}
+
+function handleInput(self: Client, input: Input<ZabVocabulary>, out: ClientOutbox): void {
   if (isOfHandle(self, input)) return onHandleInput(self, input, out);
   if (isOfRelay(self, input)) {
     self.relay = onRelayInput(self.relay, input as RelayInput, out);
@@ -25,7 +32,8 @@ export function handleAsClient(self: Client, input: Input<ZabVocabulary>, out: Z
     case 'boot':
       return;
     case 'command': {
-      assert(input.command.do !== 'expire', 'servers expire sessions');
+      assert(input.command.do !== 'expire' && input.command.do !== 'stallLog', 'these are for servers');
+      assert(input.command.do !== 'disturb', 'the tap takes faults');
       const { command, peer, isAboutPeer = peer !== 0 } = input;
       const server = isAboutPeer ? peer : null;
       if (command.do === 'ask') return onAskCommand(self, command, server, out);
@@ -92,7 +100,7 @@ function isOfRelay(self: Client, input: Input<ZabVocabulary>): boolean {
   }
 }
 
-function beginNext(self: Client, out: ZabOutbox): void {
+function beginNext(self: Client, out: ClientOutbox): void {
   for (;;) {
     const task = self.queue.first();
     self.task = task ?? null;
@@ -121,14 +129,14 @@ const chosenServer = ({ servers, server, id }: Client): number =>
 const choosesServer = ({ task }: Client): boolean =>
   task !== null && 'through' in task.command && task.command.through === 'any';
 
-const transportOf = (self: Client, out: ZabOutbox): KernelTransport =>
+const transportOf = (self: Client, out: ClientOutbox): KernelTransport =>
   new KernelTransport(self, choosesServer(self) ? anyServerPolicy : namedServerPolicy, out);
 
 /** Whether the command under way has a session of its own, with a memory of its own. */
 const hasOwnSession = ({ task }: Client): boolean =>
   task !== null && 'session' in task.command && task.command.session === 'own';
 
-function fail(self: Client, reason: 'refused' | 'connectionLoss', out: ZabOutbox): void {
+function fail(self: Client, reason: 'refused' | 'connectionLoss', out: ClientOutbox): void {
   const { server, task, unanswered } = self;
   leave(self, out);
   if (task === null) return; // An idle session's connection; the session stays open.
@@ -141,12 +149,12 @@ function fail(self: Client, reason: 'refused' | 'connectionLoss', out: ZabOutbox
   beginNext(self, out);
 }
 
-function leave(self: Client, out: ZabOutbox): void {
+function leave(self: Client, out: ClientOutbox): void {
   disconnect(self, transportOf(self, out));
   self.session = null;
 }
 
-function onAnswer(self: Client, message: ZabMessage, out: ZabOutbox): void {
+function onAnswer(self: Client, message: ZabMessage, out: ClientOutbox): void {
   if (message.type === 'connectResponse') {
     self.session = message.session;
     self.tries = 0;
@@ -172,7 +180,7 @@ function onAnswer(self: Client, message: ZabMessage, out: ZabOutbox): void {
 }
 
 /** Sends what the command still has to send; when all is answered, closes the session or moves on to the next command. */
-function goOn(self: Client, out: ZabOutbox): void {
+function goOn(self: Client, out: ClientOutbox): void {
   const { task } = self;
   if (task === null) return;
   const { command } = task;
@@ -189,7 +197,7 @@ function goOn(self: Client, out: ZabOutbox): void {
   beginNext(self, out);
 }
 
-function ask(self: Client, operation: Operation, out: ZabOutbox): void {
+function ask(self: Client, operation: Operation, out: ClientOutbox): void {
   const cxid = self.nextXid++;
   self.sentCount++;
   self.unanswered = self.unanswered.push({ xid: cxid, request: operation });

@@ -3,6 +3,7 @@ import { Backlog } from '../../sim/index.ts';
 import type { Operation } from '../message.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
 import type { Failover } from './failover.ts';
+import type { FaultState } from './faults/faultState.ts';
 import { noRelay, type Relay } from './relay.ts';
 import type { RelayCommand } from './relayMessages.ts';
 import type { Handle } from './session.ts';
@@ -33,6 +34,8 @@ export interface Client extends Failover<Operation> {
   handle: Readonly<Handle> | null;
   /** Connections of programs outside. */
   relay: Relay;
+  /** Null until a fault names one of its clients. */
+  faults: FaultState | null;
   /** The random word that is taken next: unsigned, 32 bits. */
   randomWord: number;
 }
@@ -55,6 +58,7 @@ export const newClient = (id: number, servers: readonly number[]): Client => ({
   servers,
   handle: null,
   relay: noRelay,
+  faults: null,
   randomWord: 0,
 });
 
@@ -76,5 +80,6 @@ export const copyClient = (client: Client): Client => ({
   servers: client.servers,
   handle: client.handle,
   relay: client.relay,
+  faults: client.faults,
   randomWord: client.randomWord,
 });

@@ -1,6 +1,6 @@
 /** The transport of a story's client: the outbox of the kernel, for one input. */
 import { CLIENT_PORT } from '../ports.ts';
-import type { ZabOutbox } from '../vocabulary.ts';
+import type { ClientOutbox } from '../vocabulary.ts';
 import type { Client } from './clientState.ts';
 import type { Transport } from './failover.ts';
 import type { ClientTimer, StoryPolicy } from './policy.ts';
@@ -9,9 +9,9 @@ export class KernelTransport implements Transport {
   readonly policy: StoryPolicy;
   readonly servers: readonly number[];
   private readonly client: Client;
-  private readonly out: ZabOutbox;
+  private readonly out: ClientOutbox;
 
-  constructor(client: Client, policy: StoryPolicy, out: ZabOutbox) {
+  constructor(client: Client, policy: StoryPolicy, out: ClientOutbox) {
     this.policy = policy;
     this.servers = client.servers;
     this.client = client;

@@ -5,7 +5,7 @@
 import { assert, Backlog, type ConnectionId, type InputOf, SharedMap } from '../../sim/index.ts';
 import { CLIENT_PORT } from '../ports.ts';
 import type { SessionMessage } from '../sessions/messages.ts';
-import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
+import type { ClientOutbox, ZabVocabulary } from '../vocabulary.ts';
 import type { RelayCommand } from './relayMessages.ts';
 
 type Asked = Extract<SessionMessage, { readonly type: 'ask' }>;
@@ -13,6 +13,8 @@ type Asked = Extract<SessionMessage, { readonly type: 'ask' }>;
 interface Line {
   readonly socket: number;
   readonly server: number;
+  /** That it has or asks to resume; null until a new one is open. */
+  readonly session: string | null;
   /** To be sent once the connection is made. */
   readonly opening: SessionMessage | null;
   /** Requests that came before the session was open; null once it is. */
@@ -26,9 +28,17 @@ export interface Relay {
   readonly connections: SharedMap<ConnectionId>;
   /** By connection. */
   readonly lines: SharedMap<Line>;
+  /** By session, until its client closes it: the number of that client, from 1. `outcomes/requests.ts` counts alike. */
+  readonly clients: SharedMap<number>;
+  readonly clientCount: number;
 }
 
-export const noRelay: Relay = { connections: SharedMap.empty(), lines: SharedMap.empty() };
+export const noRelay: Relay = {
+  connections: SharedMap.empty(),
+  lines: SharedMap.empty(),
+  clients: SharedMap.empty(),
+  clientCount: 0,
+};
 
 /** Microseconds in which a connection must be made. */
 const CONNECT_TIMEOUT_US = 5_000_000;
@@ -37,13 +47,15 @@ export function onRelayCommand(
   relay: Relay,
   { socket, message }: RelayCommand,
   server: number,
-  out: ZabOutbox,
+  out: ClientOutbox,
 ): Relay {
   if (message !== 'close' && message.type === 'openSession') {
     const opened = out.open(server, CLIENT_PORT, CONNECT_TIMEOUT_US);
     const early = Backlog.empty<Asked>();
-    const line = { socket, server, opening: message, early, unanswered: early };
+    const session = message.asked.session?.id ?? null;
+    const line = { socket, server, session, opening: message, early, unanswered: early };
     return {
+      ...relay,
       connections: relay.connections.set(String(socket), opened),
       lines: relay.lines.set(String(opened), line),
     };
@@ -60,13 +72,13 @@ export function onRelayCommand(
   return withLine(relay, connection, ask(line, connection, message, out));
 }
 
-function ask(line: Line, connection: ConnectionId, message: Asked, out: ZabOutbox): Line {
+function ask(line: Line, connection: ConnectionId, message: Asked, out: ClientOutbox): Line {
   out.send(connection, message);
   return withUnanswered(line, line.unanswered.push(message));
 }
 
 /** A server reads no requests while it opens a session. Source: `NIOServerCnxn.disableRecv`. */
-function askEarly(line: Line, connection: ConnectionId, out: ZabOutbox): Line {
+function askEarly(line: Line, connection: ConnectionId, out: ClientOutbox): Line {
   let asked: Line = { ...line, early: null };
   for (const message of line.early ?? []) asked = ask(asked, connection, message, out);
   return asked;
@@ -77,7 +89,7 @@ export const isRelayed = ({ lines }: Relay, connection: ConnectionId): boolean =
 
 export type RelayInput = InputOf<ZabVocabulary, 'connected' | 'refused' | 'closed' | 'message'>;
 
-export function onRelayInput(relay: Relay, input: RelayInput, out: ZabOutbox): Relay {
+export function onRelayInput(relay: Relay, input: RelayInput, out: ClientOutbox): Relay {
   const { connection } = input;
   const line = lineOf(relay, connection);
   const { socket, server, opening, unanswered } = line;
@@ -89,12 +101,17 @@ export function onRelayInput(relay: Relay, input: RelayInput, out: ZabOutbox): R
       const message = input.message as SessionMessage;
       const asked = message.type === 'answer' ? askedFor(unanswered, message.xid) : undefined;
       out.observe({ kind: 'relayed', socket, server, request: asked?.request ?? null, message });
-      if (message.type === 'sessionOpened' && message.session !== null)
-        return withLine(relay, connection, askEarly(line, connection, out));
+      if (message.type === 'sessionOpened') {
+        const session = message.session?.id ?? line.session;
+        const opened = message.session === null ? line : askEarly({ ...line, session }, connection, out);
+        return withLine(withClient(relay, session ?? ''), connection, opened);
+      }
       if (asked === undefined) return relay;
       const rest =
         asked === unanswered.first() ? unanswered.rest() : unanswered.filter((one) => one !== asked);
-      return withLine(relay, connection, withUnanswered(line, rest));
+      const isClosed = asked.request.type === 'closeSession';
+      const known = isClosed ? { ...relay, clients: relay.clients.delete(line.session ?? '') } : relay;
+      return withLine(known, connection, withUnanswered(line, rest));
     }
     case 'refused':
     case 'closed':
@@ -103,8 +120,14 @@ export function onRelayInput(relay: Relay, input: RelayInput, out: ZabOutbox): R
   }
 }
 
+function withClient(relay: Relay, session: string): Relay {
+  if (relay.clients.get(session) !== undefined) return relay;
+  const clientCount = relay.clientCount + 1;
+  return { ...relay, clients: relay.clients.set(session, clientCount), clientCount };
+}
+
 /** The reply to `auth` overtakes those that wait for a commit. */
-function askedFor(unanswered: Backlog<Asked>, xid: number): Asked | undefined {
+export function askedFor(unanswered: Backlog<Asked>, xid: number): Asked | undefined {
   const first = unanswered.first();
   return first?.xid === xid ? first : unanswered.toJSON().find((asked) => asked.xid === xid);
 }
@@ -115,20 +138,27 @@ function lineOf({ lines }: Relay, connection: ConnectionId): Line {
   return line;
 }
 
-const withUnanswered = ({ socket, server, opening, early }: Line, unanswered: Backlog<Asked>): Line => ({
+const withUnanswered = (
+  { socket, server, session, opening, early }: Line,
+  unanswered: Backlog<Asked>,
+): Line => ({
   socket,
   server,
+  session,
   opening,
   early,
   unanswered,
 });
 
-const withLine = ({ connections, lines }: Relay, connection: ConnectionId, line: Line): Relay => ({
-  connections,
-  lines: lines.replace(String(connection), line),
+const withLine = (relay: Relay, connection: ConnectionId, line: Line): Relay => ({
+  connections: relay.connections,
+  lines: relay.lines.replace(String(connection), line),
+  clients: relay.clients,
+  clientCount: relay.clientCount,
 });
 
-const withoutLine = ({ connections, lines }: Relay, connection: ConnectionId, socket: number): Relay => ({
-  connections: connections.delete(String(socket)),
-  lines: lines.delete(String(connection)),
+const withoutLine = (relay: Relay, connection: ConnectionId, socket: number): Relay => ({
+  ...relay,
+  connections: relay.connections.delete(String(socket)),
+  lines: relay.lines.delete(String(connection)),
 });

@@ -3,7 +3,7 @@ import type { Input } from '../../sim/index.ts';
 import type { Reply } from '../requests/reply.ts';
 import type { Request } from '../requests/request.ts';
 import type { SessionMessage } from '../sessions/messages.ts';
-import type { ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
+import type { ClientOutbox, ZabVocabulary } from '../vocabulary.ts';
 import type { WatchEvent } from '../watches/watches.ts';
 import type { Client } from './clientState.ts';
 import type { AskCommand } from './command.ts';
@@ -25,7 +25,12 @@ import {
 } from './session.ts';
 
 /** @param server - Another than the current one makes the client move, with its session; null: any. */
-export function onAskCommand(self: Client, command: AskCommand, server: number | null, out: ZabOutbox): void {
+export function onAskCommand(
+  self: Client,
+  command: AskCommand,
+  server: number | null,
+  out: ClientOutbox,
+): void {
   const isNew = self.handle === null;
   if (isNew && command.requests[0]?.type === 'closeSession') return; // Nothing to close.
   if (isNew) out.draw(1);
@@ -41,7 +46,7 @@ export function onAskCommand(self: Client, command: AskCommand, server: number |
 }
 
 /** @param input - From the connection or a timer of the handle. */
-export function onHandleInput(self: Client, input: Input<ZabVocabulary>, out: ZabOutbox): void {
+export function onHandleInput(self: Client, input: Input<ZabVocabulary>, out: ClientOutbox): void {
   if (self.handle === null) return;
   const driver = new StoryDriver(self, self.handle, out);
   const { handle } = driver;
@@ -56,10 +61,10 @@ class StoryDriver implements SessionDriver {
   readonly transport: KernelTransport;
   readonly handle: Handle;
   private readonly client: Client;
-  private readonly out: ZabOutbox;
+  private readonly out: ClientOutbox;
 
   /** Gives the client a copy of the handle to change: forked worlds share the old one. */
-  constructor(client: Client, handle: Readonly<Handle>, out: ZabOutbox) {
+  constructor(client: Client, handle: Readonly<Handle>, out: ClientOutbox) {
     this.transport = new KernelTransport(client, znodeStepPolicy, out);
     this.handle = copyOf(handle);
     this.client = client;

@@ -5,6 +5,7 @@
  * Source: `SyncRequestProcessor`, `FileTxnLog.append`, `commit`, `rollLog`; `SendAckRequestProcessor`, `AckRequestProcessor`.
  */
 import { assert, Backlog, type ConnectionId, type Ticket } from '../../sim/index.ts';
+import type { StallCommand } from '../client/faults/clientFault.ts';
 import type { StoredRecord } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
 import { saveRest, saveSnapshot } from '../database/snapshots.ts';
@@ -94,6 +95,16 @@ function roll(self: Server, out: ZabOutbox): void {
   writer.opensFile = true;
 }
 
+/** A fault: the thread takes nothing from its queue, as during a slow fsync. */
+export function onStall(self: Server, { name, isOver }: StallCommand, out: ZabOutbox): void {
+  const { stalls, flushing } = self.syncProcessor;
+  if (isOver && !stalls.includes(name)) return;
+  const left = isOver ? stalls.filter((other) => other !== name) : [...stalls, name];
+  editSyncProcessor(self).stalls = left;
+  if (left.length > 0) out.block('sync');
+  else if (flushing === null) out.resume('sync');
+}
+
 /** The batch is durable: each record passes to the next processor, in order. */
 export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
   const { flushing } = self.syncProcessor;
@@ -102,7 +113,7 @@ export function onFlushed(self: Server, failed: boolean, out: ZabOutbox): void {
   if (failed && self.release.exitsWithoutLog) return out.exit(11);
   // Its main thread waits for this error, and then ends the process (`ZooKeeperServerShutdownHandler`).
   if (failed && self.role.kind === 'standalone' && !isOn(self.config, 'ZOOKEEPER-2247')) return out.exit(11);
-  out.resume('sync');
+  if (self.syncProcessor.stalls.length === 0) out.resume('sync');
   if (failed) breakDown(self, out);
   else {
     editSyncProcessor(self).soundLength = self.log.length;

@@ -19,6 +19,7 @@ export function editSyncProcessor(self: Server): Editable<SyncProcessor> {
     isEnding: before.isEnding,
     isBroken: before.isBroken,
     soundLength: before.soundLength,
+    stalls: before.stalls,
   };
   return self.syncProcessor;
 }

@@ -5,6 +5,7 @@
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
 import {
+  type Fault,
   HELD,
   type ProcessId,
   type ProcessStates,
@@ -12,6 +13,7 @@ import {
   type SeenObservation,
   SharedMap,
 } from '../../sim/index.ts';
+import { disturbanceIn } from '../client/faults/clientFault.ts';
 import { type Caller, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
 import type { SessionObservation } from '../sessions/observation.ts';
@@ -117,7 +119,8 @@ function noteFault(
     if (states.stateOf(from)?.kind === 'client' || states.stateOf(to)?.kind === 'client')
       ghost.stalledUs = atUs;
   } else {
-    if (ghost.isHeld || held.length > 0) ghost.stalledUs = atUs;
+    const isRejoined = disturbanceIn(data as Fault)?.fault.kind === 'rejoin';
+    if (isRejoined || ghost.isHeld || held.length > 0) ghost.stalledUs = atUs;
     ghost.isHeld = held.length > 0;
   }
 }

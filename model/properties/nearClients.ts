@@ -14,6 +14,8 @@ export function isNear(
   if (calm?.includes(server) !== true || states.stateOf(process) === null || states.isPaused(process))
     return false;
   if (slow.includes(process) || held.some(({ ends }) => ends.includes(process))) return false;
+  const client = states.stateOf(process);
+  if (client?.kind === 'client' && (client.faults?.isolations.length ?? 0) > 0) return false;
   const limitUs = bearableUs(asServer(states.stateOf(server)));
   return (
     states.isLinked(process, server) &&

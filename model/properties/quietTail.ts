@@ -5,6 +5,7 @@
  * where some see each other and others do not, for one of them may call the rest to elections without end.
  */
 import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Target } from '../../sim/index.ts';
+import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
 import type { Configuration } from '../configuration.ts';
 import { containsQuorum, isVoter } from '../quorum.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
@@ -54,8 +55,14 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
 /** A request of a client is not a fault. */
 export const isDisturbance = ({ kind, data }: SeenObservation): boolean =>
   kind === 'fault'
-    ? (data as Fault).kind !== 'command'
+    ? (data as Fault).kind !== 'command' || isAgainstClient(data as Fault)
     : DISTURBING.some((disturbing) => disturbing === kind);
+
+function isAgainstClient(fault: Fault): boolean {
+  const kind = disturbanceIn(fault)?.fault.kind;
+  const command = fault.kind === 'command' ? (fault.command as Partial<StallCommand> | null) : null;
+  return kind === 'isolate' || kind === 'rejoin' || command?.do === 'stallLog';
+}
 
 function noteSlowness(ghost: QuietTail, fault: Fault, states: ProcessStates<ZabProcess>): void {
   const slowed = slowedBy(fault, states);

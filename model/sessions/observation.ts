@@ -1,4 +1,5 @@
 /** What happens to clients with sessions, as rows of the trace. */
+import type { ClientDisturbed } from '../client/faults/clientFault.ts';
 import type { RelayObservation } from '../client/relayMessages.ts';
 import type { Reply } from '../requests/reply.ts';
 import type { Request } from '../requests/request.ts';
@@ -8,6 +9,7 @@ import type { Zxid } from '../zxid.ts';
 
 export type SessionObservation =
   | RelayObservation
+  | ClientDisturbed
   /** At the client: what its application learns about the session. `server`: the one that it is, was or would be connected to. */
   | {
       readonly kind: 'sessionChanged';

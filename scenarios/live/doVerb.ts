@@ -1,11 +1,10 @@
 /** Verbs for an ensemble that serves: one line of text for each request, and one for each reply. */
-import { sessionOf } from '../story/resolve/resolveFaults.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { readTimeFrom } from '../story/syntax/time.ts';
 import { formsIn, namesOf, onlyIn, requireVerb, usagesOf } from '../story/intervention/frontEnds.ts';
-import { readIntervention } from '../story/intervention/readIntervention.ts';
 import { refuseSurplus } from '../story/intervention/zkCli/parse.ts';
 import { count } from '../text/format.ts';
+import { requireNamedClient, sessionsText, sessionToExpire } from './clientVerbs.ts';
 import type { Host } from './host.ts';
 
 /**
@@ -37,6 +36,16 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
     case 'status':
       refuseSurplus(first, verb);
       return statusOf(host);
+    case 'sessions':
+      refuseSurplus(first, verb);
+      return sessionsText(host);
+    case 'triggers':
+      refuseSurplus(first, verb);
+      return host.ensemble.armedTriggers.join('; ') || 'no triggers';
+    case 'disconnect':
+    case 'isolate':
+      requireNamedClient(text, host);
+      return host.intervene(text);
     case 'help':
       refuseSurplus(second, 'help [command]');
       return (first === undefined ? namesOf(formsIn('serve')) : usagesOf(first, 'serve')).join(', ');
@@ -48,9 +57,9 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
       // With servers it is the verb of stories, which resets their connections.
       return first === undefined ? host.reset() : host.intervene(text);
     case 'tick': {
-      const us = tickUs(text);
-      if (us === null) throw expected('tick TIME', 'tick 30s');
-      return host.tick(us);
+      const us = tickUs(text.replace(/\s+pinging$/, ''));
+      if (us === null) throw expected('tick TIME [pinging]', 'tick 30s');
+      return second === undefined ? host.tick(us) : host.tickPinging(us);
     }
     case 'start':
       // `start 1 2` is `start 1,2`.
@@ -59,8 +68,7 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
       );
       return host.awaitService();
     case 'expire':
-      readIntervention(`0s ${text}`);
-      return `${expire(sessionOf(first ?? '', []), host)} expired`;
+      return `${expire(sessionToExpire(text, host), host)} expired`;
     default:
       return host.intervene(text);
   }

@@ -33,6 +33,8 @@ export type HostNews =
   | News
   /** The process of a server has ended, or runs again. */
   | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean }
+  /** The ensemble ends or is reset while a trigger still waits. */
+  | { readonly kind: 'unfired'; readonly trigger: string }
   /** A packet has closed its connection; it has a `size` if it was too large. */
   | { readonly kind: 'badPacket'; readonly server: number; readonly size: OversizeFrame['size'] | null };
 
@@ -113,6 +115,7 @@ export class Host implements Surroundings {
     this.isEnded = true;
     this.alarm?.cancel();
     this.listeners.clear();
+    this.reportUnfired();
     this.endRecording();
     this.options.recorder?.close();
   }
@@ -220,6 +223,16 @@ export class Host implements Surroundings {
     });
   }
 
+  /** As `tick`, but connected clients count as pinging: the host pings for them. */
+  tickPinging(us: number): void {
+    this.atOnce(() => {
+      const endUs = this.nowUs + us;
+      this.ensemble.give({ kind: 'tick', us });
+      do this.advance(Math.min(endUs, this.nowUs + this.ensemble.pingFor(this.listeners.keys())));
+      while (this.nowUs < endUs);
+    });
+  }
+
   /** Ends a session, or `all`. Their clients learn it now or when they connect again. @returns How many. */
   expire(session: string): number {
     return this.atOnce(() => this.ensemble.expire(session));
@@ -227,6 +240,7 @@ export class Host implements Surroundings {
 
   /** New servers with an empty tree. Clients are disconnected, and their sessions are gone. */
   reset(): void {
+    this.reportUnfired();
     this.endRecording();
     const listeners = [...this.listeners.values()];
     const beforeUs = this.nowUs;
@@ -302,6 +316,10 @@ export class Host implements Surroundings {
       else if (this.listeners.delete(heard.connection)) listener?.closed('');
     }
     return all.length > 0;
+  }
+
+  private reportUnfired(): void {
+    for (const trigger of this.ensemble.armedTriggers) this.onNews({ kind: 'unfired', trigger });
   }
 
   private reportNews(): void {

@@ -6,6 +6,7 @@ import {
   type Server,
   forgetOld,
   isServing,
+  requestFrame,
   servesClients,
   znodesOf,
   type RelayObservation,
@@ -27,6 +28,10 @@ import { InputFaults } from '../story/inputs/inputFaults.ts';
 import { LaterFaults } from '../story/inputs/laterFaults.ts';
 import type { InputPlace, LiveInput, RunEnd } from '../story/inputs/liveInput.ts';
 import { serviceForTests } from '../story/inputs/serviceForTests.ts';
+import { armedTriggers } from '../run/unfired.ts';
+import type { ZabStates } from '../run/serverFacts.ts';
+import type { Disturbance } from '../text/narration/clientFaults.ts';
+import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
 import { Traffic } from './traffic.ts';
 
 /** What a client outside receives. */
@@ -43,7 +48,8 @@ export type News =
   /** Null: no server leads now. */
   | { readonly kind: 'leader'; readonly server: number | null }
   /** Nothing was heard from its client for too long, and its end is committed. */
-  | { readonly kind: 'expired'; readonly session: string; readonly silentMs: number };
+  | { readonly kind: 'expired'; readonly session: string; readonly silentMs: number }
+  | ({ readonly kind: 'disturbed' } & Disturbance);
 
 export interface LiveOptions {
   /** None by default: they remember all that happened, and an ensemble may serve for days. */
@@ -63,6 +69,9 @@ const BUSY_GAP_US = 100;
 const ELECTION_US = 60_000_000;
 /** A server that has a leader answers within this time. */
 const ANSWER_US = 5_000_000;
+
+/** Marks the pings that are sent in the name of a client, whose replies it must not get. No client library uses this number. */
+const OWN_PING_XID = -31_337;
 
 const modes = {
   looking: 'looking',
@@ -130,6 +139,33 @@ export class LiveEnsemble {
 
   get verdicts(): readonly PropertyVerdict[] {
     return this.run.verdicts();
+  }
+
+  /** Read only. */
+  get states(): ZabStates {
+    return this.run.world.states();
+  }
+
+  get armedTriggers(): readonly string[] {
+    return armedTriggers(this.states);
+  }
+
+  /** @returns The number by which verbs name the client with this id. */
+  clientNumber(id: number): number {
+    return id - Math.max(...this.servers);
+  }
+
+  /** Pings on each of these connections that has a session. @returns After how many microseconds the next pings are due. */
+  pingFor(connections: Iterable<number>): number {
+    const bytes = requestFrame(OWN_PING_XID, { type: 'ping' });
+    let dueUs = Number.POSITIVE_INFINITY;
+    for (const connection of connections) {
+      const { server = 0, timeoutMs = 0 } = this.traffic.of(connection) ?? {};
+      if (timeoutMs === 0 || this.inputs.connection(connection)?.isBetweenFrames !== true) continue;
+      this.give({ kind: 'bytes', connection, server, bytes });
+      dueUs = Math.min(dueUs, timeoutMs * 250);
+    }
+    return dueUs;
   }
 
   /** @returns What a property of this run knows. */
@@ -255,7 +291,7 @@ export class LiveEnsemble {
         return [{ connection, kind: 'closed' }];
       }
       const wire = this.inputs.connection(connection);
-      if (wire === undefined) return [];
+      if (wire === undefined || (message.type === 'answer' && message.xid === OWN_PING_XID)) return [];
       return [{ connection, kind: 'bytes', bytes: wire.answer(message) }];
     });
   }
@@ -311,6 +347,13 @@ export class LiveEnsemble {
         const { socket: connection } = data as { socket: number };
         this.traffic.forget(connection);
         this.received.push({ connection, message: 'closed' });
+      } else if (kind === 'clientDisturbed') {
+        const { client, ...what } = data as ClientDisturbed;
+        this.news.push({
+          ...what,
+          kind: 'disturbed',
+          client: client === 0 ? null : this.clientNumber(client),
+        });
       } else if (kind === 'snapshotTaken' && !this.isChecked) {
         const server = this.serverAt(process);
         if (server !== null) forgetOld(server);

@@ -1,4 +1,5 @@
 /** Counts the faults that have happened in a run. A story may name more: the run can end first, or their event may never come. */
+import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
 import type { ZabProcess } from '../../model/index.ts';
 import { type Fault, type Property, property } from '../../sim/index.ts';
 
@@ -24,11 +25,15 @@ const isNormal = (fault: object): boolean => 'latency' in fault && fault.latency
 export const faultCount: Property<ZabProcess> = property<{ count: number }, ZabProcess>({
   name: 'count of faults',
   mood: 'sometimes',
-  watches: ['fault'],
+  watches: ['fault', 'clientDisturbed'],
   init: () => ({ count: 0 }),
   copy: ({ count }) => ({ count }),
-  observe(ghost, { data }) {
-    if (disturbs(data as Fault)) ghost.count++;
+  observe(ghost, { kind, data }) {
+    const counts =
+      kind === 'fault'
+        ? disturbs(data as Fault)
+        : !['rejoin', 'trigger'].includes((data as ClientDisturbed).fault);
+    if (counts) ghost.count++;
     return null;
   },
 });

@@ -23,6 +23,7 @@ import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { isOutageRecord, type Outage, outagesOf, type RivalLeaders } from './outages/outages.ts';
 import type { ZabRun } from './runWith.ts';
 import { modeOf, phaseOf, serverAt, type ZabStates } from './serverFacts.ts';
+import { unfiredWarnings } from './unfired.ts';
 
 export interface RunResult {
   readonly scenario: string;
@@ -109,7 +110,7 @@ export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
     ...outagesOf(run),
     expectations,
     properties: verdicts,
-    warnings: scenario.warnings,
+    warnings: [...scenario.warnings, ...unfiredWarnings(scenario.run, states)],
     isOk: expectations.every(({ met }) => met) && !verdicts.some(isUnexpected),
   };
 }

@@ -1,6 +1,7 @@
 /** The sentences about a run and its outcome: English. */
 import type { Catalogue } from './catalogue.ts';
 import { firstInEnglish } from './first.ts';
+import { clientFaultsInEnglish } from './narration/clientFaults.ts';
 import { clientsInEnglish } from './narration/clients.ts';
 import { faultsInEnglish } from './narration/faults.ts';
 import { requestsInEnglish } from './narration/requests.ts';
@@ -15,6 +16,7 @@ import { variantsInEnglish } from './variants.ts';
 export const laterInEnglish = {
   ...faultsInEnglish,
   ...clientsInEnglish,
+  ...clientFaultsInEnglish,
   ...requestsInEnglish,
   ...propertySentencesInEnglish,
   ...explanationInEnglish,

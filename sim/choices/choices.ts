@@ -11,7 +11,11 @@ import type { PendingList } from './pendingList.ts';
 
 /** What happens at a time of its own: no choice moves it. */
 const isTimed = ({ kind }: PendingEvent): boolean =>
-  kind === EVENT.timer || kind === EVENT.connectTimeout || kind === EVENT.flap || kind === EVENT.retransmit;
+  kind === EVENT.timer ||
+  kind === EVENT.connectTimeout ||
+  kind === EVENT.flap ||
+  kind === EVENT.retransmit ||
+  kind === EVENT.caused;
 
 export const isSegment = ({ kind }: PendingEvent): boolean =>
   kind === EVENT.message || (kind >= EVENT.accepted && kind <= EVENT.closed) || kind === EVENT.drainPipe;

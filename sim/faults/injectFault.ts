@@ -1,7 +1,7 @@
 /** Makes faults happen. Each is an event of the run: it has a row, counts, and is part of the digest. */
 import type { ProcessId } from '../actor.ts';
 import { assertNever } from '../assert.ts';
-import { EVENT } from '../kernel/event.ts';
+import { EVENT, type PendingEvent } from '../kernel/event.ts';
 import { losePower, writtenBack } from '../disk/disk.ts';
 import { disturbDisk } from './diskFaults.ts';
 import type { Fault, FaultOf, Target, Unsynced } from './fault.ts';
@@ -24,8 +24,19 @@ import type { AnyWorld } from '../kernel/anyWorld.ts';
  */
 export function injectFault(world: AnyWorld, asked: Fault): void {
   world.countOutsideEvent(EVENT.fault, asked.kind, asked);
+  applyFault(world, asked, -1);
+}
+
+/** A fault that a process has asked for is not a step of the plan, so it is an event of another kind. */
+export function injectCaused(world: AnyWorld, event: PendingEvent): boolean {
+  world.countEvent(event);
+  applyFault(world, event.payload as Fault, event.cause);
+  return true;
+}
+
+function applyFault(world: AnyWorld, asked: Fault, cause: number): void {
   const fault = resolveTargets(world, asked);
-  world.currentRow = world.addSeenRow(0, 'fault', -1, fault);
+  world.currentRow = world.addSeenRow(0, 'fault', cause, fault);
   switch (fault.kind) {
     case 'cut':
       return cut(world, fault);

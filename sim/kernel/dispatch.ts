@@ -5,6 +5,7 @@
  */
 import { EVENT, type PendingEvent } from './event.ts';
 import { flapAgain } from '../faults/flap.ts';
+import { injectCaused } from '../faults/injectFault.ts';
 import { drainProcess, drop, giveToProcess } from './giveToProcess.ts';
 import {
   connectTimesOut,
@@ -44,6 +45,8 @@ function dispatchOther(world: AnyWorld, event: PendingEvent): boolean {
       return connectTimesOut(world, event);
     case EVENT.flap:
       return flapAgain(world, event);
+    case EVENT.caused:
+      return injectCaused(world, event);
     case EVENT.retransmit:
       return retransmit(world, event);
     case EVENT.probe:

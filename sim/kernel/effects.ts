@@ -101,9 +101,26 @@ function applyOtherEffect(world: AnyWorld, process: Process, kind: OtherEffect, 
       return clear(world, process, name, second);
     case 'draw':
       return draw(world, process, first);
+    case 'cause':
+      return cause(world, process, payload, first);
     default:
       return assertNever(kind);
   }
+}
+
+function cause(world: AnyWorld, process: Process, fault: unknown, delayUs: number): void {
+  world.queue.push({
+    atUs: world.nowUs + delayUs,
+    order: world.takeOrder(),
+    kind: EVENT.caused,
+    process: process.id,
+    peer: 0,
+    life: 0,
+    key: 0,
+    name: '',
+    payload: fault,
+    cause: world.currentRow,
+  });
 }
 
 function draw(world: AnyWorld, process: Process, count: number): void {

@@ -30,6 +30,8 @@ export const EVENT = {
   probe: 19,
   /** An event of the run again: a host sends what the network had dropped. */
   retransmit: 20,
+  /** A fault that a process has asked for. */
+  caused: 21,
 } as const;
 
 export type EventKind = (typeof EVENT)[keyof typeof EVENT];

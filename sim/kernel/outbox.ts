@@ -170,6 +170,10 @@ export class EffectOutbox implements Outbox<Vocabulary> {
     this.take('observe', observation).name = observation.kind;
   }
 
+  cause(fault: unknown, delayUs: number): void {
+    this.add('cause', delayUs, 0, '', fault);
+  }
+
   exit(code: number): void {
     this.add('exit', code, 0, '', null);
   }

@@ -182,6 +182,7 @@ const LOCAL_WORDS: { readonly [Kind in EventKind]?: string } = {
   [EVENT.disk]: 'done',
   [EVENT.post]: 'taken',
   [EVENT.command]: 'command',
+  [EVENT.caused]: 'command',
 };
 
 function subjectOfEvent({ kind, process, peer, name, payload }: PendingEvent, partner: ProcessId): string {

@@ -15,7 +15,7 @@ interface Folding {
 }
 
 /** Faults and commands come from outside, and what became of a disk operation from the kernel. */
-const NOT_OF_PROTOCOL = (1 << EVENT.fault) | (1 << EVENT.command) | (1 << EVENT.disk);
+const NOT_OF_PROTOCOL = (1 << EVENT.fault) | (1 << EVENT.command) | (1 << EVENT.disk) | (1 << EVENT.caused);
 
 const BLOCK_EVENTS = HASH_BLOCK_EVENTS;
 

@@ -85,8 +85,12 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [ALL, 'create -s /; set / x; delete /a, get -w /; ls /; stat /, sync /; addWatch /; close'],
   [['do', 'serve', 'console'], 'write 1 /a=1, read 1 /a, open 1, children /a, exists /a, watch /a'],
   [['do', 'serve', 'console'], 'closeSession, killClient, pauseClient'],
-  [['serve', 'shell', 'console'], 'status, help cut'],
-  [['serve', 'shell'], 'tick 1s, reset'],
+  [
+    ALL,
+    'disconnect all; isolate all for 1ms; moveClient all 2, loseRequest; loseReply; commitLate; on 9th get: kill 2',
+  ],
+  [['serve', 'shell', 'console'], 'status, help cut, sessions'],
+  [['serve', 'shell'], 'tick 1s, reset, triggers'],
   [['shell', 'console'], 'client 2 1, connect 2, deleteall /a, getAcl /a, ls -R /a'],
   [['console'], 'undo'],
   [['shell'], 'addauth digest a:b, config, delquota /a, exit, getAllChildrenNumber /a'],
@@ -128,7 +132,8 @@ describe.each(ALL)('%s', (frontEnd) => {
     ['ls -q /', 'Unrecognized option: -q'],
     ['set -b /a !', 'expected base64'],
     ['create /a x world', 'scheme:id:perm'],
-    ['expire 7', '"7" is not a session'],
+    ['expire 7x', '"7x" is not a session'],
+    ['expire 7', 'there is no client 7'],
     ['slwo 1 5ms', 'did you mean "slow"?'],
   ])('refuses %s', async (line, error) => {
     expect((await outputOf(frontEnd, line)).toLowerCase()).toContain(error.toLowerCase());

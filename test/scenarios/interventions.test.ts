@@ -14,6 +14,7 @@ import {
 import { messageTypes } from '../../scenarios/story/words/messages.ts';
 import { symbolicTargets, verbs } from '../../scenarios/story/words/vocabulary.ts';
 
+const ofClient = (verb: string) => [`1s ${verb} 1`, { at: '1s', [verb]: 1 } as AuthoredStep] as const;
 /** Texts, and the steps that they stand for. */
 const pairs: readonly (readonly [string, AuthoredStep])[] = [
   ['1.24s kill 3', { at: '1.24s', kill: 3 }],
@@ -158,6 +159,10 @@ const pairs: readonly (readonly [string, AuthoredStep])[] = [
   ['1s exists /a', { at: '1s', exists: { path: '/a' } }],
   ['1s watch /a below', { at: '1s', watch: { path: '/a', below: true } }],
   ['1s closeSession', { at: '1s', closeSession: {} }],
+  ['1s isolate 1 with 1,2 expires', { at: '1s', isolate: 1, with: [1, 2], expires: true }],
+  ['1s moveClient 1 leader', { at: '1s', moveClient: 1, to: 'leader' }],
+  ...['disconnect', 'loseRequest', 'loseReply', 'commitLate'].map(ofClient),
+  ['1s on 2nd get: kill 1', { at: '1s', on: '2nd get', kill: 1 }],
   ['1s killClient by alice', { at: '1s', killClient: { by: 'alice' } }],
   ['1s pauseClient by alice for 5s', { at: '1s', pauseClient: { by: 'alice' }, for: '5s' }],
 ];
@@ -356,14 +361,10 @@ describe('an error in an intervention names its place and what was expected', ()
   });
 
   it('in Chinese, too', () => {
-    const texts = [
-      ...mistakes.map(([text]) => text),
-      '1s',
-      '1s xyzzy 3',
-      ...interventionVerbs.flatMap(({ verb, needs }) =>
-        needs.length > 0 && verb !== 'heal' && verb !== 'close' ? [`1s ${verb}`] : [],
-      ),
-    ];
+    const incomplete = interventionVerbs
+      .filter(({ verb, needs }) => needs.some((part) => part.otherwise === undefined) && verb !== 'close')
+      .map(({ verb }) => `1s ${verb}`);
+    const texts = [...mistakes.map(([text]) => text), '1s', '1s xyzzy 3', ...incomplete];
     for (const text of texts) {
       const message = mistakeIn(text, 'zh-CN');
       expect(message).toMatch(/[\u4e00-\u9fff]/);

@@ -120,5 +120,23 @@ export const sessionObservations: { readonly [Kind in SessionObservation['kind']
   ],
   relayClosed: [{ kind: 'relayClosed', socket: 1, server: 1 }],
   treeChanged: [{ kind: 'treeChanged', zxid: 3, session, hash: '0123456789abcdef' }],
+  clientDisturbed: [
+    ...(['loseRequest', 'loseReply', 'commitLate', 'trigger'] as const).map((fault) => ({
+      kind: 'clientDisturbed' as const,
+      client: 4,
+      fault,
+      trigger: '1st create',
+      operation: 'create',
+      path: '/a',
+    })),
+    ...(['disconnect', 'isolate', 'rejoin', 'move'] as const).map((fault) => ({
+      kind: 'clientDisturbed' as const,
+      client: 0,
+      fault,
+      trigger: null,
+      operation: null,
+      path: null,
+    })),
+  ],
   clientAhead: [{ kind: 'clientAhead', client: 4, lastZxidSeen: 5, zxid: 3 }],
 };

@@ -29,6 +29,7 @@ export type Asked<V extends Vocabulary> =
   | { readonly do: 'block' | 'resume' | 'clear'; readonly channel: string; readonly key: number }
   | { readonly do: 'draw'; readonly count: number }
   | { readonly do: 'observe'; readonly observation: V['observation'] }
+  | { readonly do: 'cause'; readonly fault: object; readonly delayUs: number }
   | { readonly do: 'exit'; readonly code: number };
 
 export class WrittenOutbox<V extends Vocabulary> implements Outbox<V> {
@@ -142,6 +143,10 @@ export class WrittenOutbox<V extends Vocabulary> implements Outbox<V> {
 
   observe(observation: V['observation']): void {
     this.asked.push({ do: 'observe', observation });
+  }
+
+  cause(fault: object, delayUs: number): void {
+    this.asked.push({ do: 'cause', fault, delayUs });
   }
 
   exit(code: number): void {

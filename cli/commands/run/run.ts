@@ -156,6 +156,8 @@ async function execute(
   const advice = isOver ? findAdvice(word, changes, scenario, result, context) : null;
   const networkNote = isOver ? networkNoteOf(scenario, context) : null;
   narrator.end(result, !isOver, advice, networkNote);
+  for (const warning of isOver ? result.warnings.slice(resolved.warnings.length) : [])
+    io.stderr.write(`${oneLine(tellWarning(warning, language, word))}\n`);
   if (options.json === true) {
     const document = {
       version: ownVersion(),

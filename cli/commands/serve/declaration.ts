@@ -71,7 +71,21 @@ export const serveCommand = {
           '延迟服务器 1 与其他服务器之间的一切消息；结束延迟',
         ],
         ['expire all, expire 0x100…', 'expire sessions at once', '立即使会话（session）过期'],
-        ['tick 30s', 'advance virtual time instantly', '虚拟时间立即前进'],
+        [
+          'sessions, disconnect 1, isolate 1',
+          'list clients; close a connection; cut a client off',
+          '列出客户端；关闭连接；隔离客户端',
+        ],
+        [
+          'on 2nd create: loseReply',
+          'or loseRequest, commitLate, or any verb',
+          '也可以是 loseRequest、commitLate 或任何命令',
+        ],
+        [
+          'tick 30s, tick 30s pinging',
+          'advance virtual time instantly; the same, and connected clients keep their sessions',
+          '虚拟时间立即前进；同上，但已连接的客户端保留会话',
+        ],
         ['reset', 'empty tree, same ports', '清空数据，端口不变'],
         ['help, help cut', 'list all verbs; print the arguments of one', '列出全部命令；显示某条命令的参数'],
         ['status, quit', 'print the state of the servers; end', '输出各服务器的状态；结束'],

@@ -2,7 +2,8 @@
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
-import type { Language } from '../../../scenarios/index.ts';
+import { type Language, say } from '../../../scenarios/index.ts';
+import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError, systemCode } from '../../terminal/errors.ts';
@@ -86,6 +87,10 @@ function newsText(news: ServerNews, language: Language): string {
       return tell({ id: 'serve.leader', params: news }, language);
     case 'expired':
       return tell(serveMessage('serve.expired', news), language);
+    case 'disturbed':
+      return say({ id: 'line.clientDisturbed', params: news }, language);
+    case 'unfired':
+      return unfiredLine(news.trigger, language);
     case 'badPacket':
       return tell(serveMessage('serve.badPacket', news), language);
   }

@@ -9,6 +9,7 @@ import { openBugsFixedTexts } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { liveStory, recorderOf } from '../../live/liveStory.ts';
+import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import { realClock } from '../../live/serve/realClock.ts';
 import { Network, readAddress } from '../../live/network.ts';
 import type { Place, Target } from './clients.ts';
@@ -80,6 +81,9 @@ async function placeOf(
   const story = await liveStory(options.story, options, context);
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   const simulation = new Host(story, { clock: isForPerson ? realClock : null, recorder }).start();
+  simulation.onNews = (news) => {
+    if (news.kind === 'unfired') context.io.stderr.write(`${unfiredLine(news.trigger, context.language)}\n`);
+  };
   const servers = simulation.servers.map(String);
   /** The one that is named comes first; the others follow when it is lost. */
   const targetOf = (text: string): Target | null => {

@@ -1,5 +1,6 @@
 /** Prints what a program says, and what happens to its clients and servers. */
-import { moment } from '../../../scenarios/index.ts';
+import { moment, say } from '../../../scenarios/index.ts';
+import { unfiredLine } from '../serve/answerVerb.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { ProgramNews } from '../../../scenarios/client/program/programClient.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -23,6 +24,10 @@ function newsText(news: ProgramNews, context: Context): string {
       return `· ${context.text({ id: 'program.expired', params: news })}`;
     case 'process':
       return `· ${context.text({ id: 'program.process', params: news })}`;
+    case 'disturbed':
+      return `· ${say({ id: 'line.clientDisturbed', params: news }, context.language)}`;
+    case 'unfired':
+      return `· ${unfiredLine(news.trigger, context.language)}`;
     case 'leader':
       return `· ${context.text({ id: 'serve.leader', params: { server: news.server } })}`;
   }

@@ -1,6 +1,6 @@
 /** Verbs with their answers, errors included. */
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import { type Language, tellError } from '../../../scenarios/index.ts';
+import { type Language, tellError, tellWarning } from '../../../scenarios/index.ts';
 import type { Host } from '../../../scenarios/live/host.ts';
 import { doVerb } from '../../../scenarios/live/doVerb.ts';
 
@@ -21,3 +21,9 @@ export function answerVerb(line: string, host: Host, language: Language = 'en'):
 
 export const verbErrorText = (error: ScenarioError, language: Language): string =>
   `error: ${tellError(error, language)}`;
+
+export const unfiredLine = (trigger: string, language: Language): string =>
+  tellWarning(
+    { path: [], problem: { id: 'clientFault.unfired', params: { trigger } }, within: null },
+    language,
+  );

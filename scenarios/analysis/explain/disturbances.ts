@@ -14,6 +14,8 @@ export function isDisturbance({ kind, data }: TraceRow): boolean {
     case 'clockChange':
     case 'messageHeld':
       return true;
+    case 'clientDisturbed':
+      return !['rejoin', 'trigger'].includes((data as Of<typeof kind>).fault);
     case 'diskFault':
       return isDiskTrouble(data as DiskFault);
     case 'fault':

@@ -1,6 +1,6 @@
 /** What a program gets: clients of the simulated ensemble, and virtual time. */
 import { RandomChoices } from '../../run/randomChoices.ts';
-import type { Host } from '../../live/host.ts';
+import type { Host, HostNews } from '../../live/host.ts';
 import { KeeperError } from '../session/zooKeeper.ts';
 import { ClientHistory } from './clientHistory.ts';
 import type { ClientPause } from './clientPauses.ts';
@@ -27,6 +27,7 @@ export type ProgramNews =
     }
   /** The leader has ended it; the client does not know yet. */
   | { readonly kind: 'expired'; readonly client: number; readonly silentMs: number }
+  | Extract<HostNews, { readonly kind: 'disturbed' | 'unfired' }>
   | { readonly kind: 'leader'; readonly server: number | null }
   | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean };
 

@@ -92,6 +92,7 @@ export function narrateObservation(
     case 'sessionExpired':
     case 'treeChanged':
     case 'clientAhead':
+    case 'clientDisturbed':
     case 'relayed':
     case 'relayClosed':
       return narrateSession(narration, process, observation);

@@ -111,6 +111,11 @@ export function narrateSession(
       { id: 'told.sessionExpired', params: { server, client, session, timeoutMs, silentMs, isLocal } },
     ];
   }
+  if (observation.kind === 'clientDisturbed') {
+    const { kind: _kind, client: id, ...what } = observation;
+    const client = id === 0 ? null : clientLabel(narration.scenario, id);
+    return ['key', { id: 'line.clientDisturbed', params: { ...what, client } }];
+  }
   if (observation.kind !== 'clientAhead') return null;
   const { client: process, lastZxidSeen: seen, zxid } = observation;
   const outside = narration.requests.queues.findLast(

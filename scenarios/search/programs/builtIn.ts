@@ -11,7 +11,9 @@ import type { CaseOptions } from '../fuzz/fuzzCase.ts';
 import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
 import type { Drawn, Subject } from '../subject.ts';
 import { modelSubject } from '../subjects/stories.ts';
-import { drawFaults, seedOfAllKinds } from './drawFaults.ts';
+import { listServers } from '../../story/resolve/listServers.ts';
+import { drawClientFaults } from './drawClientFaults.ts';
+import { drawFaults, hasAllKinds, seedOfAllKinds } from './drawFaults.ts';
 import { programSubject } from './programSubject.ts';
 import { RunRecorder } from './runRecorder.ts';
 
@@ -40,7 +42,9 @@ function drawProgram(options: ClientsOptions, seed: string): Drawn {
     ...(release !== undefined && { release: releaseOf(options, seed) }),
     ...(variants !== undefined && { variants }),
   };
-  const story = { ...drawn, ensemble, bugs };
+  const ids = listServers(drawn.ensemble).map(({ id }) => id);
+  const ofClients = hasAllKinds(seed) ? [] : drawClientFaults(new RandomChoices(seed, 'client faults'), ids);
+  const story = { ...drawn, ensemble, bugs, steps: [...drawn.steps, ...ofClients] };
   return {
     story: settings === undefined ? story : applySettings(story, settings),
     kept: 1,

@@ -3,6 +3,7 @@ import { drawFormat } from '../fuzz/drawFormat.ts';
 import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { drawAddedFaults, type Timeline } from '../added/faults.ts';
+import { drawClientFaults } from './drawClientFaults.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 
 /** Pauses name clients by number, in the order in which they connect. Programs rarely have more than these. */
@@ -33,7 +34,9 @@ export function withAllKinds(story: Scenario, timeline: Timeline, seed: string):
   const stepsMs = timeline.stepsMs.map((atMs) => Math.max(atMs, FIRST_MS));
   const faults = drawAddedFaults({ ...timeline, stepsMs, endMs, timeoutsMs: TIMEOUTS_MS }, choices);
   const pauses = choices.chance(30) ? [drawPause(choices, `${choices.between(FIRST_MS, endMs)}ms`)] : [];
-  return { ...story, seed, steps: [...story.steps, ...faults.flatMap(({ steps }) => steps), ...pauses] };
+  const ofClients = drawClientFaults(new RandomChoices(seed, 'client faults'), timeline.ids);
+  const added = [...faults.flatMap(({ steps }) => steps), ...pauses, ...ofClients];
+  return { ...story, seed, steps: [...story.steps, ...added] };
 }
 
 export function drawFaults(seed: string, servers = 3): Scenario {

@@ -59,6 +59,10 @@ function renamedAction(step: AuthoredStep, rename: Renaming): Fields | null {
     const message = renamedMessage(action['message'], rename);
     return message === null ? null : changed(action, { [verb]: pair, message });
   }
+  if (takes(verb, 'client', 'session')) {
+    const [site, to] = [action['with'], action['to']].map((targets) => renamedTargets(targets, rename));
+    return to === null ? null : changed(action, { with: site ?? undefined, to });
+  }
   switch (verb) {
     case 'expect':
     case 'letGo':

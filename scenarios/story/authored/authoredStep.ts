@@ -57,6 +57,9 @@ interface OnePort {
   readonly refuse?: boolean;
 }
 
+/** Its number, name or session; `all`; or `any`: the client whose request fires the trigger. */
+type AuthoredClient = number | string;
+
 type Ids = number | readonly number[] | 'all';
 
 /** Which server a client uses, and which client it is: 1 by default. */
@@ -144,8 +147,27 @@ export type AuthoredFault =
       readonly latency: AuthoredLatency;
       readonly for?: Time;
     }
-  /** Ends a session at once: its id, or `all`. */
-  | { readonly expire: string }
+  /** Ends a session at once: its id, its client, or `all`. */
+  | { readonly expire: AuthoredClient }
+  /** Closes the connection of a client. Its session stays. */
+  | { readonly disconnect: AuthoredClient }
+  /** The client reaches no server, or only those `with` it, which are cut off from the others. */
+  | {
+      readonly isolate: AuthoredClient;
+      readonly with?: number | readonly number[];
+      /** Its connections are closed. By default nothing arrives. */
+      readonly refuse?: boolean;
+      /** Its session has expired when it returns. */
+      readonly expires?: boolean;
+      readonly for?: Time;
+    }
+  /** The client uses this server. A real client does so whichever port it dials, and takes several in turn. */
+  | { readonly moveClient: AuthoredClient; readonly to: AuthoredTarget | readonly number[] }
+  /** These three close the connection at the client's next write, or at the request that `on` names. */
+  | { readonly loseRequest: AuthoredClient }
+  | { readonly loseReply: AuthoredClient }
+  /** The write is committed after the client has moved to another server and looked for it. */
+  | { readonly commitLate: AuthoredClient }
   /** Holds one message, and what is sent after it, under a name; `letGo` lets it flow. */
   | {
       readonly hold: Pair;
@@ -204,4 +226,8 @@ export type AuthoredAction =
   | AuthoredService
   | { readonly expect: AuthoredExpectation };
 
-export type AuthoredStep = AuthoredMoment & AuthoredAction;
+export type AuthoredStep = AuthoredMoment &
+  AuthoredAction & {
+    /** From its moment on, the step waits for a request: `2nd create under /locks by 1`. */
+    readonly on?: string;
+  };

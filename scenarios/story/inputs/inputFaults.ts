@@ -21,11 +21,11 @@ export const relayOf = (cast: Cast): ProcessId => clientProcess(cast, cast.clien
 export class InputFaults {
   private readonly cast: Cast;
   private readonly connections = new Map<number, WireConnection>();
-  /** By name: `letGo` is valid only beside its `hold`. */
+  /** By name: `letGo` is valid only beside its `hold`, and `heal` does more beside an `isolate`. */
   private readonly holds = new Map<string | undefined, AuthoredStep>();
 
   constructor(cast: Cast) {
-    this.cast = cast;
+    this.cast = { ...cast, isServing: true };
   }
 
   /**
@@ -71,6 +71,7 @@ export class InputFaults {
   private intervene(step: AuthoredStep): readonly LiveFault[] {
     const { steps } = resolveSteps([step, ...this.holds.values()], this.cast);
     if ('hold' in step) this.holds.set(step.as, step);
+    if ('isolate' in step) this.holds.set('', step);
     return steps.flatMap(({ step: { action }, atUs, path: [, index] }) =>
       action.do === 'fault' && index === 0 ? [{ fault: action.fault, afterUs: atUs ?? 0 }] : [],
     );

@@ -43,6 +43,10 @@ export class WireConnection {
     return this.frames.add(bytes).map((frame) => (this.asked === null ? this.open(frame) : this.ask(frame)));
   }
 
+  get isBetweenFrames(): boolean {
+    return this.frames.pending === 0;
+  }
+
   /** @returns The bytes for the client. */
   answer(message: SessionMessage): Uint8Array {
     switch (message.type) {

@@ -25,9 +25,13 @@ const shared: Readonly<Partial<Record<CommandName, readonly FrontEnd[]>>> = {
   quit: LIVE,
 };
 
+export const ON_USAGE = 'on [reply to] [Nth] [successful] OPERATION [under PATH] [by CLIENT]: VERB …';
+
 export const verbTable: readonly VerbForm[] = [
   { name: 'status', usage: 'status', syntax: 'control', frontEnds: [...LIVE, 'console'] },
-  { name: 'tick', usage: 'tick TIME', syntax: 'control', frontEnds: LIVE },
+  { name: 'sessions', usage: 'sessions', syntax: 'control', frontEnds: [...LIVE, 'console'] },
+  { name: 'triggers', usage: 'triggers', syntax: 'control', frontEnds: LIVE },
+  { name: 'tick', usage: 'tick TIME [pinging]', syntax: 'control', frontEnds: LIVE },
   { name: 'reset', usage: 'reset', syntax: 'control', frontEnds: LIVE },
   { name: 'undo', usage: 'undo', syntax: 'control', frontEnds: ['console'] },
   ...interventionVerbs.map(({ verb: name, usage }): VerbForm => {
@@ -39,6 +43,7 @@ export const verbTable: readonly VerbForm[] = [
       frontEnds: commandNamed(name) === null ? EVERYWHERE : ['do', 'serve'],
     };
   }),
+  { name: 'on', usage: ON_USAGE, syntax: 'step', frontEnds: EVERYWHERE },
   ...(Object.keys(zkCliSyntax) as CommandName[]).map((name): VerbForm => {
     const frontEnds = zkCliSyntax[name].inSteps === undefined ? shared[name] : EVERYWHERE;
     return { name, usage: usageOf(name), syntax: 'zkCli', frontEnds: frontEnds ?? ['shell'] };

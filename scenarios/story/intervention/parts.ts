@@ -306,6 +306,13 @@ export const clientName: Part = valueOf<number | string>('by', 'CLIENT', 'name',
   write: (value) => (isBare(String(value)) ? String(value) : null),
 });
 
+/** A client by its number, name or session. */
+export const client = (key: string, usage = 'CLIENT'): Part =>
+  valueOf<number | string>(key, usage, 'client', {
+    read: (text) => (/^[1-9]\d{0,5}$/.test(text) ? Number(text) : itself.read(text) === null ? null : text),
+    write: (value) => itself.write(String(value)),
+  });
+
 /** @returns Undefined if a quotation mark is misplaced. */
 function readText(text: string): string | undefined {
   if (text.startsWith('"')) return readQuoted(text);

@@ -113,6 +113,12 @@ const atLeast =
 const ofAll: Judges<FaultTaking<'server' | 'members' | 'sides' | 'pairOrAll' | 'name'>, WorldFacts> = {
   settle: always,
   expire: always,
+  disconnect: always,
+  isolate: always,
+  moveClient: always,
+  loseRequest: always,
+  loseReply: always,
+  commitLate: always,
   closeSession: always,
   killClient: always,
   pauseClient: always,

@@ -13,7 +13,7 @@ import { stepShape } from '../shape/stepShape.ts';
 import { suggest } from '../../text/suggest.ts';
 import { clip, readTimeFrom } from '../syntax/time.ts';
 import type { InterventionThing } from '../../text/mistakes/interventions.ts';
-import { formsIn, namesOf, requireVerb } from './frontEnds.ts';
+import { formsIn, namesOf, ON_USAGE, requireVerb } from './frontEnds.ts';
 import { type Fields, newData } from './parts.ts';
 import { targetWords } from './targets.ts';
 import { type InterventionVerb, interventionVerbs } from './verbs.ts';
@@ -42,13 +42,14 @@ export const readIntervention = (text: string): AuthoredStep => readWithColumns(
 export function readWithColumns(text: string): ReadIntervention {
   if (text.length > LENGTH_MAX)
     throw mistakeAt(text, 1, { id: 'intervention.tooLong', params: { lengthMax: LENGTH_MAX } });
-  const [moment, verb, ...rest] = wordsOf(text);
+  const [moment, ...words] = wordsOf(text);
   if (moment === undefined) throw mistakeAt(text, 1, { id: 'intervention.empty', params: {} });
   const reading: Reading = {
     text,
     fields: readMoment(text, moment),
     columns: new Map([['at', moment.column]]),
   };
+  const [verb, ...rest] = words[0]?.text === 'on' ? afterTrigger(reading, words) : words;
   if (verb === undefined)
     throw mistakeAt(text, text.length + 1, {
       id: 'intervention.noVerb',
@@ -76,6 +77,26 @@ interface Reading {
   fields: Fields;
   /** By key, and by key and inner key: `write`, `write.value`. */
   readonly columns: Map<string, number>;
+}
+
+/** `on 2nd create: kill leader`. @returns The words after the colon. */
+function afterTrigger(reading: Reading, [on, ...words]: readonly Word[]): readonly Word[] {
+  const end = words.findIndex(({ text }) => text.endsWith(':')) + 1;
+  const trigger = words
+    .slice(0, end)
+    .map(({ text }) => text)
+    .join(' ')
+    .slice(0, -1)
+    .trim();
+  const rest = words.slice(end);
+  if (trigger === '' || rest.length === 0 || rest[0]?.text === 'on')
+    throw mistakeAt(reading.text, on?.column ?? 1, {
+      id: 'intervention.usage',
+      params: { usage: ON_USAGE, example: 'on 2nd create under /locks: loseReply' },
+    });
+  reading.fields = { ...reading.fields, on: trigger };
+  reading.columns.set('on', words[0]?.column ?? 1);
+  return rest;
 }
 
 /** `1.24s`, `1.24s/2`. */

@@ -5,6 +5,7 @@
 import { passingFaults, type verbs } from '../words/vocabulary.ts';
 import {
   assignment,
+  client,
   clientName,
   decimal,
   direction,
@@ -110,6 +111,8 @@ const version = key('version', integer('version'));
 
 const session = key('session', word('session', 'own|kept', 'word'));
 
+const anyClient = (verb: InterventionName): Part => ({ ...client(verb, '[CLIENT]'), otherwise: 'any' });
+
 const table: Readonly<Record<InterventionName, Entry>> = {
   kill: { needs: [servers('kill')] },
   powerOff: {
@@ -192,7 +195,16 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   children: done('children', [znode], ...reading),
   exists: done('exists', [znode], ...reading),
   watch: done('watch', [znode], bare(flag('below')), ...connecting),
-  expire: { needs: [word('expire', 'SESSION|all', 'session')] },
+  expire: { needs: [{ ...client('expire', 'SESSION|CLIENT|all'), thing: 'session' }] },
+  disconnect: { needs: [anyClient('disconnect')] },
+  isolate: {
+    needs: [client('isolate')],
+    options: [key('with', { ...servers('with'), usage: 'IDS' }), bare(flag('refuse')), bare(flag('expires'))],
+  },
+  moveClient: { needs: [client('moveClient'), servers('to')] },
+  loseRequest: { needs: [anyClient('loseRequest')] },
+  loseReply: { needs: [anyClient('loseReply')] },
+  commitLate: { needs: [anyClient('commitLate')] },
   closeSession: done('closeSession', []),
   killClient: done('killClient', []),
   pauseClient: done('pauseClient', []),

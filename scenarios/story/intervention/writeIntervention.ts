@@ -14,10 +14,11 @@ export function writeIntervention(step: AuthoredStep): string {
   const fields: Fields = Object.fromEntries(Object.entries(step));
   const { at, behind } = step;
   const parts = [...known.needs, ...known.options.map(({ part }) => part)];
-  const keys = ['at', 'behind', ...parts.flatMap((part) => part.keys)];
+  const keys = ['at', 'behind', 'on', ...parts.flatMap((part) => part.keys)];
   if (Object.keys(fields).some((key) => !keys.includes(key))) throw noText();
   return [
     at.replaceAll(/\s/g, '') + (behind === undefined ? '' : `/${behind}`),
+    ...(step.on === undefined ? [] : [`on ${step.on}:`]),
     known.verb,
     ...known.needs.flatMap((part) => said(part.write(fields))),
     ...known.options.flatMap(({ key, part }) => {

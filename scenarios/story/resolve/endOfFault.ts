@@ -44,6 +44,8 @@ function endOf(fault: Fault): Fault {
       if (disk.kind === 'slow') return { kind: 'disk', process, disk: { ...disk, latency: null } };
       return { kind: 'disk', process, disk: { kind: disk.kind === 'fill' ? 'free' : 'repair' } };
     }
+    case 'command':
+      return { ...fault, command: { ...(fault.command as object), fault: { kind: 'rejoin' } } };
     default:
       throw new TypeError(`${fault.kind satisfies Exclude<FaultKind, PassingKind>} has no end`);
   }

@@ -2,14 +2,15 @@
 import { releaseMeant } from '../../../model/index.ts';
 import type { Fault, Plain, Target } from '../../../sim/index.ts';
 import type { AuthoredFault, AuthoredTargets, FaultStep } from '../authored/authoredStep.ts';
-import type { FaultIn } from '../words/faults.ts';
+import { type FaultIn, faultsIn } from '../words/faults.ts';
+import { clientFaultsOf } from './resolveClientFaults.ts';
 import { diskFaultsOf, isDiskVerb } from './resolveDiskFaults.ts';
 import { isLinkVerb, linkFaultsOf } from './resolveLinkFaults.ts';
 import { listeningMsOf } from './resolveEnsemble.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { type Cast, membersNamed } from './servers.ts';
 import { targetsOf } from './targets.ts';
-import { clip, readTime } from '../syntax/time.ts';
+import { readTime } from '../syntax/time.ts';
 import { millisOf } from './wholeMillis.ts';
 
 /**
@@ -19,10 +20,14 @@ import { millisOf } from './wholeMillis.ts';
 export function faultsOf(step: AuthoredFault, cast: Cast, path: Path): readonly Fault[] {
   if (isLinkVerb(step)) return linkFaultsOf(step, cast, path);
   if (isDiskVerb(step)) return diskFaultsOf(step, cast, path);
-  return processFaultsOf(step, cast, path);
+  return isClientVerb(step) ? clientFaultsOf(step, cast, path) : processFaultsOf(step, cast, path);
 }
 
-type ProcessVerb = FaultStep<FaultIn<'process' | 'client'>>;
+const CLIENT_VERBS = faultsIn('client');
+const isClientVerb = (step: AuthoredFault): step is FaultStep<FaultIn<'client'>> =>
+  CLIENT_VERBS.some((verb) => verb in step);
+
+type ProcessVerb = FaultStep<FaultIn<'process'>>;
 
 function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fault[] {
   const each = (
@@ -54,11 +59,6 @@ function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fa
   if ('resume' in step) return each('resume', step.resume, (process) => ({ kind: 'resume', process }));
   if ('newAddress' in step)
     return each('newAddress', step.newAddress, (process) => ({ kind: 'move', process }));
-  if ('expire' in step) {
-    // Only the run knows which server leads, and which has local sessions.
-    const command = { do: 'expire', session: sessionOf(step.expire, [...path, 'expire']) };
-    return each('expire', 'all', (process) => ({ kind: 'command', process, command }));
-  }
   if ('settle' in step) {
     const processes = targetsOf(step.settle, cast, [...path, 'settle']);
     return [{ kind: 'settle', processes, apart: cast.servers.filter((id) => !processes.includes(id)) }];
@@ -69,13 +69,6 @@ function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fa
     ...(step.rate === undefined ? {} : { ratePpm: Math.round(step.rate * 1_000_000) }),
     ...(step.jump === undefined ? {} : { jumpUs: signedMicros(step.jump) }),
   }));
-}
-
-/** @returns `all`, or the id as servers write it. @throws ScenarioError if it is neither. */
-export function sessionOf(text: string, path: Path): string {
-  if (text === 'all') return text;
-  if (/^0x[0-9a-f]{1,16}$/i.test(text)) return `0x${BigInt(text).toString(16)}`;
-  throw new ScenarioError(path, { id: 'error.badSession', params: { found: clip(text) } });
 }
 
 /** The command line of a start (`StartArgument` of the model); nothing, where the step says nothing. */

@@ -67,6 +67,7 @@ export function resolveAmong(
     servers: mapped(ensemble.servers, ({ id }) => id),
     members: ensemble.servers.map(memberOf),
     readZooCfg,
+    isServing: scenario.recorded !== undefined,
     oldReleases: oldReleasesOf(ensemble.servers, scenario),
     ...clientsOf(scenario),
   };

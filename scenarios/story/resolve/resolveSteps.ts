@@ -1,6 +1,7 @@
 /** The steps of a story, unfolded: one fault or expectation each, for servers that exist, at moments that are known where they can be. */
 import type { StartArgument } from '../../../model/index.ts';
-import type { Action, Moment, Plain, PlanStep, Target } from '../../../sim/index.ts';
+import { disturbanceIn, type LaterFault } from '../../../model/client/faults/clientFault.ts';
+import type { Action, Fault, Moment, Plain, PlanStep, Target } from '../../../sim/index.ts';
 import { duration } from '../../text/format.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import type { AuthoredExpectation } from '../authored/authoredExpectation.ts';
@@ -9,6 +10,7 @@ import { passingFault } from './endOfFault.ts';
 import { micros } from '../syntax/latencyText.ts';
 import type { Expectation } from './resolved.ts';
 import { resolveExpectation } from './resolveExpectation.ts';
+import { arming, isArming, rejoining } from './resolveClientFaults.ts';
 import { faultsOf } from './resolveFaults.ts';
 import { isPlaced, later, latestUs, momentKey, momentOf, nthMoment, withoutThen } from './resolveMoment.ts';
 import { byPlace, clientIn, isRequest, isService, numberOf } from './clients.ts';
@@ -49,11 +51,10 @@ export function resolveSteps(
     const path = ['steps', index];
     const comer = coming.get(index);
     if (comer !== undefined) unfolded.push(clientStart(cast, comer, momentOf(step, cast, path), path));
-    const forUs = 'for' in step && step.for !== undefined ? micros(step.for) : null;
-    const apartUs = 'apart' in step && step.apart !== undefined ? micros(step.apart) : 0;
+    const { forUs, apartUs } = isArming(step) ? AT_ONCE : spansOf(step);
     const momentPath = [...path, momentKey(step)];
     const text = 'expect' in step ? step.expect.text : undefined;
-    actionsOf(step, cast, path).forEach((action, position) => {
+    actionsOf(step, steps, cast, path).forEach((action, position) => {
       const moment = nthMoment(momentOf(step, cast, path), position, apartUs);
       const known = withoutThen(moment, previous);
       previous = known;
@@ -160,7 +161,8 @@ function requireOneFirstStart(
     const { step, atUs, path } = unfolded;
     if (step.action.do !== 'fault') continue;
     const { fault } = step.action;
-    if (fault.kind === 'kill' || fault.kind === 'powerOff' || fault.kind === 'disk') return;
+    if (faultsBehind(fault).some(({ kind }) => kind === 'kill' || kind === 'powerOff' || kind === 'disk'))
+      return;
     if (fault.kind !== 'start' || typeof fault.process !== 'number' || isPlacedStep(unfolded)) continue;
     const earlierUs = started.get(fault.process);
     if (earlierUs !== undefined)
@@ -193,7 +195,7 @@ function keepingZooCfgs(steps: readonly UnfoldedStep[]): readonly UnfoldedStep[]
 function requireHeldNames(steps: readonly UnfoldedStep[]): void {
   if (!steps.some(({ step: { action } }) => action.do === 'fault' && action.fault.kind === 'release')) return;
   const faults = steps.flatMap(({ step: { action }, path }) =>
-    action.do === 'fault' ? [{ fault: action.fault, path }] : [],
+    action.do === 'fault' ? faultsBehind(action.fault).map((fault) => ({ fault, path })) : [],
   );
   const known = [...new Set(faults.flatMap(({ fault }) => (fault.kind === 'hold' ? [fault.name] : [])))];
   for (const { fault, path } of faults) {
@@ -204,15 +206,53 @@ function requireHeldNames(steps: readonly UnfoldedStep[]): void {
 }
 
 /** One action for each server that the step names. */
-function actionsOf(step: AuthoredStep, cast: Cast, path: Path): readonly Action<Expectation>[] {
+function actionsOf(
+  step: AuthoredStep,
+  all: readonly AuthoredStep[],
+  cast: Cast,
+  path: Path,
+): readonly Action<Expectation>[] {
   if ('expect' in step) {
     const expectation = resolveExpectation(step.expect, cast, [...path, 'expect']);
     return [{ do: 'expect', expectation }];
   }
-  const faults = isService(step)
+  const own = isService(step)
     ? [serviceFault(step, cast, path)]
     : isRequest(step)
       ? [requestOf(step, cast, path)]
       : faultsOf(step, cast, path);
-  return faults.map((fault) => ({ do: 'fault', fault }));
+  const healsAll = ('heal' in step && step.heal === 'all') || 'settle' in step;
+  const faults = healsAll && all.some((other) => 'isolate' in other) ? [...own, ...rejoining(cast)] : own;
+  return (isArming(step) ? arming(step, effectsOf(step, faults, path), cast, path) : faults).map((fault) => ({
+    do: 'fault',
+    fault,
+  }));
+}
+
+const AT_ONCE = { forUs: null, apartUs: 0 };
+
+const spansOf = (step: AuthoredStep): { readonly forUs: number | null; readonly apartUs: number } => ({
+  forUs: 'for' in step && step.for !== undefined ? micros(step.for) : null,
+  apartUs: 'apart' in step && step.apart !== undefined ? micros(step.apart) : 0,
+});
+
+/** @returns The faults of a step and their ends, timed from the request that fires its trigger. */
+function effectsOf(step: AuthoredStep, faults: readonly Fault[], [, index]: Path): readonly LaterFault[] {
+  const { forUs, apartUs } = spansOf(step);
+  return faults.flatMap((asked, position) => {
+    const afterUs = position * apartUs;
+    if (forUs === null) return [{ fault: asked, afterUs }];
+    const { fault, end } = passingFault(asked, `${index} on ${step.on} ${position}`);
+    return [
+      { fault, afterUs },
+      { fault: end, afterUs: afterUs + forUs },
+    ];
+  });
+}
+
+/** @returns A fault, or what it causes if it arms a trigger. */
+function faultsBehind(fault: Fault): readonly Fault[] {
+  const armed = disturbanceIn(fault)?.fault;
+  const action = armed?.kind === 'arm' ? armed.trigger.action : null;
+  return typeof action === 'object' && action !== null ? action.map((later) => later.fault) : [fault];
 }

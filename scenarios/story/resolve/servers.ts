@@ -10,6 +10,8 @@ export interface Cast {
   readonly servers: readonly number[];
   /** How many clients. */
   readonly clients: number;
+  /** Whether clients outside can connect. Their numbers follow those of the story's clients. */
+  readonly isServing?: boolean;
   /** Those that are not there from the beginning, but start with the first step that names them. */
   readonly lateClients: readonly number[];
   /** The servers with their roles and places in the quorum system. */

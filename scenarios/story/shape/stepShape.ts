@@ -77,6 +77,8 @@ const momentShapes = {
   for: timeAboveZero,
 } as const;
 
+const client = either(integer(1, 999_999), text(64));
+
 const argumentShapes: Readonly<Record<FaultArgument, Shape>> = {
   servers: targets,
   ids: either(serverId, word('word', ['all']), serverIds),
@@ -86,7 +88,8 @@ const argumentShapes: Readonly<Record<FaultArgument, Shape>> = {
   pairOrAll: either(word('word', ['all']), pair),
   sides: listOf(listOf(target, 1), 1, SERVER_ID_MAX),
   name: { kind: 'name' },
-  session: text(18),
+  session: client,
+  client,
 };
 
 const faultShapes = Object.fromEntries(
@@ -126,6 +129,13 @@ const diskOptions = {
   of: diskPlace,
 } as const;
 
+const clientOptions = {
+  on: text(10_000),
+  with: either(serverId, serverIds),
+  expires: { kind: 'boolean' },
+  to: either(serverId, word('word', symbolicTargets), serverIds),
+} as const;
+
 export const stepShape = record(
   {
     ...momentShapes,
@@ -133,6 +143,7 @@ export const stepShape = record(
     ...processOptions,
     ...linkOptions,
     ...diskOptions,
+    ...clientOptions,
     ...requestShapes,
     ...serviceShapes,
     expect: expectationShape,
@@ -157,7 +168,11 @@ export const stepShape = record(
       members: ['start', 'restart'],
       myid: ['start', 'restart'],
       port: ['cut', 'blockPort'],
-      refuse: ['port'],
+      refuse: ['port', 'isolate'],
+      on: verbs.filter((verb) => verb !== 'expect'),
+      with: ['isolate'],
+      expires: ['isolate'],
+      to: ['moveClient'],
       unsynced: ['powerOff'],
       rate: ['clock'],
       jump: ['clock'],
@@ -185,6 +200,7 @@ export const stepShape = record(
       down: ['up'],
       slowDisk: ['latency'],
       flipByte: ['of'],
+      moveClient: ['to'],
     },
   },
 );

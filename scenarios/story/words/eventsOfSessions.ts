@@ -20,6 +20,24 @@ export const sessionEvents: {
   sessionExpired: { session: 'text', timeoutMs: 'integer', silentMs: 'integer' },
   relayed: { socket: 'integer', server: 'server' },
   relayClosed: { socket: 'integer', server: 'server' },
+  clientDisturbed: {
+    client: 'integer',
+    fault: {
+      words: {
+        loseRequest: true,
+        loseReply: true,
+        commitLate: true,
+        trigger: true,
+        disconnect: true,
+        isolate: true,
+        rejoin: true,
+        move: true,
+      },
+    },
+    trigger: { orNull: 'text' },
+    operation: { orNull: 'text' },
+    path: { orNull: 'text' },
+  },
   treeChanged: { zxid: 'zxid', session: 'text', hash: 'text' },
   clientAhead: { client: 'integer', lastZxidSeen: 'zxid', zxid: 'zxid' },
 };

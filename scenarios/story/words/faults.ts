@@ -19,6 +19,8 @@ export type FaultArgument =
   | 'pairOrAll'
   | 'sides'
   | 'session'
+  /** A number, a name, a session, `all` or `any`. */
+  | 'client'
   | 'name';
 
 interface FaultEntry {
@@ -70,6 +72,12 @@ const entries = {
   restoreName: { group: 'link', takes: 'ids', kind: 'name' },
   slow: { group: 'link', takes: 'ids', kind: 'delay', endedBy: ['slow'] },
   expire: { group: 'client', takes: 'session', kind: 'command' },
+  disconnect: { group: 'client', takes: 'client', kind: 'command' },
+  isolate: { group: 'client', takes: 'client', kind: 'command', endedBy: ['heal'] },
+  moveClient: { group: 'client', takes: 'client', kind: 'command' },
+  loseRequest: { group: 'client', takes: 'client', kind: 'command' },
+  loseReply: { group: 'client', takes: 'client', kind: 'command' },
+  commitLate: { group: 'client', takes: 'client', kind: 'command' },
 } as const;
 
 type Entries = typeof entries;

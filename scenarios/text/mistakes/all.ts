@@ -1,6 +1,7 @@
 /** Errors in all input: stories, files of servers, recordings, capsules. English. */
 import { capsulesInEnglish } from './capsules.ts';
 import type { Catalogue } from '../catalogue.ts';
+import { clientFaultErrorsInEnglish } from './clientFaults.ts';
 import { conformityInEnglish } from './conformity.ts';
 import { errorsInEnglish } from './errors.ts';
 import { historyInEnglish } from './history.ts';
@@ -18,6 +19,7 @@ export const mistakesInEnglish = {
   ...recordedInEnglish,
   ...historyInEnglish,
   ...interventionsInEnglish,
+  ...clientFaultErrorsInEnglish,
 };
 
 export const englishMistakes: Catalogue<typeof mistakesInEnglish> = {

@@ -23,6 +23,7 @@ export type InterventionThing =
   | 'nth'
   | 'znode'
   | 'session'
+  | 'client'
   | 'assignment';
 
 const things: Readonly<Record<InterventionThing, (targets: readonly string[]) => string>> = {
@@ -43,7 +44,8 @@ const things: Readonly<Record<InterventionThing, (targets: readonly string[]) =>
   operations: () => 'operations (append,sync)',
   message: () => 'a type of message (commit)',
   nth: () => 'a number of messages (#2)',
-  session: () => 'a session (0x100000000000001), or all',
+  session: () => 'a session (0x100000000000001), a client, or all',
+  client: () => 'a client (its number, name or session), or all',
   znode: () => 'the path of a znode (/a)',
   assignment: () => 'a path and a value (/a=1)',
 };

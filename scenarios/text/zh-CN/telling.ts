@@ -1,6 +1,7 @@
 /** The sentences about a run and its outcome: Chinese. */
 import type { Translation } from '../catalogue.ts';
 import { firstInChinese } from './first.ts';
+import { clientFaultsInChinese } from '../narration/zh-CN/clientFaults.ts';
 import { clientsInChinese } from '../narration/zh-CN/clients.ts';
 import { faultsInChinese } from '../narration/zh-CN/faults.ts';
 import { requestsInChinese } from '../narration/zh-CN/requests.ts';
@@ -16,6 +17,7 @@ import type { laterInEnglish, tellingInEnglish } from '../telling.ts';
 const laterInChinese: Translation<typeof laterInEnglish> = {
   ...faultsInChinese,
   ...clientsInChinese,
+  ...clientFaultsInChinese,
   ...requestsInChinese,
   ...propertySentencesInChinese,
   ...explanationInChinese,

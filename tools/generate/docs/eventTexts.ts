@@ -90,6 +90,7 @@ export const eventTexts: Readonly<Record<EventKind, string>> = {
   relayed: 'A program outside the simulation hears from a server.',
   relayClosed: 'A server has closed the connection of a program outside the simulation.',
   treeChanged: 'A server has applied a transaction on znodes or sessions.',
+  clientDisturbed: 'A fault hits one client, or a request of that client fires a trigger.',
   clientAhead: 'A server refuses a client that has seen a later transaction than the server has.',
 
   // Faults
@@ -215,6 +216,11 @@ export const fieldTexts: Readonly<Record<string, string>> = {
   xid: 'number of the request in its session',
   'sessionChanged.state': 'the state of the session',
   'treeChanged.hash': 'a hash of all znodes and sessions of the server',
+  'clientDisturbed.client': 'the process of the client; real clients are numbered on from the last one',
+  'clientDisturbed.fault': 'what happens',
+  'clientDisturbed.trigger': 'the request that the trigger has waited for',
+  'clientDisturbed.operation': 'the operation of that request',
+  'clientDisturbed.path': 'its path',
   'clientAhead.zxid': 'the last transaction of the server',
   timeoutMs: 'the session timeout in milliseconds',
   isValid: 'whether the session is still open',

@@ -52,6 +52,8 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
         return answer(line, ...command.usages, ...(command.verbs.length > 0 ? [own.verbs(command)] : []));
       case 'status':
         return answer(line, statusOf(lab));
+      case 'sessions':
+        return answer(line, ...sessionsOf(lab));
       case 'undo':
         lab.act.undo();
         return answer(line);
@@ -229,3 +231,14 @@ const ANSWERS_MAX = 6;
 
 const statusOf = (lab: Lab): string =>
   (lab.shown.value?.state.servers ?? []).map((server) => `${server.id} ${stateWord(lab, server)}`).join(', ');
+
+/** As their clients know them. */
+function sessionsOf(lab: Lab): readonly string[] {
+  const own = lab.words.value.rooms.console;
+  const lines = (lab.shown.value?.state.clients ?? []).flatMap(({ label, session, sessionIds, link }) => {
+    if (session === null || session.state === 'expired' || session.state === 'closed') return [];
+    const server = session.state === 'connected' ? (link?.server ?? null) : null;
+    return [own.session({ client: label, session: sessionIds.at(-1) ?? '', server })];
+  });
+  return lines.length > 0 ? lines : [own.noSessions];
+}

@@ -28,7 +28,7 @@ export type Command =
   | { readonly kind: 'speak'; readonly speaker: Speaker }
   /** The page knows each tree, so these need no requests to find what is below a path. */
   | { readonly kind: 'getAcl' | 'listAll' | 'deleteAll'; readonly path: string }
-  | { readonly kind: 'status' | 'undo' }
+  | { readonly kind: 'status' | 'sessions' | 'undo' }
   | { readonly kind: 'help'; readonly usages: readonly string[]; readonly verbs: readonly string[] };
 
 /** @throws ScenarioError where the line is wrong, or the console cannot do it. */
@@ -38,7 +38,7 @@ export function commandIn(line: string, speaker: Speaker): Command {
   const walk = walkIn(words);
   if (walk !== null) return walk;
   requireVerb(name, 'console');
-  if (name === 'status' || name === 'undo') {
+  if (name === 'status' || name === 'sessions' || name === 'undo') {
     refuseSurplus(first, name);
     return { kind: name };
   }

@@ -19,9 +19,11 @@ export function ClientActions({ lab, at, client }: ClientActionsProps): JSX.Elem
   const own = lab.words.value.rooms.faults;
   const { label, condition, session } = client;
   if (condition === 'dead') return <p class="quiet">{own.clientIsDead}</p>;
-  const act = (verb: string, text: string, more = ''): JSX.Element => (
-    <ActionButton lab={lab} action={{ words: `${verb} by ${label}${more}`, reason: null }} label={text} />
+  const fault = (words: string, text: string): JSX.Element => (
+    <ActionButton lab={lab} action={{ words, reason: null }} label={text} />
   );
+  const act = (verb: string, text: string, more = ''): JSX.Element =>
+    fault(`${verb} by ${label}${more}`, text);
   return (
     <>
       {typeof label === 'string' ? (
@@ -31,6 +33,11 @@ export function ClientActions({ lab, at, client }: ClientActionsProps): JSX.Elem
       ) : null}
       {act('killClient', own.kill)}
       {condition === 'paused' ? null : act('pauseClient', own.pauseClient, PAUSE)}
+      {fault(`disconnect ${label}`, own.disconnectClient)}
+      {fault(`isolate ${label}${PAUSE}`, own.isolateClient)}
+      {fault(`loseRequest ${label}`, own.loseRequest)}
+      {fault(`loseReply ${label}`, own.loseReply)}
+      {fault(`commitLate ${label}`, own.commitLate)}
       {session?.state === 'connected' ? act('closeSession', own.closeSession) : null}
     </>
   );

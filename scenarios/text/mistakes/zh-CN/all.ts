@@ -1,6 +1,7 @@
 /** What can be wrong with what zablab is given: stories, files of servers, recordings, capsules. Chinese. */
 import { capsulesInChinese } from './capsules.ts';
 import type { Translation } from '../../catalogue.ts';
+import { clientFaultErrorsInChinese } from './clientFaults.ts';
 import { conformityInChinese } from './conformity.ts';
 import { errorsInChinese } from './errors.ts';
 import { historyInChinese } from './history.ts';
@@ -20,6 +21,7 @@ export const mistakesInChinese: Translation<typeof mistakesInEnglish> = {
   ...recordedInChinese,
   ...historyInChinese,
   ...interventionsInChinese,
+  ...clientFaultErrorsInChinese,
 };
 
 export const chineseMistakes: Mistakes = { language: 'zh-CN', sentences: mistakesInChinese };

@@ -21,7 +21,8 @@ const things: Readonly<Record<InterventionThing, (targets: readonly string[]) =>
   operations: () => '磁盘操作（append,sync）',
   message: () => '消息类型（commit）',
   nth: () => '第几条消息（#2）',
-  session: () => '会话（0x100000000000001），或 all',
+  session: () => '会话（0x100000000000001）、客户端，或 all',
+  client: () => '客户端（编号、名称或会话），或 all',
   znode: () => 'znode 的路径（/a）',
   assignment: () => '路径与值（/a=1）',
 };

@@ -2,86 +2,62 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Exported, exportsOf } from './exported.ts';
+import { parse } from 'yaml';
 import { wrap } from './markdown.ts';
 
 interface Task {
   readonly title: string;
   /** Name of a file in `examples/`. */
   readonly example: string;
-  readonly names: Readonly<Record<string, string>>;
+  readonly names: readonly string[];
 }
 
-/** The twenty exports to start with, by task. */
+/** The core, by task. */
 const tasks: readonly Task[] = [
   {
     title: 'Run a story',
     example: 'runStory',
-    names: {
-      Scenario: 'A story: servers, steps, expectations. The same fields as in a story file.',
-      resolveScenario: 'Checks a story and fills in the defaults.',
-      runScenario: 'Runs it to its end.',
-      RunResult: 'Servers, elections, expectations and properties at the end; `isOk` if all is as expected.',
-    },
+    names: ['Scenario', 'resolveScenario', 'runScenario', 'RunResult'],
   },
   {
     title: 'Read and write story files',
     example: 'storyFile',
-    names: {
-      readStory: 'Reads YAML or JSON. A `ScenarioError` has the line and column of a mistake.',
-      writeStory: 'Writes a story as YAML.',
-    },
+    names: ['readStory', 'writeStory'],
   },
   {
     title: 'Change a story for one run',
     example: 'changeStory',
-    names: {
-      storyNamed: 'Returns a built-in story.',
-      applySettings: 'Changes settings, as `--set` does.',
-      withInterventions: 'Adds faults and requests at exact moments, as `--do` does.',
-    },
+    names: ['storyNamed', 'applySettings', 'withInterventions'],
   },
   {
     title: 'Describe a run in sentences',
     example: 'narrate',
-    names: {
-      narrateAll: 'Turns the rows of a trace into lines: plain data, in no language.',
-      tell: 'Returns the sentence of a line in English or Chinese.',
-    },
+    names: ['narrateAll', 'tell'],
   },
   {
     title: 'Stop a run, and continue it in two ways',
     example: 'steps',
-    names: { beginRun: 'Returns a run at time 0, which you advance, inspect and fork.' },
+    names: ['beginRun'],
   },
   {
     title: 'Search for failures',
     example: 'fuzz',
-    names: {
-      fuzzCase: 'Draws a story from a seed and runs it until a property is violated.',
-      shrinkStory: 'Returns a shorter story that violates the same property.',
-      explainFailure: 'Returns the chain of events from a fault to the violation.',
-    },
+    names: ['fuzzCase', 'shrinkStory', 'explainFailure'],
   },
   {
     title: 'Keep a failure',
     example: 'capsule',
-    names: {
-      capsuleOf: 'Records a failure so that it can be reproduced after the code has changed.',
-      replayCapsule: 'Runs it again and compares.',
-    },
+    names: ['capsuleOf', 'replayCapsule'],
   },
   {
     title: 'Test with fast-check',
     example: 'fastCheck',
-    names: {
-      anyStory: 'Draws stories for a property test; they shrink by the rules of fast-check.',
-      breachOf: 'Runs a story and returns the first property that is violated, or null.',
-    },
+    names: ['anyStory', 'breachOf'],
   },
   {
     title: 'Simulate your own protocol',
     example: 'world',
-    names: { World: 'Processes, network, disks and clocks, all driven by one seed.' },
+    names: ['World'],
   },
 ];
 
@@ -134,23 +110,50 @@ function outputsOfExamples(): Readonly<Record<string, string>> {
 
 const outputs = outputsOfExamples();
 
-const lineOf = ({ use, text }: Pick<Exported, 'use' | 'text'>): string =>
-  wrap(`- \`${use}\`${text === '' ? '' : `: ${text}`}`, '  ');
+const sentences = parse(readFileSync('tools/generate/docs/apiSentences.yaml', 'utf8')) as Readonly<
+  Record<string, string>
+>;
+
+/** @returns What continues the name of an export to a sentence; undefined if nothing does. */
+function predicateOf({ name, file, text, declaration }: Exported): string | undefined {
+  const parts = file.split('/');
+  const keys = [`${name} in ${parts.slice(-2).join('/')}`, `${name} in ${parts.at(-1)}`, name];
+  const given = keys.find((key) => Object.hasOwn(sentences, key));
+  if (given !== undefined) return sentences[given];
+  if (text.startsWith('Deprecated. ')) return text.replace('Deprecated', 'is deprecated');
+  const continued = text.replace(/^\w/, (first) => first.toLowerCase());
+  const isFunction = /^(?:function |const \w+: [(<])/.test(declaration);
+  if (/^(?:An?|The|One|What|How|Where|Why|Which|Whom) /.test(text))
+    return `${isFunction ? 'returns' : 'is'} ${continued}`;
+  return /^[A-Z][a-z]+[^s]s /.test(text) ? continued : undefined;
+}
+
+const undescribed = all.filter((one) => predicateOf(one) === undefined).map(({ name }) => name);
+if (undescribed.length > 0)
+  throw new Error(
+    `no sentence for ${undescribed.join(', ')}: begin its comment with a verb or an article, or add it to apiSentences.yaml`,
+  );
+
+const entryOf = (exported: Exported): string =>
+  `${wrap(`**\`${exported.name}\`** ${predicateOf(exported)}`)}\n\n\`\`\`ts\n${exported.declaration}\n\`\`\``;
+
+const core = new Set(tasks.flatMap(({ names }) => names));
 
 const listOf = (exported: readonly Exported[]): string =>
   exported
+    .filter(({ name }) => !core.has(name))
     .toSorted((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1))
-    .map(lineOf)
-    .join('\n');
+    .map(entryOf)
+    .join('\n\n');
 
 function taskSection({ title, example, names }: Task): string {
-  const lines = Object.entries(names).map(([name, text]) => {
+  const lines = names.map((name) => {
     const exported = all.find((one) => one.name === name);
     if (exported === undefined) throw new Error(`${name} is not exported`);
-    return lineOf({ use: exported.use, text });
+    return entryOf(exported);
   });
   const code = readFileSync(`tools/generate/docs/examples/${example}.ts`, 'utf8').trimEnd();
-  return `### ${title}\n\n${lines.join('\n')}\n\n\`\`\`ts\n${code}\n\`\`\`\n\nprints\n\n\`\`\`text\n${outputs[example]}\n\`\`\`\n`;
+  return `### ${title}\n\n${lines.join('\n\n')}\n\nFor example,\n\n\`\`\`ts\n${code}\n\`\`\`\n\nprints\n\n\`\`\`text\n${outputs[example]}\n\`\`\`\n`;
 }
 
 const groupOf = ({ file }: Exported): string => groups.find(([, path]) => path.test(file))?.[0] ?? '';
@@ -163,29 +166,29 @@ const byGroup = groups
   .join('\n');
 
 const entryList = Object.entries(purposes)
-  .map(([use, text]) => lineOf({ use, text }))
+  .map(([use, text]) => wrap(`- \`${use}\`: ${text}`, '  '))
   .join('\n');
 
-const otherEntries = Object.keys(purposes)
-  .filter((entry) => entry !== 'zablab')
-  .map((entry) => `## All of \`${entry}\`\n\n${listOf(exportsOfEntry(entry))}\n`)
-  .join('\n');
+const sections = (names: readonly string[], level: string): string =>
+  names.map((entry) => `${level} \`${entry}\`\n\n${listOf(exportsOfEntry(entry))}\n`).join('\n');
 
 export const apiPage = `# Using zablab in a program
 
-The package has typed entries for Node.js 20 and later:
+The package has typed entries for \`import\` and \`require\`:
 
 ${entryList}
 
 \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
 
-All exports keep working in later versions. A function that gets a new name keeps the old one as a
-deprecated alias.
+[The core](#the-core) is the supported way to use zablab from code. [The other exports](#other-exports) serve the
+page and the commands. They keep working in later versions, too, but their types follow the model and gain
+fields and cases. \`readonly\` is left out of the fields below.
 
-## Start here
+## The core
 
 ${tasks.map(taskSection).join('\n')}
-## All of \`zablab\`
+${sections(['zablab/serve', 'zablab/vitest', 'zablab/node-test', 'zablab/recipes'], '###')}
+## Other exports
 
 ${byGroup}
-${otherEntries}`;
+${sections(['zablab/fast-check', 'zablab/model', 'zablab/sim'], '###')}`;

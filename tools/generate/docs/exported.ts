@@ -1,13 +1,12 @@
-/** The exports of the package, read from its source: names, parameters, and the first sentence of their comments. */
+/** The exports of the package, read from the declarations that the compiler writes: names, types, and the first sentence of their comments. */
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join } from 'node:path/posix';
 import ts from 'typescript';
 
 export interface Exported {
   readonly name: string;
-  /** `name(parameters)` of a function. */
-  readonly use: string;
-  readonly isType: boolean;
+  /** As TypeScript. */
+  readonly declaration: string;
   /** Empty if it has no comment. */
   readonly text: string;
   /** The file that declares it. */
@@ -19,7 +18,8 @@ const sources = new Map<string, ts.SourceFile>();
 function sourceOf(file: string): ts.SourceFile {
   const known = sources.get(file);
   if (known !== undefined) return known;
-  const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.ESNext, true);
+  const text = readFileSync(join('dist', file.replace(/\.ts$/, '.d.ts')), 'utf8');
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
   sources.set(file, source);
   return source;
 }
@@ -34,7 +34,7 @@ export function exportsOf(file: string): readonly Exported[] {
     return statement.exportClause.elements.map(({ name, propertyName }) => {
       const { text } = propertyName ?? name;
       const declared = declaredIn(targetOf(statement, file), text);
-      return { ...declared, name: name.text, use: declared.use.replace(text, name.text) };
+      return { ...declared, name: name.text, declaration: declared.declaration.replace(text, name.text) };
     });
   });
 }
@@ -71,34 +71,33 @@ function declaredIn(file: string, name: string): Exported {
   for (const statement of sourceOf(file).statements) {
     if (ts.isImportDeclaration(statement) && importsName(statement, name))
       return declaredIn(targetOf(statement, file), name);
-    const declared = nameOf(statement, name);
-    if (declared === null) continue;
-    const isType = ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement);
-    const parameters = parametersOf(declared);
-    const use = parameters === null ? name : `${name}(${parameters.join(', ')})`;
-    return { name, use, isType, text: firstSentence(statement), file };
+    if (declares(statement, name))
+      return { name, declaration: declarationOf(statement), text: firstSentence(statement), file };
   }
   const passedOn = exportsOf(file).find((one) => one.name === name);
   if (passedOn === undefined) throw new Error(`${file} does not declare ${name}`);
   return passedOn;
 }
 
-/** @returns What declares the name in a statement. */
-function nameOf(statement: ts.Statement, name: string): ts.Node | null {
-  if (ts.isVariableStatement(statement))
-    return statement.declarationList.declarations.find((one) => one.name.getText() === name) ?? null;
-  return isDeclaration(statement) && statement.name?.text === name ? statement : null;
-}
+const declares = (statement: ts.Statement, name: string): boolean =>
+  ts.isVariableStatement(statement)
+    ? statement.declarationList.declarations.some((one) => one.name.getText() === name)
+    : isDeclaration(statement) && statement.name?.text === name;
 
-function parametersOf(node: ts.Node): readonly string[] | null {
-  const callable = ts.isVariableDeclaration(node) ? node.initializer : node;
-  if (callable === undefined) return null;
-  if (!ts.isFunctionDeclaration(callable) && !ts.isArrowFunction(callable)) return null;
-  return callable.parameters.map(({ name, questionToken, initializer, dotDotDotToken }) => {
-    const label = ts.isIdentifier(name) ? name.text : 'options';
-    const isOptional = questionToken !== undefined || initializer !== undefined;
-    return `${dotDotDotToken === undefined ? '' : '...'}${label}${isOptional ? '?' : ''}`;
-  });
+const printer = ts.createPrinter({ removeComments: true, newLine: ts.NewLineKind.LineFeed });
+/** The type of a constant table repeats its contents. */
+const LINES_MAX = 60;
+
+function declarationOf(statement: ts.Statement): string {
+  const lines = printer
+    .printNode(ts.EmitHint.Unspecified, statement, statement.getSourceFile())
+    .replace(/^(?:export )?(?:declare )?/, '')
+    .replaceAll(/import\("[^"]*"\)\.|\breadonly (?=[\w'"]+\??:)/g, '')
+    .replaceAll('    ', '  ')
+    .split('\n')
+    .filter((line) => !/^ *(?:private |#private)/.test(line));
+  const isTable = ts.isVariableStatement(statement) && lines.length > LINES_MAX;
+  return isTable ? `${lines[0]} … ${lines.at(-1)?.trim()}` : lines.join('\n');
 }
 
 /** The description, or what the function returns. */
@@ -109,7 +108,11 @@ function firstSentence(statement: ts.Statement): string {
   if (deprecated !== undefined) return `Deprecated. ${ts.getTextOfJSDocComment(deprecated.comment) ?? ''}`;
   const own = ts.getTextOfJSDocComment(comment.comment) ?? '';
   const returned = comment.tags?.find(ts.isJSDocReturnTag)?.comment;
-  const whole = own === '' || own.startsWith('Source:') ? (ts.getTextOfJSDocComment(returned) ?? '') : own;
+  const result = (ts.getTextOfJSDocComment(returned) ?? '').replace(
+    /^\S/,
+    (first) => `Returns ${first.toLowerCase()}`,
+  );
+  const whole = own === '' || own.startsWith('Source:') ? result : own;
   // A list below the first paragraph is left out.
   const text = (whole.split(/\n\s*(?:\n|- )/)[0] ?? '').replaceAll(/\s+/g, ' ').trim();
   return /^.*?[.:](?= [A-Z`]|$)/.exec(text)?.[0].replace(/:$/, '.') ?? text;

@@ -2,5 +2,9 @@
 import { execFileSync } from 'node:child_process';
 
 export function setup(): void {
-  execFileSync(process.execPath, ['node_modules/@typescript/native/bin/tsc', '-b', 'tsconfig.build.json', '--noCheck'], { stdio: 'inherit' });
+  execFileSync(
+    process.execPath,
+    ['node_modules/@typescript/native/bin/tsc', '-b', 'tsconfig.build.json', '--noCheck'],
+    { stdio: 'inherit' },
+  );
 }

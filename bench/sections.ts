@@ -9,6 +9,7 @@ import { fuzz, fuzzEverything, memoryOfCampaign, shrinking, workers } from './se
 import { growth } from './sections/growth.ts';
 import { growthOfEnsemble } from './sections/growthOfEnsemble.ts';
 import { history } from './sections/history.ts';
+import { incident } from './sections/incident.ts';
 import { kernelCopying, kernelHeadless, kernelRecorded, kernelTraced } from './sections/kernel.ts';
 import { local } from './sections/local.ts';
 import { memory, memoryOfEnsemble } from './sections/memory.ts';
@@ -82,6 +83,7 @@ export const sections: readonly Section[] = [
   { name: 'explore', title: 'Every order: three servers, distinct states', measure: explore },
   { name: 'view', title: 'The page in a browser, by the clock', measure: view },
   { name: 'serve', title: '`zablab serve --servers 1`, by the clock', measure: serve },
+  { name: 'incident', title: 'The leader of three servers freezes, by the clock', measure: incident },
   { name: 'znodes', title: 'Clients of a server with 10 and with 100,000 znodes', measure: znodes },
   { name: 'znodes-follower', title: 'Synchronisation by snapshot', measure: znodesToFollower },
   { name: 'trees', title: 'The data tree alone: one znode with many children', measure: trees },

@@ -1,5 +1,6 @@
 /**
  * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug, and how soon a plain rotation of the named profiles does.
+ * `npm run score -- --once`: only the search that a user gets, with seed 1 and 1,000 runs.
  * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds. Without names, both write `bench/score/README.md`.
  */
 import { parseArgs } from 'node:util';
@@ -10,7 +11,11 @@ import { bugTables, isFound, RUNS, type Scored, SEEDS, writePart } from './table
 import type { Task, Trial } from './trial.ts';
 
 const { values, positionals } = parseArgs({
-  options: { mutations: { type: 'boolean' }, seconds: { type: 'string', default: '10' } },
+  options: {
+    mutations: { type: 'boolean' },
+    once: { type: 'boolean' },
+    seconds: { type: 'string', default: '10' },
+  },
   allowPositionals: true,
 });
 /** The CPU time that the rotation gets for one bug. */
@@ -54,13 +59,20 @@ async function scoreBugs(): Promise<string> {
   const names = exhibits
     .map(({ name }) => name)
     .filter((name) => positionals.length === 0 || positionals.includes(name));
-  const scored = await Promise.all(
-    names.map((name) => scoreBug(name, (task) => pool.run(task) as Promise<Trial>)),
-  );
-  await pool.destroy();
-  return bugTables(scored);
+  const run = (task: Task): Promise<Trial> => pool.run(task) as Promise<Trial>;
+  try {
+    if (values.once !== true) return bugTables(await Promise.all(names.map((name) => scoreBug(name, run))));
+    const trials = await Promise.all(
+      names.map((bug) => run({ bug, search: 'default', seed: 1, from: 0, runsMax: RUNS })),
+    );
+    const missed = trials.filter(({ property }) => property === null).map(({ bug }) => bug);
+    return `found ${names.length - missed.length} of ${names.length}; missed: ${missed.join(', ')}`;
+  } finally {
+    await pool.destroy();
+  }
 }
 
 const text = values.mutations === true ? await scoreMutations(positionals) : await scoreBugs();
 console.log(text);
-if (positionals.length === 0) writePart(values.mutations === true ? 'mutations' : 'score', text);
+if (positionals.length === 0 && values.once !== true)
+  writePart(values.mutations === true ? 'mutations' : 'score', text);

@@ -1,13 +1,19 @@
 /** `zablab serve` beside a real standalone ZooKeeper, as a test suite uses them: by the clock, and in processor time. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { atLeast, atMost, type Row, row } from '../row.ts';
+import {
+  anyone,
+  firstClient,
+  freePort,
+  isRealInstalled,
+  program,
+  type Server,
+  serverOf,
+  spawnReal,
+} from '../workloads/servers.ts';
 import { WireClient } from '../workloads/wireClient.ts';
 
 const STARTS = 5;
@@ -15,21 +21,8 @@ const SECONDS = 2;
 const CLIENTS = 50;
 /** Reads, and as many writes, before memory is measured again. */
 const WORK = 10_000;
-const START_MS_MAX = 60_000;
-/** Where Debian's package `zookeeper` puts its jars. They name those that they need. */
-const JARS = '/usr/share/java';
-
-const anyone = [{ perms: 31, scheme: 'world', id: 'anyone' }];
-
-interface Server {
-  readonly process: ChildProcess;
-  readonly address: string;
-  stop(): Promise<void>;
-}
 
 type Start = (port: number) => Server;
-
-const program = fileURLToPath(new URL('../../bin/main.cjs', import.meta.url));
 
 const startSimulated: Start = (port) => {
   const options = ['serve', '--servers', '1', '--port', String(port)];
@@ -43,16 +36,7 @@ const startSimulated: Start = (port) => {
 
 const startReal: Start = (port) => {
   const folder = mkdtempSync(join(tmpdir(), 'zablab-zookeeper-'));
-  const main = 'org.apache.zookeeper.server.ZooKeeperServerMain';
-  const options = [
-    '-Dzookeeper.admin.enableServer=false',
-    '-cp',
-    join(JARS, 'zookeeper.jar'),
-    main,
-    String(port),
-    folder,
-  ];
-  const server = serverOf(spawn('java', options, { stdio: 'ignore' }), port);
+  const server = serverOf(spawnReal('ZooKeeperServerMain', String(port), folder), port);
   return {
     ...server,
     stop: async () => {
@@ -62,19 +46,9 @@ const startReal: Start = (port) => {
   };
 };
 
-function serverOf(child: ChildProcess, port: number): Server {
-  const stop = async (): Promise<void> => {
-    if (child.exitCode !== null) return;
-    child.kill();
-    await once(child, 'exit');
-  };
-  return { process: child, address: `127.0.0.1:${port}`, stop };
-}
-
 export async function serve(): Promise<readonly Row[]> {
   const ours = await measured(startSimulated);
-  const isInstalled = existsSync(join(JARS, 'zookeeper.jar'));
-  const theirs = isInstalled ? await measured(startReal) : null;
+  const theirs = isRealInstalled ? await measured(startReal) : null;
   const { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates } = ours;
   const rows = [
     row('from the start to the first answered write', 'ms', startMs),
@@ -145,18 +119,6 @@ async function measured(start: Start): Promise<Measured> {
   return { startMs, memoryMb, ownMemoryMb, laterMemoryMb, rates };
 }
 
-async function firstClient(address: string): Promise<WireClient> {
-  const endMs = performance.now() + START_MS_MAX;
-  for (;;) {
-    try {
-      return await WireClient.open(address);
-    } catch (error) {
-      if (performance.now() > endMs) throw error;
-      await sleep(2);
-    }
-  }
-}
-
 async function work(address: string): Promise<void> {
   const share = async (): Promise<void> => {
     const client = await WireClient.open(address);
@@ -214,13 +176,4 @@ function megabytesOf(pid: number | undefined, field: 'VmRSS' | 'RssAnon'): numbe
     .split('\n')
     .find((one) => one.startsWith(`${field}:`));
   return Number(line?.split(/\s+/)[1] ?? 0) / 1_024;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  await once(server, 'close');
-  return typeof address === 'object' && address !== null ? address.port : 0;
 }

@@ -198,7 +198,8 @@ class OutputFile {
 
   private removeParts(): void {
     if (this.temporary !== null) rmSync(this.temporary, { force: true });
-    else if (this.isNew && ifPossible(() => statSync(this.target).size) === 0) rmSync(this.target);
+    else if (this.isNew && ifPossible(() => statSync(this.target).size) === 0)
+      ifPossible(() => rmSync(this.target));
     this.removeFolders();
   }
 

@@ -17,6 +17,8 @@ export interface OpenStream {
   readonly kind: FileKind | undefined;
   /** All of it, unpacked. */
   readonly chunks: AsyncGenerator<Buffer, void>;
+  /** For a file whose chunks are not read. */
+  close(): Promise<void>;
 }
 
 export const STANDARD_INPUT = '-';
@@ -31,13 +33,16 @@ export async function openStream(word: string, place: Place): Promise<OpenStream
   const shown = word === STANDARD_INPUT ? 'stdin' : word;
   const path = resolve(place.directory, word);
   if (word !== STANDARD_INPUT) useFile(word, null, place);
-  const source =
+  const source: Readable =
     word === STANDARD_INPUT ? process.stdin : createReadStream(path, { highWaterMark: CHUNK_BYTES });
   const stored = await peeked(guarded(source, shown));
   const isGzip = stored.first[0] === 0x1f && stored.first[1] === 0x8b;
   const { first, chunks } = isGzip ? await peeked(guarded(unzipped(stored.chunks), shown)) : stored;
   const beginning = decoderFor(first)(first.subarray(0, BEGINNING_BYTES));
-  return { shown, path, beginning, kind: kindByContent(beginning), chunks };
+  const close = async (): Promise<void> => {
+    if (!source.closed) await new Promise((closed) => source.once('close', closed).destroy());
+  };
+  return { shown, path, beginning, kind: kindByContent(beginning), chunks, close };
 }
 
 function unzipped(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {

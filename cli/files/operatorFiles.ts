@@ -46,7 +46,7 @@ export async function openAll(
     else if (stream !== null && isLog(stream)) found.logs.push(await readLog(stream));
     else if (stream !== null && stats?.isFile() !== true) found.others.push(await collected(stream, takes));
     else {
-      await stream?.chunks.return();
+      await stream?.close();
       found.others.push(openInput(word, takes, place));
     }
   }
@@ -71,7 +71,7 @@ async function logsIn(word: string, path: string, place: Place): Promise<readonl
       const stream = await openStream(joinShown(word, entry.name), place);
       if (stream.kind === 'log' && /zookeeper|myid|o\.a\.z|Notification/i.test(stream.beginning))
         logs.push(await readLog(stream));
-      else await stream.chunks.return();
+      else await stream.close();
     }
   } catch (error) {
     throw readError(error, word);

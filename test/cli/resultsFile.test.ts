@@ -1,7 +1,7 @@
 /** Results of a campaign in a file: chunks that are known are not run again, and files can be merged. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { type ChunkResult, type ChunkTask, newStop } from '../../cli/search/fuzzTask.ts';
 import type { WorkerPool } from '../../cli/search/pool.ts';
 import { ResultsFile } from '../../cli/search/resultsFile.ts';
@@ -49,8 +49,8 @@ function countingPool(): { readonly pool: WorkerPool; readonly asked: number[] }
   return { pool, asked };
 }
 
-const open = (seed = '1'): ResultsFile =>
-  new ResultsFile(
+function open(seed = '1'): ResultsFile {
+  const file = new ResultsFile(
     'results.ndjson',
     {
       drawOptions: ['--seed', seed],
@@ -59,6 +59,10 @@ const open = (seed = '1'): ResultsFile =>
     },
     { directory: folder.path },
   );
+  onTestFinished(() => file.close());
+  return file;
+}
+
 const task = (from: number): ChunkTask => ({
   options: {} as never,
   campaign: '1',

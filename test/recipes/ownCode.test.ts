@@ -37,7 +37,7 @@ process.on('SIGTERM', () => {});
 globalThis.fetch = { left: 1 };
 module.exports = (client) => { if (found !== ',0,') throw new Error(found); };`,
   'logs.cjs':
-    'module.exports = (client) => { require("fs").writeSync(1, "logged"); process.kill(process.pid, process.platform === "win32" ? 0 : "SIGCONT"); };',
+    'module.exports = (client) => { require("fs").writeSync(1, "logged"); process.kill(process.pid, "SIGCONT"); };',
   'generator.mjs': 'export default async function* (client) { throw new Error("never"); }',
   'stackless.mjs': 'export default (client) => { throw Object.assign(new Error("odd"), { stack: [] }); };',
   'late.mjs':

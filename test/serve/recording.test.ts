@@ -1,6 +1,6 @@
 /** What clients did is recorded, and repeated exactly. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { devNull, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../cli/entries/serve.ts';
@@ -98,8 +98,9 @@ describe('a recording', () => {
 
   it('ends where the disk is full, and says so once', () => {
     const stops: string[] = [];
-    const recorder = new Recorder(openOutput(devNull, '--record', { directory: '.' }, 'append'), (why) =>
-      stops.push(why),
+    const recorder = new Recorder(
+      openOutput('full.ndjson', '--record', { directory: folder }, 'append'),
+      (why) => stops.push(why),
     );
     withFullDisk(() => {
       recorder.keep();

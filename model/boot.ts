@@ -25,6 +25,7 @@ import { startServing } from './processors/serving.ts';
 import { editSyncProcessor } from './processors/syncProcessorState.ts';
 import { rulesOf } from './release.ts';
 import { processTimeUs, type Server, serverState, votedZxid } from './server.ts';
+import { cannotReadLog } from './sessions/limits.ts';
 import { nextFollowsGap } from './synchronization/syncWithLeader.ts';
 import { isOn } from './variants.ts';
 import type { ZabOutbox } from './vocabulary.ts';
@@ -50,7 +51,10 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
   out.draw(1);
   self.lookingSinceUs = processTimeUs(self);
   // A clock that was set back may show a negative time.
-  const time = BigInt.asUintN(40, BigInt(Math.floor(processTimeUs(self) / 1_000)))
+  const time = BigInt.asUintN(
+    40,
+    BigInt(self.config.process.uptimeMs + Math.floor(processTimeUs(self) / 1_000)),
+  )
     .toString(16)
     .padStart(10, '0');
   self.nextSession = { base: `${self.id.toString(16)}${time}`, count: 0 };
@@ -129,7 +133,8 @@ function readDisk(
 ): boolean {
   self.log = disk.log as SharedLog<StoredRecord>;
   self.snapshots = readSnapshots(disk);
-  const refusal = refusalOf(self, disk);
+  const refusal =
+    refusalOf(self, disk) ?? (cannotReadLog(self, newestZxid(self.snapshots), out) ? 'recordTooLarge' : null);
   if (refusal !== null) return refuse(refusal, out);
   if (self.log.length < disk.log.length) out.truncate(self.log.length);
   const isFresh = self.snapshots.length === 0 && self.log.length === 0;

@@ -1,6 +1,11 @@
 /** What a story says about an ensemble, and what each of its servers knows of it. */
 import { assert } from '../sim/index.ts';
 import { type Flags, flagsOf } from './flags.ts';
+import {
+  type ProcessConfiguration,
+  processConfigurationOf,
+  type ProcessSettings,
+} from './processSettings.ts';
 import type { QuorumGroup, QuorumSystem } from './quorum.ts';
 import type { Release, ReleaseRules } from './release.ts';
 import { openBugs, type Variants, variantsNamed } from './variants.ts';
@@ -8,7 +13,7 @@ import { epochOf, isZxid, type Zxid } from './zxid.ts';
 import { mapped } from '../sim/data/mapped.ts';
 
 /** Plain data: an ensemble, as a story or a test describes it. Settings keep the names and units of `zoo.cfg`. */
-export interface EnsembleConfig extends Partial<Flags> {
+export interface EnsembleConfig extends Partial<Flags>, ProcessSettings {
   readonly servers: readonly EnsembleServer[];
   /** Milliseconds. */
   readonly tickTime: number;
@@ -54,6 +59,8 @@ export interface EnsembleConfig extends Partial<Flags> {
   /** Limits of session timeouts in milliseconds; 2 and 20 ticks if absent. */
   readonly minSessionTimeout?: number;
   readonly maxSessionTimeout?: number;
+  /** Connections from one address to one server; 0: any number. 60 if absent, and any number from outside. */
+  readonly maxClientCnxns?: number;
   /** Highest counter of an epoch before the leader steps down; 2^32 − 2 if absent. Stories shorten it. */
   readonly counterMax?: number;
   /** Whether its one server runs alone, without elections (`ZooKeeperServerMain`). False if absent. */
@@ -74,7 +81,7 @@ export interface EnsembleConfig extends Partial<Flags> {
 export interface ServiceOptions {
   /** `zookeeper.DigestAuthenticationProvider.superDigest`; null: there is no superuser. */
   readonly superDigest: string | null;
-  /** `readonlymode.enabled`: whether a server without a leader serves clients that only read. */
+  /** The default of the setting `readOnlyMode`. */
   readonly readOnlyMode: boolean;
   /** `reconfigEnabled`. */
   readonly reconfigEnabled: boolean;
@@ -146,6 +153,7 @@ export type SharedSettings = Pick<
   | 'maxTimeToWaitForEpoch'
   | 'minSessionTimeout'
   | 'maxSessionTimeout'
+  | 'maxClientCnxns'
 >;
 
 /** Source: `QuorumPeer.LearnerType`. */
@@ -209,6 +217,9 @@ export interface Configuration extends Flags {
   /** Milliseconds; null: 2 and 20 ticks. */
   readonly minSessionTimeout: number | null;
   readonly maxSessionTimeout: number | null;
+  /** Null: not set. */
+  readonly maxClientCnxns: number | null;
+  readonly process: ProcessConfiguration;
   /** Whether no server had data before the story began: an operator who deploys an ensemble marks each empty database as trusted. */
   readonly isNewEnsemble: boolean;
   readonly counterMax: number;
@@ -252,6 +263,8 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     maxTimeToWaitForEpoch: config.maxTimeToWaitForEpoch ?? -1,
     minSessionTimeout: config.minSessionTimeout ?? null,
     maxSessionTimeout: config.maxSessionTimeout ?? null,
+    maxClientCnxns: config.maxClientCnxns ?? null,
+    process: processConfigurationOf(config),
     isNewEnsemble: config.servers.every(hasNoData),
     counterMax: config.counterMax ?? 4_294_967_294,
     isStandalone: config.standalone ?? false,

@@ -17,6 +17,7 @@ import {
   type Server,
   serverState,
 } from './server.ts';
+import { cannotReadLog } from './sessions/limits.ts';
 import { endService } from './sessions/serviceState.ts';
 import { isOn } from './variants.ts';
 import type { Zxid } from './zxid.ts';
@@ -64,6 +65,8 @@ function endingOf({ ending }: Server): Ending {
 
 /** The sync processor has written all that was handed to it, or has died. */
 export function onDrained(self: Server, out: ZabOutbox): void {
+  // Each election then fails before it begins, as in `stopLooking`.
+  if (cannotReadLog(self, self.database.lastProcessedZxid, out)) return leaveForElection(self, out);
   const { databaseAtEnd } = self.release;
   const isFastForwarded = databaseAtEnd === 'replayedFirst' && !endingOf(self).isLeader;
   if (databaseAtEnd !== 'reloaded' && (!isFastForwarded || lacksLog(self))) return readLog(self, out);

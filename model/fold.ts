@@ -12,6 +12,7 @@ import type {
   ZabMessage,
   ZabStored,
 } from './message.ts';
+import { withSortedNames } from './requests/reply.ts';
 import type { ServerState } from './vote.ts';
 
 /** Part of every digest: numbers are added, never changed. */
@@ -143,10 +144,14 @@ export function fold(value: ZabMessage | ZabItem | ZabStored, digest: Digest): v
       digest.word(TAG.snapshot);
       digest.integer(value.zxid);
       return foldTree(value.tree, digest);
+    case 'answer': {
+      const reply = withSortedNames(value.reply);
+      digest.word(TAG.service);
+      return digest.value(reply === value.reply ? value : { ...value, reply });
+    }
     case 'openSession':
     case 'sessionOpened':
     case 'ask':
-    case 'answer':
     case 'watchEvent':
     case 'ownRequest':
     case 'revalidate':

@@ -61,6 +61,8 @@ export type BootRefusal =
   | 'logGap'
   /** A record inside the log cannot be read. */
   | 'logCorrupt'
+  /** A transaction in the log is longer than `jute.maxbuffer` allows. */
+  | 'recordTooLarge'
   | 'noValidSnapshot'
   /** A file `currentEpoch` or `acceptedEpoch` holds no number. */
   | 'epochUnreadable'

@@ -200,6 +200,8 @@ export interface Server {
   clients: readonly ClientConnection[];
   pipeline: Pipeline;
   service: ServiceState;
+  /** How long it puts off a commit while it is a learner: see `processors/lag.ts`. */
+  lagUs: number;
   /** Base of the session ids that this life of the process gives out, and how many it has given out. */
   nextSession: { readonly base: string; readonly count: number };
   /** The random word that is taken next: unsigned, 32 bits. */
@@ -240,6 +242,7 @@ export const copyServer = (server: Server): Server => ({
   clients: server.clients,
   pipeline: server.pipeline,
   service: server.service,
+  lagUs: server.lagUs,
   nextSession: server.nextSession,
   randomWord: server.randomWord,
   clockUs: server.clockUs,
@@ -275,6 +278,7 @@ export function newServer(id: number, config: Configuration): Server {
     clients: [],
     pipeline: emptyPipeline,
     service: noService,
+    lagUs: config.process.followerLagMs * 1_000,
     nextSession: { base: '', count: 0 },
     randomWord: 0,
     clockUs: 0,

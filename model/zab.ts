@@ -58,25 +58,29 @@ import { loseLeader } from './learning/loseLeader.ts';
 import { onLeaderClosed, onLeaderPacket, onLearnerDisk } from './learning/packetsFromLeader.ts';
 import type { ZabMessage } from './message.ts';
 import { CLIENT_PORT, QUORUM_PORT } from './ports.ts';
-import { onCommitted, onQueued, onSynced } from './processors/commitProcessor.ts';
+import { onQueued, onSynced } from './processors/commitProcessor.ts';
+import { catchUp, onCommitArrived } from './processors/lag.ts';
 import { onOwnRequest, onSubmitted } from './processors/prepProcessor.ts';
-import { onEndOfLog, onFlushed, onSnapshotWritten, onStall, onToLog } from './processors/syncProcessor.ts';
+import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './processors/syncProcessor.ts';
 import { copyServer, newServer, type Server, type ZabProcess } from './server.ts';
-import { onContainerCheck } from './sessions/containers.ts';
-import { onExpireCommand } from './sessions/expireCommand.ts';
+import { onContainerCheck, onNextContainer } from './sessions/containers.ts';
+import { onServerCommand } from './serverCommand.ts';
 import { onExpiryTick } from './sessions/leaderSessions.ts';
 import { READ_ONLY, startReadOnly } from './sessions/readOnly.ts';
 import { onLocalExpiryTick } from './sessions/localSessions.ts';
-import { CONTAINERS, EXPIRY, LOCAL_EXPIRY } from './sessions/serviceState.ts';
+import { CONTAINERS, EXPIRY, LAG, LOCAL_EXPIRY, NEXT_CONTAINER } from './sessions/serviceState.ts';
 import { resolveTarget } from './targets.ts';
-import type { ZabOutbox, ZabVocabulary } from './vocabulary.ts';
+import { isForServer, type ZabOutbox, type ZabVocabulary } from './vocabulary.ts';
 
 /** @throws RangeError when the configuration names an unknown variant. */
 export function zab(config: EnsembleConfig): Actor<ZabProcess, ZabVocabulary> {
   const configuration = configurationOf(config);
   const members = new Map(config.servers.map((member) => [member.id, member]));
   return {
-    init: (id) => (members.has(id) ? newServer(id, configuration) : newClient(id, [...members.keys()])),
+    init: (id) =>
+      members.has(id)
+        ? newServer(id, configuration)
+        : newClient(id, [...members.keys()], configuration.process.clientRules),
     initialDisk: (id) => initialDiskOf(members.get(id), config),
     copy: (process) => (process.kind === 'server' ? copyServer(process) : copyClient(process)),
     handle(self, input, out) {
@@ -123,9 +127,8 @@ function handle(self: Server, input: LaterInput, out: ZabOutbox): void {
     case 'closed':
       return onClosed(self, input, out);
     case 'command':
-      if (input.command.do === 'stallLog') return onStall(self, input.command, out);
-      assert(input.command.do === 'expire', 'other commands are for clients');
-      return onExpireCommand(self, input.command.session, out);
+      assert(isForServer(input.command), 'other commands are for clients');
+      return onServerCommand(self, input.command, out);
     case 'datagram':
       return assert(false, 'ZooKeeper sends no datagrams');
     default:
@@ -149,10 +152,11 @@ function onHandOver(
     case 'endOfLog':
       return onEndOfLog(self, out);
     case 'committed':
-      return onCommitted(self, item.record, out);
+      return onCommitArrived(self, item.record, out);
     case 'queued':
       return onQueued(self, item.request, out);
     case 'synced':
+      catchUp(self, out);
       return onSynced(self, item.request, out);
     case 'submitted':
       return onSubmitted(self, item.request, item.connection, out);
@@ -193,6 +197,10 @@ function onTimer(self: Server, { timer, key }: InputOf<ZabVocabulary, 'timer'>, 
       return onHalfTick(self, out);
     case CONTAINERS:
       return onContainerCheck(self, out);
+    case NEXT_CONTAINER:
+      return onNextContainer(self, out);
+    case LAG:
+      return catchUp(self, out, self.elapsedUs);
     case EXPIRY:
       return onExpiryTick(self, out);
     case LOCAL_EXPIRY:
@@ -280,7 +288,7 @@ function onOpenedByPeer(
     case QUORUM_PORT:
       return onLearnerAccepted(self, connection, peer, out);
     case CLIENT_PORT:
-      return onClientAccepted(self, connection, peer);
+      return onClientAccepted(self, connection, peer, out);
     default:
       return onAccepted(self, connection, peer, out);
   }

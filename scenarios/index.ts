@@ -245,6 +245,7 @@ export {
   newAddress,
   blockPort,
   loseName,
+  lag,
   restoreName,
   restart,
   resume,

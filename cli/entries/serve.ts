@@ -5,16 +5,23 @@
  *     const client = createClient(ensemble.connectString);
  *     ensemble.kill(3);
  */
-import { ScenarioError, tellError } from '../../scenarios/index.ts';
+import { applySettings, type Scenario, ScenarioError, tellError } from '../../scenarios/index.ts';
 import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
 import { openOutput } from '../files/files.ts';
 import { answerVerb, unfiredLine } from '../live/serve/answerVerb.ts';
 import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts';
 import { Recorder } from '../live/serve/recorder.ts';
+import { withStopped } from '../live/serve/stopped.ts';
+import { ignoredSettings, isNotSimulated } from '../live/ignoredSettings.ts';
+import { tell } from '../terminal/language/message.ts';
 
 export interface ServeOptions extends EnsembleOptions {
-  /** The port of the first server; the others get the next ones. By default any that are free. */
-  readonly port?: number;
+  /** One for each server, or that of the first: the others then get the next ones. By default any that are free. */
+  readonly port?: number | readonly number[];
+  /** As `--set`: `{ tickTime: 500, 'znode.container.checkIntervalMs': 100 }`, or `['tickTime=500']`. */
+  readonly set?: Readonly<Record<string, string | number | boolean>> | readonly string[];
+  /** Servers that are down until `start`. */
+  readonly stopped?: readonly number[] | 'all';
   /** `127.0.0.1` by default. */
   readonly host?: string;
   /** A file from which `zablab run`, `view` and `explain` repeat this run. */
@@ -27,6 +34,8 @@ const OPTIONS: readonly string[] = [
   'release',
   'seed',
   'port',
+  'set',
+  'stopped',
   'host',
   'record',
 ] satisfies (keyof ServeOptions)[];
@@ -75,6 +84,11 @@ export class Ensemble {
   /** Delays everything between a server and the others. @param time - `200ms`, or `normal`. */
   slow(id: number, time: string): void {
     this.do(`slow ${id} ${time}`);
+  }
+
+  /** A follower applies each commit this late, unless one of its clients waits for a write or a sync. @param time - `2s`; `0s` ends it. */
+  lag(id: number, time: string): void {
+    this.do(`lag ${id} ${time}`);
   }
 
   /** Ends a session, or all of them, at once: their clients hear that they have expired. */
@@ -136,6 +150,18 @@ const recorderOf = (path: string): Recorder =>
     process.emitWarning(`${path} is no longer being recorded: ${why}`),
   );
 
+function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario {
+  const settings: readonly string[] = Array.isArray(set)
+    ? set
+    : Object.entries(set).map(([key, value]) => `${key}=${value}`);
+  const simulated = settings.filter((setting) => !isNotSimulated(setting));
+  const story =
+    simulated.length === 0 ? servingStory(options) : applySettings(servingStory(options), simulated);
+  for (const warning of ignoredSettings(settings, story))
+    process.emitWarning(tell(warning, 'en').replace(/^warning: /, ''));
+  return withStopped(story, stopped, 'stopped');
+}
+
 /** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
   const unknown = Object.keys(options).find((key) => !OPTIONS.includes(key));
@@ -143,9 +169,7 @@ export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
   const { port = 0, host = '127.0.0.1', record } = options;
   const recording = record === undefined ? {} : { recorder: recorderOf(record) };
   try {
-    return new Ensemble(
-      await EnsembleServer.start(servingStory(options), { port, host, onNews, ...recording }),
-    );
+    return new Ensemble(await EnsembleServer.start(storyOf(options), { port, host, onNews, ...recording }));
   } catch (error) {
     recording.recorder?.close();
     if (!(error instanceof ScenarioError)) throw error;

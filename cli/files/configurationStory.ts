@@ -26,8 +26,8 @@ import { joinShown } from '../terminal/oneLine.ts';
 export interface Configuration {
   readonly scenario: Scenario;
   readonly configuration: ReadConfiguration;
-  /** @returns What is doubtful about the files, one line each. */
-  readonly warningsIn: (language: Language) => readonly string[];
+  /** @returns What is doubtful about the files, one line each. @param keys - `all`: also those that `diagnose` judges. */
+  readonly warningsIn: (language: Language, keys?: 'all') => readonly string[];
 }
 
 /** Keys that `diagnose` judges without simulating them. */
@@ -71,9 +71,9 @@ export function configurationStory(...files: readonly InputFile[]): Configuratio
         warnings.flatMap(({ problem }) => (problem.id === 'zooCfg.keyIgnored' ? [problem.params.key] : [])),
       ),
     ];
-    const warningsIn = (language: Language): readonly string[] => {
+    const warningsIn = (language: Language, wanted?: 'all'): readonly string[] => {
       const others = warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored');
-      const keys = ignored.filter((key) => !JUDGED.test(key)).join(', ');
+      const keys = ignored.filter((key) => wanted === 'all' || !JUDGED.test(key)).join(', ');
       const together = { en: `${shown}: not simulated: ${keys}`, 'zh-CN': `${shown}：未模拟：${keys}` }[
         language
       ];

@@ -1,7 +1,8 @@
 /** The ensemble of `zablab serve` and `zablab shell`, and its recording, as their options describe them. */
-import { applySettings, type Scenario } from '../../scenarios/index.ts';
+import { applySettings, resolveScenario, type Scenario, tellWarning } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
+import { ignoredInStory, ignoredSettings, isNotSimulated } from './ignoredSettings.ts';
 import { Recorder } from './serve/recorder.ts';
 import { fastSurroundings, servingStory } from '../../scenarios/live/servingStory.ts';
 import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
@@ -19,22 +20,32 @@ export async function liveStory(
   const changes = forGeneratedStory(typed);
   const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
   const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context);
-  const settings = settingsOf(changes);
-  return settings.length === 0 ? story : applySettings(story, settings);
+  const { set = [] } = changes;
+  const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
+  const changed = settings.length === 0 ? story : applySettings(story, settings);
+  for (const warning of ignoredSettings(set, changed)) warn(context.text(warning), context);
+  return changed;
 }
 
-async function storyNamed(word: string, { io, language }: Context): Promise<Scenario> {
+const warn = (line: string, { io }: Context): void => io.stderr.write(`${oneLine(line)}\n`);
+
+async function storyNamed(word: string, context: Context): Promise<Scenario> {
+  const { io, language } = context;
   // Each reader is loaded when it is needed, because a test waits for this start.
   const input = looksLikePath(word)
     ? (await import('../files/inputFile.ts')).openFile(word, ENSEMBLE_KINDS, io)
     : (await import('../files/storySource.ts')).openInput(word, ENSEMBLE_KINDS, io);
   if (input.kind !== 'configuration') {
     const { storyIn } = await import('../files/storySource.ts');
-    return { ...storyIn(input).scenario, ...fastSurroundings, until: '1000h' };
+    const { scenario } = storyIn(input);
+    for (const warning of resolveScenario(scenario).warnings)
+      warn(tellWarning(warning, language, word, null), context);
+    for (const warning of ignoredInStory(scenario)) warn(context.text(warning), context);
+    return { ...scenario, ...fastSurroundings, until: '1000h' };
   }
   const { configurationStory } = await import('../files/configurationStory.ts');
   const { scenario, warningsIn } = configurationStory(input);
-  for (const line of warningsIn(language)) io.stderr.write(`${oneLine(line)}\n`);
+  for (const line of warningsIn(language, 'all')) warn(line, context);
   return { ...servingStory({}), ensemble: scenario.ensemble };
 }
 

@@ -38,6 +38,8 @@ export function suggestions(run: TypedRun): readonly Suggestion[] {
     typed: `${thisRun}${run.seed.length === 0 ? '' : ` ${shellWords(run.seed)}`} --detail`,
     meaning: runMessage('next.detail'),
   };
+  // What clients sent in a recording fits no other ensemble or seed.
+  if (scenario.run.inputs !== undefined) return [detail];
   const [first = otherSeed, second = otherSeed, third = detail] = [
     ...earlierStart(run, command),
     ...largerEnsemble(run, command),

@@ -7,6 +7,8 @@ export interface Output {
   /** Width of the terminal; 80 without one. */
   readonly columns: number;
   write(text: string): void;
+  /** How many bytes wait for a reader. */
+  readonly unread?: () => number;
 }
 
 interface UsedFile {
@@ -76,5 +78,6 @@ function outputOf(stream: NodeJS.WriteStream, onBroken: (code: string) => void):
     write: (text) => {
       if (!isClosed) stream.write(text);
     },
+    unread: () => stream.writableLength,
   };
 }

@@ -4,7 +4,7 @@
  */
 import { assert, AssertionError, assertNever, type Input } from '../../sim/index.ts';
 import type { Operation, ZabMessage } from '../message.ts';
-import type { ClientOutbox, ZabOutbox, ZabVocabulary } from '../vocabulary.ts';
+import { type ClientOutbox, isForServer, type ZabOutbox, type ZabVocabulary } from '../vocabulary.ts';
 import type { Client, OwnCommand } from './clientState.ts';
 import { connect, disconnect, expectReply, nextServer, retry } from './failover.ts';
 import { Tap } from './faults/tap.ts';
@@ -32,7 +32,7 @@ function handleInput(self: Client, input: Input<ZabVocabulary>, out: ClientOutbo
     case 'boot':
       return;
     case 'command': {
-      assert(input.command.do !== 'expire' && input.command.do !== 'stallLog', 'these are for servers');
+      assert(!isForServer(input.command), 'other commands are for servers');
       assert(input.command.do !== 'disturb', 'the tap takes faults');
       const { command, peer, isAboutPeer = peer !== 0 } = input;
       const server = isAboutPeer ? peer : null;

@@ -1,6 +1,7 @@
 /** What a client remembers, and how it begins. */
 import { Backlog } from '../../sim/index.ts';
 import type { Operation } from '../message.ts';
+import type { ClientRules } from './clientRules.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
 import type { Failover } from './failover.ts';
 import type { FaultState } from './faults/faultState.ts';
@@ -30,6 +31,7 @@ export interface Client extends Failover<Operation> {
   sentCount: number;
   /** The servers of the ensemble, which it knows. */
   readonly servers: readonly number[];
+  readonly rules: ClientRules;
   /** For requests for znodes; null before the first, and once its session has ended. */
   handle: Readonly<Handle> | null;
   /** Connections of programs outside. */
@@ -40,7 +42,7 @@ export interface Client extends Failover<Operation> {
   randomWord: number;
 }
 
-export const newClient = (id: number, servers: readonly number[]): Client => ({
+export const newClient = (id: number, servers: readonly number[], rules: ClientRules): Client => ({
   kind: 'client',
   id,
   queue: Backlog.empty<Task>(),
@@ -56,6 +58,7 @@ export const newClient = (id: number, servers: readonly number[]): Client => ({
   sentCount: 0,
   nextXid: 1,
   servers,
+  rules,
   handle: null,
   relay: noRelay,
   faults: null,
@@ -78,6 +81,7 @@ export const copyClient = (client: Client): Client => ({
   sentCount: client.sentCount,
   nextXid: client.nextXid,
   servers: client.servers,
+  rules: client.rules,
   handle: client.handle,
   relay: client.relay,
   faults: client.faults,

@@ -52,6 +52,8 @@ export interface AskCommand {
   readonly requests: readonly Request[];
   /** What the client asks for when it opens the session, in milliseconds. */
   readonly timeoutMs: number;
+  /** Whether the session that it opens accepts a read-only server; as its rules say if absent. */
+  readonly readOnly?: boolean;
 }
 
 /** Opens a session and leaves it open; or closes the one that is open. */

@@ -60,6 +60,10 @@ export const expectReply = ({ timeoutMs }: Failover, transport: Transport): void
 export const pingLater = ({ timeoutMs }: Failover, transport: Transport): void =>
   transport.setTimer('ping', roundedUs((timeoutMs * 1_000) / 3, transport));
 
+/** After a third of the timeout more, the leader has probably expired the session. Source: `ClientCnxn.expirationTimeout`. */
+export const expireLater = ({ timeoutMs }: Failover, transport: Transport): void =>
+  transport.setTimer('expiry', roundedUs((timeoutMs * 4_000) / 3, transport));
+
 export function connect(self: Failover, transport: Transport): void {
   const timeoutUs = connectTimeoutUs(self, transport);
   transport.cancelTimer('retry');

@@ -1,6 +1,6 @@
 /** The parameters of the session client. Stored runs depend on each value (docs/decisions/0020-one-session-client.md). */
 
-export type ClientTimer = 'retry' | 'silence' | 'ping';
+export type ClientTimer = 'retry' | 'silence' | 'ping' | 'expiry';
 
 export interface ClientPolicy {
   /** The longest random pause before the next server is tried. */
@@ -37,7 +37,7 @@ export const znodeStepPolicy: StoryPolicy = {
   connectTimerFrom: 'handshake',
   resolutionUs: 1_000,
   xids: 'sequential',
-  timers: { retry: 'clientRetry', silence: 'clientSilence', ping: 'clientPing' },
+  timers: { retry: 'clientRetry', silence: 'clientSilence', ping: 'clientPing', expiry: 'clientExpiry' },
   dialTimeoutUs: null,
   resolvesNames: false,
 };
@@ -47,7 +47,7 @@ export const anyServerPolicy: StoryPolicy = {
   ...znodeStepPolicy,
   connectTimerFrom: 'dial',
   resolutionUs: 1,
-  timers: { retry: 'reconnect', silence: 'silence', ping: 'ping' },
+  timers: { retry: 'reconnect', silence: 'silence', ping: 'ping', expiry: 'expiry' },
   dialTimeoutUs: 5_000_000,
   resolvesNames: true,
 };

@@ -5,6 +5,7 @@
  * Source: `ClientCnxn.SendThread.primeConnection`, `onConnected`, `readResponse`.
  */
 import { assert, Backlog } from '../../sim/index.ts';
+import type { ClientRules } from './clientRules.ts';
 import type { Reply } from '../requests/reply.ts';
 import type { Request, RequestType } from '../requests/request.ts';
 import type { ConnectRequest } from '../sessions/connecting.ts';
@@ -16,6 +17,7 @@ import {
   connectTimeoutUs,
   disconnect,
   expectReply,
+  expireLater,
   type Failover,
   pausesBeforeRetry,
   type Pending,
@@ -35,7 +37,12 @@ import {
 } from './watchers.ts';
 
 export interface Handle extends Failover<Request> {
+  readonly rules: ClientRules;
   session: ConnectRequest['session'];
+  /** Its server has no leader. */
+  isReadOnly: boolean;
+  /** Until a server with a leader has accepted it, it asks each server for a new session. */
+  hasSeenWritable: boolean;
   /** Not sent yet. */
   queue: Backlog<Pending<Request>>;
   watchers: Watchers;
@@ -59,7 +66,10 @@ export interface SessionDriver {
   watchRemoved?(type: Removal, path: string): void;
 }
 
-export const newHandle = (server: number, timeoutMs: number): Handle => ({
+export const newHandle = (server: number, timeoutMs: number, rules: ClientRules): Handle => ({
+  rules,
+  isReadOnly: false,
+  hasSeenWritable: false,
   server,
   connection: null,
   isConnected: false,
@@ -74,6 +84,12 @@ export const newHandle = (server: number, timeoutMs: number): Handle => ({
   credentials: [],
   end: null,
 });
+
+/** Connects for the first time. */
+export function begin(self: Handle, { transport }: SessionDriver): void {
+  connect(self, transport);
+  if (self.rules.expires === 'always') expireLater(self, transport);
+}
 
 /** Sends a request now, or when a server has accepted the session. */
 export function submit(self: Handle, request: Request, driver: SessionDriver): void {
@@ -97,10 +113,14 @@ function send(self: Handle, request: Request, driver: SessionDriver, givenXid = 
 }
 
 export function onConnected(self: Handle, driver: SessionDriver): void {
-  const { lastZxid: lastZxidSeen, timeoutMs, session, connection } = self;
+  const { lastZxid: lastZxidSeen, timeoutMs, connection } = self;
   const { transport } = driver;
   if (connection === null) return;
-  driver.send(connection, { type: 'openSession', asked: { lastZxidSeen, timeoutMs, session } });
+  const asked = { lastZxidSeen, timeoutMs, session: self.hasSeenWritable ? self.session : null };
+  driver.send(connection, {
+    type: 'openSession',
+    asked: self.rules.acceptsReadOnly ? { ...asked, readOnly: true } : asked,
+  });
   if (transport.policy.connectTimerFrom === 'handshake')
     transport.setTimer('silence', connectTimeoutUs(self, transport));
 }
@@ -108,11 +128,14 @@ export function onConnected(self: Handle, driver: SessionDriver): void {
 export function onTimer(self: Handle, timer: ClientTimer, driver: SessionDriver): void {
   if (timer === 'retry') connect(self, driver.transport);
   else if (timer === 'ping') send(self, { type: 'ping' }, driver);
+  else if (timer === 'expiry') endSession(self, 'expired', driver);
   else onLost(self, driver);
 }
 
 export function onMessage(self: Handle, message: SessionMessage, driver: SessionDriver): void {
-  expectReply(self, driver.transport);
+  // A read-only server without local sessions answers the handshake as if it were a request.
+  if (!self.isConnected && message.type === 'answer') return onLost(self, driver);
+  hear(self, driver);
   switch (message.type) {
     case 'sessionOpened':
       return message.session === null ? endSession(self, 'expired', driver) : onOpened(self, message, driver);
@@ -127,20 +150,27 @@ export function onMessage(self: Handle, message: SessionMessage, driver: Session
   }
 }
 
+function hear(self: Handle, { transport }: SessionDriver): void {
+  expectReply(self, transport);
+  if (self.rules.expires !== 'never') expireLater(self, transport);
+}
+
 function onOpened(self: Handle, opened: MessageOf<'sessionOpened'>, driver: SessionDriver): void {
   const queue = self.queue.toJSON();
   self.queue = Backlog.empty();
   self.session = opened.session;
   self.timeoutMs = opened.timeoutMs;
   self.isConnected = true;
+  self.isReadOnly = opened.readOnly === true;
+  self.hasSeenWritable ||= !self.isReadOnly;
   self.tries = 0;
   driver.changed('connected');
-  expectReply(self, driver.transport);
+  hear(self, driver);
   for (const auth of self.credentials)
     if (!queue.some(({ request }) => request === auth)) send(self, auth, driver);
   const watches = rearming(self.watchers, self.lastZxid);
-  if (watches === null) pingLater(self, driver.transport);
-  else send(self, watches, driver);
+  if (watches.length === 0) pingLater(self, driver.transport);
+  for (const batch of watches) send(self, batch, driver);
   for (const { xid, request } of queue) send(self, request, driver, xid);
 }
 
@@ -204,6 +234,7 @@ export function moveTo(self: Handle, server: number, driver: SessionDriver): voi
 export function endSession(self: Handle, end: SessionEnd, driver: SessionDriver): void {
   self.end = end;
   driver.transport.cancelTimer('retry');
+  if (self.rules.expires !== 'never') driver.transport.cancelTimer('expiry');
   leave(self, driver);
   dropQueue(self, driver);
   driver.changed(end);

@@ -1,5 +1,6 @@
 /** Drives the session client for the znode steps of a story. Inputs come from the kernel, and results become rows of the trace. */
 import type { Input } from '../../sim/index.ts';
+import { replyBytes } from '../requests/frameBytes.ts';
 import type { Reply } from '../requests/reply.ts';
 import type { Request } from '../requests/request.ts';
 import type { SessionMessage } from '../sessions/messages.ts';
@@ -11,6 +12,7 @@ import type { Pending } from './failover.ts';
 import { KernelTransport } from './kernelTransport.ts';
 import { znodeStepPolicy } from './policy.ts';
 import {
+  begin,
   endSession,
   type Handle,
   moveTo,
@@ -34,14 +36,15 @@ export function onAskCommand(
   const isNew = self.handle === null;
   if (isNew && command.requests[0]?.type === 'closeSession') return; // Nothing to close.
   if (isNew) out.draw(1);
+  const { timeoutMs, readOnly: acceptsReadOnly = self.rules.acceptsReadOnly } = command;
   const driver = new StoryDriver(
     self,
-    self.handle ?? newHandle(self.servers[0] ?? 0, command.timeoutMs),
+    self.handle ?? newHandle(server ?? self.servers[0] ?? 0, timeoutMs, { ...self.rules, acceptsReadOnly }),
     out,
   );
   const { handle } = driver;
-  const wanted = server ?? handle.server;
-  if (isNew || wanted !== handle.server) moveTo(handle, wanted, driver);
+  if (isNew) begin(handle, driver);
+  else if (server !== null && server !== handle.server) moveTo(handle, server, driver);
   for (const request of command.requests) submit(handle, request, driver);
 }
 
@@ -50,16 +53,31 @@ export function onHandleInput(self: Client, input: Input<ZabVocabulary>, out: Cl
   if (self.handle === null) return;
   const driver = new StoryDriver(self, self.handle, out);
   const { handle } = driver;
-  if (input.kind === 'message') return onMessage(handle, input.message as SessionMessage, driver);
+  if (input.kind === 'message') {
+    const message = input.message as SessionMessage;
+    return isTooLarge(handle, message, out) ? onLost(handle, driver) : onMessage(handle, message, driver);
+  }
   if (input.kind === 'connected') return onConnected(handle, driver);
   if (input.kind !== 'timer') return onLost(handle, driver);
-  const { ping, retry } = znodeStepPolicy.timers;
-  onTimer(handle, input.timer === ping ? 'ping' : input.timer === retry ? 'retry' : 'silence', driver);
+  const timer = TIMERS.find((name) => znodeStepPolicy.timers[name] === input.timer) ?? 'silence';
+  driver.isOwnExpiry = timer === 'expiry';
+  onTimer(handle, timer, driver);
+}
+
+const TIMERS = ['ping', 'retry', 'expiry'] as const;
+
+/** A server sends a reply of any size. Source: `ClientCnxnSocket.readLength`. */
+function isTooLarge({ rules, server }: Handle, message: SessionMessage, out: ClientOutbox): boolean {
+  const size = message.type === 'answer' ? replyBytes(message.reply) : 0;
+  const max = rules.replyBytesMax;
+  if (size > max) out.observe({ kind: 'limitExceeded', what: 'reply', peer: server, size, max });
+  return size > max;
 }
 
 class StoryDriver implements SessionDriver {
   readonly transport: KernelTransport;
   readonly handle: Handle;
+  isOwnExpiry = false;
   private readonly client: Client;
   private readonly out: ClientOutbox;
 
@@ -86,10 +104,18 @@ class StoryDriver implements SessionDriver {
   }
 
   changed(change: SessionChange): void {
-    const { server, session, timeoutMs, end } = this.handle;
+    const { server, session, timeoutMs, end, isReadOnly } = this.handle;
     if (end !== null) this.client.handle = null; // The next request opens a new session.
     const state = change === 'authFailed' ? 'closed' : change;
-    this.out.observe({ kind: 'sessionChanged', state, server, session: session?.id ?? null, timeoutMs });
+    this.out.observe({
+      kind: 'sessionChanged',
+      state,
+      server,
+      session: session?.id ?? null,
+      timeoutMs,
+      ...(state === 'connected' && isReadOnly && { isReadOnly }),
+      ...(this.isOwnExpiry && { isOwnExpiry: true }),
+    });
   }
 
   watchFired(event: WatchEvent): void {
@@ -99,6 +125,9 @@ class StoryDriver implements SessionDriver {
 
 /** One literal for all copies: see `leading/leaderState.ts`. */
 const copyOf = (handle: Readonly<Handle>): Handle => ({
+  rules: handle.rules,
+  isReadOnly: handle.isReadOnly,
+  hasSeenWritable: handle.hasSeenWritable,
   server: handle.server,
   connection: handle.connection,
   isConnected: handle.isConnected,

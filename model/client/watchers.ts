@@ -88,16 +88,28 @@ const endedBy: Readonly<Record<WatchEvent['type'], readonly Kind[]>> = {
   NodeDeleted: ['data', 'exist', 'child'],
 };
 
-/** @returns What a client sends first on a new connection, if it watches anything. */
-export function rearming(watchers: Watchers, relativeZxid: Zxid): ReadRequest | null {
-  if (watchers.size === 0) return null;
+/** A request with all paths could exceed `jute.maxbuffer`, so it ends with the path that reaches this length. */
+const BATCH_LENGTH = 131_072;
+
+/** @returns What a client sends first on a new connection. */
+export function rearming(watchers: Watchers, relativeZxid: Zxid): readonly ReadRequest[] {
+  if (watchers.size === 0) return [];
   const oldestFirst = watchers.toJSON().toSorted(([, a], [, b]) => a - b);
-  const paths = (kind: Kind): readonly string[] =>
-    oldestFirst.flatMap(([key]) => (key.startsWith(kind) ? [key.slice(kind.length)] : []));
-  const lists = { relativeZxid, data: paths('data'), exist: paths('exist'), child: paths('child') };
-  const [persistent, recursive] = [paths('persistent'), paths('recursive')];
-  // Releases before 3.6 know only `setWatches`.
-  return persistent.length + recursive.length === 0
-    ? { type: 'setWatches', ...lists }
-    : { type: 'setWatches2', ...lists, persistent, recursive };
+  const batches: Record<Kind, string[]>[] = [];
+  let length = BATCH_LENGTH;
+  for (const kind of Object.keys(removals) as Kind[])
+    for (const [key] of oldestFirst.filter(([one]) => one.startsWith(kind))) {
+      if (length >= BATCH_LENGTH) {
+        batches.push({ data: [], exist: [], child: [], persistent: [], recursive: [] });
+        length = 0;
+      }
+      batches.at(-1)?.[kind].push(key.slice(kind.length));
+      length += key.length - kind.length;
+    }
+  return batches.map(({ persistent, recursive, ...lists }) =>
+    // Releases before 3.6 know only `setWatches`.
+    persistent.length + recursive.length === 0
+      ? { type: 'setWatches', relativeZxid, ...lists }
+      : { type: 'setWatches2', relativeZxid, ...lists, persistent, recursive },
+  );
 }

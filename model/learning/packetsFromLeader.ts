@@ -10,6 +10,7 @@ import { commitPending } from '../processors/commitProcessor.ts';
 import { forgetUnsound, logRequest, passToSyncProcessor } from '../processors/syncProcessor.ts';
 import { editSyncProcessor } from '../processors/syncProcessorState.ts';
 import type { Server } from '../server.ts';
+import { isTooLarge } from '../sessions/limits.ts';
 import { onRevalidated } from '../sessions/port.ts';
 import { isSnapshotStep, onNewLeaderStepDone } from '../synchronization/newLeader.ts';
 import { onFirstSyncPacket, onSyncPacket, onTruncated } from '../synchronization/syncWithLeader.ts';
@@ -40,6 +41,8 @@ function pauseTimeout(self: Server, out: ZabOutbox): void {
 /** Every packet renews the read time-out: initLimit until NEWLEADER, then syncLimit. */
 function readPacket(self: Server, role: LearnerRole, packet: QuorumPacket, out: ZabOutbox): void {
   const { stage } = role;
+  if (packet.type === 'proposal' && isTooLarge(self, packet.record, 'proposal', out))
+    return loseLeader(self, 'internalError', out);
   armTimeout(self, stage, out);
   if (stage.kind !== 'broadcasting') return readEarlyPacket(self, stage, packet, out);
   if (role.kind === 'following') onFollowerPacket(self, role, stage, packet, out);

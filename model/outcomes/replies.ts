@@ -63,3 +63,9 @@ export function writtenPaths(request: ClientRequest): readonly string[] {
 /** @returns Whether a client library sends a request by itself. */
 export const isHousekeeping = ({ type }: ClientRequest): boolean =>
   type === 'ping' || type === 'setWatches' || type === 'setWatches2';
+
+/** @returns Whether a client learns in this row that it is connected to a server without a leader. */
+export function isReadOnlyIn(row: ZabObservation): row is Of<'sessionChanged' | 'relayed'> {
+  if (row.kind === 'sessionChanged') return row.isReadOnly === true;
+  return row.kind === 'relayed' && row.message.type === 'sessionOpened' && row.message.readOnly === true;
+}

@@ -57,7 +57,7 @@ function foundIn({ request, reply }: Answered): Found | null {
       const { path } = request;
       if (error === 'NONODE') return { about: 'children', path, state: ABSENT };
       return body?.type === 'children'
-        ? { about: 'children', path, state: `/${body.children.join('/')}` }
+        ? { about: 'children', path, state: `/${body.children.toSorted().join('/')}` }
         : null;
     }
     default:

@@ -7,8 +7,7 @@ import {
   type ProcessStates,
   type SeenObservation,
 } from '../../sim/index.ts';
-import type { RelayObservation } from '../client/relayMessages.ts';
-import { type Answered, answeredIn, takesZxid } from '../outcomes/replies.ts';
+import { type Answered, answeredIn, isReadOnlyIn, takesZxid } from '../outcomes/replies.ts';
 import {
   type Caller,
   noteRequests,
@@ -20,6 +19,7 @@ import {
 import { withLost } from '../outcomes/sent.ts';
 import type { Request } from '../requests/request.ts';
 import type { ZabProcess } from '../server.ts';
+import type { SessionObservation } from '../sessions/observation.ts';
 import { textOf } from '../wire/utf8.ts';
 import { type CommittedOrder, noteOrder, ORDERING } from './committedOrder.ts';
 import { indexAfter, type Step, stepAt } from './reference/order.ts';
@@ -188,12 +188,12 @@ function onSession(
   seen: SeenObservation,
 ): void {
   const isOutside = caller.id >= 0;
-  if (isOutside && state === 'connected') {
-    const { message } = seen.data as Extract<RelayObservation, { readonly kind: 'relayed' }>;
-    if (watching !== undefined) keep(known, caller, watching.watcher, seen);
-    if (message.type !== 'sessionOpened' || message.readOnly !== true) return;
+  if (state === 'connected' && isReadOnlyIn(seen.data as SessionObservation)) {
     forget(known, caller);
     known.watching = [...known.watching, withWatcher({ caller, isReadOnly: true }, null, seen.atUs)];
+  } else if (state === 'connected' && (isOutside || watching?.isReadOnly === true)) {
+    // After a read-only server, a client sets watches again that were not followed.
+    if (watching !== undefined) keep(known, caller, watching.watcher, seen);
   } else if (isOutside || !isKnown || state === 'expired' || state === 'closed') forget(known, caller);
   else if (watching !== undefined && watching.watcher !== null)
     keep(known, caller, advanced(reconnected(watching.watcher), known), seen);

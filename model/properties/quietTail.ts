@@ -10,6 +10,7 @@ import type { Configuration } from '../configuration.ts';
 import { containsQuorum, isVoter } from '../quorum.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
 import { bearableUs, slowedBy } from './slowServers.ts';
+import { isLag } from '../vocabulary.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
 /** What disturbs: faults, links that flap, processes that end themselves; and starts, for whom to count on is known once they have read their disks. */
@@ -48,14 +49,17 @@ export const quietTail: Knowledge<QuietTail, ZabProcess> = {
     tail.sinceUs = Math.max(tail.sinceUs, seen.atUs);
     const calm = calmServers(tail, states);
     tail.calm = calm === null ? null : mapped(calm, ({ id }) => id);
-    tail.boundUs = (calm ?? []).reduce((us, { config }) => Math.max(us, recoveryBoundMs(config) * 1_000), 0);
+    tail.boundUs = (calm ?? []).reduce(
+      (us, { config }) => Math.max(us, (recoveryBoundMs(config) + config.process.followerLagMs) * 1_000),
+      0,
+    );
   },
 };
 
 /** A request of a client is not a fault. */
 export const isDisturbance = ({ kind, data }: SeenObservation): boolean =>
   kind === 'fault'
-    ? (data as Fault).kind !== 'command' || isAgainstClient(data as Fault)
+    ? (data as Fault).kind !== 'command' || isAgainstClient(data as Fault) || isLag(data as Fault)
     : DISTURBING.some((disturbing) => disturbing === kind);
 
 function isAgainstClient(fault: Fault): boolean {

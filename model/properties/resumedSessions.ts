@@ -46,12 +46,13 @@ export const onlyOpenSessionsResume = property<Ghost, ZabProcess, Predictions>({
     if (kind === 'phaseChanged') setFor(ghost.phaseUs, process, atUs);
     else if (kind === 'treeChanged') noteEnd(ghost, seen, known, states);
     if (kind !== 'sessionChanged') return null;
-    const { state, session, server } = data as Of<'sessionChanged'>;
+    const { state, session, server, isOwnExpiry, isReadOnly } = data as Of<'sessionChanged'>;
     const before = ghost.holders[process];
     const ended = before?.session === session ? before.ended : null;
     const isOver = session === null || state === 'expired' || state === 'closed';
     setFor(ghost.holders, process, isOver ? undefined : { session, sinceUs: atUs, ended });
     if (before?.session !== session || (state !== 'connected' && state !== 'expired')) return null;
+    if (isOwnExpiry === true || isReadOnly === true) return null;
     if (!isCurrent(server, known, states) || (ghost.phaseUs[server] ?? atUs) >= before.sinceUs) return null;
     const isWrong =
       state === 'connected'

@@ -10,6 +10,7 @@ import {
 } from '../../sim/index.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
 import { resolveTarget } from '../targets.ts';
+import { isLag } from '../vocabulary.ts';
 
 /** The clocks of the kernel count millionths of the true rate. */
 const TRUE_RATE_PPM = 1_000_000;
@@ -24,6 +25,7 @@ export function slowedBy(fault: Fault, states: ProcessStates<ZabProcess>): reado
   if (fault.kind === 'clock') {
     return (fault.ratePpm ?? TRUE_RATE_PPM) < TRUE_RATE_PPM ? idsOf(fault.process, states) : [];
   }
+  if (fault.kind === 'command') return isLag(fault) ? idsOf(fault.process, states) : [];
   if (fault.kind === 'disk') return hinders(fault.disk) ? idsOf(fault.process, states) : [];
   if (fault.kind !== 'delay' || fault.latency === null) return [];
   const ends = [...idsOf(fault.from, states), ...idsOf(fault.to, states)];

@@ -10,6 +10,7 @@ import { hasWatch, rearm, unwatch, watch, watchLastingly } from '../watches/regi
 import type { WatchEvent, Watches } from '../watches/watches.ts';
 import type { ConnectionName } from '../watches/watchTable.ts';
 import { isAllowed, permissions, withoutDigests } from './accessControl.ts';
+import { childrenInOrder, ephemeralsInOrder } from './hashOrder.ts';
 import { type Identity, userOf } from './identity.ts';
 import type { ErrorCode } from './errorCode.ts';
 import { type Answer, answer, type PartResult, refusal } from './reply.ts';
@@ -71,7 +72,7 @@ class Answering {
         const body =
           type === 'getData'
             ? ({ type: 'data', data: node.data, stat: statOf(node) } as const)
-            : ({ type: 'children', children: node.children.keys(), stat } as const);
+            : ({ type: 'children', children: childrenInOrder(tree, path, node), stat } as const);
         return this.plain(answer(zxid, body), after);
       }
       case 'getACL':
@@ -157,7 +158,7 @@ class Answering {
   }
 
   private ephemerals(prefix: string | null): readonly string[] {
-    const paths = this.tree.ephemerals.get(this.reader.session)?.keys() ?? [];
+    const paths = ephemeralsInOrder(this.tree, this.reader.session);
     // Blank, for Java: nothing but spaces and control characters.
     const isAll = prefix === null || /^[\0-\x20]*\/?[\0-\x20]*$/.test(prefix);
     return isAll ? paths : paths.filter((path) => path.startsWith(prefix));
@@ -167,6 +168,6 @@ class Answering {
     const node = this.readable(path, permissions.read);
     if (typeof node === 'string') return { type: 'error', error: node };
     if (type === 'getData') return { type, data: node.data, stat: statOf(node) };
-    return { type, children: node.children.keys() };
+    return { type, children: childrenInOrder(this.tree, path, node) };
   }
 }

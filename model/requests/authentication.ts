@@ -4,8 +4,8 @@
  * Source: `ZooKeeperServer.processPacket`, `DigestAuthenticationProvider`, `AuthUtil`.
  */
 import type { Bytes } from '../tree/znode.ts';
-import type { Identity } from './identity.ts';
-import { inSetOrder } from './identityOrder.ts';
+import { type Identity, SUPERUSER } from './identity.ts';
+import { identitiesInOrder } from './hashOrder.ts';
 import type { AuthRequest } from './request.ts';
 import type { ServiceSettings } from './serviceRules.ts';
 import { base64, sha1 } from './sha1.ts';
@@ -20,14 +20,9 @@ export function authenticate(
   if (scheme !== 'digest' || auth === null) return null;
   const id = digestId(auth);
   const isSuper = id === superDigest;
-  const gained: readonly Identity[] = isSuper
-    ? [
-        { scheme: 'super', id: '' },
-        { scheme, id },
-      ]
-    : [{ scheme, id }];
+  const gained: readonly Identity[] = isSuper ? [SUPERUSER, { scheme, id }] : [{ scheme, id }];
   const all = [...ids, ...gained.filter((one) => !ids.some((known) => isSame(known, one)))];
-  return rules.identitySet ? inSetOrder(all) : all;
+  return rules.identitySet ? identitiesInOrder(all) : all;
 }
 
 /** @returns `user:` and the base64 of the SHA-1 of `user:password`: what lists name. */

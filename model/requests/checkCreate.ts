@@ -1,7 +1,7 @@
 /** The leader's checks of the four kinds of create, in their order. Source: `PrepRequestProcessor.pRequest2TxnCreate`. */
 import { parentOf } from '../tree/dataTree.ts';
 import type { CreationBody } from '../tree/transaction.ts';
-import { type Acl, type Lifetime, PERSISTENT } from '../tree/znode.ts';
+import { type Acl, type Counters, type Lifetime, PERSISTENT } from '../tree/znode.ts';
 import { isAllowed, permissions, storedAcl } from './accessControl.ts';
 import { type Check, nextVersion, noting, type Outcome } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
@@ -33,11 +33,13 @@ export function checkCreate(check: Check, request: CreateRequest): Outcome {
   // A real server stops when it applies this one.
   if (request.type === 'createTTL' && !isTtl(request.flags)) return 'BADARGUMENTS';
   const creations = nextVersion(parent.creations);
+  const { counters } = request;
+  const body = bodyOf(request, path, acl, creations);
   return {
-    body: bodyOf(request, path, acl, creations),
+    body: counters === undefined ? body : { ...body, counters },
     outstanding: noting(check, [
       [parentPath, pendingWith(parent, { creations, numChildren: parent.numChildren + 1 })],
-      [path, created(acl, lifetimeOf(check, request), dataLength)],
+      [path, created(acl, lifetimeOf(check, request), dataLength, counters)],
     ]),
   };
 }
@@ -92,12 +94,17 @@ function bodyOf(
 const lifetimeOf = ({ session }: Check, { flags }: CreateRequest): Lifetime =>
   isEphemeral(flags) ? { type: 'ephemeral', session } : PERSISTENT;
 
-const created = (acl: readonly Acl[], lifetime: Lifetime, dataLength: number): PendingZnode => ({
+const created = (
+  acl: readonly Acl[],
+  lifetime: Lifetime,
+  dataLength: number,
+  counters?: Counters,
+): PendingZnode => ({
   acl,
   lifetime,
-  version: 0,
+  version: counters?.version ?? 0,
   aversion: 0,
-  creations: 0,
+  creations: counters?.sequence ?? 0,
   dataLength,
   numChildren: 0,
 });

@@ -1,9 +1,11 @@
 /**
- * How long a request is on the wire, without encoding it. A server closes a connection on which a longer frame than `jute.maxbuffer` comes.
+ * How long a request, a reply or a transaction is, without encoding it. `jute.maxbuffer` limits each of them.
  *
  * Source: zookeeper.jute, `BinaryOutputArchive`, `NIOServerCnxn.readLength`.
  */
+import type { TransactionBody } from '../tree/transaction.ts';
 import type { Acl, Bytes } from '../tree/znode.ts';
+import type { PartResult, Reply, ReplyBody } from './reply.ts';
 import type { CreateRequest, Request, RequestedAcl } from './request.ts';
 
 const INT = 4;
@@ -91,5 +93,68 @@ function bodyBytes(request: Request): number {
     case 'sasl':
     case 'unknown':
       return 0;
+  }
+}
+
+const STAT = 68;
+
+export const replyBytes = ({ body }: Reply): number =>
+  2 * INT + LONG + (body === null ? 0 : resultBytes(body));
+
+/** Each field of a result is encoded the same, whatever the request was. */
+function resultBytes(result: ReplyBody | PartResult): number {
+  switch (result.type) {
+    case 'results':
+      return result.results.reduce((sum, part) => sum + MULTI_HEADER + resultBytes(part), MULTI_HEADER);
+    case 'ephemerals':
+      return listBytes(result.paths, textBytes);
+    case 'who':
+      return listBytes(result.users, ({ scheme, user }) => textBytes(scheme) + textBytes(user));
+    case 'error':
+    case 'number':
+    case 'watching':
+    case 'noToken':
+      return INT;
+    default:
+      return (
+        ('path' in result ? textBytes(result.path) : 0) +
+        ('data' in result ? dataBytes(result.data) : 0) +
+        ('children' in result ? listBytes(result.children, textBytes) : 0) +
+        ('acl' in result ? aclBytes(result.acl) : 0) +
+        ('stat' in result && result.stat !== null ? STAT : 0)
+      );
+  }
+}
+
+const TRANSACTION_HEADER = 32;
+const TRANSACTION_DIGEST = 12;
+
+/** @param format - Since 3.6.0 a transaction ends with a digest, and the end of a session lists its ephemerals. */
+export function transactionBytes(body: TransactionBody, format: 'plain' | 'listing'): number {
+  if (format === 'listing') return TRANSACTION_HEADER + changeBytes(body) + TRANSACTION_DIGEST;
+  return TRANSACTION_HEADER + (body.type === 'closeSession' ? 0 : changeBytes(body));
+}
+
+function changeBytes(body: TransactionBody): number {
+  switch (body.type) {
+    case 'multi':
+      return listBytes(body.bodies, (part) => 2 * INT + changeBytes(part));
+    case 'closeSession':
+      return listBytes(body.paths, textBytes);
+    case 'createSession':
+    case 'error':
+      return INT;
+    case 'delete':
+    case 'deleteContainer':
+      return textBytes(body.path);
+    default:
+      return (
+        textBytes(body.path) +
+        ('data' in body ? dataBytes(body.data) : 0) +
+        ('acl' in body ? aclBytes(body.acl) : 0) +
+        ('isEphemeral' in body ? 1 : 0) +
+        ('ttlMs' in body ? LONG : 0) +
+        INT
+      );
   }
 }

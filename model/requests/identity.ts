@@ -4,6 +4,9 @@ export interface Identity {
   readonly id: string;
 }
 
+/** Passes each access list. */
+export const SUPERUSER: Identity = { scheme: 'super', id: '' };
+
 /** What each connection is from its start. */
 export const identityOfAddress = (address: string): Identity => ({ scheme: 'ip', id: address });
 

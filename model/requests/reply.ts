@@ -27,12 +27,14 @@ export type ReplyBody =
   | { readonly type: 'path'; readonly path: string }
   | { readonly type: 'created'; readonly path: string; readonly stat: Stat }
   | { readonly type: 'data'; readonly data: Bytes | null; readonly stat: Stat }
-  /** In no order that a client could rely on; here sorted. */
+  /** In the order of a hash set, on which a client cannot rely. */
   | { readonly type: 'children'; readonly children: readonly string[]; readonly stat: Stat | null }
   | { readonly type: 'acl'; readonly acl: readonly Acl[]; readonly stat: Stat }
   | { readonly type: 'number'; readonly number: number }
   /** To `addWatch`: an error code beside the one of the header, always 0. */
   | { readonly type: 'watching' }
+  /** To `sasl`, from a server on which SASL is not set up. */
+  | { readonly type: 'noToken' }
   | { readonly type: 'ephemerals'; readonly paths: readonly string[] }
   | { readonly type: 'who'; readonly users: readonly { readonly scheme: string; readonly user: string }[] }
   | { readonly type: 'results'; readonly results: readonly PartResult[] };
@@ -56,6 +58,25 @@ export const refusal = (zxid: Zxid, error: ErrorCode): Answer => ({
   reply: { zxid, error, body: null },
   closes: false,
 });
+
+/** @returns The reply with its children and ephemerals sorted. Digests take this form: their order follows from the tree. */
+export function withSortedNames(reply: Reply): Reply {
+  const { body } = reply;
+  switch (body?.type) {
+    case 'children':
+      return { ...reply, body: { ...body, children: body.children.toSorted() } };
+    case 'ephemerals':
+      return { ...reply, body: { ...body, paths: body.paths.toSorted() } };
+    case 'results': {
+      const results = body.results.map((part) =>
+        part.type === 'getChildren' ? { ...part, children: part.children.toSorted() } : part,
+      );
+      return { ...reply, body: { ...body, results } };
+    }
+    default:
+      return reply;
+  }
+}
 
 /** The answer to a write, after it is applied. */
 export function answerToWrite(request: WriteRequest, result: Result, zxid: Zxid): Answer {

@@ -1,5 +1,5 @@
 /** Requests of clients, one type for each operation. Source: `ZooDefs.OpCode`, zookeeper.jute. */
-import type { Bytes } from '../tree/znode.ts';
+import type { Bytes, Counters } from '../tree/znode.ts';
 import type { Zxid } from '../zxid.ts';
 
 export type CreateRequest =
@@ -19,6 +19,7 @@ interface Creation {
   readonly acl: readonly RequestedAcl[] | null;
   /** 0 plain, 1 ephemeral, 2 sequential, 3 both, 4 container, 5 TTL, 6 sequential TTL. */
   readonly flags: number;
+  readonly counters?: Counters;
 }
 
 export interface DeleteRequest {
@@ -124,7 +125,7 @@ export interface AuthRequest {
   readonly auth: Bytes | null;
 }
 
-/** Refused by the connection: SASL is not set up, and the other is a number that stands for no request. */
+/** Answered by the connection: SASL is not set up, and the other is a number that stands for no request. */
 type RefusedRequest = { readonly type: 'sasl' } | { readonly type: 'unknown' };
 
 export type Request = WriteRequest | ReadRequest | AuthRequest | RefusedRequest;

@@ -31,7 +31,7 @@ export interface ServiceRules {
   readonly findsWatchesOfAll: boolean;
   /** Whether `getACL` needs a permission, and hides digests (3.4.14, 3.5.5; CVE-2019-0201). */
   readonly listsAreProtected: boolean;
-  /** Whether the parts of a multi keep the type they were sent with, and wrong flags spoil the whole request (3.8.2). */
+  /** Whether the parts of a multi keep the type they were sent with, and wrong flags spoil the whole request (3.7.2, 3.8.2). */
   readonly multiKeepsTypes: boolean;
   /** Whether any write that cannot be decoded takes a zxid, and not only a multi (until 3.9.0). */
   readonly malformedTakesZxid: boolean;
@@ -41,6 +41,12 @@ export interface ServiceRules {
   readonly ipv6: boolean;
   /** Whether sessions can stay on one server (3.5.0). */
   readonly localSessions: boolean;
+  /** Whether the transaction that ends a session lists its ephemerals (ZOOKEEPER-3145; 3.6.0). */
+  readonly closeListsPaths: boolean;
+  /** By how much a transaction may exceed `jute.maxbuffer`: not at all, by 1,024 bytes (3.4.7), or by as much again (3.5.7). */
+  readonly transactionPadding: 'none' | 'fixed' | 'double';
+  /** Whether a read-only server has only local sessions (ZOOKEEPER-3863; 3.7.0). */
+  readonly readOnlyIsLocal: boolean;
 }
 
 const of395: ServiceRules = {
@@ -59,6 +65,9 @@ const of395: ServiceRules = {
   hardQuotas: true,
   ipv6: true,
   localSessions: true,
+  closeListsPaths: true,
+  transactionPadding: 'double',
+  readOnlyIsLocal: true,
 };
 
 const of393: ServiceRules = { ...of395, ipv6: false };
@@ -95,10 +104,14 @@ const of359: ServiceRules = {
   identitySet: false,
   findsWatchesOfAll: false,
   hardQuotas: false,
+  closeListsPaths: false,
+  readOnlyIsLocal: false,
 };
 
+const of356: ServiceRules = { ...of359, transactionPadding: 'fixed' };
+
 const of34: ServiceRules = {
-  ...of359,
+  ...of356,
   localSessions: false,
   listsAreProtected: false,
   unknown: [
@@ -114,16 +127,16 @@ const of34: ServiceRules = {
 };
 
 const of384: ServiceRules = { ...of385, takesLoneCheck: true };
-const of37: ServiceRules = of380;
-const of36: ServiceRules = { ...of380, unknown: ['whoAmI'], hardQuotas: false };
+const of37: ServiceRules = { ...of380, multiKeepsTypes: true };
+const of36: ServiceRules = { ...of380, unknown: ['whoAmI'], hardQuotas: false, readOnlyIsLocal: false };
 const of3414: ServiceRules = { ...of34, listsAreProtected: true };
 
 const rules: Readonly<Record<Release, ServiceRules>> = {
-  '3.4.5': of34,
+  '3.4.5': { ...of34, transactionPadding: 'none' },
   '3.4.9': of34,
   '3.4.14': of3414,
-  '3.5.5': of359,
-  '3.5.6': of359,
+  '3.5.5': of356,
+  '3.5.6': of356,
   '3.5.7': of359,
   '3.5.8': of359,
   '3.5.9': of359,
@@ -159,5 +172,3 @@ export interface ServiceSettings {
   /** Only with the variant `version-of-applied-znode`. */
   readonly ignoresPendingVersion?: boolean;
 }
-
-export const FRAME_BYTES_MAX = 1_048_575;

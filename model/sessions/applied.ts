@@ -12,6 +12,8 @@ import { readsMembership, withMembership } from '../requests/membership.ts';
 import { withoutApplied } from '../requests/outstanding.ts';
 import { type Answer, answer, answerToWrite, refusal } from '../requests/reply.ts';
 import { isRead, isWrite } from '../requests/request.ts';
+import { deletionsInOrder } from '../requests/hashOrder.ts';
+import { serviceRulesOf } from '../requests/serviceRules.ts';
 import type { ClientConnection, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { fire, noWatches } from '../watches/watches.ts';
@@ -41,9 +43,20 @@ function fireWatches(self: Server, application: Application, out: ZabOutbox): vo
   const { service, clients } = self;
   const idsOf = (name: string) =>
     clients.find(({ connection }) => String(connection) === name)?.holder?.ids ?? [];
-  const { watches, deliveries } = fire(service.watches, application, { settings: settingsOf(self), idsOf });
+  const { watches, deliveries } = fire(service.watches, inOrder(self, application), {
+    settings: settingsOf(self),
+    idsOf,
+  });
   if (!isOn(self.config, 'watch-fires-again')) setService(self, { watches });
   for (const { connection, event } of deliveries) out.send(Number(connection), { type: 'watchEvent', event });
+}
+
+/** The end of a session deletes its ephemerals in the order of a hash set. */
+function inOrder({ config, release }: Server, application: Application): Application {
+  const { result, changes } = application;
+  if (result.type !== 'closeSession' || config.process.isOldRecording) return application;
+  const from = serviceRulesOf(release.name).closeListsPaths ? 'copy' : 'set';
+  return { ...application, changes: deletionsInOrder(changes, from) };
 }
 
 function noteSession(self: Server, { cxid }: LogRecord, { session, body }: ServiceTxn, out: ZabOutbox): void {

@@ -9,13 +9,15 @@ import { assertNever } from '../../sim/index.ts';
 import type { ClientMessage, Operation, Request } from '../message.ts';
 import { servesClients } from '../processors/serving.ts';
 import type { ClientConnection, Server } from '../server.ts';
-import { onAskReadOnly } from './askReadOnly.ts';
+import { onAskReadOnly, onOpenReadOnly } from './readOnlySessions.ts';
 import { onAsk, onOpenSession } from './port.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { changeClient, dropClient, submit, takeSessionId } from './connection.ts';
 import { readTree, znodesOf } from '../database/tree.ts';
 import { isAllowed, permissions } from '../requests/accessControl.ts';
 import type { ErrorCode } from '../requests/errorCode.ts';
+import { bytesOf } from '../wire/utf8.ts';
+import { refusesRequest } from './limits.ts';
 import { settingsOf } from './serviceState.ts';
 
 export function onClientMessage(
@@ -29,11 +31,15 @@ export function onClientMessage(
       return onConnectRequest(self, client, message.lastZxidSeen, out);
     case 'clientRequest': {
       const { session } = client;
-      if (session === null) return dropClient(self, client, out);
-      return submit(self, { session, cxid: message.cxid, operation: message.operation }, out);
+      const { cxid, operation } = message;
+      if (session === null || isWriteTooLarge(self, client, operation, out))
+        return dropClient(self, client, out);
+      return submit(self, { session, cxid, operation }, out);
     }
     case 'openSession':
-      return onOpenSession(self, client, message, out);
+      return self.service.isReadOnly
+        ? onOpenReadOnly(self, client, message, out)
+        : onOpenSession(self, client, message, out);
     case 'ask':
       return self.service.isReadOnly
         ? onAskReadOnly(self, client, message, out)
@@ -48,6 +54,22 @@ export function onClientMessage(
       return assertNever(message);
   }
 }
+
+function isWriteTooLarge(
+  self: Server,
+  { client }: ClientConnection,
+  operation: Operation,
+  out: ZabOutbox,
+): boolean {
+  if (operation.type !== 'set') return false;
+  const { path, value } = operation;
+  // No character takes more than three bytes, so most writes need no encoding.
+  if (3 * (path.length + value.length) + SET_BYTES <= self.config.process.frameBytesMax) return false;
+  return refusesRequest(self, client, { type: 'setData', path, data: bytesOf(value), version: -1 }, out);
+}
+
+/** Of a request to set data, without its path and data. */
+const SET_BYTES = 20;
 
 /** Who does not serve, or is behind what the client has seen, closes the connection: the client must try another server. */
 function onConnectRequest(

@@ -6,10 +6,17 @@ import type { ClientConnection, Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { withoutWatcher } from '../watches/watches.ts';
+import { refusesConnection } from './limits.ts';
 import { setService } from './serviceState.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
-export function onClientAccepted(self: Server, connection: ConnectionId, client: number): void {
+export function onClientAccepted(
+  self: Server,
+  connection: ConnectionId,
+  client: number,
+  out: ZabOutbox,
+): void {
+  if (refusesConnection(self, client, out)) return out.close(connection);
   self.clients = [...self.clients, { connection, client, session: null, holder: null }];
 }
 
@@ -43,6 +50,7 @@ export function dropClient(self: Server, { connection, holder }: ClientConnectio
 export function takeSessionId(self: Server): string {
   const { base, count } = self.nextSession;
   self.nextSession = { base, count: count + 1 };
+  if (count > 0xffff) return `0x${(BigInt(`0x${base}0000`) + BigInt(count)).toString(16)}`;
   // Joined, which gives one flat string: it is compared and hashed with each request.
   return ['0x', base, count.toString(16).padStart(4, '0')].join('');
 }

@@ -3,21 +3,41 @@
  *
  * Source: `ContainerManager.checkContainers`, `getCandidates`.
  */
+import { Backlog } from '../../sim/index.ts';
 import { znodesOf } from '../database/tree.ts';
 import { isServing } from '../processors/serving.ts';
+import { pathsInOrder } from '../requests/hashOrder.ts';
 import type { Server } from '../server.ts';
 import type { DataTree } from '../tree/dataTree.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { armContainerCheck } from './serviceState.ts';
+import { armContainerCheck, NEXT_CONTAINER, setService } from './serviceState.ts';
+import { NO_SESSION } from './sessionId.ts';
+
+/** `znode.container.maxPerMinute` is 10,000. */
+const BETWEEN_DELETIONS_US = 6_000;
 
 export function onContainerCheck(self: Server, out: ZabOutbox): void {
   if (self.service.tracker === null) return;
-  armContainerCheck(out);
-  if (!isServing(self)) return;
-  const nowMs = Math.floor(self.clockUs / 1_000);
-  for (const path of abandoned(znodesOf(self.database.tree), nowMs))
-    out.post('prep', { type: 'ownRequest', session: '0x0', request: { type: 'deleteContainer', path } });
+  armContainerCheck(self, out);
+  if (!isServing(self) || self.service.abandoned.length > 0) return;
+  const paths = abandoned(znodesOf(self.database.tree), Math.floor(self.clockUs / 1_000));
+  if (self.config.process.isOldRecording) for (const path of paths) deleteContainer(path, out);
+  else if (paths.length > 0) {
+    setService(self, { abandoned: Backlog.from(pathsInOrder(paths)) });
+    onNextContainer(self, out);
+  }
 }
+
+export function onNextContainer(self: Server, out: ZabOutbox): void {
+  const path = self.service.abandoned.first();
+  if (path === undefined || !isServing(self)) return;
+  deleteContainer(path, out);
+  setService(self, { abandoned: self.service.abandoned.rest() });
+  if (self.service.abandoned.length > 0) out.setTimer(NEXT_CONTAINER, BETWEEN_DELETIONS_US);
+}
+
+const deleteContainer = (path: string, out: ZabOutbox): void =>
+  out.post('prep', { type: 'ownRequest', session: NO_SESSION, request: { type: 'deleteContainer', path } });
 
 /** A container that never had a child stays. The time to live counts from the last change of the data, whatever happened to children. */
 function abandoned(tree: DataTree, nowMs: number): readonly string[] {

@@ -18,6 +18,8 @@ import type { Zxid } from '../zxid.ts';
 import { isLocal, isOwnSession, keepsSessions } from './localSessions.ts';
 import type { Touch } from './messages.ts';
 import { armExpiry, elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
+import { NO_SESSION } from './sessionId.ts';
+import { SUPERUSER } from '../requests/identity.ts';
 import { claim, expireSessions, forget, markClosing, touch, track, withOwner } from './sessionTracker.ts';
 import { checkCreateOrSet } from '../requests/createOrSet.ts';
 import { bytesOf } from '../wire/utf8.ts';
@@ -42,7 +44,8 @@ export function preparedTxn(
   zxid: Zxid,
   out: ZabOutbox,
 ): ServiceTxn {
-  const { session, cxid, request, ids } = submitted;
+  const { session, cxid, request } = submitted;
+  const ids = session === NO_SESSION ? [SUPERUSER] : submitted.ids;
   const refusals = prepareSession(self, submitted, out);
   const timeMs = Math.floor(self.clockUs / 1_000);
   const leader = {
@@ -103,9 +106,8 @@ function prepareSession(
     case 'closeSession':
       setService(self, { tracker: markClosing(tracker, session) });
       return { refused: null };
-    case 'deleteContainer':
-      return { refused: null };
     default: {
+      if (request.type === 'deleteContainer' || session === NO_SESSION) return { refused: null };
       const asGlobal = refusalOf(self, session, server, out);
       const isUnknown = asGlobal === 'SESSIONEXPIRED' && tracker.sessions.get(session) === undefined;
       if (!isUnknown || !mayBeLocal(self, session)) return { refused: asGlobal };

@@ -17,6 +17,10 @@ export type SessionObservation =
       readonly server: number;
       readonly session: SessionId | null;
       readonly timeoutMs: number;
+      /** It is connected to a server that has no leader. */
+      readonly isReadOnly?: true;
+      /** No server has said that the session has expired: the client has heard from none for 4/3 of the timeout. */
+      readonly isOwnExpiry?: true;
     }
   | {
       readonly kind: 'requestAnswered';
@@ -53,6 +57,9 @@ export type SessionObservation =
       /** Of the whole data tree afterwards: 16 hexadecimal digits. */
       readonly hash: string;
     }
+  | ({ readonly kind: 'limitExceeded' } & Excess)
+  /** A server without a leader gives a client no session. */
+  | { readonly kind: 'readOnlyRefused'; readonly client: number; readonly reason: ReadOnlyRefusal }
   /** A server turns a client away that has seen what the server has not. */
   | {
       readonly kind: 'clientAhead';
@@ -60,3 +67,14 @@ export type SessionObservation =
       readonly lastZxidSeen: Zxid;
       readonly zxid: Zxid;
     };
+
+/** One connection too many (`maxClientCnxns`), or something that is longer than `jute.maxbuffer` allows. A client refuses a `reply`. */
+export interface Excess {
+  readonly what: 'connection' | 'request' | 'reply' | 'proposal' | 'log';
+  /** The other end of the client's connection; null for a transaction. */
+  readonly peer: number | null;
+  readonly size: number;
+  readonly max: number;
+}
+
+export type ReadOnlyRefusal = 'globalSession' | 'noLocalSessions';

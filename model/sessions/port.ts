@@ -10,14 +10,15 @@ import type { PacketOf } from '../message.ts';
 import { servesClients } from '../processors/serving.ts';
 import { authenticate } from '../requests/authentication.ts';
 import { identityOfAddress } from '../requests/identity.ts';
-import { requestBytes } from '../requests/frameBytes.ts';
 import { type Answer, answer, refusal, unimplemented } from '../requests/reply.ts';
-import type { AuthRequest } from '../requests/request.ts';
+import type { AuthRequest, Request } from '../requests/request.ts';
+import { serviceRulesOf } from '../requests/serviceRules.ts';
 import type { ClientConnection, Server } from '../server.ts';
 import type { SessionId } from '../tree/znode.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { decideConnect, negotiatedTimeout } from './connecting.ts';
+import { type ConnectRequest, decideConnect, negotiatedTimeout } from './connecting.ts';
+import { machineOf, refusesRequest } from './limits.ts';
 import { isLocal, keepsSessions, openLocally, submitLocal, touchLocally } from './localSessions.ts';
 import type { SessionMessage } from './messages.ts';
 import { elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
@@ -26,7 +27,6 @@ import { touch, withOwner } from './sessionTracker.ts';
 
 type MessageOf<Type extends SessionMessage['type']> = Extract<SessionMessage, { readonly type: Type }>;
 
-/** Each client has an address of its own. */
 const addressOf = (client: number): string => `10.0.${client >> 8}.${client & 255}`;
 
 export function onOpenSession(
@@ -35,42 +35,50 @@ export function onOpenSession(
   { asked }: MessageOf<'openSession'>,
   out: ZabOutbox,
 ): void {
-  const { isReadOnly } = self.service;
-  if (isReadOnly && asked.readOnly !== true) return dropClient(self, client, out);
+  const admitted = admit(self, client, asked, out);
+  if (admitted === null) return;
+  const { session, timeoutMs } = admitted;
+  const { connection } = client;
+  if (asked.session !== null) return revalidate(self, connection, session, timeoutMs, out);
+  if (keepsSessions(self)) {
+    openLocally(self, session, timeoutMs, out);
+    return finishOpening(self, connection, 'open', out);
+  }
+  const request = { type: 'createSession', timeoutMs } as const;
+  const operation = { type: 'service', request, ids: [], refused: null, connection } as const;
+  submit(self, { session, cxid: 0, operation }, out);
+}
+
+/** The checks of each server. @returns The session that the connection is to have; null if the connection has ended. */
+export function admit(
+  self: Server,
+  client: ClientConnection,
+  asked: ConnectRequest,
+  out: ZabOutbox,
+): { readonly session: SessionId; readonly timeoutMs: number } | null {
+  const { config } = self;
   const zxid = self.database.lastProcessedZxid;
-  const isBlind = isOn(self.config, 'ignore-zxid-seen');
-  const seen = isBlind ? { ...asked, lastZxidSeen: 0 } : asked;
-  const decision = servesClients(self) || isReadOnly ? decideConnect(seen, zxid) : 'close';
+  const seen = isOn(config, 'ignore-zxid-seen') ? { ...asked, lastZxidSeen: 0 } : asked;
+  const decision = servesClients(self) || self.service.isReadOnly ? decideConnect(seen, zxid) : 'close';
   if (decision === 'close') {
     const { lastZxidSeen } = asked;
     if (lastZxidSeen > zxid) out.observe({ kind: 'clientAhead', client: client.client, lastZxidSeen, zxid });
-    return dropClient(self, client, out);
+    dropClient(self, client, out);
+    return null;
   }
-  const { tickTime: tickMs, minSessionTimeout: minMs, maxSessionTimeout: maxMs } = self.config;
+  const { tickTime: tickMs, minSessionTimeout: minMs, maxSessionTimeout: maxMs } = config;
   const timeoutMs = negotiatedTimeout(asked.timeoutMs, { tickMs, minMs, maxMs });
-  const holder = {
-    timeoutMs,
-    ids: [identityOfAddress(self.config.service.clientAddress ?? addressOf(client.client))],
-    isOpen: false,
-  };
-  if (asked.session === null) {
-    const session = takeSessionId(self);
-    changeClient(self, client, { session, holder });
-    if (!isReadOnly && keepsSessions(self)) openLocally(self, session, timeoutMs, out);
-    if (isReadOnly || isLocal(self, session)) return finishOpening(self, client.connection, 'open', out);
-    const request = { type: 'createSession', timeoutMs } as const;
-    const { connection } = client;
-    const operation = { type: 'service', request, ids: [], refused: null, connection } as const;
-    return submit(self, { session, cxid: 0, operation }, out);
-  }
-  const session = asked.session.id;
+  const ids = [
+    identityOfAddress(config.service.clientAddress ?? addressOf(machineOf(config, client.client))),
+  ];
+  const session = asked.session?.id ?? takeSessionId(self);
   // The client has left this connection, whether or not the server has noticed.
-  for (const other of self.clients) if (other.session === session) dropClient(self, other, out);
-  changeClient(self, client, { session, holder });
-  // Only a leader knows which sessions are open: without one, a password that fits is enough.
-  if (decision === 'expired' || isReadOnly)
-    finishOpening(self, client.connection, decision === 'expired' ? 'expired' : 'open', out);
-  else revalidate(self, client.connection, session, timeoutMs, out);
+  if (asked.session !== null)
+    for (const other of self.clients) if (other.session === session) dropClient(self, other, out);
+  changeClient(self, client, { session, holder: { timeoutMs, ids, isOpen: false } });
+  if (decision !== 'expired') return { session, timeoutMs };
+  finishOpening(self, client.connection, 'expired', out);
+  return null;
 }
 
 /** Only the leader knows whether a session is still open; from now on it is this server's. */
@@ -142,20 +150,33 @@ export function onAsk(
 ): void {
   const { session, holder, connection } = client;
   if (session === null || holder?.isOpen !== true) return dropClient(self, client, out);
-  const settings = settingsOf(self);
-  // A client that sends too much is disconnected without an answer.
-  if (requestBytes(request) > settings.frameBytesMax) return dropClient(self, client, out);
-  const unknown = unimplemented(request.type, settings.rules);
-  if (unknown !== null) return sendAnswer(self, client, xid, unknown, out);
-  if (request.type === 'auth') return onAuth(self, client, xid, request, out);
-  if (request.type === 'sasl')
-    return sendAnswer(self, client, xid, { ...refusal(0, 'AUTHFAILED'), closes: true }, out);
+  if (answersAtOnce(self, client, xid, request, out)) return;
   if (!hear(self, session, holder.timeoutMs, out)) return;
   const operation = { type: 'service', request, ids: holder.ids, refused: null, connection } as const;
   const submitted = { session, cxid: xid, operation };
   if (isLocal(self, session)) submitLocal(self, submitted, operation, out);
   else submit(self, submitted, out);
 }
+
+/** @returns Whether the connection deals with a request itself, before the processors. */
+export function answersAtOnce(
+  self: Server,
+  client: ClientConnection,
+  xid: number,
+  request: Request,
+  out: ZabOutbox,
+): boolean {
+  const unknown = unimplemented(request.type, serviceRulesOf(self.release.name));
+  if (refusesRequest(self, client.client, request, out)) dropClient(self, client, out);
+  else if (unknown !== null) sendAnswer(self, client, xid, unknown, out);
+  else if (request.type === 'auth') onAuth(self, client, xid, request, out);
+  else if (request.type !== 'sasl') return false;
+  else if (self.config.process.isOldRecording) sendAnswer(self, client, xid, AUTH_FAILED, out);
+  else sendAnswer(self, client, xid, answer(0, { type: 'noToken' }), out);
+  return true;
+}
+
+const AUTH_FAILED: Answer = { ...refusal(0, 'AUTHFAILED'), closes: true };
 
 function onAuth(
   self: Server,
@@ -167,8 +188,7 @@ function onAuth(
   if (client.holder === null) return;
   const ids = authenticate(client.holder.ids, request, settingsOf(self));
   if (ids !== null) changeClient(self, client, { holder: { ...client.holder, ids } });
-  const given = ids === null ? { ...refusal(0, 'AUTHFAILED'), closes: true } : answer(0);
-  sendAnswer(self, client, xid, given, out);
+  sendAnswer(self, client, xid, ids === null ? AUTH_FAILED : answer(0), out);
 }
 
 /** @returns Whether the request continues. A leader drops those of sessions that it does not know or that end; a learner cannot tell. */

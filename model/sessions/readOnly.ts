@@ -7,14 +7,14 @@
 import { dropClient } from './connection.ts';
 import type { Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { noService } from './serviceState.ts';
+import { endService, noService } from './serviceState.ts';
 
 export const READ_ONLY = 'readOnly';
 
 const WAIT_MS = 2_000;
 
 export function awaitReadOnly({ config }: Server, out: ZabOutbox): void {
-  if (config.service.readOnlyMode) out.setTimer(READ_ONLY, Math.max(WAIT_MS, config.tickTime) * 1_000);
+  if (config.process.readOnlyMode) out.setTimer(READ_ONLY, Math.max(WAIT_MS, config.tickTime) * 1_000);
 }
 
 export function startReadOnly(self: Server): void {
@@ -22,9 +22,9 @@ export function startReadOnly(self: Server): void {
 }
 
 export function endReadOnly(self: Server, out: ZabOutbox): void {
-  if (!self.config.service.readOnlyMode) return;
+  if (!self.config.process.readOnlyMode) return;
   out.cancelTimer(READ_ONLY);
   if (!self.service.isReadOnly) return;
   for (const client of self.clients) dropClient(self, client, out);
-  self.service = noService;
+  endService(self, out);
 }

@@ -2,13 +2,14 @@
  * What a server keeps of sessions and watches beside its data tree. All of it ends with the role: a new leader begins to track the sessions that
  * are in its tree, and clients set their watches again.
  */
-import { SharedMap } from '../../sim/index.ts';
+import { Backlog, SharedMap } from '../../sim/index.ts';
 import type { Configuration } from '../configuration.ts';
 import { type Database } from '../database/database.ts';
+import type { LogRecord } from '../database/record.ts';
 import { znodesOf } from '../database/tree.ts';
 import type { ReleaseRules } from '../release.ts';
 import { nothingOutstanding, type Outstanding } from '../requests/outstanding.ts';
-import { FRAME_BYTES_MAX, serviceRulesOf, type ServiceSettings } from '../requests/serviceRules.ts';
+import { serviceRulesOf, type ServiceSettings } from '../requests/serviceRules.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { noWatches, type Watches } from '../watches/watches.ts';
@@ -25,6 +26,10 @@ export interface ServiceState {
   readonly watches: Watches;
   /** Of a server that looks for a leader: whether it serves clients that only read. */
   readonly isReadOnly: boolean;
+  /** Of a learner that lags: commits that it has not applied, with their deadlines by its monotonic clock. */
+  readonly lagging: Backlog<{ readonly record: LogRecord; readonly dueUs: number }>;
+  /** Of a leader: containers that its last check found, and that it has not begun to delete. */
+  readonly abandoned: Backlog<string>;
 }
 
 export const noService: ServiceState = {
@@ -34,6 +39,8 @@ export const noService: ServiceState = {
   touched: SharedMap.empty(),
   watches: noWatches,
   isReadOnly: false,
+  lagging: Backlog.empty(),
+  abandoned: Backlog.empty(),
 };
 
 interface Serving {
@@ -55,18 +62,20 @@ export function setService(self: Pick<Serving, 'service'>, changes: Partial<Serv
     touched = before.touched,
     watches = before.watches,
     isReadOnly = before.isReadOnly,
+    lagging = before.lagging,
+    abandoned = before.abandoned,
   } = changes;
-  self.service = { tracker, local, outstanding, touched, watches, isReadOnly };
+  self.service = { tracker, local, outstanding, touched, watches, isReadOnly, lagging, abandoned };
 }
 
 export const EXPIRY = 'sessionExpiry';
 export const LOCAL_EXPIRY = 'localSessionExpiry';
 export const CONTAINERS = 'containers';
+export const NEXT_CONTAINER = 'nextContainer';
+export const LAG = 'lag';
 
-/** `znode.container.checkIntervalMs`. */
-const CONTAINER_CHECK_US = 60_000_000;
-
-export const armContainerCheck = (out: ZabOutbox): void => out.setTimer(CONTAINERS, CONTAINER_CHECK_US);
+export const armContainerCheck = ({ config }: Pick<Serving, 'config'>, out: ZabOutbox): void =>
+  out.setTimer(CONTAINERS, config.process.containerCheckIntervalMs * 1_000);
 
 type Clocks = Pick<Serving, 'release' | 'clockUs' | 'elapsedUs'>;
 
@@ -95,7 +104,7 @@ export function trackerOf(self: Serving, out: ZabOutbox): SessionTracker {
   const started = startTracking(znodesOf(self.database.tree).sessions, tickTime, sinceMs);
   setService(self, { tracker: started });
   armExpiry(self, started, out);
-  armContainerCheck(out);
+  armContainerCheck(self, out);
   return started;
 }
 
@@ -109,6 +118,8 @@ export function endService(self: Serving, out: ZabOutbox): void {
     out.cancelTimer(CONTAINERS);
   }
   if (self.service.local !== null) out.cancelTimer(LOCAL_EXPIRY);
+  if (self.service.lagging.length > 0) out.cancelTimer(LAG);
+  if (self.service.abandoned.length > 0) out.cancelTimer(NEXT_CONTAINER);
   self.service = noService;
 }
 
@@ -123,6 +134,6 @@ export const settingsOf = ({ release, config }: Pick<Serving, 'release' | 'confi
   membership: config.isStandalone ? null : config,
   enforceQuota: config.enforceQuota,
   skipAcl: config.skipACL,
-  frameBytesMax: FRAME_BYTES_MAX,
+  frameBytesMax: config.process.frameBytesMax,
   ignoresPendingVersion: isOn(config, 'version-of-applied-znode'),
 });

@@ -5,6 +5,9 @@
  */
 import type { SessionId } from '../tree/znode.ts';
 
+/** Of what the leader does without a client. */
+export const NO_SESSION = '0x0';
+
 const SECRET = 0xb3415c00n;
 const MULTIPLIER = 0x5deece66dn;
 

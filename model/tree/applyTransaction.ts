@@ -38,6 +38,7 @@ export type Change =
   | {
       readonly type: 'created' | 'deleted';
       readonly path: string;
+      readonly czxid: Zxid;
       readonly acl: readonly Acl[];
       readonly parentAcl: readonly Acl[];
     }
@@ -138,18 +139,30 @@ class Applying {
     const counted = isNews ? changedZnode(parent, { creations: parentCreations, pzxid: zxid }) : parent;
     // Asked of the parent and not of the map of znodes: a replay that deletes and makes the parent again leaves the child in the map for a
     // while. 3.8.5 and 3.9.5 ask the map, and such a child is then missing among its parent's children for good.
-    const isOrphan = this.bugs?.losesChildren === true && draft.nodes.get(path) !== undefined;
+    const existing = this.bugs?.losesChildren === true ? draft.nodes.get(path) : undefined;
     const children = parent.children.set(nameOf(path), true);
-    if (children === parent.children || isOrphan) {
+    if (children === parent.children || existing !== undefined) {
+      // These releases also give it the list of the transaction (ZOOKEEPER-4846).
+      if (existing !== undefined)
+        putZnode(
+          draft,
+          path,
+          this.withAcl({ type: 'setACL', path, acl, version: existing.aversion }, existing),
+        );
       if (type === 'create' && isNews) putZnode(draft, parentPath, counted);
       return { type, path, error: 'NODEEXISTS' };
     }
     putZnode(draft, parentPath, changedZnode(counted, { children }));
-    const node = newZnode(path, data, acl, lifetimeOf(body, this.session), zxid, this.timeMs);
+    const { counters } = body;
+    const made = newZnode(path, data, acl, lifetimeOf(body, this.session), zxid, this.timeMs);
+    const node =
+      counters === undefined
+        ? made
+        : changedZnode(made, { creations: counters.sequence, version: counters.version });
     putZnode(draft, path, node);
     beginQuota(draft, path);
     count(draft, path, 1, data?.length ?? 0);
-    this.changes.push({ type: 'created', path, acl, parentAcl: parent.acl });
+    this.changes.push({ type: 'created', path, czxid: zxid, acl, parentAcl: parent.acl });
     return { type, path, error: 'OK', stat: statOf(node) };
   }
 
@@ -168,7 +181,7 @@ class Applying {
     removeZnode(draft, path, node);
     endQuota(draft, path);
     count(draft, path, -1, -(node.data?.length ?? 0));
-    this.changes.push({ type: 'deleted', path, acl: node.acl, parentAcl: parent.acl });
+    this.changes.push({ type: 'deleted', path, czxid: node.czxid, acl: node.acl, parentAcl: parent.acl });
     return true;
   }
 

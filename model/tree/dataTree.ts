@@ -89,6 +89,7 @@ export const newZnode = (
   aversion: 0,
   creations: 0,
   children: SharedMap.empty(),
+  childrenMax: 0,
   contentHash: contentHashOf(path, { data, acl, lifetime }),
 });
 
@@ -122,6 +123,7 @@ export function changedZnode(node: Znode, changes: Partial<Znode>): Znode {
     aversion,
     creations,
     children,
+    childrenMax: Math.max(node.childrenMax, children.size),
     contentHash,
   };
 }

@@ -3,6 +3,7 @@ import { SharedMap } from '../../sim/index.ts';
 import type { Zxid } from '../zxid.ts';
 import {
   blankTree,
+  changedZnode,
   type DataTree,
   type DraftTree,
   nameOf,
@@ -26,10 +27,14 @@ export interface Snapshot {
 export function loadTree({ lastZxid, sessions, nodes }: Snapshot): DataTree {
   const draft: DraftTree = { ...blankTree(), lastZxid };
   for (const [path, node] of nodes) {
-    putZnode(draft, path, { ...node, children: SharedMap.empty() });
+    putZnode(draft, path, { ...node, children: SharedMap.empty(), childrenMax: 0 });
     const parent = path === '/' ? undefined : znodeAt(draft, parentOf(path));
     if (parent === undefined) continue;
-    putZnode(draft, parentOf(path), { ...parent, children: parent.children.set(nameOf(path), true) });
+    putZnode(
+      draft,
+      parentOf(path),
+      changedZnode(parent, { children: parent.children.set(nameOf(path), true) }),
+    );
     const limited = quotaOwner(path, 'limits');
     if (limited !== null) draft.quotas = draft.quotas.set(limited, true);
   }

@@ -5,7 +5,7 @@
  */
 import type { ErrorCode } from '../requests/errorCode.ts';
 import type { Zxid } from '../zxid.ts';
-import type { Acl, Bytes, SessionId } from './znode.ts';
+import type { Acl, Bytes, Counters, SessionId } from './znode.ts';
 
 export interface Transaction {
   readonly zxid: Zxid;
@@ -23,6 +23,7 @@ interface Creation {
   readonly acl: readonly Acl[];
   /** `creations` of the parent afterwards, as the leader counted; −1: one more than before. */
   readonly parentCreations: number;
+  readonly counters?: Counters;
 }
 
 export type CreationBody =

@@ -43,6 +43,8 @@ export interface Znode {
   readonly creations: number;
   /** Names of the children. */
   readonly children: SharedMap<true>;
+  /** The most children that it has had since it was created or loaded. Their order in a reply depends on it. */
+  readonly childrenMax: number;
   /** Over path, data, list and lifetime, which most writes below a znode leave as they are. */
   readonly contentHash: HashWords;
 }
@@ -78,3 +80,10 @@ export const statOf = (node: Znode): Stat => ({
   numChildren: node.children.size,
   pzxid: node.pzxid,
 });
+
+/** What the counters of a new znode start at, so that a test can see them overflow. No real client can ask for this. */
+export interface Counters {
+  /** The number of its first sequential child. */
+  readonly sequence: number;
+  readonly version: number;
+}

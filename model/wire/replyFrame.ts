@@ -69,6 +69,8 @@ function writeBody(body: ReplyBody, to: JuteWriter): void {
       return to.int(body.number);
     case 'watching':
       return to.int(0);
+    case 'noToken':
+      return to.buffer(null);
     case 'ephemerals':
       return to.list(body.paths, (path) => to.text(path));
     case 'who':

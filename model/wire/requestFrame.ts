@@ -53,8 +53,9 @@ export function readRequest(type: WireType, from: JuteReader): Request {
       return { type, path: readPath(from), watch: from.bool() };
     case 'getACL':
     case 'getAllChildrenNumber':
-    case 'sync':
       return { type, path: readPath(from) };
+    case 'sync':
+      return { type, path: from.text() ?? '' };
     case 'getEphemerals':
       return { type, prefix: from.text() };
     case 'addWatch':
@@ -72,10 +73,12 @@ export function readRequest(type: WireType, from: JuteReader): Request {
   }
 }
 
-/** A server that reads fails at a path that is missing; one that writes refuses it like an empty one. */
+/** The request was decoded, and the server fails when it uses the path. */
+export class MissingPath extends MalformedFrame {}
+
 function readPath(from: JuteReader): string {
   const path = from.text();
-  if (path === null) throw new MalformedFrame('a path is missing');
+  if (path === null) throw new MissingPath('a path is missing');
   return path;
 }
 
@@ -94,7 +97,8 @@ const readAcl = (from: JuteReader): readonly RequestedAcl[] | null =>
   from.list(() => ({ perms: from.int(), scheme: from.text(), id: from.text() }));
 
 function readPart(type: PartRequest['type'], from: JuteReader): PartRequest {
-  const path = from.text() ?? '';
+  // These two check a missing path like an empty one.
+  const path = type === 'setData' || type === 'check' ? (from.text() ?? '') : readPath(from);
   switch (type) {
     case 'delete':
     case 'check':

@@ -31,7 +31,8 @@ type OptionalNumber =
   | 'maxNotificationInterval'
   | 'maxTimeToWaitForEpoch'
   | 'minSessionTimeout'
-  | 'maxSessionTimeout';
+  | 'maxSessionTimeout'
+  | 'maxClientCnxns';
 
 type NumberSetting = {
   [Name in keyof ZooCfgSettings]: ZooCfgSettings[Name] extends number ? Name : never;
@@ -99,6 +100,12 @@ const sharedFields: Readonly<Record<RequiredNumber | OptionalNumber, Field>> = {
   maxSessionTimeout: {
     setting: 'maxSessionTimeoutMs',
     key: 'maxSessionTimeout',
+    min: -INT32_MAX,
+    max: INT32_MAX,
+  },
+  maxClientCnxns: {
+    setting: 'maxClientConnectionsPerAddress',
+    key: 'maxClientCnxns',
     min: -INT32_MAX,
     max: INT32_MAX,
   },
@@ -174,6 +181,8 @@ export function ensembleOf(
 /** @returns All that a `zoo.cfg` says which a server finds at a later start. */
 export function wholeZooCfgOf(file: ZooCfg, id: number): OwnZooCfg {
   const named = new Set(Object.values(sharedFields).map(({ key }) => key));
+  // Clients outside have no limit unless a file names one.
+  if (!file.places.some(({ key }) => key === 'maxClientCnxns')) named.delete('maxClientCnxns');
   const misaddressed = misaddressedIn(file, id);
   return {
     servers: membersOf(file),

@@ -38,7 +38,7 @@ export const settingRows = {
   secureClientPort: { name: 'secureClientPort', type: 'int32', byDefault: null },
   secureClientPortAddress: { name: 'secureClientPortAddress', type: 'text', byDefault: null },
   /** Of one address; 0 means no limit. */
-  maxClientCnxns: { name: 'maxClientConnectionsPerAddress', type: 'int32', byDefault: 60 },
+  maxClientCnxns: { name: 'maxClientConnectionsPerAddress', type: 'int32', byDefault: 60, isFollowed: true },
   /** −1: what the machine gives. */
   clientPortListenBacklog: { name: 'clientPortListenBacklog', type: 'int32', byDefault: -1 },
   localSessionsEnabled: {

@@ -6,6 +6,7 @@ import { refuseSurplus } from '../story/intervention/zkCli/parse.ts';
 import { count } from '../text/format.ts';
 import { requireNamedClient, sessionsText, sessionToExpire } from './clientVerbs.ts';
 import type { Host } from './host.ts';
+import { doTreeVerb, isTreeVerb } from './treeVerbs.ts';
 
 /**
  * @returns The reply to a line, after it has taken effect: `ok kill 3`.
@@ -70,7 +71,7 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
     case 'expire':
       return `${expire(sessionToExpire(text, host), host)} expired`;
     default:
-      return host.intervene(text);
+      return isTreeVerb(verb, host) ? doTreeVerb(text, host) : host.intervene(text);
   }
 }
 
@@ -91,4 +92,4 @@ function expire(session: string, host: Host): number {
 }
 
 const statusOf = (host: Host): string =>
-  `${host.servers.map((id) => `${id} ${host.modeOf(id)}${host.isPaused(id) ? ' (paused)' : ''}`).join(', ')}; ${count(host.clientCount, 'client')}`;
+  `${host.servers.map((id) => `${id} ${host.ensemble.serverAt(id)?.service.isReadOnly === true ? 'read-only' : host.modeOf(id)}${host.isPaused(id) ? ' (paused)' : ''}`).join(', ')}; ${count(host.clientCount, 'client')}`;

@@ -10,7 +10,8 @@ import { MalformedFrame } from '../../model/wire/juteReader.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { LiveEnsemble, type LiveOptions, type News } from './liveEnsemble.ts';
 import type { InputRecorder } from '../story/inputs/liveInput.ts';
-import { afterResets } from './servingStory.ts';
+import { ConnectionLimit, type ConnectionNews } from './connectionLimit.ts';
+import { hostedStory } from './servingStory.ts';
 import { type Connection, type Listener, type Surroundings, Waiting } from './surroundings.ts';
 
 /** The date at which a run without a clock begins: 2026-01-01. */
@@ -31,6 +32,7 @@ export interface Clock {
 
 export type HostNews =
   | News
+  | ConnectionNews
   /** The process of a server has ended, or runs again. */
   | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean }
   /** The ensemble ends or is reset while a trigger still waits. */
@@ -64,7 +66,11 @@ export class Host implements Surroundings {
   /** Soonest first; those of one instant in the order in which they were set. */
   private timers: Timer[] = [];
   private connectionCount = 0;
-  private resetCount = 0;
+  private readonly limit = new ConnectionLimit(
+    (connection) => this.isOpen(connection),
+    (news) => this.onNews(news),
+  );
+  private uptimeMs: number;
   /** Virtual time minus the time of the clock. */
   private offsetUs = 0;
   private alarm: { readonly ms: number; readonly cancel: () => void } | null = null;
@@ -75,6 +81,7 @@ export class Host implements Surroundings {
     this.scenario = scenario;
     this.options = options;
     this.clock = options.clock ?? null;
+    this.uptimeMs = scenario.ensemble.uptimeMs ?? this.clock?.dateMs() ?? 0;
     this.ensemble = this.begin();
   }
 
@@ -103,6 +110,10 @@ export class Host implements Surroundings {
     return this.ensemble.isUp(server);
   }
 
+  isOpen(connection: number): boolean {
+    return this.listeners.has(connection);
+  }
+
   /** Begins to write the recording and to follow the clock. */
   start(): this {
     this.options.recorder?.keep();
@@ -120,13 +131,17 @@ export class Host implements Surroundings {
     this.options.recorder?.close();
   }
 
-  /** @param name - The id of a server. */
-  connect(name: string, listener: Listener): Connection & { readonly id: number } {
+  /** @param name - The id of a server. @param address - Of the client. */
+  connect(name: string, listener: Listener, address = '127.0.0.1'): Connection & { readonly id: number } {
     const connection = ++this.connectionCount;
     const server = Number(name);
     const isUp = this.isUp(server);
-    if (isUp) this.listeners.set(connection, listener);
-    let cancel = this.after(0, () => (isUp ? listener.opened() : listener.closed('ECONNREFUSED')));
+    const isOpen =
+      isUp && this.limit.accepts(connection, server, address, this.ensemble.connectionsMaxOf(server));
+    if (isOpen) this.listeners.set(connection, listener);
+    let cancel = this.after(0, () =>
+      isOpen ? listener.opened() : listener.closed(isUp ? '' : 'ECONNREFUSED'),
+    );
     const end = (): void => {
       cancel();
       if (this.listeners.delete(connection)) this.ensemble.give({ kind: 'closed', connection });
@@ -216,6 +231,11 @@ export class Host implements Surroundings {
     this.atOnce(() => this.ensemble.awaitService(JOIN_US));
   }
 
+  /** Lets time pass until something has happened. @returns Whether it has within `us`. */
+  awaitThat(isDone: () => boolean, us: number): boolean {
+    return this.atOnce(() => this.runUntil(isDone, this.nowUs + us));
+  }
+
   tick(us: number): void {
     this.atOnce(() => {
       this.ensemble.give({ kind: 'tick', us });
@@ -245,7 +265,7 @@ export class Host implements Surroundings {
     const listeners = [...this.listeners.values()];
     const beforeUs = this.nowUs;
     this.listeners.clear();
-    this.resetCount++;
+    this.uptimeMs += Math.ceil(beforeUs / 1_000) + 1;
     this.ensemble = this.begin();
     for (const timer of this.timers) timer.us += this.nowUs - beforeUs;
     for (const listener of listeners) listener.closed('');
@@ -258,7 +278,7 @@ export class Host implements Surroundings {
 
   private begin(): LiveEnsemble {
     const { recorder = null, hasDigest = false } = this.options;
-    const scenario = afterResets(this.scenario, this.resetCount);
+    const scenario = hostedStory(this.scenario, this.uptimeMs);
     const dateMs = this.clock?.dateMs() ?? BEGINS_MS;
     recorder?.begin(scenario, dateMs);
     const ensemble = new LiveEnsemble(

@@ -16,6 +16,7 @@ import {
   type ZabProcess,
   type ZabVocabulary,
 } from '../../model/index.ts';
+import { type Configuration, configurationOf } from '../../model/configuration.ts';
 import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
 import { type Fault, type Property, type PropertyVerdict, Run } from '../../sim/index.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
@@ -32,6 +33,7 @@ import { armedTriggers } from '../run/unfired.ts';
 import type { ZabStates } from '../run/serverFacts.ts';
 import type { Disturbance } from '../text/narration/clientFaults.ts';
 import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
+import { refusalIn, type RefusalNews } from './refusalNews.ts';
 import { Traffic } from './traffic.ts';
 
 /** What a client outside receives. */
@@ -49,7 +51,8 @@ export type News =
   | { readonly kind: 'leader'; readonly server: number | null }
   /** Nothing was heard from its client for too long, and its end is committed. */
   | { readonly kind: 'expired'; readonly session: string; readonly silentMs: number }
-  | ({ readonly kind: 'disturbed' } & Disturbance);
+  | ({ readonly kind: 'disturbed' } & Disturbance)
+  | RefusalNews;
 
 export interface LiveOptions {
   /** None by default: they remember all that happened, and an ensemble may serve for days. */
@@ -83,6 +86,8 @@ const modes = {
 
 export class LiveEnsemble {
   readonly servers: readonly number[];
+  /** The settings that its servers have in common. */
+  readonly config: Configuration;
   readonly traffic = new Traffic();
   private readonly run: Run<ZabProcess, ZabVocabulary, Expectation>;
   private readonly inputs: InputFaults;
@@ -107,10 +112,11 @@ export class LiveEnsemble {
   ) {
     const { run } = resolveScenario({ ...scenario, recorded: [] });
     this.servers = run.ensemble.servers.map(({ id }) => id);
-    this.inputs = new InputFaults(castOf(scenario));
+    this.inputs = new InputFaults(castOf(scenario), scenario.ensemble.juteMaxBuffer);
     this.onInput = onInput ?? (() => {});
     this.isChecked = properties.length > 0;
     const ensemble = { ...run.ensemble, service: { ...serviceForTests, ...service } };
+    this.config = configurationOf(ensemble);
     this.run = Run.begin(createWorld({ ...run, ensemble }, { isIncomparable: onInput === null }), {
       plan: run.steps,
       inputs: run.inputs ?? [],
@@ -200,12 +206,22 @@ export class LiveEnsemble {
     return state?.kind === 'server' ? state : null;
   }
 
+  /** @returns `maxClientCnxns` of a server; null if it is not set. */
+  connectionsMaxOf(server: number): number | null {
+    return (this.serverAt(server)?.config ?? this.config).maxClientCnxns;
+  }
+
+  /** Whether its story has clients of its own. */
+  get hasClients(): boolean {
+    return this.inputs.hasClients;
+  }
+
   private get running(): readonly Readonly<ServerProcess>[] {
     return this.servers.flatMap((id) => this.serverAt(id) ?? []);
   }
 
   /** The leader of the newest epoch, or the standalone server. A paused one may not know that it was replaced. */
-  private get leader(): Readonly<ServerProcess> | undefined {
+  get leader(): Readonly<ServerProcess> | undefined {
     return this.running
       .filter(
         (server) =>
@@ -338,6 +354,8 @@ export class LiveEnsemble {
       this.expiries = expiriesAfter(this.expiries, seen);
       for (const { session, silentMs, isForced } of this.expiries.ended)
         if (!isForced) this.news.push({ kind: 'expired', session, silentMs });
+      const refusal = refusalIn(seen, this.config);
+      if (refusal !== null) this.news.push(refusal);
       if (kind === 'relayed') {
         const relayed = data as Extract<RelayObservation, { readonly kind: 'relayed' }>;
         const { socket: connection, message } = relayed;

@@ -1,6 +1,6 @@
 /** The story of an ensemble that only serves: messages and disks are as fast as a test wants them. */
 import type { Release } from '../../model/index.ts';
-import { readTimeFrom } from '../story/syntax/time.ts';
+import { RECORDED_VERSION } from '../story/inputs/liveInput.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 
 /** What is older than the last snapshots is forgotten: a server that is used for days keeps about 10 MB of transactions. */
@@ -14,7 +14,7 @@ export interface EnsembleOptions {
 }
 
 export const servingStory = ({ servers = 3, release, seed = '1' }: EnsembleOptions): Scenario => ({
-  zablab: 1,
+  zablab: 2,
   name: 'serve',
   ensemble: {
     servers,
@@ -30,20 +30,16 @@ export const servingStory = ({ servers = 3, release, seed = '1' }: EnsembleOptio
 
 /** What replaces the network and the disks of a story while it serves. */
 export const fastSurroundings = {
-  network: { latency: '10us' },
+  network: { latency: '10us', partitions: 'stall' },
   disk: { append: '1us', sync: '5us' },
 } as const;
 
 /**
- * A session id contains the millisecond in which its server started. After each reset the story begins a millisecond later, up to a second:
- * otherwise a client from before would take over the session of a new one.
+ * @param uptimeMs - Session ids contain it. With the same ids, a client of an earlier ensemble would take over the session of a new one.
+ * @returns The story as a host runs and records it.
  */
-export function afterResets(story: Scenario, resets: number): Scenario {
-  const laterUs = (resets % 1_000) * 1_000;
-  if (laterUs === 0) return story;
-  const steps = story.steps.map((step) => {
-    const us = 'at' in step ? readTimeFrom(step.at, 0) : null;
-    return typeof us === 'number' ? { ...step, at: `${us + laterUs}us` } : step;
-  });
-  return { ...story, steps };
-}
+export const hostedStory = (story: Scenario, uptimeMs: number): Scenario => ({
+  ...story,
+  ensemble: uptimeMs === 0 ? story.ensemble : { ...story.ensemble, uptimeMs },
+  recording: RECORDED_VERSION,
+});

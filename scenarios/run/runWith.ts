@@ -78,11 +78,18 @@ export function runWith(
 
 /**
  * What the digest begins with. With and without open bugs a story is the same run until one of them acts, and with
- * dropped or stalled packets until the first is sent again. An ensemble that serves clients knows neither what they will do nor when it
+ * dropped or stalled packets until the first is sent again; the same holds for limits and for the expiry at clients.
+ * An ensemble that serves clients knows neither what they will do nor when it
  * will end, and its recording has the same digest.
  */
 function identityOf({ ensemble, inputs, ...others }: RunDescription): object {
-  const { bugs: _bugs, ...named } = ensemble;
+  const {
+    bugs: _bugs,
+    clientExpiry: _expiry,
+    maxClientCnxns: _max,
+    isOldRecording: _old,
+    ...named
+  } = ensemble;
   const { partitions: _partitions, ...network } = others.network;
   const identity = { ...others, network, ensemble: named };
   return inputs === undefined ? identity : { ...identity, untilUs: null };

@@ -48,6 +48,13 @@ const places = {
   localSessionsUpgradingEnabled: ['ensemble', 'localSessionsUpgradingEnabled'],
   minSessionTimeout: ['ensemble', 'minSessionTimeout'],
   maxSessionTimeout: ['ensemble', 'maxSessionTimeout'],
+  maxClientCnxns: ['ensemble', 'maxClientCnxns'],
+  juteMaxBuffer: ['ensemble', 'juteMaxBuffer'],
+  containerCheckIntervalMs: ['ensemble', 'containerCheckIntervalMs'],
+  readOnlyMode: ['ensemble', 'readOnlyMode'],
+  followerLag: ['ensemble', 'followerLag'],
+  clientExpiry: ['ensemble', 'clientExpiry'],
+  uptimeMs: ['ensemble', 'uptimeMs'],
   commitLogCount: ['ensemble', 'commitLogCount'],
   snapCount: ['ensemble', 'snapCount'],
   snapshotSizeFactor: ['ensemble', 'snapshotSizeFactor'],
@@ -79,10 +86,28 @@ const integers: readonly SettingKey[] = [
   'maxTimeToWaitForEpoch',
   'minSessionTimeout',
   'maxSessionTimeout',
+  'maxClientCnxns',
+  'juteMaxBuffer',
+  'containerCheckIntervalMs',
+  'uptimeMs',
   'commitLogCount',
   'snapCount',
   'counterMax',
 ];
+
+/** Properties of the Java process, by their names there. */
+const javaNames: ReadonlyMap<string, SettingKey> = new Map([
+  ['jute.maxbuffer', 'juteMaxBuffer'],
+  ['znode.container.checkIntervalMs', 'containerCheckIntervalMs'],
+  ['readonlymode.enabled', 'readOnlyMode'],
+]);
+
+/** @returns The setting that a word means, also by its name in a `zoo.cfg` or in Java; null if there is none. */
+export function settingNamed(word: string): SettingKey | null {
+  const name = word.replace(/^zookeeper\./, '');
+  const key = javaNames.get(name) ?? settingOfFileKey(name) ?? word;
+  return isSettingKey(key) ? key : null;
+}
 
 /** What can be set, in the words of `--set`. */
 export const settingKeys: readonly string[] = [
@@ -152,13 +177,12 @@ function contradictionOf(scenario: () => Scenario): ScenarioError | null {
 }
 
 function change(scenario: Scenario, { option, key: word, value }: ParsedSetting): Scenario {
-  // `snapshot.trust.empty` works, too, as in a `zoo.cfg`.
-  const key = settingOfFileKey(word) ?? word;
-  if (!isSettingKey(key)) {
+  const key = settingNamed(word);
+  if (key === null) {
     const params = {
       kind: 'setting',
-      word: clip(key),
-      suggestion: suggest(key.replace(/^(start|zxid|epoch|round|role)\b.*/, '$1.N'), settingKeys),
+      word: clip(word),
+      suggestion: suggest(word.replace(/^(start|zxid|epoch|round|role)\b.*/, '$1.N'), settingKeys),
       known: settingKeys,
     } as const;
     throw new ScenarioError(['--set'], { id: 'error.unknownWord', params });
@@ -178,7 +202,8 @@ function change(scenario: Scenario, { option, key: word, value }: ParsedSetting)
   return key === 'until' ? endEarly(changed as Scenario) : (changed as Scenario);
 }
 
-const isFlag = (key: string): boolean => key === 'standalone' || flagNames.some((name) => name === key);
+const isFlag = (key: string): boolean =>
+  ['standalone', 'readOnlyMode', 'clientExpiry', ...flagNames].includes(key);
 const yes: readonly string[] = ['true', 'yes'];
 const no: readonly string[] = ['false', 'no'];
 

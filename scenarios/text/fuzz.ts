@@ -5,6 +5,7 @@ import { count, list } from './format.ts';
 
 const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: 'its epoch files are older than its log',
+  recordTooLarge: 'a transaction in its log is too large',
   logWithoutSnapshot: 'it has a log but no snapshot',
   logGap: 'transactions are missing in its log',
   logCorrupt: 'its log is damaged',

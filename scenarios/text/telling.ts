@@ -4,6 +4,7 @@ import { firstInEnglish } from './first.ts';
 import { clientFaultsInEnglish } from './narration/clientFaults.ts';
 import { clientsInEnglish } from './narration/clients.ts';
 import { faultsInEnglish } from './narration/faults.ts';
+import { refusalsInEnglish } from './narration/refusals.ts';
 import { requestsInEnglish } from './narration/requests.ts';
 import { propertySentencesInEnglish } from './propertySentences.ts';
 import { explanationInEnglish } from './explanation.ts';
@@ -18,6 +19,7 @@ export const laterInEnglish = {
   ...clientsInEnglish,
   ...clientFaultsInEnglish,
   ...requestsInEnglish,
+  ...refusalsInEnglish,
   ...propertySentencesInEnglish,
   ...explanationInEnglish,
   ...breachesInEnglish,

@@ -52,7 +52,13 @@ describe.each(Object.entries(servers))('the state of a server that is %s', (_rol
 
 describe('the state of a client', () => {
   it('is copied with every field', () => {
-    const client = { ...newClient(7, [1, 2]), server: 2, connection: 4, isConnected: true, session: '0x1' };
+    const client = {
+      ...newClient(7, [1, 2], { expires: 'never', replyBytesMax: 1_048_575, acceptsReadOnly: false }),
+      server: 2,
+      connection: 4,
+      isConnected: true,
+      session: '0x1',
+    };
     expect(Object.keys(copyClient(client))).toEqual(Object.keys(client));
     expect(copyClient(client)).toEqual(client);
   });

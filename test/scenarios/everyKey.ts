@@ -31,12 +31,21 @@ const everyExpectation: Scenario = {
     enforceQuota: false,
     minSessionTimeout: 4_000,
     maxSessionTimeout: 40_000,
+    maxClientCnxns: 60,
+    juteMaxBuffer: 1_000_000,
+    containerCheckIntervalMs: 1_000,
+    readOnlyMode: false,
+    followerLag: '1ms',
+    clientExpiry: true,
+    uptimeMs: 1_000,
   },
   handOver: '1us',
   steps: [
     { at: '0s', start: 'all', release: '3.9.3', startup: '10ms', listening: '5ms' },
     { at: '1s', write: { path: '/x', value: 1, through: 'leader', client: 2, session: 'kept', window: 2 } },
     { when: { event: 'committed', by: 1, nth: 1, zxid: '3.1' }, wait: '1ms', pause: 2, for: '10ms' },
+    { at: '1s', lag: 1, upTo: '5ms', for: '1s' },
+    { at: '1s', create: { path: '/n', nextSequence: 7, firstVersion: 7, host: 'a', readOnly: true } },
     { at: '2s', expect: { leader: 'first quorum', unless: 'a quorum has started' } },
   ],
   expect: [
@@ -84,6 +93,7 @@ const recorded: Scenario = {
     { t: 4, do: 'pause 1' },
     { t: 5, tick: 1_000 },
   ],
+  recording: 2,
   until: '2s',
 };
 

@@ -70,7 +70,7 @@ const ALL = ['do', 'serve', 'shell', 'console'] as const;
 const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [
     ALL,
-    'kill 2, powerOff 2, restart 2, start 2, pause 2; resume 2, clock 2 rate 2, newAddress 2, settle all',
+    'kill 2, powerOff 2, restart 2, start 2, pause 2; resume 2, clock 2 rate 2, newAddress 2, lag 2 1s, settle all',
   ],
   [
     ALL,
@@ -83,7 +83,8 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [ALL, 'blockPort 2 quorum; loseName 2; restoreName 2'],
   [ALL, 'slowDisk 2 5ms; failDisk 2; repairDisk 2, fillDisk 2; freeDisk 2, flipByte 2 record 0; loseDisk 2'],
   [ALL, 'create -s /; set / x; delete /a, get -w /; ls /; stat /, sync /; addWatch /; close'],
-  [['do', 'serve', 'console'], 'write 1 /a=1, read 1 /a, open 1, children /a, exists /a, watch /a'],
+  [ALL, 'write 1 /a=1, read 1 /a, children /, exists /a'],
+  [['do', 'serve', 'console'], 'open 1, watch /a'],
   [['do', 'serve', 'console'], 'closeSession, killClient, pauseClient'],
   [
     ALL,

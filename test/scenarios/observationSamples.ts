@@ -87,6 +87,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
   })),
   bootRefused: all<Of<'bootRefused'>['reason']>({
     epochsInconsistent: true,
+    recordTooLarge: true,
     logWithoutSnapshot: true,
     logGap: true,
     logCorrupt: true,

@@ -138,5 +138,16 @@ export const sessionObservations: { readonly [Kind in SessionObservation['kind']
       path: null,
     })),
   ],
+  limitExceeded: (['connection', 'request', 'reply', 'proposal', 'log'] as const).map((what) => ({
+    kind: 'limitExceeded',
+    what,
+    peer: 4,
+    size: 61,
+    max: 60,
+  })),
+  readOnlyRefused: [
+    { kind: 'readOnlyRefused', client: 4, reason: 'globalSession' },
+    { kind: 'readOnlyRefused', client: 4, reason: 'noLocalSessions' },
+  ],
   clientAhead: [{ kind: 'clientAhead', client: 4, lastZxidSeen: 5, zxid: 3 }],
 };

@@ -23,27 +23,39 @@ describe('three servers', () => {
   };
 
   beforeAll(async () => {
-    ensemble = await serve({ release: '3.8.0' });
+    ensemble = await serve({ release: '3.8.0', set: { localSessionsEnabled: true } });
   });
   afterAll(async () => {
     for (const one of clients) one.end();
     await ensemble.close();
   });
 
-  it('answer an unknown request with UNIMPLEMENTED, and SASL with AUTHFAILED, and close', async () => {
-    for (const [opcode, error] of [
-      [99, -6],
-      [102, -115],
-    ] as const) {
-      const asking = await client(1);
+  it('answer SASL without a token, and an unknown request with UNIMPLEMENTED and a close', async () => {
+    const asking = await client(1);
+    const wordsAfterZxid = async (opcode: number): Promise<readonly number[]> => {
       const frame = new JuteWriter();
       frame.int(7);
       frame.int(opcode);
       asking.send(frame.frame());
       const reply = new DataView((await asking.next()).slice().buffer);
-      expect([reply.getInt32(0), reply.getInt32(12)]).toEqual([7, error]);
-      expect(await asking.closed()).toBe(true);
-    }
+      return [12, 16].filter((at) => at < reply.byteLength).map((at) => reply.getInt32(at));
+    };
+    expect(await wordsAfterZxid(102)).toEqual([0, -1]);
+    expect(await wordsAfterZxid(99)).toEqual([-6]);
+    expect(await asking.closed()).toBe(true);
+  });
+
+  it.each([
+    ['create', 1, -5],
+    ['delete', 2, -5],
+    ['setData', 5, -8],
+    ['sync', 9, 0],
+  ])('answer %s without a path', async (_name, opcode, error) => {
+    const asking = await client(1);
+    const frame = new JuteWriter();
+    for (const word of [7, opcode, -1, -1, -1, 0]) frame.int(word);
+    asking.send(frame.frame());
+    expect(new DataView((await asking.next()).slice().buffer).getInt32(12)).toBe(error);
   });
 
   it('close a connection whose identity is cut off, and answer another request that is', async () => {

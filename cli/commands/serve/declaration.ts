@@ -12,9 +12,13 @@ export const serveCommand = {
   argument: { usage: ['[zoo.cfg or story]', '[zoo.cfg 或故事]'], max: 1, takes: ENSEMBLE_KINDS },
   options: {
     ...liveOptions,
-    port: valued('N', '8080', [
-      'port of the first server; the others get the next ones (default: 2181)',
-      '第一台服务器的端口，其余依次加一（默认：2181）',
+    port: valued('N[,N…]', '8080', [
+      'a port for each server, or the first of consecutive ones; 0: any free one (default: 2181)',
+      '每台服务器一个端口，或连续端口中的第一个；0 表示任意空闲端口（默认：2181）',
+    ]),
+    stopped: valued('IDS|all', '2,3', [
+      'servers that are down until the verb start',
+      '这些服务器起初不运行，直到收到 start 命令',
     ]),
     host: valued('ADDRESS', '127.0.0.1', [
       'interface to listen on (default: 127.0.0.1, this machine only)',
@@ -71,6 +75,12 @@ export const serveCommand = {
           '延迟服务器 1 与其他服务器之间的一切消息；结束延迟',
         ],
         ['expire all, expire 0x100…', 'expire sessions at once', '立即使会话（session）过期'],
+        [
+          'lag 1 2s, lag 1 0s',
+          'clients of server 1 read old data; end the lag',
+          '服务器 1 的客户端读到旧数据；结束滞后',
+        ],
+        ['create /a=1, get /a, ls /', 'fill and inspect the tree', '写入和查看数据'],
         [
           'sessions, disconnect 1, isolate 1',
           'list clients; close a connection; cut a client off',

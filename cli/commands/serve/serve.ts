@@ -2,16 +2,17 @@
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
-import { type Language, say } from '../../../scenarios/index.ts';
-import { unfiredLine } from '../../live/serve/answerVerb.ts';
+import { ScenarioError } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError, systemCode } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
 import { liveStory, recorderOf } from '../../live/liveStory.ts';
-import { tell } from '../../terminal/language/message.ts';
+import type { PortChoice } from '../../live/serve/clientPorts.ts';
+import { withStopped } from '../../live/serve/stopped.ts';
+import { abandonUnread, newsPrinter } from './news.ts';
 import { answerFor, attend, verbInput } from '../../live/serve/attend.ts';
-import { EnsembleServer, type ServerNews } from '../../live/serve/ensembleServer.ts';
+import { EnsembleServer } from '../../live/serve/ensembleServer.ts';
 import type { serveCommand } from './declaration.ts';
 import { serveMessage } from './texts.ts';
 
@@ -32,7 +33,8 @@ export async function serve(
 ): Promise<number> {
   const { language, io } = context;
   const { stderr } = io;
-  const port = numberOf('--port', options.port, 0, PORT_MAX) ?? DEFAULT_PORT;
+  const port = portsOf(options.port);
+  const stopped = options.stopped === undefined ? [] : stoppedOf(options.stopped);
   const controlAt = numberOf('--control', options.control, 0, PORT_MAX);
   const host = hostOf('--host', options.host);
   const controlHost = hostOf('--control-host', options.controlHost);
@@ -40,12 +42,11 @@ export async function serve(
     throw new InputError(serveMessage('serve.controlHost'));
   if (file !== undefined && options.story !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: file, other: '--story' } });
-  const story = await liveStory(file ?? options.story, options, context);
+  const story = withStopped(await liveStory(file ?? options.story, options, context), stopped, '--stopped');
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   const recording = recorder === null ? {} : { recorder };
   // Standard output has the answers and nothing else, so that a test can read it line by line.
-  const onNews = (news: ServerNews): void =>
-    stderr.write(`${options.json === true ? JSON.stringify(news) : newsText(news, language)}\n`);
+  const onNews = newsPrinter(options.json === true ? 'json' : 'text', context);
   const server = await listening(
     '--port',
     port,
@@ -77,24 +78,22 @@ export async function serve(
     control?.close();
     control?.closeAllConnections();
     await server.close();
+    abandonUnread(context);
   }
   return EXIT.ok;
 }
 
-function newsText(news: ServerNews, language: Language): string {
-  switch (news.kind) {
-    case 'leader':
-      return tell({ id: 'serve.leader', params: news }, language);
-    case 'expired':
-      return tell(serveMessage('serve.expired', news), language);
-    case 'disturbed':
-      return say({ id: 'line.clientDisturbed', params: news }, language);
-    case 'unfired':
-      return unfiredLine(news.trigger, language);
-    case 'badPacket':
-      return tell(serveMessage('serve.badPacket', news), language);
-  }
+/** `2181`, or `2181,2191,2201`. */
+function portsOf(text: string | undefined): PortChoice {
+  if (text?.includes(',') !== true) return numberOf('--port', text, 0, PORT_MAX) ?? DEFAULT_PORT;
+  const ports = text.split(',').map((word) => numberOf('--port', word.trim(), 0, PORT_MAX) ?? 0);
+  const twice = ports.find((port, index) => port !== 0 && ports.indexOf(port) !== index);
+  if (twice !== undefined) throw new InputError(serveMessage('serve.portTwice', { port: twice }));
+  return ports;
 }
+
+const stoppedOf = (text: string): readonly number[] | 'all' =>
+  text === 'all' ? text : text.split(',').map((word) => numberOf('--stopped', word.trim(), 0, 255) ?? 0);
 
 const hostError =
   (option: string, host: string) =>
@@ -110,12 +109,18 @@ function hostOf(option: string, host = '127.0.0.1'): string {
   return host;
 }
 
-async function listening<Started>(option: string, port: number, start: Promise<Started>): Promise<Started> {
+async function listening<Started>(
+  option: string,
+  port: PortChoice,
+  start: Promise<Started>,
+): Promise<Started> {
   try {
     return await start;
   } catch (error) {
+    if (error instanceof ScenarioError && error.problem.id === 'intervention.portCount')
+      throw new ScenarioError([option], error.problem);
     const code = error instanceof RangeError ? 'ERR_SOCKET_BAD_PORT' : systemCode(error);
     if (code === null) throw error;
-    throw new InputError(serveMessage('serve.port', { option, port, code }));
+    throw new InputError(serveMessage('serve.port', { option, port: String(port), code }));
   }
 }

@@ -3,12 +3,14 @@ import type { Translation } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
 const english = {
-  'serve.port': (p: { option: string; port: number; code: string }) =>
+  'serve.port': (p: { option: string; port: string; code: string }) =>
     p.code === 'EADDRINUSE'
-      ? `${p.option} ${p.port}: this port, or one of the next ones, is in use: choose another, or 0 for free ones`
+      ? `${p.option} ${p.port}: ${p.port.includes(',') ? 'one of these ports' : 'this port, or one of the next ones,'} is in use: choose another, or 0 for free ones`
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}: each server needs a port of its own, and the highest is 65535`
         : `${p.option} ${p.port}: cannot listen there (${p.code})`,
+  'serve.portTwice': (p: { port: number }) =>
+    `--port: expected another port for each server, found ${p.port} twice`,
   'serve.controlHost': () => '--control-host needs --control PORT',
   'serve.host': (p: { option: string; host: string }) =>
     `${p.option} ${p.host}: this machine has no such address`,
@@ -24,10 +26,11 @@ const english = {
 const chinese: Translation<typeof english> = {
   'serve.port': (p) =>
     p.code === 'EADDRINUSE'
-      ? `${p.option} ${p.port}：此端口或其后的某个端口已被占用：请换一个，或用 0 取空闲端口`
+      ? `${p.option} ${p.port}：${p.port.includes(',') ? '其中某个端口' : '此端口或其后的某个端口'}已被占用：请换一个，或用 0 取空闲端口`
       : p.code === 'ERR_SOCKET_BAD_PORT'
         ? `${p.option} ${p.port}：每个服务器都需要一个端口，而最大的端口是 65535`
         : `${p.option} ${p.port}：无法监听（${p.code}）`,
+  'serve.portTwice': (p) => `--port：每台服务器应有不同的端口，而 ${p.port} 出现了两次`,
   'serve.controlHost': () => '--control-host 需要 --control 端口',
   'serve.host': (p) => `${p.option} ${p.host}：本机没有这个地址`,
   'serve.expired': (p) => `会话 ${p.session} 已过期：其客户端已静默 ${(p.silentMs / 1_000).toFixed(1)} 秒`,

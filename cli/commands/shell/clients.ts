@@ -106,6 +106,7 @@ export class Clients {
     const zooKeeper = new ZooKeeper(place.surroundings, {
       ...target,
       timeoutMs,
+      rules: place.simulation?.ensemble.config.process.clientRules,
       onEvent: (event) => onEvent(event, name),
     });
     this.byName.set(name, { target, zooKeeper });

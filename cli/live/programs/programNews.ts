@@ -4,6 +4,7 @@ import { unfiredLine } from '../serve/answerVerb.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { ProgramNews } from '../../../scenarios/client/program/programClient.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
+import { refusalMessage } from '../refusalText.ts';
 
 export function newsLine(atUs: number, news: ProgramNews, context: Context): string {
   return `  ${moment(atUs)}  ${oneLine(newsText(news, context))}`;
@@ -30,5 +31,9 @@ function newsText(news: ProgramNews, context: Context): string {
       return `· ${unfiredLine(news.trigger, context.language)}`;
     case 'leader':
       return `· ${context.text({ id: 'serve.leader', params: { server: news.server } })}`;
+    case 'limit':
+    case 'readOnlyRefused':
+    case 'manyConnections':
+      return `· ${context.text(refusalMessage(news))}`;
   }
 }

@@ -2,6 +2,9 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 
+/** One for each server, or that of the first: the others then get the next ones. 0: any that is free. */
+export type PortChoice = number | readonly number[];
+
 interface ClientPort {
   readonly server: number;
   readonly listener: Server;
@@ -41,10 +44,17 @@ export class ClientPorts {
     return this.ports.find((port) => port.server === server)?.address?.port ?? 0;
   }
 
-  /** @param first - The others get the next ones. 0: any that are free. @throws The error of the system where one cannot be used. */
-  async open(first: number): Promise<void> {
+  /** @throws ScenarioError unless a list has one port for each server; the error of the system where one cannot be used. */
+  async open(wanted: PortChoice): Promise<void> {
+    const { length: servers } = this.ports;
+    if (typeof wanted !== 'number' && wanted.length !== servers)
+      throw new ScenarioError([], {
+        id: 'intervention.portCount',
+        params: { ports: wanted.length, servers },
+      });
     for (const [index, port] of this.ports.entries()) {
-      await listen(port.listener, first === 0 ? 0 : first + index, this.host);
+      const number = typeof wanted === 'number' ? wanted && wanted + index : (wanted[index] ?? 0);
+      await listen(port.listener, number, this.host);
       port.address = port.listener.address() as AddressInfo;
     }
   }

@@ -19,12 +19,12 @@ const TLS_REFUSAL = Uint8Array.of(21, TLS_MAJOR_VERSION, 1, 0, 2, 2, 40);
 export type ServerNews = Exclude<HostNews, { readonly kind: 'process' }>;
 
 export interface EnsembleServerOptions {
-  /** The port of the first server; the others get the next ones. 0: any that are free. */
-  readonly port: number;
+  /** One for each server, or that of the first. 0: any that is free. */
+  readonly port: number | readonly number[];
   readonly host: string;
   /** Keeps what clients and tests do. It is closed with the server. */
   readonly recorder?: InputRecorder | null;
-  /** Called when the leader changes, a session expires, or a packet closes a connection. */
+  /** Called when the leader changes, a session expires, or a server refuses something. */
   readonly onNews?: (news: ServerNews) => void;
 }
 
@@ -61,6 +61,7 @@ export class EnsembleServer {
     host.onNews = (news) =>
       news.kind === 'process' ? queueMicrotask(() => server.updatePorts()) : onNews?.(news);
     host.start();
+    server.updatePorts();
     return server;
   }
 
@@ -85,7 +86,10 @@ export class EnsembleServer {
   }
 
   private updatePorts(): void {
-    if (!this.isClosed) this.ports.follow((server) => this.host.isUp(server));
+    if (this.isClosed) return;
+    this.ports.follow((server) => this.host.isUp(server));
+    // The model knows only the connections that have begun a session.
+    for (const [socket, { server }] of this.clients) if (!this.host.isUp(server)) hangUp(socket);
   }
 
   private accept(socket: Socket, server: number): void {
@@ -96,12 +100,12 @@ export class EnsembleServer {
     });
     /** Null once it has sent something other than a four-letter word. */
     let first: Buffer | null = Buffer.alloc(0);
-    const connection = host.connect(String(server), {
+    const listener = {
       opened: () => {},
-      received: (bytes) => gate.reply(bytes),
-      // A client may never close its side.
-      closed: () => socket.destroySoon(),
-    });
+      received: (bytes: Uint8Array) => gate.reply(bytes),
+      closed: () => hangUp(socket),
+    };
+    const connection = host.connect(String(server), listener, socket.remoteAddress);
     this.clients.set(socket, { id: connection.id, server, sinceMs: Date.now() });
     // The end of the connection follows an error, and is enough to know.
     socket.on('error', () => {});
@@ -118,21 +122,37 @@ export class EnsembleServer {
         host.catchUp();
         first = Buffer.concat([first, bytes]);
         if (first.length < 4) return;
-        const reply = this.replyWithoutSession(first, server);
-        if (reply !== null) return void socket.end(reply);
+        if (this.answersWithoutSession(socket, first, server, connection.id)) return;
       }
       gate.add(first ?? bytes);
       first = null;
     });
   }
 
-  /** @returns The reply to a four-letter word or a TLS handshake; null if a connection begins with neither. */
-  private replyWithoutSession(first: Buffer, server: number): Uint8Array | string | null {
-    if (first[0] === TLS_HANDSHAKE && first[1] === TLS_MAJOR_VERSION) return TLS_REFUSAL;
-    const { ensemble } = this.host;
+  /** @returns Whether a connection begins with a four-letter word or a TLS handshake. A paused server answers when it resumes. */
+  private answersWithoutSession(socket: Socket, first: Buffer, server: number, connection: number): boolean {
+    const { host } = this;
+    const isTls = first[0] === TLS_HANDSHAKE && first[1] === TLS_MAJOR_VERSION;
     const word = first.toString('latin1', 0, 4);
+    const release = host.ensemble.serverAt(server)?.release.name;
+    if (!isTls && (release === undefined || !isFourLetterWord(word, release))) return false;
+    const answer = (): void => {
+      if (host.isOpen(connection)) socket.end(isTls ? TLS_REFUSAL : this.replyTo(word, server));
+    };
+    if (!host.isPaused(server)) answer();
+    else {
+      // `echo ruok | nc` closes its side at once, and still waits for the reply.
+      socket.allowHalfOpen = true;
+      socket.removeAllListeners('data');
+      void host.until(() => !host.isPaused(server) || socket.destroyed).then(answer);
+    }
+    return true;
+  }
+
+  private replyTo(word: string, server: number): string {
+    const { ensemble } = this.host;
     const state = ensemble.serverAt(server);
-    if (state === null || !isFourLetterWord(word, state.release.name)) return null;
+    if (state === null || !isFourLetterWord(word, state.release.name)) return '';
     const connections = [...this.clients]
       .filter(([socket, client]) => client.server === server && !socket.writableEnded)
       .map(([socket, client]) => ({ ...client, address: `/${socket.remoteAddress}:${socket.remotePort}` }));
@@ -143,6 +163,15 @@ export class EnsembleServer {
       port: { port: this.ports.portOf(server), connections, environment: environment() },
     });
   }
+}
+
+/** A client that has not read its last replies by then does not get them. */
+const LINGER_MS = 1_000;
+
+/** A client may never close its side, or never read. */
+function hangUp(socket: Socket): void {
+  socket.destroySoon();
+  if (socket.writableLength > 0) setTimeout(() => socket.destroy(), LINGER_MS).unref();
 }
 
 const environment = (): Readonly<Record<string, string>> => ({

@@ -1,11 +1,12 @@
 /** Texts about programs that `zablab run` runs: English. */
 import { count, grouped } from '../../../scenarios/index.ts';
 
-type SessionState = 'Disconnected' | 'SyncConnected' | 'Expired' | 'AuthFailed';
+type SessionState = 'Disconnected' | 'SyncConnected' | 'ConnectedReadOnly' | 'Expired' | 'AuthFailed';
 
 const sessionStates: Readonly<Record<SessionState, string>> = {
   Disconnected: 'has lost its connection',
   SyncConnected: 'is connected again',
+  ConnectedReadOnly: 'is connected to a read-only server',
   Expired: 'learns that its session has expired',
   AuthFailed: 'learns that the servers refuse its identity',
 };

@@ -5,7 +5,7 @@
 import type { ErrorCode } from '../../requests/errorCode.ts';
 import type { PartRequest } from '../../requests/request.ts';
 import type { TransactionBody } from '../../tree/transaction.ts';
-import { isOrdinary, type State } from './state.ts';
+import { isOrdinary, parentOf, SEQUENCE_MAX, type State } from './state.ts';
 import { allowsAll, type Write } from './writes.ts';
 
 /** @returns Whether paths and flags are such that every release treats them alike. */
@@ -17,6 +17,17 @@ export function isPredictable(write: Write): boolean {
   const { type, path, flags } = write;
   const known = type === 'createTTL' ? [5, 6] : type === 'createContainer' ? [4] : [0, 1, 2, 3];
   return known.includes(flags) && isOrdinary([2, 3, 6].includes(flags) ? `${path}0` : path);
+}
+
+/** @returns Whether a sequence number may overflow. The next name then depends on how many creations the leader has not applied yet. */
+export function mayOverflow({ nodes }: State, write: Write): boolean {
+  const parts = write.type === 'multi' ? write.parts : [write];
+  return parts.some(
+    (part) =>
+      'flags' in part &&
+      part.flags >= 2 &&
+      (nodes.get(parentOf(part.path))?.children.sequence ?? 0) + parts.length > SEQUENCE_MAX,
+  );
 }
 
 /** @returns Why the leader has refused a write or a part of it; null if it has not. */
@@ -76,6 +87,5 @@ function partsOf(body: TransactionBody): readonly PartRequest[] {
   if (body.type === 'delete' || body.type === 'deleteContainer')
     return [{ type: 'delete', path: body.path, version: -1 }];
   if (!('parentCreations' in body)) return [];
-  const { path, data, acl } = body;
-  return [{ type: 'create', path, data, acl, flags: 'isEphemeral' in body && body.isEphemeral ? 1 : 0 }];
+  return [{ ...body, type: 'create', flags: 'isEphemeral' in body && body.isEphemeral ? 1 : 0 }];
 }

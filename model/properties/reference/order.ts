@@ -4,7 +4,7 @@
  */
 import { Backlog } from '../../../sim/data/backlog.ts';
 import type { LogRecord } from '../../database/record.ts';
-import { isPredictable, mayBeRefused, refusalIn, writeOf } from './abstentions.ts';
+import { isPredictable, mayBeRefused, mayOverflow, refusalIn, writeOf } from './abstentions.ts';
 import { initialState, type State } from './state.ts';
 import { type Change, type Expected, execute, refusal, type Write } from './writes.ts';
 
@@ -114,7 +114,7 @@ export function withProposal(steps: Steps, record: LogRecord, asked: Asked | nul
 
 function decides(state: State, asked: Asked, error: Expected['error'] | null, session: string): boolean {
   const { write } = asked;
-  if (!isPredictable(write)) return false;
+  if (!isPredictable(write) || mayOverflow(state, write)) return false;
   if (error === 'SESSIONEXPIRED')
     return asked.session === 'global' && state.sessions.get(session) !== undefined;
   return error === null || !mayBeRefused(state, write, error);

@@ -50,6 +50,10 @@ function compared(expected: Expected, { error, body }: Reply): Judgement {
 
 function isSameBody(expected: ReplyBody | null, got: ReplyBody | null): boolean {
   if (expected?.type === 'acl' && got?.type === 'acl') return equalValues(expected.stat, got.stat);
+  if (expected?.type === 'children' && got?.type === 'children')
+    return isSameSet(expected.children, got.children) && equalValues(expected.stat, got.stat);
+  if (expected?.type === 'ephemerals' && got?.type === 'ephemerals')
+    return isSameSet(expected.paths, got.paths);
   if (expected?.type !== 'results' || got?.type !== 'results') return equalValues(expected, got);
   const { results } = got;
   return (
@@ -58,8 +62,14 @@ function isSameBody(expected: ReplyBody | null, got: ReplyBody | null): boolean 
   );
 }
 
-/** Before 3.8.2 a `create2` in a multi is answered without its stat. */
-const isSamePart = (expected: PartResult, got: PartResult | undefined): boolean =>
-  expected.type === 'create2' && got?.type === 'create'
-    ? expected.path === got.path
-    : equalValues(expected, got);
+/** ZooKeeper promises no order. */
+const isSameSet = (sorted: readonly string[], got: readonly string[]): boolean =>
+  equalValues(sorted, got.toSorted());
+
+function isSamePart(expected: PartResult, got: PartResult | undefined): boolean {
+  // Before 3.7.2 and 3.8.2 a `create2` in a multi is answered without its stat.
+  if (expected.type === 'create2' && got?.type === 'create') return expected.path === got.path;
+  if (expected.type === 'getChildren' && got?.type === 'getChildren')
+    return isSameSet(expected.children, got.children);
+  return equalValues(expected, got);
+}

@@ -5,7 +5,7 @@
  * Source: "Data Model" of ZooKeeper's Programmer's Guide.
  */
 import { SharedMap } from '../../../sim/data/sharedMap.ts';
-import type { Stat } from '../../tree/znode.ts';
+import type { Counters, Stat } from '../../tree/znode.ts';
 
 /** The place of a write in the order, and the leader's clock at that moment. */
 export interface Stamp {
@@ -48,18 +48,26 @@ export interface State {
   readonly access: 'open' | 'readable' | 'restricted';
 }
 
-export const newNode = (data: string | null, stamp: Stamp, session: string | null): Node => ({
+/** The counter of sequential children stays here once it has reached it. */
+export const SEQUENCE_MAX = 2_147_483_647;
+
+export const newNode = (
+  data: string | null,
+  stamp: Stamp,
+  session: string | null,
+  counters?: Counters,
+): Node => ({
   data,
   created: stamp,
   modified: stamp,
-  version: 0,
+  version: counters?.version ?? 0,
   aversion: 0,
   session,
   children: {
     names: SharedMap.empty(),
     pzxid: stamp.zxid,
-    cversion: 0,
-    sequence: 0,
+    cversion: (2 * (counters?.sequence ?? 0)) | 0,
+    sequence: counters?.sequence ?? 0,
     hasLostEphemeral: false,
   },
 });

@@ -4,7 +4,16 @@ import type { ErrorCode } from '../../requests/errorCode.ts';
 import type { PartResult, Reply, ReplyBody } from '../../requests/reply.ts';
 import type { CreateRequest, PartRequest, RequestedAcl, WriteRequest } from '../../requests/request.ts';
 import type { WatchEvent } from '../../watches/watches.ts';
-import { type Node, newNode, parentOf, type Session, type Stamp, type State, statOf } from './state.ts';
+import {
+  type Node,
+  newNode,
+  parentOf,
+  SEQUENCE_MAX,
+  type Session,
+  type Stamp,
+  type State,
+  statOf,
+} from './state.ts';
 
 export type Write =
   | PartRequest
@@ -129,7 +138,7 @@ class Execution {
       data,
       created,
       modified: this.stamp,
-      version: version + 1,
+      version: (version + 1) | 0,
       aversion,
       session,
       children,
@@ -139,14 +148,14 @@ class Execution {
     return { type: 'setData', stat: statOf(changed) };
   }
 
-  private create({ type, path: prefix, data, acl, flags }: CreateRequest): PartResult {
+  private create({ type, path: prefix, data, acl, flags, counters }: CreateRequest): PartResult {
     const parent = this.nodes.get(parentOf(prefix));
     if (parent === undefined) return this.fail('NONODE');
     const isSequential = flags === 2 || flags === 3 || flags === 6;
     const path = isSequential ? prefix + String(parent.children.sequence).padStart(10, '0') : prefix;
     if (this.nodes.get(path) !== undefined) return this.fail('NODEEXISTS');
     if (parent.session !== null) return this.fail('NOCHILDRENFOREPHEMERALS');
-    const node = newNode(data, this.stamp, flags === 1 || flags === 3 ? this.session : null);
+    const node = newNode(data, this.stamp, flags === 1 || flags === 3 ? this.session : null, counters);
     this.nodes = this.nodes.replace(path, node);
     this.changeEphemerals(node, (paths) => paths.set(path, true));
     this.noteAcl(acl);
@@ -176,12 +185,13 @@ class Execution {
     const path = parentOf(child);
     const name = child.slice(child.lastIndexOf('/') + 1);
     const parent = this.nodes.get(path) as Node;
-    const { names, cversion, sequence, hasLostEphemeral } = parent.children;
+    const { names, pzxid, cversion, sequence, hasLostEphemeral } = parent.children;
+    const isUncounted = cause === 'create' && sequence === SEQUENCE_MAX;
     const children = {
       names: cause === 'create' ? names.replace(name, true) : names.delete(name),
-      pzxid: this.stamp.zxid,
-      cversion: cversion + 1,
-      sequence: cause === 'create' ? sequence + 1 : sequence,
+      pzxid: isUncounted ? pzxid : this.stamp.zxid,
+      cversion: (cversion + (isUncounted ? -1 : 1)) | 0,
+      sequence: cause === 'create' && !isUncounted ? sequence + 1 : sequence,
       hasLostEphemeral: hasLostEphemeral || cause === 'close',
     };
     const { data, created, modified, version, aversion, session } = parent;

@@ -1,6 +1,9 @@
 /** What a program gets: clients of the simulated ensemble, and virtual time. */
 import { RandomChoices } from '../../run/randomChoices.ts';
 import type { Host, HostNews } from '../../live/host.ts';
+import type { ConnectionNews } from '../../live/connectionLimit.ts';
+import type { RefusalNews } from '../../live/refusalNews.ts';
+import type { AnnouncedState } from '../session/session.ts';
 import { KeeperError } from '../session/zooKeeper.ts';
 import { ClientHistory } from './clientHistory.ts';
 import type { ClientPause } from './clientPauses.ts';
@@ -13,6 +16,8 @@ export interface ConnectOptions {
   readonly timeout?: number;
   /** The path that is the root for this client. */
   readonly root?: string;
+  /** Whether it accepts a server without a leader; by default only if the story sets `readOnlyMode`. */
+  readonly readOnly?: boolean;
 }
 
 /** What happens while a program runs, for its log. Clients are numbered from 1, in the order in which they connect. */
@@ -23,13 +28,15 @@ export type ProgramNews =
   | {
       readonly kind: 'session';
       readonly client: number;
-      readonly state: 'Disconnected' | 'SyncConnected' | 'Expired' | 'AuthFailed';
+      readonly state: AnnouncedState;
     }
   /** The leader has ended it; the client does not know yet. */
   | { readonly kind: 'expired'; readonly client: number; readonly silentMs: number }
   | Extract<HostNews, { readonly kind: 'disturbed' | 'unfired' }>
   | { readonly kind: 'leader'; readonly server: number | null }
-  | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean };
+  | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean }
+  | RefusalNews
+  | ConnectionNews;
 
 export type NewsListener = (atUs: number, news: ProgramNews) => void;
 
@@ -49,8 +56,12 @@ export class ProgramClient {
     this.seed = seed;
     this.onNews = onNews;
     host.onNews = (news) => {
-      // The client reports the loss of its connection.
-      if (news.kind === 'badPacket') return;
+      if (news.kind === 'badPacket') {
+        const { server, size } = news;
+        if (size !== null)
+          this.tell({ kind: 'limit', server, what: 'request', size: size.bytes, max: size.bytesMax });
+        return;
+      }
       if (news.kind !== 'expired') return this.tell(news);
       const client = 1 + this.clients.findIndex(({ zk }) => zk.session === news.session);
       if (client > 0) this.tell({ kind: 'expired', client, silentMs: news.silentMs });
@@ -58,7 +69,8 @@ export class ProgramClient {
   }
 
   /** Opens a session. @throws KeeperError if it gets none before its timeout. */
-  async connect({ timeout = 4_000, root = '/' }: ConnectOptions = {}): Promise<ProgramZooKeeper> {
+  async connect({ timeout = 4_000, root = '/', readOnly }: ConnectOptions = {}): Promise<ProgramZooKeeper> {
+    const { clientRules } = this.host.ensemble.config.process;
     const owner = new ClientProcess(this.host, this.waits);
     const client = this.clients.length + 1;
     // As ZooKeeper's own client does, so that not all of them use the same server.
@@ -67,6 +79,7 @@ export class ProgramClient {
       servers: servers.map(String),
       timeoutMs: timeout,
       root,
+      rules: { ...clientRules, acceptsReadOnly: readOnly ?? clientRules.acceptsReadOnly },
       onState: (state) => this.tell({ kind: 'session', client, state }),
       onAsk: (session, request) => {
         const by = { client, session, from: this.now() };

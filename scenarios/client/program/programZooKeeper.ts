@@ -1,7 +1,7 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
 import type { Acl, PartRequest, Stat } from '../../../model/index.ts';
 import { bytesOf, textOf } from '../../../model/wire/utf8.ts';
-import type { Session, SessionEvent, SessionOptions } from '../session/session.ts';
+import type { AnnouncedState, Session, SessionEvent, SessionOptions } from '../session/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../session/zooKeeper.ts';
 import type { ClientProcess } from './clientProcess.ts';
 import { ArgumentError } from './programErrors.ts';
@@ -22,7 +22,8 @@ interface SessionSettings {
   readonly servers: readonly string[];
   readonly timeoutMs: number;
   readonly root: string;
-  readonly onState: (state: 'Disconnected' | 'SyncConnected' | 'Expired' | 'AuthFailed') => void;
+  readonly rules: SessionOptions['rules'];
+  readonly onState: (state: AnnouncedState) => void;
   /** @param session - Its id. */
   readonly onAsk: (session: string, ...asked: Parameters<Asking>) => ReturnType<Asking>;
 }
@@ -93,9 +94,9 @@ export class ProgramZooKeeper {
     return await this.inner.exists(path, checkedWatch(watch));
   }
 
-  /** @returns Their names, sorted. */
+  /** @returns Their names, in the order of Java's hash set: a caller that needs an order must sort them. */
   async getChildren(path: string, watch = false): Promise<readonly string[]> {
-    return (await this.inner.getChildren(path, checkedWatch(watch))).names;
+    return (await this.inner.getUnsortedChildren(path, checkedWatch(watch))).names;
   }
 
   /** A watch that stays: on this znode and its children, or with `recursive` on all below it. */

@@ -19,7 +19,7 @@ export async function* membersOf(
   for (;;) {
     const names = await again(zk, () => zk.getChildren(group, true));
     const members = new Map<string, string>();
-    for (const name of names) {
+    for (const name of names.toSorted()) {
       const address = await addressOf(zk, `${group}/${name}`);
       if (address !== null) members.set(name, address);
     }

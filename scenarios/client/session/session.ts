@@ -1,7 +1,8 @@
 /** Drives the session client for programs and the shell: messages become bytes, and results become promises. */
-import { connect, type Transport } from '../../../model/client/failover.ts';
+import type { Transport } from '../../../model/client/failover.ts';
 import { type ClientTimer, programPolicy } from '../../../model/client/policy.ts';
 import {
+  begin,
   dropQueue,
   endSession,
   forgetWatches,
@@ -33,13 +34,21 @@ import {
   type SessionMessage,
   type WatchEvent,
 } from '../../../model/index.ts';
+import type { ClientRules } from '../../../model/client/clientRules.ts';
 import type { Connection, Surroundings } from '../../live/surroundings.ts';
 
 export type SessionState = 'CONNECTING' | 'CONNECTED' | 'CLOSED' | 'AUTH_FAILED';
 
+export type AnnouncedState =
+  | 'SyncConnected'
+  | 'ConnectedReadOnly'
+  | 'Disconnected'
+  | 'Expired'
+  | 'AuthFailed';
+
 /** What a watcher receives. */
 export type SessionEvent =
-  | { readonly state: 'SyncConnected' | 'Disconnected' | 'Expired' | 'AuthFailed'; readonly type: 'None' }
+  | { readonly state: AnnouncedState; readonly type: 'None' }
   | (WatchEvent & { readonly state: 'SyncConnected' })
   | { readonly state: 'SyncConnected' | 'Disconnected'; readonly type: Removal; readonly path: string };
 
@@ -53,14 +62,15 @@ const stateNames = {
 } as const;
 
 const NO_SESSION = { id: NEW_SESSION, password: '\0'.repeat(16) };
-/** `jute.maxbuffer` of a client. */
-const FRAME_BYTES_MAX = 4_194_304;
+/** For real servers, whose release is not known. */
+const LENIENT: ClientRules = { expires: 'never', replyBytesMax: 4_194_304, acceptsReadOnly: false };
 /** A server that does not answer the last request is left after this time; the session then expires. */
 const CLOSE_MS = 1_000;
 
 export interface SessionOptions {
   readonly servers: readonly string[];
   readonly timeoutMs: number;
+  readonly rules?: ClientRules | undefined;
   readonly onEvent: (event: SessionEvent) => void;
   /** Called with each request. @returns Called with what it came to, once its client knows. */
   readonly onAsk?: (request: SentRequest) => (outcome: Reply | ClientError) => void;
@@ -88,7 +98,7 @@ export class Session {
   constructor(surroundings: Surroundings, options: SessionOptions) {
     this.surroundings = surroundings;
     this.options = options;
-    this.handle = newHandle(0, options.timeoutMs);
+    this.handle = newHandle(0, options.timeoutMs, options.rules ?? LENIENT);
     this.driver = {
       transport: this.newTransport(),
       send: (_connection, message) => this.connection?.send(frameOf(message)),
@@ -99,7 +109,7 @@ export class Session {
       watchRemoved: (type, path) =>
         options.onEvent({ state: this.handle.isConnected ? 'SyncConnected' : 'Disconnected', type, path }),
     };
-    connect(this.handle, this.driver.transport);
+    begin(this.handle, this.driver);
   }
 
   get state(): SessionState {
@@ -197,7 +207,7 @@ export class Session {
 
   private dial(): number {
     const { handle, driver } = this;
-    const frames = new FrameSplitter(FRAME_BYTES_MAX);
+    const frames = new FrameSplitter(handle.rules.replyBytesMax);
     this.connection = this.surroundings.connect(this.server, {
       opened: () => onConnected(handle, driver),
       received: (bytes) => {
@@ -224,7 +234,9 @@ export class Session {
 
   /** The first connection and the end after `close` are not events: the caller waits for them. */
   private announce(change: SessionChange): void {
-    if (change !== 'closed' && (this.isAnnounced || change !== 'connected'))
+    if (change === 'connected' && this.handle.isReadOnly)
+      this.options.onEvent({ state: 'ConnectedReadOnly', type: 'None' });
+    else if (change !== 'closed' && (this.isAnnounced || change !== 'connected'))
       this.options.onEvent({ state: stateNames[change], type: 'None' });
     this.isAnnounced = true;
   }
@@ -233,13 +245,19 @@ export class Session {
 function frameOf(message: Parameters<SessionDriver['send']>[1]): Uint8Array {
   if (message.type === 'ask') return requestFrame(message.xid, message.request as SentRequest);
   const { id, password } = message.asked.session ?? NO_SESSION;
-  return connectRequestFrame({ ...message.asked, session: id, password, readOnly: false });
+  return connectRequestFrame({
+    ...message.asked,
+    session: id,
+    password,
+    readOnly: message.asked.readOnly === true,
+  });
 }
 
 function messageIn(frame: Uint8Array, handle: Handle): SessionMessage {
   if (!handle.isConnected) {
-    const { timeoutMs, session: id, password } = readConnectResponse(frame);
-    return { type: 'sessionOpened', session: timeoutMs > 0 ? { id, password } : null, timeoutMs };
+    const { timeoutMs, session: id, password, readOnly } = readConnectResponse(frame);
+    const session = timeoutMs > 0 ? { id, password } : null;
+    return { type: 'sessionOpened', session, timeoutMs, readOnly: readOnly === true };
   }
   const received = readReply(new JuteReader(frame), (xid) => pendingWith(handle, xid)?.request.type);
   return received.type === 'event'

@@ -149,8 +149,13 @@ export class ZooKeeper {
     }
   }
 
-  /** @returns Their names, sorted. */
-  async getChildren(
+  /** @returns Their names, sorted as zkCli does. */
+  async getChildren(path: string, watch = false): ReturnType<ZooKeeper['getUnsortedChildren']> {
+    const { names, stat } = await this.getUnsortedChildren(path, watch);
+    return { names: names.toSorted(byUnit), stat };
+  }
+
+  async getUnsortedChildren(
     path: string,
     watch = false,
   ): Promise<{ readonly names: readonly string[]; readonly stat: Stat | null }> {
@@ -159,7 +164,7 @@ export class ZooKeeper {
       { type: 'getChildren2', path: valid(path), watch },
       path,
     );
-    return { names: children.toSorted(byUnit), stat };
+    return { names: children, stat };
   }
 
   async getAcl(path: string): Promise<Omit<BodyOf<'acl'>, 'type'>> {

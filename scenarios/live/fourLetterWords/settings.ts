@@ -19,7 +19,7 @@ export function conf({ state, port }: ServerInfo): string {
     dataLogDir: DIRECTORY,
     ...(minor >= 5 ? { dataLogSize: 0 } : {}),
     tickTime,
-    maxClientCnxns: 0,
+    maxClientCnxns: config.maxClientCnxns ?? 0,
     minSessionTimeout: config.minSessionTimeout ?? 2 * tickTime,
     maxSessionTimeout: config.maxSessionTimeout ?? 20 * tickTime,
     ...(minor >= 6 ? { clientPortListenBacklog: -1 } : {}),

@@ -1,5 +1,5 @@
 /** Lines about rows of the simulator: processes, faults, expectations and messages. */
-import type { ClientCommand, ZabMessage } from '../../../model/index.ts';
+import type { ZabMessage, ZabVocabulary } from '../../../model/index.ts';
 import type { DiskFault, TraceRow } from '../../../sim/index.ts';
 import type { Expectation } from '../../story/resolve/resolved.ts';
 import type { TellingMessage as Sentence } from '../../text/tellingTypes.ts';
@@ -10,6 +10,9 @@ import { narrateFault } from './faultRow.ts';
 import { type Narration, type Narrated, notesOf } from './narration.ts';
 import { clientNumber, partyOf } from './processes.ts';
 import { startsSoon } from './opening.ts';
+
+/** Thirty years. */
+const DATE_US = 946_080_000_000_000;
 
 export function narrateKernelRow(narration: Narration, row: TraceRow): Narrated {
   const { scenario } = narration;
@@ -34,6 +37,8 @@ export function narrateKernelRow(narration: Narration, row: TraceRow): Narrated 
       return ['key', { id: 'line.resumed', params: { process } }];
     case 'clockChange': {
       const { ratePpm, jumpUs } = row.data as { readonly ratePpm: number; readonly jumpUs: number };
+      // A host sets the date as its ensemble begins to serve.
+      if (jumpUs > DATE_US && scenario.run.inputs !== undefined) return null;
       return ['key', { id: 'line.clockChanged', params: { process, ratePpm, jumpUs } }];
     }
     case 'diskFault':
@@ -80,7 +85,12 @@ function started(narration: Narration, { node }: TraceRow): Narrated {
 
 /** The requests of a client have lines of their own; only a command with many writes has one for all. */
 function commanded({ scenario }: Narration, { node, data }: TraceRow): Narrated {
-  const { command, peer: server } = data as { readonly command: ClientCommand; readonly peer: number };
+  const { command, peer: server } = data as {
+    readonly command: ZabVocabulary['command'];
+    readonly peer: number;
+  };
+  if (command.do === 'lag') return ['key', { id: 'told.lag', params: { server: node, us: command.us } }];
+  if (command.do === 'change') return ['key', { id: 'told.change', params: { request: command.request } }];
   if (command.do !== 'write' || !isBurst(command) || server === 0) return null;
   const { path, count, window } = command;
   const client = clientNumber(scenario, node);

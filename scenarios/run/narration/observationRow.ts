@@ -93,6 +93,8 @@ export function narrateObservation(
     case 'treeChanged':
     case 'clientAhead':
     case 'clientDisturbed':
+    case 'limitExceeded':
+    case 'readOnlyRefused':
     case 'relayed':
     case 'relayClosed':
       return narrateSession(narration, process, observation);

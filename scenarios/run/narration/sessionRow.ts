@@ -1,7 +1,7 @@
 /** Lines about znodes, sessions and watches. */
 import type { Reply, ServiceRequest, SessionObservation } from '../../../model/index.ts';
-import { takesZxid } from '../../../model/outcomes/replies.ts';
 import type { RequestEvent } from '../../../model/outcomes/requests.ts';
+import { isReadOnlyIn, takesZxid } from '../../../model/outcomes/replies.ts';
 import type { ProcessId, TraceRow } from '../../../sim/index.ts';
 import type { Narrated, Narration } from './narration.ts';
 import { clientLabel } from './processes.ts';
@@ -10,7 +10,7 @@ import { clientLabel } from './processes.ts';
 const OF_OTHERS: readonly string[] = ['clientAsks', 'clientAnswered', 'clientFails', 'kill', 'powerOff'];
 
 /** @returns The line for what a client learns in a row, or for the commit that ends a session. */
-export function narrateOutcome(narration: Narration, { kind, node }: TraceRow): Narrated {
+export function narrateOutcome(narration: Narration, { kind, node, data }: TraceRow): Narrated {
   const expiry = narration.expiries.ended[0];
   if (expiry !== undefined && expiry.zxid !== null && (kind === 'committed' || kind === 'delivered')) {
     const { session, zxid } = expiry;
@@ -23,9 +23,21 @@ export function narrateOutcome(narration: Narration, { kind, node }: TraceRow): 
     ];
   }
   const event = narration.requests.latest.at(-1);
-  return event === undefined || event.caller.client === 0 || OF_OTHERS.includes(kind)
-    ? null
-    : narrateEvent(narration, event);
+  if (event === undefined || event.caller.client === 0 || OF_OTHERS.includes(kind)) return null;
+  const client = clientLabel(narration.scenario, event.caller.client);
+  return narrateUnusual(client, data as SessionObservation) ?? narrateEvent(narration, event);
+}
+
+/** States of a session that only its row has. */
+function narrateUnusual(client: number | string, row: SessionObservation): Narrated {
+  if (row.kind === 'sessionChanged' && row.isOwnExpiry === true)
+    return [
+      'key',
+      { id: 'told.ownExpiry', params: { client, silentMs: Math.floor((row.timeoutMs * 4) / 3) } },
+    ];
+  return isReadOnlyIn(row)
+    ? ['key', { id: 'told.connectedReadOnly', params: { client, server: row.server } }]
+    : null;
 }
 
 function narrateEvent(narration: Narration, event: RequestEvent): Narrated {
@@ -116,6 +128,13 @@ export function narrateSession(
     const client = id === 0 ? null : clientLabel(narration.scenario, id);
     return ['key', { id: 'line.clientDisturbed', params: { ...what, client } }];
   }
+  if (observation.kind === 'limitExceeded') {
+    const { what, peer, size, max } = observation;
+    const params = { server: what === 'reply' ? (peer ?? 0) : server, what, size, max };
+    return ['key', { id: 'told.limitExceeded', params }];
+  }
+  if (observation.kind === 'readOnlyRefused')
+    return ['key', { id: 'told.readOnlyRefused', params: { server, reason: observation.reason } }];
   if (observation.kind !== 'clientAhead') return null;
   const { client: process, lastZxidSeen: seen, zxid } = observation;
   const outside = narration.requests.queues.findLast(

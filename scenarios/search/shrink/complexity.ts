@@ -65,6 +65,7 @@ const VERBS: Readonly<Record<Verb, number>> = {
   moveClient: 4,
   isolate: 6,
   commitLate: 8,
+  lag: 8,
   delay: 14,
   slow: 15,
   dropPackets: 15,

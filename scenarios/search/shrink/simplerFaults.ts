@@ -100,6 +100,7 @@ const replacements: Readonly<Record<FaultVerb, Replacements>> = {
   loseReply: none,
   isolate: (object, action) => [changed({ disconnect: object }, { on: action['on'] })],
   commitLate: (object, action) => [changed({ loseReply: object }, { on: action['on'] })],
+  lag: none,
   dropPackets: byCut,
   forget: byCut,
   failDisk: byKill,

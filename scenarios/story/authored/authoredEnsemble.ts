@@ -47,6 +47,18 @@ interface AuthoredSurroundings {
   readonly clients?: number;
   /** Highest counter of an epoch before its leader steps down; by default 2^32 - 2. */
   readonly counterMax?: number;
+  /** `jute.maxbuffer` of servers and simulated clients; by default that of the release. */
+  readonly juteMaxBuffer?: number;
+  /** `znode.container.checkIntervalMs`; by default 60000. */
+  readonly containerCheckIntervalMs?: number;
+  /** `readonlymode.enabled`: a server without a leader serves reads, and simulated clients accept it. */
+  readonly readOnlyMode?: boolean;
+  /** How long followers and observers put off applying a commit, unless one of their clients waits; by default `0s`. */
+  readonly followerLag?: Time;
+  /** Whether simulated clients expire their own sessions. By default they do from 3.9.3 on, except in format 1. */
+  readonly clientExpiry?: boolean;
+  /** How long the machines have run before the story begins. Session ids contain it. */
+  readonly uptimeMs?: number;
 }
 
 export interface AuthoredServerList extends AuthoredSurroundings {
@@ -105,6 +117,8 @@ export interface AuthoredServerList extends AuthoredSurroundings {
   readonly minSessionTimeout?: number;
   /** Milliseconds: no session has a longer timeout; by default 20 ticks. */
   readonly maxSessionTimeout?: number;
+  /** Connections from one address to one server; by default 60. 0: any number. */
+  readonly maxClientCnxns?: number;
   /** Transactions that the committed log keeps; by default 500. */
   readonly commitLogCount?: number;
   /** Transactions between snapshots; by default 100000. */

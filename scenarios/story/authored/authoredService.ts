@@ -11,13 +11,21 @@ interface Asked extends By {
   readonly through?: AuthoredTarget;
   /** What the client asks for when it opens its session; 4 s if absent. The server makes it 2 to 20 ticks. */
   readonly timeout?: Time;
+  /** The client's machine; by default its own. Clients on one machine share an address, and `maxClientCnxns`. */
+  readonly host?: string;
+  /** Whether the session that this step opens accepts a read-only server; by default as `readOnlyMode`. */
+  readonly readOnly?: boolean;
 }
 
 interface OnZnode extends Asked {
   readonly path: string;
 }
 
-export interface AuthoredCreate extends OnZnode, Creation {}
+export interface AuthoredCreate extends OnZnode, Creation {
+  /** The number of its first sequential child, and the version of its data. Near 2³¹ they soon overflow. */
+  readonly nextSequence?: number;
+  readonly firstVersion?: number;
+}
 
 interface Creation {
   readonly data?: string;

@@ -147,6 +147,8 @@ export type AuthoredFault =
       readonly latency: AuthoredLatency;
       readonly for?: Time;
     }
+  /** These servers apply each commit this late, unless they lead or one of their clients waits for it. `0s` ends that. */
+  | { readonly lag: AuthoredTargets; readonly upTo: Time; readonly for?: Time }
   /** Ends a session at once: its id, its client, or `all`. */
   | { readonly expire: AuthoredClient }
   /** Closes the connection of a client. Its session stays. */

@@ -41,7 +41,7 @@ export interface AuthoredDisk {
 
 /** A story, whole. */
 export interface Scenario {
-  /** The version of this format. Version 1 differs only in the default of `network.partitions`. */
+  /** The version of this format. Version 1 differs only in the defaults of `network.partitions` and `ensemble.clientExpiry`. */
   readonly zablab: 1 | 2;
   /** Lower-case letters, digits and hyphens. A file without one is called by its file name. */
   readonly name?: string;
@@ -68,6 +68,8 @@ export interface Scenario {
   readonly decisions?: readonly string[];
   /** What clients and tests did in a run of `zablab serve --record`, in that order. */
   readonly recorded?: readonly AuthoredInput[];
+  /** The format of the recording that `recorded` comes from; by default 1. */
+  readonly recording?: 1 | 2;
   /**
    * `as-released`: with the bugs that are open in every release of ZooKeeper; `fixed`: without them. By default a story that names a release runs
    * as released, and any other one fixed.

@@ -1,8 +1,9 @@
 /** Turns what comes from outside into faults of the kernel. While an ensemble serves and when its recording is replayed, this code is the same. */
 import { passwordOf, type RelayCommand } from '../../../model/index.ts';
-import { FRAME_BYTES_MAX } from '../../../model/requests/serviceRules.ts';
+import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
 import type { Fault, ProcessId } from '../../../sim/index.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
+import { changeOf } from '../resolve/resolveService.ts';
 import { resolveSteps } from '../resolve/resolveSteps.ts';
 import { type Cast, clientProcess } from '../resolve/servers.ts';
 import { readIntervention } from '../intervention/readIntervention.ts';
@@ -24,8 +25,16 @@ export class InputFaults {
   /** By name: `letGo` is valid only beside its `hold`, and `heal` does more beside an `isolate`. */
   private readonly holds = new Map<string | undefined, AuthoredStep>();
 
-  constructor(cast: Cast) {
+  private readonly frameBytesMax: number;
+
+  /** @param frameBytesMax - `jute.maxbuffer`. */
+  constructor(cast: Cast, frameBytesMax = FRAME_BYTES_MAX) {
     this.cast = { ...cast, isServing: true };
+    this.frameBytesMax = frameBytesMax;
+  }
+
+  get hasClients(): boolean {
+    return this.cast.clients > 0;
   }
 
   /**
@@ -37,7 +46,7 @@ export class InputFaults {
     switch (input.kind) {
       case 'bytes': {
         const { connection, server, bytes } = input;
-        const wire = this.connections.get(connection) ?? new WireConnection(FRAME_BYTES_MAX);
+        const wire = this.connections.get(connection) ?? new WireConnection(this.frameBytesMax);
         this.connections.set(connection, wire);
         const messages = wire.receive(bytes);
         return messages.map((message) => this.relay(connection, server, message));
@@ -69,6 +78,15 @@ export class InputFaults {
   }
 
   private intervene(step: AuthoredStep): readonly LiveFault[] {
+    // Without a client of a story, the leader makes the change itself.
+    if (
+      !this.hasClients &&
+      step.on === undefined &&
+      ('create' in step || 'set' in step || 'delete' in step)
+    ) {
+      const command = { do: 'change', request: changeOf(step, []) };
+      return [{ fault: { kind: 'command', process: 'leader', command }, afterUs: 0 }];
+    }
     const { steps } = resolveSteps([step, ...this.holds.values()], this.cast);
     if ('hold' in step) this.holds.set(step.as, step);
     if ('isolate' in step) this.holds.set('', step);

@@ -52,7 +52,7 @@ export interface InputRecorder {
 }
 
 /** Version of the format of recordings. */
-export const RECORDED_VERSION = 1;
+export const RECORDED_VERSION = 2;
 /** Longer recordings are neither written nor read. */
 export const RECORDED_BYTES_MAX = 104_857_600;
 

@@ -21,6 +21,7 @@ import {
   typeOfOpcode,
   isWriteRequest,
 } from '../../../model/index.ts';
+import { MissingPath } from '../../../model/wire/requestFrame.ts';
 
 type Sent = Exclude<RelayCommand['message'], 'close'>;
 
@@ -95,7 +96,9 @@ export class WireConnection {
     } catch (error) {
       // An identity is read by the connection itself, which ends when it cannot be.
       if (!(error instanceof MalformedFrame) || type === 'auth') throw error;
-      if (isWriteRequest({ type } as ServiceRequest)) return { type: 'malformed', isMulti: type === 'multi' };
+      // Like a multi, a write without a path fails after it has been given a zxid.
+      const isMulti = type === 'multi' || error instanceof MissingPath;
+      if (isWriteRequest({ type } as ServiceRequest)) return { type: 'malformed', isMulti };
       // A ping is answered in its turn, with the zxid that the error must have.
       this.unreadable.add(xid);
       return { type: 'ping' };

@@ -61,6 +61,7 @@ const ofServer: Judges<FaultTaking<'servers' | 'ids'>, ServerFacts> = {
   clock: always,
   newAddress: always,
   slow: always,
+  lag: ({ id, isUp }) => unless(isUp, 'impossible.notRunning', id),
   blockPort: always,
   loseName: always,
   restoreName: always,

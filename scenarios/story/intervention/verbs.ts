@@ -104,7 +104,11 @@ const done = (verb: InterventionName, needs: readonly Part[], ...options: readon
   })),
 });
 
-const connecting = [key('through', server('through')), key('timeout', time('timeout'))];
+const connecting = [
+  key('through', server('through')),
+  key('timeout', time('timeout')),
+  key('host', name('host')),
+];
 const znode = quotable('path', 'PATH', 'znode');
 const reading = [bare(flag('watch')), bare(flag('sync')), ...connecting];
 const version = key('version', integer('version'));
@@ -187,6 +191,8 @@ const table: Readonly<Record<InterventionName, Entry>> = {
     bare(flag('container')),
     key('ttl', time('ttl')),
     key('acl', quotable('acl', 'ACL', 'word')),
+    key('nextSequence', integer('nextSequence')),
+    key('firstVersion', integer('firstVersion')),
     ...connecting,
   ),
   set: done('set', [newData], version, ...connecting),
@@ -205,6 +211,7 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   loseRequest: { needs: [anyClient('loseRequest')] },
   loseReply: { needs: [anyClient('loseReply')] },
   commitLate: { needs: [anyClient('commitLate')] },
+  lag: { needs: [servers('lag'), time('upTo')] },
   closeSession: done('closeSession', []),
   killClient: done('killClient', []),
   pauseClient: done('pauseClient', []),

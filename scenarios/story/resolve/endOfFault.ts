@@ -1,4 +1,5 @@
 /** What ends a fault that lasts `for` a while. */
+import { isLag } from '../../../model/vocabulary.ts';
 import type { Fault, FaultKind, Target } from '../../../sim/index.ts';
 import type { PassingKind } from '../words/faults.ts';
 
@@ -45,6 +46,7 @@ function endOf(fault: Fault): Fault {
       return { kind: 'disk', process, disk: { kind: disk.kind === 'fill' ? 'free' : 'repair' } };
     }
     case 'command':
+      if (isLag(fault)) return { ...fault, command: { do: 'lag', us: 0 } };
       return { ...fault, command: { ...(fault.command as object), fault: { kind: 'rejoin' } } };
     default:
       throw new TypeError(`${fault.kind satisfies Exclude<FaultKind, PassingKind>} has no end`);

@@ -58,6 +58,7 @@ const OPTIONAL = [
   'maxTimeToWaitForEpoch',
   'minSessionTimeout',
   'maxSessionTimeout',
+  'maxClientCnxns',
   ...flagNames,
 ] as const;
 

@@ -59,6 +59,10 @@ function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fa
   if ('resume' in step) return each('resume', step.resume, (process) => ({ kind: 'resume', process }));
   if ('newAddress' in step)
     return each('newAddress', step.newAddress, (process) => ({ kind: 'move', process }));
+  if ('lag' in step) {
+    const command = { do: 'lag', us: signedMicros(step.upTo) };
+    return each('lag', step.lag, (process) => ({ kind: 'command', process, command }));
+  }
   if ('settle' in step) {
     const processes = targetsOf(step.settle, cast, [...path, 'settle']);
     return [{ kind: 'settle', processes, apart: cast.servers.filter((id) => !processes.includes(id)) }];

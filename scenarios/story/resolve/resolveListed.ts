@@ -7,6 +7,7 @@ import { serviceForTests } from '../inputs/serviceForTests.ts';
 import { micros, toLatency } from '../syntax/latencyText.ts';
 import type { GivenDecision, ResolvedScenario, RunDescription } from './resolved.ts';
 import { resolveEnsemble } from './resolveEnsemble.ts';
+import { resolveProcessSettings } from './resolveProcessSettings.ts';
 import { oldReleasesOf } from './resolveService.ts';
 import { migrated } from '../migrate.ts';
 import { bugModeOf } from './bugMode.ts';
@@ -33,7 +34,11 @@ export type UndecidedScenario = ListedScenario & { readonly decisions?: never; r
 /** What reads texts within a story: built-in ones have none. */
 interface Readers {
   readonly decide: (texts: readonly string[], cast: Cast) => readonly GivenDecision[];
-  readonly readRecorded: (recorded: readonly AuthoredInput[], cast: Cast) => readonly RecordedInput[];
+  readonly readRecorded: (
+    recorded: readonly AuthoredInput[],
+    cast: Cast,
+    frameBytesMax?: number,
+  ) => readonly RecordedInput[];
   readonly readZooCfg: ZooCfgReader;
 }
 
@@ -89,6 +94,7 @@ export function resolveAmong(
     zablab: 1,
     ensemble: merged(ensemble, {
       ...(bugModeOf(scenario) === 'fixed' ? {} : { bugs: 'as-released' as const }),
+      ...resolveProcessSettings(scenario, ensemble.release, cast),
       ...(cast.names.length === 0 ? {} : { clientNames: cast.names }),
       ...(recorded === undefined ? {} : { clients: cast.clients + 1, service: serviceForTests }),
       ...(scenario.steps.some(makesTtlNode) ? { extendedTypesEnabled: true } : {}),
@@ -99,7 +105,9 @@ export function resolveAmong(
     seed: scenario.seed ?? '1',
     steps: mapped(all, ({ step }) => step),
     ...(decisions.length === 0 ? {} : { decisions }),
-    ...(recorded === undefined ? {} : { inputs: readRecorded(recorded, cast) }),
+    ...(recorded === undefined
+      ? {}
+      : { inputs: readRecorded(recorded, cast, scenario.ensemble.juteMaxBuffer) }),
     breaks: [...new Set(scenario.breaks?.map(propertyNamed))],
     untilUs,
   };

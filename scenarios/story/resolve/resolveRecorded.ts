@@ -10,8 +10,12 @@ import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { type Cast, requireServer } from './servers.ts';
 
 /** @throws ScenarioError at the first input that cannot be. */
-export function resolveRecorded(recorded: readonly AuthoredInput[], cast: Cast): readonly RecordedInput[] {
-  const faults = new InputFaults(cast);
+export function resolveRecorded(
+  recorded: readonly AuthoredInput[],
+  cast: Cast,
+  frameBytesMax?: number,
+): readonly RecordedInput[] {
+  const faults = new InputFaults(cast, frameBytesMax);
   const later = new LaterFaults();
   const inputs: RecordedInput[] = [{ us: 0, after: 0, fault: { kind: 'start', process: relayOf(cast) } }];
   // An end is the first event of its instant, and an input comes after what was due.

@@ -33,14 +33,14 @@ export function serviceFault(step: AuthoredService & AuthoredStep, cast: Cast, p
       process,
       command: { do: 'ask', requests: [{ type: 'closeSession' }], timeoutMs: TIMEOUT_MS },
     };
-  const { through, timeout } = askedIn(step);
+  const { through, timeout, readOnly } = askedIn(step);
   const timeoutMs = timeout === undefined ? TIMEOUT_MS : Math.ceil(micros(timeout) / 1_000);
   const requests = requestsOf(step, [...path, verb]).map((request) =>
     request.type === 'create2' && mayReachOldRelease(step, through, cast)
       ? { ...request, type: 'create' as const }
       : request,
   );
-  const command = { do: 'ask', requests, timeoutMs } as const;
+  const command = { do: 'ask', requests, timeoutMs, ...(readOnly !== undefined && { readOnly }) } as const;
   const about = through === undefined ? {} : { about: targetOf(through, cast, [...path, verb, 'through']) };
   return { kind: 'command', process, command, ...about };
 }
@@ -78,7 +78,7 @@ type Asking = Exclude<
   { closeSession: unknown } | { killClient: unknown } | { pauseClient: unknown }
 >;
 
-function askedIn(step: Asking): Pick<AuthoredCreate, 'through' | 'timeout'> {
+function askedIn(step: Asking): Pick<AuthoredCreate, 'through' | 'timeout' | 'readOnly'> {
   if ('create' in step) return step.create;
   if ('set' in step) return step.set;
   if ('delete' in step) return step.delete;
@@ -92,7 +92,7 @@ const everyone = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 
 type PartRequest = Extract<ServiceRequest, { readonly type: 'multi' }>['parts'][number];
 
-function changeOf(step: AuthoredPart, path: Path): PartRequest {
+export function changeOf(step: AuthoredPart, path: Path): PartRequest {
   if ('create' in step) return creation(step.create, path);
   if ('set' in step) {
     const { path: znode, data, version = -1 } = step.set;
@@ -125,10 +125,9 @@ function requestsOf(step: Asking, path: Path): readonly ServiceRequest[] {
   return [...(sync ? [{ type: 'sync', path: znode } as const] : []), { type, path: znode, watch }];
 }
 
-function creation(
-  { path, data = '', acl, ephemeral = false, sequential = false, container = false, ttl }: AuthoredCreate,
-  at: Path,
-): PartRequest {
+function creation(create: AuthoredCreate, at: Path): PartRequest {
+  const { path, data = '', acl, ephemeral = false, sequential = false, container = false, ttl } = create;
+  const { nextSequence: sequence = 0, firstVersion: version = 0 } = create;
   const chosen = [ephemeral, container, ttl !== undefined].filter((isChosen) => isChosen);
   if (chosen.length > 1 || (container && sequential))
     throw new ScenarioError(at, { id: 'error.znodeKinds', params: {} });
@@ -137,7 +136,12 @@ function creation(
   const refuse = (): never => {
     throw new ScenarioError([...at, 'acl'], { id: 'error.badAcl', params: { found: clip(acl ?? '') } });
   };
-  const made = { path, data: bytesOf(data), acl: acl === undefined ? everyone : readAcl(acl, refuse) };
+  const made = {
+    path,
+    data: bytesOf(data),
+    acl: acl === undefined ? everyone : readAcl(acl, refuse),
+    ...(sequence + version > 0 && { counters: { sequence, version } }),
+  };
   if (ttl !== undefined)
     return { type: 'createTTL', ...made, flags: sequential ? 6 : 5, ttlMs: Math.ceil(micros(ttl) / 1_000) };
   if (container) return { type: 'createContainer', ...made, flags: 4 };

@@ -40,6 +40,8 @@ export const dropPackets = (one: AuthoredTarget, other: AuthoredTarget, percent:
 });
 /** The host of a server gets another address, and its name leads there. */
 export const newAddress = (targets: AuthoredTargets): AuthoredFault => ({ newAddress: targets });
+/** Makes these servers apply each commit this late, unless they lead or one of their clients waits for it. */
+export const lag = (targets: AuthoredTargets, upTo: Time): AuthoredFault => ({ lag: targets, upTo });
 /** No other server can use this port of a server. The firewall drops the packets, unless it is to `refuse` them. */
 export const blockPort = (
   server: number,

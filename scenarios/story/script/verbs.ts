@@ -62,6 +62,7 @@ export {
   newAddress,
   blockPort,
   loseName,
+  lag,
   restoreName,
   ring,
   settle,

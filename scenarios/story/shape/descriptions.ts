@@ -62,6 +62,18 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
     'How much of the log on disk may be sent to a learner, as a part of the last snapshot; below 0: none.',
   'ensemble.clients': 'How many clients; by default as many as the steps name.',
   'ensemble.counterMax': 'Highest counter of an epoch before its leader steps down.',
+  'ensemble.maxClientCnxns': 'Connections from one address to one server; by default 60. 0: any number.',
+  'ensemble.juteMaxBuffer':
+    'jute.maxbuffer: the longest request and reply in bytes. It also limits transactions.',
+  'ensemble.containerCheckIntervalMs':
+    'How often the leader deletes empty containers and old TTL znodes; by default 60000.',
+  'ensemble.readOnlyMode':
+    'A server without a leader serves reads, and simulated clients accept it. From 3.7 on it needs localSessionsEnabled.',
+  'ensemble.followerLag':
+    'Followers and observers apply each commit this late, unless one of their clients waits for a write or a sync.',
+  'ensemble.clientExpiry':
+    'Simulated clients expire their own session after 4/3 of the timeout. By default from 3.9.3 on, except in format 1.',
+  'ensemble.uptimeMs': 'How long the machines have run before the story begins. Session ids contain it.',
   'ensemble.zooCfg': 'Instead of servers and settings: the text of zoo.cfg, or of each server’s own.',
   'ensemble.myid': 'The text of each server’s myid; without it, each of the list has its number.',
   'ensemble.variants': 'Historical bugs and deliberate mistakes, switched on.',
@@ -77,6 +89,7 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
   steps: 'What happens, and when.',
   decisions: 'Fixed values for random decisions: 1→3 PROPOSAL #2: 40ms.',
   recorded: 'What clients and tests did in a run of `zablab serve --record`, which writes it.',
+  recording: 'The format of the recording that `recorded` comes from; by default 1.',
   'recorded.t': 'Virtual microseconds.',
   'recorded.behind': 'After this many events of the same instant; by default before all of them.',
   'recorded.connection': 'Number of a connection of a client.',
@@ -140,6 +153,9 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
   'step.commitLate':
     "Closes a client's connection at its next write, and commits that after the client has looked for it.",
   'step.on': 'The step waits for this request: "2nd create under /locks by 1", "reply to get".',
+  'step.lag':
+    'These servers apply each commit late, unless they lead or one of their clients waits for a write or a sync.',
+  'step.upTo': 'How late; 0s ends the lag, and so does a restart.',
   'step.latency': 'The new latency, or normal.',
   'step.hold': 'Holds a message that the first sends to the second, and what comes after it.',
   'step.message': 'Which message: { type } and any field of it; by default any message.',
@@ -189,6 +205,10 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
   'step.create.by': 'Which client, by number or name; 1 by default.',
   'step.create.through': 'The server to use. By default the client stays where it is.',
   'step.create.timeout': 'Session timeout that the client asks for; 4s by default.',
+  'step.create.host': 'The machine of the client. By default each client has its own.',
+  'step.create.readOnly': 'Whether a new session accepts a read-only server; by default as readOnlyMode.',
+  'step.create.nextSequence': 'The number of its first sequential child, to test an overflow; 0 by default.',
+  'step.create.firstVersion': 'The version of its data, to test an overflow; 0 by default.',
   'step.create.acl': 'Who may do what, as zkCli takes it; world:anyone:cdrwa by default.',
   'step.create.container': 'The leader deletes it after it has lost its last child.',
   'step.create.ttl': 'Time to live, counted from the last change of its data.',

@@ -1,5 +1,5 @@
 /** The shapes of what clients do with znodes, watches and sessions. */
-import { FRAME_BYTES_MAX } from '../../../model/requests/serviceRules.ts';
+import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
 import { CLIENTS_MAX, SERVER_ID_MAX, symbolicTargets } from '../words/vocabulary.ts';
 import { data, either, integer, listOf, record, text, timeAboveZero, word, znode } from './shape.ts';
 
@@ -8,9 +8,12 @@ const asked = {
   by,
   through: either(integer(0, SERVER_ID_MAX), word('word', symbolicTargets)),
   timeout: timeAboveZero,
+  host: { kind: 'name' } as const,
+  readOnly: { kind: 'boolean' } as const,
 };
 const yes = { kind: 'boolean' } as const;
 const version = integer(-1, 2_147_483_647);
+const counter = integer(0, 2_147_483_647);
 const read = record({ path: znode, ...asked, watch: yes, sync: yes }, ['path']);
 
 const creation = {
@@ -33,7 +36,7 @@ const parts = {
 const part = record(parts, [], { oneOf: [{ role: 'verb', keys: Object.keys(parts) }] });
 
 export const serviceShapes = {
-  create: record({ ...creation, ...asked }, ['path']),
+  create: record({ ...creation, ...asked, nextSequence: counter, firstVersion: counter }, ['path']),
   multi: record({ parts: listOf(part, 1, PARTS_MAX), ...asked }, ['parts']),
   set: record({ path: znode, ...asked, data, version }, ['path', 'data']),
   delete: record({ path: znode, ...asked, version }, ['path']),

@@ -107,6 +107,7 @@ const processOptions = {
   unsynced: word('word', ['lost', 'prefix', 'torn']),
   rate: { kind: 'number', min: 0.001, max: 1_000 },
   jump: anyTime,
+  upTo: time,
 } as const;
 
 const linkOptions = {
@@ -176,6 +177,7 @@ export const stepShape = record(
       unsynced: ['powerOff'],
       rate: ['clock'],
       jump: ['clock'],
+      upTo: ['lag'],
       among: ['bridge'],
       down: ['flap'],
       up: ['flap'],
@@ -193,6 +195,7 @@ export const stepShape = record(
       every: ['times'],
       delay: ['latency'],
       slow: ['latency'],
+      lag: ['upTo'],
       dropPackets: ['percent'],
       clock: ['rate', 'jump'],
       blockPort: ['port'],

@@ -94,6 +94,7 @@ const observations: EventTable<Exclude<Kind, keyof typeof broadcastEvents | keyo
     reason: {
       words: {
         epochsInconsistent: true,
+        recordTooLarge: true,
         logWithoutSnapshot: true,
         logGap: true,
         logCorrupt: true,

@@ -39,5 +39,12 @@ export const sessionEvents: {
     path: { orNull: 'text' },
   },
   treeChanged: { zxid: 'zxid', session: 'text', hash: 'text' },
+  limitExceeded: {
+    what: { words: { connection: true, request: true, reply: true, proposal: true, log: true } },
+    peer: { orNull: 'integer' },
+    size: 'integer',
+    max: 'integer',
+  },
+  readOnlyRefused: { client: 'integer', reason: { words: { globalSession: true, noLocalSessions: true } } },
   clientAhead: { client: 'integer', lastZxidSeen: 'zxid', zxid: 'zxid' },
 };

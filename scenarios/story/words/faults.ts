@@ -71,6 +71,7 @@ const entries = {
   loseName: { group: 'link', takes: 'ids', kind: 'name', endedBy: ['restoreName'] },
   restoreName: { group: 'link', takes: 'ids', kind: 'name' },
   slow: { group: 'link', takes: 'ids', kind: 'delay', endedBy: ['slow'] },
+  lag: { group: 'process', takes: 'servers', kind: 'command', endedBy: ['lag'] },
   expire: { group: 'client', takes: 'session', kind: 'command' },
   disconnect: { group: 'client', takes: 'client', kind: 'command' },
   isolate: { group: 'client', takes: 'client', kind: 'command', endedBy: ['heal'] },

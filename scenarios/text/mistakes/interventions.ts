@@ -93,6 +93,13 @@ export const interventionsInEnglish = {
   'intervention.noLeader': () => 'no session can end while there is no leader',
   'intervention.notCommitted': () =>
     'the leader has not committed the end of the session yet: it lacks a quorum, or disks are slow',
+  'intervention.needsLeader': () => 'there is no leader: start a quorum, and let time pass with tick',
+  'intervention.noneRuns': (p: { through: string }) => `no running server is "${p.through}"`,
+  'intervention.changeNotCommitted': () =>
+    'the leader has not committed the change, which may still happen: it lacks a quorum, or disks are slow',
+  'intervention.refused': (p: { path: string; error: string }) => `${p.path}: ${p.error}`,
+  'intervention.portCount': (p: { ports: number; servers: number }) =>
+    `expected a port for each of the ${p.servers} servers, found ${p.ports}`,
   'intervention.portInUse': (p: { server: number; port: number }) =>
     `clients cannot reach server ${p.server}: another process uses its port ${p.port}`,
   'intervention.unknownVerb': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>

@@ -91,4 +91,6 @@ export const storyErrorsInEnglish = {
     `server ${p.server} cannot be in epoch ${p.epoch} with zxid ${p.zxid}: it logs transactions of epoch ${p.zxidEpoch} only after it has entered that epoch`,
   'error.settingInteger': (p: { found: string; min: number }) =>
     `"${p.found}" is not an integer of at least ${p.min}`,
+  'error.twoHosts': (p: { first: string }) =>
+    `expected "${p.first}": an earlier step has put this client on that host`,
 };

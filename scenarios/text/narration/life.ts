@@ -17,6 +17,7 @@ const REFILL = 'empty its data directory: it will get all data from the other se
 
 const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = {
   epochsInconsistent: `its epoch files do not match its log. Restore the right files, or ${REFILL}`,
+  recordTooLarge: `a transaction in its log is too large to be read. Raise jute.maxbuffer, or ${REFILL}`,
   logWithoutSnapshot: `it has a log but no snapshot. Restore the snapshot, or ${REFILL}`,
   logGap: `transactions are missing in the middle of its log. To repair it, ${REFILL}`,
   logCorrupt: `a record inside its log cannot be read. To repair it, ${REFILL}`,

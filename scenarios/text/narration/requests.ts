@@ -135,6 +135,15 @@ export const requestsInEnglish = {
     p.state === 'closed'
       ? `${subject(p.client)} has closed its session`
       : `Server ${p.server} answers ${clientText(p.client)}: its session has expired`,
+  'told.ownExpiry': (p: { client: Client; silentMs: number }) =>
+    `${subject(p.client)} expires its own session: it has heard from no server for ${duration(p.silentMs * 1_000)}, 4/3 of the timeout`,
+  'told.connectedReadOnly': (p: { client: Client; server: number }) =>
+    `${subject(p.client)} is connected to read-only server ${p.server}: it can read that server's tree, and cannot write`,
+  'told.lag': (p: { server: number; us: number }) =>
+    p.us === 0
+      ? `Server ${p.server} no longer lags`
+      : `Server ${p.server} lags: unless it leads or one of its clients waits, it applies each commit ${duration(p.us)} late`,
+  'told.change': (p: { request: ServiceRequest }) => `A verb asks the leader to ${requestText(p.request)}`,
   'told.sessionExpired': (p: {
     server: number;
     client: Holder;

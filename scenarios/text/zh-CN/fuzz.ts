@@ -8,6 +8,7 @@ import type { fuzzInEnglish } from '../fuzz.ts';
 
 const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: '纪元文件落后于日志',
+  recordTooLarge: '日志中的事务太大',
   logWithoutSnapshot: '有日志却没有快照',
   logGap: '日志中缺少事务',
   logCorrupt: '日志已损坏',

@@ -4,6 +4,7 @@ import { firstInChinese } from './first.ts';
 import { clientFaultsInChinese } from '../narration/zh-CN/clientFaults.ts';
 import { clientsInChinese } from '../narration/zh-CN/clients.ts';
 import { faultsInChinese } from '../narration/zh-CN/faults.ts';
+import { refusalsInChinese } from '../narration/zh-CN/refusals.ts';
 import { requestsInChinese } from '../narration/zh-CN/requests.ts';
 import { propertySentencesInChinese } from './properties.ts';
 import { explanationInChinese } from './explanation.ts';
@@ -19,6 +20,7 @@ const laterInChinese: Translation<typeof laterInEnglish> = {
   ...clientsInChinese,
   ...clientFaultsInChinese,
   ...requestsInChinese,
+  ...refusalsInChinese,
   ...propertySentencesInChinese,
   ...explanationInChinese,
   ...breachesInChinese,

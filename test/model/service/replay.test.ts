@@ -86,9 +86,12 @@ function fuzzySnapshot(history: readonly DataTree[], start: number, pauses: read
   return loadTree({ lastZxid, sessions, nodes });
 }
 
-/** All that a tree holds but the counts of quotas: a server counts those itself, and starts again with a snapshot. */
+/** All that a tree holds but the counts of quotas and the sizes of hash tables: these start again with a snapshot. */
 const contents = ({ nodes, ...rest }: DataTree): unknown => {
-  const counted = [...nodes].map(([at, node]) => [at, at.endsWith('_stats') ? { ...node, data: '' } : node]);
+  const counted = [...nodes].map(([at, node]) => [
+    at,
+    { ...node, childrenMax: 0, ...(at.endsWith('_stats') && { data: '' }) },
+  ]);
   return JSON.parse(JSON.stringify({ ...rest, nodes: counted }));
 };
 

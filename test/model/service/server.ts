@@ -1,14 +1,11 @@
 /** Requests through preparation and application, as one server without a quorum takes them. */
 import type { Identity } from '../../../model/requests/identity.ts';
+import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
 import { nothingOutstanding, type Outstanding } from '../../../model/requests/outstanding.ts';
 import { prepare } from '../../../model/requests/prepare.ts';
 import type { CreateRequest, PartRequest, WriteRequest } from '../../../model/requests/request.ts';
 import type { Release } from '../../../model/release.ts';
-import {
-  FRAME_BYTES_MAX,
-  serviceRulesOf,
-  type ServiceSettings,
-} from '../../../model/requests/serviceRules.ts';
+import { serviceRulesOf, type ServiceSettings } from '../../../model/requests/serviceRules.ts';
 import { type Application, applyTransaction } from '../../../model/tree/applyTransaction.ts';
 import { type DataTree, emptyTree } from '../../../model/tree/dataTree.ts';
 import type { Transaction } from '../../../model/tree/transaction.ts';

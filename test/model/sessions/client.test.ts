@@ -17,7 +17,7 @@ const ignore = (): void => {};
 
 function connected(policy: ClientPolicy) {
   const log: string[] = [];
-  const handle = newHandle(1, 6_000);
+  const handle = newHandle(1, 6_000, { expires: 'never', replyBytesMax: 1_048_575, acceptsReadOnly: false });
   const driver: SessionDriver = {
     transport: {
       policy,

@@ -91,6 +91,9 @@ export const eventTexts: Readonly<Record<EventKind, string>> = {
   relayClosed: 'A server has closed the connection of a program outside the simulation.',
   treeChanged: 'A server has applied a transaction on znodes or sessions.',
   clientDisturbed: 'A fault hits one client, or a request of that client fires a trigger.',
+  limitExceeded:
+    'A connection exceeds `maxClientCnxns`, or a request, reply or transaction `jute.maxbuffer`.',
+  readOnlyRefused: 'A read-only server gives a client no session.',
   clientAhead: 'A server refuses a client that has seen a later transaction than the server has.',
 
   // Faults
@@ -221,6 +224,11 @@ export const fieldTexts: Readonly<Record<string, string>> = {
   'clientDisturbed.trigger': 'the request that the trigger has waited for',
   'clientDisturbed.operation': 'the operation of that request',
   'clientDisturbed.path': 'its path',
+  'limitExceeded.what': 'what is refused',
+  'limitExceeded.peer': 'the other end of the connection; null for a transaction',
+  'limitExceeded.size': 'bytes, or connections',
+  'limitExceeded.max': 'the limit',
+  'readOnlyRefused.reason': 'why',
   'clientAhead.zxid': 'the last transaction of the server',
   timeoutMs: 'the session timeout in milliseconds',
   isValid: 'whether the session is still open',

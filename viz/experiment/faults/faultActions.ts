@@ -54,7 +54,7 @@ const serverAction = <Name extends string>(
 export type Unsynced = 'lost' | 'prefix' | 'torn';
 
 /** Clock and address have controls of their own; `settle` is only typed in the console. */
-export type ProcessAction = Exclude<FaultIn<'process'>, 'clock' | 'newAddress' | 'settle'>;
+export type ProcessAction = Exclude<FaultIn<'process'>, 'clock' | 'lag' | 'newAddress' | 'settle'>;
 
 /** Starting and restarting have one place, as have pausing and resuming: so a button that was pressed is still there. */
 export function processActions(

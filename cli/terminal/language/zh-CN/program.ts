@@ -5,6 +5,7 @@ import type { programInEnglish } from '../program.ts';
 const sessionStates = {
   Disconnected: '失去了连接',
   SyncConnected: '重新连接',
+  ConnectedReadOnly: '已连接只读服务器',
   Expired: '得知会话已过期',
   AuthFailed: '得知服务器拒绝其身份',
 } as const;

@@ -169,7 +169,7 @@ class Replay {
       const { acl = null } = replyFieldsOf(reader.request({ type: 'getACL', path })?.body ?? null);
       found.push({ path, err: reply?.error, data, acl, stat });
       const children = reader.request({ type: 'getChildren', path, watch: false })?.body;
-      const names = children?.type === 'children' ? children.children : [];
+      const names = children?.type === 'children' ? children.children.toSorted() : [];
       const prefix = path === '/' ? '' : path;
       waiting.push(...names.map((name) => `${prefix}/${name}`).toReversed());
     }

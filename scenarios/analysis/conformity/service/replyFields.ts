@@ -10,6 +10,7 @@ export function replyFieldsOf(body: ReplyBody | null): Keyed {
   switch (body?.type) {
     case undefined:
     case 'watching':
+    case 'noToken':
       return {};
     case 'stat':
       return { stat: shownStat(body.stat) };
@@ -63,9 +64,10 @@ export function comparable(
 ): unknown {
   const request = step.type === 'request' ? step.request : null;
   const parts = request?.type === 'multiRead' ? request.parts : [];
-  // A real server sends these in the order of Java's hashes.
+  // A real server sends these in the order of Java's hashes, and recordings have some of them sorted.
   const isSet = (key: string, parent: string): boolean =>
-    key === 'who' || key === 'watches' || (parent === 'events' && request?.type === 'closeSession');
+    ['who', 'watches', 'children', 'ephemerals'].includes(key) ||
+    (parent === 'events' && request?.type === 'closeSession');
   const isCompared = (key: string, path: unknown): boolean =>
     mode === 'standalone' ||
     !(/^[cmp]?zxid$/.test(key) || (path === CONFIG_PATH && (key === 'data' || key === 'stat')));

@@ -56,6 +56,12 @@ export const interventionsInChinese: Translation<typeof interventionsInEnglish> 
   'intervention.noSession': (p) => `没有会话 ${p.session}`,
   'intervention.noLeader': () => '没有领导者时，会话无法结束',
   'intervention.notCommitted': () => '领导者尚未提交会话的结束：它没有法定人数，或磁盘很慢',
+  'intervention.needsLeader': () => '没有领导者：请启动法定人数的服务器，并用 tick 让时间前进',
+  'intervention.noneRuns': (p) => `没有运行中的服务器是“${p.through}”`,
+  'intervention.changeNotCommitted': () =>
+    '领导者尚未提交这次修改（之后仍可能提交）：它没有法定人数，或磁盘很慢',
+  'intervention.refused': (p) => `${p.path}：${p.error}`,
+  'intervention.portCount': (p) => `${p.servers} 台服务器各需一个端口，实际有 ${p.ports} 个`,
   'intervention.portInUse': (p) => `客户端无法连接服务器 ${p.server}：端口 ${p.port} 已被其他进程占用`,
   'intervention.unknownVerb': (p) =>
     p.suggestion === null

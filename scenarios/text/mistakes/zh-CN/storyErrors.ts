@@ -67,4 +67,5 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'error.zxidAfterEpoch': (p) =>
     `服务器 ${p.server} 不可能处于 epoch ${p.epoch} 而 zxid 为 ${p.zxid}：它只有进入 epoch ${p.zxidEpoch} 之后才会记录该 epoch 的事务`,
   'error.settingInteger': (p) => `“${p.found}” 不是不小于 ${p.min} 的整数`,
+  'error.twoHosts': (p) => `应为“${p.first}”：之前的步骤已把这个客户端放在那台主机上`,
 };

@@ -9,6 +9,7 @@ const REFILL = '清空数据目录：它会从其他服务器取得全部数据'
 
 const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = {
   epochsInconsistent: `纪元文件与日志不符。请恢复正确的文件，或${REFILL}`,
+  recordTooLarge: `日志中有一个事务太大，无法读取。请调大 jute.maxbuffer，或${REFILL}`,
   logWithoutSnapshot: `有日志，但没有快照。请恢复快照，或${REFILL}`,
   logGap: `日志中间缺少事务。要修复，请${REFILL}`,
   logCorrupt: `日志中间有一条记录无法读取。要修复，请${REFILL}`,

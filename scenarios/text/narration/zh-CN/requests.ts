@@ -133,6 +133,15 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
     p.state === 'closed'
       ? `${after(clientText(p.client))}已关闭会话`
       : `服务器 ${p.server} 告诉${amid(clientText(p.client))}：它的会话已过期`,
+  'told.ownExpiry': (p) =>
+    `${after(clientText(p.client))}自行判定会话过期：已有 ${duration(p.silentMs * 1_000)} 没有收到任何服务器的消息，达到超时的 4/3`,
+  'told.connectedReadOnly': (p) =>
+    `${after(clientText(p.client))}已连接只读服务器 ${p.server}：可以读取该服务器的数据，不能写入`,
+  'told.lag': (p) =>
+    p.us === 0
+      ? `服务器 ${p.server} 不再滞后`
+      : `服务器 ${p.server} 开始滞后：除非它是领导者或它的客户端在等待，每次提交都推迟 ${duration(p.us)} 才应用`,
+  'told.change': (p) => `一条命令请求领导者：${requestText(p.request)}`,
   'told.sessionExpired': (p) =>
     `${p.isLocal ? '服务器' : '领导者'} ${p.server} ${p.isLocal ? '结束' : '决定结束'}${amid(ofClient(p.client, p.session))}：已有 ${duration(p.silentMs * 1_000)} 没有收到消息，超时为 ${duration(p.timeoutMs * 1_000)}`,
   'told.expiryForced': (p) =>

@@ -1,0 +1,52 @@
+/** What `serve` reports on standard error. A test often leaves that unread, which must neither fill the memory nor keep the process alive. */
+import { type Language, say } from '../../../scenarios/index.ts';
+import { unfiredLine } from '../../live/serve/answerVerb.ts';
+import type { ServerNews } from '../../live/serve/ensembleServer.ts';
+import { refusalMessage } from '../../live/refusalText.ts';
+import type { Context } from '../../terminal/context.ts';
+import type { CliMessage } from '../../terminal/language/message.ts';
+import { serveMessage } from './texts.ts';
+
+const UNREAD_BYTES_MAX = 65_536;
+const LAST_WAIT_MS = 500;
+
+/** A client that is refused tries again at once, so a line that repeats the last one is left out. */
+export function newsPrinter(format: 'text' | 'json', context: Context): (news: ServerNews) => void {
+  const { stderr } = context.io;
+  let last = '';
+  return (news) => {
+    const line = format === 'json' ? JSON.stringify(news) : context.text(messageOf(news));
+    if (line === last && (news.kind === 'limit' || news.kind === 'readOnlyRefused')) return;
+    last = line;
+    if ((stderr.unread?.() ?? 0) < UNREAD_BYTES_MAX) stderr.write(`${line}\n`);
+  };
+}
+
+/** Ends the process soon if only unread lines keep it alive. */
+export function abandonUnread({ io }: Context): void {
+  if ((io.stderr.unread?.() ?? 0) > 0) setTimeout(() => process.exit(), LAST_WAIT_MS).unref();
+}
+
+function messageOf(news: ServerNews): CliMessage {
+  switch (news.kind) {
+    case 'leader':
+      return { id: 'serve.leader', params: news };
+    case 'expired':
+      return serveMessage('serve.expired', news);
+    case 'badPacket':
+      return serveMessage('serve.badPacket', news);
+    case 'disturbed':
+      return inBoth((language) => say({ id: 'line.clientDisturbed', params: news }, language));
+    case 'unfired':
+      return inBoth((language) => unfiredLine(news.trigger, language));
+    case 'limit':
+    case 'readOnlyRefused':
+    case 'manyConnections':
+      return refusalMessage(news);
+  }
+}
+
+const inBoth = (text: (language: Language) => string): CliMessage => ({
+  en: text('en'),
+  'zh-CN': text('zh-CN'),
+});

@@ -1,0 +1,64 @@
+/** Settings that a live ensemble accepts and does not follow. Each gets a warning: a test harness often passes a whole configuration. */
+import { releaseMeant } from '../../model/index.ts';
+import { serviceRulesOf } from '../../model/requests/serviceRules.ts';
+import { readerOf } from '../../model/zooCfg/propertyNames.ts';
+import { isSettingKey } from '../../model/zooCfg/settings.ts';
+import type { Scenario } from '../../scenarios/index.ts';
+import { settingNamed } from '../../scenarios/story/settings.ts';
+import { keyAndValue } from '../files/changes.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
+
+/** @returns Whether ZooKeeper has the key of `KEY=VALUE`, and the model does not. */
+export function isNotSimulated(setting: string): boolean {
+  const [word] = keyAndValue(setting);
+  const key = word.replace(/^zookeeper\./, '');
+  return (
+    setting.includes('=') && settingNamed(word) === null && (isSettingKey(key) || readerOf(key) !== 'none')
+  );
+}
+
+/** @param settings - As they were given; `story` has those that are simulated. */
+export function ignoredSettings(settings: readonly string[], story: Scenario): readonly CliMessage[] {
+  const keys = settings.filter(isNotSimulated).map((setting) => keyAndValue(setting)[0]);
+  const release = releaseMeant(story.ensemble.release);
+  const { localSessions, hardQuotas, unknown } = serviceRulesOf(release);
+  const named = settings.flatMap((setting) => settingNamed(keyAndValue(setting)[0]) ?? []);
+  const tooNew = named.filter(
+    (key) =>
+      (key.startsWith('localSessions') && !localSessions) ||
+      (key === 'enforceQuota' && !hardQuotas) ||
+      (key === 'containerCheckIntervalMs' && unknown.includes('createContainer')),
+  );
+  const isAlone = 'standalone' in story.ensemble && story.ensemble.standalone === true;
+  const ofEnsembles = named.filter(
+    (key) => isAlone && /^(?:localSessions|followerLag|readOnlyMode)/.test(key),
+  );
+  return [
+    ...ignored(keys, 'not simulated', '未模拟'),
+    ...ignored(tooNew, `unknown to ZooKeeper ${release}`, `ZooKeeper ${release} 没有该设置`),
+    ...ignored(ofEnsembles, 'a standalone server has no leader', '单机服务器没有领导者'),
+  ];
+}
+
+/** @returns The warning about what a story says and a live ensemble replaces or never judges. */
+export function ignoredInStory(story: Scenario): readonly CliMessage[] {
+  const judges = story.expect !== undefined || story.steps.some((step) => 'expect' in step);
+  return [
+    ...ignored(
+      (['network', 'disk'] as const).filter((key) => story[key] !== undefined),
+      'a live ensemble takes its latencies from --set only',
+      '运行中的集群只从 --set 获取延迟',
+    ),
+    ...ignored(judges ? ['expect'] : [], 'only zablab run judges a story', '只有 zablab run 会判定故事'),
+  ];
+}
+
+const ignored = (keys: readonly string[], en: string, zh: string): readonly CliMessage[] =>
+  keys.length === 0
+    ? []
+    : [
+        {
+          en: `warning: ignored: ${keys.join(', ')} (${en})`,
+          'zh-CN': `警告：已忽略：${keys.join('、')}（${zh}）`,
+        },
+      ];

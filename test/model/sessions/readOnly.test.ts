@@ -1,0 +1,66 @@
+/** Read-only mode, with the session rules of each release. */
+import { describe, expect, it } from 'vitest';
+import { played } from './stories.ts';
+
+const local = { readOnlyMode: true, localSessionsEnabled: true, localSessionsUpgradingEnabled: true };
+const alone = [
+  { at: '1s', create: { path: '/a', data: 'x', ephemeral: true, through: 1, timeout: '40s' } },
+  { at: '2s', kill: [2, 3] },
+];
+const reader = [
+  { at: '5s', get: { path: '/a', by: 2, through: 1 } },
+  { at: '5s', get: { path: '/a', by: 2, sync: true } },
+  { at: '5s', delete: { path: '/a', by: 2 } },
+];
+const reasonsOf = ({ of }: ReturnType<typeof played>) =>
+  new Set(of('readOnlyRefused').map(({ reason }) => reason));
+
+describe('a server without a leader', () => {
+  it('serves no client by default, and none that wants to write', () => {
+    const writer = [{ at: '5s', get: { path: '/a', by: 2, through: 1, readOnly: false } }];
+    expect(played({}, [...alone, ...reader]).states).toEqual(['connected', 'disconnected']);
+    expect(played(local, [...alone, ...writer]).states).toEqual(['connected', 'disconnected']);
+  });
+
+  it('from 3.7 on gives local sessions, answers only reads, and resumes no global session', () => {
+    const run = played(local, [...alone, ...reader]);
+    expect(run.replies).toEqual(['/a', 'x', 'NOTREADONLY', 'x', 'NOTREADONLY']);
+    expect(run.states).toEqual(['connected', 'disconnected', 'read-only']);
+    expect(reasonsOf(run)).toEqual(new Set(['globalSession']));
+  });
+
+  it('from 3.7 on gives no session without local sessions', () => {
+    const run = played({ readOnlyMode: true, release: '3.7.2' }, [...alone, ...reader]);
+    expect(run.states).not.toContain('read-only');
+    expect(reasonsOf(run)).toEqual(new Set(['globalSession', 'noLocalSessions']));
+  });
+
+  it.each(['3.4.14', '3.6.4'])('in %s gives new sessions and resumes global ones', (release) => {
+    const { states } = played({ readOnlyMode: true, release }, [...alone, ...reader], { until: '12s' });
+    expect(states).toEqual(['connected', 'disconnected', 'read-only', 'read-only']);
+  });
+
+  it('expires its own sessions, and keeps the ephemerals of global ones', () => {
+    const later = [
+      { at: '6s', killClient: { by: 2 } },
+      { at: '60s', get: { path: '/a', by: 3, through: 1 } },
+    ];
+    const { of, replies } = played(local, [...alone, ...reader, ...later]);
+    expect(of('sessionExpired')).toMatchObject([{ node: 1, isLocal: true, timeoutMs: 4_000 }]);
+    expect(replies.at(-1)).toBe('x');
+  });
+
+  it('shows a write that was never committed and later vanishes', () => {
+    const { replies, of } = played(local, [
+      { at: '1s', create: { path: '/a', data: 'old', through: 3 } },
+      { at: '2s', partition: [[1, 2], [3]] },
+      { at: '2100ms', set: { path: '/a', data: 'lost' } },
+      { at: '20s', get: { path: '/a', by: 2, through: 3 } },
+      { at: '21s', heal: 'all' },
+      { at: '90s', get: { path: '/a', by: 2, through: 2 } },
+    ]);
+    expect(replies).toEqual(['/a', 'lost', 'old']);
+    // The client gives up the session of the read-only server without asking for it.
+    expect(of('sessionChanged').filter(({ node, state }) => node === 5 && state === 'expired')).toEqual([]);
+  });
+});

@@ -5,6 +5,7 @@ import { moment } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { probeNames } from './fuzzChunk.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
 import { Progress } from '../terminal/progress.ts';
 import type { Summary } from './summary.ts';
 import { clipped } from '../terminal/width.ts';
@@ -12,13 +13,22 @@ import { clipped } from '../terminal/width.ts';
 /** Time between two lines without a terminal. */
 const LINE_EVERY_MS = 10_000;
 
+type Limits = Pick<FuzzSetting, 'runs' | 'forMs'>;
+type LineMessage = (params: Extract<CliMessage, { id: 'fuzz.progress' }>['params']) => CliMessage;
+
 export class FuzzProgress {
-  private readonly setting: FuzzSetting;
+  private readonly setting: Limits;
+  private readonly messageOf: LineMessage;
   private readonly context: Context;
   private readonly progress: Progress;
   private lineDueMs = LINE_EVERY_MS;
 
-  constructor(setting: FuzzSetting, context: Context) {
+  constructor(
+    setting: Limits,
+    context: Context,
+    messageOf: LineMessage = (params) => ({ id: 'fuzz.progress', params }),
+  ) {
+    this.messageOf = messageOf;
     this.setting = setting;
     this.context = context;
     this.progress = new Progress(context.io.stderr, false);
@@ -55,9 +65,8 @@ export class FuzzProgress {
   ): string {
     const { runs: all } = this.setting;
     const left = this.leftMs(runs, elapsedMs);
-    return this.context.text({
-      id: 'fuzz.progress',
-      params: {
+    return this.context.text(
+      this.messageOf({
         runs,
         of: Number.isFinite(all) ? all : null,
         ...ratesOf(runs, events, elapsedMs),
@@ -65,8 +74,8 @@ export class FuzzProgress {
         allProbes: probeNames.length,
         broken: groups.length,
         left: left === null ? null : moment(left * 1_000, 0),
-      },
-    });
+      }),
+    );
   }
 
   /** Null as long as it cannot be estimated. */

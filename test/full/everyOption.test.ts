@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
+import { client } from '../fuzz/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
 const half =
@@ -32,6 +33,7 @@ const files = {
     '0, :type :ok, :f :read, :value 1',
   ),
   'half.yaml': half,
+  'plain.sh': `exec ${client('plain')}`,
   'sound.yaml':
     'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { at: 2s, kill: leader }\nuntil: 8s\n',
   'slow.mjs':
@@ -87,6 +89,8 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     invariant: 'invariant.mjs --no-built-in | invariant.mjs half.yaml --summary s.md',
   },
   fuzz: {
+    // A tab keeps the command in one word.
+    command: '--exec=.\t./plain.sh --faults loseReply --under /a',
     none: '--profile elections --runs 2 | --profile elections --bug half-is-a-quorum --servers 4 --runs 1',
     story: 'sound.yaml --runs 2 | half.yaml --runs 1',
     capsule: 'ephemeral.zsim --runs 2',
@@ -136,6 +140,8 @@ const values: Readonly<Record<string, readonly string[]>> = {
   story: ['sound.yaml'],
   fuzz: ['2'],
   runs: ['3'],
+  exec: ['exit 0'],
+  client: ['2'],
   for: ['0.001s'],
   only: ['1'],
   shard: ['2/2'],
@@ -183,7 +189,7 @@ async function effectsOf(argv: readonly string[]): Promise<{ readonly code: numb
   folder.remove();
   const all = [code, out, err, ...contents]
     .join('\n')
-    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*/g, '')
+    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*|(?: in|limit of)\s[\d.]+\ss\b/g, '')
     .replaceAll(/(?<=127\.0\.0\.1:)\d+/g, (found) => ([4173, port].includes(Number(found)) ? found : ''));
   return { code, all };
 }

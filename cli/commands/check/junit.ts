@@ -6,7 +6,7 @@
  */
 import { basename } from 'node:path';
 import { type CheckResult, countOf, isRoutine, plain } from './checkResult.ts';
-import { escapeMarkup } from '../../output/svg.ts';
+import { attributes, element, junitDocument, testCase } from '../../output/junit.ts';
 import type { Context } from '../../terminal/context.ts';
 import { errorsOf, placeOf, withRepeat } from './problems.ts';
 import { checkMessage } from './texts.ts';
@@ -17,21 +17,15 @@ const OURS = 'zablab';
 export function junitReport(all: readonly CheckResult[], context: Context, { detail = false }): string {
   const done = detail || all.every(({ folder }) => folder === null) ? all : withOneForBuiltIn(all, context);
   const folders = [...new Set(done.map(({ folder }) => folder))];
-  const suites = folders.flatMap((folder) => {
+  const suites = folders.map((folder) => {
     const cases = done.filter((one) => one.folder === folder);
-    return [
-      `  <testsuite${attributes({ name: folder ?? OURS, ...totals(cases) })}>`,
-      ...cases.flatMap((one) => caseLines(one, context)),
-      '  </testsuite>',
-    ];
+    return {
+      name: folder ?? OURS,
+      totals: totals(cases),
+      lines: cases.flatMap((one) => caseLines(one, context)),
+    };
   });
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites${attributes({ name: OURS, ...totals(done) })}>`,
-    ...suites,
-    '</testsuites>',
-    '',
-  ].join('\n');
+  return junitDocument(totals(done), suites);
 }
 
 function withOneForBuiltIn(done: readonly CheckResult[], context: Context): readonly CheckResult[] {
@@ -78,9 +72,7 @@ function caseLines(checked: CheckResult, context: Context): readonly string[] {
     ...(line === undefined ? {} : { line: String(line) }),
     time: seconds(endedAtUs(checked)),
   };
-  const inside = [...problemLines(checked, context), ...outputLines(checked)];
-  if (inside.length === 0) return [`    <testcase${attributes(named)}/>`];
-  return [`    <testcase${attributes(named)}>`, ...inside.map((line) => `      ${line}`), '    </testcase>'];
+  return testCase(named, [...problemLines(checked, context), ...outputLines(checked)]);
 }
 
 /** The folders of a file, separated by dots, because readers group by package. */
@@ -128,15 +120,3 @@ const endedAtUs = (checked: CheckResult): number => ('endedAtUs' in checked ? ch
 
 const seconds = (us: number): string =>
   `${Math.floor(us / 1_000_000)}.${String(us % 1_000_000).padStart(6, '0')}`;
-
-const element = (name: string, values: Readonly<Record<string, string>>, text: string): string =>
-  `<${name}${attributes(values)}>${escapeMarkup(text)}</${name}>`;
-
-function attributes(values: Readonly<Record<string, string>>): string {
-  return Object.entries(values)
-    .map(
-      ([name, value]) =>
-        ` ${name}="${escapeMarkup(value).replaceAll(/[\n\r\t]/g, (c) => `&#${c.charCodeAt(0)};`)}"`,
-    )
-    .join('');
-}

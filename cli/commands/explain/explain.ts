@@ -3,7 +3,15 @@
  * no property is violated, an outage or an expired session is explained as `zablab diagnose` does it.
  */
 import { basename, extname } from 'node:path';
-import { explainFailure, type Explanation, lostSessions, tell } from '../../../scenarios/index.ts';
+import {
+  explainFailure,
+  type Explanation,
+  lostSessions,
+  type Scenario,
+  tell,
+} from '../../../scenarios/index.ts';
+import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
+import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
@@ -30,22 +38,8 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const { stdout } = forLines(context, options).io;
   const original = storyIn(openInput(word, explainCommand.argument.takes, context.io));
   const found = withChanges(original, options);
-  const chainOf = (lines: Explanation['lines']) =>
-    lines.map((line) => ({ atMs: line.atUs / 1_000, text: tell(line, context.language) }));
-  const lost = found.kind === 'recording' ? lostSessions(found.scenario) : [];
-  if (lost.length > 0) {
-    const width = Math.min(stdout.columns, COLUMNS_MAX);
-    stdout.write(`${lostSessionLines(lost, width, context, context.paint(stdout)).join('\n')}\n`);
-    const sessions = lost.map(({ session, atUs, why, lines }) => ({
-      session,
-      atMs: atUs / 1_000,
-      reason: why.kind,
-      chain: chainOf(lines),
-    }));
-    if (options.json === true) printJson({ lostSessions: sessions }, context);
-    return EXIT.ok;
-  }
   const broken = brokenRunOf(found);
+  if (found.kind === 'recording' && explainClients(found.scenario, broken, options, context)) return EXIT.ok;
   if (broken === null) {
     if (!hasProblem(found.scenario)) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
     printDiagnosis([word], original, options, context);
@@ -79,7 +73,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   stdout.write(`${[...lines, ...help].join('\n')}\n`);
   if (options.json === true) {
     const { property: violated, atUs } = failure;
-    const chain = chainOf(explanation.lines);
+    const chain = chainOf(explanation.lines, context);
     const turn = explanation.loop;
     const loop = turn && { fromMs: turn.fromUs / 1_000, untilMs: turn.untilUs / 1_000, times: turn.times };
     printJson(
@@ -96,4 +90,37 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
     );
   }
   return EXIT.ok;
+}
+
+const chainOf = (lines: Explanation['lines'], { language }: Context) =>
+  lines.map((line) => ({ atMs: line.atUs / 1_000, text: tell(line, language) }));
+
+/** Prints the faults that hit clients of a recording, and the sessions that they lost. @returns Whether there were any. */
+function explainClients(
+  story: Scenario,
+  broken: object | null,
+  options: { readonly json?: boolean },
+  context: Context,
+): boolean {
+  const { stdout } = forLines(context, options).io;
+  const [lost, faults] = [lostSessions(story), broken === null ? clientFaultLines(story) : []];
+  if (lost.length + faults.length === 0) return false;
+  const [width, paint] = [Math.min(stdout.columns, COLUMNS_MAX), context.paint(stdout)];
+  const heading = paint.bold(context.text(explainMessage('faults.heading')));
+  const blocks = [
+    faults.length === 0
+      ? []
+      : [heading, '', ...faults.flatMap((line) => outputLines(line, width, context, paint))],
+    lostSessionLines(lost, width, context, paint),
+  ];
+  stdout.write(`${blocks.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`);
+  const sessions = lost.map(({ session, atUs, why, lines }) => ({
+    session,
+    atMs: atUs / 1_000,
+    reason: why.kind,
+    chain: chainOf(lines, context),
+  }));
+  if (options.json === true)
+    printJson({ lostSessions: sessions, clientFaults: chainOf(faults, context) }, context);
+  return true;
 }

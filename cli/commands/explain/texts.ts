@@ -6,6 +6,7 @@ const timeout = (ms: number): string => duration(ms * 1_000);
 
 const english = {
   'next.see': () => 'try it',
+  'faults.heading': () => 'What clients saw around their faults',
   'lost.session': (p: { session: string; at: string }) => `Session ${p.session} was lost at ${p.at}`,
   'lost.earlier': (p: { count: number }) =>
     p.count === 1
@@ -32,6 +33,7 @@ const timeoutInChinese = (ms: number): string => duration(ms * 1_000);
 
 const chinese: Translation<typeof english> = {
   'next.see': () => '试一试',
+  'faults.heading': () => '故障前后客户端所见',
   'lost.session': (p) => `会话 ${p.session} 在 ${p.at} 丢失`,
   'lost.earlier': (p) => `此前还有 ${p.count} 个会话丢失。`,
   'lost.expired': () => '测试用命令 “expire” 结束了它。',

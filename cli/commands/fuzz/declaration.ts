@@ -1,4 +1,4 @@
-import { type Declaration, flag, unlisted, valued } from '../arguments/declaration.ts';
+import { type Declaration, flag, repeated, unlisted, valued } from '../arguments/declaration.ts';
 import { ensembleOptions, json, page, programLimit, workers } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 import { bugNames } from '../../../model/index.ts';
@@ -14,6 +14,35 @@ const bugsOfZooKeeper: string = bugNames
 
 /** Invented bugs: no one has reported them in ZooKeeper, but the properties must find them. */
 const inventedBugs: string = bugNames.filter((name) => !name.startsWith(JIRA)).join(', ');
+
+/** Only `--exec` takes these. */
+export const execOptions = {
+  faults: valued('KIND,…', 'loseReply,commitLate', [
+    'with --exec: only these of loseReply, commitLate, staleRead, loseRequest, disconnect, isolate and expire',
+    '配合 --exec：只用这些故障，可选 loseReply、commitLate、staleRead、loseRequest、disconnect、isolate 和 expire',
+  ]),
+  under: repeated('PATH', '/locks', [
+    'with --exec: faults only at requests for this znode or below (repeatable)',
+    '配合 --exec：只在针对该 znode 或其下节点的请求处注入故障，可重复给出',
+  ]),
+  client: repeated('N', '2', [
+    'with --exec: faults only for the client that connects as the Nth (repeatable)',
+    '配合 --exec：只对第 N 个连接的客户端注入故障，可重复给出',
+  ]),
+  tolerate: flag([
+    'with --exec: a connection error that reaches the caller is not a failure',
+    '配合 --exec：传到调用方的连接错误不算失败',
+  ]),
+  timeout: valued('TIME', '30s', [
+    'with --exec: time limit of a run (default: 10 s more than three times a run without faults)',
+    '配合 --exec：每次运行的时限（默认：无故障运行时长的三倍再加 10 秒）',
+  ]),
+  do: repeated('"VERB …"', '"on 2nd create: loseReply"', [
+    'with --exec: run with these faults instead of searching (repeatable)',
+    '配合 --exec：不做搜索，只用这些故障运行，可重复给出',
+  ]),
+  junit: valued('FILE', 'zablab.xml', ['with --exec: write a JUnit report', '配合 --exec：写出 JUnit 报告']),
+};
 
 export const fuzzCommand = {
   name: 'fuzz',
@@ -99,6 +128,11 @@ export const fuzzCommand = {
       '把全部结果追加到该文件；若其中已有结果，则继续',
     ]),
     detail: flag(['list each property, and how many cases it has judged', '列出每条性质及其判定过的次数']),
+    exec: valued('COMMAND', '"pytest test_lock.py"', [
+      'test a command in any language, which finds its servers in the variable ZOOKEEPER: each single fault at each request, then combinations for --runs or --for; one run at a time unless --workers is given',
+      '测试任何语言的命令，它从环境变量 ZOOKEEPER 得到服务器：先在每个请求处尝试每种单一故障，再按 --runs 或 --for 尝试组合；不给 --workers 时逐个运行',
+    ]),
+    ...execOptions,
     workers,
     page,
     json,
@@ -108,6 +142,11 @@ export const fuzzCommand = {
     ['zablab fuzz zoo.cfg', 'is your ensemble safe?', '你的集群安全吗？'],
     ['zablab fuzz upgrade.yaml', 'your steps, with faults between them', '你的步骤，其间加入故障'],
     ['zablab fuzz lock.ts', 'your client program or invariant', '你的客户端程序或不变式'],
+    [
+      'zablab fuzz --exec "pytest test_lock.py"',
+      'your client code, in any language',
+      '你的客户端代码，任何语言均可',
+    ],
     ['zablab fuzz --profile split-brain --for 60s', 'one minute of partitions', '一分钟的网络分区'],
     [
       'zablab fuzz --bug ZOOKEEPER-4643',
@@ -153,7 +192,16 @@ export const fuzzCommand = {
   ],
   exitCodes: [
     ['0', 'no property was violated', '没有破坏任何性质'],
-    ['1', 'a property was violated', '有性质被破坏'],
+    [
+      '1',
+      'a property was violated, or the command of --exec failed under a fault',
+      '有性质被破坏，或 --exec 的命令在故障下失败',
+    ],
+    [
+      '2',
+      'invalid input, or the command of --exec fails without faults',
+      '输入有误，或 --exec 的命令在没有故障时失败',
+    ],
     [
       '3',
       'nothing was checked: no run was done, or none exercised a property',

@@ -8,14 +8,14 @@ import {
   tellWarning,
   writeSteps,
 } from '../../../scenarios/index.ts';
-import type { OptionsOf } from '../arguments/declaration.ts';
+import { optionName, type OptionsOf } from '../arguments/declaration.ts';
 import { openFile } from '../../files/inputFile.ts';
 import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
 import { hasChecked } from '../../search/summary.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
@@ -38,7 +38,7 @@ import { shortenFailures } from '../../search/shortenFailures.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
-import { fuzzCommand } from './declaration.ts';
+import { execOptions, fuzzCommand } from './declaration.ts';
 import { fuzzMessage } from './texts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
@@ -48,6 +48,14 @@ const COLUMNS_MAX = 100;
 
 /** @returns The exit code: 0 if nothing broke, 1 if something did, 3 if nothing was checked. */
 export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
+  if (typed.exec !== undefined)
+    return await (await import('./exec.ts')).fuzzExec(typed.exec, word, typed, context);
+  const stray = Object.keys(execOptions).find((key) => key in typed);
+  if (stray !== undefined) throw new InputError(fuzzMessage('fuzz.needsExec', { option: optionName(stray) }));
+  return await fuzzStories(word, typed, context);
+}
+
+async function fuzzStories(word: string | undefined, typed: FuzzCommand, context: Context): Promise<number> {
   const { io, language } = context;
   const input = word === undefined ? null : openInput(word, fuzzCommand.argument.takes, io);
   const setting = input === null ? fuzzSetting(typed) : await fileSetting(input, typed, io);

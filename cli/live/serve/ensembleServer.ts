@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { Scenario } from '../../../scenarios/index.ts';
 import { answerWord } from '../../../scenarios/live/fourLetterWords/answer.ts';
 import { isFourLetterWord } from '../../../scenarios/live/fourLetterWords/words.ts';
-import { Host, type HostNews } from '../../../scenarios/live/host.ts';
+import { Host, type HostNews, type HostOptions } from '../../../scenarios/live/host.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { ClientPorts } from './clientPorts.ts';
 import { realClock } from './realClock.ts';
@@ -18,7 +18,7 @@ const TLS_REFUSAL = Uint8Array.of(21, TLS_MAJOR_VERSION, 1, 0, 2, 2, 40);
 
 export type ServerNews = Exclude<HostNews, { readonly kind: 'process' }>;
 
-export interface EnsembleServerOptions {
+export interface EnsembleServerOptions extends Pick<HostOptions, 'properties'> {
   /** One for each server, or that of the first. 0: any that is free. */
   readonly port: number | readonly number[];
   readonly host: string;
@@ -48,8 +48,8 @@ export class EnsembleServer {
 
   /** @throws ScenarioError about the story; or the error of the system where a port cannot be used. */
   static async start(scenario: Scenario, options: EnsembleServerOptions): Promise<EnsembleServer> {
-    const { port, recorder = null, onNews } = options;
-    const host = new Host(scenario, { clock: realClock, recorder });
+    const { port, recorder = null, onNews, properties = [] } = options;
+    const host = new Host(scenario, { clock: realClock, recorder, properties });
     const server = new EnsembleServer(host, options.host);
     try {
       await server.ports.open(port);

@@ -31,12 +31,15 @@ const LOOP_ATTEMPTS_MAX = 12;
 /** What capsules take as the name of a property. */
 const NAME_MAX = 100;
 
+/** Failures whose texts differ only in numbers, such as those of sessions, are the same failure. */
+export function failureName(message: string): string {
+  const general = message.replaceAll(/0x[\da-f]+|\d+(?:\.\d+)?/g, 'N').slice(0, NAME_MAX);
+  return [LOOP, STUCK].find((name) => message.startsWith(name)) ?? (general.trim() || 'error');
+}
+
 function failureOf({ broken, message, events, atUs }: JudgedRun): Failure | null {
   if (broken !== null || message === null) return broken;
-  // Failures whose texts differ only in numbers, such as those of sessions, are the same failure.
-  const general = message.replaceAll(/0x[\da-f]+|\d+(?:\.\d+)?/g, 'N').slice(0, NAME_MAX);
-  const property = [LOOP, STUCK].find((name) => message.startsWith(name)) ?? (general.trim() || 'error');
-  return { property, own: true, event: events, atUs, message };
+  return { property: failureName(message), own: true, event: events, atUs, message };
 }
 
 export function programSubject(runner: ProgramRunner): Subject {

@@ -34,7 +34,7 @@ export function readTrigger(text: string): TriggerText | null {
 }
 
 /** @returns The path without a slash at its end; null if it is not a path. */
-const readUnder = (path: string): string | null =>
+export const readUnder = (path: string): string | null =>
   sequentialPathMistake(path) === null ? path.replace(/(?<=.)\/$/u, '') : null;
 
 export const writeTrigger = ({ at, nth, operation, under, by }: TriggerText): string =>

@@ -1,6 +1,7 @@
 /** Faults of one client: English. */
 import type { ClientDisturbed } from '../../../model/client/faults/clientFault.ts';
 import { clientText } from '../expectations.ts';
+import { zxid } from './words.ts';
 
 export type Disturbance = Omit<ClientDisturbed, 'kind' | 'client'> & {
   /** Null: all clients. */
@@ -8,6 +9,8 @@ export type Disturbance = Omit<ClientDisturbed, 'kind' | 'client'> & {
 };
 
 export const clientFaultsInEnglish = {
+  'line.unansweredCommitted': (p: { client: number; operation: string; path: string | null; zxid: number }) =>
+    `"${p.operation} ${p.path ?? ''}" of client ${p.client} is committed as ${zxid(p.zxid)}; the client gets no reply`,
   'line.clientDisturbed': ({ client, fault, operation, path, trigger }: Disturbance): string => {
     const who = client === null ? 'each client' : clientText(client);
     const request = `"${operation}${path === null ? '' : ` ${path}`}" of ${who}`;

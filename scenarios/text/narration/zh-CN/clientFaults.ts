@@ -2,8 +2,11 @@
 import type { Translation } from '../../catalogue.ts';
 import { clientText } from '../../zh-CN/expectations.ts';
 import type { clientFaultsInEnglish } from '../clientFaults.ts';
+import { zxid } from '../words.ts';
 
 export const clientFaultsInChinese: Translation<typeof clientFaultsInEnglish> = {
+  'line.unansweredCommitted': (p) =>
+    `客户端 ${p.client} 的 “${p.operation} ${p.path ?? ''}” 以 ${zxid(p.zxid)} 提交；客户端得不到应答`,
   'line.clientDisturbed': ({ client, fault, operation, path, trigger }) => {
     const who = client === null ? '所有客户端' : `${clientText(client)} `;
     const request = `${who}的请求 “${operation}${path === null ? '' : ` ${path}`}” `;

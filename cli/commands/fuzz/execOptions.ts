@@ -1,0 +1,129 @@
+/** Checks the options of `zablab fuzz --exec`. */
+import {
+  type AuthoredStep,
+  readIntervention,
+  type Scenario,
+  suggest,
+  withInterventions,
+} from '../../../scenarios/index.ts';
+import type { SiteLimits } from '../../../scenarios/search/exec/sites.ts';
+import { type FaultKind, faultKinds } from '../../../scenarios/search/exec/sweep.ts';
+import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
+import { numberOf, wordsOf } from '../../files/changes.ts';
+import { liveStory } from '../../live/liveStory.ts';
+import { limitsOf, wallTime } from '../../search/fuzzOptions.ts';
+import type { Context } from '../../terminal/context.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { optionName, type OptionsOf } from '../arguments/declaration.ts';
+import type { fuzzCommand } from './declaration.ts';
+import { execMessage } from './execTexts.ts';
+
+export type FuzzOptions = OptionsOf<typeof fuzzCommand>;
+
+export interface ExecSetting {
+  readonly command: string;
+  readonly story: Scenario;
+  readonly seed: string;
+  readonly workers: number;
+  /** Null: it follows from the clean runs. */
+  readonly timeoutMs: number | null;
+  readonly limits: SiteLimits;
+  readonly kinds: readonly FaultKind[];
+  readonly isExpiryWanted: boolean;
+  /** Null: there is no search, only the sweep. */
+  readonly combinations: { readonly runs: number; readonly forMs: number } | null;
+  /** Those of `--do`, which replace the search; null without it. */
+  readonly given: readonly AuthoredStep[] | null;
+  /** The words of a command that runs with the same ensemble. */
+  readonly again: readonly string[];
+}
+
+const OF_STORIES = [
+  'profile',
+  'search',
+  'bug',
+  'only',
+  'full',
+  'until',
+  'shard',
+  'queue',
+  'results',
+  'detail',
+  'page',
+] as const;
+const OF_SEARCH = ['runs', 'for', 'faults', 'under', 'client'] as const;
+
+/** @param word - A story or a zoo.cfg. @throws An input error about the first wrong option. */
+export async function execSetting(
+  command: string,
+  word: string | undefined,
+  typed: FuzzOptions,
+  context: Context,
+): Promise<ExecSetting> {
+  if (command.trim() === '') throw new InputError(execMessage('exec.empty'));
+  refuse('--exec', OF_STORIES, typed);
+  if (typed.do !== undefined) refuse('--do', OF_SEARCH, typed);
+  const { servers, release, bugs, set = [], timeout } = typed;
+  const { seed, runs, forMs } = limitsOf(typed);
+  const changes = { servers, release, bugs, set, seed: typed.seed };
+  const story = await liveStory(word, changes, context);
+  if (story.recorded !== undefined)
+    throw new InputError({ id: 'wrong.fuzzRecording', params: { path: word ?? '' } });
+  const timeoutMs = timeout === undefined ? null : wallTime(timeout);
+  if (timeout !== undefined && timeoutMs === null)
+    throw new InputError(execMessage('exec.timeout', { word: timeout }));
+  const kinds = typed.faults === undefined ? faultKinds : kindsOf(typed.faults);
+  return {
+    command,
+    story,
+    seed,
+    // Most commands cannot run twice at once.
+    workers: numberOf('--workers', typed.workers, 1, Number.MAX_SAFE_INTEGER) ?? 1,
+    timeoutMs,
+    limits: {
+      under: (typed.under ?? []).map(underOf),
+      clients: (typed.client ?? []).flatMap((one) => numberOf('--client', one, 1, 999_999) ?? []),
+    },
+    kinds,
+    isExpiryWanted: typed.do !== undefined || (typed.faults !== undefined && kinds.includes('expire')),
+    combinations: typed.runs === undefined && typed.for === undefined ? null : { runs, forMs },
+    given: typed.do === undefined ? null : stepsOf(typed.do, story),
+    again: [
+      'zablab',
+      'fuzz',
+      ...(word === undefined ? [] : [word]),
+      '--exec',
+      command,
+      ...wordsOf(changes),
+      ...(timeout === undefined ? [] : ['--timeout', timeout]),
+    ],
+  };
+}
+
+function refuse(one: string, others: readonly (keyof FuzzOptions)[], typed: FuzzOptions): void {
+  const other = others.find((key) => typed[key] !== undefined);
+  if (other !== undefined)
+    throw new InputError({ id: 'wrong.together', params: { one, other: optionName(other) } });
+}
+
+function kindsOf(text: string): readonly FaultKind[] {
+  const words = text.split(',').map((word) => word.trim());
+  const word = words.find((one) => !faultKinds.some((kind) => kind === one));
+  if (word === undefined) return faultKinds.filter((kind) => words.includes(kind));
+  throw new InputError(
+    execMessage('exec.kind', { word, suggestion: suggest(word, faultKinds), known: faultKinds }),
+  );
+}
+
+function underOf(word: string): string {
+  const path = readUnder(word);
+  if (path === null) throw new InputError(execMessage('exec.under', { word }));
+  return path;
+}
+
+/** Without a time, a line takes effect before the command starts. */
+function stepsOf(lines: readonly string[], story: Scenario): readonly AuthoredStep[] {
+  const timed = lines.map((line) => (/^\s*\d/.test(line) ? line : `0s ${line}`));
+  withInterventions({ ...story, recorded: [] }, timed, { isEndFixed: true });
+  return timed.map(readIntervention);
+}

@@ -1,0 +1,143 @@
+/** Finds the error that ended a command in its output. Client libraries log errors that they have handled, so the last line is the last resort. */
+
+export interface CommandError {
+  /** Empty if the output has none. */
+  readonly message: string;
+  /** Each error is one that a client library raises when its connection or session is lost. */
+  readonly isOfConnection: boolean;
+}
+
+/** Of Java, Curator, kazoo, Node, C and Go. */
+const OF_CONNECTION =
+  /Connection_?Loss|Session_?(?:Expired|Moved)|ConnectionClosedError|RetryFailedError|(?:connection loss|session expired)$|zk: (?:connection closed|could not connect|session (?:has been expired|moved))/i;
+const ASSERTION = /^[\w.$]*Assertion\w*\b|^assert\b/;
+/** It says only that a child process has failed. */
+const OF_CHILD = /CalledProcessError|^Error: Command failed|^exit status \d/;
+const JS_FRAME = /^\s+at .*:\d+:\d+\)?(?: \{)?$/;
+// oxlint-disable-next-line no-control-regex -- Colours.
+const COLOUR = /\u001B\[[\d;]*[A-Za-z]/g;
+
+type Lines = readonly string[];
+
+const matches = (lines: Lines, pattern: RegExp): Lines =>
+  lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
+
+/** @returns The lines between those that match. */
+function sections(lines: Lines, heading: RegExp): readonly Lines[] {
+  const starts = lines.flatMap((line, index) => (heading.test(line) ? [index] : []));
+  return starts.map((start, at) => lines.slice(start, starts[at + 1]));
+}
+
+/** The last exception of each failed test. */
+const ofPytest = (lines: Lines): Lines =>
+  sections(lines, /^_+ \S.* _+$/).flatMap((section) => {
+    const firsts = section.filter(
+      (line, index) => /^E\s/.test(line) && !/^E\b/.test(section[index - 1] ?? ''),
+    );
+    return matches(firsts, /^E\s+(\S.*)/).slice(-1);
+  });
+
+/** @returns The exception of each traceback; with the line that raised it, if it has no message. */
+const tracebacks = (lines: Lines): Lines =>
+  sections(lines, /^Traceback \(most recent call last\):/).flatMap((section) => {
+    const end = section.findIndex((line, index) => index > 0 && /^[A-Za-z_][\w.]*(?::|$)/.test(line));
+    const code = section.slice(0, end).findLast((line) => /^ {4}[^\s^~]/.test(line));
+    if (end < 0) return [];
+    return section[end] === 'AssertionError' ? `AssertionError: ${code?.trim() ?? ''}` : (section[end] ?? []);
+  });
+
+function ofPython(lines: Lines): Lines {
+  const tests = sections(lines, /^(?:FAIL|ERROR): \S+ \(/).flatMap((section) =>
+    tracebacks(section).slice(-1),
+  );
+  // What the main thread asserts after a worker has died follows from that.
+  const workers = sections(lines, /^(?:Exception in thread [^"].*|Process \S+):$/).flatMap((section) =>
+    tracebacks(section).slice(0, 1),
+  );
+  const own = tracebacks(lines).filter((error) => !OF_CHILD.test(error));
+  return tests.length > 0 ? tests : workers.length > 0 ? workers : own.slice(-1);
+}
+
+/** An uncaught exception, or the failed tests of JUnit 4, JUnit 5 and Maven; each with its last cause. */
+const ofJava = (lines: Lines): Lines =>
+  sections(lines, /^Exception in thread "|^\d+\) \S+\(|^\s+=> |<<< (?:FAILURE|ERROR)!$/).flatMap(
+    ([head = '', ...rest]) => {
+      const own = /^(?:Exception in thread "[^"]*"|\s+=>) (.*)/.exec(head)?.[1];
+      const [error = '', ...after] = own === undefined ? rest : [own, ...rest];
+      const end = after.findIndex((line) => !/^(?:\s|Caused by: )/.test(line));
+      const cause = matches(end < 0 ? after : after.slice(0, end), /^Caused by: (.*)/).at(-1);
+      if (!/^[\w$]+\.[\w.$]+(?::|$)/.test(error)) return [];
+      return cause === undefined || error.includes(cause) ? error : `${error} (${cause})`;
+    },
+  );
+
+const ofGo = (lines: Lines): Lines => [
+  ...matches(lines, /^panic: (.*?)(?: \[recovered.*)?$/).slice(0, 1),
+  ...sections(lines, /^\s*--- FAIL: /).flatMap((section) =>
+    matches(section, /^\s+\w+\.go:\d+: (.+)/).slice(-1),
+  ),
+];
+
+/** Node's test runner as TAP; otherwise the last error with a name, as JavaScript, Ruby and C# print it. */
+function ofOthers(lines: Lines): Lines {
+  const tests = lines.flatMap((line, index) => {
+    const [, error] = /^\s+error: (.*)/.exec(line) ?? [];
+    if (error === undefined || /^'\d+ subtests? failed'/.test(error)) return [];
+    return error.startsWith('|') ? (lines[index + 1]?.trim() ?? '') : error.replace(/^'(.*)'$/, '$1');
+  });
+  if (tests.length > 0 && lines.some((line) => /^\s*not ok \d/.test(line))) return tests;
+  const named = lines.flatMap((line, index) => {
+    const [, error] =
+      /^\s*(?:Unhandled exception\. )?((?:[A-Z]\w*\.)*(?:[A-Z]\w*)?(?:Error|Exception)(?: \[\w+\])?(?::.*| \{)?)$/.exec(
+        line,
+      ) ?? [];
+    if (error === undefined || OF_CHILD.test(error)) return [];
+    // An object that is not an `Error` is printed with its fields.
+    return error.endsWith('{')
+      ? lines
+          .slice(index, index + 4)
+          .map((part) => part.trim())
+          .join(' ')
+      : error;
+  });
+  return named.slice(-1);
+}
+
+/** An uncaught error of Node follows the line that threw it, whatever its name is. */
+const ofNode = (lines: Lines): Lines =>
+  sections(lines, /^\s*\^+$/)
+    .flatMap((section) => section.slice(1).find((line) => line.trim() !== '') ?? [])
+    .filter((error) => !OF_CHILD.test(error) && !/[{[]$/.test(error))
+    .slice(-1);
+
+/** What stands before the last stack of JavaScript. */
+const beforeStack = (lines: Lines): Lines =>
+  lines.filter((line, index) => !JS_FRAME.test(line) && JS_FRAME.test(lines[index + 1] ?? '')).slice(-1);
+
+/** @param usual - The output of a run that passed. */
+export function errorIn(output: string, usual: string): CommandError {
+  const linesOf = (text: string): Lines => text.replace(COLOUR, '').split(/\r\n?|\n/);
+  const lines = linesOf(output);
+  const known = new Set(linesOf(usual).map(generalised));
+  const lastNew = (): Lines =>
+    lines
+      .filter((line) => /\w/.test(line) && !/^\s+at |^Node\.js v/.test(line) && !OF_CHILD.test(line))
+      .filter((line) => !known.has(generalised(line)))
+      .slice(-1);
+  const errors = [ofPytest, ofPython, ofJava, ofGo, ofNode, ofOthers, beforeStack, lastNew].reduce<Lines>(
+    (found, find) => (found.length > 0 ? found : find(lines)),
+    [],
+  );
+  const wrong = errors.find((error) => ASSERTION.test(error) || !OF_CONNECTION.test(error));
+  return {
+    message: (wrong ?? errors[0] ?? '').trim(),
+    isOfConnection: wrong === undefined && errors.length > 0,
+  };
+}
+
+/** @returns A message without what differs between runs: numbers, ids, paths and lists. */
+export const generalised = (message: string): string =>
+  message
+    .replaceAll(/\[.*\]/g, '[]')
+    .replaceAll(/(?<![\w.])\/[^\s'",)]+/g, '/')
+    .replaceAll(/[\da-f-]{16,}|0x[\da-f]+|\d+(?:\.\d+)?/gi, 'N');

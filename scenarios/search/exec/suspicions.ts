@@ -1,0 +1,96 @@
+/** What a client did after a write without a reply. Two outcomes are suspicious, whatever the command asserts. */
+import { parentOf, pathsOf } from '../../../model/client/faults/requestPattern.ts';
+import { takesZxid } from '../../../model/outcomes/replies.ts';
+import type { LoggedRequest, RequestLog } from '../../run/requestLog.ts';
+
+export interface Suspicion {
+  /** `twice`: a write was applied twice. `orphan`: the owner of an ephemeral znode never learnt its name. */
+  readonly kind: 'twice' | 'orphan';
+  readonly write: LoggedRequest;
+  readonly path: string;
+}
+
+/** `flags` of a create. */
+const EPHEMERAL_SEQUENTIAL = 3;
+const SEQUENTIAL: readonly number[] = [2, EPHEMERAL_SEQUENTIAL, 6];
+
+const partsOf = ({ request }: LoggedRequest) => (request.type === 'multi' ? request.parts : [request]);
+
+/** The same for a write and its repetition. That of a sequential create may have another random prefix. */
+const shapeOf = (logged: LoggedRequest): string =>
+  partsOf(logged)
+    .map((part) => {
+      const [path = ''] = pathsOf(part);
+      return `${part.type} ${'flags' in part && SEQUENTIAL.includes(part.flags) ? `${parentOf(path)}/` : path}`;
+    })
+    .join();
+
+const laterOf = (log: RequestLog, logged: LoggedRequest): readonly LoggedRequest[] =>
+  log.requests.slice(log.requests.indexOf(logged) + 1).filter(({ client }) => client === logged.client);
+
+/** @returns The same write again, each time that its client has sent it on a later connection. */
+export const repetitionsOf = (log: RequestLog, write: LoggedRequest): readonly LoggedRequest[] =>
+  takesZxid(write.request)
+    ? laterOf(log, write).filter(
+        (one) => one.connection !== write.connection && shapeOf(one) === shapeOf(write),
+      )
+    : [];
+
+/** A loop makes the same write many times, so only one more than without faults counts. */
+export function isAppliedTwice(log: RequestLog, write: LoggedRequest, clean: readonly RequestLog[]): boolean {
+  if (write.reply !== null || !log.isApplied(write)) return false;
+  const again = repetitionsOf(log, write).find((one) => log.isApplied(one));
+  if (again === undefined) return false;
+  const between = laterOf(log, write).filter(({ atUs }) => atUs < again.atUs);
+  const paths = log.changesOf(write).flatMap((change) => ('path' in change ? change.path : []));
+  // The client has removed the first one.
+  if (
+    between.some((one) => one.operation === 'delete' && paths.includes(one.path ?? '') && log.isApplied(one))
+  )
+    return false;
+  const count = (run: RequestLog): number =>
+    run.requests.filter((one) => one.operation === write.operation && run.isApplied(one)).length;
+  return clean.every((run) => count(log) > count(run));
+}
+
+/** @returns The ephemeral znodes of a write without a reply that the client has not found, although it went on. */
+function orphansOf(log: RequestLog, write: LoggedRequest): readonly string[] {
+  const later = laterOf(log, write).filter(({ reply, operation }) => reply !== null && operation !== 'close');
+  if (write.reply !== null || later.length === 0) return [];
+  const parts = partsOf(write);
+  return log.changesOf(write).flatMap((change, index) => {
+    const part = parts[index];
+    if (
+      part === undefined ||
+      !('flags' in part) ||
+      part.flags !== EPHEMERAL_SEQUENTIAL ||
+      !('path' in change)
+    )
+      return [];
+    const { path } = change;
+    // A list that it reads after it has created another one does not tell it that this one is its own.
+    const againUs = repetitionsOf(log, write)[0]?.atUs ?? Number.POSITIVE_INFINITY;
+    const isKnown = later.some(
+      (one) => pathsOf(one.request).includes(path) || (one.atUs < againUs && lists(one, path)),
+    );
+    return isKnown ? [] : [path];
+  });
+}
+
+function lists({ request, reply, path: parent }: LoggedRequest, path: string): boolean {
+  const text = JSON.stringify(reply?.body ?? null);
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (request.type === 'getEphemerals') return text.includes(JSON.stringify(path));
+  return parent === parentOf(path) && text.includes(JSON.stringify(name));
+}
+
+export function suspicionsIn(log: RequestLog, clean: readonly RequestLog[]): readonly Suspicion[] {
+  return log.requests
+    .filter(({ reply, proposal }) => reply === null && proposal !== null)
+    .flatMap((write): readonly Suspicion[] => [
+      ...(isAppliedTwice(log, write, clean)
+        ? [{ kind: 'twice', write, path: write.path ?? '/' } as const]
+        : []),
+      ...orphansOf(log, write).map((path) => ({ kind: 'orphan', write, path }) as const),
+    ]);
+}

@@ -1,0 +1,113 @@
+/** The faults that a command is run with: each single one at each request, and random combinations. */
+import type { RandomChoices } from '../../run/randomChoices.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { writeTrigger } from '../../story/syntax/triggerText.ts';
+import type { Site } from './sites.ts';
+
+/** In the order in which they are tried: the first ones find the most. */
+export const faultKinds = [
+  'loseReply',
+  'commitLate',
+  'staleRead',
+  'loseRequest',
+  'disconnect',
+  'isolate',
+  'expire',
+] as const;
+
+export type FaultKind = (typeof faultKinds)[number];
+
+/** What a fault needs to know of the ensemble. */
+export interface Stage {
+  readonly servers: number;
+  /** Null: clients cannot use it. */
+  readonly leader: number | null;
+}
+
+/** Long enough for another client to act, and for the client to react to its warning; shorter than any session. */
+const CUT_OFF = '1s';
+const LAG = '500ms';
+
+/** @returns Null where this fault cannot happen, or would look like another one to the client. */
+function stepsOf(kind: FaultKind, site: Site, { servers, leader }: Stage): readonly AuthoredStep[] | null {
+  const { trigger, client, isWrite, hasCompany, isLast } = site;
+  const at = { at: '0s', on: writeTrigger(trigger) } as const;
+  const after = { at: '0s', on: writeTrigger({ ...trigger, at: 'reply' }) } as const;
+  const cutOff = { ...after, isolate: 'any', refuse: true, for: CUT_OFF } as const;
+  switch (kind) {
+    case 'loseReply':
+      return isWrite ? [{ ...at, loseReply: 'any' }] : null;
+    case 'commitLate':
+      return isWrite && servers > 1 ? [{ ...at, commitLate: 'any' }] : null;
+    case 'staleRead': {
+      // The server of the writer is up to date, so it should have no other client.
+      const apart = leader === null ? [] : [{ at: '0s', moveClient: client, to: leader } as const];
+      return isWrite && hasCompany && servers > 1
+        ? [...apart, { ...at, lag: 'all', upTo: LAG, for: LAG }]
+        : null;
+    }
+    case 'loseRequest':
+      return [{ ...at, loseRequest: 'any' }];
+    // After the last request these three would only lose the `close`.
+    case 'disconnect':
+      return isLast ? null : [{ ...after, disconnect: 'any' }];
+    case 'isolate':
+      return isLast || !hasCompany ? null : [cutOff];
+    case 'expire':
+      return isLast ? null : [{ ...cutOff, expires: true }];
+  }
+}
+
+/** @returns Null for a step that the sweep does not make, or that only prepares a fault. */
+export function kindOfStep(step: AuthoredStep): FaultKind | null {
+  if ('lag' in step) return 'staleRead';
+  if ('isolate' in step && step.expires === true) return 'expire';
+  return faultKinds.find((kind) => kind in step) ?? null;
+}
+
+/** The repetitions of a loop come last, so a sweep that is interrupted has tried each kind of request. */
+const EARLY_NTH_MAX = 3;
+
+export function singleFaults(
+  sites: readonly Site[],
+  kinds: readonly FaultKind[],
+  stage: Stage,
+): readonly (readonly AuthoredStep[])[] {
+  const isEarly = ({ trigger }: Site): boolean => trigger.nth <= EARLY_NTH_MAX;
+  return [sites.filter(isEarly), sites.filter((site) => !isEarly(site))].flatMap((some) =>
+    kinds.flatMap((kind) => some.map((site) => stepsOf(kind, site, stage)).filter((steps) => steps !== null)),
+  );
+}
+
+/** @param sites - A single fault is possible at one of them. @returns Two to four faults. Some aim at the retries that the others cause. */
+export function drawCombination(
+  choices: RandomChoices,
+  sites: readonly Site[],
+  kinds: readonly FaultKind[],
+  stage: Stage,
+): readonly AuthoredStep[] {
+  const possible = kinds
+    .map((kind) => ({ kind, at: sites.filter((site) => stepsOf(kind, site, stage) !== null) }))
+    .filter(({ at }) => at.length > 0);
+  let previous: Site | null = null;
+  const steps = Array.from({ length: choices.between(2, 4) }, () => {
+    const { kind, at } = choices.pick(possible);
+    const site = previous !== null && choices.chance(50) ? soonAfter(previous, choices) : choices.pick(at);
+    previous = site;
+    return stepsOf(kind, site, stage) ?? stepsOf(kind, choices.pick(at), stage) ?? [];
+  }).flat();
+  return [...new Map(steps.map((step) => [JSON.stringify(step), step])).values()];
+}
+
+/** The same request again, or a read that checks what became of it. */
+function soonAfter(site: Site, choices: RandomChoices): Site {
+  const { trigger } = site;
+  return choices.chance(65)
+    ? { ...site, isLast: false, trigger: { ...trigger, nth: trigger.nth + 1 } }
+    : {
+        ...site,
+        isLast: false,
+        isWrite: false,
+        trigger: { ...trigger, operation: 'read', nth: choices.between(1, trigger.nth + 3) },
+      };
+}

@@ -1,0 +1,79 @@
+// Commands for `fuzz --exec`, by name.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import zookeeper from 'node-zookeeper-client';
+
+const client = zookeeper.createClient(process.env.ZOOKEEPER, { spinDelay: 50 });
+client.connect();
+await once(client, 'connected');
+const create = promisify(client.create.bind(client));
+const getChildren = promisify(client.getChildren.bind(client));
+
+/** @returns How many tries it took. */
+async function persist(ask) {
+  for (let tries = 1; ; tries++) {
+    const error = await ask().then(
+      () => null,
+      (thrown) => thrown,
+    );
+    if (error?.name !== 'CONNECTION_LOSS') return tries;
+  }
+}
+
+function runNumber() {
+  appendFileSync('runs.txt', '.');
+  return readFileSync('runs.txt').length;
+}
+
+function leaveChild() {
+  const child = spawn(
+    process.execPath,
+    ['-e', "process.on('SIGTERM', () => {}); setInterval(() => {}, 1000)"],
+    { stdio: 'inherit' },
+  );
+  child.unref();
+  appendFileSync('children.txt', `${child.pid}\n`);
+}
+
+function fail(message) {
+  throw new Error(message);
+}
+
+const commands = {
+  idle() {},
+  async plain() {
+    await create('/fixture');
+    await create('/a');
+  },
+  async hangs() {
+    leaveChild();
+    await create('/a').catch(() => sleep(600_000));
+  },
+  async flaky() {
+    await persist(() => create('/a'));
+    if (runNumber() % 3 === 0) fail('bad luck');
+  },
+  async needsTwo() {
+    if ((await persist(() => create('/a'))) > 2) fail('gave up');
+    await persist(() => create('/b'));
+  },
+  async orphan() {
+    await persist(() => create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL));
+  },
+  async careful() {
+    const mine = async () => (await getChildren('/')).some((name) => name.startsWith('lock-'));
+    await persist(async () => (await mine()) || create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL));
+  },
+  async registers() {
+    client.once('expired', () => fail('the registration is gone'));
+    await persist(() => create('/a', zookeeper.CreateMode.EPHEMERAL));
+    await sleep(200);
+    if (client.getState().name !== 'SYNC_CONNECTED') await once(client, 'connected');
+  },
+};
+
+await commands[process.argv[2]]();
+client.close();

@@ -4,6 +4,7 @@ import { broadcastHeadless, broadcastRecorded } from './sections/broadcast.ts';
 import { clients } from './sections/clients.ts';
 import { elections } from './sections/elections.ts';
 import { idle, replacing } from './sections/ensemble.ts';
+import { fixture } from './sections/fixture.ts';
 import { fork, forkOfEnsemble } from './sections/fork.ts';
 import { fuzz, fuzzEverything, memoryOfCampaign, shrinking, workers } from './sections/fuzz.ts';
 import { growth } from './sections/growth.ts';
@@ -83,6 +84,7 @@ export const sections: readonly Section[] = [
   { name: 'explore', title: 'Every order: three servers, distinct states', measure: explore },
   { name: 'view', title: 'The page in a browser, by the clock', measure: view },
   { name: 'serve', title: '`zablab serve --servers 1`, by the clock', measure: serve },
+  { name: 'fixture', title: 'Twenty JUnit tests with Curator, in processor time', measure: fixture },
   { name: 'incident', title: 'The leader of three servers freezes, by the clock', measure: incident },
   { name: 'znodes', title: 'Clients of a server with 10 and with 100,000 znodes', measure: znodes },
   { name: 'znodes-follower', title: 'Synchronisation by snapshot', measure: znodesToFollower },

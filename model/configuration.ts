@@ -98,6 +98,9 @@ const noOptions: ServiceOptions = {
   clientAddress: null,
 };
 
+const withSuperuser = (options: ServiceOptions, superDigest?: string): ServiceOptions =>
+  superDigest === undefined ? options : { ...options, superDigest };
+
 export const bugModes = ['fixed', 'as-released'] as const;
 export type BugMode = (typeof bugModes)[number];
 
@@ -269,7 +272,7 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     counterMax: config.counterMax ?? 4_294_967_294,
     isStandalone: config.standalone ?? false,
     extendedTypes: config.extendedTypesEnabled ?? config.service !== undefined,
-    service: config.service ?? noOptions,
+    service: withSuperuser(config.service ?? noOptions, config.superDigest),
     variants: variantsNamed(
       config.bugs === 'as-released' ? [...config.variants, ...openBugs] : config.variants,
     ),

@@ -12,6 +12,8 @@ export interface ProcessSettings {
   readonly containerCheckIntervalMs?: number;
   /** `readonlymode.enabled`. With it, simulated clients accept a read-only server by default. */
   readonly readOnlyMode?: boolean;
+  /** `DigestAuthenticationProvider.superDigest`. By default only an ensemble for tests has a superuser. */
+  readonly superDigest?: string;
   /** How long followers and observers put off applying a commit, at most: see `processors/lag.ts`. 0 if absent. */
   readonly followerLagMs?: number;
   /** Whether simulated clients expire their own sessions, as the Java client does since 3.9.3. False if absent. */

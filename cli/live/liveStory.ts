@@ -11,25 +11,30 @@ import { openOutput } from '../files/files.ts';
 
 const SERVERS_MAX = 51;
 
-/** @param word - A story or a zoo.cfg. @throws An input error about it, or about a change. */
+/**
+ * @param word - A story or a zoo.cfg.
+ * @param warn - Takes each warning. A command that may still refuse an option prints them afterwards.
+ * @throws An input error about it, or about a change.
+ */
 export async function liveStory(
   word: string | undefined,
   typed: Changes,
   context: Context,
+  warn = (line: string): void => printWarning(line, context),
 ): Promise<Scenario> {
   const changes = forGeneratedStory(typed);
   const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
-  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context);
+  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context, warn);
   const { set = [] } = changes;
   const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
   const changed = settings.length === 0 ? story : applySettings(story, settings);
-  for (const warning of ignoredSettings(set, changed)) warn(context.text(warning), context);
+  for (const warning of ignoredSettings(set, changed)) warn(context.text(warning));
   return changed;
 }
 
-const warn = (line: string, { io }: Context): void => io.stderr.write(`${oneLine(line)}\n`);
+export const printWarning = (line: string, { io }: Context): void => io.stderr.write(`${oneLine(line)}\n`);
 
-async function storyNamed(word: string, context: Context): Promise<Scenario> {
+async function storyNamed(word: string, context: Context, warn: (line: string) => void): Promise<Scenario> {
   const { io, language } = context;
   // Each reader is loaded when it is needed, because a test waits for this start.
   const input = looksLikePath(word)
@@ -39,13 +44,13 @@ async function storyNamed(word: string, context: Context): Promise<Scenario> {
     const { storyIn } = await import('../files/storySource.ts');
     const { scenario } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
-      warn(tellWarning(warning, language, word, null), context);
-    for (const warning of ignoredInStory(scenario)) warn(context.text(warning), context);
+      warn(tellWarning(warning, language, word, null));
+    for (const warning of ignoredInStory(scenario)) warn(context.text(warning));
     return { ...scenario, ...fastSurroundings, until: '1000h' };
   }
   const { configurationStory } = await import('../files/configurationStory.ts');
   const { scenario, warningsIn } = configurationStory(input);
-  for (const line of warningsIn(language, 'all')) warn(line, context);
+  for (const line of warningsIn(language, 'all')) warn(line);
   return { ...servingStory({}), ensemble: scenario.ensemble };
 }
 

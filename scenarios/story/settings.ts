@@ -52,6 +52,8 @@ const places = {
   juteMaxBuffer: ['ensemble', 'juteMaxBuffer'],
   containerCheckIntervalMs: ['ensemble', 'containerCheckIntervalMs'],
   readOnlyMode: ['ensemble', 'readOnlyMode'],
+  superDigest: ['ensemble', 'superDigest'],
+  extendedTypesEnabled: ['ensemble', 'extendedTypesEnabled'],
   followerLag: ['ensemble', 'followerLag'],
   clientExpiry: ['ensemble', 'clientExpiry'],
   uptimeMs: ['ensemble', 'uptimeMs'],
@@ -100,6 +102,8 @@ const javaNames: ReadonlyMap<string, SettingKey> = new Map([
   ['jute.maxbuffer', 'juteMaxBuffer'],
   ['znode.container.checkIntervalMs', 'containerCheckIntervalMs'],
   ['readonlymode.enabled', 'readOnlyMode'],
+  ['DigestAuthenticationProvider.superDigest', 'superDigest'],
+  ['extendedTypesEnabled', 'extendedTypesEnabled'],
 ]);
 
 /** @returns The setting that a word means, also by its name in a `zoo.cfg` or in Java; null if there is none. */
@@ -203,7 +207,7 @@ function change(scenario: Scenario, { option, key: word, value }: ParsedSetting)
 }
 
 const isFlag = (key: string): boolean =>
-  ['standalone', 'readOnlyMode', 'clientExpiry', ...flagNames].includes(key);
+  ['standalone', 'readOnlyMode', 'clientExpiry', 'extendedTypesEnabled', ...flagNames].includes(key);
 const yes: readonly string[] = ['true', 'yes'];
 const no: readonly string[] = ['false', 'no'];
 

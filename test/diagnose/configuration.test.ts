@@ -34,7 +34,7 @@ it('a sound file is called sound, with what it survives', async () => {
   expect(out).toMatch(/^This configuration is sound\n/);
   expect(out).toMatch(/the machine of the leader is lost: 9\.\ds without writes/);
   expect(out).not.toContain('remedy');
-  expect(err).toBe('zookeeper.properties: not simulated: maxClientCnxns, admin.enableServer\n');
+  expect(err).toBe('zookeeper.properties: not simulated: admin.enableServer\n');
 });
 
 it('risks are named with their lines', async () => {

@@ -1,74 +1,87 @@
-/** The examples of docs/serve.md in other languages pass, with the clients that Debian has. */
+/** The fixtures and their examples pass, with the clients that Debian has. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { binary } from '../cli/terminal.ts';
-import { codeOf } from '../docs/codeOf.ts';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { binary, repository } from '../cli/terminal.ts';
 
 const JARS = '/usr/share/java/*';
+const env = {
+  ...process.env,
+  ZABLAB: undefined,
+  ZOOKEEPER: undefined,
+  GO111MODULE: 'off',
+  GOPATH: '/usr/share/gocode',
+  GOCACHE: join(tmpdir(), 'zablab-gocache'),
+};
 
-interface Example {
-  readonly language: string;
-  readonly file: string;
-  /** Installs what it needs. */
-  readonly packages: string;
-  readonly commands: readonly (readonly string[])[];
-  readonly env?: NodeJS.ProcessEnv;
-  /** How the code differs with Debian's client. */
-  readonly adapted?: (code: string) => string;
-}
-
-const examples: readonly Example[] = [
+const fixtures = [
   {
-    language: 'python',
-    file: 'test_crash.py',
+    name: 'pytest',
     packages: 'python3-kazoo python3-pytest',
     // Another Python may come first on the path.
-    commands: [['/usr/bin/python3', '-m', 'pytest', '-p', 'no:cacheprovider', 'test_crash.py']],
+    commands: [['/usr/bin/python3', '-m', 'pytest', '-W', 'error::pytest.PytestUnknownMarkWarning']],
+    processes: ['serve --port 0', 'serve --port 0 --servers 1'],
   },
   {
-    language: 'java',
-    file: 'CrashTest.java',
+    name: 'junit',
     packages: 'default-jdk-headless libcurator-framework-java junit5',
     commands: [
-      ['javac', '-cp', JARS, 'CrashTest.java'],
-      ['java', '-cp', `.:${JARS}`, 'org.junit.platform.console.ConsoleLauncher', '-c', 'CrashTest'],
+      ['javac', '-cp', JARS, 'Zablab.java', 'ExampleTest.java'],
+      ['java', '-cp', `.:${JARS}`, 'org.junit.platform.console.ConsoleLauncher', '-c', 'ExampleTest'],
     ],
+    processes: ['serve --port 0'],
   },
   {
-    language: 'go',
-    file: 'locks_test.go',
+    name: 'go',
     packages: 'golang-go golang-github-samuel-go-zookeeper-dev',
-    commands: [['go', 'test', 'locks_test.go']],
-    env: { GO111MODULE: 'off', GOPATH: '/usr/share/gocode', GOCACHE: join(tmpdir(), 'zablab-gocache') },
-    // Its older name.
-    adapted: (code) => code.replace('github.com/go-zookeeper/zk', 'github.com/samuel/go-zookeeper/zk'),
+    commands: [['go', 'test', '-count=1', 'zablab_test.go', 'example_test.go']],
+    processes: ['serve --port 0'],
   },
 ];
 
-/** A project that has zablab installed. */
+/** A project whose zablab notes each start. */
 let folder = '';
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'zablab-clients-'));
+  cpSync(join(repository, 'fixtures'), folder, { recursive: true });
   mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true });
-  symlinkSync(binary, join(folder, 'node_modules/.bin/zablab'));
-  writeFileSync(join(folder, 'package.json'), '{}');
+  const script = `#!/bin/sh\necho "$@" >> starts.txt\nexec "${process.execPath}" "${binary}" "$@"\n`;
+  writeFileSync(join(folder, 'node_modules/.bin/zablab'), script, { mode: 0o755 });
+  // Debian has the Go client under its older name.
+  const example = join(folder, 'go/example_test.go');
+  writeFileSync(example, readFileSync(example, 'utf8').replace('go-zookeeper/zk', 'samuel/go-zookeeper/zk'));
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-it.each(examples)('the example in $language passes', (example) => {
-  const { language, file, packages, commands, env = {}, adapted = (code) => code } = example;
-  writeFileSync(join(folder, file), adapted(codeOf('docs/serve.md', language)));
-  for (const [command = '', ...words] of commands) {
-    const run = spawnSync(command, words, {
-      cwd: folder,
-      env: { ...process.env, ...env },
+describe.each(fixtures)('the fixture for $name', ({ name, packages, commands, processes }) => {
+  const run = ([command = '', ...words]: readonly string[], more = {}) => {
+    const options = {
+      cwd: join(folder, name),
+      env: { ...env, ...more },
       encoding: 'utf8',
       timeout: 120_000,
-    });
-    const output = `${run.error?.message ?? ''}${run.stdout}${run.stderr}`;
-    expect(run.status, `${output}\nThis needs: apt-get install ${packages}`).toBe(0);
-  }
+    } as const;
+    const { status, error, stdout, stderr } = spawnSync(command, words, options);
+    return { status, output: `${error?.message ?? ''}${stdout}${stderr}` };
+  };
+
+  it('runs its example, with one process for each set of options', () => {
+    for (const command of commands) {
+      const { status, output } = run(command);
+      expect(status, `${output}\nThis needs: apt-get install ${packages}`).toBe(0);
+    }
+    expect(
+      readFileSync(join(folder, name, 'starts.txt'), 'utf8')
+        .trim()
+        .split('\n'),
+    ).toEqual(processes);
+  });
+
+  it('says so if zablab is not installed', () => {
+    const { status, output } = run(commands.at(-1) ?? [], { ZABLAB: join(folder, 'nothing') });
+    expect(status).not.toBe(0);
+    expect(output).toContain('zablab is not installed: not found in ZABLAB=');
+  });
 });

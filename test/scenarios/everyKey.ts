@@ -37,6 +37,8 @@ const everyExpectation: Scenario = {
     readOnlyMode: false,
     followerLag: '1ms',
     clientExpiry: true,
+    superDigest: 'a:b',
+    extendedTypesEnabled: true,
     uptimeMs: 1_000,
   },
   handOver: '1us',

@@ -8,6 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { serve, type ServeOptions } from '../../cli/entries/serve.ts';
 import { ignoredSettings } from '../../cli/live/ignoredSettings.ts';
+import { digestId } from '../../model/requests/authentication.ts';
 import { takeSessionId } from '../../model/sessions/connection.ts';
 import { RawConnection } from '../../scenarios/analysis/conformity/service/rawConnection.ts';
 import { applySettings, readRecorded, resolveScenario, runScenario } from '../../scenarios/index.ts';
@@ -136,6 +137,21 @@ it('accepts any number of connections by default, and warns once', () => {
   const connections = Array.from({ length: 70 }, () => new RawConnection(host, 1, {}));
   expect(connections.filter(({ granted }) => granted === null)).toEqual([]);
   expect(news).toEqual([{ kind: 'manyConnections', server: 1, max: 60 }]);
+});
+
+it('takes another superuser, and can refuse TTL znodes', () => {
+  const { host } = hosted(
+    `zookeeper.DigestAuthenticationProvider.superDigest=${digestId('root:x')}`,
+    'extendedTypesEnabled=false',
+  );
+  const client = new RawConnection(host, 1, {});
+  const create = { path: '/zookeeper/config/a', data: '', acl: anyone, flags: 0 };
+  const errorAs = (auth: string) => {
+    client.request({ type: 'auth', scheme: 'digest', auth });
+    return client.request({ type: 'create', ...create })?.error;
+  };
+  expect([errorAs('super:test'), errorAs('root:x')]).toEqual(['NOAUTH', 'OK']);
+  expect(client.request({ type: 'createTTL', ...create, flags: 5, ttlMs: 1 })?.error).toBe('UNIMPLEMENTED');
 });
 
 it('names jute.maxbuffer for a reply and for a request', () => {

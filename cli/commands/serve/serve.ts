@@ -7,7 +7,7 @@ import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError, systemCode } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
-import { liveStory, recorderOf } from '../../live/liveStory.ts';
+import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import type { PortChoice } from '../../live/serve/clientPorts.ts';
 import { withStopped } from '../../live/serve/stopped.ts';
 import { abandonUnread, newsPrinter } from './news.ts';
@@ -42,7 +42,9 @@ export async function serve(
     throw new InputError(serveMessage('serve.controlHost'));
   if (file !== undefined && options.story !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: file, other: '--story' } });
-  const story = withStopped(await liveStory(file ?? options.story, options, context), stopped, '--stopped');
+  const warnings: string[] = [];
+  const asked = await liveStory(file ?? options.story, options, context, (line) => warnings.push(line));
+  const story = withStopped(asked, stopped, '--stopped');
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   const recording = recorder === null ? {} : { recorder };
   // Standard output has the answers and nothing else, so that a test can read it line by line.
@@ -63,6 +65,7 @@ export async function serve(
         openControlPort(controlAt, answer, controlHost).catch(hostError('--control-host', controlHost)),
       );
     }
+    for (const line of warnings) printWarning(line, context);
     const { connectString } = server;
     const controlPort = control === null ? {} : { control: (control.address() as AddressInfo).port };
     const greeting = { connectString, ...controlPort };

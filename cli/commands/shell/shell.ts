@@ -8,7 +8,7 @@ import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { openBugsFixedTexts } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
-import { liveStory, recorderOf } from '../../live/liveStory.ts';
+import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import { realClock } from '../../live/serve/realClock.ts';
 import { Network, readAddress } from '../../live/network.ts';
@@ -78,8 +78,10 @@ async function placeOf(
       ensemble: null,
     };
   }
-  const story = await liveStory(options.story, options, context);
+  const warnings: string[] = [];
+  const story = await liveStory(options.story, options, context, (line) => warnings.push(line));
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
+  for (const line of warnings) printWarning(line, context);
   const simulation = new Host(story, { clock: isForPerson ? realClock : null, recorder }).start();
   simulation.onNews = (news) => {
     if (news.kind === 'unfired') context.io.stderr.write(`${unfiredLine(news.trigger, context.language)}\n`);

@@ -53,6 +53,10 @@ interface AuthoredSurroundings {
   readonly containerCheckIntervalMs?: number;
   /** `readonlymode.enabled`: a server without a leader serves reads, and simulated clients accept it. */
   readonly readOnlyMode?: boolean;
+  /** `DigestAuthenticationProvider.superDigest`. `serve` and programs have `super` with the password `test` by default. */
+  readonly superDigest?: string;
+  /** Whether TTL znodes can be created. By default they can in `serve`, in programs, and if a step does. */
+  readonly extendedTypesEnabled?: boolean;
   /** How long followers and observers put off applying a commit, unless one of their clients waits; by default `0s`. */
   readonly followerLag?: Time;
   /** Whether simulated clients expire their own sessions. By default they do from 3.9.3 on, except in format 1. */

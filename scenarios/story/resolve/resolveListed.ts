@@ -90,6 +90,7 @@ export function resolveAmong(
     ...(isServing ? [] : stepsAtEnd(scenario.expect ?? [], cast, untilUs)),
   ];
   const decisions = decide(scenario.decisions ?? [], cast);
+  const { extendedTypesEnabled = scenario.steps.some(makesTtlNode) || undefined } = scenario.ensemble;
   const run: RunDescription = {
     zablab: 1,
     ensemble: merged(ensemble, {
@@ -97,7 +98,7 @@ export function resolveAmong(
       ...resolveProcessSettings(scenario, ensemble.release, cast),
       ...(cast.names.length === 0 ? {} : { clientNames: cast.names }),
       ...(recorded === undefined ? {} : { clients: cast.clients + 1, service: serviceForTests }),
-      ...(scenario.steps.some(makesTtlNode) ? { extendedTypesEnabled: true } : {}),
+      ...(extendedTypesEnabled === undefined ? {} : { extendedTypesEnabled }),
     }),
     network,
     disk: resolveDisk(scenario.disk ?? {}),

@@ -11,7 +11,8 @@ import { millisOf } from './wholeMillis.ts';
 /** @throws ScenarioError when a client is on two machines, or the lag is not in whole milliseconds. */
 export function resolveProcessSettings(scenario: Scenario, release: Release, cast: Cast): ProcessSettings {
   const { ensemble, zablab, recorded, recording = 1 } = scenario;
-  const { juteMaxBuffer, containerCheckIntervalMs, readOnlyMode, followerLag, uptimeMs } = ensemble;
+  const { juteMaxBuffer, containerCheckIntervalMs, readOnlyMode, followerLag, uptimeMs, superDigest } =
+    ensemble;
   const { clientExpiry = zablab > 1 && clientRulesOf(release).expires !== 'never' } = ensemble;
   const clientHosts = hostsOf(scenario, cast);
   return {
@@ -19,6 +20,7 @@ export function resolveProcessSettings(scenario: Scenario, release: Release, cas
     ...(containerCheckIntervalMs !== undefined && { containerCheckIntervalMs }),
     ...(readOnlyMode !== undefined && { readOnlyMode }),
     ...(followerLag !== undefined && { followerLagMs: millisOf(followerLag, ['ensemble', 'followerLag']) }),
+    ...(superDigest !== undefined && { superDigest }),
     ...(uptimeMs !== undefined && { uptimeMs }),
     ...(clientExpiry && { clientExpiry }),
     ...(clientHosts.length > 0 && { clientHosts }),

@@ -69,6 +69,10 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
     'How often the leader deletes empty containers and old TTL znodes; by default 60000.',
   'ensemble.readOnlyMode':
     'A server without a leader serves reads, and simulated clients accept it. From 3.7 on it needs localSessionsEnabled.',
+  'ensemble.superDigest':
+    'The superuser as user:digest. serve and programs have super with the password test by default.',
+  'ensemble.extendedTypesEnabled':
+    'Whether TTL znodes can be created. By default they can in serve, in programs, and if a step does.',
   'ensemble.followerLag':
     'Followers and observers apply each commit this late, unless one of their clients waits for a write or a sync.',
   'ensemble.clientExpiry':

@@ -80,6 +80,8 @@ export const ensembleShape = record(
     juteMaxBuffer: integer(64, 2_147_483_647),
     containerCheckIntervalMs: integer(1, 2_147_483_647),
     readOnlyMode: { kind: 'boolean' },
+    superDigest: text(1_000),
+    extendedTypesEnabled: { kind: 'boolean' },
     followerLag: time,
     clientExpiry: { kind: 'boolean' },
     uptimeMs: integer(0, 100_000_000_000_000),

@@ -101,3 +101,18 @@ it('two-holders says that the fenced transaction is refused', async () => {
   const { out } = await run('two-holders');
   expect(out.replace(/\s+/g, ' ')).toContain('refuses alice-writes: run a multi of 2 operations: NONODE');
 });
+
+it('zablab fuzz --profile clients takes a setting beside the faults of clients', async () => {
+  const typed = [
+    'fuzz',
+    '--profile',
+    'clients',
+    '--runs',
+    '4',
+    '--workers',
+    '1',
+    '--set',
+    'followerLag=50ms',
+  ];
+  expect((await zablabProcess([...typed, '--out', join(folder.path, 'none')])).code).toBe(0);
+});

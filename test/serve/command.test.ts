@@ -50,7 +50,7 @@ it('answers each verb with one line, and reports a new leader elsewhere', async 
   expect(out).toEqual([
     'ok kill 3\n',
     'ok tick 5s\n',
-    expect.stringMatching(/^error: unknown verb .*\n$/),
+    'error: unknown verb "nonsense" (help lists the verbs)\n',
     'ok quit\n',
   ]);
   expect(err.join('')).toMatch(/^no server leads: writes wait for a quorum\nserver [12] leads\n$/);

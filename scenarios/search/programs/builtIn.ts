@@ -42,11 +42,13 @@ function drawProgram(options: ClientsOptions, seed: string): Drawn {
     ...(release !== undefined && { release: releaseOf(options, seed) }),
     ...(variants !== undefined && { variants }),
   };
+  const plain = { ...drawn, ensemble, bugs };
+  // Before the faults of clients are added: they name clients of the program, which the story lacks.
+  const story = settings === undefined ? plain : applySettings(plain, settings);
   const ids = listServers(drawn.ensemble).map(({ id }) => id);
   const ofClients = hasAllKinds(seed) ? [] : drawClientFaults(new RandomChoices(seed, 'client faults'), ids);
-  const story = { ...drawn, ensemble, bugs, steps: [...drawn.steps, ...ofClients] };
   return {
-    story: settings === undefined ? story : applySettings(story, settings),
+    story: { ...story, steps: [...(story.steps ?? []), ...ofClients] },
     kept: 1,
     program: new RandomChoices(seed, 'which program').pick(names),
   };

@@ -104,7 +104,7 @@ export const interventionsInEnglish = {
     `clients cannot reach server ${p.server}: another process uses its port ${p.port}`,
   'intervention.unknownVerb': (p: { word: string; suggestion: string | null; known: readonly string[] }) =>
     p.suggestion === null
-      ? `unknown verb "${p.word}" (known: ${known(p.known)})`
+      ? `unknown verb "${p.word}" (${p.known.includes('help') ? 'help lists the verbs' : `known: ${known(p.known)}`})`
       : `unknown verb "${p.word}"${meant(p.suggestion)}`,
   'intervention.expected': (p: {
     thing: InterventionThing;

@@ -65,7 +65,7 @@ export const interventionsInChinese: Translation<typeof interventionsInEnglish> 
   'intervention.portInUse': (p) => `客户端无法连接服务器 ${p.server}：端口 ${p.port} 已被其他进程占用`,
   'intervention.unknownVerb': (p) =>
     p.suggestion === null
-      ? `未知的动词 “${p.word}”（可用：${known(p.known)}）`
+      ? `未知的动词 “${p.word}”（${p.known.includes('help') ? 'help 会列出所有动词' : `可用：${known(p.known)}`}）`
       : `未知的动词 “${p.word}”：是不是想写 “${p.suggestion}”？`,
   'intervention.expected': (p) =>
     `此处应为${things[p.thing](p.targets)}，实际${p.found === null ? '已到末尾' : `为 “${p.found}”`}；写法：${p.usage}`,

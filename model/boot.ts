@@ -18,6 +18,9 @@ import {
 import { saveSnapshot, trustsEmptySnapshot } from './database/snapshots.ts';
 import { emptyTree } from './database/tree.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
+import { writeConfigZnode } from './membership/configZnode.ts';
+import { loadConfigurations } from './membership/files.ts';
+import { isMember } from './membership/membership.ts';
 import type { ZabStored } from './message.ts';
 import type { BootRefusal } from './observation.ts';
 import { CLIENT_PORT, ELECTION_PORT } from './ports.ts';
@@ -44,9 +47,11 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
   const listeningMs = Math.min(startupMs, argument.listeningMs ?? self.config.listeningMs);
   const rules = rulesOf(argument.release ?? member.release ?? self.config.release);
   self.release = self.config.rules === null ? rules : { ...rules, ...self.config.rules };
+  loadConfigurations(self, input.disk, out);
   if (!hasOwnId(self, argument.myid ?? member.myid ?? self.id, out)) return;
   const isUntrusted = member.disk?.zxid === UNTRUSTED_ZXID || distrustsEmpty(self, input.incarnation);
   if (!readDisk(self, input.disk, isUntrusted, out)) return;
+  writeConfigZnode(self);
   if (input.incarnation === 1) self.logicalClock = member.logicalClock ?? 0;
   out.draw(1);
   self.lookingSinceUs = processTimeUs(self);
@@ -79,9 +84,9 @@ export function boot(self: Server, input: BootInput, member: EnsembleServer, out
  * Source: `QuorumPeer.start`, `QuorumCnxManager.Listener`.
  */
 function hasOwnId({ id, config }: Server, myid: number, out: ZabOutbox): boolean {
-  if (myid === id || config.isStandalone) return true;
-  const isListed = config.quorum.voters.includes(myid) || config.observers.includes(myid);
-  return isListed ? refuse('myidTaken', out, 14) : refuse('myidNotListed', out);
+  if (config.isStandalone) return true;
+  if (!isMember(config.membership, myid)) return refuse(myid === id ? 'notAMember' : 'myidNotListed', out);
+  return myid === id || refuse('myidTaken', out, 14);
 }
 
 /**
@@ -167,7 +172,7 @@ function readDisk(
     currentEpoch: self.currentEpoch,
     acceptedEpoch: self.acceptedEpoch,
     historyLength: self.database.tree.history.length,
-    ...(self.config.isOwn ? { quorum: self.config.quorum } : {}),
+    ...(self.config.isOwn || self.config.membership.version > 0 ? { quorum: self.config.quorum } : {}),
   });
   return true;
 }

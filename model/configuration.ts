@@ -6,10 +6,13 @@ import {
   processConfigurationOf,
   type ProcessSettings,
 } from './processSettings.ts';
+import type { LearnerType } from './learnerType.ts';
+import { type Addresses, inBucketOrder, type Membership, usualAddresses } from './membership/membership.ts';
 import type { QuorumGroup, QuorumSystem } from './quorum.ts';
 import type { Release, ReleaseRules } from './release.ts';
 import { openBugs, type Variants, variantsNamed } from './variants.ts';
-import { epochOf, isZxid, type Zxid } from './zxid.ts';
+import type { ServerLine } from './zooCfg/serverLine.ts';
+import { epochOf, isZxid, makeZxid, type Zxid } from './zxid.ts';
 import { mapped } from '../sim/data/mapped.ts';
 
 /** Plain data: an ensemble, as a story or a test describes it. Settings keep the names and units of `zoo.cfg`. */
@@ -67,6 +70,10 @@ export interface EnsembleConfig extends Partial<Flags>, ProcessSettings {
   readonly standalone?: boolean;
   /** Whether clients can make TTL nodes (`zookeeper.extendedTypesEnabled`). By default only with `service`. */
   readonly extendedTypesEnabled?: boolean;
+  /** By sid: the addresses in the text of a configuration, where they are not the usual ones. */
+  readonly addresses?: Readonly<Record<number, Addresses>>;
+  /** Reconfiguration is on unless `reconfigEnabled` says otherwise, and `zoo.cfg` already names a dynamic file. Implied by `service`. */
+  readonly isDynamic?: true;
   /** What clients may do that servers do not allow by default. */
   readonly service?: ServiceOptions;
   /** Names of `variants`. */
@@ -101,6 +108,8 @@ const noOptions: ServiceOptions = {
 const withSuperuser = (options: ServiceOptions, superDigest?: string): ServiceOptions =>
   superDigest === undefined ? options : { ...options, superDigest };
 
+export type { LearnerType };
+
 export const bugModes = ['fixed', 'as-released'] as const;
 export type BugMode = (typeof bugModes)[number];
 
@@ -112,6 +121,8 @@ export interface EnsembleServer {
   readonly weight?: number;
   /** Group 1 if absent. */
   readonly group?: number;
+  /** It is not in the list that the other servers begin with. */
+  readonly isSpare?: true;
   /** What is on the disk before the first start; a fresh server's, if absent. */
   readonly disk?: InitialDisk;
   /** Rounds of election that the process has already been through, for stories that begin in the middle. 0 if absent. */
@@ -125,7 +136,10 @@ export interface EnsembleServer {
 }
 
 /** The `zoo.cfg` of one server, where it is not that of the others. What it leaves out is as in the ensemble. */
-export interface OwnZooCfg extends Partial<SharedSettings>, Partial<Flags> {
+export interface OwnZooCfg
+  extends Partial<SharedSettings>,
+    Partial<Flags>,
+    Pick<EnsembleConfig, 'addresses'> {
   /** The servers that it lists. */
   readonly servers?: readonly ListedMember[];
   /** Servers whose address leads back to this server: `0.0.0.0`, copied from another server's file. */
@@ -134,6 +148,8 @@ export interface OwnZooCfg extends Partial<SharedSettings>, Partial<Flags> {
   readonly wrongQuorumPorts?: readonly number[];
   /** Whether its own address is `0.0.0.0`: then others find it only by their own lists. */
   readonly hidesAddress?: boolean;
+  /** Distinguishes a file that was written again from the same text before: it no longer names a dynamic file. */
+  readonly edition?: number;
   readonly standalone?: boolean;
 }
 
@@ -158,9 +174,6 @@ export type SharedSettings = Pick<
   | 'maxSessionTimeout'
   | 'maxClientCnxns'
 >;
-
-/** Source: `QuorumPeer.LearnerType`. */
-export type LearnerType = 'participant' | 'observer';
 
 export interface InitialDisk {
   /** 0 if absent. */
@@ -189,8 +202,15 @@ export interface StartArgument {
 
 /** What a server knows of its ensemble: its `zoo.cfg`. Shared by the servers that have the same one, and never edited. */
 export interface Configuration extends Flags {
+  /** The active configuration: the list of the file, until the server activates another. */
+  readonly membership: Membership;
+  /** Those of `membership`. */
   readonly quorum: QuorumSystem;
   readonly observers: readonly number[];
+  /** The servers that the story has. A `reconfig` can name others, which never answer. */
+  readonly existing: readonly number[];
+  /** The file that the story has given this server; null: the shared one. */
+  readonly source: OwnZooCfg | null;
   /** Servers that it cannot reach at the address that it has for them. */
   readonly misaddressed: readonly number[];
   /** Servers that it cannot follow, because it has another port for them. */
@@ -241,9 +261,16 @@ export function configurationOf(config: EnsembleConfig): Configuration {
   const ids = config.servers.map(({ id }) => id);
   assert(new Set(ids).size === ids.length, 'no two servers have the same sid');
   assert(config.servers.every(isConsistentDisk), 'epoch of the last zxid ≤ currentEpoch ≤ acceptedEpoch');
+  const isDynamic =
+    config.reconfigEnabled === undefined && (config.isDynamic ?? config.service?.reconfigEnabled ?? false);
+  const hasOneList = config.servers.every(({ isSpare, zooCfg }) => isSpare ?? zooCfg?.servers === undefined);
+  const membership = membershipOf(config, isDynamic && hasOneList ? FIRST_VERSION : 0);
   return {
-    quorum: quorumSystemOf(config.servers),
-    observers: idsOf(config.servers, 'observer'),
+    membership,
+    quorum: membership.quorum,
+    observers: membership.observers,
+    existing: ids,
+    source: null,
     misaddressed: [],
     wrongQuorumPorts: [],
     hidesAddress: false,
@@ -278,14 +305,62 @@ export function configurationOf(config: EnsembleConfig): Configuration {
     ),
     rules: config.rules ?? null,
     ...flagsOf(config),
+    reconfigEnabled: config.reconfigEnabled ?? isDynamic,
   };
 }
+
+/** What the first leader of a new ensemble makes of version 0. */
+const FIRST_VERSION = makeZxid(1, 0);
+
+/** Real clients connect to the addresses that they read here, so an ensemble that serves them lists only those that it was given. */
+function membershipOf({ servers, addresses, service }: EnsembleConfig, version: Zxid): Membership {
+  const lines = mapped(
+    servers.filter(({ isSpare }) => isSpare !== true),
+    ({ id, role }): ServerLine => {
+      const given = addresses?.[id];
+      const { addresses: own, client } = given ?? usualAddresses(id);
+      return {
+        id,
+        role,
+        addresses: own,
+        client: given === undefined && service !== undefined ? null : client,
+      };
+    },
+  );
+  return {
+    version,
+    servers: inBucketOrder(lines, ({ id }) => id),
+    quorum: quorumSystemOf(servers),
+    observers: idsOf(servers, 'observer'),
+  };
+}
+
+/** @returns What a server knows that has another active configuration. Its lines replace any wrong address. */
+export const withActive = (config: Configuration, membership: Membership): Configuration => ({
+  ...config,
+  membership,
+  quorum: membership.quorum,
+  observers: membership.observers,
+  misaddressed: [],
+  wrongQuorumPorts: [],
+});
 
 /** @returns What a server knows that has a `zoo.cfg` of its own. */
 export function ownConfigurationOf(ensemble: EnsembleConfig, own: OwnZooCfg): Configuration {
   const { misaddressed = [], wrongQuorumPorts = [], hidesAddress = false, ...others } = own;
   const ofFile = configurationOf({ ...ensemble, ...others });
-  return { ...ofFile, misaddressed, wrongQuorumPorts, hidesAddress, isOwn: true };
+  const membership = own.servers === undefined ? ofFile.membership : { ...ofFile.membership, version: 0 };
+  const existing = ensemble.servers.map(({ id }) => id);
+  return {
+    ...ofFile,
+    membership,
+    existing,
+    source: own,
+    misaddressed,
+    wrongQuorumPorts,
+    hidesAddress,
+    isOwn: true,
+  };
 }
 
 /** Source: `QuorumPeerConfig.createQuorumVerifier`: hierarchical as soon as a group or a weight is named. */
@@ -293,7 +368,7 @@ export function quorumSystemOf(servers: readonly EnsembleServer[]): QuorumSystem
   const voters = idsOf(servers, 'participant');
   const isHierarchical = servers.some(({ weight, group }) => weight !== undefined || group !== undefined);
   if (!isHierarchical) return { kind: 'majority', voters };
-  const participants = servers.filter(({ role }) => role === 'participant');
+  const participants = servers.filter(({ id }) => voters.includes(id));
   const groupNumbers = [...new Set(participants.map(({ group }) => group ?? 1))].sort((a, b) => a - b);
   const groups = mapped(
     groupNumbers,
@@ -319,6 +394,6 @@ export const hasNoData = ({ disk = {} }: EnsembleServer): boolean =>
 
 const idsOf = (servers: readonly EnsembleServer[], role: LearnerType): readonly number[] =>
   mapped(
-    servers.filter((server) => server.role === role),
+    servers.filter((server) => server.role === role && server.isSpare !== true),
     ({ id }) => id,
   ).sort((a, b) => a - b);

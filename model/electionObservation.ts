@@ -84,6 +84,8 @@ export interface StateChanged {
     | 'booted'
     | 'electedByVotes'
     | 'joinedLeader'
+    /** From one role to the next without an election, as a new configuration has it. */
+    | 'reconfigured'
     /** Back to LOOKING: the reason is in `leaderLost`, or of a leader in `steppedDown`. */
     | 'leaderLost'
     | 'steppedDown';
@@ -137,4 +139,6 @@ export type ConnectionLostReason =
   /** A newer connection took its place. */
   | 'replaced'
   /** A smaller sid dialled: its wake-up call kills the connection there was. */
-  | 'challenged';
+  | 'challenged'
+  /** The members have changed, and the server replaces its connection manager. */
+  | 'reconfigured';

@@ -136,6 +136,7 @@ function stopLooking(self: Server, out: ZabOutbox): void {
 
 /** An observer waits a moment before it looks, so that the voters need not answer it while they elect. */
 function lookAgain(self: Server, out: ZabOutbox): void {
+  if (self.reconfig.skipsElection) return out.setTimer(NEXT_ROLE, 0);
   leaveForElection(self, out);
   if (isParticipant(self) || !self.release.observersWait) return lookForLeader(self, out);
   out.setTimer('startup', takeRandom(self, OBSERVER_DELAY_MS, out) * 1_000);
@@ -152,6 +153,9 @@ function leaveForElection(self: Server, out: ZabOutbox): void {
   out.observe({ kind: 'stateChanged', from, to: 'LOOKING', reason, leader: null, round, vote, voters: [] });
   out.observe({ kind: 'phaseChanged', phase: 'election' });
 }
+
+/** After a change of configuration the main thread takes its next role without an election. */
+export const NEXT_ROLE = 'nextRole';
 
 /** `zookeeper.observer.election.DelayMs`. */
 const OBSERVER_DELAY_MS = 200;

@@ -20,6 +20,10 @@ export const flagDefaults = {
   localSessionsEnabled: false,
   /** Such a session becomes a global one when it creates an ephemeral znode (`localSessionsUpgradingEnabled`, 3.5.0). */
   localSessionsUpgradingEnabled: false,
+  /** Clients can change the members (`reconfigEnabled`, 3.5.3). */
+  reconfigEnabled: false,
+  /** A `reconfig` must leave two voters; if false, one is enough (`standaloneEnabled`, 3.5.0). */
+  standaloneEnabled: true,
 } as const satisfies Readonly<Record<string, boolean>>;
 
 export type FlagName = keyof typeof flagDefaults;

@@ -2,6 +2,7 @@
 import { assertNever, type Digest } from '../sim/index.ts';
 import type { LogRecord } from './database/record.ts';
 import type { Tree } from './database/tree.ts';
+import type { Membership } from './membership/membership.ts';
 import type {
   Notification,
   Operation,
@@ -14,6 +15,7 @@ import type {
 } from './message.ts';
 import { withSortedNames } from './requests/reply.ts';
 import type { ServerState } from './vote.ts';
+import { counterOf } from './zxid.ts';
 
 /** Part of every digest: numbers are added, never changed. */
 const TAG = {
@@ -85,7 +87,8 @@ export function fold(value: ZabMessage | ZabItem | ZabStored, digest: Digest): v
     case 'ack':
       return foldZxid(TAG.ack, value.zxid, digest);
     case 'commit':
-      return foldZxid(TAG.commit, value.zxid, digest);
+      foldZxid(TAG.commit, value.zxid, digest);
+      return value.designated === undefined ? undefined : digest.word(value.designated);
     case 'committed':
       return foldRecord(TAG.committed, value.record, digest);
     case 'ping':
@@ -125,7 +128,8 @@ export function fold(value: ZabMessage | ZabItem | ZabStored, digest: Digest): v
       digest.word(TAG.request);
       return foldRequest(value.request, digest);
     case 'inform':
-      return foldRecord(TAG.inform, value.record, digest);
+      foldRecord(TAG.inform, value.record, digest);
+      return value.designated === undefined ? undefined : digest.word(value.designated);
     case 'synced':
       digest.word(TAG.synced);
       return foldRequest(value.request, digest);
@@ -156,6 +160,7 @@ export function fold(value: ZabMessage | ZabItem | ZabStored, digest: Digest): v
     case 'ownRequest':
     case 'revalidate':
     case 'revalidated':
+    case 'configFile':
       digest.word(TAG.service);
       return digest.value(value);
     default:
@@ -175,6 +180,7 @@ function foldEstablishing(packet: EstablishingPacket, digest: Digest): void {
       digest.word(TAG.followerInfo);
       digest.word(packet.sid);
       digest.word(packet.learnerType === 'observer' ? 1 : 0);
+      if (counterOf(packet.configVersion ?? 0) > 0) digest.integer(packet.configVersion ?? 0);
       return digest.word(packet.acceptedEpoch);
     case 'leaderInfo':
       digest.word(TAG.leaderInfo);
@@ -192,8 +198,10 @@ function foldEstablishing(packet: EstablishingPacket, digest: Digest): void {
       digest.integer(packet.zxid);
       return foldTree(packet.tree, digest);
     case 'newLeader':
+      foldMembership(packet.membership, digest);
       return foldZxid(TAG.newLeader, packet.zxid, digest);
     case 'upToDate':
+      foldMembership(packet.membership, digest);
       return digest.word(TAG.upToDate);
     case 'sync':
       return digest.word(TAG.sync);
@@ -207,7 +215,13 @@ function foldZxid(tag: number, zxid: number, digest: Digest): void {
   digest.integer(zxid);
 }
 
-function foldNotification({ vote, round, state, version }: Notification, digest: Digest): void {
+/** A configuration that no `reconfig` has made is in the story, with which the digest begins. */
+function foldMembership(membership: Membership | undefined, digest: Digest): void {
+  if (membership !== undefined && counterOf(membership.version) > 0) digest.integer(membership.version);
+}
+
+function foldNotification({ vote, round, state, version, membership }: Notification, digest: Digest): void {
+  foldMembership(membership, digest);
   if (version !== undefined) digest.word(TAG.notification);
   digest.word(TAG.notification | (STATE_NUMBER[state] << 8) | (vote === null ? 0 : 1 << 16));
   digest.word(round);

@@ -139,7 +139,11 @@ export {
   type Request as ServiceRequest,
   type SentRequest,
 } from './requests/request.ts';
-export { CONFIG_PATH, portsOf, withMembership } from './requests/membership.ts';
+export { CONFIG_PATH, znodesAt } from './membership/configZnode.ts';
+export { portsOf, withMembership } from './membership/deprecated.ts';
+export { isMember, lineOf, type Membership, membershipText } from './membership/membership.ts';
+export type { MembershipObservation } from './membership/observation.ts';
+export { hasBothQuorums, pendingOf } from './membership/reconfigState.ts';
 export { type ErrorCode, errorCodes } from './requests/errorCode.ts';
 export { pathMistake, sequentialPathMistake } from './requests/path.ts';
 export type { PartResult, Reply, ReplyBody } from './requests/reply.ts';

@@ -1,7 +1,7 @@
 /** What an outsider can tell of an ensemble at one instant. */
 import type { ProcessStates } from '../sim/index.ts';
 import { containsQuorum } from './quorum.ts';
-import { asServer, isParticipant, type Server, serverState, type ZabProcess } from './server.ts';
+import { asServer, isValidVoter, type Server, serverState, type ZabProcess } from './server.ts';
 import type { ServerState } from './vote.ts';
 
 /** Whom a server votes for at this instant, and in which round: its proposal, or its decision. */
@@ -11,7 +11,7 @@ export interface VoteHeld {
 }
 
 export function voteHeld(server: Readonly<Server>): VoteHeld | null {
-  if (!isParticipant(server)) return null;
+  if (!isValidVoter(server, server.id)) return null;
   if (server.role.kind !== 'looking')
     return { leader: server.currentVote.vote.leader, round: server.currentVote.round };
   if (server.role.election === null || server.proposal === null) return null;

@@ -8,6 +8,8 @@ import type { Snapshot, StoredRecord } from './database/database.ts';
 import type { LogRecord } from './database/record.ts';
 import type { Tree } from './database/tree.ts';
 import type { LearnerType } from './configuration.ts';
+import type { ConfigFile } from './membership/configFile.ts';
+import type { Membership } from './membership/membership.ts';
 import type { Identity } from './requests/identity.ts';
 import type { Request as ServiceRequest, WriteRequest } from './requests/request.ts';
 import type { SessionMessage, Touch } from './sessions/messages.ts';
@@ -29,7 +31,7 @@ export interface Handshake {
 }
 
 /**
- * The one message of an election: "this is my vote". The sender is the sid of the connection. The configuration text is left out; its
+ * The one message of an election: "this is my vote". The sender is the sid of the connection. Its
  * format has a version since 3.4.6.
  */
 export interface Notification {
@@ -41,6 +43,8 @@ export interface Notification {
   readonly state: ServerState;
   /** Version of the format; absent: 2. Votes of 3.4.5 have none. */
   readonly version?: 0;
+  /** The sender's active configuration; absent: its version is 0. */
+  readonly membership?: Membership;
 }
 
 // The quorum port, in the order of the protocol. Paper: CEPOCH, NEWEPOCH, ACK-E, NEWLEADER, ACK-LD, COMMIT-LD, PROPOSE, ACK, COMMIT.
@@ -52,6 +56,8 @@ export type QuorumPacket =
       readonly sid: number;
       readonly learnerType: LearnerType;
       readonly acceptedEpoch: number;
+      /** Of its active configuration; absent: 0. */
+      readonly configVersion?: Zxid;
     }
   | { readonly type: 'leaderInfo'; readonly epoch: number }
   /** `currentEpoch` null (−1 on the wire): I promised this epoch before; do not count me. */
@@ -59,12 +65,15 @@ export type QuorumPacket =
   | { readonly type: 'diff'; readonly zxid: Zxid }
   | { readonly type: 'trunc'; readonly zxid: Zxid }
   | { readonly type: 'snap'; readonly zxid: Zxid; readonly tree: Tree }
-  | { readonly type: 'newLeader'; readonly zxid: Zxid }
-  | { readonly type: 'upToDate' }
+  /** With the last configuration that the leader has seen, if it takes note of them. */
+  | { readonly type: 'newLeader'; readonly zxid: Zxid; readonly membership?: Membership }
+  /** With its active one, which ZooKeeper does not send: see docs/open-bugs.md. */
+  | { readonly type: 'upToDate'; readonly membership?: Membership }
   | { readonly type: 'proposal'; readonly record: LogRecord }
   | { readonly type: 'ack'; readonly zxid: Zxid }
-  | { readonly type: 'commit'; readonly zxid: Zxid }
-  | { readonly type: 'inform'; readonly record: LogRecord }
+  /** With the leader of the new configuration, these two are COMMITANDACTIVATE and INFORMANDACTIVATE. */
+  | { readonly type: 'commit'; readonly zxid: Zxid; readonly designated?: number }
+  | { readonly type: 'inform'; readonly record: LogRecord; readonly designated?: number }
   /** A learner's answer names the sessions that it has heard of since the last one; absent: none. */
   | { readonly type: 'ping'; readonly zxid: Zxid; readonly touched?: readonly Touch[] }
   /** A learner asks whether a session is still open, and hears it from the leader. */
@@ -163,8 +172,8 @@ export interface Wake {
   readonly type: 'wake';
 }
 
-/** What the disk keeps: the cells `currentEpoch`, `acceptedEpoch` and `updatingEpoch`, log records, snapshots. */
-export type ZabStored = number | StoredRecord | Snapshot;
+/** What the disk keeps: the cells `currentEpoch`, `acceptedEpoch` and `updatingEpoch`, log records, snapshots, configuration files. */
+export type ZabStored = number | StoredRecord | Snapshot | ConfigFile;
 
 export const wake: Wake = { type: 'wake' };
 

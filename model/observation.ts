@@ -7,6 +7,7 @@
 import type { LearnerType } from './configuration.ts';
 import type { LogRecord } from './database/record.ts';
 import type { ConnectionObservation, ElectionObservation } from './electionObservation.ts';
+import type { MembershipObservation } from './membership/observation.ts';
 import type { Operation } from './message.ts';
 import type { QuorumSystem } from './quorum.ts';
 import type { Release } from './release.ts';
@@ -22,6 +23,7 @@ export type ZabObservation =
   | SynchronizationObservation
   | BroadcastObservation
   | EndObservation
+  | MembershipObservation
   | ClientObservation
   | SessionObservation;
 
@@ -68,7 +70,9 @@ export type BootRefusal =
   | 'epochUnreadable'
   /** Its `myid` is that of another server, or of none. */
   | 'myidTaken'
-  | 'myidNotListed';
+  | 'myidNotListed'
+  /** Its active configuration lacks it: it was removed, or has not learned that it was added. */
+  | 'notAMember';
 
 export type DiscoveryObservation =
   /** `lead()` begins: the server binds its quorum port, loads its database and snapshots it. */
@@ -146,7 +150,9 @@ export type SyncRule =
   | 'gap'
   | 'tooOld'
   /** It has the zxid with which an epoch begins, and is ahead of all that is committed. */
-  | 'epochOnly';
+  | 'epochOnly'
+  /** The fix of `observer-acks-without-log`. */
+  | 'promoted';
 
 export type SynchronizationObservation =
   | {
@@ -299,6 +305,8 @@ export type LeaderLostReason =
   | 'badState'
   /** It was sent a TRUNC, and its log holds nothing at that zxid or beyond: before 3.5.7 it tries again and again. */
   | 'nothingToCut'
+  /** A new configuration gives it another role or another leader. */
+  | 'reconfigured'
   | 'internalError';
 
 export type LearnerDroppedReason =
@@ -307,6 +315,8 @@ export type LearnerDroppedReason =
   | 'readTimeout'
   | 'proposalTimeout'
   | 'ahead'
+  /** It has activated a later configuration than the leader. */
+  | 'configurationAhead'
   | 'rendezvousTimeout'
   | 'unexpectedPacket'
   | 'leaderEnds';

@@ -147,6 +147,10 @@ export interface ReleaseRules {
   readonly votesHaveVersion: boolean;
   /** Whether a server that calls itself 0.0.0.0 is dialled by the address of the own list (ZOOKEEPER-2164; 3.5.8, 3.6.1). */
   readonly skipsWildcards: boolean;
+  /** Whether it has `reconfig` and `/zookeeper/config` (ZOOKEEPER-107; 3.5.0). */
+  readonly knowsReconfig: boolean;
+  /** Whether the configuration in NEWLEADER counts as pending even if reconfiguration is off (until ZOOKEEPER-3829; 3.5.9, 3.6.2). */
+  readonly seesWhenDisabled: boolean;
 }
 
 const of39: ReleaseRules = {
@@ -195,6 +199,8 @@ const of39: ReleaseRules = {
   handshake: 'sendsVersion',
   votesHaveVersion: true,
   skipsWildcards: true,
+  knowsReconfig: true,
+  seesWhenDisabled: false,
 };
 
 const of394: ReleaseRules = { ...of39, name: '3.9.4' };
@@ -246,14 +252,15 @@ const of35: ReleaseRules = {
   syncLimitAtNewLeader: false,
 };
 
-const of358: ReleaseRules = { ...of35, name: '3.5.8' };
-const of357: ReleaseRules = { ...of35, name: '3.5.7', dialBlocks: 'election', skipsWildcards: false };
+const of358: ReleaseRules = { ...of35, name: '3.5.8', seesWhenDisabled: true };
+const of357: ReleaseRules = { ...of358, name: '3.5.7', dialBlocks: 'election', skipsWildcards: false };
 const of356: ReleaseRules = { ...of357, name: '3.5.6', exitsWithNothingToCut: false };
 const of355: ReleaseRules = { ...of356, name: '3.5.5', knowsTrustEmpty: false };
 
 const of349: ReleaseRules = {
   ...of35,
   usesNamedAddress: false,
+  knowsReconfig: false,
   name: '3.4.9',
   newLeaderSteps: ['mark', 'snapshot', 'epoch', 'unmark', 'ack'],
   honoursEpochMark: true,

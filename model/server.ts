@@ -5,6 +5,8 @@ import type { Configuration } from './configuration.ts';
 import { type Database, emptyDatabase, type Snapshot, type StoredRecord } from './database/database.ts';
 import type { LeaderRole } from './leading/leaderRole.ts';
 import type { LearnerRole } from './learning/learnerRole.ts';
+import { isMember } from './membership/membership.ts';
+import { type ReconfigState, reconfigStateOf } from './membership/reconfigState.ts';
 import type { Notification, Request, ToLog, ZabMessage } from './message.ts';
 import { isVoter } from './quorum.ts';
 import { DEFAULT_RELEASE, type ReleaseRules, rulesOf } from './release.ts';
@@ -162,10 +164,11 @@ export interface Ending {
 export interface Server {
   readonly kind: 'server';
   readonly id: number;
-  /** Its `zoo.cfg`, read at each start. */
+  /** Its `zoo.cfg`, read at each start, with its active configuration. */
   config: Configuration;
   /** What its release does; set at each start. */
   release: ReleaseRules;
+  reconfig: ReconfigState;
   acceptedEpoch: number; //             f.p, durable
   currentEpoch: number; //              f.a, durable
   log: SharedLog<StoredRecord>; //      h_f, as written to the file; durable once synced
@@ -220,6 +223,7 @@ export const copyServer = (server: Server): Server => ({
   id: server.id,
   config: server.config,
   release: server.release,
+  reconfig: server.reconfig,
   acceptedEpoch: server.acceptedEpoch,
   currentEpoch: server.currentEpoch,
   log: server.log,
@@ -256,6 +260,7 @@ export function newServer(id: number, config: Configuration): Server {
     id,
     config,
     release: rulesOf(DEFAULT_RELEASE),
+    reconfig: reconfigStateOf(config.membership),
     acceptedEpoch: 0,
     currentEpoch: 0,
     log: SharedLog.empty<StoredRecord>(),
@@ -327,18 +332,18 @@ const stateOfRole = {
 export const isStandalone = (state: Readonly<ZabProcess> | null): boolean =>
   asServer(state)?.role.kind === 'standalone';
 
-export const isParticipant = (server: Readonly<Server>): boolean => isVoter(server.config.quorum, server.id);
+/** @returns Whether it follows rather than observes. A server that is not a member follows, without a vote. */
+export const isParticipant = ({ config, id }: Readonly<Server>): boolean => !config.observers.includes(id);
 
 /** @returns Whether this server counts the votes of `sid` and lets others vote for it (`FastLeaderElection.validVoter`). */
-export const isValidVoter = (server: Readonly<Server>, sid: number): boolean =>
-  isVoter(server.config.quorum, sid);
+export const isValidVoter = ({ config, reconfig }: Readonly<Server>, sid: number): boolean =>
+  isVoter(config.quorum, sid) || isVoter(reconfig.seen.quorum, sid);
 
 /** @returns Whether this server has an address for `sid` that leads there. */
-export const canReach = ({ config }: Readonly<Server>, sid: number): boolean =>
-  !config.misaddressed.includes(sid) && isListed(config, sid);
-
-const isListed = ({ quorum, observers }: Configuration, sid: number): boolean =>
-  isVoter(quorum, sid) || observers.includes(sid);
+export const canReach = ({ config, reconfig }: Readonly<Server>, sid: number): boolean =>
+  !config.misaddressed.includes(sid) &&
+  (isMember(config.membership, sid) || isMember(reconfig.seen, sid)) &&
+  config.existing.includes(sid);
 
 /**
  * @returns The zxid that votes and ACKEPOCH carry: how far memory has been applied, −1 where that is not to be trusted.

@@ -4,7 +4,7 @@ import type { ClientCommand } from './client/command.ts';
 import type { DisturbCommand, StallCommand } from './client/faults/clientFault.ts';
 import type { ZabItem, ZabMessage, ZabStored } from './message.ts';
 import type { ZabObservation } from './observation.ts';
-import type { PartRequest } from './requests/request.ts';
+import type { PartRequest, ReconfigRequest } from './requests/request.ts';
 
 export interface ZabVocabulary {
   readonly message: ZabMessage;
@@ -21,7 +21,7 @@ export type ServerCommand =
   /** 0 ends the lag. */
   | { readonly do: 'lag'; readonly us: number }
   /** A leader changes the tree as the superuser. */
-  | { readonly do: 'change'; readonly request: PartRequest };
+  | { readonly do: 'change'; readonly request: PartRequest | ReconfigRequest };
 
 export const isForServer = (command: ZabVocabulary['command']): command is ServerCommand =>
   command.do === 'stallLog' || command.do === 'expire' || command.do === 'lag' || command.do === 'change';

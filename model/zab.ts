@@ -13,6 +13,8 @@ import { type Actor, assert, assertNever, type Input, type InputOf } from '../si
 import { boot, openPorts, startStandalone } from './boot.ts';
 import { handleAsClient } from './client/client.ts';
 import { copyClient, newClient } from './client/clientState.ts';
+import { afterFiles } from './membership/afterFiles.ts';
+import { isOfFiles, onFileDone } from './membership/files.ts';
 import { dropClient, findClient, onClientAccepted } from './sessions/connection.ts';
 import { onClientMessage } from './sessions/clientPort.ts';
 import {
@@ -33,11 +35,11 @@ import {
 import { addToRecvQueue, takeFromRecvQueue } from './connections/recvQueue.ts';
 import { toSend } from './connections/sendQueue.ts';
 import { isReading, onConnectionClosed, takeFromSendQueue } from './connections/workers.ts';
-import { onFinalizeTimeout } from './election/decide.ts';
+import { onFinalizeTimeout, takeDesignatedRole } from './election/decide.ts';
 import { lookForLeader } from './election/lookForLeader.ts';
 import { onPollTimeout, takeNotification } from './election/mainLoop.ts';
 import { onReceived } from './election/workerReceiver.ts';
-import { leaveRole } from './endRole.ts';
+import { leaveRole, NEXT_ROLE } from './endRole.ts';
 import { fold } from './fold.ts';
 import { initialDiskOf } from './initialDisk.ts';
 import { QUORUM_WAIT } from './leading/acknowledgements.ts';
@@ -193,6 +195,8 @@ function onTimer(self: Server, { timer, key }: InputOf<ZabVocabulary, 'timer'>, 
       return onQuorumTimeout(self, out);
     case 'leaving':
       return leaveRole(self, out);
+    case NEXT_ROLE:
+      return takeDesignatedRole(self, out);
     case 'leaderLoop':
       return onHalfTick(self, out);
     case CONTAINERS:
@@ -223,6 +227,10 @@ function onDisk(
 ): void {
   const { role, syncProcessor } = self;
   if (syncProcessor.snapshotting === ticket) return onSnapshotWritten(self, failed, out);
+  if (isOfFiles(self, ticket)) {
+    const waiter = onFileDone(self, ticket, failed, out);
+    return waiter === null ? undefined : afterFiles(self, waiter, out);
+  }
   const isFlush = syncProcessor.flushing?.ticket === ticket;
   const isOfRole = 'ticket' in role && role.ticket === ticket;
   if (!isFlush && !isOfRole) {

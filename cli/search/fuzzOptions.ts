@@ -85,7 +85,8 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const profile = profileOf(
     typed.profile ?? (typed.search === undefined ? 'all' : (bug?.profile ?? 'everything')),
   );
-  if (typed.search !== undefined && (profile === 'all' || profile === 'clients'))
+  const isMixed = profile === 'all' || profile === 'reconfig';
+  if (typed.search !== undefined && (isMixed || profile === 'clients'))
     throw new InputError({
       id: 'wrong.together',
       params: { one: `--profile ${profile}`, other: '--search' },
@@ -98,7 +99,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   const limits = limitsOf(typed);
   requireForEveryRun(settings, bug);
   const bugs = typed.bugs === undefined ? null : bugModeOf(typed.bugs);
-  const ofBug = profile === 'all' && bug !== null ? optionsOfBug(bug) : null;
+  const ofBug = isMixed && bug !== null ? optionsOfBug(bug) : null;
   const variants = ofBug?.variants ?? bug?.variants ?? [];
   const drawn: Omit<FuzzOptions, 'profile'> = {
     ...(settings.length === 0 ? {} : { settings }),
@@ -110,7 +111,7 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
     ...(typed.search === undefined ? {} : { search: searchOf(typed.search) }),
     // A single run is repeated to look at it: it may have failed late, in a campaign of whole runs.
     ...(typed.full === true || typed.only !== undefined ? {} : { stopsEarly: true }),
-    ...(typed.full === true && profile === 'all' && { isFull: true }),
+    ...(typed.full === true && isMixed && { isFull: true }),
   };
   return {
     ...limits,

@@ -36,7 +36,7 @@ export interface BugRecord<Name = VariantName> {
   /** Another bug, without which it cannot occur. */
   readonly needs?: Name;
   /** With `--search`: the profile that draws the requests or faults that it needs; by default, `writes`. */
-  readonly profile?: 'sessions' | 'disk';
+  readonly profile?: 'sessions' | 'disk' | 'reconfig';
   /** It has no variant, and is part of the score. */
   readonly isScored?: true;
   /** It violates no property, but this situation never occurs with it. */
@@ -141,6 +141,34 @@ const records = {
   'commit-queue-survives': {},
   'apply-twice': {},
 
+  // Reconfiguration.
+  'restart-forgets-pending': { isOpen: true, profile: 'reconfig' },
+  'pending-blocks-joining': { isOpen: true, profile: 'reconfig' },
+  'activated-before-commit': { isOpen: true, profile: 'reconfig' },
+  'old-quorum-outlives-change': { isOpen: true, profile: 'reconfig' },
+  'config-write-may-fail': { isOpen: true, profile: 'reconfig' },
+  'observer-keeps-leader': { isOpen: true, profile: 'reconfig' },
+  'stale-vote-for-joiner': { isOpen: true, profile: 'reconfig' },
+  'epoch-by-old-quorum': { isOpen: true, needs: 'pending-blocks-joining', profile: 'reconfig' },
+  'joiner-round-ignored': { isOpen: true, profile: 'reconfig' },
+  'joiner-ahead-blocks-election': { isOpen: true, profile: 'reconfig' },
+  'late-voter-unanswered': { isOpen: true, profile: 'reconfig' },
+  'observer-acks-without-log': { isOpen: true, profile: 'reconfig' },
+  'ZOOKEEPER-1699': { profile: 'reconfig' },
+  'ZOOKEEPER-1783': { profile: 'reconfig' },
+  'ZOOKEEPER-1807': { profile: 'reconfig' },
+  'ZOOKEEPER-2172': { profile: 'reconfig' },
+  'ZOOKEEPER-2212': { profile: 'reconfig' },
+  'ZOOKEEPER-2819': { profile: 'reconfig' },
+  'commit-with-old-quorum': { profile: 'reconfig' },
+  'commit-with-new-quorum': { profile: 'reconfig' },
+  'establish-with-old-quorum': { profile: 'reconfig' },
+  'commit-after-hand-over': { profile: 'reconfig' },
+  'two-changes-at-once': { profile: 'reconfig' },
+  'version-counts-up': { profile: 'reconfig' },
+  'activate-older': { profile: 'reconfig' },
+  'pending-not-stored': { profile: 'reconfig' },
+
   // Sessions and watches.
   'ZOOKEEPER-1208': { profile: 'sessions' },
   'ZOOKEEPER-1367': { profile: 'sessions' },
@@ -197,6 +225,12 @@ export const releaseBugs: Readonly<Record<string, BugRecord>> = {
   'ZOOKEEPER-1366': { release: '3.4.9', fix: { order: 16, rules: ['waitsByWallClock'] } },
   'ZOOKEEPER-2872': { release: '3.5.9', fix: { order: 6, rules: ['snapshotSynced'] } },
   'ZOOKEEPER-3756': { release: '3.5.7', fix: { order: 20, rules: ['dialBlocks'] } },
+  'ZOOKEEPER-3829': {
+    ids: [3814, 3830, 3842],
+    release: '3.5.8',
+    profile: 'reconfig',
+    fix: { order: 22, rules: ['seesWhenDisabled'] },
+  },
   'ZOOKEEPER-4846': { fix: { order: 12, rules: ['findsOrphans'] } },
   'ZOOKEEPER-1506': { fix: { order: 17, rules: ['looksUpNames'] } },
   'ZOOKEEPER-2164': { fix: { order: 18, rules: ['skipsWildcards'] } },

@@ -1,5 +1,6 @@
 /** What each variant is called, and what a server does differently with it, for those who read about them: a run needs their names alone. */
 import { type VariantName, variantNames } from '../variants.ts';
+import { reconfigTexts } from './reconfigTexts.ts';
 
 export interface Variant {
   readonly name: VariantName;
@@ -368,6 +369,7 @@ const texts: Readonly<Record<VariantName, readonly [title: string, sentence: str
     'a restart can lose a child of its parent',
     'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent (3.8.5, 3.9.4 and later).',
   ],
+  ...reconfigTexts,
 };
 
 export const variants: readonly Variant[] = variantNames.map((name) => {

@@ -8,8 +8,9 @@
 import { assert } from '../../sim/index.ts';
 import { lead } from '../leading/lead.ts';
 import { followLeader } from '../learning/followLeader.ts';
+import { setReconfig } from '../membership/reconfigState.ts';
 import type { Notification } from '../message.ts';
-import { type Election, isParticipant, type Server, serverState } from '../server.ts';
+import { type Election, isParticipant, processTimeUs, type Server, serverState } from '../server.ts';
 import { endReadOnly } from '../sessions/readOnly.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
@@ -96,6 +97,20 @@ export function decide(self: Server, { vote, round, voters, reason }: Decision, 
   });
   if (vote.leader === self.id) lead(self, voters, out);
   else followLeader(self, vote.leader, out);
+}
+
+/** The role before has ended for a new configuration, which says what comes next. Source: `QuorumPeer.updateServerState`. */
+export function takeDesignatedRole(self: Server, out: ZabOutbox): void {
+  const { vote, round } = self.currentVote;
+  const { leader } = vote;
+  const from = serverState(self);
+  self.ending = null;
+  self.lookingSinceUs = processTimeUs(self);
+  setReconfig(self, { skipsElection: false });
+  const to = stateUnder(self, leader);
+  out.observe({ kind: 'stateChanged', from, to, reason: 'reconfigured', leader, round, vote, voters: [] });
+  if (leader === self.id) lead(self, [], out);
+  else followLeader(self, leader, out);
 }
 
 const stateUnder = (self: Server, leader: number): ServerState => {

@@ -5,9 +5,13 @@
  */
 import { assert } from '../../sim/index.ts';
 import type { IgnoredReason } from '../electionObservation.ts';
+import { finishWrites } from '../membership/files.ts';
+import { setReconfig } from '../membership/reconfigState.ts';
 import type { Notification } from '../message.ts';
-import { type Election, isParticipant, processTimeUs, type Server, votedZxid } from '../server.ts';
-import { awaitReadOnly } from '../sessions/readOnly.ts';
+import { ELECTION_PORT } from '../ports.ts';
+import { isVoter } from '../quorum.ts';
+import { type Election, processTimeUs, type Server, votedZxid } from '../server.ts';
+import { awaitReadOnly, endReadOnly } from '../sessions/readOnly.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { type DecidingRung, isSameVote, type Vote } from '../vote.ts';
 
@@ -17,6 +21,7 @@ export function lookForLeader(self: Server, out: ZabOutbox): void {
     self.role.kind === 'looking' && self.role.election === null,
     'an election begins once for each time of looking',
   );
+  if (self.reconfig.isElectionHalted) reopenElection(self, out);
   self.logicalClock++;
   self.lookingSinceUs = processTimeUs(self);
   self.proposal = initialVote(self);
@@ -33,17 +38,27 @@ export function lookForLeader(self: Server, out: ZabOutbox): void {
   awaitReadOnly(self, out);
 }
 
+/** Source: `QuorumPeer.startLeaderElection`. */
+function reopenElection(self: Server, out: ZabOutbox): void {
+  finishWrites(self, out);
+  setReconfig(self, { isElectionHalted: false });
+  endReadOnly(self, out);
+  const vote = { leader: self.id, zxid: votedZxid(self), peerEpoch: self.currentEpoch };
+  self.currentVote = { vote, round: -1 };
+  out.listen(ELECTION_PORT);
+}
+
 export function setElection(self: Server, election: Election): void {
   self.role = { kind: 'looking', election };
 }
 
 /**
- * Each voter first proposes itself; an observer proposes no one.
+ * Each voter first proposes itself; any other server proposes no one.
  *
  * Source: `FastLeaderElection.getInitId`, `getInitLastLoggedZxid`, `getPeerEpoch`.
  */
 export function initialVote(self: Server): Vote | null {
-  if (!isParticipant(self)) return null;
+  if (!isVoter(self.config.quorum, self.id)) return null;
   return { leader: self.id, zxid: votedZxid(self), peerEpoch: self.currentEpoch };
 }
 
@@ -65,12 +80,18 @@ export function propose(
 export function sendNotifications(self: Server, out: ZabOutbox): void {
   const { proposal: vote, logicalClock: round } = self;
   const notification = inFormatOf(self, { type: 'notification', vote, round, state: 'LOOKING' });
-  for (const peer of self.config.quorum.voters) out.post('sender', { type: 'envelope', peer, notification });
+  const { voters } = self.config.quorum;
+  const { voters: seen } = self.reconfig.seen.quorum;
+  for (const peer of seen === voters ? voters : new Set([...voters, ...seen]))
+    out.post('sender', { type: 'envelope', peer, notification });
 }
 
-/** Old releases know no version of the format. */
-export const inFormatOf = ({ release }: Server, notification: Notification): Notification =>
-  release.votesHaveVersion ? notification : { ...notification, version: 0 };
+/** Old releases know no version of the format. Newer ones send their active configuration. */
+export function inFormatOf({ release, config }: Server, notification: Notification): Notification {
+  if (!release.votesHaveVersion) return { ...notification, version: 0 };
+  const { membership } = config;
+  return membership.version > 0 && release.knowsReconfig ? { ...notification, membership } : notification;
+}
 
 export const ignoreNotification = (from: number, reason: IgnoredReason, out: ZabOutbox): void =>
   out.observe({ kind: 'notificationIgnored', from, reason });

@@ -7,11 +7,20 @@ import { assert, assertNever } from '../../sim/index.ts';
 import { connectAll } from '../connections/dial.ts';
 import { isDialling } from '../connections/dialInTurn.ts';
 import { haveDelivered } from '../connections/sendQueue.ts';
+import { keepsFiles } from '../membership/files.ts';
 import type { Notification } from '../message.ts';
 import { type Election, isValidVoter, type Server } from '../server.ts';
+import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { takeWhileFinalizing } from './decide.ts';
-import { ignoreNotification, sendNotifications, setElection } from './lookForLeader.ts';
+import {
+  ignoreNotification,
+  initialVote,
+  propose,
+  lookForLeader,
+  sendNotifications,
+  setElection,
+} from './lookForLeader.ts';
 import { onDecidedVote, onLookingVote } from './receivedVote.ts';
 
 /** The main loop reads the next notification of its queue. */
@@ -42,6 +51,9 @@ function consider(
   out: ZabOutbox,
 ): void {
   const { vote, round, state, version = 2 } = notification;
+  // A pending voter has no candidate, and reads no vote of a lower round. ZooKeeper never learns its round: see docs/open-bugs.md.
+  if (vote === null && state === 'LOOKING' && round > self.logicalClock && heedsRoundOf(self, from))
+    return joinRound(self, election, from, round, out);
   if (vote === null || !isValidVoter(self, from) || !isValidVoter(self, vote.leader)) {
     return ignoreNotification(from, 'notAVoter', out);
   }
@@ -58,12 +70,25 @@ function consider(
   }
 }
 
+const heedsRoundOf = (self: Server, from: number): boolean =>
+  keepsFiles(self) && isValidVoter(self, from) && !isOn(self.config, 'joiner-round-ignored');
+
+function joinRound(self: Server, election: Election, from: number, round: number, out: ZabOutbox): void {
+  out.observe({ kind: 'roundAdopted', from, round, previous: self.logicalClock });
+  self.logicalClock = round;
+  self.proposal = null;
+  propose(self, initialVote(self), { from, decidedBy: 'round' }, out);
+  setElection(self, { ...election, recvset: [] });
+  sendNotifications(self, out);
+}
+
 /**
  * No notification has come for a while. If any send queue is empty, at least one server can be reached, and the vote is sent to all again.
  * Otherwise all are dialled again and nothing is resent. Either way the next wait is twice as long; within one election it never gets shorter.
  */
 export function onPollTimeout(self: Server, out: ZabOutbox): void {
   const { role } = self;
+  if (self.reconfig.isElectionHalted) return lookForLeader(self, out);
   assert(role.kind === 'looking' && role.election !== null, 'only an election under way polls');
   const { recvset, outOfElection, pollMs, finalizing } = role.election;
   const resent = haveDelivered(self);

@@ -14,6 +14,7 @@ import { decide, startFinalizeWait } from './decide.ts';
 import { ignoreNotification, propose, sendNotifications, setElection } from './lookForLeader.ts';
 import {
   compareWithOurs,
+  isActiveQuorum,
   isQuorum,
   observeLowerRound,
   type ReceivedVote,
@@ -123,7 +124,9 @@ function joinIfConfirmed(
 ): boolean {
   const { vote, round } = recorded;
   const voters = votersFor(self, votes, recorded);
-  if (!isQuorum(self, voters)) return false;
+  // To follow is safe with any configuration. ZooKeeper asks for the pending quorum too, which may never come: see docs/open-bugs.md.
+  const needsBoth = vote.leader === self.id || isOn(self.config, 'pending-blocks-joining');
+  if (!(needsBoth ? isQuorum : isActiveQuorum)(self, voters)) return false;
   out.observe({ kind: 'quorumSeen', round, vote, voters, needed: neededForQuorum(self.config.quorum), set });
   const doubt = doubtAboutLeader(self, checkedIn, recorded);
   if (doubt !== null) {

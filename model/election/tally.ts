@@ -4,8 +4,9 @@
  * Source: `FastLeaderElection.totalOrderPredicate`, `getVoteTracker`; `Vote.equals`.
  */
 import type { VoteCompared } from '../electionObservation.ts';
+import { hasPendingQuorum } from '../membership/reconfigState.ts';
 import { containsQuorum, countTowardsQuorum, neededForQuorum } from '../quorum.ts';
-import type { RecordedVote, Server } from '../server.ts';
+import { isParticipant, type RecordedVote, type Server, votedZxid } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { compareVotes, type ServerState, type Vote } from '../vote.ts';
@@ -28,7 +29,7 @@ export function compareWithOurs(
   out: ZabOutbox,
 ): VoteCompared {
   const mine = against === 'initial' ? initialVote(self) : self.proposal;
-  const { isBetter, decidedBy } = compareVotes(theirs, mine, self.config);
+  const { isBetter, decidedBy } = compareVotes(theirs, mine ?? historyOfNonVoter(self), self.config);
   const accepted = isBetter && !isOn(self.config, 'never-change-vote');
   const { logicalClock } = self;
   const compared: VoteCompared = {
@@ -45,6 +46,15 @@ export function compareWithOurs(
   out.observe(compared);
   return compared;
 }
+
+/**
+ * A follower without a vote proposes no one. In ZooKeeper it still adopts no candidate that has less than it has itself, although an election
+ * may need it as a pending voter: see docs/open-bugs.md.
+ */
+const historyOfNonVoter = (self: Server): Vote | null =>
+  isParticipant(self) && isOn(self.config, 'joiner-ahead-blocks-election')
+    ? { leader: -1, zxid: votedZxid(self), peerEpoch: self.currentEpoch }
+    : null;
 
 /** A vote of a lower round loses, whatever it says. */
 export function observeLowerRound(
@@ -95,7 +105,11 @@ export function votersFor(
 }
 
 /** Whether these voters may decide, as this server counts. */
-export function isQuorum(self: Readonly<Server>, voters: readonly number[]): boolean {
+export const isQuorum = (self: Readonly<Server>, voters: readonly number[]): boolean =>
+  isActiveQuorum(self, voters) && (hasPendingQuorum(self, voters) || isOn(self.config, 'ZOOKEEPER-1807'));
+
+/** The same without a pending change. */
+export function isActiveQuorum(self: Readonly<Server>, voters: readonly number[]): boolean {
   const { quorum } = self.config;
   if (isOn(self.config, 'decide-without-quorum')) return voters.length > 0;
   if (isOn(self.config, 'half-is-a-quorum')) {

@@ -7,20 +7,31 @@
  * Source: `FastLeaderElection.Messenger.WorkerReceiver.run`.
  */
 import { onLookingVoter } from '../leading/lead.ts';
+import { adoptFromVote } from '../membership/change.ts';
+import { keepsFiles } from '../membership/files.ts';
+import { pendingOf } from '../membership/reconfigState.ts';
 import type { Envelope } from '../message.ts';
 import { isValidVoter, type Server, serverState } from '../server.ts';
+import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import type { Vote } from '../vote.ts';
+import { compareVotes, type Vote } from '../vote.ts';
 import { ignoreNotification, inFormatOf } from './lookForLeader.ts';
 
 export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): void {
   const { peer: from, notification } = envelope;
+  if (notification.membership !== undefined && adoptFromVote(self, notification.membership, out)) return;
   const { vote, round } = self.currentVote;
   // An observer gets the last decision, with the present round; its own vote counts nowhere.
-  if (!isValidVoter(self, from)) return answer(self, from, { vote, round: self.logicalClock }, out);
+  if (!isValidVoter(self, from)) {
+    // Others may know it as a pending voter, and count the old vote that it adopts from ZooKeeper: see docs/open-bugs.md.
+    const isCurrent =
+      self.role.kind === 'looking' && keepsFiles(self) && !isOn(self.config, 'stale-vote-for-joiner');
+    return answer(self, from, { vote: isCurrent ? self.proposal : vote, round: self.logicalClock }, out);
+  }
   if (self.role.kind === 'looking') {
     out.post('main', envelope);
-    if (notification.state !== 'LOOKING' || notification.round >= self.logicalClock) return;
+    if (notification.state !== 'LOOKING') return;
+    if (notification.round >= self.logicalClock && !hasMissedOurVote(self, notification)) return;
     return answer(self, from, { vote: self.proposal, round: self.logicalClock }, out); // It lags behind.
   }
   // It will not be in the queue when we look for a leader ourselves.
@@ -29,6 +40,13 @@ export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): vo
     return onLookingVoter(self, from, out);
   }
   ignoreNotification(from, 'alreadyDecided', out);
+}
+
+/** The fix of `late-voter-unanswered`. Only the better of two votes is repeated, so the answers end. */
+function hasMissedOurVote(self: Server, { vote, round }: Envelope['notification']): boolean {
+  if (pendingOf(self) === null || isOn(self.config, 'late-voter-unanswered')) return false;
+  if (round !== self.logicalClock || self.proposal === null) return false;
+  return compareVotes(self.proposal, vote, self.config).isBetter;
 }
 
 function answer(

@@ -1,21 +1,19 @@
 /**
- * The leader counts answers, and acts when a quorum has given them. Four times: who has connected (then it proposes an epoch), who has accepted
- * the epoch, who has its history (then it serves), and who has logged a proposal (then it commits). The threads that wait for the first three are
- * in `lead.ts` and `packetsFromLearner.ts`.
+ * The leader counts answers, and acts when a quorum has given them. Three times: who has connected (then it proposes an epoch), who has accepted
+ * the epoch, and who has its history (then it serves). The threads that wait for them are in `lead.ts` and `packetsFromLearner.ts`;
+ * `commit.ts` counts who has logged a proposal.
  *
- * Paper: steps l.1.1, l.1.2, l.2.2, l.3.2, l.3.3. Source: `Leader.getEpochToPropose`, `waitForEpochAck`, `waitForNewLeaderAck`, `processAck`,
- * `tryToCommit`, `commit`, `inform`, `sendSync`; `SyncedLearnerTracker`.
+ * Paper: steps l.1.1, l.1.2, l.2.2. Source: `Leader.getEpochToPropose`, `waitForEpochAck`, `waitForNewLeaderAck`; `SyncedLearnerTracker`.
  */
 import type { Configuration } from '../configuration.ts';
-import type { ZabItem } from '../message.ts';
+import { keepsFiles } from '../membership/files.ts';
+import { hasPendingQuorum, pendingOf } from '../membership/reconfigState.ts';
 import { containsQuorum, neededForQuorum } from '../quorum.ts';
 import { processTimeUs, type Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { counterOf, epochOf, type Zxid } from '../zxid.ts';
-import type { Outstanding, Proposals } from './leaderRole.ts';
-import { leaderRole, setLeader, editProposals } from './leaderState.ts';
-import { queueItem } from './packetsToLearner.ts';
+import { epochOf } from '../zxid.ts';
+import { leaderRole, setLeader } from './leaderState.ts';
 
 /** How long the leader's main thread waits. */
 export const QUORUM_WAIT = 'rendezvous';
@@ -48,7 +46,7 @@ export function joinEpoch(self: Server, sid: number, lastAccepted: number, out: 
   const connecting = countsInDiscovery(self, sid) ? withSid(role.connecting, sid) : role.connecting;
   setLeader(self, { epoch, connecting });
   const hasLeader = connecting.includes(self.id) || isOn(self.config, 'ZOOKEEPER-1270');
-  if (!hasLeader || !isQuorumToLead(self, connecting)) return false;
+  if (!hasLeader || !isQuorumForEpoch(self, connecting)) return false;
   const promised = epochToPropose(self, epoch);
   out.cancelTimer(QUORUM_WAIT);
   out.observe({
@@ -82,7 +80,7 @@ export function joinEpochAck(
   if (sid !== self.id) out.observe({ kind: 'epochAcked', learner: sid, currentEpoch, zxid, counted });
   const electing = counted ? withSid(role.electing, sid) : role.electing;
   setLeader(self, { electing });
-  if (!electing.includes(self.id) || !isQuorumToLead(self, electing)) return false;
+  if (!electing.includes(self.id) || !isQuorumForEpoch(self, electing)) return false;
   out.cancelTimer(QUORUM_WAIT);
   finishElection(self, out);
   return true;
@@ -105,11 +103,14 @@ export function finishElection(self: Server, out: ZabOutbox): void {
 export function joinNewLeader(self: Server, sid: number, zxid: number, out: ZabOutbox): boolean {
   const role = leaderRole(self);
   if (role.isQuorumFormed) return true;
-  const isCounted = counts(self, sid) || self.release.observersAckHistory;
+  const isCounted = counts(self, sid) || votesInPending(self, sid) || self.release.observersAckHistory;
   if (sid !== self.id) out.observe({ kind: 'newLeaderAcked', learner: sid, zxid, counted: isCounted });
   const newLeaderAcks = isCounted ? withSid(role.newLeaderAcks, sid) : role.newLeaderAcks;
   const isUnchecked = sid === self.id && isOn(self.config, 'ZOOKEEPER-1144');
-  const isQuorumFormed = !isUnchecked && isQuorumToLead(self, newLeaderAcks);
+  const isQuorumFormed =
+    !isUnchecked &&
+    isQuorumToLead(self, newLeaderAcks) &&
+    (hasPendingQuorum(self, newLeaderAcks) || isOn(self.config, 'establish-with-old-quorum'));
   setLeader(self, { newLeaderAcks, isQuorumFormed });
   return isQuorumFormed;
 }
@@ -123,62 +124,25 @@ function epochToPropose(self: Readonly<Server>, epoch: number): number {
 const withSid = (sids: readonly number[], sid: number): readonly number[] =>
   sids.includes(sid) ? sids : [...sids, sid];
 
-/** A server has logged a proposal. Proposals are committed strictly in their order. */
-export function processAck(self: Server, sid: number, zxid: Zxid, out: ZabOutbox): void {
-  const { step, proposals } = leaderRole(self);
-  if (step !== 'broadcast' || counterOf(zxid) === 0) return; // Of NEWLEADER or UPTODATE.
-  const { outstanding, lastCommitted } = proposals;
-  if (outstanding.length === 0 || lastCommitted >= zxid) return; // A late one.
-  const index = isOn(self.config, 'commit-out-of-order')
-    ? outstanding.length - 1
-    : zxid - (outstanding[0] as Outstanding).record.zxid;
-  const proposal = outstanding[index];
-  if (proposal === undefined) return observeUnknown(proposals, sid, zxid, out);
-  if (!counts(self, sid) || proposal.acks.includes(sid)) return;
-  const acks = [...proposal.acks, sid];
-  const changed = outstanding.slice();
-  changed[index] = { record: proposal.record, acks };
-  editProposals(self).outstanding = changed;
-  const needed = neededForQuorum(self.config.quorum);
-  out.observe({ kind: 'ackCounted', learner: sid, zxid, voters: acks, needed });
-  if (index > 0 && !isOn(self.config, 'commit-out-of-order')) return; // Strictly in order.
-  if (isQuorumOf(self, acks)) commit(self, index, acks, out);
-}
-
-function observeUnknown({ outstanding }: Proposals, peer: number, zxid: Zxid, out: ZabOutbox): void {
-  const expected = outstanding[0]?.record.zxid ?? null;
-  out.observe({ kind: 'badState', class: 'ack', what: 'ackUnknown', peer, zxid, expected });
-}
-
-/** From here on every later leader has the transaction, whatever happens. */
-function commit(self: Server, index: number, voters: readonly number[], out: ZabOutbox): void {
-  const proposals = editProposals(self);
-  const { outstanding, pendingSyncs } = proposals;
-  const { record } = outstanding[index] as Outstanding;
-  const { zxid } = record;
-  proposals.lastCommitted = zxid;
-  proposals.outstanding = index === 0 ? outstanding.slice(1) : outstanding.toSpliced(index, 1);
-  proposals.toBeApplied = proposals.toBeApplied.push(record);
-  if (pendingSyncs.length > 0) proposals.pendingSyncs = pendingSyncs.filter((sync) => sync.zxid !== zxid);
-  out.observe({ kind: 'committed', zxid, record, voters });
-  const toFollowers: ZabItem = { type: 'packet', packet: { type: 'commit', zxid } };
-  const toObservers: ZabItem = { type: 'packet', packet: { type: 'inform', record } };
-  for (const handler of leaderRole(self).handlers) {
-    if (!handler.isForwarding) continue;
-    queueItem(handler, handler.learnerType === 'observer' ? toObservers : toFollowers, out);
-  }
-  out.post('commit', { type: 'committed', record });
-  for (const sync of pendingSyncs)
-    if (sync.zxid === zxid)
-      out.post('toLearner', { type: 'packet', packet: { type: 'sync' } }, sync.connection);
-}
-
 /** Whether a server's word counts towards a leader's quorums: a voter's does. */
 export const counts = (self: QuorumCounter, sid: number): boolean =>
   self.config.quorum.voters.includes(sid) || isOn(self.config, 'observers-count');
 
+export const votesInPending = (self: Readonly<Server>, sid: number): boolean =>
+  pendingOf(self)?.quorum.voters.includes(sid) ?? false;
+
 const countsInDiscovery = (self: Readonly<Server>, sid: number): boolean =>
-  counts(self, sid) || self.release.observersJoinEpoch || isOn(self.config, 'ZOOKEEPER-2959');
+  counts(self, sid) ||
+  self.release.observersJoinEpoch ||
+  isOn(self.config, 'ZOOKEEPER-2959') ||
+  (asksPendingForEpoch(self) && votesInPending(self, sid));
+
+/** ZooKeeper chooses an epoch with the active configuration alone, although the pending one may be in use already: see docs/open-bugs.md. */
+const asksPendingForEpoch = (self: Readonly<Server>): boolean =>
+  keepsFiles(self) && !isOn(self.config, 'epoch-by-old-quorum');
+
+const isQuorumForEpoch = (self: Readonly<Server>, sids: readonly number[]): boolean =>
+  isQuorumToLead(self, sids) && (hasPendingQuorum(self, sids) || !asksPendingForEpoch(self));
 
 /** An old leader asks how many servers they are, not which; in groups, observers have no weight. */
 function isQuorumToLead(self: Readonly<Server>, sids: readonly number[]): boolean {

@@ -6,11 +6,13 @@
 import { assert } from '../../sim/index.ts';
 import { withLastProcessed } from '../database/database.ts';
 import { saveSnapshot } from '../database/snapshots.ts';
+import { see } from '../membership/change.ts';
+import { keepsFiles } from '../membership/files.ts';
 import { QUORUM_PORT } from '../ports.ts';
 import { processTimeUs, type Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { makeZxid } from '../zxid.ts';
+import { makeZxid, type Zxid } from '../zxid.ts';
 import {
   armQuorumWait,
   finishElection,
@@ -43,6 +45,7 @@ export function lead(self: Server, leadingVoteSet: readonly number[], out: ZabOu
     newLeaderAcks: [],
     isElectionFinished: false,
     isQuorumFormed: false,
+    hasHandedOver: false,
     quorumWaitEndsUs: 0,
     servesFromUs: 0,
     stateSummary: { currentEpoch, zxid },
@@ -93,10 +96,19 @@ function onEpochPromised(self: Server, out: ZabOutbox): void {
   proposals.hzxid = hzxid;
   proposals.lastProposed = hzxid;
   if (isOn(self.config, 'bump-zxid-before-quorum')) self.database = withLastProcessed(self.database, hzxid);
+  giveFirstVersion(self, makeZxid(epoch, 0), out);
   armQuorumWait(self, out);
   const isFormed = joinEpochAck(self, self.id, stateSummary, out);
   if (isFormed) resumeAt(self, 'epochAck', out);
   resumeAt(self, 'epoch', out);
+}
+
+/** A list that was written by hand gets a version, so that it replaces the lists of joiners (ZOOKEEPER-1783). */
+function giveFirstVersion(self: Server, version: Zxid, out: ZabOutbox): void {
+  if (!keepsFiles(self) || isOn(self.config, 'ZOOKEEPER-1783')) return;
+  const { membership } = self.config;
+  if (membership.version === 0 && self.reconfig.seen.version === 0)
+    see(self, { ...membership, version }, 'firstLeader', null, out);
 }
 
 /** Before its own acknowledgement of NEWLEADER the leader has the epoch on disk. The threads of its learners have not waited for that. */

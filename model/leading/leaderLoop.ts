@@ -5,13 +5,15 @@
  */
 import { withLastProcessed } from '../database/database.ts';
 import { leaveRole } from '../endRole.ts';
+import { hasPendingQuorum } from '../membership/reconfigState.ts';
 import type { ZabItem } from '../message.ts';
 import { startServing } from '../processors/serving.ts';
+import { containsQuorum } from '../quorum.ts';
 import { processTimeUs, type Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { makeZxid } from '../zxid.ts';
-import { counts, isQuorumOf, QUORUM_WAIT } from './acknowledgements.ts';
+import { counts, isQuorumOf, QUORUM_WAIT, votesInPending } from './acknowledgements.ts';
 import { answersUntilTick, heardUs, unacknowledgedSinceUs } from './contacts.ts';
 import type { LeaderRole, LearnerHandler } from './leaderRole.ts';
 import { dropLearner, leaderRole, setLeader, editProposals } from './leaderState.ts';
@@ -58,7 +60,9 @@ export function onHalfTick(self: Server, out: ZabOutbox): void {
     return stepDown(self, 'internalError', out);
   if (!role.tickSkip && !isOn(self.config, 'no-step-down')) {
     const synced = syncedAt(self, role, tick);
-    if (!isQuorumOf(self, synced)) return stepDown(self, 'notSufficientFollowers', out, synced);
+    const hasPending = hasPendingQuorum(self, synced) || isOn(self.config, 'ZOOKEEPER-1699');
+    if (!isQuorumOf(self, synced) || !hasPending || lacksOldQuorum(self, role, tick))
+      return stepDown(self, 'notSufficientFollowers', out, synced);
   }
   setLeader(self, { tick, tickSkip: !role.tickSkip });
   pingAll(self, out);
@@ -75,12 +79,32 @@ const HALF_TICK_LATE_US = 2_500;
 function syncedAt(self: Server, { handlers }: LeaderRole, tick: number): readonly number[] {
   const synced = [self.id];
   for (const handler of handlers) {
-    const { sid, step } = handler;
-    if (step === 'backlog' || step === 'info') continue; // It has not said who it is.
-    const isCounted = counts(self, sid) && !synced.includes(sid);
-    if (isCounted && tick <= answersUntilTick(self, handler) && !hasTimedOut(self, handler)) synced.push(sid);
+    const { sid } = handler;
+    // ZooKeeper also counts an observer that is about to become a voter, which acknowledges nothing: see docs/open-bugs.md.
+    const acknowledges = handler.learnerType === 'participant' || isOn(self.config, 'observer-keeps-leader');
+    const isCounted = counts(self, sid) || (acknowledges && votesInPending(self, sid));
+    if (isCounted && !synced.includes(sid) && hasAnswered(self, handler, tick)) synced.push(sid);
   }
   return synced;
+}
+
+/** Before `info` has ended, a learner has not said who it is. */
+const hasAnswered = (self: Server, handler: LearnerHandler, tick: number): boolean =>
+  handler.step !== 'backlog' &&
+  handler.step !== 'info' &&
+  tick <= answersUntilTick(self, handler) &&
+  !hasTimedOut(self, handler);
+
+/** A proposal from the time of a change needs the old quorum even after it. ZooKeeper no longer checks for that one: see docs/open-bugs.md. */
+function lacksOldQuorum(self: Server, { proposals, handlers }: LeaderRole, tick: number): boolean {
+  const oldest = proposals.outstanding[0];
+  const old = oldest?.joint?.[0];
+  if (oldest === undefined || old === undefined || old === self.config.quorum) return false;
+  const followers = handlers.filter(
+    (handler) => handler.learnerType === 'participant' && hasAnswered(self, handler, tick),
+  );
+  const possible = new Set([self.id, ...oldest.acks, ...followers.map(({ sid }) => sid)]);
+  return !containsQuorum(old, [...possible]) && !isOn(self.config, 'old-quorum-outlives-change');
 }
 
 /**

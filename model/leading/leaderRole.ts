@@ -3,6 +3,7 @@ import { Backlog, type ConnectionId, type Ticket } from '../../sim/index.ts';
 import type { LearnerType } from '../configuration.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabMessage } from '../message.ts';
+import type { QuorumSystem } from '../quorum.ts';
 import type { Zxid } from '../zxid.ts';
 
 /**
@@ -36,6 +37,8 @@ export interface LeaderRole {
   /** `electionFinished`, `quorumFormed`. */
   readonly isElectionFinished: boolean;
   readonly isQuorumFormed: boolean;
+  /** It has designated another leader, and commits nothing more (`allowedToCommit`). */
+  readonly hasHandedOver: boolean;
   /** `leaderStateSummary`: what learners must not be ahead of. */
   readonly stateSummary: { readonly currentEpoch: number; readonly zxid: Zxid };
   /** When its wait for a quorum ends, by `processTimeUs`. */
@@ -101,6 +104,8 @@ export interface Proposals {
 export interface Outstanding {
   readonly record: LogRecord;
   readonly acks: readonly number[];
+  /** Proposed while a change was pending: the quorums of both configurations. Null: it needs that of the active one. */
+  readonly joint: readonly QuorumSystem[] | null;
 }
 
 export const noProposals: Proposals = {

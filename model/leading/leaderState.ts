@@ -35,6 +35,7 @@ function editLeader(self: Server): Editable<LeaderRole> {
     newLeaderAcks: before.newLeaderAcks,
     isElectionFinished: before.isElectionFinished,
     isQuorumFormed: before.isQuorumFormed,
+    hasHandedOver: before.hasHandedOver,
     quorumWaitEndsUs: before.quorumWaitEndsUs,
     servesFromUs: before.servesFromUs,
     stateSummary: before.stateSummary,

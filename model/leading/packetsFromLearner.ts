@@ -5,6 +5,10 @@
  * Source: `Leader.LearnerCnxAcceptor`, `LearnerHandler.run`.
  */
 import { assert, assertNever, type CloseReason, type ConnectionId } from '../../sim/index.ts';
+import { seesConfigurations } from '../membership/change.ts';
+import { activateAsLeader, designate } from '../membership/designate.ts';
+import { keepsFiles, storeActive } from '../membership/files.ts';
+import { pendingOf } from '../membership/reconfigState.ts';
 import type { PacketOf, QuorumPacket, ZabMessage } from '../message.ts';
 import type { Server } from '../server.ts';
 import { touchAll } from '../sessions/leaderSessions.ts';
@@ -13,7 +17,15 @@ import { syncFollower } from '../synchronization/syncFollower.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { makeZxid } from '../zxid.ts';
-import { joinEpoch, joinEpochAck, joinNewLeader, processAck } from './acknowledgements.ts';
+import {
+  counts,
+  joinEpoch,
+  joinEpochAck,
+  joinNewLeader,
+  QUORUM_WAIT,
+  votesInPending,
+} from './acknowledgements.ts';
+import { processAck } from './commit.ts';
 import { startUp } from './leaderLoop.ts';
 import { beginContact, freePlace, noteAck, noteHeard } from './contacts.ts';
 import type { HandlerStep, LearnerHandler } from './leaderRole.ts';
@@ -151,9 +163,11 @@ function readServingPacket(
 function onFollowerInfo(
   self: Server,
   handler: LearnerHandler,
-  { sid, learnerType, acceptedEpoch }: PacketOf<'followerInfo'>,
+  { sid, learnerType, acceptedEpoch, configVersion = 0 }: PacketOf<'followerInfo'>,
   out: ZabOutbox,
 ): void {
+  if (configVersion > self.config.membership.version && self.release.knowsReconfig)
+    return dropLearner(self, handler, 'configurationAhead', out);
   out.observe({ kind: 'learnerRegistered', learner: sid, learnerType, acceptedEpoch });
   setHandler(self, handlerWith(handler, { sid, learnerType, step: 'epoch' }));
   if (joinEpoch(self, sid, acceptedEpoch, out)) resume(self, handler.connection, out);
@@ -173,7 +187,9 @@ function onAckEpoch(
       (currentEpoch === stateSummary.currentEpoch &&
         zxid > stateSummary.zxid &&
         !isOn(self.config, 'vote-ignores-zxid')));
-  if (isAhead && !isElectionFinished) {
+  // What only a pending voter has is not committed: that would have taken a quorum of the active ones too.
+  const isJoiner = keepsFiles(self) && !counts(self, handler.sid) && votesInPending(self, handler.sid);
+  if (isAhead && !isElectionFinished && (!isJoiner || isOn(self.config, 'joiner-ahead-blocks-election'))) {
     const theirs = { currentEpoch, zxid };
     out.observe({ kind: 'learnerAhead', learner: handler.sid, theirs, ours: stateSummary });
     return dropLearner(self, handler, 'ahead', out);
@@ -211,8 +227,20 @@ function onNewLeaderAck(
   else if (!self.release.quorumSeenAtTick) armWait(self, handler, out); // Else it waits as long as it has a leader.
 }
 
-/** A quorum has the leader's history: it serves, and the threads that waited for that continue. */
+/** A quorum has the leader's history, which completes a change that it has seen. Source: `Leader.startZkServer`. */
 export function establish(self: Server, out: ZabOutbox): void {
+  if (!seesConfigurations(self)) return establishWith(self, self.id, out);
+  const next = pendingOf(self) ?? self.config.membership;
+  const designated = designate(self, next, leaderRole(self).newLeaderAcks, []);
+  if (storeActive(self, next, { kind: 'establish', designated }, out)) out.cancelTimer(QUORUM_WAIT);
+  else establishWith(self, designated, out);
+}
+
+/** The leader serves, and the threads that waited for that continue. */
+export function establishWith(self: Server, designated: number, out: ZabOutbox): void {
+  const acks = leaderRole(self).newLeaderAcks;
+  if (seesConfigurations(self))
+    activateAsLeader(self, self.reconfig.seen, 'establishment', { designated, acks }, out);
   startUp(self, out);
   resumeAt(self, 'newLeaderQuorum', out);
   resumeAt(self, 'startup', out);
@@ -259,7 +287,8 @@ function afterNewLeaderAck(self: Server, handler: LearnerHandler, out: ZabOutbox
 }
 
 function serve(self: Server, handler: LearnerHandler, out: ZabOutbox): void {
-  queuePacket(handler, { type: 'upToDate' }, out);
+  const { membership } = self.config;
+  queuePacket(handler, keepsFiles(self) ? { type: 'upToDate', membership } : { type: 'upToDate' }, out);
   readNext(self, handlerWith(handler, { step: 'serving' }), out);
 }
 

@@ -4,7 +4,9 @@
  *
  * Source: `LearnerHandler.queuePacket`, `sendPackets`.
  */
-import type { QuorumPacket, ZabItem } from '../message.ts';
+import { seesConfigurations } from '../membership/change.ts';
+import { keepsFiles } from '../membership/files.ts';
+import type { PacketOf, QuorumPacket, ZabItem } from '../message.ts';
 import type { Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
@@ -42,5 +44,15 @@ function sendSnapshot(self: Server, handler: LearnerHandler, out: ZabOutbox): vo
   const { lastProcessedZxid: zxid, tree } = self.database;
   out.send(handler.connection, { type: 'snap', zxid, tree });
   if (self.release.newLeaderBeforeSnapshot || isOn(self.config, 'ZOOKEEPER-1136')) return;
-  queuePacket(handler, { type: 'newLeader', zxid: makeZxid(leaderRole(self).epoch, 0) }, out);
+  queuePacket(handler, newLeaderPacket(self), out);
+}
+
+/** Source: `Leader.getQuorumVerifierBytes`. */
+export function newLeaderPacket(self: Server): PacketOf<'newLeader'> {
+  const zxid = makeZxid(leaderRole(self).epoch, 0);
+  if (!seesConfigurations(self)) return { type: 'newLeader', zxid };
+  const { seen } = self.reconfig;
+  // Where reconfiguration is off, `see` does not keep the version that a leader gives its own list.
+  const membership = seen.version === 0 && !keepsFiles(self) ? { ...seen, version: zxid } : seen;
+  return { type: 'newLeader', zxid, membership };
 }

@@ -4,6 +4,7 @@
  * Source: `Leader.shutdown`.
  */
 import { endRole } from '../endRole.ts';
+import { finishWrites } from '../membership/files.ts';
 import type { StepDownReason } from '../observation.ts';
 import { QUORUM_PORT } from '../ports.ts';
 import { neededForQuorum } from '../quorum.ts';
@@ -11,6 +12,7 @@ import type { Server } from '../server.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { QUORUM_WAIT } from './acknowledgements.ts';
+import { finishCommit } from './commit.ts';
 import type { LeaderRole } from './leaderRole.ts';
 import { closeLearner, leaderRole, setLeader } from './leaderState.ts';
 
@@ -21,6 +23,11 @@ export function stepDown(
   out: ZabOutbox,
   synced?: readonly number[],
 ): void {
+  finishCommit(self, out);
+  if (self.reconfig.waiter?.kind === 'propose') {
+    finishWrites(self, out);
+    out.resume('prep');
+  }
   const role = leaderRole(self);
   if (role.step === 'closing') return;
   out.observe({

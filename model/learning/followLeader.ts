@@ -4,6 +4,7 @@
  * Paper: phase 1, follower. Source: `Learner.connectToLeader`, `registerWithLeader`; `Follower.followLeader`, `Observer.observeLeader`.
  */
 import { assert, type ConnectionId } from '../../sim/index.ts';
+import { isMember } from '../membership/membership.ts';
 import type { PacketOf } from '../message.ts';
 import { QUORUM_PORT } from '../ports.ts';
 import { isParticipant, type Server, votedZxid } from '../server.ts';
@@ -27,6 +28,8 @@ export function followLeader(self: Server, leader: number, out: ZabOutbox): void
     stage: { kind: 'connecting', dialing: null, triesLeft: CONNECT_TRIES, sinceUs: self.elapsedUs },
   };
   out.observe({ kind: 'phaseChanged', phase: 'discovery' });
+  // `Learner.findLeader` looks for its address in the active configuration only.
+  if (!isMember(self.config.membership, leader)) return loseLeader(self, 'wrongAddress', out);
   if (self.release.looksUpNames !== 'atStart') out.resolve(leader); // `Learner.findLeader`
   dial(self, out);
 }
@@ -76,12 +79,17 @@ export function onLeaderConnected(self: Server, connection: ConnectionId, out: Z
   const { initLimit, tickTime } = self.config;
   setLearner(self, { connection, stage: { kind: 'registering', zxid: votedZxid(self) } });
   out.setTimer(LEADER_READ, initLimit * tickTime * 1_000);
-  out.send(connection, {
+  const { version } = self.config.membership;
+  const info: PacketOf<'followerInfo'> = {
     type: 'followerInfo',
     sid: self.id,
     learnerType: isParticipant(self) ? 'participant' : 'observer',
     acceptedEpoch: self.acceptedEpoch,
-  });
+  };
+  out.send(
+    connection,
+    version > 0 && self.release.knowsReconfig ? { ...info, configVersion: version } : info,
+  );
 }
 
 /**

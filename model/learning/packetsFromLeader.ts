@@ -17,6 +17,7 @@ import { onFirstSyncPacket, onSyncPacket, onTruncated } from '../synchronization
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { counterOf, epochOf, type Zxid } from '../zxid.ts';
+import { activateCommitted, goesOnAfter, waitsToSeeProposal } from './configurations.ts';
 import { onEpochAccepted, onLeaderInfo } from './followLeader.ts';
 import type { Broadcasting, LearnerRole, LearnerStage } from './learnerRole.ts';
 import { LEADER_READ, learnerRole, observeBad, setBroadcasting, setLearner } from './learnerState.ts';
@@ -121,6 +122,12 @@ function onDiskFailed(self: Server, stage: LearnerStage, out: ZabOutbox): void {
   loseLeader(self, 'internalError', out);
 }
 
+/** The configuration files that a packet asked for are written. */
+export function readAgain(self: Server, out: ZabOutbox): void {
+  setLearner(self, { ticket: null });
+  readUnread(self, out);
+}
+
 /** Continues reading until the thread waits again; a closed socket is noticed after all that lay in it. */
 function readUnread(self: Server, out: ZabOutbox): void {
   for (;;) {
@@ -158,6 +165,7 @@ function onFollowerPacket(
 ): void {
   switch (packet.type) {
     case 'proposal': {
+      if (waitsToSeeProposal(self, packet, out)) return;
       const { record } = packet;
       if (!isNext(stage.lastQueued, record.zxid))
         observeBad(self, 'proposal', 'proposalGap', record.zxid, stage.lastQueued + 1, out); // A warning, no more.
@@ -166,10 +174,25 @@ function onFollowerPacket(
       return setBroadcasting(self, stage, { pendingTxns, lastQueued: record.zxid });
     }
     case 'commit':
-      return commitPending(self, packet.zxid, out);
+      if (packet.designated === undefined) return commitPending(self, packet.zxid, out);
+      return commitAndActivate(self, stage, packet, out);
     default:
       return onSteadyPacket(self, role, packet, out);
   }
+}
+
+/** The new configuration is that of the oldest pending proposal. */
+function commitAndActivate(
+  self: Server,
+  stage: Broadcasting,
+  packet: PacketOf<'commit'>,
+  out: ZabOutbox,
+): void {
+  const head = stage.pendingTxns.first();
+  const activation = head?.zxid === packet.zxid ? activateCommitted(self, packet, head, out) : 'stays';
+  if (activation === 'waits') return;
+  commitPending(self, packet.zxid, out);
+  goesOnAfter(self, activation, out);
 }
 
 /** The first proposal of a connection follows whatever was synchronised; later ones are dense, and an epoch begins with 1. */
@@ -191,9 +214,12 @@ function onObserverPacket(
     return onSteadyPacket(self, role, packet, out);
   }
   const { record } = packet;
+  const activation = activateCommitted(self, packet, record, out);
+  if (activation === 'waits') return;
   setBroadcasting(self, stage, { lastQueued: record.zxid });
   passToSyncProcessor(self, record, out);
   out.post('commit', { type: 'committed', record });
+  goesOnAfter(self, activation, out);
 }
 
 function onSteadyPacket(self: Server, role: LearnerRole, packet: QuorumPacket, out: ZabOutbox): void {

@@ -9,6 +9,9 @@ import { type LogRecord, recordOf, type Txn } from '../database/record.ts';
 import { findHandler, leaderRole, editProposals } from '../leading/leaderState.ts';
 import { queueItem } from '../leading/packetsToLearner.ts';
 import { stepDown } from '../leading/stepDown.ts';
+import { see } from '../membership/change.ts';
+import { isReconfig, membershipIn } from '../membership/readMembership.ts';
+import { pendingOf } from '../membership/reconfigState.ts';
 import type { Request, ZabItem } from '../message.ts';
 import { isWrite, type WriteRequest } from '../requests/request.ts';
 import type { Server } from '../server.ts';
@@ -29,7 +32,14 @@ export function onSubmitted(self: Server, request: Request, connection: Connecti
   if (zxid === null) return; // The request is lost without an answer.
   const txn = txnOf(self, request, server, zxid, out);
   if (connection === 0) out.post('commit', { type: 'queued', request });
-  propose(self, recordOf(zxid, request.cxid, txn), out);
+  seeAndPropose(self, recordOf(zxid, request.cxid, txn), out);
+}
+
+/** A new configuration is on disk before it is proposed. */
+function seeAndPropose(self: Server, record: LogRecord, out: ZabOutbox): void {
+  if (isReconfig(record) && see(self, membershipIn(record), 'proposal', { kind: 'propose', record }, out))
+    out.block('prep');
+  else propose(self, record, out);
 }
 
 /** No client waits for it. */
@@ -46,7 +56,7 @@ export function onOwnRequest(self: Server, session: string, request: WriteReques
   const txn = preparedTxn(self, { session, cxid: 0, request, ids: [], server: self.id }, zxid, out);
   const record = recordOf(zxid, 0, txn);
   if (isAlone) logAlone(self, record, out);
-  else propose(self, record, out);
+  else seeAndPropose(self, record, out);
 }
 
 /** @returns Null where the leader has given out all zxids of its epoch, and steps down. */
@@ -94,14 +104,16 @@ function txnOf(
   }
 }
 
-function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
+export function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
   const role = leaderRole(self);
   const proposals = editProposals(self);
   const { outstanding } = proposals;
   proposals.hzxid = record.zxid;
   proposals.lastProposed = record.zxid;
   const acks = isOn(self.config, 'own-ack-at-proposal') ? [self.id] : NONE;
-  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks });
+  const pending = pendingOf(self);
+  const joint = pending === null ? null : [self.config.quorum, pending.quorum];
+  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks, joint });
   out.observe({ kind: 'proposed', record, epoch: role.epoch });
   const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
   for (const handler of role.handlers)

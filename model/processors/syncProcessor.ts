@@ -10,7 +10,7 @@ import type { StoredRecord } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
 import { saveRest, saveSnapshot } from '../database/snapshots.ts';
 import { onDrained } from '../endRole.ts';
-import { processAck } from '../leading/acknowledgements.ts';
+import { processAck } from '../leading/commit.ts';
 import type { LearnerRole } from '../learning/learnerRole.ts';
 import type { ToLog } from '../message.ts';
 import { takeRandom } from '../random.ts';

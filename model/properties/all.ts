@@ -7,6 +7,16 @@ import { eventsAsPredicted, repliesAsPredicted, writesInClientOrder } from './as
 import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
 import { committedOnDisks } from './committedOnDisks.ts';
+import {
+  changeEnds,
+  configurationNeverGoesBack,
+  configurationsFormAChain,
+  learnerHasConfiguration,
+  noCommitAfterHandOver,
+  noLeaderOfOldMembers,
+  oneChangeAtATime,
+  oneConfigurationAVersion,
+} from './configurations.ts';
 import { contiguity } from './contiguity.ts';
 import { currentAnswers } from './currentAnswers.ts';
 import { epochsNeverDecrease } from './epochs.ts';
@@ -110,6 +120,14 @@ export const properties: readonly Property<ZabProcess>[] = [
   repliesAsPredicted,
   eventsAsPredicted,
   writesInClientOrder,
+  oneConfigurationAVersion,
+  configurationNeverGoesBack,
+  configurationsFormAChain,
+  noLeaderOfOldMembers,
+  learnerHasConfiguration,
+  oneChangeAtATime,
+  noCommitAfterHandOver,
+  changeEnds,
   leaderEstablished,
   writeAnswered,
   writeReachesAll,

@@ -5,6 +5,7 @@
  * A name stands in stories, capsules and links, so it never changes. People read the title, and may write it in stories.
  */
 import type { Mood } from '../../sim/index.ts';
+import { ofReconfiguration } from './catalogueOfReconfiguration.ts';
 
 export interface PropertyText {
   readonly mood: Mood;
@@ -208,6 +209,8 @@ const texts = {
     sentence:
       'The writes of a session take effect in the order in which its client sent them, even across connections.',
   },
+
+  ...ofReconfiguration,
 
   // Liveness
   'a leader is established': {

@@ -1,7 +1,8 @@
 import { HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { CONFIG_PATH } from '../membership/configZnode.ts';
 import { type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
-import { counterOf, epochOf, type Zxid } from '../zxid.ts';
+import { epochOf, type Zxid } from '../zxid.ts';
 
 interface Ghost {
   /** Syncs without an answer, oldest first, with what was committed when each was asked for. */
@@ -47,8 +48,9 @@ export const currentAnswers = property<Ghost, ZabProcess, Requests>({
       const { zxid, body } = event.answered.reply;
       const shown = body?.type === 'data' || body?.type === 'stat' ? body.stat.mzxid : zxid;
       const expected = sync !== undefined && epochOf(sync.zxid) === epochOf(zxid) ? sync.zxid : shown;
-      // `/zookeeper/config` has the mzxid 1.0, also on a follower that is still at 0.
-      if (zxid < expected && counterOf(expected) > 0)
+      // A server writes `/zookeeper/config` itself, before it has applied the transaction of that version.
+      const { request } = event.pending;
+      if (zxid < expected && !('path' in request && request.path === CONFIG_PATH && !isSync))
         return { rows: [row], values: { client, zxid, expected } };
       isJudged ||= sync !== undefined || body?.type === 'data' || body?.type === 'stat';
     }

@@ -1,5 +1,6 @@
 import { HELD, property } from '../../sim/index.ts';
 import type { StateChanged } from '../electionObservation.ts';
+import { hasSameMembers } from '../membership/membership.ts';
 import type { ZabObservation } from '../observation.ts';
 import { isVoter, type QuorumSystem } from '../quorum.ts';
 import { asServer, type ZabProcess } from '../server.ts';
@@ -27,7 +28,15 @@ export const honestTally = property<Ghost, ZabProcess>({
   name: 'honest tally',
   mood: 'always',
   countsCases: true,
-  watches: ['roundStart', 'voteCompared', 'voteChanged', 'stateChanged', 'leaderActive', 'learnerActive'],
+  watches: [
+    'configurationActivated',
+    'roundStart',
+    'voteCompared',
+    'voteChanged',
+    'stateChanged',
+    'leaderActive',
+    'learnerActive',
+  ],
   init: () => ({ casts: [], quorums: [] }),
   copy: ({ casts, quorums }) => ({ casts: casts.slice(), quorums: quorums.slice() }),
   observe(ghost, { process, row, data }, states) {
@@ -39,6 +48,11 @@ export const honestTally = property<Ghost, ZabProcess>({
         noteCast(ghost, process, observation.vote, observation.round);
         return null;
       }
+      case 'configurationActivated':
+        // Its voters were not always the same, so it may have answered any server as a stranger.
+        if (!hasSameMembers(observation.previous, observation.active))
+          setFor(ghost.quorums, process, NO_VOTERS);
+        return null;
       case 'voteCompared': {
         if (observation.against === 'proposal') return null;
         const { accepted, mine, theirs, logicalClock } = observation; // The first proposal in an adopted round.
@@ -68,6 +82,8 @@ export const honestTally = property<Ghost, ZabProcess>({
     }
   },
 });
+
+const NO_VOTERS: QuorumSystem = { kind: 'majority', voters: [] };
 
 const isKnown = (id: number, quorum: QuorumSystem | undefined): boolean =>
   quorum === undefined || isVoter(quorum, id);

@@ -1,6 +1,6 @@
 import { HELD, property } from '../../sim/index.ts';
+import { hasBothQuorums } from '../membership/reconfigState.ts';
 import type { ZabObservation } from '../observation.ts';
-import { containsQuorum } from '../quorum.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 
 /**
@@ -30,7 +30,8 @@ export const leaderCountsItself = property<null, ZabProcess>({
           seen.round === server.logicalClock
         : role.kind === 'leading' &&
           role.step === 'newLeaderAck' &&
-          containsQuorum(server.config.quorum, role.newLeaderAcks);
+          !role.isQuorumFormed &&
+          hasBothQuorums(server, role.newLeaderAcks);
     if (waits || seen.kind === 'epochProposed') return { rows: [row], values: { server: process } };
     return seen.kind === 'newLeaderAcked' ? HELD : null;
   },

@@ -7,14 +7,24 @@
 import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Target } from '../../sim/index.ts';
 import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
 import type { Configuration } from '../configuration.ts';
+import { hasBothQuorums } from '../membership/reconfigState.ts';
 import { containsQuorum, isVoter } from '../quorum.ts';
 import { asServer, type Server, type ZabProcess } from '../server.ts';
 import { bearableUs, slowedBy } from './slowServers.ts';
 import { isLag } from '../vocabulary.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
-/** What disturbs: faults, links that flap, processes that end themselves; and starts, for whom to count on is known once they have read their disks. */
-export const DISTURBING = ['fault', 'linkCut', 'linkHeal', 'retransmitted', 'exit', 'recovered'] as const;
+/** What disturbs: faults, links that flap, processes that end themselves; and starts, for whom to count on is known once they have read their disks; and other quorums. */
+export const DISTURBING = [
+  'fault',
+  'linkCut',
+  'linkHeal',
+  'retransmitted',
+  'exit',
+  'recovered',
+  'configurationSeen',
+  'configurationActivated',
+] as const;
 
 export interface QuietTail {
   /** Time of the last disturbance, in microseconds; where that settled the servers, when the last of what was slow before has come. */
@@ -165,7 +175,7 @@ function takeReachable(left: Readonly<Server>[], states: ProcessStates<ZabProces
 }
 
 /**
- * Each of them must have a quorum, by the list in its own `zoo.cfg`. A server that does not trust its empty database has no vote that
+ * Each of them must have a quorum, by its own active and pending configuration. A server that does not trust its empty database has no vote that
  * counts.
  */
 function hasQuorum(servers: Group): boolean {
@@ -173,7 +183,7 @@ function hasQuorum(servers: Group): boolean {
     servers.filter(({ isUntrusted }) => !isUntrusted),
     ({ id }) => id,
   );
-  return servers.every(({ config }) => containsQuorum(config.quorum, trusted));
+  return servers.every((server) => hasBothQuorums(server, trusted));
 }
 
 /**

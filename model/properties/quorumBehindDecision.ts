@@ -1,6 +1,6 @@
 import { HELD, property } from '../../sim/index.ts';
+import { hasBothQuorums } from '../membership/reconfigState.ts';
 import type { ZabObservation } from '../observation.ts';
-import { containsQuorum } from '../quorum.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 
 interface Ghost {
@@ -28,11 +28,12 @@ export const quorumBehindDecision = property<Ghost, ZabProcess>({
       ghost.rounds = rounds;
     }
     if (observation.kind !== 'stateChanged' || observation.to !== 'LEADING') return null;
+    if (observation.reason === 'reconfigured') return null; // The leader before has designated it.
     const { round, voters } = observation;
     const server = asServer(states.stateOf(process));
     if (server === null) return null;
     const ownRound = ghost.rounds[process];
-    if (round === ownRound && containsQuorum(server.config.quorum, voters)) return HELD;
+    if (round === ownRound && hasBothQuorums(server, voters)) return HELD;
     return { rows: [row], values: { leader: process, round, ownRound, voters } };
   },
 });

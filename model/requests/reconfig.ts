@@ -1,117 +1,120 @@
 /**
- * The leader's checks of a `reconfig`. Observers join and leave, and addresses change; the simulated ensemble keeps its voters, so a change of
- * those is refused with UNIMPLEMENTED.
+ * The leader's checks of a `reconfig`, in ZooKeeper's order.
  *
- * Source: `PrepRequestProcessor.pRequest2Txn`, `QuorumPeer.QuorumServer`, `QuorumPeerConfig.parseDynamicConfig`.
+ * Source: `PrepRequestProcessor.pRequest2Txn`, `QuorumPeer.QuorumServer.checkAddressDuplicate`.
  */
+import { CONFIG_PATH } from '../membership/configZnode.ts';
+import { asRead, inBucketOrder, type Membership, membershipText } from '../membership/membership.ts';
+import { errorCodeOf, majorityOf, readMembership } from '../membership/readMembership.ts';
+import { containsQuorum, isVoter } from '../quorum.ts';
+import { isOn } from '../variants.ts';
+import { bytesOf } from '../wire/utf8.ts';
+import { addressText, isLoopback, isWildcard } from '../zooCfg/address.ts';
+import { LineError, readServerLine, type ServerLine } from '../zooCfg/serverLine.ts';
 import type { Zxid } from '../zxid.ts';
 import { isAllowed, permissions } from './accessControl.ts';
+import { parseDecimal, split, trim } from '../zooCfg/javaText.ts';
 import { type Check, noting, type Outcome } from './check.ts';
 import type { ErrorCode } from './errorCode.ts';
-import { CONFIG_PATH, withMembership } from './membership.ts';
 import { pendingWith, pendingZnode } from './outstanding.ts';
 import type { ReconfigRequest } from './request.ts';
-
-interface Member {
-  readonly id: number;
-  /** `localhost:2888:3888:participant;0.0.0.0:2181`; without what follows the semicolon where `zoo.cfg` names the port of clients. */
-  readonly text: string;
-  readonly isVoter: boolean;
-  readonly hasClientPort: boolean;
-  readonly addresses: readonly string[];
-}
+import type { LeaderMembers } from './serviceRules.ts';
 
 export function checkReconfig(check: Check, request: ReconfigRequest): Outcome {
-  const { settings, refused, outstanding, ids, zxid } = check;
-  const { membership, reconfigEnabled } = settings;
+  const { settings, refused, tree, outstanding, ids, zxid } = check;
+  const { leader, reconfigEnabled } = settings;
   if (!reconfigEnabled) return 'RECONFIGDISABLED';
   if (refused !== null) return refused;
-  if (membership === null) return 'UNIMPLEMENTED';
-  if (outstanding.byPath.get(CONFIG_PATH) !== undefined) return 'RECONFIGINPROGRESS';
-  const tree = withMembership(check.tree, membership);
-  const node = tree.nodes.get(CONFIG_PATH);
+  if (leader === undefined) return 'UNIMPLEMENTED';
+  const { active, seen, synced, standaloneEnabled } = leader;
+  if (seen.version !== active.version && !isOn(leader, 'two-changes-at-once')) return 'RECONFIGINPROGRESS';
+  if (request.from !== -1 && request.from !== seen.version) return 'BADVERSION';
+  const version = isOn(leader, 'version-counts-up') ? seen.version + 1 : zxid;
+  const next =
+    request.members === null ? changed(seen, request, version) : replaced(request.members, leader, version);
+  if (typeof next === 'string') return next;
+  if (next.quorum.voters.length < (standaloneEnabled ? 2 : 1)) return 'BADARGUMENTS';
+  const voters = synced.filter((sid) => isVoter(next.quorum, sid));
+  if (!containsQuorum(next.quorum, voters)) return 'NEWCONFIGNOQUORUM';
   const znode = pendingZnode(tree, outstanding, CONFIG_PATH);
-  if (node === undefined || znode === null) return 'NONODE';
-  if (request.from !== -1 && request.from !== node.mzxid) return 'BADVERSION';
-  const members = membersAfter(request, membersOf(node.data ?? ''));
-  if (typeof members === 'string') return members;
-  const voters = members.filter(({ isVoter }) => isVoter).map(({ id }) => id);
-  if (voters.length < 2) return 'BADARGUMENTS';
-  if (!isSameSet(voters, membership.quorum.voters)) return 'UNIMPLEMENTED';
-  if (!isAllowed(znode.acl, permissions.write, ids, settings)) return 'NOAUTH';
-  const data = textOf(members, zxid);
+  if (znode === null) return 'NONODE';
+  if (request.isSuperuser !== true && !isAllowed(znode.acl, permissions.write, ids, settings))
+    return 'NOAUTH';
+  const data = bytesOf(membershipText(next));
   return {
     body: { type: 'reconfig', path: CONFIG_PATH, data, version: -1 },
     outstanding: noting(check, [[CONFIG_PATH, pendingWith(znode, { version: -1, dataLength: data.length })]]),
   };
 }
 
-const textOf = (members: readonly Member[], version: Zxid): string =>
-  [
-    ...members.toSorted((a, b) => a.id - b.id).map(({ id, text }) => `server.${id}=${text}`),
-    `version=${version.toString(16)}`,
-  ].join('\n');
+/** The bulk form names all members. */
+function replaced(
+  members: string,
+  { standaloneEnabled }: LeaderMembers,
+  version: Zxid,
+): Membership | ErrorCode {
+  const next = readMembership(members.replaceAll(',', '\n'), version);
+  if (typeof next === 'string') return next;
+  if (next.servers.some(({ addresses }) => addresses.length > 1)) return 'BADARGUMENTS';
+  const { length: voters } = next.quorum.voters;
+  const isInvalid = standaloneEnabled ? voters < 2 && next.observers.length > 0 : voters === 0;
+  return isInvalid ? 'MARSHALLINGERROR' : asRead(next);
+}
 
-const isSameSet = (some: readonly number[], others: readonly number[]): boolean =>
-  some.length === others.length && some.every((one) => others.includes(one));
-
-function membersAfter(
-  { joining, leaving, members }: ReconfigRequest,
-  current: readonly Member[],
-): readonly Member[] | ErrorCode {
-  if (members !== null)
-    return joined(
-      [],
-      members.split(/[,\n]/).filter((line) => !line.startsWith('version=')),
-    );
-  const leavers = wordsOf(leaving).map(Number);
-  // The real server fails at a number that it cannot read, as it does at bytes.
-  if (!leavers.every(Number.isInteger)) return 'MARSHALLINGERROR';
-  return joined(
-    current.filter(({ id }) => !leavers.includes(id)),
-    wordsOf(joining),
+/** The incremental form: servers leave, then others join. One that joins again replaces its line. */
+function changed(
+  current: Membership,
+  { joining, leaving }: ReconfigRequest,
+  version: Zxid,
+): Membership | ErrorCode {
+  if (current.quorum.kind !== 'majority') return 'BADARGUMENTS';
+  const leavers = itemsOf(leaving ?? '', ',').map((item) => parseDecimal(item, 'int64'));
+  if (leavers.includes(null)) return 'MARSHALLINGERROR';
+  let servers = current.servers.filter(({ id }) => !leavers.includes(id));
+  for (const item of itemsOf(joining ?? '', ',')) {
+    const joiner = joinerOf(item);
+    if (typeof joiner === 'string') return joiner;
+    servers = servers.filter(({ id }) => id !== joiner.id);
+    const taken = servers.flatMap(distinctAddresses);
+    if (distinctAddresses(joiner).some((address) => taken.includes(address))) return 'BADARGUMENTS';
+    servers.push(joiner);
+  }
+  // The leader changes a copy of its map, which has just enough buckets for the old members.
+  let buckets = 1;
+  while (buckets < Math.floor((4 * current.servers.length) / 3) + 1) buckets *= 2;
+  return majorityOf(
+    inBucketOrder(servers, ({ id }) => id, buckets),
+    version,
   );
 }
 
-const wordsOf = (text: string | null): readonly string[] =>
-  (text ?? '')
-    .split(',')
-    .map((word) => word.trim())
-    .filter((word) => word !== '');
+const itemsOf = (text: string, separator: string): readonly string[] =>
+  split(text, separator)
+    .map(trim)
+    .filter((item) => item !== '');
 
-/** A member that joins again replaces what the configuration said of it. */
-function joined(members: readonly Member[], joiners: readonly string[]): readonly Member[] | ErrorCode {
-  let after = members;
-  for (const joiner of joiners) {
-    const member = memberOf(joiner);
-    if (member === null || !member.hasClientPort) return 'BADARGUMENTS';
-    after = after.filter(({ id }) => id !== member.id);
-    if (after.some(({ addresses }) => addresses.some((one) => member.addresses.includes(one))))
-      return 'BADARGUMENTS';
-    after = [...after, member];
+function joinerOf(item: string): ServerLine | ErrorCode {
+  const [key, value, ...surplus] = itemsOf(item, '=');
+  if (key === undefined || value === undefined || surplus.length > 0) return 'BADARGUMENTS';
+  const id = parseDecimal(key.slice(key.lastIndexOf('.') + 1), 'int64');
+  if (id === null) return 'MARSHALLINGERROR';
+  try {
+    const line = readServerLine({ id, key, value, isMultiAddress: false });
+    return line.client === null ? 'BADARGUMENTS' : line;
+  } catch (error) {
+    if (error instanceof LineError) return errorCodeOf((error as LineError).id);
+    throw error;
   }
-  return after;
 }
 
-const membersOf = (text: string): readonly Member[] =>
-  text.split('\n').flatMap((line) => {
-    const member = memberOf(line);
-    return member === null ? [] : [member];
-  });
-
-const MEMBER = /^(?:.*\.)?(\d+)=([^;=]+):(\d+):(\d+)(?::(participant|observer))?(?:;(?:([^;=]+):)?(\d+))?$/;
-
-/** @param line - `server.4=localhost:2891:3891:observer;2184`. */
-function memberOf(line: string): Member | null {
-  const [, id, host, quorumPort, electionPort, type = 'participant', clientHost = '0.0.0.0', clientPort] =
-    MEMBER.exec(line) ?? [];
-  if (id === undefined) return null;
-  const client = clientPort === undefined ? null : `${clientHost}:${clientPort}`;
-  return {
-    id: Number(id),
-    text: `${host}:${quorumPort}:${electionPort}:${type}${client === null ? '' : `;${client}`}`,
-    isVoter: type === 'participant',
-    hasClientPort: client !== null,
-    addresses: [`${host}:${quorumPort}`, `${host}:${electionPort}`, ...(client === null ? [] : [client])],
-  };
-}
+/** @returns The addresses of a server that no other may have. */
+const distinctAddresses = ({ addresses, client }: ServerLine): readonly string[] =>
+  [
+    ...addresses.flatMap(({ host, quorumPort, electionPort }) => [
+      { host, port: quorumPort },
+      { host, port: electionPort },
+    ]),
+    ...(client === null ? [] : [client]),
+  ]
+    .filter(({ host }) => !isLoopback(host) && !isWildcard(host))
+    .map((address) => addressText(address).toLowerCase());

@@ -56,6 +56,8 @@ export interface ReconfigRequest {
   readonly members: string | null;
   /** The version that the configuration must have; −1: any. */
   readonly from: Zxid;
+  /** Of the step of a story, whose client counts as the superuser. The wire has no such field. */
+  readonly isSuperuser?: true;
 }
 
 /** Requests that the leader orders: each takes a zxid, whether it succeeds or not. */

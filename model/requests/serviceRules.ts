@@ -3,8 +3,9 @@
  *
  * Source: the tagged sources of `PrepRequestProcessor`, `FinalRequestProcessor`, `MultiOperationRecord`, `WatchManager`, `Request`.
  */
+import type { Membership } from '../membership/membership.ts';
 import type { Release } from '../release.ts';
-import type { Membership } from './membership.ts';
+import type { Variants } from '../variants.ts';
 import type { RequestType } from './request.ts';
 
 export interface ServiceRules {
@@ -165,10 +166,20 @@ export interface ServiceSettings {
   readonly superDigest: string | null;
   /** `reconfigEnabled`. */
   readonly reconfigEnabled: boolean;
-  /** The members by `zoo.cfg`; null: the server runs alone. */
-  readonly membership: Membership | null;
+  /** Only for the checks of a `reconfig`, and not of a server that runs alone. */
+  readonly leader?: LeaderMembers;
   /** `jute.maxbuffer`: no frame may be longer. */
   readonly frameBytesMax: number;
   /** Only with the variant `version-of-applied-znode`. */
   readonly ignoresPendingVersion?: boolean;
+}
+
+/** What the checks of a reconfig need to know of the leader. */
+export interface LeaderMembers {
+  readonly active: Membership;
+  readonly seen: Membership;
+  /** The leader, and the followers that get its proposals and have answered in time. */
+  readonly synced: readonly number[];
+  readonly standaloneEnabled: boolean;
+  readonly variants: Variants;
 }

@@ -3,12 +3,11 @@
  *
  * Source: `FinalRequestProcessor.processRequest`, `applyRequest`; `ZooKeeperServer.processTxnInSessionTracker`.
  */
+import { resultAt, znodesFor } from '../membership/configZnode.ts';
 import { dropClient, findClient } from './connection.ts';
 import type { LogRecord, ServiceTxn } from '../database/record.ts';
-import { znodesOf } from '../database/tree.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import { answerRead } from '../requests/answerRead.ts';
-import { readsMembership, withMembership } from '../requests/membership.ts';
 import { withoutApplied } from '../requests/outstanding.ts';
 import { type Answer, answer, answerToWrite, refusal } from '../requests/reply.ts';
 import { isRead, isWrite } from '../requests/request.ts';
@@ -39,7 +38,7 @@ export function onServiceApplied(self: Server, record: LogRecord, out: ZabOutbox
   if (txn.type === 'service') noteSession(self, record, txn, out);
 }
 
-function fireWatches(self: Server, application: Application, out: ZabOutbox): void {
+export function fireWatches(self: Server, application: Application, out: ZabOutbox): void {
   const { service, clients } = self;
   const idsOf = (name: string) =>
     clients.find(({ connection }) => String(connection) === name)?.holder?.ids ?? [];
@@ -121,13 +120,12 @@ function answerOf(
   if (isWrite(request))
     return service === null
       ? refusal(zxid, 'RUNTIMEINCONSISTENCY')
-      : answerToWrite(request, service.result, zxid);
+      : answerToWrite(request, resultAt(self, service.result), zxid);
   if (!isRead(request)) return refusal(zxid, 'UNIMPLEMENTED');
   const connection = String(client.connection);
   const reader = { connection, session: client.session ?? '', ids: client.holder?.ids ?? [] };
   const settings = settingsOf(self);
-  const own = znodesOf(self.database.tree);
-  const znodes = readsMembership(request) ? withMembership(own, settings.membership) : own;
+  const znodes = znodesFor(self, request);
   const reported = isOn(self.config, 'ZOOKEEPER-1412') ? -1 : zxid;
   const given = answerRead(draftOf(znodes, reported), self.service.watches, reader, request, settings);
   if (given.watches !== self.service.watches) setService(self, { watches: given.watches });

@@ -5,11 +5,14 @@
  */
 import type { ServiceTxn, WriteTxn } from '../database/record.ts';
 import { znodesOf } from '../database/tree.ts';
+import { answersUntilTick } from '../leading/contacts.ts';
+import { znodesFor } from '../membership/configZnode.ts';
 import type { Request, ServiceOperation } from '../message.ts';
 import type { Check } from '../requests/check.ts';
 import { prepare } from '../requests/prepare.ts';
 import { isServing } from '../processors/serving.ts';
 import type { WriteRequest } from '../requests/request.ts';
+import type { ServiceSettings } from '../requests/serviceRules.ts';
 import type { Server } from '../server.ts';
 import type { SessionId } from '../tree/znode.ts';
 import { isOn } from '../variants.ts';
@@ -49,9 +52,9 @@ export function preparedTxn(
   const refusals = prepareSession(self, submitted, out);
   const timeMs = Math.floor(self.clockUs / 1_000);
   const leader = {
-    tree: znodesOf(self.database.tree),
+    tree: znodesFor(self, request),
     outstanding: self.service.outstanding,
-    settings: settingsOf(self),
+    settings: request.type === 'reconfig' ? settingsForReconfig(self) : settingsOf(self),
     lastZxid: zxid - 1,
   };
   const { transaction, outstanding } = prepare(leader, { request, session, cxid, ids, ...refusals }, timeMs);
@@ -59,6 +62,23 @@ export function preparedTxn(
   const { body } = transaction;
   const isUnlisted = body.type === 'closeSession' && isOn(self.config, 'ZOOKEEPER-3145');
   return { type: 'service', session, timeMs, body: isUnlisted ? { ...body, paths: [] } : body };
+}
+
+function settingsForReconfig(self: Server): ServiceSettings {
+  const { id, role, config, reconfig } = self;
+  if (role.kind !== 'leading') return settingsOf(self);
+  const followers = role.handlers.filter(
+    (handler) =>
+      handler.isForwarding &&
+      handler.learnerType === 'participant' &&
+      role.tick <= answersUntilTick(self, handler),
+  );
+  const { membership: active, standaloneEnabled, variants } = config;
+  const synced = [...new Set([id, ...followers.map(({ sid }) => sid)])];
+  return {
+    ...settingsOf(self),
+    leader: { active, seen: reconfig.seen, synced, standaloneEnabled, variants },
+  };
 }
 
 /** The same for a `write` step. Its session is not tracked, and has no identity. */

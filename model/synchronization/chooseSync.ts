@@ -62,7 +62,7 @@ export function chooseSync(peer: Zxid, context: SyncContext): SyncDecision {
 const isEpochOnly = (peer: Zxid, { release }: SyncContext): boolean =>
   counterOf(peer) === 0 && !release.truncatesEpochOnly;
 
-const snapshot = (rule: SyncRule, last: Zxid): SyncDecision => ({
+export const snapshot = (rule: SyncRule, last: Zxid): SyncDecision => ({
   mode: 'SNAP',
   rule,
   zxid: last,

@@ -6,23 +6,27 @@
 import { maxCommittedLog, minCommittedLog } from '../database/committedLog.ts';
 import { applied, type Database, newestSnapshot } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
+import { finishCommit } from '../leading/commit.ts';
 import type { LearnerHandler, Outstanding } from '../leading/leaderRole.ts';
 import { handlerWith, leaderRole, editProposals } from '../leading/leaderState.ts';
-import { queuePacket } from '../leading/packetsToLearner.ts';
+import { newLeaderPacket, queuePacket } from '../leading/packetsToLearner.ts';
+import { pendingOf } from '../membership/reconfigState.ts';
 import type { Server } from '../server.ts';
 import { snapshotBytes } from '../sizes.ts';
 import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
-import { epochOf, makeZxid, type Zxid } from '../zxid.ts';
-import { chooseSync, type SyncContext, type SyncDecision } from './chooseSync.ts';
+import { epochOf, type Zxid } from '../zxid.ts';
+import { chooseSync, snapshot, type SyncContext, type SyncDecision } from './chooseSync.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
 /** @returns The handler, forwarding from now on. */
 export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutbox): LearnerHandler {
   const { peerZxid } = handler;
-  const { epoch } = leaderRole(self);
-  const decision = decide(self, peerZxid);
-  const newLeader = { type: 'newLeader', zxid: makeZxid(epoch, 0) } as const;
+  finishCommit(self, out);
+  const decision = isPromoted(self, handler)
+    ? snapshot('promoted', self.database.lastProcessedZxid)
+    : decide(self, peerZxid);
+  const newLeader = newLeaderPacket(self);
   if (isOn(self.config, 'ZOOKEEPER-1136')) out.send(handler.connection, newLeader);
   queueDecision(self, handler, decision, out);
   const outstanding = startForwarding(self, handler, decision.seen, out);
@@ -30,6 +34,12 @@ export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutb
   const isQueuedLater = decision.mode === 'SNAP' && !self.release.newLeaderBeforeSnapshot;
   if (!isQueuedLater && !isOn(self.config, 'ZOOKEEPER-1136')) queuePacket(handler, newLeader, out);
   return handlerWith(handler, { isForwarding: true });
+}
+
+/** Its ACK of NEWLEADER counts for the pending configuration, and an observer logs a DIFF only later: see docs/open-bugs.md. */
+function isPromoted(self: Server, { learnerType, sid }: LearnerHandler): boolean {
+  if (learnerType !== 'observer' || isOn(self.config, 'observer-acks-without-log')) return false;
+  return pendingOf(self)?.quorum.voters.includes(sid) ?? false;
 }
 
 function decide(self: Server, peerZxid: Zxid): SyncDecision {
@@ -132,7 +142,11 @@ function withdrawAcks(self: Server, { sid }: LearnerHandler, seen: Zxid): void {
   if (!proposals.outstanding.some(speaksAgain)) return;
   const outstanding = mapped(proposals.outstanding, (proposal) =>
     speaksAgain(proposal)
-      ? { record: proposal.record, acks: proposal.acks.filter((other) => other !== sid) }
+      ? {
+          record: proposal.record,
+          acks: proposal.acks.filter((other) => other !== sid),
+          joint: proposal.joint,
+        }
       : proposal,
   );
   editProposals(self).outstanding = outstanding;

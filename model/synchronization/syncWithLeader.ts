@@ -15,6 +15,13 @@ import {
   withLastProcessed,
 } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
+import {
+  activateAtUpToDate,
+  activateCommitted,
+  goesOnAfter,
+  waitsToSeeNewLeader,
+  waitsToSeeProposal,
+} from '../learning/configurations.ts';
 import type { Synchronizing } from '../learning/learnerRole.ts';
 import {
   learnerRole,
@@ -24,6 +31,7 @@ import {
   synchronizingWith,
 } from '../learning/learnerState.ts';
 import { loseLeader } from '../learning/loseLeader.ts';
+import { writeConfigZnode } from '../membership/configZnode.ts';
 import type { PacketOf, QuorumPacket } from '../message.ts';
 import type { SyncMode } from '../observation.ts';
 import { editSyncProcessor } from '../processors/syncProcessorState.ts';
@@ -59,6 +67,7 @@ export function onFirstSyncPacket(self: Server, epoch: number, packet: QuorumPac
 }
 
 function begin(self: Server, epoch: number, mode: SyncMode): Synchronizing {
+  writeConfigZnode(self);
   const hasTrustedEmpty = trustsEmptySnapshot(self) && self.snapshots.length === 0;
   const snapshotNeeded = mode !== 'DIFF' || (hasTrustedEmpty && self.release.snapshotAfterTrustEmpty);
   const appliesAtOnce = self.release.newLeaderSteps.includes('snapshot');
@@ -159,20 +168,36 @@ function observeReplaced(self: Server, mode: 'SNAP' | 'TRUNC', before: Database,
 export function onSyncPacket(self: Server, stage: Synchronizing, packet: QuorumPacket, out: ZabOutbox): void {
   switch (packet.type) {
     case 'proposal':
-      return onProposal(self, stage, packet.record, out);
+      return waitsToSeeProposal(self, packet, out) ? undefined : onProposal(self, stage, packet.record, out);
     case 'commit':
+      if (!goesOnAfterCommit(self, packet, stage.notLogged.first(), out)) return;
       return onCommit(self, stage, packet.zxid, out);
     case 'inform':
+      if (!goesOnAfterCommit(self, packet, packet.record, out)) return;
       return onInform(self, stage, packet.record, out);
     case 'newLeader':
-      return beginNewLeader(self, stage, out);
+      return waitsToSeeNewLeader(self, packet, out) ? undefined : beginNewLeader(self, stage, out);
     case 'upToDate':
+      if (!goesOnAfter(self, activateAtUpToDate(self, packet, out), out)) return;
       return onUpToDate(self, stage, out);
     case 'ping':
       return; // Read, and not answered.
     default:
       return observeBad(self, 'message', 'unexpectedPacket', 0, null, out);
   }
+}
+
+/** A configuration that is committed meanwhile is activated at once, if its record is the oldest that waits. */
+function goesOnAfterCommit(
+  self: Server,
+  packet: PacketOf<'commit' | 'inform'>,
+  record: LogRecord | undefined,
+  out: ZabOutbox,
+): boolean {
+  if (packet.designated === undefined || record === undefined || isOn(self.config, 'ZOOKEEPER-2172'))
+    return true;
+  if (packet.type === 'commit' && packet.zxid !== record.zxid) return true;
+  return goesOnAfter(self, activateCommitted(self, packet, record, out), out);
 }
 
 function onProposal(self: Server, stage: Synchronizing, record: LogRecord, out: ZabOutbox): void {

@@ -3,12 +3,12 @@
  *
  * Source: `QuorumPeer.QuorumServer.initializeWithAddressString` of release 3.9.5, which knows no secure client port here.
  */
-import type { LearnerType } from '../configuration.ts';
+import type { LearnerType } from '../learnerType.ts';
 import { type Address, isPort, WILDCARD } from './address.ts';
 import { parseDecimal, split, trim } from './javaText.ts';
 import type { ErrorId, ErrorParams } from './problem.ts';
 
-interface ServerAddress {
+export interface ServerAddress {
   readonly host: string;
   readonly quorumPort: number;
   readonly electionPort: number;

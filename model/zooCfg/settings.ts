@@ -66,7 +66,7 @@ export const settingRows = {
   electionAlg: { name: 'electionAlg', type: 'electionAlg', byDefault: 3, isFollowed: true },
   peerType: { name: 'peerType', type: 'peerType', byDefault: 'participant', isFollowed: true },
   standaloneEnabled: { name: 'standaloneEnabled', type: 'boolean', byDefault: true, isFollowed: true },
-  reconfigEnabled: { name: 'reconfigEnabled', type: 'boolean', byDefault: false },
+  reconfigEnabled: { name: 'reconfigEnabled', type: 'boolean', byDefault: false, isFollowed: true },
   dynamicConfigFile: { name: 'dynamicConfigFile', type: 'text', byDefault: null, isFollowed: true },
   quorumListenOnAllIPs: { name: 'quorumListenOnAllIPs', type: 'boolean', byDefault: false, isFollowed: true },
   /** 0 or less: observers learn from the leader. */

@@ -6,6 +6,7 @@ import { refuseSurplus } from '../story/intervention/zkCli/parse.ts';
 import { count } from '../text/format.ts';
 import { requireNamedClient, sessionsText, sessionToExpire } from './clientVerbs.ts';
 import type { Host } from './host.ts';
+import { doReconfig, withMembersToStart } from './members.ts';
 import { doTreeVerb, isTreeVerb } from './treeVerbs.ts';
 
 /**
@@ -65,9 +66,14 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
     case 'start':
       // `start 1 2` is `start 1,2`.
       host.intervene(
-        /^start[\s\d,]+$/.test(text) ? `start ${[...new Set(text.match(/\d+/g))].join()}` : text,
+        withMembersToStart(
+          /^start[\s\d,]+$/.test(text) ? `start ${[...new Set(text.match(/\d+/g))].join()}` : text,
+          host,
+        ),
       );
       return host.awaitService();
+    case 'reconfig':
+      return host.ensemble.hasClients ? host.intervene(text) : doReconfig(text, host);
     case 'expire':
       return `${expire(sessionToExpire(text, host), host)} expired`;
     default:

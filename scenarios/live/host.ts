@@ -8,7 +8,8 @@
 import { OversizeFrame } from '../../model/wire/frames.ts';
 import { MalformedFrame } from '../../model/wire/juteReader.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
-import { LiveEnsemble, type LiveOptions, type News } from './liveEnsemble.ts';
+import { LiveEnsemble } from './liveEnsemble.ts';
+import type { LiveOptions, News } from './liveTypes.ts';
 import type { InputRecorder } from '../story/inputs/liveInput.ts';
 import { ConnectionLimit, type ConnectionNews } from './connectionLimit.ts';
 import { hostedStory } from './servingStory.ts';
@@ -57,6 +58,9 @@ export class Host implements Surroundings {
   /** For reading. `reset` replaces it. */
   ensemble: LiveEnsemble;
   onNews = (_news: HostNews): void => {};
+  /** A server has another configuration, which may give it another port. */
+  onReconfigured = (): void => {};
+  private activations = 0;
   private readonly scenario: Scenario;
   private readonly options: HostOptions;
   private readonly clock: Clock | null;
@@ -343,6 +347,8 @@ export class Host implements Surroundings {
   }
 
   private reportNews(): void {
+    if (this.activations !== this.ensemble.activations) this.onReconfigured();
+    this.activations = this.ensemble.activations;
     for (const server of this.servers) {
       const isUp = this.isUp(server);
       if (isUp !== this.down.has(server)) continue;

@@ -3,22 +3,22 @@
  * The same calls at the same times give the same run.
  */
 import {
-  type Server,
   forgetOld,
   isServing,
-  requestFrame,
-  servesClients,
-  znodesOf,
   type RelayObservation,
-  type ServiceOptions,
-  type SessionMessage,
+  requestFrame,
+  type Server,
   type Server as ServerProcess,
+  servesClients,
+  type SessionMessage,
   type ZabProcess,
+  type ZabStored,
   type ZabVocabulary,
+  znodesOf,
 } from '../../model/index.ts';
 import { type Configuration, configurationOf } from '../../model/configuration.ts';
 import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
-import { type Fault, type Property, type PropertyVerdict, Run } from '../../sim/index.ts';
+import { type DiskContents, type Fault, type PropertyVerdict, Run } from '../../sim/index.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../story/resolve/resolve.ts';
 import type { Expectation } from '../story/resolve/resolved.ts';
@@ -31,35 +31,10 @@ import type { InputPlace, LiveInput, RunEnd } from '../story/inputs/liveInput.ts
 import { serviceForTests } from '../story/inputs/serviceForTests.ts';
 import { armedTriggers } from '../run/unfired.ts';
 import type { ZabStates } from '../run/serverFacts.ts';
-import type { Disturbance } from '../text/narration/clientFaults.ts';
 import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
-import { refusalIn, type RefusalNews } from './refusalNews.ts';
+import type { Heard, InputListener, LiveOptions, News } from './liveTypes.ts';
+import { refusalIn } from './refusalNews.ts';
 import { Traffic } from './traffic.ts';
-
-/** What a client outside receives. */
-export type Heard = { readonly connection: number } & (
-  | { readonly kind: 'bytes'; readonly bytes: Uint8Array }
-  | { readonly kind: 'closed' }
-);
-
-/** Keeps what comes from outside, before it takes effect. */
-export type InputListener = (input: LiveInput, place: InputPlace) => void;
-
-/** What a person who watches the ensemble wants to know. */
-export type News =
-  /** Null: no server leads now. */
-  | { readonly kind: 'leader'; readonly server: number | null }
-  /** Nothing was heard from its client for too long, and its end is committed. */
-  | { readonly kind: 'expired'; readonly session: string; readonly silentMs: number }
-  | ({ readonly kind: 'disturbed' } & Disturbance)
-  | RefusalNews;
-
-export interface LiveOptions {
-  /** None by default: they remember all that happened, and an ensemble may serve for days. */
-  readonly properties?: readonly Property<ZabProcess>[];
-  /** A recording does not keep these. */
-  readonly service?: Partial<ServiceOptions>;
-}
 
 interface Received {
   readonly connection: number;
@@ -85,13 +60,18 @@ const modes = {
 } as const;
 
 export class LiveEnsemble {
-  readonly servers: readonly number[];
+  /** A spare server is one of them from its first start on. */
+  servers: readonly number[];
+  private readonly allServers: readonly number[];
   /** The settings that its servers have in common. */
   readonly config: Configuration;
+  /** How often a server has activated a configuration. */
+  activations = 0;
   readonly traffic = new Traffic();
   private readonly run: Run<ZabProcess, ZabVocabulary, Expectation>;
   private readonly inputs: InputFaults;
   private readonly onInput: InputListener;
+  private readonly onSeen: LiveOptions['onSeen'];
   private readonly later = new LaterFaults();
   /** Properties read the whole log, so nothing may be forgotten. */
   private readonly isChecked: boolean;
@@ -108,12 +88,14 @@ export class LiveEnsemble {
   constructor(
     scenario: Scenario,
     onInput: InputListener | null = null,
-    { properties = [], service }: LiveOptions = {},
+    { properties = [], service, onSeen }: LiveOptions = {},
   ) {
     const { run } = resolveScenario({ ...scenario, recorded: [] });
-    this.servers = run.ensemble.servers.map(({ id }) => id);
+    this.allServers = run.ensemble.servers.map(({ id }) => id);
+    this.servers = run.ensemble.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [] : [id]));
     this.inputs = new InputFaults(castOf(scenario), scenario.ensemble.juteMaxBuffer);
     this.onInput = onInput ?? (() => {});
+    this.onSeen = onSeen;
     this.isChecked = properties.length > 0;
     const ensemble = { ...run.ensemble, service: { ...serviceForTests, ...service } };
     this.config = configurationOf(ensemble);
@@ -158,7 +140,11 @@ export class LiveEnsemble {
 
   /** @returns The number by which verbs name the client with this id. */
   clientNumber(id: number): number {
-    return id - Math.max(...this.servers);
+    return id - Math.max(...this.allServers);
+  }
+
+  isUnusedSpare(id: number): boolean {
+    return this.allServers.includes(id) && !this.servers.includes(id);
   }
 
   /** Pings on each of these connections that has a session. @returns After how many microseconds the next pings are due. */
@@ -204,6 +190,10 @@ export class LiveEnsemble {
   serverAt(id: number): Readonly<ServerProcess> | null {
     const state = this.run.world.stateOf(id);
     return state?.kind === 'server' ? state : null;
+  }
+
+  diskOf(server: number): DiskContents<ZabStored> {
+    return this.run.world.diskOf(server).contents;
   }
 
   /** @returns `maxClientCnxns` of a server; null if it is not set. */
@@ -329,7 +319,8 @@ export class LiveEnsemble {
     return { t: this.nowUs, behind: this.run.eventsOfInstant };
   }
 
-  private inject(fault: Fault): void {
+  /** A recording does not keep it. */
+  inject(fault: Fault): void {
     this.run.inject(fault);
     this.listen();
   }
@@ -351,6 +342,7 @@ export class LiveEnsemble {
   private listen(): void {
     for (const seen of this.run.world.seen) {
       const { kind, process, data } = seen;
+      this.onSeen?.(seen);
       this.expiries = expiriesAfter(this.expiries, seen);
       for (const { session, silentMs, isForced } of this.expiries.ended)
         if (!isForced) this.news.push({ kind: 'expired', session, silentMs });
@@ -376,6 +368,9 @@ export class LiveEnsemble {
         const server = this.serverAt(process);
         if (server !== null) forgetOld(server);
       } else if (kind === 'phaseChanged') this.noteLeader();
+      else if (kind === 'start' && this.isUnusedSpare(process))
+        this.servers = [...this.servers, process].sort((a, b) => a - b);
+      else if (kind === 'configurationActivated') this.activations++;
     }
   }
 

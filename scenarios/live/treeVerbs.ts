@@ -2,7 +2,7 @@
  * Verbs that fill and inspect the tree of an ensemble whose story has no clients. They open no session and pass each access list: a change is
  * a transaction of the leader itself, and a read looks into the memory of a server.
  */
-import { type Server, znodesOf } from '../../model/index.ts';
+import { type Server, znodesAt, znodesOf } from '../../model/index.ts';
 import { NO_SESSION } from '../../model/sessions/sessionId.ts';
 import { pathsDownTo } from '../../model/tree/dataTree.ts';
 import type { TransactionBody } from '../../model/tree/transaction.ts';
@@ -38,6 +38,14 @@ export function doTreeVerb(text: string, host: Host): string | void {
 }
 
 function change(text: string, path: string, host: Host): TransactionBody {
+  const { id } = leaderOf(host);
+  const body = changeByLeader(text, host, () => host.ensemble.leader?.id !== id);
+  if (body.type === 'error') throw refused(path, body.error);
+  return body;
+}
+
+/** @param isOver - Whether the leader has stepped down: then it replays its log, committed or not. */
+export function changeByLeader(text: string, host: Host, isOver: () => boolean): TransactionBody {
   const { id, database } = leaderOf(host);
   const committed = (): TransactionBody | undefined => {
     const history = host.ensemble.serverAt(id)?.database.tree.history;
@@ -49,12 +57,9 @@ function change(text: string, path: string, host: Host): TransactionBody {
     return undefined;
   };
   host.intervene(text);
-  // A leader that steps down replays its log, committed or not.
-  const isOver = (): boolean => host.ensemble.leader?.id !== id;
   host.awaitThat(() => isOver() || committed() !== undefined, COMMIT_US);
   const body = isOver() ? undefined : committed();
   if (body === undefined) throw new ScenarioError([], { id: 'intervention.changeNotCommitted', params: {} });
-  if (body.type === 'error') throw refused(path, body.error);
   return body;
 }
 
@@ -81,7 +86,7 @@ interface Read {
 }
 
 function read(verb: string, asked: Read, host: Host): unknown {
-  const node = znodesOf(serverFor(asked, host).database.tree).nodes.get(asked.path);
+  const node = znodesAt(serverFor(asked, host)).nodes.get(asked.path);
   if (node === undefined && (verb === 'get' || verb === 'children')) throw refused(asked.path, 'NONODE');
   if (node === undefined) return null;
   if (verb === 'children') return node.children.keys();

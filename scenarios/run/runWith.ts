@@ -78,7 +78,7 @@ export function runWith(
 
 /**
  * What the digest begins with. With and without open bugs a story is the same run until one of them acts, and with
- * dropped or stalled packets until the first is sent again; the same holds for limits and for the expiry at clients.
+ * dropped or stalled packets until the first is sent again; the same holds for limits, for addresses and for the expiry at clients.
  * An ensemble that serves clients knows neither what they will do nor when it
  * will end, and its recording has the same digest.
  */
@@ -88,6 +88,8 @@ function identityOf({ ensemble, inputs, ...others }: RunDescription): object {
     clientExpiry: _expiry,
     maxClientCnxns: _max,
     isOldRecording: _old,
+    addresses: _addresses,
+    standaloneEnabled: _standaloneEnabled,
     ...named
   } = ensemble;
   const { partitions: _partitions, ...network } = others.network;

@@ -46,6 +46,9 @@ const places = {
   enforceQuota: ['ensemble', 'enforceQuota'],
   localSessionsEnabled: ['ensemble', 'localSessionsEnabled'],
   localSessionsUpgradingEnabled: ['ensemble', 'localSessionsUpgradingEnabled'],
+  reconfigEnabled: ['ensemble', 'reconfigEnabled'],
+  standaloneEnabled: ['ensemble', 'standaloneEnabled'],
+  spare: ['ensemble', 'spare'],
   minSessionTimeout: ['ensemble', 'minSessionTimeout'],
   maxSessionTimeout: ['ensemble', 'maxSessionTimeout'],
   maxClientCnxns: ['ensemble', 'maxClientCnxns'],
@@ -217,6 +220,7 @@ function plainValue(scenario: Scenario, key: SettingKey, value: string, path: Pa
   if (key === 'snapshotSizeFactor') return /^-?\d{1,9}(\.\d{1,9})?$/.test(value) ? Number(value) : value;
   if (isFlag(key)) return yes.includes(value) ? true : no.includes(value) ? false : value;
   if (key === 'variants') return value === '' ? [] : value.split(',').map((name) => name.trim());
+  if (key === 'spare') return value.split(',').map((id) => (/^\s*\d{1,9}\s*$/.test(id) ? Number(id) : id));
   if (!integers.includes(key)) return value;
   const number = /^-?\d{1,15}$/.test(value) ? Number(value) : null;
   if (number === null || (key === 'servers' && number < 1))

@@ -10,6 +10,7 @@ const refusals: Readonly<Record<BootRefusal, string>> = {
   logGap: 'transactions are missing in its log',
   logCorrupt: 'its log is damaged',
   myidTaken: 'its myid is that of another server',
+  notAMember: 'its configuration does not list it',
   myidNotListed: 'its myid is not listed',
   noValidSnapshot: 'none of its snapshots can be read',
   epochUnreadable: 'an epoch file cannot be read',
@@ -55,6 +56,9 @@ const disturbances = {
   comeback: 'a leader that is replaced, comes back and leads again',
   movingClients: 'clients with watches that move',
   changesDuringSnapshots: 'changes during slow snapshots',
+  reconfiguration: 'reconfigurations',
+  reconfigurationRounds: 'rounds of reconfigurations, faults and restarts',
+  growByRestarts: 'one more server by a rolling restart',
   shortSessions: 'short sessions on servers that lag',
   clientAheadOfServer: 'clients that move to a server that is behind',
   faultInPhase: 'fault during recovery',
@@ -69,6 +73,8 @@ export const fuzzInEnglish = {
       p.refusing.map(({ server, refusal }) => `${server} refuses to start: ${refusals[refusal]}`),
       'en',
     ),
+  'fuzz.missingMembers': (p: { server: number; servers: readonly number[] }) =>
+    `server ${p.server} has no quorum in its active or its pending configuration without ${p.servers.join(', ')}`,
   'fuzz.exited': (p: { servers: readonly number[] }) =>
     `${list(p.servers, 'en')} exited and ${p.servers.length === 1 ? 'is' : 'are'} not restarted`,
   'fuzz.untrusted': (p: { servers: readonly number[] }) =>

@@ -6,7 +6,7 @@ import { type FuzzCase, fuzzCase, type ProfileName, seedOfCase } from '../../sce
 import { oneIn, isFull } from '../support/amount.ts';
 
 /** `everything` is another name of `writes`, and `all` has its own tests. */
-type Named = Exclude<ProfileName, 'everything' | 'all'>;
+type Named = Exclude<ProfileName, 'everything' | 'all' | 'reconfig'>;
 
 const RUNS: Readonly<Record<Named, number>> = {
   'split-brain': 40,

@@ -78,7 +78,9 @@ describe.each(profileNames)('stories of %s', (profile) => {
 });
 
 /** Steps that each profile must draw. */
-const vocabulary: Readonly<Record<Exclude<ProfileName, 'everything' | 'all'>, readonly string[]>> = {
+const vocabulary: Readonly<
+  Record<Exclude<ProfileName, 'everything' | 'all' | 'reconfig'>, readonly string[]>
+> = {
   'split-brain': ['partition', 'bridge', 'ring', 'majoritiesRing', 'cut', 'flap', 'pause', 'reset', 'settle'],
   elections: ['restart', 'kill', 'pause', 'clock', 'hold', 'delay', 'cut', 'flap', 'reset', 'settle'],
   recovery: ['kill', 'powerOff', 'restart', 'partition', 'hold', 'reset', 'settle'],
@@ -138,7 +140,9 @@ describe('the disturbances', () => {
     const wanted =
       profile === 'all'
         ? Object.values(vocabulary).flat()
-        : vocabulary[profile === 'everything' ? 'writes' : profile];
+        : profile === 'reconfig'
+          ? ['command', 'kill', 'powerOff', 'restart', 'partition', 'pause', 'disk']
+          : vocabulary[profile === 'everything' ? 'writes' : profile];
     expect(wanted.filter((kind) => !used.has(kind as never))).toEqual([]);
   });
 

@@ -35,7 +35,7 @@ describe('a swarm', () => {
       expect(drawSwarm({ profile: 'recovery', ...asked }, `s/${index}`)).toMatchObject(asked);
   });
 
-  it.each(profileNames.filter((name) => name !== 'all'))(
+  it.each(profileNames.filter((name) => name !== 'all' && name !== 'reconfig'))(
     'of %s has few kinds of disturbances, which differ between runs',
     (profile) => {
       const swarms = swarmsOf(profile, 60);

@@ -56,7 +56,8 @@ const within = (files: readonly string[], ...parts: readonly RegExp[]): readonly
 const CHECKS_AND_FORMAT = [/^model\/properties\/(?!titles|catalogue)/, /^scenarios\/(?!text\/)/];
 const CHINESE = /zh-CN/;
 /** What sentences of both languages are made with, and the catalogue itself. */
-const SHARED = /\/(catalogue|format|language|suggest|values|zooCfgWords|narration\/words)\.ts$/;
+const SHARED =
+  /\/(catalogue|format|language|suggest|values|zooCfgWords|narration\/(words|reconfigWords))\.ts$/;
 
 describe('what a bundler takes from scenarios', () => {
   it('for a run of a built-in story with its narration: no catalogue, and no code that handles failures', async () => {
@@ -77,7 +78,8 @@ describe('what a bundler takes from scenarios', () => {
       /^scenarios\/text\/(?!(format|property|suggest|mistakes\/scenarioError)\.ts$)/,
       // The shapes against which built-in stories are checked.
       /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
-      /^model\/zooCfg\//,
+      // A reconfig brings lines of a zoo.cfg, but no settings.
+      /^model\/zooCfg\/(?!(address|javaText|members|problem|properties|serverLine)\.ts$)/,
       /^node_modules\/(fflate|yaml)\//,
     );
     expect(others).toEqual([]);

@@ -148,6 +148,15 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'one election': /2 leads epoch 2/,
     'every write is answered': /As expected: every write was answered/,
   },
+  'three-to-five': {
+    'a quorum of the old voters and of the new ones':
+      /3 proposes configuration .*a quorum of the old voters and of the new ones/,
+  },
+  'replace-dead-server': { 'adds 4 and removes 1': /3 activates configuration .*voters 2, 3 and 4/ },
+  'scale-down-and-up': {
+    'it exits at each start': /4 .*its configuration does not list it/,
+    'the next failure stops it': /3 steps down/,
+  },
   'rolling-upgrade': {
     'one election': /2 leads epoch 2/,
     'Every write is answered': /As expected: every write was answered/,

@@ -83,6 +83,7 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [ALL, 'blockPort 2 quorum; loseName 2; restoreName 2'],
   [ALL, 'slowDisk 2 5ms; failDisk 2; repairDisk 2, fillDisk 2; freeDisk 2, flipByte 2 record 0; loseDisk 2'],
   [ALL, 'create -s /; set / x; delete /a, get -w /; ls /; stat /, sync /; addWatch /; close'],
+  [ALL, 'reconfig -remove 1'],
   [ALL, 'write 1 /a=1, read 1 /a, children /, exists /a'],
   [['do', 'serve', 'console'], 'open 1, watch /a'],
   [['do', 'serve', 'console'], 'closeSession, killClient, pauseClient'],
@@ -95,7 +96,7 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [['shell', 'console'], 'client 2 1, connect 2, deleteall /a, getAcl /a, ls -R /a'],
   [['console'], 'undo'],
   [['shell'], 'addauth digest a:b, config, delquota /a, exit, getAllChildrenNumber /a'],
-  [['shell'], 'getEphemerals, history, listquota /a, printwatches, quit, reconfig -remove 9, redo 0, rmr /a'],
+  [['shell'], 'getEphemerals, history, listquota /a, printwatches, quit, redo 0, rmr /a'],
   [['shell'], 'removewatches /a, setAcl /a auth::r, setquota -n 1 /a, version, whoami'],
   [['shell'], 'get -s /a, ls2 /a, set -b /a /w=='],
 ];

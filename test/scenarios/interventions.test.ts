@@ -50,6 +50,7 @@ const pairs: readonly (readonly [string, AuthoredStep])[] = [
   ['1s cut 1-3 port quorum', { at: '1s', cut: [1, 3], port: 'quorum' }],
   ['1s loseName 3', { at: '1s', loseName: 3 }],
   ['1s restoreName 3', { at: '1s', restoreName: 3 }],
+  ['1s reconfig remove 1,2', { at: '1s', reconfig: { remove: [1, 2] } }],
   ['1s restart 3 myid 2', { at: '1s', restart: 3, myid: 2 }],
   ['1s lag 1,2 500ms for 2s', { at: '1s', lag: [1, 2], upTo: '500ms', for: '2s' }],
   ['1s newAddress 3', { at: '1s', newAddress: 3 }],

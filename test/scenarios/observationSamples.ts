@@ -1,6 +1,16 @@
 /** Observations of every kind, with every reason there is: a new one must be added here, or this file does not compile. */
+import { usualAddresses } from '../../model/membership/membership.ts';
+import { majorityOf } from '../../model/membership/readMembership.ts';
 import { sessionObservations } from './sessionSamples.ts';
 import { makeZxid, recordOf, type Vote, type ZabObservation } from '../../model/index.ts';
+
+const memberLine = (id: number) => ({
+  id,
+  role: id === 4 ? ('observer' as const) : ('participant' as const),
+  ...usualAddresses(id),
+});
+const active = majorityOf([1, 2, 3].map(memberLine), 2 ** 32);
+const next = majorityOf([2, 3, 4].map(memberLine), 2 ** 32 + 2);
 
 type Kind = ZabObservation['kind'];
 type Of<Some extends Kind> = Extract<ZabObservation, { readonly kind: Some }>;
@@ -94,6 +104,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     noValidSnapshot: true,
     myidTaken: true,
     myidNotListed: true,
+    notAMember: true,
     epochUnreadable: true,
   }).map((reason) => ({ kind: 'bootRefused', reason })),
   phaseChanged: all<Of<'phaseChanged'>['phase']>({
@@ -155,6 +166,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     { ...changed, to: 'FOLLOWING', reason: 'joinedLeader' },
     { ...changed, to: 'OBSERVING', reason: 'joinedLeader' },
     { ...changed, to: 'LEADING', reason: 'joinedLeader' },
+    { ...changed, to: 'FOLLOWING', reason: 'reconfigured' },
   ],
 
   connectionEstablished: [{ kind: 'connectionEstablished', peer: 2, dialledBy: 3 }],
@@ -164,6 +176,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     timeout: true,
     replaced: true,
     challenged: true,
+    reconfigured: true,
   }).map((reason) => ({ kind: 'connectionLost', peer: 2, reason })),
   challengeLost: [{ kind: 'challengeLost', peer: 3 }],
   challengeWon: [{ kind: 'challengeWon', peer: 2 }],
@@ -225,6 +238,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     gap: true,
     tooOld: true,
     epochOnly: true,
+    promoted: true,
   }).flatMap((rule) =>
     (['DIFF', 'TRUNC', 'SNAP'] as const).flatMap((mode) => [
       { ...decided, mode, rule, committed: 0, outstanding: 0 },
@@ -275,6 +289,36 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     { kind: 'committed', zxid: z(100), record: set, voters: [3, 1] },
   ],
   delivered: [opened, closed, set].map((record) => ({ kind: 'delivered', zxid: record.zxid, record, at: 4 })),
+  configurationLoaded: [null, next].map((pending) => ({
+    kind: 'configurationLoaded',
+    version: active.version,
+    active,
+    pending,
+  })),
+  configurationSeen: (['proposal', 'newLeader', 'firstLeader'] as const).map((source) => ({
+    kind: 'configurationSeen',
+    version: next.version,
+    source,
+    active,
+    pending: next,
+  })),
+  configurationActivated: (['commit', 'establishment', 'upToDate', 'notification'] as const).map(
+    (source) => ({
+      kind: 'configurationActivated',
+      version: next.version,
+      source,
+      previous: active,
+      acks: source === 'commit' ? [2, 3] : [],
+      active: next,
+      pending: null,
+    }),
+  ),
+  handedOver: [{ kind: 'handedOver', designated: 2, version: next.version }],
+  configurationWritten: (['next', 'dynamic', 'zooCfg', 'nextDeleted'] as const).map((file) => ({
+    kind: 'configurationWritten',
+    file,
+    version: next.version,
+  })),
   fastForwarded: [1, 3].map((count) => ({ kind: 'fastForwarded', from: z(3), to: z(3 + count), count })),
   badState: all<Of<'badState'>['what']>({
     proposalGap: true,
@@ -316,6 +360,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     epochTooLow: true,
     badState: true,
     nothingToCut: true,
+    reconfigured: true,
     internalError: true,
   }).map((reason) => ({ kind: 'leaderLost', leader: 3, reason })),
   learnerDropped: all<Of<'learnerDropped'>['reason']>({
@@ -324,6 +369,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     readTimeout: true,
     proposalTimeout: true,
     ahead: true,
+    configurationAhead: true,
     rendezvousTimeout: true,
     unexpectedPacket: true,
     leaderEnds: true,

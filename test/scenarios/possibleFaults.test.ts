@@ -151,7 +151,8 @@ describe('the faults that make sense', () => {
     const tried = subjects.flatMap((subject) => {
       const link = subject.split('-').map(Number) as [number, number];
       return possibleFaults(facts, subject.includes('-') ? { link } : { server: Number(subject) }).flatMap(
-        ({ verb, reason }) => (reason === null || isOfClient(verb) ? [] : [`2s ${verb} ${subject}`]),
+        ({ verb, reason }) =>
+          reason === null || isOfClient(verb) ? [] : [`2s ${verb} ${subject}${verb === 'lag' ? ' 1s' : ''}`],
       );
     });
     // "restart" of a server that is down is its start by another name.

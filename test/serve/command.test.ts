@@ -90,7 +90,7 @@ async function answersTo(options: ServeCommandOptions, ...verbs: readonly string
 
 it.each([
   [['kill 1,2', 'start 1 2', 'status'], /^ok 1 (leader|follower), 2 (leader|follower)/],
-  [['kill 1', 'start 1,9'], /^error: .*9/],
+  [['kill 1', 'start 1,19'], /^error: .*19/],
   [['slow 9 1s'], /^error: .*9/],
   [['kill 1', 'reset 2-3', 'status'], /^ok 1 down/],
   [['pause 2', 'status'], /2 follower \(paused\)/],

@@ -66,7 +66,7 @@ describe('a server of 3.8.0', () => {
     expect(await ask(3, 'mntr')).toContain('\nzk_watch_count\t0\n');
     expect(await ask(3, 'mntr')).toContain('\nzk_synced_followers\t2\n');
     expect(await ask(1, 'conf')).toMatch(
-      /\npeerType=0\nmembership: \nserver\.1=.*:participant\n.*\n.*\nversion=100000000$/,
+      /\npeerType=0\nmembership: \nserver\.1=.*:participant;127\.0\.0\.1:\d+\n.*\n.*\nversion=100000000$/,
     );
     expect(await ask(1, 'envi')).toMatch(/^Environment:\nzookeeper\.version=3\.8\.0-/);
     expect([await ask(1, 'ruok'), await ask(1, 'isro')]).toEqual(['imok', 'rw']);

@@ -81,8 +81,8 @@ describe('a recording', () => {
       'night.ndjson:2:1: this recorded input is empty: add bytes, closed, expire, do, tick or clocks',
     ],
     [
-      '{"t":1,"connection":1,"server":9,"bytes":"AA"}',
-      'night.ndjson:2:32: server: there is no server 9 (servers are 1, 2, 3)',
+      '{"t":1,"connection":1,"server":19,"bytes":"AA"}',
+      'night.ndjson:2:32: server: there is no server 19 (servers are 1, 2, 3, 4, 5, 6, 7, 8, 9)',
     ],
     ['{"t":1,"do":"pause 9"}', 'night.ndjson:2:13: do: there is no server 9 (servers are 1, 2, 3)'],
   ])('names the place of what is wrong: %s', (line, message) => {

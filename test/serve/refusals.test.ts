@@ -104,8 +104,8 @@ describe('three servers', () => {
     expect(await observerIn()).toBe('server.100=0.0.0.0:1234:2345:observer;0.0.0.0:3456');
     expect(await errorOf({ ...join, from: 1 })).toBe('BADVERSION');
     expect(await errorOf({ ...join, joining: 'some thing' })).toBe('BADARGUMENTS');
-    // The simulated ensemble keeps its voters.
-    expect(await errorOf({ ...join, joining: 'server.9=a:1:2:participant;3' })).toBe('UNIMPLEMENTED');
+    const absent = [7, 8, 9].map((id) => `server.${id}=a:${id}1:${id}2:participant;${id}3`).join();
+    expect(await errorOf({ ...join, joining: absent })).toBe('NEWCONFIGNOQUORUM');
     expect(await errorOf({ ...join, joining: null, leaving: '100' })).toBe('OK');
     expect(await observerIn()).toBe(null);
   });

@@ -52,7 +52,12 @@ function conformElections(elections: readonly Recording[], report: Report): numb
 }
 
 function conformService(service: readonly RecordedService[], report: Report): number {
-  report.open(conformMessage('conform.serviceHeading', { isOfSessions: service[0]?.type === 'sessions' }));
+  const type = service[0]?.type;
+  report.open(
+    type === 'operations'
+      ? conformMessage('conform.operationsHeading')
+      : conformMessage('conform.serviceHeading', { isOfSessions: type === 'sessions' }),
+  );
   const conformities: ServiceConformity[] = [];
   for (const [index, recorded] of service.entries()) {
     const params = { done: index, cases: service.length };
@@ -62,6 +67,7 @@ function conformService(service: readonly RecordedService[], report: Report): nu
     conformities.push(conformity);
     if (conformity.differences.length > 0) report.differences(conformity.name, conformity.differences);
   }
+  if (type === 'operations') return closeCases(conformities, report);
   const sequences = service.length;
   const steps = conformities.reduce((sum, conformity) => sum + conformity.steps, 0);
   const differences = conformities.flatMap((conformity) =>
@@ -70,6 +76,19 @@ function conformService(service: readonly RecordedService[], report: Report): nu
   const agreeing = steps - differences.length;
   const verdict: CliMessage = conformMessage('conform.serviceVerdict', { sequences, steps, agreeing });
   return report.close(verdict, { sequences, steps, agreeing, differences });
+}
+
+function closeCases(conformities: readonly ServiceConformity[], report: Report): number {
+  const cases = conformities.length;
+  const agreeing = conformities.filter(({ differences }) => differences.length === 0).length;
+  const differences = conformities.flatMap(({ name, differences: own }) =>
+    own.map((one) => ({ case: name, ...one })),
+  );
+  return report.close(conformMessage('conform.verdict', { cases, agreeing }), {
+    cases,
+    agreeing,
+    differences,
+  });
 }
 
 interface Difference {

@@ -6,6 +6,7 @@ const english = {
   'conform.heading': () => 'release 3.8.0, seeds 0 to 255',
   'conform.serviceHeading': (p: { isOfSessions: boolean }) =>
     `release 3.8.0 with Debian's read check of watch events, ${p.isOfSessions ? 'on a standalone server, a leader or a follower, as recorded' : 'on a standalone server and through a follower'}`,
+  'conform.operationsHeading': () => 'release 3.8.0 with its open bugs; 3.9.5 where a case has ackRace',
   'conform.throughFollower': (p: { field: string }) => `${p.field} (through a follower)`,
   'conform.progress': (p: { done: number; cases: number }) => `${p.done} of ${count(p.cases, 'case')}`,
   'conform.difference': (p: { field: string; recorded: string; simulated: string }) =>
@@ -20,6 +21,7 @@ const chinese: Translation<typeof english> = {
   'conform.heading': () => '版本 3.8.0，种子 0 到 255',
   'conform.serviceHeading': (p) =>
     `版本 3.8.0，含 Debian 为监视事件加上的读权限检查；${p.isOfSessions ? '按录制时的连接，在单机服务器、领导者或跟随者上重放' : '在单机服务器上以及经由跟随者重放'}`,
+  'conform.operationsHeading': () => '版本 3.8.0，含其未修复的缺陷；标有 ackRace 的案例用 3.9.5',
   'conform.throughFollower': (p) => `${p.field}（经由跟随者）`,
   'conform.progress': (p) => `${p.done} / ${p.cases} 个案例`,
   'conform.difference': (p) => `${p.field}：录制为 ${p.recorded}，模拟为 ${p.simulated}`,

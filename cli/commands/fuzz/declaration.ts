@@ -59,8 +59,8 @@ export const fuzzCommand = {
   options: {
     ...ensembleOptions,
     profile: valued('NAME', 'split-brain', [
-      'only one kind of run: split-brain, elections, recovery, disk, network, sessions, clients or writes (default: all)',
-      '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients 或 writes（默认：all）',
+      'only one kind of run: split-brain, elections, recovery, disk, network, sessions, clients, reconfig or writes (default: all)',
+      '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients、reconfig 或 writes（默认：all）',
     ]),
     search: unlisted(
       valued('NAME', 'phases', [

@@ -2,6 +2,7 @@
 import type { Readable } from 'node:stream';
 import type { EnsembleConfig } from '../../../model/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';
+import { withSpare } from '../../../scenarios/live/members.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { liveOptions } from '../arguments/sharedOptions.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
@@ -82,15 +83,16 @@ async function placeOf(
   const story = await liveStory(options.story, options, context, (line) => warnings.push(line));
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   for (const line of warnings) printWarning(line, context);
-  const simulation = new Host(story, { clock: isForPerson ? realClock : null, recorder }).start();
+  const simulation = new Host(withSpare(story), { clock: isForPerson ? realClock : null, recorder }).start();
   simulation.onNews = (news) => {
     if (news.kind === 'unfired') context.io.stderr.write(`${unfiredLine(news.trigger, context.language)}\n`);
   };
   const servers = simulation.servers.map(String);
   /** The one that is named comes first; the others follow when it is lost. */
   const targetOf = (text: string): Target | null => {
-    const at = servers.indexOf(text);
-    return at === -1 ? null : { servers: [...servers.slice(at), ...servers.slice(0, at)], root: '/' };
+    const all = simulation.servers.map(String);
+    const at = all.indexOf(text);
+    return at === -1 ? null : { servers: [...all.slice(at), ...all.slice(0, at)], root: '/' };
   };
   return {
     place: { surroundings: simulation, simulation, targetOf },

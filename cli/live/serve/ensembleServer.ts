@@ -1,10 +1,13 @@
 /** The TCP transport of a host: one port for each simulated server, for real clients and four-letter words. */
 import type { Socket } from 'node:net';
+import { lineOf } from '../../../model/index.ts';
 import type { Scenario } from '../../../scenarios/index.ts';
 import { answerWord } from '../../../scenarios/live/fourLetterWords/answer.ts';
 import { isFourLetterWord } from '../../../scenarios/live/fourLetterWords/words.ts';
 import { Host, type HostNews, type HostOptions } from '../../../scenarios/live/host.ts';
+import { withSpare } from '../../../scenarios/live/members.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
+import { listServers } from '../../../scenarios/story/resolve/listServers.ts';
 import { ClientPorts } from './clientPorts.ts';
 import { realClock } from './realClock.ts';
 import { RequestGate } from './requestGate.ts';
@@ -41,22 +44,38 @@ export class EnsembleServer {
   private readonly ports: ClientPorts;
   private readonly clients = new Map<Socket, Client>();
 
-  private constructor(host: Host, address: string) {
+  private constructor(host: Host, ports: ClientPorts) {
     this.host = host;
-    this.ports = new ClientPorts(host.servers, address, (socket, server) => this.accept(socket, server));
+    this.ports = ports;
   }
 
   /** @throws ScenarioError about the story; or the error of the system where a port cannot be used. */
   static async start(scenario: Scenario, options: EnsembleServerOptions): Promise<EnsembleServer> {
     const { port, recorder = null, onNews, properties = [] } = options;
-    const host = new Host(scenario, { clock: realClock, recorder, properties });
-    const server = new EnsembleServer(host, options.host);
+    const story = withSpare(scenario);
+    const members = listServers(story.ensemble)
+      .map(({ id }) => id)
+      .sort((a, b) => a - b);
+    // `/zookeeper/config` lists the ports, so they are opened first. A client that is that early must try again.
+    let accept = (socket: Socket, _server: number): void => void socket.destroy();
+    const ports = new ClientPorts(
+      { members, spare: story.ensemble.spare ?? [] },
+      options.host,
+      (socket, id) => accept(socket, id),
+    );
+    let host: Host;
     try {
-      await server.ports.open(port);
+      await ports.open(port);
+      const ensemble = { ...story.ensemble, clientAddresses: ports.addresses };
+      host = new Host({ ...story, ensemble }, { clock: realClock, recorder, properties });
     } catch (error) {
-      await server.close();
+      await ports.close();
+      recorder?.close();
       throw error;
     }
+    const server = new EnsembleServer(host, ports);
+    accept = (socket, id) => server.accept(socket, id);
+    host.onReconfigured = () => queueMicrotask(() => server.updatePorts());
     // Ports follow afterwards: a server may end and start many times within one `tick`.
     host.onNews = (news) =>
       news.kind === 'process' ? queueMicrotask(() => server.updatePorts()) : onNews?.(news);
@@ -87,7 +106,11 @@ export class EnsembleServer {
 
   private updatePorts(): void {
     if (this.isClosed) return;
-    this.ports.follow((server) => this.host.isUp(server));
+    const askedOf = (id: number): number | null => {
+      const server = this.host.ensemble.serverAt(id);
+      return (server === null ? null : lineOf(server.config.membership, id)?.client?.port) || null;
+    };
+    this.ports.follow((server) => this.host.isUp(server), askedOf);
     // The model knows only the connections that have begun a session.
     for (const [socket, { server }] of this.clients) if (!this.host.isUp(server)) hangUp(socket);
   }

@@ -195,7 +195,7 @@ function znodeAt(found: string, path: Path): string {
 }
 
 /** Hexadecimal digits, with or without `0x`: ZooKeeper's log has both. −1 has all bits set. */
-function zxidAt(hex: string, path: Path): Zxid {
+export function zxidAt(hex: string, path: Path): Zxid {
   const digits = hex.replace(/^0x/, '');
   const zxid = readZxid(digits === 'ffffffffffffffff' ? UNTRUSTED_ZXID : `0x${digits}`);
   if (typeof zxid === 'number') return zxid;

@@ -108,6 +108,23 @@ const table: Readonly<Record<Harm, Readonly<Record<string, Sentence>>>> = {
             `服务器 ${p.server} 应用了 ${p.entry}，而该 epoch 的 Leader 从未提议过它`,
           ],
     contiguity: (p) => [`Server ${p.server} has skipped a transaction`, `服务器 ${p.server} 漏掉了一个事务`],
+    'one configuration per version': fixed(
+      'Two different configurations have the same version',
+      '两个不同的配置用了同一个版本',
+    ),
+    'configuration never goes back': (p) => [
+      `Server ${p.server} goes back to an older configuration`,
+      `服务器 ${p.server} 退回到了更旧的配置`,
+    ],
+    'configurations form a chain': (p) => [
+      `Server ${p.server} activates a configuration that was not committed`,
+      `服务器 ${p.server} 启用了一个未提交的配置`,
+    ],
+    'a learner follows its configuration': (p) => [
+      `Server ${p.server} has another role than its configuration gives it`,
+      `服务器 ${p.server} 的角色与其配置不符`,
+    ],
+    'one change at a time': fixed('Two reconfigurations are pending at once', '同时有两次重新配置尚未完成'),
     'equal trees': (p) => [
       `Servers ${p.server} and ${p.other} hold different data after the same transactions`,
       `服务器 ${p.server} 和 ${p.other} 应用了相同的事务，数据却不同`,
@@ -117,6 +134,14 @@ const table: Readonly<Record<Harm, Readonly<Record<string, Sentence>>>> = {
     'leadership uniqueness': (p) => [
       `Servers ${p.server} and ${p.other} both lead epoch ${value(p, 'epoch')}`,
       `服务器 ${p.server} 和 ${p.other} 同时是 epoch ${value(p, 'epoch')} 的 Leader`,
+    ],
+    'no leader under an older configuration': (p) => [
+      `Server ${p.server} leads members that have been replaced`,
+      `服务器 ${p.server} 领导着已被替换的成员`,
+    ],
+    'no commit after a hand-over': (p) => [
+      `Server ${p.server} commits after it has handed over`,
+      `服务器 ${p.server} 交出领导权之后仍在提交`,
     ],
     'one backed leader': (p) => [
       `Servers ${p.server} and ${p.other} are both elected in one round`,
@@ -155,6 +180,10 @@ const table: Readonly<Record<Harm, Readonly<Record<string, Sentence>>>> = {
     'a leader is established': fixed(
       'The faults have ended, and there is still no leader',
       '故障已经结束，却仍然没有 Leader',
+    ),
+    'a change ends': fixed(
+      'A leader neither commits a reconfiguration nor steps down',
+      'Leader 既不提交重新配置，也不退位',
     ),
     'a write is answered': fixed(
       'The faults have ended, and a write still gets no reply',

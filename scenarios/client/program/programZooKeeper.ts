@@ -113,6 +113,30 @@ export class ProgramZooKeeper {
     return new Transaction((parts) => this.inner.multi(parts));
   }
 
+  /**
+   * Changes the members of the ensemble. It needs `addAuth('digest', 'super:test')`.
+   *
+   * @param change - Lines such as `server.4=localhost:2891:3891;2184`, and ids to remove; `version`: that the configuration must have.
+   * @returns The new configuration, as `/zookeeper/config` has it.
+   */
+  async reconfig(change: {
+    readonly add?: readonly string[];
+    readonly remove?: readonly (number | string)[];
+    readonly members?: readonly string[];
+    readonly version?: number;
+  }): Promise<{ readonly data: string; readonly stat: Stat }> {
+    const [joining = null, leaving = null, members = null] = [change.add, change.remove, change.members].map(
+      (items) => (items === undefined ? null : [items].flat().join(',')),
+    );
+    const { data, stat } = await this.inner.reconfigure({
+      joining,
+      leaving,
+      members,
+      from: change.version ?? -1,
+    });
+    return { data: textOf(data ?? ''), stat };
+  }
+
   /** Who this client is, for znodes that not everyone may use. If the servers refuse it, the session ends. */
   async addAuth(scheme: string, auth: string): Promise<void> {
     await this.inner.addAuth(scheme, bytesOf(auth));

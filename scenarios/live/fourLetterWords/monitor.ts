@@ -1,5 +1,5 @@
 /** `mntr`. Source: `MonitorCommand`, `ServerMetrics`, `Leader.registerMetrics`. */
-import { type Server, znodesOf } from '../../../model/index.ts';
+import { type Server, znodesAt, znodesOf } from '../../../model/index.ts';
 import type { ServerInfo } from './serverInfo.ts';
 import { averageOf, nodeCountOf } from './status.ts';
 import { versionOf } from './version.ts';
@@ -39,7 +39,7 @@ function peerState({ role }: Readonly<Server>): Values {
 function gaugesOf(asked: ServerInfo): Values {
   const { state, traffic, port } = asked;
   const { received, sent } = traffic.total(state.id);
-  const { nodes, ephemerals } = znodesOf(state.database.tree);
+  const { nodes, ephemerals } = znodesAt(state);
   const { data, child } = state.service.watches;
   return {
     avg_latency: averageOf(asked),
@@ -72,14 +72,16 @@ const newGaugesOf = ({ config, database }: Readonly<Server>): Values => ({
   non_mtls_local_conn_count: 0,
 });
 
-function leaderGaugesOf({ role }: Readonly<Server>, isNew: boolean): Values {
+function leaderGaugesOf({ role, config }: Readonly<Server>, isNew: boolean): Values {
   if (role.kind !== 'leading') return {};
   const synced = role.handlers.filter(({ isForwarding }) => isForwarding);
-  const followers = synced.filter(({ learnerType }) => learnerType === 'participant').length;
+  const following = synced.filter(({ learnerType }) => learnerType === 'participant');
+  const followers = following.length;
+  const nonVoting = following.filter(({ sid }) => !config.quorum.voters.includes(sid)).length;
   return {
     [isNew ? 'learners' : 'followers']: role.handlers.length,
     synced_followers: followers,
-    ...(isNew ? { synced_non_voting_followers: 0, synced_observers: synced.length - followers } : {}),
+    ...(isNew ? { synced_non_voting_followers: nonVoting, synced_observers: synced.length - followers } : {}),
     pending_syncs: role.proposals.pendingSyncs.length,
   };
 }

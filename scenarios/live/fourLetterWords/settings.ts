@@ -1,5 +1,6 @@
 /** `conf`, `envi` and `dirs`. Source: `ConfCommand`, `QuorumZooKeeperServer.dumpConf`, `EnviCommand`, `DirsCommand`. */
-import { CONFIG_PATH, portsOf, type Server, withMembership, znodesOf } from '../../../model/index.ts';
+import { lineOf, membershipText, type Server } from '../../../model/index.ts';
+import { usualAddresses } from '../../../model/membership/membership.ts';
 import type { ServerInfo } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';
@@ -28,21 +29,20 @@ export function conf({ state, port }: ServerInfo): string {
   return `${linesOf(ofServer)}${isStandalone ? '' : ofMember(state)}`;
 }
 
-function ofMember({ id, config, role, release, database }: Readonly<Server>): string {
+function ofMember({ id, config, role, release }: Readonly<Server>): string {
   const { initLimit, syncLimit, observers } = config;
-  const { quorum, election } = portsOf(id);
+  const [own] = (lineOf(config.membership, id) ?? usualAddresses(id)).addresses;
   const peerType = role.kind === 'observing' || observers.includes(id) ? 1 : 0;
   const settings = linesOf({
     initLimit,
     syncLimit,
     electionAlg: 3,
-    electionPort: election,
-    quorumPort: quorum,
+    electionPort: own?.electionPort ?? 0,
+    quorumPort: own?.quorumPort ?? 0,
     peerType,
   });
   if (minorOf(release.name) < 5) return settings;
-  const members = withMembership(znodesOf(database.tree), config).nodes.get(CONFIG_PATH)?.data ?? '';
-  return `${settings}membership: \n${members}`;
+  return `${settings}membership: \n${membershipText(config.membership)}`;
 }
 
 export const envi = ({ state, port }: ServerInfo): string =>

@@ -107,6 +107,8 @@ function decided(
 ): Narrated {
   const { to: state, reason, leader, round, voters } = change;
   if (leader === null) return null;
+  if (reason === 'reconfigured')
+    return ['key', { id: 'line.designatedRole', params: { server, state, leader } }];
   if (reason === 'joinedLeader') {
     const params = { server, state, leader, voters, round, savedMs: FINALIZE_WAIT_MS };
     return ['key', { id: 'line.joined', params }];

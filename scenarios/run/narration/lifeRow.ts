@@ -49,6 +49,7 @@ export function narrateEnd(narration: Narration, server: ProcessId, observation:
     case 'learnerDropped': {
       const { reason, learner } = observation;
       const isOwnDecision =
+        reason === 'configurationAhead' ||
         reason === 'readTimeout' ||
         reason === 'proposalTimeout' ||
         reason === 'rendezvousTimeout' ||

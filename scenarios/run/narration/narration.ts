@@ -18,6 +18,12 @@ export type Narrated = readonly [Weight, TellingMessage] | null;
 export interface ServerNotes {
   /** Whose votes it counts, if its `zoo.cfg` is not that of the ensemble. */
   readonly quorum: QuorumSystem | null;
+  /** The voters of its pending configuration. */
+  readonly pending: QuorumSystem | null;
+  /** Whether it has read its disk since its start. */
+  readonly hasBooted: boolean;
+  /** The last epoch that it has led; 0: none. */
+  readonly leads: number;
   /** How many times the server has started. */
   readonly life: number;
   readonly startedUs: number;
@@ -73,6 +79,9 @@ export interface Narration {
 
 export const noNotes: ServerNotes = {
   quorum: null,
+  pending: null,
+  hasBooted: false,
+  leads: 0,
   life: 0,
   startedUs: 0,
   start: 'unreported',

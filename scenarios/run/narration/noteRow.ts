@@ -66,7 +66,13 @@ function afterObservation(
 ): ServerNotes {
   switch (observation.kind) {
     case 'recovered':
-      return observation.quorum === undefined ? notes : { ...notes, quorum: observation.quorum };
+      return { ...notes, quorum: observation.quorum ?? notes.quorum, hasBooted: true };
+    case 'configurationLoaded':
+    case 'configurationSeen':
+    case 'configurationActivated':
+      return { ...notes, quorum: observation.active.quorum, pending: observation.pending?.quorum ?? null };
+    case 'leaderActive':
+      return { ...notes, leads: observation.epoch };
     case 'roundStart':
       return {
         ...notes,

@@ -7,6 +7,7 @@ import { narrateConnection } from './connectionRow.ts';
 import { narrateDiscovery } from './discoveryRow.ts';
 import { narrateElection } from './electionRow.ts';
 import { narrateEnd, narrateLife } from './lifeRow.ts';
+import { narrateMembership } from './membershipRow.ts';
 import type { Narration, Narrated } from './narration.ts';
 import { narrateSession } from './sessionRow.ts';
 import { narrateSynchronization } from './synchronizationRow.ts';
@@ -77,6 +78,12 @@ export function narrateObservation(
     case 'fastForwarded':
     case 'badState':
       return narrateBroadcast(narration, process, observation);
+    case 'configurationLoaded':
+    case 'configurationSeen':
+    case 'configurationActivated':
+    case 'handedOver':
+    case 'configurationWritten':
+      return narrateMembership(narration, process, observation);
     case 'steppedDown':
     case 'leaderLost':
     case 'learnerDropped':

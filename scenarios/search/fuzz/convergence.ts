@@ -1,5 +1,13 @@
 /** Whether the servers that get no more faults in the second act recover. */
-import { containsQuorum, counterOf, isServing, readTree, type Server } from '../../../model/index.ts';
+import {
+  containsQuorum,
+  counterOf,
+  isMember,
+  isServing,
+  pendingOf,
+  readTree,
+  type Server,
+} from '../../../model/index.ts';
 import { equalValues, type ProcessId } from '../../../sim/index.ts';
 import { chronicleOf } from '../../run/chronicle.ts';
 import type { Message } from '../../text/message.ts';
@@ -31,7 +39,11 @@ export function hasConverged(run: ZabRun, { busyMs, core }: Settled): boolean {
   const leader = leaderOf(core, states);
   if (leader === null) return false;
   const running = core.filter((id) => serverAt(states, id) !== null);
-  return hasQuorum(running, states) && running.every((id) => hasCaughtUp(serverAt(states, id), leader.id));
+  // A server that was removed may know no member that still runs.
+  const members = leader.config.reconfigEnabled
+    ? running.filter((id) => isMember(leader.config.membership, id))
+    : running;
+  return hasQuorum(running, states) && members.every((id) => hasCaughtUp(serverAt(states, id), leader.id));
 }
 
 /** The first act of a story may end before the time that its configuration allows. */
@@ -101,6 +113,7 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
   const states = run.world.states();
   const running = core.filter((id) => serverAt(states, id) !== null);
   return (
+    missingMembers(running, states) ??
     missingQuorum(run, core, running) ??
     untrustedQuorum(running, states) ??
     laterEpoch(running, states) ??
@@ -108,6 +121,20 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
     differentVotes(running, states) ??
     lateLeader(running, states) ?? { id: 'fuzz.unexplained', params: {} }
   );
+}
+
+/** After a change of the members, a server may need others than those that run: of a pending configuration, or of an old one. */
+function missingMembers(running: readonly ProcessId[], states: ZabStates): Message | null {
+  for (const server of running.flatMap((id) => serverAt(states, id) ?? [])) {
+    if (!server.config.reconfigEnabled || isServing(server)) continue;
+    const lacking = [server.config.membership, pendingOf(server)].find(
+      (one) => one !== null && !containsQuorum(one.quorum, running),
+    );
+    if (lacking === undefined || lacking === null) continue;
+    const servers = lacking.quorum.voters.filter((id) => !running.includes(id));
+    return { id: 'fuzz.missingMembers', params: { server: server.id, servers } };
+  }
+  return null;
 }
 
 /** Servers that do not start, or that ended themselves when their disks failed. Nothing starts them again. */
@@ -188,6 +215,8 @@ function lostPacket({ world }: ZabRun, running: readonly ProcessId[]): Message |
 }
 
 function hasQuorum(ids: readonly ProcessId[], states: ZabStates): boolean {
-  const quorum = ids.map((id) => serverAt(states, id)?.config.quorum).find((some) => some !== undefined);
-  return quorum !== undefined && containsQuorum(quorum, ids);
+  const [newest] = ids
+    .flatMap((id) => serverAt(states, id) ?? [])
+    .sort((a, b) => b.config.membership.version - a.config.membership.version);
+  return newest !== undefined && containsQuorum(newest.config.quorum, ids);
 }

@@ -30,7 +30,11 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
     // The other profiles keep the runs of their seeds.
     zablab: swarm.profile === 'all' ? drawFormat(seed) : 1,
     name: 'fuzz',
-    ensemble: ensembleOf(swarm, ids, new RandomChoices(seed, 'ensemble')),
+    ensemble: ensembleOf(
+      swarm,
+      ids.slice(0, swarm.servers + swarm.observers),
+      new RandomChoices(seed, 'ensemble'),
+    ),
     network: { latency: swarm.latency },
     disk: swarm.disk,
     handOver: swarm.handOver,
@@ -53,8 +57,8 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
   return swarm.settings === undefined ? story : applySettings(story, swarm.settings);
 }
 
-const serversOf = ({ servers, observers }: Swarm): readonly number[] =>
-  Array.from({ length: servers + observers }, (_, index) => index + 1);
+const serversOf = ({ servers, observers, spare = 0 }: Swarm): readonly number[] =>
+  Array.from({ length: servers + observers + spare }, (_, index) => index + 1);
 
 function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices): AuthoredServerList {
   const { servers, untrusted, groups, weights, snapCount, counterMax, snapshotSizeFactor } = swarm;
@@ -83,7 +87,7 @@ function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices
 }
 
 function starts({ choices, swarm, ids }: DisturbanceContext): readonly AuthoredStep[] {
-  if (!swarm.startsApart) return [{ at: '0s', start: 'all' }];
+  if (!swarm.startsApart) return [{ at: '0s', start: swarm.spare === undefined ? 'all' : ids }];
   return [{ at: '0s', start: choices.shuffled(ids), apart: ms(choices.pick([1, 50, 200, 700])) }];
 }
 
@@ -170,7 +174,9 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
         path: FRESH,
         value: 1,
         through:
-          swarm.servers > 1 && choices.chance(50) ? 'a follower' : lastWriterOf(swarm.ensemble ?? {}, core),
+          swarm.servers > 1 && choices.chance(50) && swarm.spare === undefined
+            ? 'a follower'
+            : lastWriterOf(swarm.ensemble ?? {}, core),
         client: clients + 1,
       },
     },

@@ -13,6 +13,7 @@ import {
 } from '../../../model/index.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenario.ts';
 import { applySettings } from '../../story/settings.ts';
+import { changesMembers, drawMembers } from './drawMembers.ts';
 import { drawParts, OF_ROUNDS } from './drawParts.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import { type DisturbanceName, disturbancesOf, disturbancesOfPhases } from './disturbances/disturbances.ts';
@@ -54,7 +55,8 @@ export interface Swarm extends SwarmSettings {
 export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
   const choices = new RandomChoices(seed, 'swarm');
   const release = releaseOf(options, seed);
-  const { profile, variants = [], bugs = 'fixed' } = options;
+  const { variants = [], bugs = 'fixed' } = options;
+  const profile = options.profile === 'reconfig' ? 'all' : options.profile;
   const servers = options.servers ?? choices.pick([3, 3, 3, 3, 4, 5, 5, 7]);
   const observers = choices.chance(25) ? choices.between(1, 2) : 0;
   const voters = upTo(servers);
@@ -82,7 +84,13 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
         : upTo(servers + observers),
   };
   const { search = 'swarm' } = options;
-  if (profile === 'all') return deepFreeze(withSettings(drawParts(drawn, options.servers, seed), options));
+  if (profile === 'all') {
+    const parts = drawParts(drawn, options.servers, seed);
+    const isChanging = options.profile === 'reconfig' || changesMembers(parts, seed);
+    return deepFreeze(
+      withSettings(isChanging ? drawMembers(parts, drawn.kinds, options.servers, seed) : parts, options),
+    );
+  }
   if (search === 'swarm') return deepFreeze(withSettings(drawn, options));
   const everyKind = { kinds: [...new Set(disturbancesOf(profile))], aimedPercent: 0 };
   const ofSearch =

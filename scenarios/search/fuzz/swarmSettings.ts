@@ -14,6 +14,8 @@ export interface SwarmSettings {
   readonly servers: number;
   /** Number of observers; their ids follow those of the voters. */
   readonly observers: number;
+  /** Number of servers that are not members at first; their ids come last. Absent where the members do not change. */
+  readonly spare?: number;
   /** Servers that do not trust their empty databases when they first start (ZOOKEEPER-261). */
   readonly untrusted: readonly number[];
   /** Hierarchical quorums; null: a plain majority. */
@@ -83,6 +85,7 @@ export const profileNames = [
   'everything',
   'writes',
   'all',
+  'reconfig',
 ] as const;
 
 /**
@@ -95,6 +98,7 @@ export const profileNames = [
  * - `sessions`: clients with znodes, watches and sessions that move and expire, under all these faults
  * - `writes`: `write` steps under the faults of the first three, and slow, failing and full disks; `everything` is its old name
  * - `all`: ensemble, workload, schedule and kinds of faults are drawn independently
+ * - `reconfig`: only the runs of `all` in which the members change
  */
 export type ProfileName = (typeof profileNames)[number];
 

@@ -39,6 +39,7 @@ const VERBS: Readonly<Record<Verb, number>> = {
   exists: 2,
   multi: 3,
   watch: 2,
+  reconfig: 4,
   closeSession: 2,
   killClient: 2,
   pauseClient: 3,

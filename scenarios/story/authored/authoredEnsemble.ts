@@ -43,6 +43,10 @@ interface AuthoredSurroundings {
   readonly bugs?: BugMode;
   /** Single historical bugs and deliberate mistakes, switched on. */
   readonly variants?: readonly string[];
+  /** Servers that are not members at first. Each starts with a `zoo.cfg` that lists the members and itself, until a `reconfig` adds it. */
+  readonly spare?: readonly number[];
+  /** By id: `host:port` for clients, as `/zookeeper/config` lists it. */
+  readonly clientAddresses?: Readonly<Record<number, string>>;
   /** Clients, numbered from 1; by default as many as steps name. */
   readonly clients?: number;
   /** Highest counter of an epoch before its leader steps down; by default 2^32 - 2. */
@@ -117,6 +121,10 @@ export interface AuthoredServerList extends AuthoredSurroundings {
   readonly localSessionsEnabled?: boolean;
   /** Whether such a session becomes a global one with its first ephemeral znode; false by default. */
   readonly localSessionsUpgradingEnabled?: boolean;
+  /** Whether clients can change the members; by default, if the story has a `reconfig` step or spare servers. */
+  readonly reconfigEnabled?: boolean;
+  /** Whether a `reconfig` must leave two voters; true by default. */
+  readonly standaloneEnabled?: boolean;
   /** Milliseconds: no session has a shorter timeout; by default 2 ticks. */
   readonly minSessionTimeout?: number;
   /** Milliseconds: no session has a longer timeout; by default 20 ticks. */

@@ -56,7 +56,20 @@ export type AuthoredPart =
   | { readonly delete: Versioned }
   | { readonly check: Versioned };
 
+/** Changes the members, as the superuser. A text in place of an id is sent as it is: `server.4=zoo4:2888:3888;2181`, `weight.4=2`. */
+export interface AuthoredReconfig extends Asked {
+  readonly add?: readonly (number | string)[];
+  readonly remove?: readonly (number | string)[];
+  /** All members, instead of `add` and `remove`. */
+  readonly members?: readonly (number | string)[];
+  /** Servers that join, or stay, without a vote. */
+  readonly observers?: readonly number[];
+  /** In hexadecimal: the version that the configuration must have. */
+  readonly version?: string;
+}
+
 export type AuthoredService =
+  | { readonly reconfig: AuthoredReconfig }
   | { readonly create: AuthoredCreate }
   | { readonly set: OnZnode & { readonly data: string; readonly version?: number } }
   | { readonly delete: OnZnode & { readonly version?: number } }

@@ -312,6 +312,24 @@ export const contents: readonly (StoryTitle & { readonly load: () => Promise<Sto
     load: () => import('./rollingUpgrade.ts').then((file) => file.rollingUpgrade),
   },
   {
+    name: 'replace-dead-server',
+    group: 'operation',
+    title: { en: 'A dead server is replaced', 'zh-CN': '替换一台已损坏的服务器' },
+    load: () => import('./replaceDeadServer.ts').then((file) => file.replaceDeadServer),
+  },
+  {
+    name: 'scale-down-and-up',
+    group: 'operation',
+    title: { en: 'Kubernetes scales down and up again', 'zh-CN': 'Kubernetes 缩容后再扩容' },
+    load: () => import('./scaleDownAndUp.ts').then((file) => file.scaleDownAndUp),
+  },
+  {
+    name: 'three-to-five',
+    group: 'operation',
+    title: { en: 'From three servers to five', 'zh-CN': '从三台扩到五台' },
+    load: () => import('./threeToFive.ts').then((file) => file.threeToFive),
+  },
+  {
     name: 'ack-overtakes-newleader',
     group: 'corners',
     title: { en: 'An ACK overtakes another', 'zh-CN': '后发先至的 ACK' },

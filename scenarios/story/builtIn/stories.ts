@@ -50,6 +50,9 @@ import { fiveElections } from './fiveElections.ts';
 import { lostDisk } from './lostDisk.ts';
 import { rollingRestart } from './rollingRestart.ts';
 import { rollingUpgrade } from './rollingUpgrade.ts';
+import { replaceDeadServer } from './replaceDeadServer.ts';
+import { scaleDownAndUp } from './scaleDownAndUp.ts';
+import { threeToFive } from './threeToFive.ts';
 import { ackOvertakesNewleader } from './ackOvertakesNewleader.ts';
 import { ackOutlivesLog } from './ackOutlivesLog.ts';
 
@@ -104,6 +107,9 @@ export const stories: readonly Story[] = [
   lostDisk,
   rollingRestart,
   rollingUpgrade,
+  replaceDeadServer,
+  scaleDownAndUp,
+  threeToFive,
   ackOvertakesNewleader,
   ackOutlivesLog,
 ];

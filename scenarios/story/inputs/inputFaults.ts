@@ -4,6 +4,7 @@ import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
 import type { Fault, ProcessId } from '../../../sim/index.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import { changeOf } from '../resolve/resolveService.ts';
+import { afterStart, reconfigRequestOf } from '../resolve/resolveMembership.ts';
 import { resolveSteps } from '../resolve/resolveSteps.ts';
 import { type Cast, clientProcess } from '../resolve/servers.ts';
 import { readIntervention } from '../intervention/readIntervention.ts';
@@ -20,7 +21,7 @@ export interface LiveFault {
 export const relayOf = (cast: Cast): ProcessId => clientProcess(cast, cast.clients + 1);
 
 export class InputFaults {
-  private readonly cast: Cast;
+  private cast: Cast;
   private readonly connections = new Map<number, WireConnection>();
   /** By name: `letGo` is valid only beside its `hold`, and `heal` does more beside an `isolate`. */
   private readonly holds = new Map<string | undefined, AuthoredStep>();
@@ -87,7 +88,19 @@ export class InputFaults {
       const command = { do: 'change', request: changeOf(step, []) };
       return [{ fault: { kind: 'command', process: 'leader', command }, afterUs: 0 }];
     }
-    const { steps } = resolveSteps([step, ...this.holds.values()], this.cast);
+    if (!this.hasClients && step.on === undefined && 'reconfig' in step) {
+      const command = { do: 'change', request: { ...reconfigRequestOf(step.reconfig, this.cast, []) } };
+      return [{ fault: { kind: 'command', process: 'leader', command }, afterUs: 0 }];
+    }
+    const { firstEdition } = this.cast;
+    // Steps of the story count up from 0.
+    if (firstEdition !== null && 'members' in step)
+      this.cast = { ...this.cast, firstEdition: firstEdition - 1 };
+    const { steps } = resolveSteps([step, ...this.holds.values()], {
+      ...this.cast,
+      hidesSpare: !('start' in step),
+    });
+    this.cast = afterStart(this.cast, step);
     if ('hold' in step) this.holds.set(step.as, step);
     if ('isolate' in step) this.holds.set('', step);
     return steps.flatMap(({ step: { action }, atUs, path: [, index] }) =>

@@ -84,6 +84,18 @@ export const servers = (key: string): Part =>
     },
   });
 
+/** `4,5`; for a `reconfig` also `server.4=zoo4:2888:3888;2181`. */
+export const memberList = (key: string): Part =>
+  valueOf<readonly (number | string)[]>(key, 'IDS', 'ids', {
+    read: (text) =>
+      /^(?:\d+|[^,"]+=[^,"]+)(?:,(?:\d+|[^,"]+=[^,"]+))*$/.test(text) ? readMemberList(text) : null,
+    write: (value) =>
+      value.every((item) => /^(?:\d+|[^\s,"]+=[^\s,"]+)$/.test(String(item))) ? value.join(',') : null,
+  });
+
+export const readMemberList = (text: string): readonly (number | string)[] =>
+  text.split(',').map((item) => (/^\d{1,9}$/.test(item) ? Number(item) : item));
+
 /** `3`, `leader`. */
 export const server = (key: string): Part =>
   valueOf<AuthoredTarget>(key, 'SERVER', 'server', { read: readTarget, write: writeTarget });

@@ -120,6 +120,7 @@ const ofAll: Judges<FaultTaking<'server' | 'members' | 'sides' | 'pairOrAll' | '
   loseRequest: always,
   loseReply: always,
   commitLate: always,
+  reconfig: always,
   closeSession: always,
   killClient: always,
   pauseClient: always,

@@ -133,6 +133,7 @@ function isZkCli(command: CommandName, words: readonly Word[]): boolean {
   const verb = verbNamed(command);
   const [first = '', second] = words.map(({ text }) => text);
   if (verb === undefined || /^[-']/.test(first)) return true;
+  if (command === 'reconfig') return false;
   if (command === 'close') return first === '' || first === 'by';
   if (command === 'sync') return /^"?\//.test(first);
   if (second === undefined) return false;

@@ -13,6 +13,7 @@ import {
   integer,
   latency,
   link,
+  memberList,
   messageFields,
   messageType,
   name,
@@ -20,9 +21,9 @@ import {
   nth,
   oneOf,
   operations,
-  type Part,
   pair,
   pairOrAll,
+  type Part,
   quotable,
   server,
   servers,
@@ -68,6 +69,7 @@ const commandLine = [
   key('startup', time('startup')),
   key('listening', time('listening')),
   key('myid', integer('myid')),
+  key('members', memberList('members')),
 ];
 
 const port = oneOf('port', ['election', 'quorum']);
@@ -212,6 +214,13 @@ const table: Readonly<Record<InterventionName, Entry>> = {
   loseReply: { needs: [anyClient('loseReply')] },
   commitLate: { needs: [anyClient('commitLate')] },
   lag: { needs: [servers('lag'), time('upTo')] },
+  reconfig: done(
+    'reconfig',
+    [],
+    ...['add', 'remove', 'members', 'observers'].map((list) => key(list, memberList(list))),
+    key('version', word('version', 'HEX', 'word')),
+    ...connecting,
+  ),
   closeSession: done('closeSession', []),
   killClient: done('killClient', []),
   pauseClient: done('pauseClient', []),

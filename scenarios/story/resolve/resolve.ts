@@ -1,6 +1,6 @@
 /** From the authored form to the canonical one, whichever way the ensemble is given. */
 import { checkScenario } from '../shape/checkScenario.ts';
-import { listServers } from './listServers.ts';
+import { membersCastOf, withMembers } from './resolveMembership.ts';
 import type { ResolvedScenario } from './resolved.ts';
 import { resolveDecisions } from './resolveDecisions.ts';
 import { resolveRecorded } from './resolveRecorded.ts';
@@ -9,7 +9,7 @@ import { clientsOf } from './clients.ts';
 import { resolveAmong } from './resolveListed.ts';
 import { oldReleasesOf } from './resolveService.ts';
 import type { Scenario } from '../authored/scenario.ts';
-import type { Cast } from './servers.ts';
+import { type Cast, memberOf } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
 
 /**
@@ -34,12 +34,15 @@ export function resolveScenario(scenario: Scenario, fallbackName = 'unnamed'): R
 /** @returns Who plays in a story. */
 export function castOf(scenario: Pick<Scenario, 'ensemble' | 'steps'>): Cast {
   const { ensemble } = scenario;
-  const servers = listServers(ensemble);
-  const members = servers.map(({ id, role = 'participant' }) => ({ id, role }));
+  const known =
+    ensemble.zooCfg === undefined ? resolveEnsemble(ensemble, 0) : resolveZooCfg(ensemble, 0).config;
+  const config = withMembers(known, scenario);
+  const { servers } = config;
   return {
     servers: servers.map(({ id }) => id),
-    members,
-    readZooCfg: zooCfgReader(ensemble, { servers: members }, []),
+    members: servers.map(memberOf),
+    ...membersCastOf(config),
+    readZooCfg: zooCfgReader(ensemble, known, []),
     oldReleases: oldReleasesOf(servers, scenario),
     ...clientsOf(scenario),
   };

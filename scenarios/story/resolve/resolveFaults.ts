@@ -36,15 +36,17 @@ function processFaultsOf(step: ProcessVerb, cast: Cast, path: Path): readonly Fa
     fault: (process: Target) => Fault,
   ): readonly Fault[] => targetsOf(targets, cast, [...path, verb]).map(fault);
 
+  const inUse = (targets: AuthoredTargets): AuthoredTargets =>
+    targets === 'all' ? cast.servers.filter((id) => !cast.spare.includes(id)) : targets;
   if ('start' in step) {
-    return each('start', step.start, (process) => ({
+    return each('start', inUse(step.start), (process) => ({
       kind: 'start',
       process,
       ...argumentOf(step, process, cast, path),
     }));
   }
   if ('restart' in step) {
-    return each('restart', step.restart, (process) => ({
+    return each('restart', inUse(step.restart), (process) => ({
       kind: 'restart',
       process,
       ...argumentOf(step, process, cast, path),
@@ -104,7 +106,10 @@ function newZooCfgOf(
   cast: Cast,
   path: Path,
 ): Plain | undefined {
-  const own = members === undefined ? {} : { servers: membersNamed(members, cast, [...path, 'members']) };
+  const own = {
+    ...(members === undefined ? {} : { servers: membersNamed(members, cast, [...path, 'members']) }),
+    ...(cast.firstEdition === null ? {} : { edition: cast.firstEdition + Number(path[1]) }),
+  };
   if (zooCfg === undefined) return members === undefined ? undefined : own;
   const at = [...path, 'zooCfg'];
   if (typeof process !== 'number') throw new ScenarioError(at, { id: 'error.zooCfgNeedsId', params: {} });

@@ -125,7 +125,7 @@ function sidesOf(
   sides.forEach((side, sideIndex) =>
     side.forEach((target, index) => targetOf(target, cast, [...path, sideIndex, index])),
   );
-  const leftOut = cast.servers.filter((id) => !named.includes(id));
+  const leftOut = cast.servers.filter((id) => !named.includes(id) && !cast.spare.includes(id));
   if (leftOut.length > 0 && named.every((target) => typeof target === 'number'))
     throw new ScenarioError(path, { id: 'error.sidesLeaveOut', params: { servers: leftOut } });
   return sides;

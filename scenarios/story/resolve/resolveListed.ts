@@ -5,6 +5,7 @@ import type { AuthoredServerList } from '../authored/authoredEnsemble.ts';
 import type { AuthoredInput } from '../authored/authoredInput.ts';
 import { serviceForTests } from '../inputs/serviceForTests.ts';
 import { micros, toLatency } from '../syntax/latencyText.ts';
+import { membersCastOf, withMembers } from './resolveMembership.ts';
 import type { GivenDecision, ResolvedScenario, RunDescription } from './resolved.ts';
 import { resolveEnsemble } from './resolveEnsemble.ts';
 import { resolveProcessSettings } from './resolveProcessSettings.ts';
@@ -63,14 +64,16 @@ export function resolveListed(scenario: UndecidedScenario, fallbackName = 'unnam
 
 /** @throws ScenarioError when the story contradicts itself. */
 export function resolveAmong(
-  { config: ensemble, warnings }: ResolvedZooCfg,
+  { config, warnings }: ResolvedZooCfg,
   scenario: Scenario,
   fallbackName: string,
   { decide, readRecorded, readZooCfg }: Readers,
 ): ResolvedScenario {
+  const ensemble = withMembers(config, scenario);
   const cast: Cast = {
     servers: mapped(ensemble.servers, ({ id }) => id),
     members: ensemble.servers.map(memberOf),
+    ...membersCastOf(ensemble),
     readZooCfg,
     isServing: scenario.recorded !== undefined,
     oldReleases: oldReleasesOf(ensemble.servers, scenario),

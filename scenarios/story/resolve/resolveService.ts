@@ -12,6 +12,7 @@ import { clip } from '../syntax/time.ts';
 import { micros } from '../syntax/latencyText.ts';
 import { serviceVerbs } from '../words/vocabulary.ts';
 import { clientIn, numberOf } from './clients.ts';
+import { reconfigRequestOf } from './resolveMembership.ts';
 import { type Cast, clientProcess, requireClient } from './servers.ts';
 import { targetOf } from './targets.ts';
 
@@ -35,7 +36,7 @@ export function serviceFault(step: AuthoredService & AuthoredStep, cast: Cast, p
     };
   const { through, timeout, readOnly } = askedIn(step);
   const timeoutMs = timeout === undefined ? TIMEOUT_MS : Math.ceil(micros(timeout) / 1_000);
-  const requests = requestsOf(step, [...path, verb]).map((request) =>
+  const requests = requestsOf(step, cast, [...path, verb]).map((request) =>
     request.type === 'create2' && mayReachOldRelease(step, through, cast)
       ? { ...request, type: 'create' as const }
       : request,
@@ -85,6 +86,7 @@ function askedIn(step: Asking): Pick<AuthoredCreate, 'through' | 'timeout' | 're
   if ('get' in step) return step.get;
   if ('exists' in step) return step.exists;
   if ('multi' in step) return step.multi;
+  if ('reconfig' in step) return step.reconfig;
   return 'watch' in step ? step.watch : step.children;
 }
 
@@ -103,7 +105,8 @@ export function changeOf(step: AuthoredPart, path: Path): PartRequest {
   return { type, path: znode, version };
 }
 
-function requestsOf(step: Asking, path: Path): readonly ServiceRequest[] {
+function requestsOf(step: Asking, cast: Cast, path: Path): readonly ServiceRequest[] {
+  if ('reconfig' in step) return [reconfigRequestOf(step.reconfig, cast, path)];
   if ('create' in step || 'set' in step || 'delete' in step) return [changeOf(step, path)];
   if ('multi' in step) {
     const parts = step.multi.parts.map((part, index) =>

@@ -8,6 +8,7 @@ import type { AuthoredExpectation } from '../authored/authoredExpectation.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import { passingFault } from './endOfFault.ts';
 import { micros } from '../syntax/latencyText.ts';
+import { afterStart } from './resolveMembership.ts';
 import type { Expectation } from './resolved.ts';
 import { resolveExpectation } from './resolveExpectation.ts';
 import { arming, isArming, rejoining } from './resolveClientFaults.ts';
@@ -41,8 +42,9 @@ export interface UnfoldedStep {
  */
 export function resolveSteps(
   steps: readonly AuthoredStep[],
-  cast: Cast,
+  first: Cast,
 ): { readonly steps: readonly UnfoldedStep[]; readonly lastUs: number } {
+  let cast = first;
   const unfolded: UnfoldedStep[] = [];
   const ends: UnfoldedStep[] = [];
   const coming = clientsComing(steps, cast);
@@ -75,6 +77,7 @@ export function resolveSteps(
       const endStep = { moment: endMoment, action: { do: 'fault', fault: end } } as const;
       ends.push({ step: endStep, atUs: latestUs(endMoment), path: endPath, text: undefined, isEnd: true });
     });
+    cast = afterStart(cast, step);
     const count = unfolded.length + ends.length;
     if (count > STEPS_MAX) {
       const params = { steps: count, stepsMax: STEPS_MAX };
@@ -82,7 +85,9 @@ export function resolveSteps(
     }
   });
   requireFewZnodes(steps);
-  requireOneFirstStart(unfolded, ({ path: [, index] }) => isPlaced(steps[Number(index)] as AuthoredStep));
+  // After a `reconfig`, a server that is not a member ends itself when it restarts.
+  if (!steps.some((step) => 'reconfig' in step))
+    requireOneFirstStart(unfolded, ({ path: [, index] }) => isPlaced(steps[Number(index)] as AuthoredStep));
   requireHeldNames(unfolded);
   const all = [...keepingZooCfgs(unfolded), ...ends];
   return { steps: all, lastUs: all.reduce((last, { atUs }) => Math.max(last, atUs ?? 0), 0) };

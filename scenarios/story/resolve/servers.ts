@@ -1,5 +1,5 @@
 /** Servers and clients that a story names must be there. */
-import type { ListedMember, OwnZooCfg } from '../../../model/index.ts';
+import type { EnsembleConfig, ListedMember, OwnZooCfg } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import type { AuthoredTargets } from '../authored/authoredStep.ts';
@@ -16,6 +16,13 @@ export interface Cast {
   readonly lateClients: readonly number[];
   /** The servers with their roles and places in the quorum system. */
   readonly members: readonly ListedMember[];
+  /** The spare servers that no step has started yet. */
+  readonly spare: readonly number[];
+  /** An ensemble that serves has spare servers that the user has not asked for. Only `start` and `reconfig` can name them. */
+  readonly hidesSpare?: boolean;
+  readonly addresses: NonNullable<EnsembleConfig['addresses']>;
+  /** Where servers write dynamic files, each new `zoo.cfg` has a number: this one, plus the index of its step. */
+  readonly firstEdition: number | null;
   /** Reads the `zoo.cfg` of a start. */
   readonly readZooCfg: ZooCfgReader;
   /**

@@ -4,15 +4,18 @@ import type { AuthoredTarget, AuthoredTargets } from '../authored/authoredStep.t
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { type Cast, requireServer } from './servers.ts';
 
+const serversOf = ({ servers, spare, hidesSpare }: Cast): readonly number[] =>
+  hidesSpare === true ? servers.filter((id) => !spare.includes(id)) : servers;
+
 /** @throws ScenarioError when there is no such server. */
 export function targetOf(target: AuthoredTarget, cast: Cast, path: Path): Target {
-  if (typeof target === 'number') requireServer(target, cast, path);
+  if (typeof target === 'number') requireServer(target, { servers: serversOf(cast) }, path);
   return target;
 }
 
 /** @throws ScenarioError when there is no such server. */
 export function targetsOf(targets: AuthoredTargets, cast: Cast, path: Path): readonly Target[] {
-  if (targets === 'all') return cast.servers;
+  if (targets === 'all') return serversOf(cast);
   if (typeof targets !== 'object') return [targetOf(targets, cast, path)];
   return targets.map((server, index) => targetOf(server, cast, [...path, index]));
 }

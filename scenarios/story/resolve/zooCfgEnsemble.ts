@@ -1,5 +1,6 @@
 /** The ensemble that the text of a `zoo.cfg` describes, with what is wrong or doubtful about it at its line and column. */
 import { type EnsembleConfig, type EnsembleServer, releaseMeant } from '../../../model/index.ts';
+import { isWildcard } from '../../../model/zooCfg/address.ts';
 import {
   type FoundIn,
   type Place,
@@ -44,7 +45,20 @@ export function resolveZooCfg(ensemble: AuthoredZooCfg, clients: number): Resolv
   const servers = config.servers.map(
     (server): EnsembleServer => ({ disk: FRESH, logicalClock: 0, ...server }),
   );
-  return { config: { ...config, servers, ...surroundings }, warnings };
+  return {
+    config: { ...config, servers, addresses: addressesIn(filesOf(ensemble)), ...surroundings },
+    warnings,
+  };
+}
+
+/** @returns The addresses of each server, from the first file that does not call it 0.0.0.0. */
+function addressesIn(files: readonly ServerFiles[]): NonNullable<EnsembleConfig['addresses']> {
+  const texts = [...new Map(files.map((file) => [file.zooCfg, file])).values()];
+  const lines = texts.flatMap((file) => readZooCfg(file).servers);
+  const named = lines.filter(({ addresses }) => !addresses.some(({ host }) => isWildcard(host)));
+  return Object.fromEntries(
+    [...named, ...lines].toReversed().map(({ id, addresses, client }) => [id, { addresses, client }]),
+  );
 }
 
 const FRESH = { zxid: 0, currentEpoch: 0, acceptedEpoch: 0 } as const;
@@ -126,11 +140,7 @@ function filesOf({ zooCfg, myid }: AuthoredZooCfg): readonly ServerFiles[] {
  * @returns What reads the `zoo.cfg` that a start brings.
  */
 export const zooCfgReader =
-  (
-    ensemble: AuthoredEnsemble,
-    { servers }: Pick<EnsembleConfig, 'servers'>,
-    warnings: ScenarioWarning[],
-  ): ZooCfgReader =>
+  (ensemble: AuthoredEnsemble, config: EnsembleConfig, warnings: ScenarioWarning[]): ZooCfgReader =>
   (zooCfg, server, path) => {
     const text = typeof zooCfg === 'string' ? zooCfg : textOf(ensemble, zooCfg, path);
     const file = readZooCfg({ zooCfg: text, myid: String(server) });
@@ -148,8 +158,14 @@ export const zooCfgReader =
           problem: problemOf(problem as ZooCfgWarning),
         });
     }
-    const own = wholeZooCfgOf(file, server);
-    const known = servers.map(({ id }) => id);
+    const { reconfigEnabled = false, standaloneEnabled = true, ...others } = wholeZooCfgOf(file, server);
+    // These two are named only where they differ from the ensemble, so that older stories keep their digests.
+    const own = {
+      ...others,
+      ...(reconfigEnabled !== (config.reconfigEnabled ?? false) && { reconfigEnabled }),
+      ...(standaloneEnabled !== (config.standaloneEnabled ?? true) && { standaloneEnabled }),
+    };
+    const known = [...config.servers.map(({ id }) => id), ...(ensemble.spare ?? [])];
     const stranger = own.servers?.find(({ id }) => !known.includes(id));
     if (stranger !== undefined)
       throw new ScenarioError(path, { id: 'error.listsStranger', params: { server: stranger.id } });

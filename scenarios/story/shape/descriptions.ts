@@ -49,6 +49,12 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
   'ensemble.skipACL': 'Whether access control lists are ignored; false by default.',
   'ensemble.enforceQuota': 'Whether a write beyond a quota is refused; false by default.',
   'ensemble.localSessionsEnabled': 'Whether sessions stay on the server that opened them; false by default.',
+  'ensemble.reconfigEnabled':
+    'Whether clients can change the members; by default, if the story has a reconfig step or spare servers.',
+  'ensemble.standaloneEnabled': 'Whether a reconfig must leave two voters; true by default.',
+  'ensemble.spare':
+    'Ids of further servers that are not members at first. Each starts with a zoo.cfg that lists the members and itself.',
+  'ensemble.clientAddresses': 'By id: host:port for clients, as /zookeeper/config lists it.',
   'ensemble.localSessionsUpgradingEnabled':
     'Whether such a session becomes a global one with its first ephemeral znode; false by default.',
   'ensemble.minSessionTimeout': 'Milliseconds: no session has a shorter timeout; by default 2 ticks.',
@@ -225,6 +231,12 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
     'A client asks whether there is a znode. watch: one event when it is created, changed or deleted.',
   'step.multi': 'A client makes several changes at once: all happen, or none.',
   'step.watch': 'A client gets an event for every change of a znode. below: of all znodes below it too.',
+  'step.reconfig': 'A client changes the members of the ensemble, as the superuser.',
+  'step.reconfig.add': 'Ids of servers that join as voters, or their lines: server.4=zoo4:2888:3888;2181.',
+  'step.reconfig.remove': 'Ids of servers that leave.',
+  'step.reconfig.members': 'All members, instead of add and remove: ids, or lines of a dynamic file.',
+  'step.reconfig.observers': 'Ids of servers that join, or stay, without a vote.',
+  'step.reconfig.version': 'The version that the configuration must have, in hexadecimal.',
   'step.closeSession': 'A client closes its session: its ephemeral znodes are deleted.',
   'step.killClient': "Ends a client's process. Its session stays until it expires.",
   'step.pauseClient': "Stops a client's process; with `for`, for this long.",

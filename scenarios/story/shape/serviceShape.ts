@@ -35,6 +35,9 @@ const parts = {
 };
 const part = record(parts, [], { oneOf: [{ role: 'verb', keys: Object.keys(parts) }] });
 
+const member = integer(0, SERVER_ID_MAX);
+const members = listOf(either(member, text(1_000)), 1, 3 * SERVER_ID_MAX);
+
 export const serviceShapes = {
   create: record({ ...creation, ...asked, nextSequence: counter, firstVersion: counter }, ['path']),
   multi: record({ parts: listOf(part, 1, PARTS_MAX), ...asked }, ['parts']),
@@ -44,6 +47,17 @@ export const serviceShapes = {
   children: read,
   exists: read,
   watch: record({ path: znode, ...asked, below: yes }, ['path']),
+  reconfig: record(
+    {
+      add: members,
+      remove: members,
+      members,
+      observers: listOf(member, 1, SERVER_ID_MAX),
+      version: text(13),
+      ...asked,
+    },
+    [],
+  ),
   closeSession: record({ by }, []),
   killClient: record({ by }, []),
   pauseClient: record({ by }, []),

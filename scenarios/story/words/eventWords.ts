@@ -63,5 +63,6 @@ export const syncRule: Words<SyncRule> = {
     gap: true,
     tooOld: true,
     epochOnly: true,
+    promoted: true,
   },
 };

@@ -4,6 +4,7 @@
  */
 import type { ZabObservation } from '../../../model/index.ts';
 import { broadcastEvents } from './eventsOfBroadcast.ts';
+import { membershipEvents } from './eventsOfMembership.ts';
 import { sessionEvents } from './eventsOfSessions.ts';
 import { learnerType, phase, release, rung, serverState, syncMode, syncRule, voteSet } from './eventWords.ts';
 import type { FieldsOf, FieldTable } from '../shape/fields.ts';
@@ -13,7 +14,9 @@ type EventTable<Some extends Kind> = {
   readonly [One in Some]: FieldsOf<Extract<ZabObservation, { readonly kind: One }>, 'kind'>;
 };
 
-const observations: EventTable<Exclude<Kind, keyof typeof broadcastEvents | keyof typeof sessionEvents>> = {
+const observations: EventTable<
+  Exclude<Kind, keyof typeof broadcastEvents | keyof typeof sessionEvents | keyof typeof membershipEvents>
+> = {
   // Election
   roundStart: { round: 'integer' },
   roundAdopted: { from: 'server', round: 'integer', previous: 'integer' },
@@ -60,6 +63,7 @@ const observations: EventTable<Exclude<Kind, keyof typeof broadcastEvents | keyo
         booted: true,
         electedByVotes: true,
         joinedLeader: true,
+        reconfigured: true,
         leaderLost: true,
         steppedDown: true,
       },
@@ -72,7 +76,16 @@ const observations: EventTable<Exclude<Kind, keyof typeof broadcastEvents | keyo
   connectionEstablished: { peer: 'server', dialledBy: 'server' },
   connectionLost: {
     peer: 'server',
-    reason: { words: { closed: true, reset: true, timeout: true, replaced: true, challenged: true } },
+    reason: {
+      words: {
+        closed: true,
+        reset: true,
+        timeout: true,
+        replaced: true,
+        challenged: true,
+        reconfigured: true,
+      },
+    },
   },
   challengeLost: { peer: 'server' },
   challengeWon: { peer: 'server' },
@@ -102,6 +115,7 @@ const observations: EventTable<Exclude<Kind, keyof typeof broadcastEvents | keyo
         epochUnreadable: true,
         myidTaken: true,
         myidNotListed: true,
+        notAMember: true,
       },
     },
   },
@@ -206,6 +220,7 @@ export const eventNamed = (word: string): string => kindsByPlainName.get(word) ?
 const ofModel: Readonly<Record<string, FieldTable>> = {
   ...observations,
   ...broadcastEvents,
+  ...membershipEvents,
   ...sessionEvents,
 };
 const all: Readonly<Record<string, FieldTable>> = { ...ofModel, ...kernelEvents };

@@ -52,6 +52,7 @@ export const serviceVerbs = [
   'exists',
   'multi',
   'watch',
+  'reconfig',
   'closeSession',
   'killClient',
   'pauseClient',

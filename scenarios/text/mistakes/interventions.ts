@@ -6,6 +6,7 @@ import { known } from './errors.ts';
 export type InterventionThing =
   | 'server'
   | 'servers'
+  | 'ids'
   | 'link'
   | 'pair'
   | 'pairOrAll'
@@ -29,6 +30,7 @@ export type InterventionThing =
 const things: Readonly<Record<InterventionThing, (targets: readonly string[]) => string>> = {
   server: (targets) => `a server (an id, ${known(targets)})`,
   servers: (targets) => `servers (an id, ids such as 1,2, all, ${known(targets)})`,
+  ids: () => 'ids (4,5)',
   link: () => 'a link (1-3, or 1>3 for one way)',
   pair: () => 'two servers (1-3)',
   pairOrAll: () => 'two servers (1-3), or all',

@@ -48,6 +48,14 @@ export const storyErrorsInEnglish = {
   'error.listsStranger': (p: { server: number }) =>
     `this zoo.cfg lists server ${p.server}, and the ensemble has no such server: add its text to ensemble.zooCfg`,
   'error.noZooCfgOf': (p: { server: number }) => `the ensemble has no zoo.cfg of server ${p.server}`,
+  'error.notSpare': (p: { server: number }) =>
+    `there is no server ${p.server}: name it in ensemble.spare, or with --set spare=${p.server}`,
+  'error.spareOfStandalone': () =>
+    'a standalone server cannot grow: use standaloneEnabled: false, without standalone',
+  'error.reconfigForm': () => 'a reconfig needs add, remove or observers; or members without add and remove',
+  'error.configVersion': (p: { found: string }) =>
+    `expected the version of a configuration in hexadecimal, such as "100000002", found "${p.found}"`,
+  'error.badClientAddress': (p: { found: string }) => `expected host:port, found "${p.found}"`,
   'error.noSuchServer': (p: { server: number; servers: readonly number[] }) =>
     `there is no server ${p.server} (${servers(p.servers)})`,
   'error.sameServerTwice': (p: { server: number }) =>

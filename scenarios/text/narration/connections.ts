@@ -8,6 +8,7 @@ const lost: Readonly<Record<ConnectionLostReason, string>> = {
   reset: 'it was reset',
   timeout: 'no answer',
   replaced: 'a newer connection replaced it',
+  reconfigured: 'the members have changed',
   challenged: 'the smaller id dialled, so the larger one dials back',
 };
 

@@ -24,6 +24,7 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   epochUnreadable: `an epoch file contains no number. Restore the right file, or ${REFILL}`,
   myidTaken:
     'its myid is that of another server, whose election address it cannot bind. Correct the file myid',
+  notAMember: 'its configuration does not list it. Give it a zoo.cfg that lists the members and itself',
   myidNotListed: 'its myid is not in the list of servers. Correct the file myid',
   noValidSnapshot: `none of its snapshots can be read. Restore one, or ${REFILL}`,
 };
@@ -111,6 +112,8 @@ export const lifeInEnglish = {
         return `${server} leaves ${leader}, whose epoch is too low`;
       case 'badState':
         return `${server} leaves ${leader}: what it received from ${leader} contradicts its own state`;
+      case 'reconfigured':
+        return `${server} leaves ${leader}: the new configuration gives it another role or another leader`;
       case 'nothingToCut':
         return `${server} leaves ${leader}: it has to cut its log, and its log has nothing to cut`;
       case 'internalError':
@@ -130,6 +133,8 @@ export const lifeInEnglish = {
         return `${server} drops ${learner}: a proposal has waited ${limit(p)} for its acknowledgement`;
       case 'ahead':
         return `${server} closes the connection to ${learner}, whose history is newer`;
+      case 'configurationAhead':
+        return `${server} closes the connection to ${learner}, whose configuration is newer`;
       case 'rendezvousTimeout':
         return `${server} drops ${learner}: no quorum formed within ${limit(p)}`;
       case 'unexpectedPacket':

@@ -17,7 +17,11 @@ function packetText(packet: Packet): string {
     case 'proposal':
       return `PROPOSAL ${zxid(packet.record.zxid)}: ${txnText(packet.record.txn)}`;
     case 'inform':
-      return `INFORM ${zxid(packet.record.zxid)}: ${txnText(packet.record.txn)}`;
+      return `INFORM${packet.designated === undefined ? '' : 'ANDACTIVATE'} ${zxid(packet.record.zxid)}: ${txnText(packet.record.txn)}`;
+    case 'commit':
+      return packet.designated === undefined
+        ? `COMMIT ${zxid(packet.zxid)}`
+        : `COMMITANDACTIVATE ${zxid(packet.zxid)}, leader ${packet.designated}`;
     case 'request':
       return `REQUEST ${operationText(packet.request.operation)}`;
     case 'sync':

@@ -2,6 +2,7 @@
 import type { Reply, ServiceRequest, WatchEvent } from '../../../model/index.ts';
 import { clientText } from '../expectations.ts';
 import { count, duration } from '../format.ts';
+import { reconfigText } from './reconfigWords.ts';
 import { zxid } from './words.ts';
 import { textOf } from '../../../model/wire/utf8.ts';
 
@@ -54,6 +55,8 @@ export function requestText(request: ServiceRequest): string {
       return 'list its ephemeral znodes';
     case 'sync':
       return 'catch up with the leader (sync)';
+    case 'reconfig':
+      return reconfigText(request);
     default:
       return request.type;
   }
@@ -119,7 +122,7 @@ export const requestsInEnglish = {
   'client.reply': (p: { reply: Reply }) => replyText(p.reply),
   'told.requestAnswered': (p: { client: Client; server: number; request: ServiceRequest; reply: Reply }) =>
     p.reply.error === 'OK'
-      ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${found(p.reply)} (server at ${zxid(p.reply.zxid)})`
+      ? `Server ${p.server} answers ${clientText(p.client)}: ${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)} (server at ${zxid(p.reply.zxid)})`
       : `Server ${p.server} refuses ${clientText(p.client)}: ${requestText(p.request)}: ${p.reply.error}${p.reply.zxid < 0 ? '' : ` (server at ${zxid(p.reply.zxid)})`}`,
   'told.requestLost': (p: { client: Client; server: number; request: ServiceRequest; isWrite: boolean }) =>
     `${subject(p.client)} gets no answer from server ${p.server}: ${requestText(p.request)}${p.isWrite ? '; it may or may not have been applied' : ''}`,

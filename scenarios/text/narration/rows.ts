@@ -4,6 +4,7 @@ import { connectionsInEnglish } from './connections.ts';
 import { discoveryInEnglish } from './discovery.ts';
 import { electionInEnglish } from './election.ts';
 import { lifeInEnglish } from './life.ts';
+import { membershipInEnglish } from './membership.ts';
 import { packetsInEnglish } from './packets.ts';
 import { synchronizationInEnglish } from './synchronization.ts';
 import { verdictsInEnglish } from './verdicts.ts';
@@ -14,6 +15,7 @@ export const rowsInEnglish = {
   ...discoveryInEnglish,
   ...synchronizationInEnglish,
   ...broadcastInEnglish,
+  ...membershipInEnglish,
   ...connectionsInEnglish,
   ...packetsInEnglish,
   ...verdictsInEnglish,

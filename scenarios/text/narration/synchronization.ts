@@ -41,6 +41,8 @@ function why(p: Seen<'syncDecided'>): string {
       return max === 0 ? nothing : `${isBefore}, and ${server}'s log on disk has a gap in between`;
     case 'tooOld':
       return max === 0 ? nothing : `${isBefore}, and ${server}'s log on disk does not go back that far`;
+    case 'promoted':
+      return `${isAt} and is about to become a voter, but an observer does not log a DIFF in time`;
     case 'epochOnly':
       return `${isAt}, the start of an epoch, after everything that ${server} has committed`;
   }

@@ -13,6 +13,7 @@ const refusals: Readonly<Record<BootRefusal, string>> = {
   logGap: '日志中缺少事务',
   logCorrupt: '日志已损坏',
   myidTaken: '它的 myid 属于另一台服务器',
+  notAMember: '它的配置中没有它自己',
   myidNotListed: '它的 myid 不在列表中',
   noValidSnapshot: '没有一份快照可读',
   epochUnreadable: '纪元文件无法读出',
@@ -56,6 +57,9 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   comeback: '领导者被取代、归队并再次当选',
   movingClients: '带着监听迁移的客户端',
   changesDuringSnapshots: '缓慢快照期间的变更',
+  reconfiguration: '重配置',
+  reconfigurationRounds: '多轮重配置、故障和重启',
+  growByRestarts: '以滚动重启增加一台服务器',
   shortSessions: '滞后的服务器上的短会话',
   clientAheadOfServer: '客户端转到落后的服务器',
   faultInPhase: '恢复各阶段的故障',
@@ -67,6 +71,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.ownFaults': () => '故事本身没有留下法定人数，或隔离了某台服务器',
   'fuzz.refused': (p) =>
     p.refusing.map(({ server, refusal }) => `服务器 ${server} 拒绝启动（${refusals[refusal]}）`).join('，'),
+  'fuzz.missingMembers': (p) =>
+    `缺少 ${p.servers.join('、')}，服务器 ${p.server} 在当前配置或未完成的配置中达不到法定人数`,
   'fuzz.exited': (p) => `服务器 ${list(p.servers, 'zh-CN')} 已退出，且没有重新启动`,
   'fuzz.untrusted': (p) => `服务器 ${list(p.servers, 'zh-CN')} 的空数据库不可信，其余服务器不足法定人数`,
   'fuzz.laterEpoch': (p) =>

@@ -94,6 +94,26 @@ const texts: Readonly<Record<PropertyName, ChineseText>> = {
     '领导者把自己算在内',
     '服务器看到法定人数在本轮跟随自己就开始领导，参与选定纪元，并在连同自己在内的法定人数确认 NEWLEADER 后就开始服务。',
   ],
+  'one configuration per version': ['每个版本一份配置', '同一个版本在所有服务器上表示相同的成员。'],
+  'configuration never goes back': [
+    '配置不会倒退',
+    '服务器当前配置的版本只增不减，重启后也是如此，除非重写它的 zoo.cfg。',
+  ],
+  'configurations form a chain': [
+    '配置构成一条链',
+    '一份配置首先由领导者启用，接在最新的配置之后，且新旧配置各有法定人数确认。关闭重配置时，服务器不会更改成员。',
+  ],
+  'no leader under an older configuration': [
+    '旧配置下不再有领导者',
+    '一份配置在任何服务器上启用之后，同一纪元或之后的纪元不会在更旧的配置下确立领导者。',
+  ],
+  'a learner follows its configuration': [
+    '学习者遵循其配置',
+    '提供服务的学习者已启用领导者的配置以及同步期间提交的每次变更，其角色与配置一致。',
+  ],
+  'one change at a time': ['一次只做一项变更', '只有没有未完成的配置时，领导者才提出新的配置。'],
+  'no commit after a hand-over': ['交接之后不再提交', '领导者指定继任者之后不再提交任何事务。'],
+  'a change ends': ['变更终会结束', '故障结束后，有未完成配置的领导者会及时启用它或退位。'],
   'equal trees': ['数据树相同', '两台服务器应用了相同的事务，就有相同的 znode 和会话。'],
   'no ephemeral outlives its session': [
     '临时节点不比会话更长久',

@@ -62,6 +62,41 @@ const exhibited: readonly Searched[] = [
   { variant: 'ZOOKEEPER-1496', kills: ['no ephemeral outlives its session'] },
   { variant: 'ZOOKEEPER-3125', kills: ['equal trees'] },
   { variant: 'ZOOKEEPER-3145', kills: ['equal trees'] },
+  { variant: 'ZOOKEEPER-1699', kills: ['a change ends'] },
+  { variant: 'ZOOKEEPER-1783', kills: ['a learner follows its configuration'] },
+  { variant: 'ZOOKEEPER-1807', kills: ['quorum behind a decision'] },
+  { variant: 'ZOOKEEPER-2172', kills: ['a learner follows its configuration'] },
+  { variant: 'ZOOKEEPER-2212', kills: ['a learner follows its configuration'] },
+  { variant: 'ZOOKEEPER-2819', kills: ['configurations form a chain'] },
+  { variant: 'restart-forgets-pending', kills: ['no leader under an older configuration'] },
+  { variant: 'pending-blocks-joining', kills: ['a write reaches everybody'] },
+  { variant: 'activated-before-commit', kills: ['configurations form a chain'] },
+  { variant: 'old-quorum-outlives-change', kills: ['a write is answered'] },
+  { variant: 'config-write-may-fail', kills: ['configuration never goes back'] },
+  { variant: 'observer-keeps-leader', kills: ['a change ends'] },
+  { variant: 'stale-vote-for-joiner', kills: ['a leader is established'] },
+  { variant: 'epoch-by-old-quorum', kills: ['leadership uniqueness'] },
+  { variant: 'joiner-round-ignored', kills: ['a leader is established'] },
+  { variant: 'joiner-ahead-blocks-election', kills: ['a leader is established'] },
+  { variant: 'late-voter-unanswered', kills: ['a leader is established'] },
+  { variant: 'observer-acks-without-log', kills: ['leader completeness'] },
+];
+
+/** Invented bugs of reconfiguration, each with a story that the search found. */
+const mutations: readonly Searched[] = [
+  { variant: 'commit-with-old-quorum', kills: ['configurations form a chain'] },
+  { variant: 'commit-with-new-quorum', kills: ['configurations form a chain'] },
+  { variant: 'establish-with-old-quorum', kills: ['configurations form a chain'] },
+  { variant: 'commit-after-hand-over', kills: ['no commit after a hand-over'] },
+  { variant: 'two-changes-at-once', kills: ['one change at a time'] },
+  { variant: 'version-counts-up', kills: ['one configuration per version'] },
+  { variant: 'activate-older', kills: ['configuration never goes back'] },
+  { variant: 'pending-not-stored', kills: ['no leader under an older configuration'] },
+];
+
+const stored = [
+  ...exhibited.map((one) => ({ ...one, folder: 'tools/generate/gallery/exhibits' })),
+  ...mutations.map((one) => ({ ...one, folder: 'test/model/membership/mutations' })),
 ];
 
 const directed = [...directedLeaders, ...directedRecovery, ...directedSessions, ...directedPromises];
@@ -105,17 +140,19 @@ describe('with the rule nothing breaks; without it', () => {
     expect(search(one)).toEqual({ left: [], wrong: [] });
   });
 
-  it.each(exhibited.map(titled))('$variant breaks in its exhibit: $broken', ({ variant, kills }) => {
-    const { breaks: _, ...story } = readStory(
-      readFileSync(`tools/generate/gallery/exhibits/${variant}.yaml`, 'utf8'),
-    ).scenario;
-    const brokenWith = (names: string): readonly string[] =>
-      runScenario(resolveScenario(applySettings(story, [`variants=${names}`]))).properties.flatMap(
-        ({ name, mood, held }) => (mood === 'always' && !held ? [name] : []),
-      );
-    expect(brokenWith('')).toEqual([]);
-    expect(brokenWith(variant)).toEqual(expect.arrayContaining([...kills]));
-  });
+  it.each(stored.map(titled))(
+    '$variant breaks in its stored story: $broken',
+    ({ variant, kills, folder }) => {
+      const { breaks: _, ...story } = readStory(readFileSync(`${folder}/${variant}.yaml`, 'utf8')).scenario;
+      const brokenWith = (names: string): readonly string[] =>
+        runScenario(resolveScenario(applySettings(story, [`variants=${names}`]))).properties.flatMap(
+          ({ name, mood, held }) => (mood !== 'sometimes' && !held ? [name] : []),
+        );
+      const needed = story.ensemble.variants?.filter((name) => name !== variant) ?? [];
+      expect(brokenWith(needed.join())).toEqual([]);
+      expect(brokenWith([variant, ...needed].join())).toEqual(expect.arrayContaining([...kills]));
+    },
+  );
 
   it.each(directed.map(titled))('$variant breaks in a story of its own: $broken', (one) => {
     const { variant, kills, reaches = [], release, story } = one;
@@ -129,13 +166,13 @@ describe('with the rule nothing breaks; without it', () => {
 });
 
 describe('the kill matrix', () => {
-  const ofElection = ['one backed leader', 'honest tally', 'quorum behind a decision', 'order of votes'];
+  const ofElection = ['one backed leader', 'honest tally', 'order of votes'];
 
   it('has each variant', () => {
     const names = variants.map(({ name }) => name);
     const inStories = ['ZOOKEEPER-5094', 'trunc-of-committed']; // In `test/releases`.
     const known = new Set<string>([
-      ...[...searched, ...directed, ...exhibited].map(({ variant }) => variant),
+      ...[...searched, ...directed, ...stored].map(({ variant }) => variant),
       ...inStories,
       'replay-one-more', // It breaks nothing: `test/model/replayOneMore.test.ts`.
     ]);
@@ -143,7 +180,7 @@ describe('the kill matrix', () => {
   });
 
   it('has each property', () => {
-    const killed = new Set([...searched, ...directed, ...exhibited].flatMap(({ kills }) => kills));
+    const killed = new Set([...searched, ...directed, ...stored].flatMap(({ kills }) => kills));
     const wanted = properties.filter(({ mood }) => mood !== 'sometimes').map(({ name }) => name);
     expect(wanted.filter((name) => !killed.has(name)).sort()).toEqual([...ofElection].sort());
   });

@@ -170,6 +170,7 @@ export class Watch {
       newLeaderAcks: [],
       isElectionFinished: true,
       isQuorumFormed: true,
+      hasHandedOver: false,
       quorumWaitEndsUs: 0,
       servesFromUs: 0,
       stateSummary: { currentEpoch: 0, zxid: 0 },

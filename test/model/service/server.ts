@@ -20,7 +20,6 @@ export const defaultSettings = (release: Release): ServiceSettings => ({
   skipAcl: false,
   superDigest: null,
   reconfigEnabled: false,
-  membership: null,
   frameBytesMax: FRAME_BYTES_MAX,
 });
 

@@ -60,7 +60,7 @@ const KEYS = `
 const FOLLOWED = `
   clientPort cnxTimeout commitLogCount connectToLearnerMasterLimit dataDir db.autocreate electionAlg enforceQuota
   fastleader.maxNotificationInterval fastleader.minNotificationInterval forceSync initLimit leaderServes
-  localSessionsEnabled localSessionsUpgradingEnabled maxClientCnxns maxSessionTimeout minSessionTimeout quorumListenOnAllIPs skipACL snapCount snapshot.trust.empty standaloneEnabled syncLimit tcpKeepAlive
+  localSessionsEnabled localSessionsUpgradingEnabled maxClientCnxns maxSessionTimeout minSessionTimeout quorumListenOnAllIPs reconfigEnabled skipACL snapCount snapshot.trust.empty standaloneEnabled syncLimit tcpKeepAlive
   tickTime
 `;
 

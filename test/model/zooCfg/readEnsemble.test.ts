@@ -105,6 +105,7 @@ describe('an ensemble', () => {
       initLimit: 10,
       syncLimit: 5,
       cnxTimeout: 5_000,
+      standaloneEnabled: false,
       release: '3.9.5',
       variants: [],
     });

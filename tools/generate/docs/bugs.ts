@@ -18,6 +18,8 @@ const effects: Readonly<Record<string, string>> = {
   'ZOOKEEPER-1366': 'A leader whose clock is set back waits that much longer for followers.',
   'ZOOKEEPER-2872': 'A power failure within 30 s loses the snapshot that a learner has received.',
   'ZOOKEEPER-3756': 'A dial to a silent host holds up all votes.',
+  'ZOOKEEPER-3829':
+    'With reconfiguration off, a server that was added by a rolling restart is elected, designates another leader for the old list, and commits nothing.',
   'ZOOKEEPER-4846': 'The replay after a snapshot does not look for a znode that has lost its parent.',
   'ZOOKEEPER-1506': 'A server keeps dialling the former address of a host name.',
   'ZOOKEEPER-2164': 'A server that calls itself 0.0.0.0 is dialled back at that address.',

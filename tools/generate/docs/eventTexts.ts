@@ -58,6 +58,16 @@ export const eventTexts: Readonly<Record<EventKind, string>> = {
   leaderActive: "A quorum has the leader's history. The leader is established and accepts writes.",
   learnerActive: 'A learner is up to date and serves clients.',
 
+  // Reconfiguration
+  configurationLoaded:
+    'A server starts with reconfiguration enabled, or with a list of its own. This event and the next two have `active` and `pending` (or null) in a trace: the configurations of the server from then on, each with `version`, `servers` (id, role, addresses), `quorum` (with `voters`) and `observers`. Before the first of them a server has the members of the ensemble.',
+  configurationSeen:
+    'A server has seen a proposed configuration. If it is newer than the active one, it is pending: the server needs both quorums.',
+  configurationActivated: 'A server makes a configuration its active one.',
+  handedOver: 'A leader designates another for a new configuration, and commits nothing more.',
+  configurationWritten:
+    'A server writes `zoo.cfg.dynamic.next`, a dynamic file or `zoo.cfg`, or deletes the first.',
+
   // Broadcast
   proposed: 'The leader sends a proposal.',
   appended: 'A server has appended a transaction to its log. It is not synced yet.',

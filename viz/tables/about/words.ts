@@ -11,7 +11,7 @@ export const aboutInEnglish = {
     'Time is virtual. Computation takes no time; messages, disks and queues between threads take the time that the story sets. Playback slows down busy milliseconds and shortens idle periods.',
     'Known bugs in 3.9.5 are fixed, unless the story names a release. Variants turn them back on.',
     'A snapshot file is written in two parts, while transactions are applied. A SNAP sends the tree of one instant; ZooKeeper reads it while it changes.',
-    'Voters change only when servers restart with another zoo.cfg. Read-only mode and reconfig of observers work only with zablab serve.',
+    'Servers find each other by id, so a wrong address in a reconfig has no effect.',
     'SASL, TLS, observer masters and the purging of old files are not modelled.',
   ],
   variant: (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name}).`,

@@ -52,6 +52,8 @@ export const whyInEnglish = {
       'Its zxid is within the range of the committed log but not in it, and the next transaction is from another epoch. It is sent everything.',
     gap: 'There is a gap between the log on disk and the committed log in memory. It is sent everything.',
     tooOld: 'It needs older transactions than any log of the leader has. It is sent everything.',
+    promoted:
+      'It is an observer that is about to vote. It would not log a DIFF in time, so it gets everything.',
     epochOnly:
       'Its zxid is the start of an epoch after everything committed. There is no transaction to remove, so it is sent everything.',
   },

@@ -16,22 +16,34 @@ import type { Connection } from '../../../live/surroundings.ts';
 /** An idle ensemble replies within this time, or not at all. */
 const REPLY_US = 10_000;
 
-type Session = Pick<ReturnType<typeof readConnectResponse>, 'session' | 'password' | 'timeoutMs'>;
+/** A reply without a body has this many bytes. */
+const HEADER_BYTES = 16;
+
+type Session = ReturnType<typeof readConnectResponse>;
 
 export class RawConnection {
   /** Null: the server did not reply to the handshake. */
   granted: Session | null = null;
+  /** The error of a reply that came in place of that to the handshake. */
+  refusal: string | null = null;
   /** The server has closed it. */
   isLost = false;
   readonly events: (WatchEvent & { readonly atUs: number })[] = [];
   private readonly host: Host;
   private readonly connection: Connection;
+  private readonly patienceUs: number;
   private readonly replies = new Map<number, Reply>();
   /** By xid, from 1. */
   private readonly sent: SentRequest['type'][] = [];
 
   /** Opens or resumes a session, and waits for the reply. */
-  constructor(host: Host, server: number, wanted: Partial<Session>) {
+  constructor(
+    host: Host,
+    server: number,
+    wanted: Partial<Session & { lastZxidSeen: number }>,
+    patienceUs = REPLY_US,
+  ) {
+    this.patienceUs = patienceUs;
     this.host = host;
     this.connection = host.connect(String(server), {
       opened: () => {},
@@ -43,9 +55,18 @@ export class RawConnection {
     });
     const { session = NEW_SESSION, password = '\0'.repeat(16), timeoutMs = 30_000 } = wanted;
     this.connection.send(
-      connectRequestFrame({ session, password, timeoutMs, lastZxidSeen: 0, readOnly: false }),
+      connectRequestFrame({
+        session,
+        password,
+        timeoutMs,
+        lastZxidSeen: wanted.lastZxidSeen ?? 0,
+        readOnly: wanted.readOnly ?? false,
+      }),
     );
-    host.runUntil(() => this.granted !== null || this.isLost, host.nowUs + REPLY_US);
+    host.runUntil(
+      () => this.granted !== null || this.refusal !== null || this.isLost,
+      host.nowUs + patienceUs,
+    );
   }
 
   /** @returns Its xid. */
@@ -57,8 +78,16 @@ export class RawConnection {
 
   /** @returns Null if no reply comes. */
   request(request: SentRequest): Reply | null {
-    const xid = this.send(request);
-    this.host.runUntil(() => this.replies.has(xid) || this.isLost, this.host.nowUs + REPLY_US);
+    return this.replyTo(this.send(request));
+  }
+
+  hasReply(xid: number): boolean {
+    return this.replies.has(xid);
+  }
+
+  /** Waits for it. @returns Null if none comes. */
+  replyTo(xid: number): Reply | null {
+    this.host.runUntil(() => this.hasReply(xid) || this.isLost, this.host.nowUs + this.patienceUs);
     return this.replies.get(xid) ?? null;
   }
 
@@ -67,12 +96,13 @@ export class RawConnection {
   }
 
   private receive(frame: Uint8Array): void {
-    if (this.granted === null) {
+    if (this.granted === null && frame.length !== HEADER_BYTES) {
       this.granted = readConnectResponse(frame);
       return;
     }
     const received = readReply(new JuteReader(frame), (xid) => this.sent[xid - 1]);
-    if (received.type === 'reply') this.replies.set(received.xid, received.reply);
-    else this.events.push({ ...received.event, atUs: this.host.nowUs });
+    if (received.type === 'event') this.events.push({ ...received.event, atUs: this.host.nowUs });
+    else if (this.granted === null) this.refusal = received.reply.error;
+    else this.replies.set(received.xid, received.reply);
   }
 }

@@ -1,4 +1,6 @@
 /** Recordings of what a server showed its clients, whatever their form, and where the model differs from them. */
+import { isOfOperations, readOperations, type RecordedOperations } from '../operations/readOperations.ts';
+import { operationDifferences } from '../operations/replayOperations.ts';
 import { anything, byKey, checked } from '../shapes.ts';
 import { parsed, type RecordedLine } from '../../../story/syntax/json.ts';
 import { expiryDifferences } from './expiries.ts';
@@ -10,6 +12,7 @@ import { sequenceDifferences } from './replay.ts';
 
 export type RecordedService =
   | { readonly type: 'requests'; readonly sequence: Sequence }
+  | { readonly type: 'operations'; readonly operations: RecordedOperations }
   | { readonly type: 'paths'; readonly paths: readonly RecordedPath[] }
   | { readonly type: 'sessions'; readonly sessions: RecordedExpiries };
 
@@ -32,6 +35,8 @@ export function readService(lines: readonly RecordedLine[]): readonly RecordedSe
   if (Object.hasOwn(opening, 'theme'))
     return readSequences(lines).map((sequence) => ({ type: 'requests', sequence }));
   if (Object.hasOwn(opening, 'plain')) return [{ type: 'paths', paths: lines.map(readPath) }];
+  if (isOfOperations(opening))
+    return lines.map((line) => ({ type: 'operations', operations: readOperations(line) }));
   if (isOfSessions(opening)) return lines.map((line) => ({ type: 'sessions', sessions: readExpiries(line) }));
   return null;
 }
@@ -50,6 +55,14 @@ export function conformityWith(recorded: RecordedService, settings: Settings): S
     case 'sessions': {
       const { name, expiries } = recorded.sessions;
       return { name, steps: expiries.length, differences: expiryDifferences(recorded.sessions, settings) };
+    }
+    case 'operations': {
+      const { name, actions } = recorded.operations;
+      return {
+        name,
+        steps: actions.length,
+        differences: operationDifferences(recorded.operations, settings),
+      };
     }
     case 'paths': {
       const { paths } = recorded;

@@ -33,6 +33,7 @@ import {
   swizzle,
   privateWrites,
 } from './processes.ts';
+import { growByRestarts, reconfiguration, reconfigurationRounds } from './reconfigurations.ts';
 import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSessions } from './rounds.ts';
 import { changesDuringSnapshots, movingClients } from './clientRounds.ts';
 import { comeback } from './comeback.ts';
@@ -79,6 +80,9 @@ const disturbances = {
   comeback,
   movingClients,
   changesDuringSnapshots,
+  reconfiguration,
+  reconfigurationRounds,
+  growByRestarts,
 } as const satisfies Readonly<Record<string, (context: DisturbanceContext) => readonly AuthoredStep[]>>;
 
 export type DisturbanceName = keyof typeof disturbances;
@@ -178,6 +182,7 @@ const ofProfile: Readonly<Record<ProfileName, readonly DisturbanceName[]>> = {
   writes: all,
   everything: all,
   all: [...new Set([...ofSessions, ...ofDisk])],
+  reconfig: [...new Set([...ofSessions, ...ofDisk])],
 };
 
 /** Of the search `phases`, whatever the profile. */

@@ -2,7 +2,7 @@
 import { bytesOf, textOf } from '../../../../model/wire/utf8.ts';
 import { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { onlyIn } from '../frontEnds.ts';
-import type { Fields } from '../parts.ts';
+import { type Fields, readMemberList } from '../parts.ts';
 import type { InterventionName } from '../verbs.ts';
 import { dataOf, kindOf, versionOf, watchModeOf } from './arguments.ts';
 import { CommandError, refuseSurplus, type Typed } from './parse.ts';
@@ -29,6 +29,14 @@ const steps: Readonly<Record<StepCommandName, (typed: Typed, ...words: string[])
   stat: (typed) => ['exists', readOf(typed)],
   sync: (_typed, path) => ['get', { path, sync: true }],
   addWatch: (typed, path) => ['watch', { path, below: watchModeOf(typed) === 'recursive' }],
+  reconfig: ({ valueOf }) => {
+    const lists = ['add', 'remove', 'members'].flatMap((key) => {
+      const text = valueOf(key);
+      return text === null ? [] : [[key, readMemberList(text.toLowerCase())] as const];
+    });
+    const version = valueOf('v') ?? '-1';
+    return ['reconfig', { ...Object.fromEntries(lists), version: version !== '-1' && version }];
+  },
   close: () => ['closeSession', {}],
 };
 
@@ -41,9 +49,9 @@ function readOf({ arguments: [path, watch], has, usage }: Typed): Fields {
 /** @returns The step, without fields that have their default. @throws CommandError or ScenarioError if there is none. */
 export function stepOf(typed: Typed): Step {
   const { command, options } = typed;
-  const { inSteps } = zkCliSyntax[command];
+  const { inSteps, longOptions = [] } = zkCliSyntax[command];
   if (inSteps === undefined) throw onlyIn(command, ['shell']);
-  const other = options.find((option) => !inSteps.includes(option));
+  const other = options.find((option) => !inSteps.includes(option) && !longOptions.includes(option));
   if (other !== undefined) throw onlyIn(`${command} -${other}`, ['shell']);
   const [verb, fields] = steps[command as StepCommandName](typed, ...typed.arguments);
   const given = Object.entries(fields).filter(

@@ -55,6 +55,7 @@ const table = {
     usage: `[-s] [-v version] [-members ${MEMBER}] | [-add ${MEMBER}] [-remove serverId[,...]]`,
     options: 'sv:',
     longOptions: ['members', 'add', 'remove'],
+    inSteps: 'v',
   },
   redo: { usage: 'cmdno', needs: 1 },
   removewatches: { usage: 'path [-c|-d|-a] [-l]', options: 'cdpral', needs: 1 },

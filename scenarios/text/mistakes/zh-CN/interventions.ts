@@ -6,6 +6,7 @@ import type { FrontEnd, InterventionThing, interventionsInEnglish } from '../int
 const things: Readonly<Record<InterventionThing, (targets: readonly string[]) => string>> = {
   server: (targets) => `一台服务器（编号，或 ${known(targets)}）`,
   servers: (targets) => `服务器（编号、多个编号如 1,2、all，或 ${known(targets)}）`,
+  ids: () => '服务器编号（4,5）',
   link: () => '一条链路（1-3；单向则为 1>3）',
   pair: () => '两台服务器（1-3）',
   pairOrAll: () => '两台服务器（1-3），或 all',

@@ -34,6 +34,13 @@ export const storyErrorsInChinese: Translation<typeof storyErrorsInEnglish> = {
   'error.listsStranger': (p) =>
     `这份 zoo.cfg 列有服务器 ${p.server}，而集群中没有它：请在 ensemble.zooCfg 中加入它的文本`,
   'error.noZooCfgOf': (p) => `集群中没有服务器 ${p.server} 的 zoo.cfg`,
+  'error.notSpare': (p) =>
+    `没有服务器 ${p.server}：请把它写入 ensemble.spare，或使用 --set spare=${p.server}`,
+  'error.spareOfStandalone': () => '单机服务器不能扩容：请去掉 standalone，改用 standaloneEnabled: false',
+  'error.reconfigForm': () =>
+    'reconfig 需要 add、remove 或 observers；或者使用 members，但不能同时使用 add 和 remove',
+  'error.configVersion': (p) => `此处需要十六进制的配置版本号，例如“100000002”，实际是“${p.found}”`,
+  'error.badClientAddress': (p) => `此处需要 host:port，实际是“${p.found}”`,
   'error.noSuchServer': (p) =>
     `没有服务器 ${p.server}（${p.servers.length === 1 ? '只有服务器' : '现有服务器'} ${known(p.servers.map(String))}）`,
   'error.sameServerTwice': (p) => `此处需要两台不同的服务器，而两台都是 ${p.server}`,

@@ -10,6 +10,7 @@ const lost: Readonly<Record<ConnectionLostReason, string>> = {
   reset: '连接被重置',
   timeout: '没有应答',
   replaced: '被更新的连接取代',
+  reconfigured: '成员已变更',
   challenged: '拨号的一方编号较小，由编号较大的一方回拨',
 };
 

@@ -15,6 +15,7 @@ const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = 
   logCorrupt: `日志中间有一条记录无法读取。要修复，请${REFILL}`,
   epochUnreadable: `纪元文件里没有数字。请恢复正确的文件，或${REFILL}`,
   myidTaken: '它的 myid 属于另一台服务器，无法绑定那台的选举地址。请改正 myid 文件',
+  notAMember: '它的配置中没有它自己。请给它一份列有现任成员和它自己的 zoo.cfg',
   myidNotListed: '它的 myid 不在服务器列表中。请改正 myid 文件',
   noValidSnapshot: `没有可以读取的快照。请恢复一个，或${REFILL}`,
 };
@@ -97,6 +98,8 @@ export const lifeInChinese: Translation<typeof lifeInEnglish> = {
         return `服务器 ${server} 离开 ${leader}：${leader} 的纪元太低`;
       case 'badState':
         return `服务器 ${server} 离开 ${leader}：收到的内容与自己的状态矛盾`;
+      case 'reconfigured':
+        return `服务器 ${server} 离开 ${leader}：新配置改变了它的角色或领导者`;
       case 'nothingToCut':
         return `服务器 ${server} 离开 ${leader}：它须截断日志，但日志里没有可截断的内容`;
       case 'internalError':
@@ -116,6 +119,8 @@ export const lifeInChinese: Translation<typeof lifeInEnglish> = {
         return `服务器 ${server} 断开 ${learner}：有提案等待它的确认超过了 ${limit(p)}`;
       case 'ahead':
         return `服务器 ${server} 断开 ${learner}：${learner} 的历史更新`;
+      case 'configurationAhead':
+        return `服务器 ${server} 断开 ${learner}：${learner} 的配置更新`;
       case 'rendezvousTimeout':
         return `服务器 ${server} 断开 ${learner}：${limit(p)}内没有达到法定人数`;
       case 'unexpectedPacket':

@@ -3,6 +3,7 @@ import type { Reply, ServiceRequest, WatchEvent } from '../../../../model/index.
 import type { Translation } from '../../catalogue.ts';
 import { clientText } from '../../zh-CN/expectations.ts';
 import { duration } from '../../format.ts';
+import { reconfigText } from '../reconfigWords.ts';
 import type { requestsInEnglish } from '../requests.ts';
 import { zxid } from '../words.ts';
 import { textOf } from '../../../../model/wire/utf8.ts';
@@ -55,6 +56,8 @@ export function requestText(request: ServiceRequest): string {
       return '列出它的临时节点';
     case 'sync':
       return '与领导者同步（sync）';
+    case 'reconfig':
+      return reconfigText(request);
     default:
       return request.type;
   }
@@ -117,7 +120,7 @@ export const requestsInChinese: Translation<typeof requestsInEnglish> = {
   'client.reply': (p) => replyText(p.reply),
   'told.requestAnswered': (p) =>
     p.reply.error === 'OK'
-      ? `服务器 ${p.server} 答复${amid(clientText(p.client))}：${requestText(p.request)}${found(p.reply)}（服务器在 ${zxid(p.reply.zxid)}）`
+      ? `服务器 ${p.server} 答复${amid(clientText(p.client))}：${requestText(p.request)}${p.request.type === 'reconfig' ? '' : found(p.reply)}（服务器在 ${zxid(p.reply.zxid)}）`
       : `服务器 ${p.server} 拒绝${amid(clientText(p.client))}：${requestText(p.request)}：${p.reply.error}${p.reply.zxid < 0 ? '' : `（服务器在 ${zxid(p.reply.zxid)}）`}`,
   'told.requestLost': (p) =>
     `${after(clientText(p.client))}没有得到服务器 ${p.server} 的答复：${requestText(p.request)}${p.isWrite ? '；它可能已执行，也可能没有' : ''}`,

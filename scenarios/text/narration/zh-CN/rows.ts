@@ -5,6 +5,7 @@ import { connectionsInChinese } from './connections.ts';
 import { discoveryInChinese } from './discovery.ts';
 import { electionInChinese } from './election.ts';
 import { lifeInChinese } from './life.ts';
+import { membershipInChinese } from './membership.ts';
 import { packetsInChinese } from './packets.ts';
 import { synchronizationInChinese } from './synchronization.ts';
 import { verdictsInChinese } from './verdicts.ts';
@@ -16,6 +17,7 @@ export const rowsInChinese: Translation<typeof rowsInEnglish> = {
   ...discoveryInChinese,
   ...synchronizationInChinese,
   ...broadcastInChinese,
+  ...membershipInChinese,
   ...connectionsInChinese,
   ...packetsInChinese,
   ...verdictsInChinese,

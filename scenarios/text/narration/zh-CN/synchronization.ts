@@ -41,6 +41,8 @@ function why(p: Seen<'syncDecided'>): string {
       return max === 0 ? nothing : `${isBefore}，而 ${server} 的磁盘日志在其间有缺口`;
     case 'tooOld':
       return max === 0 ? nothing : `${isBefore}，而 ${server} 的磁盘日志追溯不到那里`;
+    case 'promoted':
+      return `${isAt}，即将成为投票者，而观察者不会及时把 DIFF 写入日志`;
     case 'epochOnly':
       return `${isAt}，即一个纪元的起点，在 ${server} 已提交的全部事务之后`;
   }

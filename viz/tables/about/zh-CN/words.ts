@@ -12,7 +12,7 @@ export const aboutInChinese: typeof aboutInEnglish = {
     '时间是虚拟的：服务器计算不花时间；消息、磁盘和线程间的队列花多少时间，由故事决定。播放时，繁忙的毫秒被拉长，安静的时段被缩短。',
     '除非故事指定了版本，3.9.5 中已知的缺陷都已修复；可以用变体重新打开。',
     '快照文件分两部分写入，其间事务照常应用。SNAP 发送的是某一瞬间的数据树；ZooKeeper 则在数据树变化的同时读取它。',
-    '只有服务器用另一份 zoo.cfg 重启，投票成员才会改变。只读模式和针对观察者的 reconfig 仅在 zablab serve 中可用。',
+    '服务器按编号找到彼此，所以 reconfig 中写错的地址不起作用。',
     '没有模拟 SASL、TLS、observer master 和旧文件的清理。',
   ],
   variant: ({ name, title }) => `已打开的缺陷：${title}（${name}）。`,

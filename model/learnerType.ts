@@ -1,0 +1,4 @@
+/** Whether a server votes. */
+
+/** Source: `QuorumPeer.LearnerType`. */
+export type LearnerType = 'participant' | 'observer';

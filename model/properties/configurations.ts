@@ -1,0 +1,282 @@
+/**
+ * What holds of the configurations of an ensemble.
+ *
+ * Source: Shraer, Reed, Malkhi and Junqueira, "Dynamic Reconfiguration of Primary/Backup Clusters"; `QuorumPeer.processReconfig`.
+ */
+import { type DiskFault, HELD, type Knowledge, property } from '../../sim/index.ts';
+import { keepsFiles } from '../membership/files.ts';
+import { hasSameMembers, type Membership } from '../membership/membership.ts';
+import { pendingOf } from '../membership/reconfigState.ts';
+import type { ZabObservation } from '../observation.ts';
+import { containsQuorum } from '../quorum.ts';
+import { asServer, type Server, type ZabProcess } from '../server.ts';
+import { counterOf, type Zxid } from '../zxid.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
+import { DISTURBING, isDisturbance, type QuietTail, quietTail, recoveryBoundMs } from './quietTail.ts';
+
+type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
+
+/** The first activation of a version on any server. */
+interface Activation {
+  readonly membership: Membership;
+  readonly previous: Membership;
+  readonly acks: readonly number[];
+  /** Of the server that activated it. */
+  readonly epoch: number;
+  readonly row: number;
+}
+
+interface Activations {
+  /** Oldest first. */
+  all: readonly Activation[];
+}
+
+const ACTIVATING = ['configurationWritten', 'configurationActivated'] as const;
+
+const activations: Knowledge<Activations, ZabProcess> = {
+  watches: ACTIVATING,
+  init: () => ({ all: [] }),
+  copy: ({ all }) => ({ all }),
+  note(known, { process, row, data }, states) {
+    const server = asServer(states.stateOf(process));
+    const found = server === null ? null : activationIn(data as ZabObservation, server);
+    // A list that only gets its first version changes nothing.
+    if (server === null || found === null || counterOf(found.membership.version) === 0) return;
+    if (known.all.some(({ membership }) => membership.version === found.membership.version)) return;
+    known.all = [...known.all, { ...found, epoch: server.currentEpoch, row }];
+  },
+};
+
+/** A leader that crashes once it has rewritten its `zoo.cfg` starts with the new configuration, so that write counts as the activation. */
+function activationIn(
+  seen: ZabObservation,
+  { role, config, reconfig }: Readonly<Server>,
+): Pick<Activation, 'membership' | 'previous' | 'acks'> | null {
+  if (seen.kind === 'configurationActivated')
+    return { membership: seen.active, previous: seen.previous, acks: seen.acks };
+  if (seen.kind !== 'configurationWritten' || seen.file !== 'zooCfg') return null;
+  if (role.kind !== 'leading' || reconfig.waiter === null) return null;
+  const acks =
+    reconfig.waiter.kind === 'commit' ? (role.proposals.outstanding[0]?.acks ?? []) : role.newLeaderAcks;
+  return { membership: reconfig.seen, previous: config.membership, acks };
+}
+
+interface Versions {
+  known: readonly { readonly membership: Membership; readonly row: number }[];
+}
+
+export const oneConfigurationAVersion = property<Versions, ZabProcess>({
+  name: 'one configuration per version',
+  mood: 'always',
+  countsCases: true,
+  watches: ['configurationSeen', 'configurationActivated'],
+  init: () => ({ known: [] }),
+  copy: ({ known }) => ({ known }),
+  observe(ghost, { process, row, data }) {
+    const seen = data as Of<'configurationSeen' | 'configurationActivated'>;
+    const membership = seen.kind === 'configurationSeen' ? seen.pending : seen.active;
+    // Two servers with different lists may both propose the first epoch; only one is established.
+    if (membership === null || (seen.kind === 'configurationSeen' && counterOf(seen.version) === 0))
+      return null;
+    const first = ghost.known.find((one) => one.membership.version === membership.version);
+    if (first === undefined) {
+      ghost.known = [...ghost.known, { membership, row }];
+      return null;
+    }
+    if (hasSameMembers(first.membership, membership)) return HELD;
+    return { rows: [first.row, row], values: { server: process, zxid: membership.version } };
+  },
+});
+
+interface Stored {
+  /** The last version whose files each server has written. */
+  readonly versions: ByProcess<{ readonly version: Zxid; readonly row: number }>;
+}
+
+/** A `zoo.cfg` that is written again has version 0, and a new disk has no dynamic file. */
+export const configurationNeverGoesBack = property<Stored, ZabProcess>({
+  name: 'configuration never goes back',
+  mood: 'always',
+  countsCases: true,
+  watches: ['configurationLoaded', 'configurationActivated', 'diskFault'],
+  init: () => ({ versions: [] }),
+  copy: ({ versions }) => ({ versions: versions.slice() }),
+  observe({ versions }, { kind, process, row, data }, states) {
+    const before = versions[process];
+    if (kind === 'diskFault') {
+      if (before !== undefined && (data as DiskFault).kind === 'wipe') setFor(versions, process, undefined);
+      return null;
+    }
+    const seen = data as Of<'configurationLoaded' | 'configurationActivated'>;
+    const { version } = seen;
+    const values = { server: process, zxid: version };
+    if (seen.kind === 'configurationLoaded') {
+      if (before === undefined) return null;
+      if (version === 0) setFor(versions, process, undefined);
+      return version === 0 || version >= before.version ? HELD : { rows: [before.row, row], values };
+    }
+    if (version <= seen.previous.version) return { rows: [row], values };
+    if (asServer(states.stateOf(process))?.reconfig.underWay.length === 0)
+      setFor(versions, process, { version, row });
+    return HELD;
+  },
+});
+
+export const configurationsFormAChain = property<null, ZabProcess, Activations>({
+  name: 'configurations form a chain',
+  mood: 'always',
+  countsCases: true,
+  watches: ACTIVATING,
+  init: () => null,
+  copy: () => null,
+  knows: activations,
+  observe(_ghost, { process, row, data }, states, { all }) {
+    const seen = data as Of<(typeof ACTIVATING)[number]>;
+    const finding = { rows: [row], values: { server: process, zxid: seen.version } };
+    const isEnabled = asServer(states.stateOf(process))?.config.reconfigEnabled ?? true;
+    if (!isEnabled && seen.kind === 'configurationActivated' && !hasSameMembers(seen.previous, seen.active))
+      return finding;
+    const [newest, before] = [all.at(-1), all.at(-2)];
+    if (newest?.row !== row) return null;
+    const { membership, previous, acks } = newest;
+    if (before !== undefined && !hasSameMembers(before.membership, previous))
+      return { ...finding, rows: [before.row, row] };
+    return containsQuorum(previous.quorum, acks) && containsQuorum(membership.quorum, acks) ? HELD : finding;
+  },
+});
+
+/** A leader of an earlier epoch may still read the acknowledgements that establish it. It commits nothing. */
+export const noLeaderOfOldMembers = property<null, ZabProcess, Activations>({
+  name: 'no leader under an older configuration',
+  mood: 'always',
+  countsCases: true,
+  watches: [...ACTIVATING, 'leaderActive'],
+  init: () => null,
+  copy: () => null,
+  knows: activations,
+  observe(_ghost, { kind, process, row, data }, states, { all }) {
+    if (kind !== 'leaderActive' || all.length === 0) return null;
+    const { epoch } = data as Of<'leaderActive'>;
+    const own = asServer(states.stateOf(process))?.config.membership;
+    const newest = all.findLast((one) => one.epoch <= epoch);
+    if (own === undefined || newest === undefined) return null;
+    const { membership } = newest;
+    if (own.version >= membership.version || hasSameMembers(own, membership)) return HELD;
+    return { rows: [newest.row, row], values: { leader: process, epoch, zxid: membership.version } };
+  },
+});
+
+/** Source: ZOOKEEPER-1783, 2172, 2212. */
+export const learnerHasConfiguration = property<null, ZabProcess, Activations>({
+  name: 'a learner follows its configuration',
+  mood: 'always',
+  countsCases: true,
+  watches: [...ACTIVATING, 'learnerActive'],
+  init: () => null,
+  copy: () => null,
+  knows: activations,
+  observe(_ghost, { kind, process, row }, states, { all }) {
+    const server = asServer(states.stateOf(process));
+    if (server === null || !keepsFiles(server) || kind === 'configurationWritten') return null;
+    const { role, config } = server;
+    if (!('stage' in role) || role.stage.kind !== 'broadcasting') return null;
+    const { membership } = config;
+    const finding = {
+      rows: [row],
+      values: { server: process, leader: role.leader, zxid: membership.version },
+    };
+    if ((role.kind === 'observing') !== config.observers.includes(process)) return finding;
+    if (kind !== 'learnerActive') return null;
+    const leader = asServer(states.stateOf(role.leader));
+    if (
+      membership.version === 0 &&
+      leader !== null &&
+      keepsFiles(leader) &&
+      !hasSameMembers(membership, leader.config.membership)
+    )
+      return finding;
+    const { pendingTxns, lastQueued } = role.stage;
+    const committed = (pendingTxns.first()?.zxid ?? lastQueued + 1) - 1;
+    const missed = all.find(
+      (one) => one.membership.version <= committed && one.membership.version > membership.version,
+    );
+    return missed === undefined ? HELD : { ...finding, rows: [missed.row, row] };
+  },
+});
+
+interface Leaders {
+  /** The row in which each leader has done what the property is about, in its present role. */
+  readonly rows: ByProcess<number>;
+}
+
+const leaders = {
+  init: (): Leaders => ({ rows: [] }),
+  copy: ({ rows }: Leaders): Leaders => ({ rows: rows.slice() }),
+};
+
+export const oneChangeAtATime = property<Leaders, ZabProcess>({
+  name: 'one change at a time',
+  mood: 'always',
+  countsCases: true,
+  watches: ['configurationSeen', 'configurationActivated', 'leaderStarts'],
+  ...leaders,
+  observe({ rows }, { process, row, data }, states) {
+    const seen = data as ZabObservation;
+    const before = rows[process];
+    if (seen.kind !== 'configurationSeen') {
+      if (before !== undefined) setFor(rows, process, undefined);
+      return null;
+    }
+    if (seen.source !== 'proposal' || asServer(states.stateOf(process))?.role.kind !== 'leading') return null;
+    setFor(rows, process, row);
+    return before === undefined
+      ? HELD
+      : { rows: [before, row], values: { leader: process, zxid: seen.version } };
+  },
+});
+
+export const noCommitAfterHandOver = property<Leaders, ZabProcess>({
+  name: 'no commit after a hand-over',
+  mood: 'always',
+  countsCases: true,
+  watches: ['handedOver', 'committed', 'steppedDown', 'leaderStarts'],
+  ...leaders,
+  observe({ rows }, { kind, process, row, data }) {
+    const before = rows[process];
+    if (kind === 'handedOver') setFor(rows, process, row);
+    if (before === undefined || kind === 'handedOver') return null;
+    if (kind === 'committed')
+      return { rows: [before, row], values: { leader: process, zxid: (data as Of<'committed'>).zxid } };
+    setFor(rows, process, undefined);
+    return kind === 'steppedDown' ? HELD : null;
+  },
+});
+
+interface Deadline {
+  deadlineUs: number;
+}
+
+/** Unlike the other properties of liveness, it does not need a quorum: a leader without one must step down (ZOOKEEPER-1699). */
+export const changeEnds = property<Deadline, ZabProcess, QuietTail>({
+  name: 'a change ends',
+  mood: 'eventually',
+  countsCases: true,
+  watches: [...DISTURBING, 'steppedDown'],
+  init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+  copy: ({ deadlineUs }) => ({ deadlineUs }),
+  knows: quietTail,
+  observe(ghost, seen, states, { slow, held, sinceUs }) {
+    const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+    if (seen.kind === 'fault' && !isDisturbance(seen)) return null;
+    ghost.deadlineUs = Number.POSITIVE_INFINITY;
+    for (const id of states.ids) {
+      const server = asServer(states.stateOf(id));
+      if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingOf(server) === null)
+        continue;
+      if (!keepsFiles(server) || states.isPaused(id) || slow.length + held.length > 0) continue;
+      ghost.deadlineUs = Math.max(sinceUs, seen.atUs) + recoveryBoundMs(server.config) * 1_000;
+    }
+    return wasOwed && (seen.kind === 'configurationActivated' || seen.kind === 'steppedDown') ? HELD : null;
+  },
+  deadlineUs: ({ deadlineUs }) => deadlineUs,
+});

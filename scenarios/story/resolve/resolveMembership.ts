@@ -1,0 +1,130 @@
+/** What a story says about changes of membership: spare servers, addresses, and the step `reconfig`. */
+import type { EnsembleConfig, EnsembleServer } from '../../../model/index.ts';
+import { lineText, usualAddresses } from '../../../model/membership/membership.ts';
+import type { ReconfigRequest } from '../../../model/requests/request.ts';
+import { type Address, isPort } from '../../../model/zooCfg/address.ts';
+import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import type { AuthoredReconfig } from '../authored/authoredService.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { Scenario } from '../authored/scenario.ts';
+import { clip } from '../syntax/time.ts';
+import { type Cast, memberOf, requireServer } from './servers.ts';
+
+type Story = Pick<Scenario, 'ensemble' | 'steps'>;
+
+/** A story that lists its servers need not enable what it uses. One with a `zoo.cfg` gets what that file says. */
+const impliesReconfig = ({ ensemble, steps }: Story): boolean =>
+  ensemble.zooCfg === undefined &&
+  ensemble.reconfigEnabled === undefined &&
+  (ensemble.spare !== undefined || steps.some((step) => 'reconfig' in step));
+
+/** @throws ScenarioError when a spare server is a member, or an address is not one. */
+export function withMembers(config: EnsembleConfig, story: Story): EnsembleConfig {
+  const { spare = [], clientAddresses } = story.ensemble;
+  const isDynamic = impliesReconfig(story);
+  if (spare.length === 0 && clientAddresses === undefined && !isDynamic) return config;
+  const servers = [
+    ...config.servers,
+    ...spare.map((id, index) => spareServer(id, index, config, spare)),
+  ].toSorted((a, b) => a.id - b.id);
+  const addresses = { ...config.addresses };
+  for (const [key, text] of Object.entries(clientAddresses ?? {})) {
+    const id = Number(key);
+    const path = ['ensemble', 'clientAddresses', key];
+    requireServer(id, { servers: servers.map((server) => server.id) }, path, true);
+    addresses[id] = { ...(addresses[id] ?? usualAddresses(id)), client: clientAddressOf(text, path) };
+  }
+  return {
+    ...config,
+    servers,
+    ...(Object.keys(addresses).length > 0 && { addresses }),
+    ...(isDynamic && { isDynamic }),
+  };
+}
+
+function spareServer(
+  id: number,
+  index: number,
+  config: EnsembleConfig,
+  spare: readonly number[],
+): EnsembleServer {
+  const path = ['ensemble', 'spare', index];
+  if (config.servers.some((server) => server.id === id) || spare.indexOf(id) !== index)
+    throw new ScenarioError(path, { id: 'error.duplicateServer', params: { server: id } });
+  if (config.standalone === true)
+    throw new ScenarioError(path, { id: 'error.spareOfStandalone', params: {} });
+  const own = { id, role: 'participant' } as const;
+  const servers = [...config.servers.map(memberOf), own].toSorted((a, b) => a.id - b.id);
+  const disk = { zxid: 0, currentEpoch: 0, acceptedEpoch: 0 };
+  return { ...own, isSpare: true, disk, logicalClock: 0, zooCfg: { servers } };
+}
+
+function clientAddressOf(text: string, path: Path): Address {
+  const [, bracketed, plain, port = ''] = /^(?:\[([^\]\s]+)\]|([^\s:;,=[\]]+)):(\d{1,5})$/.exec(text) ?? [];
+  const host = bracketed ?? plain;
+  if (host === undefined || !isPort(Number(port)))
+    throw new ScenarioError(path, { id: 'error.badClientAddress', params: { found: clip(text) } });
+  return { host, port: Number(port) };
+}
+
+/** @returns What the steps of a story need to know about its members. */
+export const membersCastOf = (
+  config: EnsembleConfig,
+): Pick<Cast, 'spare' | 'addresses' | 'firstEdition'> => ({
+  spare: config.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [id] : [])),
+  addresses: config.addresses ?? {},
+  firstEdition:
+    (config.reconfigEnabled ??
+    config.isDynamic ??
+    config.servers.some(({ zooCfg }) => zooCfg?.reconfigEnabled === true))
+      ? 0
+      : null,
+});
+
+/** `start: all` and `restart: all` leave out a spare server until a step has started it by its id. @returns The cast after this step. */
+export function afterStart(cast: Cast, step: AuthoredStep): Cast {
+  if (cast.spare.length === 0) return cast;
+  const named = ['start' in step ? step.start : 'restart' in step ? step.restart : []].flat();
+  return { ...cast, spare: cast.spare.filter((id) => !named.includes(id)) };
+}
+
+/** @throws ScenarioError when the step names no change, mixes the two forms, or names a server that the story lacks. */
+export function reconfigRequestOf(
+  { add = [], remove = [], members, observers = [], version }: AuthoredReconfig,
+  cast: Pick<Cast, 'servers' | 'addresses'>,
+  path: Path,
+): ReconfigRequest {
+  const isIncremental = add.length + remove.length > 0;
+  if (members === undefined ? !isIncremental && observers.length === 0 : isIncremental)
+    throw new ScenarioError(path, { id: 'error.reconfigForm', params: {} });
+  if (version !== undefined && !/^[\da-f]+$/i.test(version))
+    throw new ScenarioError([...path, 'version'], {
+      id: 'error.configVersion',
+      params: { found: clip(version) },
+    });
+  const linesOf = (key: string, items: readonly (number | string)[]): readonly string[] =>
+    items.map((id, index) => {
+      if (typeof id === 'string') return id;
+      if (!cast.servers.includes(id))
+        throw new ScenarioError([...path, key, index], { id: 'error.notSpare', params: { server: id } });
+      const { addresses, client } = cast.addresses[id] ?? usualAddresses(id);
+      const role = observers.includes(id) ? 'observer' : 'participant';
+      return lineText({ id, role, addresses, client: client ?? usualAddresses(id).client });
+    });
+  const lines = [
+    ...new Set([
+      ...linesOf(members === undefined ? 'add' : 'members', members ?? add),
+      ...linesOf('observers', observers),
+    ]),
+  ];
+  const listOf = (items: readonly (number | string)[]): string | null =>
+    items.length === 0 ? null : items.join(',');
+  return {
+    type: 'reconfig',
+    joining: members === undefined ? listOf(lines) : null,
+    leaving: listOf(remove),
+    members: members === undefined ? null : listOf(lines),
+    from: version === undefined ? -1 : Number.parseInt(version, 16),
+    isSuperuser: true,
+  };
+}

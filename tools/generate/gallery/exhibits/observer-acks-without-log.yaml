@@ -1,0 +1,15 @@
+zablab: 2
+name: observer-acks-without-log
+ensemble: { servers: [ 3, 4, 5 ], observers: [ 5 ], tickTime: 200, spare: [ 6, 7 ], variants: [ observer-acks-without-log ] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+bugs: fixed
+steps:
+  - { at: 0s, start: [ 3, 4, 5, 6 ] }
+  - { at: 500ms, reconfig: { members: [ 3, 5, 6 ], through: 4, by: 2 } }
+  - { at: 500ms, cut: [ 4, 6 ] }
+  - { at: 2s, kill: 3 }
+until: 3s
+breaks:
+  - leader completeness
+  - contiguity

@@ -5,13 +5,17 @@ import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import type { ZabStates } from './serverFacts.ts';
 
 /** @returns The triggers that still wait, as `on 2nd create: loseReply`. */
-export const armedTriggers = (states: ZabStates): readonly string[] =>
-  states.ids.flatMap((id) => {
+export function armedTriggers(states: ZabStates): readonly string[] {
+  const triggers = states.ids.flatMap((id) => {
     const state = states.stateOf(id);
-    return (state?.kind === 'client' ? (state.faults?.armed ?? []) : []).map(
-      ({ trigger: { text, action } }) => `on ${text}${typeof action === 'string' ? `: ${action}` : ''}`,
-    );
+    return state?.kind === 'client' ? (state.faults?.armed.map(({ trigger }) => trigger) ?? []) : [];
   });
+  return triggers
+    .filter(
+      ({ shared }, index) => !shared || triggers.findIndex((one) => one.shared?.id === shared.id) === index,
+    )
+    .map(({ text, action }) => `on ${text}${typeof action === 'string' ? `: ${action}` : ''}`);
+}
 
 export function unfiredWarnings({ steps }: RunDescription, states: ZabStates): readonly ScenarioWarning[] {
   const hasNoClient = steps.some(

@@ -279,11 +279,15 @@ describe('a client of a story', () => {
     expect(narrated(story('2s loseReply alice'))).not.toMatch(/whether \/a exists.*NONODE/);
   });
 
-  it('reports a trigger that never fired, and asks whose requests count', () => {
-    const { warnings } = runScenario(resolveScenario(story('2s on delete by bob: loseReply')));
+  it('reports a trigger that never fired', () => {
+    const { warnings } = runScenario(resolveScenario(story('2s on delete: loseReply')));
     expect(warnings.map((one) => tellWarning(one, 'en'))).toEqual([
-      'warning: the trigger "on 1st delete by bob: loseReply" never fired',
+      'warning: the trigger "on 1st delete: loseReply" never fired',
     ]);
-    expect(() => story('2s loseReply')).toThrow('several clients');
+  });
+
+  it('a trigger without a client counts the requests of all, and fires once', () => {
+    const text = narrated(story('0s on 2nd exists: loseRequest', '5s exists /c by bob'));
+    expect(text.match(/The request .* is lost/g)).toEqual(['The request "exists /a" of alice is lost']);
   });
 });

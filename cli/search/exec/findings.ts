@@ -1,7 +1,7 @@
 /** Judges the runs of a command, and groups those that end alike. */
 import { errorIn, generalised } from '../../../scenarios/search/exec/errorMessage.ts';
 import { type Suspicion, suspicionsIn } from '../../../scenarios/search/exec/suspicions.ts';
-import { type FaultKind, faultKinds, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
+import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
 import { failureName } from '../../../scenarios/search/programs/programSubject.ts';
 import type { AuthoredStep } from '../../../scenarios/index.ts';
 import type { LoggedFault } from '../../../scenarios/run/requestLog.ts';
@@ -143,9 +143,19 @@ export class Findings {
 
 const folderOf = (path: string): string => path.split('/').map(generalised).slice(0, -1).join('/');
 
+const PLAINEST_FIRST: readonly FaultKind[] = [
+  'loseReply',
+  'loseRequest',
+  'disconnect',
+  'staleRead',
+  'isolate',
+  'commitLate',
+  'expire',
+];
+
 /** Fewer and plainer faults are easier to read. One that names no client does not depend on which client connects first. */
 const difficultyOf = (run: CommandRun): number =>
-  kindsIn(run).reduce((sum, kind) => sum + 100 + 2 * faultKinds.indexOf(kind), 0) +
+  kindsIn(run).reduce((sum, kind) => sum + 100 + 2 * PLAINEST_FIRST.indexOf(kind), 0) +
   Number(run.steps.some(({ on = '' }) => readTrigger(on)?.by));
 
 function count<What>(groups: Map<string, Group<What>>, name: string, what: What, run: CommandRun): void {

@@ -54,6 +54,7 @@ export const shellInEnglish = {
       '\tpartition 1,2|3, heal                 split the network between servers, and repair it',
       '\tslow 1 200ms                          delay everything between server 1 and the others',
       '\texpire all                            expire all sessions',
+      '\tsessions, disconnect 1, loseReply 1   list clients; close a connection; lose the reply to a write',
       '\ttick 10s                              advance virtual time instantly',
       '\treset                                 empty tree, new servers',
       '\tconnect 2                             a new session at server 2',

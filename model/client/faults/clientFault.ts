@@ -51,6 +51,8 @@ export interface Trigger {
   readonly pattern: RequestPattern;
   /** What becomes of the request itself, or which other faults happen. */
   readonly action: RequestFault | readonly LaterFault[];
+  /** If it counts the requests of several processes: each has a copy with this number, and reports to the others. */
+  readonly shared?: { readonly id: number; readonly processes: readonly ProcessId[] };
 }
 
 export type ClientFault =
@@ -66,6 +68,8 @@ export type ClientFault =
     }
   /** Without servers: to the one that the command is about. */
   | { readonly kind: 'move'; readonly servers: readonly ProcessId[] }
+  /** Another process has counted a request for a shared trigger. */
+  | { readonly kind: 'counted'; readonly id: number; readonly hasFired: boolean }
   | { readonly kind: 'arm'; readonly trigger: Trigger };
 
 export interface DisturbCommand {

@@ -163,7 +163,8 @@ export class Tap {
     request: ClientRequest,
     moments: readonly RequestPattern['at'][],
   ): RequestFault | null {
-    const armed = this.faults.armed.map((one) => {
+    const before = this.faults.armed;
+    const armed = before.map((one) => {
       const { pattern } = one.trigger;
       const counts =
         moments.includes(pattern.at) && isNamed(link, one.client) && fitsPattern(request, pattern);
@@ -180,7 +181,16 @@ export class Tap {
         .map((one) => ({ ...one, left: Math.max(1, one.left) })),
     });
     for (const { trigger } of fired) this.act(trigger, link, request);
+    for (const one of armed)
+      if (!before.includes(one)) this.share(one.trigger, { hasFired: fired.includes(one) });
     return (own?.trigger.action as RequestFault | undefined) ?? null;
+  }
+
+  private share({ shared }: Trigger, { hasFired }: { readonly hasFired: boolean }): void {
+    if (shared === undefined) return;
+    const command = { do: 'disturb', client: 'all', fault: { kind: 'counted', id: shared.id, hasFired } };
+    for (const process of shared.processes)
+      if (process !== this.self.id) this.out.cause({ kind: 'command', process, command }, 0);
   }
 
   private act({ text, action }: Trigger, { client }: ClientLink, request: ClientRequest): void {
@@ -241,6 +251,13 @@ export class Tap {
       case 'arm': {
         const { trigger } = fault;
         return this.change({ armed: [...faults.armed, { client, trigger, left: trigger.pattern.nth }] });
+      }
+      case 'counted': {
+        const armed = faults.armed.flatMap((one) => {
+          if (one.trigger.shared?.id !== fault.id) return [one];
+          return fault.hasFired ? [] : [{ ...one, left: Math.max(1, one.left - 1) }];
+        });
+        return this.change({ armed });
       }
       case 'disconnect':
         for (const link of links) {

@@ -48,9 +48,14 @@ export function isAppliedTwice(log: RequestLog, write: LoggedRequest, clean: rea
     between.some((one) => one.operation === 'delete' && paths.includes(one.path ?? '') && log.isApplied(one))
   )
     return false;
-  const count = (run: RequestLog): number =>
-    run.requests.filter((one) => one.operation === write.operation && run.isApplied(one)).length;
-  return clean.every((run) => count(log) > count(run));
+  const applied = (run: RequestLog) =>
+    run.requests.filter((one) => one.operation === write.operation && run.isApplied(one));
+  const alike = (run: RequestLog) => applied(run).filter((one) => shapeOf(one) === shapeOf(write));
+  return clean.every((run) => {
+    // A random path is another one in each run.
+    const writesOf = alike(run).length > 0 ? alike : applied;
+    return writesOf(log).length > writesOf(run).length;
+  });
 }
 
 /** @returns The ephemeral znodes of a write without a reply that the client has not found, although it went on. */

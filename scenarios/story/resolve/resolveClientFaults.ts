@@ -126,16 +126,15 @@ export function arming(
   const { by, ...pattern } = trigger;
   const at = [...path, step.on === undefined ? (verb ?? 'on') : 'on'];
   const { processes, client } = addresseeOf(by ?? 'any', cast, at);
-  // Each process counts for itself, so one process must see all requests that count.
-  if (processes.length > 1 && !hasOutsiders(cast))
-    throw new ScenarioError(at, { id: 'clientFault.whose', params: {} });
   const text = writeTrigger(
     verb === 'loseReply' && pattern.at === 'reply' ? { ...trigger, at: 'request' } : trigger,
   );
-  return commands(
-    { processes: processes.slice(-1), client },
-    { kind: 'arm', trigger: { text, pattern, action: verb ?? effects } },
-  );
+  const armed = { text, pattern, action: verb ?? effects };
+  // Clients outside are all in the last process.
+  if (hasOutsiders(cast) || processes.length === 1)
+    return commands({ processes: processes.slice(-1), client }, { kind: 'arm', trigger: armed });
+  const shared = { id: Number(path[1]), processes };
+  return commands({ processes, client }, { kind: 'arm', trigger: { ...armed, shared } });
 }
 
 function triggerOf(step: AuthoredStep, verb: RequestFault | null, path: Path): TriggerText {

@@ -3,8 +3,6 @@ export const clientFaultErrorsInEnglish = {
   'clientFault.trigger': (p: { found: string; operations: readonly string[] }) =>
     `expected a request such as "2nd create under /locks by 1" or "reply to get", found "${p.found}" (operations: ${p.operations.join(', ')})`,
   'clientFault.which': (p: { verb: string }) => `name a client, as in "${p.verb} 1" or "${p.verb} all"`,
-  'clientFault.whose': () =>
-    'this story has several clients: name one, as in "on create by 1" or "loseReply 1"',
   'clientFault.twoClients': (p: { one: number | string; other: number | string }) =>
     `the request is one of client ${p.one}, so the fault cannot be one of client ${p.other}`,
   'clientFault.tooLate': (p: { verb: string }) =>

@@ -52,6 +52,7 @@ export const shellInChinese: Translation<typeof shellInEnglish> = {
       '\tpartition 1,2|3, heal                 切断服务器之间的网络，以及恢复',
       '\tslow 1 200ms                          延迟服务器 1 与其他服务器之间的一切消息',
       '\texpire all                            使本命令行的会话（session）过期',
+      '\tsessions, disconnect 1, loseReply 1   列出客户端；关闭连接；丢失写请求的应答',
       '\ttick 10s                              虚拟时间立即前进',
       '\treset                                 清空数据，换上新的服务器',
       '\tconnect 2                             在服务器 2 上建立新会话',

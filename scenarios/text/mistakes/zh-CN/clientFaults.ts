@@ -6,7 +6,6 @@ export const clientFaultErrorsInChinese: Translation<typeof clientFaultErrorsInE
   'clientFault.trigger': (p) =>
     `此处应为请求，例如 “2nd create under /locks by 1” 或 “reply to get”，实际为 “${p.found}”（操作：${p.operations.join(', ')}）`,
   'clientFault.which': (p) => `请指定客户端，例如 “${p.verb} 1” 或 “${p.verb} all”`,
-  'clientFault.whose': () => '这个故事有多个客户端：请指定一个，例如 “on create by 1” 或 “loseReply 1”',
   'clientFault.twoClients': (p) => `请求属于客户端 ${p.one}，故障不能属于客户端 ${p.other}`,
   'clientFault.tooLate': (p) => `${p.verb} 在应答之前生效：请去掉 “reply to” 和 “successful”`,
   'clientFault.onlyWrites': (p) => `只有写请求才能延迟提交：${p.writes.join(', ')}`,

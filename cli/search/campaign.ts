@@ -18,6 +18,8 @@ export interface Campaign {
   readonly forMs: number;
   /** Runs in each chunk; by default as many as fit into a moment. Constant chunks can be found again in a file of results. */
   readonly chunkRuns?: number;
+  /** Milliseconds between two reports of progress. Runs that mostly wait would cost less than frequent ones. */
+  readonly pollMs?: number;
   /** Distributes no more runs once one has failed. The first failure is the same with any number of threads. */
   readonly endsAtFailure?: boolean;
 }
@@ -57,7 +59,7 @@ export async function campaign(
   listeners: CampaignListeners,
 ): Promise<CampaignResult> {
   const run = new CampaignRun(setting, pool, listeners);
-  const polling = setInterval(() => run.poll(), POLL_MS);
+  const polling = setInterval(() => run.poll(), setting.pollMs ?? POLL_MS);
   try {
     return await run.play();
   } finally {
@@ -103,7 +105,7 @@ class CampaignRun {
         await Promise.race([Promise.all(this.underWay), later(STOP_TIMEOUT_MS)]);
         break;
       }
-      await Promise.race([...this.underWay, later(POLL_MS)]);
+      await Promise.race([...this.underWay, later(this.setting.pollMs ?? POLL_MS)]);
     }
     // After an interruption some chunks may be missing; those after them are still counted.
     for (const chunk of [...this.finished.values()].sort((a, b) => a.from - b.from)) this.count(chunk);

@@ -104,7 +104,7 @@ export class CommandRunner {
   }
 }
 
-const LOOK_MS = 1_000;
+const LOOK_MS = 2_000;
 /** ZooKeeper's longest session by default, and the tick in which it expires. */
 const PATIENCE_MS_MAX = 42_000;
 

@@ -21,6 +21,7 @@ export interface SearchSetting extends Judging {
 }
 
 const RERUNS = 5;
+const POLL_MS = 1_000;
 /** Threads race, so a request may come in one run and not in the next. */
 const TRIES_TO_FIRE = 2;
 /** Runs without faults that look for a failure that did not repeat each time. */
@@ -167,10 +168,14 @@ export class CommandSearch {
     // The campaign counts runs in their order, and one that hangs would hold up the count.
     const onProgress: CampaignListeners['onProgress'] = (soFar, ms) =>
       listeners.onProgress({ ...soFar, runs: ended }, ms);
-    const done = await campaign({ ...limits, options: null, seed, first: 0, chunkRuns: 1 }, pool, {
-      ...listeners,
-      onProgress,
-    });
+    const done = await campaign(
+      { ...limits, options: null, seed, first: 0, chunkRuns: 1, pollMs: POLL_MS },
+      pool,
+      {
+        ...listeners,
+        onProgress,
+      },
+    );
     if (done.fault !== null) throw errorOf(done.fault);
     if (listeners.isInterrupted()) throw new Interruption();
   }

@@ -236,9 +236,11 @@ const statusOf = (lab: Lab): string =>
 function sessionsOf(lab: Lab): readonly string[] {
   const own = lab.words.value.rooms.console;
   const lines = (lab.shown.value?.state.clients ?? []).flatMap(({ label, session, sessionIds, link }) => {
-    if (session === null || session.state === 'expired' || session.state === 'closed') return [];
+    const id = sessionIds.at(-1);
+    if (id === undefined || session === null || session.state === 'expired' || session.state === 'closed')
+      return [];
     const server = session.state === 'connected' ? (link?.server ?? null) : null;
-    return [own.session({ client: label, session: sessionIds.at(-1) ?? '', server })];
+    return [own.session({ client: label, session: id, server })];
   });
   return lines.length > 0 ? lines : [own.noSessions];
 }

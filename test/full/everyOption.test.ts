@@ -190,6 +190,7 @@ async function effectsOf(argv: readonly string[]): Promise<{ readonly code: numb
   const all = [code, out, err, ...contents]
     .join('\n')
     .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*|(?: in|limit of)\s[\d.]+\ss\b/g, '')
+    .replaceAll(/"uptimeMs":\d+/g, '')
     .replaceAll(/(?<=127\.0\.0\.1:)\d+/g, (found) => ([4173, port].includes(Number(found)) ? found : ''));
   return { code, all };
 }

@@ -28,7 +28,15 @@ it('finds the lost reply of the example, and keeps a recording that explains it'
 }, 60_000);
 
 it('passes the corrected example', async () => {
-  const report = await laboratory().found(node(EXAMPLE, 'fixed'), '--faults', 'loseReply', '--workers', '4');
+  const report = await laboratory().found(
+    node(EXAMPLE, 'fixed'),
+    '--faults',
+    'loseReply',
+    '--client',
+    '1',
+    '--workers',
+    '4',
+  );
   expect(report).toMatchObject({ code: 0, ok: true, runs: 2, runsWithFaults: 2, warnings: [] });
 }, 60_000);
 

@@ -1,5 +1,6 @@
 /** Runs a command against a fresh ensemble, with the faults of a story. */
 import { performance } from 'node:perf_hooks';
+import { withSpare } from '../../../scenarios/live/members.ts';
 import type { AuthoredStep, Scenario } from '../../../scenarios/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';
 import { openSessions } from '../../../scenarios/live/sessionList.ts';
@@ -55,7 +56,7 @@ export class CommandRunner {
     this.story = { ...story, steps: [...story.steps, { at: '0s', moveClient: 'all', to }] };
     const serves = leader !== null && ensemble.serverAt(leader)?.config.leaderServes === true;
     this.stage = { servers: servers.length, leader: serves ? leader : null };
-    this.lastServer = Math.max(...servers);
+    this.lastServer = Math.max(...servers, ...(withSpare(story).ensemble.spare ?? []));
   }
 
   storyWith(steps: readonly AuthoredStep[]): Scenario {

@@ -38,6 +38,8 @@ const noRole = { follows: null, isEstablished: false, isSynchronized: false } as
 class Rows {
   private readonly roles = new Map<number, Role>();
   private readonly cuts = new Set<string>();
+  /** By server: the voters of its active configuration, and of a pending one. */
+  readonly lists = new Map<number, readonly (readonly number[])[]>();
 
   read(traceRow: ReturnType<typeof rowAt>): void {
     const row = known(traceRow);
@@ -50,6 +52,14 @@ class Rows {
       case 'powerOff':
       case 'exit':
         this.roles.delete(row.node);
+        return;
+      case 'configurationLoaded':
+      case 'configurationSeen':
+      case 'configurationActivated':
+        this.lists.set(
+          row.node,
+          [row.data.active, row.data.pending].flatMap((one) => (one === null ? [] : [one.quorum.voters])),
+        );
         return;
       case 'linkCut':
         this.cuts.add(`${row.data.from}>${row.data.to}`);
@@ -95,7 +105,8 @@ function readVerdict({ headline, because }: Verdict): string {
   const numbers = (text = ''): readonly number[] => text.match(/\d+/g)?.map(Number) ?? [];
   const [, leader] = /^Server (\d+) leads epoch \d+$/.exec(headline) ?? [];
   if (leader !== undefined) {
-    const [, followers] = /^Followed by ([^.]*)\. It can commit writes/.exec(because) ?? [];
+    const [, followers] =
+      /^Followed by ([^.]*)\. It can commit writes/.exec(because) ?? /It reaches ([^.]*)/.exec(because) ?? [];
     return ensembleText(Number(leader), numbers(followers));
   }
   const parts = because.match(/\d+ can commit writes with [^.]*/g) ?? [];
@@ -112,8 +123,8 @@ describe.each(stories.map(({ name }) => name))('in %s', (name) => {
   const replay = replayOfStory(name);
   const { cast } = replay.summary;
   const keys = new Set([...replay.keys.map(({ row }) => row), replay.lastRow]);
-  const voters = cast.servers.filter(({ isObserver }) => !isObserver).map(({ id }) => id);
-  const isQuorum = (servers: readonly number[]): boolean => {
+  const usual = cast.servers.filter(({ isObserver }) => !isObserver).map(({ id }) => id);
+  const isQuorum = (servers: readonly number[], voters: readonly number[]): boolean => {
     const count = servers.filter((id) => voters.includes(id)).length;
     return name === 'half-is-a-quorum' ? 2 * count >= voters.length : 2 * count > voters.length;
   };
@@ -126,7 +137,9 @@ describe.each(stories.map(({ name }) => name))('in %s', (name) => {
     for (let i = 0; i <= replay.lastRow; i++) {
       rows.read(rowAt(replay.store, i));
       if (!keys.has(i)) continue;
-      const committing = [...rows.leaders()].filter(([, servers]) => isQuorum(servers));
+      const committing = [...rows.leaders()].filter(([id, servers]) =>
+        (rows.lists.get(id) ?? [usual]).every((voters) => isQuorum(servers, voters)),
+      );
       fromRows.push(`${i}: ${committing.map(([id, servers]) => ensembleText(id, servers)).join('; ')}`);
       fromPage.push(`${i}: ${readVerdict(verdictAt(replay, i, english))}`);
     }

@@ -3,7 +3,7 @@ import { compareVotes, type Vote } from '../../model/vote.ts';
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { QuorumConfig } from '../trace/tally.ts';
+import type { QuorumConfig } from '../trace/members.ts';
 
 export const rungNames = ['round', 'peerEpoch', 'zxid', 'sid'] as const;
 export type RungName = (typeof rungNames)[number];

@@ -119,6 +119,8 @@ function others(
         text: own[standing],
         isNeeded: layers.has('logs'),
       })),
+      { icon: cellIcon('members active', '1–3'), text: own.voters, isNeeded: layers.has('members') },
+      { icon: cellIcon('members pending', '1–5'), text: own.pendingVoters, isNeeded: layers.has('members') },
       { icon: promisedIcon, text: own.promised, isNeeded: kinds.has('learnerConnects') },
       { icon: ballotIcon, text: own.ownVote, isNeeded: hasElection },
       { icon: heardVoteIcon, text: own.heard, isNeeded: hasElection },

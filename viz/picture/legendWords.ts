@@ -35,6 +35,8 @@ export const legendInEnglish = {
   believed: 'its session has ended with the lock, and it does not know yet',
   watch: 'a watch on a znode',
   promised: 'dashed: an epoch the server has promised to follow',
+  voters: 'the voters in its own configuration; a solid line surrounds those of the leader',
+  pendingVoters: 'dashed: the voters of a change that is not committed yet. A write needs a quorum of both',
   ownVote: 'the server it votes for during an election',
   heard: 'a vote it has received; filled if it agrees',
   quorum: 'closed ring: a quorum agrees',

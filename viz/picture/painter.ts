@@ -12,7 +12,8 @@ import { paintClients, paintZnodes } from './paintClients.ts';
 import { paintPartition } from './paintPartition.ts';
 import { paintPlates } from './paintPlates.ts';
 import type { PictureWords } from './words.ts';
-import { attr, type Layer } from './attributes.ts';
+import { attr, type Layer, text } from './attributes.ts';
+import type { QuorumMark } from './quorumMarks.ts';
 
 export interface Picture {
   /** What changes with the row. */
@@ -25,6 +26,7 @@ export interface Picture {
 
 const LAYERS = [
   'sides',
+  'quorums',
   'links',
   'learnerLinks',
   'clientLinks',
@@ -37,6 +39,7 @@ const LAYERS = [
   'znodes',
   'clients',
   'labels',
+  'quorumLabels',
   'tails',
   'messages',
 ] as const;
@@ -54,6 +57,7 @@ export function pictureIn(svg: SVGSVGElement): Picture {
       const { x, y, width, height } = scene.frame;
       attr(root, 'viewBox', () => [x, y, width, height].map(tenth).join(' '));
       paintPartition(layer, scene, words);
+      paintQuorums(layer.quorums, layer.quorumLabels, scene.quorums);
       paintLinks(layer.links, layer.crosses, scene);
       paintFocus(layer.focus, scene);
       paintLearnerLinks(layer.learnerLinks, scene);
@@ -73,6 +77,22 @@ export function pictureIn(svg: SVGSVGElement): Picture {
 export function drawWhole(picture: Picture, scene: Scene, words: PictureWords): void {
   picture.draw(scene, words);
   picture.move(scene);
+}
+
+function paintQuorums(outlines: Layer, labels: Layer, quorums: readonly QuorumMark[]): void {
+  const paths = outlines
+    .selectAll<SVGPathElement, QuorumMark>('path')
+    .data(quorums, ({ key }) => key)
+    .join('path');
+  attr(paths, 'class', ({ key }) => `voters ${key}`);
+  attr(paths, 'd', ({ path }) => path);
+  const texts = labels
+    .selectAll<SVGTextElement, QuorumMark>('text')
+    .data(quorums, ({ key }) => key)
+    .join('text');
+  attr(texts, 'class', ({ key }) => `sideLabel ${key}`);
+  attr(texts, 'y', ({ key }) => 24 * (key === 'active' ? -0.5 : 0.5));
+  text(texts, ({ label }) => label);
 }
 
 function paintLinks(lines: Layer, crosses: Layer, { links }: StillScene): void {

@@ -2,10 +2,10 @@
 import type { ProcessId } from '../../sim/index.ts';
 import type { Shown } from '../app/lab.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
-import type { QuorumConfig } from '../trace/tally.ts';
+import { standingOfSide, type QuorumConfig } from '../trace/members.ts';
 import { gathered } from './gathered.ts';
 import type { Layout, Seats } from './ring.ts';
-import { type SideMark, sideShapes, type SideShape, sidesOf, standingOfSide } from './sideMarks.ts';
+import { type SideMark, sideShapes, type SideShape, sidesOf } from './sideMarks.ts';
 import { blockedBetween, type WallMark, wallShape } from './wallMarks.ts';
 import type { PictureWords } from './words.ts';
 
@@ -53,7 +53,7 @@ export function partitionIn(state: ClusterState, config: QuorumConfig, layout: L
   if (shapes === null) return null;
   return {
     seats: shapes.seats,
-    sides: shapes.sides.map((side) => ({ ...side, ...standingOfSide(side.members, state, config) })),
+    sides: shapes.sides.map((side) => ({ ...side, ...standingOfSide(side.members, state.servers, config) })),
     wall: { ...shapes.wall, waiting: blockedBetween(shapes.groups, state.network) },
   };
 }
@@ -65,7 +65,7 @@ export function sidesText({ state, replay }: Shown, words: PictureWords): string
   return words.partition({
     sides: groups.map((members) => ({
       members,
-      ...standingOfSide(members, state, replay.summary.cast.config),
+      ...standingOfSide(members, state.servers, replay.summary.cast.config),
     })),
     waiting: blockedBetween(groups, state.network),
   });

@@ -18,6 +18,7 @@ import {
   widthOf,
 } from './ring.ts';
 import type { PictureWords } from './words.ts';
+import { configOf } from '../trace/members.ts';
 
 export type ServerAction = 'kill' | 'start' | 'write';
 
@@ -97,6 +98,8 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
   switch (row) {
     case 'facts':
       return factsOf(server, context);
+    case 'members':
+      return membersOf(server, context);
     case 'starts':
       return startOf(server, context);
     case 'log':
@@ -113,7 +116,7 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
 }
 
 function factsOf(server: ServerView, { summary, layers, words }: Context): readonly Content[] {
-  const { quorum } = summary.cast;
+  const { quorum } = configOf(server, summary.cast.config);
   const { id, isObserver, lives, facts } = server;
   const { epoch, zxid } = positionOf(server);
   const promised = facts.memory?.acceptedEpoch ?? epoch;
@@ -132,6 +135,24 @@ function factsOf(server: ServerView, { summary, layers, words }: Context): reado
       : []),
   ];
 }
+
+/** A server that runs without a vote says so, unless a change is pending: that takes the room. */
+function membersOf(server: ServerView, { summary, words }: Context): readonly Content[] {
+  if (server.lives === 0) return [];
+  const { voters } = configOf(server, summary.cast.config).quorum;
+  const active = content('active', 'members active', rangesOf(voters));
+  const pending = server.members?.pending?.quorum.voters;
+  if (pending !== undefined) return [active, content('pending', 'members pending', rangesOf(pending))];
+  return voters.includes(server.id) ? [active] : [active, content('noVote', 'note', words.noVote)];
+}
+
+/** @returns `1–3,5`. */
+const rangesOf = (ids: readonly number[]): string =>
+  ids
+    .toSorted((a, b) => a - b)
+    .map((id) => (ids.includes(id - 1) && ids.includes(id + 1) ? '–' : id))
+    .join()
+    .replaceAll(/,(?:–,)+/g, '–');
 
 function startOf({ id, lives }: ServerView, { summary, words }: Context): readonly Content[] {
   const start = summary.members.find((member) => member.id === id)?.start ?? 'never';

@@ -32,7 +32,7 @@ export type Seats = ReadonlyMap<ProcessId, Seat>;
 /** `actions`: Kill and Write at each server. */
 export type Layers = ReadonlySet<LayerName | 'actions'>;
 
-export type PlateRow = 'actions' | 'facts' | 'starts' | 'log';
+export type PlateRow = 'actions' | 'facts' | 'members' | 'starts' | 'log';
 
 export interface Layout {
   readonly seats: Seats;
@@ -53,7 +53,13 @@ export interface Layout {
 export const CENTRE: Point = { x: 0, y: 0 };
 /** No text of the picture is smaller, in its own units. */
 export const TEXT_SIZE = 18;
-export const rowHeights: Readonly<Record<PlateRow, number>> = { actions: 44, facts: 32, starts: 30, log: 34 };
+export const rowHeights: Readonly<Record<PlateRow, number>> = {
+  actions: 44,
+  facts: 32,
+  members: 32,
+  starts: 30,
+  log: 34,
+};
 /** From the edge of a server to its plate: room for its rings. */
 const PLATE_GAP = 15;
 const CLIENT_RADIUS = 18;
@@ -96,7 +102,9 @@ function layoutWith(largest: number, cast: Drawn, layers: Layers, room: Size): L
   const below = clients.length === 0 ? 0 : CLIENT_ABOVE + CLIENT_BELOW + (hasZnodes ? ZNODES : 0);
   const aside = plate.isBeside ? radius + plate.gap + plate.width : Math.max(radius + 30, plate.width / 2);
   const widest = room.width / 2 - aside - EDGE;
-  const least = count <= 3 ? 2.3 * radius : 0.58 * count * radius;
+  // Plates of four rows would reach those of their neighbours.
+  const forPlates = plate.isBeside && plate.rows.length > 3 ? (count / 5) * plate.height : 0;
+  const least = Math.max(forPlates, count <= 3 ? 2.3 * radius : 0.58 * count * radius);
   const free = (room.height - above - under - below) / Math.max(1, bottom - top);
   const height = count < 3 ? 0 : Math.max(least, Math.min(free, 1.15 * widest, 80 * count));
   const orbit = { width: count === 1 ? 0 : Math.min(widest, Math.max(200, 1.55 * height)), height };
@@ -132,11 +140,12 @@ function plateOf({ servers, quorum }: Drawn, layers: Layers, room: Size): Layout
   const isBeside = room.width >= BESIDE_FROM;
   const wanted = {
     facts: hasFacts,
+    members: layers.has('members'),
     starts: layers.has('starts'),
     log: layers.has('logs'),
     actions: layers.has('actions'),
   };
-  const rows = (['facts', 'starts', 'log', 'actions'] as const).filter(
+  const rows = (['facts', 'members', 'starts', 'log', 'actions'] as const).filter(
     (row) => wanted[row] && servers.length <= (row === 'log' && !isBeside ? NARROW_LOGS_MAX : PLATES_MAX),
   );
   const share = servers.length <= 3 ? 0.44 : servers.length <= 5 ? 0.37 : 0.27;

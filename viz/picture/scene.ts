@@ -29,12 +29,14 @@ import { sessionMarks, type TimerMark, timerMarks } from './timerMarks.ts';
 import type { WallMark } from './wallMarks.ts';
 import type { PictureWords } from './words.ts';
 import { type ZnodeMarks, znodeMarks } from './znodeMarks.ts';
+import { type QuorumMark, quorumMarks } from './quorumMarks.ts';
 
 /** What changes with the row alone. Layers from the back to the front. */
 export interface StillScene {
   readonly seats: Seats;
   readonly frame: Frame;
   readonly sides: readonly SideMark[];
+  readonly quorums: readonly QuorumMark[];
   readonly links: readonly LinkMark[];
   readonly wall: WallMark | null;
   readonly learnerLinks: readonly LearnerLinkMark[];
@@ -108,6 +110,8 @@ export function stillAt(
     seats,
     frame: layout.frame,
     sides,
+    // In a partition, each side has its own line and count.
+    quorums: layers.has('members') && found === null ? quorumMarks(state.servers, config, seats, words) : [],
     links: linkMarks(
       state,
       seats,

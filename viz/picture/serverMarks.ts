@@ -23,7 +23,8 @@ import {
   standingOf,
 } from '../trace/serverView.ts';
 import { arcPath, bracketsPath, shapePath } from './shapes.ts';
-import { type QuorumConfig, type Tally, tallyOf } from '../trace/tally.ts';
+import type { QuorumConfig } from '../trace/members.ts';
+import { type Tally, tallyOf } from '../trace/tally.ts';
 
 export interface ServerMark extends Point {
   readonly key: string;

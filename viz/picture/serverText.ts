@@ -11,6 +11,7 @@ import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serv
 import { tallyOf } from '../trace/tally.ts';
 import type { Words } from '../app/words/words.ts';
 import { outcomeOf } from './outcome.ts';
+import { configOf } from '../trace/members.ts';
 
 /** @returns By the numbers of the processes. */
 export function processNames({ state, replay, i }: Shown, words: Words): ReadonlyMap<ProcessId, string> {
@@ -18,9 +19,17 @@ export function processNames({ state, replay, i }: Shown, words: Words): Readonl
   const committing = committingLeaders(state, cast.config);
   const logOf = (server: ServerView): string =>
     words.rooms.cluster.log(lastEntries(server, { state, proposals, i }, ENTRIES_MAX));
+  const votersOf = ({ members }: ServerView): string =>
+    members === undefined || !replay.summary.show.layers.includes('members')
+      ? ''
+      : words.rooms.cluster.voters({
+          active: members.active.quorum.voters,
+          pending: members.pending?.quorum.voters ?? null,
+        });
   return new Map([
     ...state.servers.map(
-      (server) => [server.id, serverName(server, cast, committing, words) + logOf(server)] as const,
+      (server) =>
+        [server.id, serverName(server, cast, committing, words) + votersOf(server) + logOf(server)] as const,
     ),
     ...serviceIn(state).map((service) => [service.client.id, clientName(service, words)] as const),
   ]);
@@ -30,12 +39,13 @@ const ENTRIES_MAX = 3;
 
 function serverName(
   server: ServerView,
-  { quorum, config }: Cast,
+  { config }: Cast,
   committing: readonly ProcessId[],
   words: Words,
 ): string {
   const { id, isUp, isLeaving, isStandalone, phase, state, voters, facts } = server;
   const { memory } = facts;
+  const { quorum } = configOf(server, config);
   const { epoch, zxid } = positionOf(server);
   const isLooking = state === 'LOOKING' && !isStandalone;
   const isOnItsWay = isUp && (phase === 'discovery' || phase === 'synchronization');

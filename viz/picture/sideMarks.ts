@@ -1,10 +1,9 @@
 /** The sides of a partition: which servers can reach each other, and whether they have a quorum. */
 import { polygonHull } from 'd3';
-import { isQuorumOf } from '../../model/leading/acknowledgements.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import { isCut } from '../trace/networkState.ts';
-import type { QuorumConfig } from '../trace/tally.ts';
+import type { SideStanding } from '../trace/members.ts';
 import { labelPlaces, type Outline } from './labelPlaces.ts';
 import { xy } from './lane.ts';
 import { type Layout, type Point, type Seat, type Seats, seatIn, towards } from './ring.ts';
@@ -15,13 +14,6 @@ export interface SideShape {
   /** Around its members; neighbours on the ring are within one line. */
   readonly path: string;
   readonly label: Point;
-}
-
-export interface SideStanding {
-  /** Voters that run, and those of the whole ensemble. */
-  readonly running: number;
-  readonly total: number;
-  readonly hasQuorum: boolean;
 }
 
 export type SideMark = SideShape & SideStanding;
@@ -35,29 +27,15 @@ export function sideShapes(
 ): readonly SideShape[] {
   const sides = groups.map((members) => ({
     members: members.map((id) => seatIn(seats, id)),
-    outlines: runsOf(members, groups.flat(), seats).map(outlineOf),
+    outlines: runsOf(members, groups.flat(), seats).map((run) => outlineOf(run)),
   }));
   const places = labelPlaces(sides, seats, layout, wall);
   return groups.map((members, index) => ({
     key: members.join(','),
     members,
-    path: (sides[index]?.outlines ?? [])
-      .map((outline) => `M${outline.map(([x, y]) => xy({ x, y })).join('L')}Z`)
-      .join(''),
+    path: (sides[index]?.outlines ?? []).map(pathOf).join(''),
     label: places[index] ?? { x: 0, y: 0 },
   }));
-}
-
-export function standingOfSide(
-  members: readonly ProcessId[],
-  { servers }: ClusterState,
-  config: QuorumConfig,
-): SideStanding {
-  const { voters } = config.quorum;
-  const running = members.filter(
-    (id) => voters.includes(id) && servers.some((server) => server.id === id && server.isUp),
-  );
-  return { running: running.length, total: voters.length, hasQuorum: isQuorumOf({ config }, running) };
 }
 
 /** @returns Groups within which there is a way from each to each in both directions. */
@@ -100,10 +78,12 @@ function runsOf(
 
 const AROUND = 13;
 
-function outlineOf(seats: readonly Seat[]): Outline {
+export const pathOf = (outline: Outline): string => `M${outline.map(([x, y]) => xy({ x, y })).join('L')}Z`;
+
+export function outlineOf(seats: readonly Seat[], margin = AROUND): Outline {
   const around = seats.flatMap((seat) =>
     Array.from({ length: 24 }, (_, k): [number, number] => {
-      const { x, y } = towards(seat, (k / 24) * 2 * Math.PI, seat.radius + AROUND);
+      const { x, y } = towards(seat, (k / 24) * 2 * Math.PI, seat.radius + margin);
       return [x, y];
     }),
   );

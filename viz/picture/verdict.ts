@@ -5,7 +5,8 @@ import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
 import type { Leadership } from '../trace/leadership.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
-import { type Measure, measureOf, type QuorumConfig, tallyOf } from '../trace/tally.ts';
+import { configIn, configOf, type QuorumConfig } from '../trace/members.ts';
+import { type Measure, measureOf, tallyOf } from '../trace/tally.ts';
 import type { Words } from '../app/words/words.ts';
 
 export interface Verdict {
@@ -34,14 +35,16 @@ export function verdictOf(
 ): Verdict {
   const alone = state.servers.find(({ isStandalone }) => isStandalone);
   if (alone !== undefined) return standaloneVerdict(alone, words);
-  const measure = measureOf(cast.config);
   const all = leadersIn(state, cast.config);
   const committing = all.filter(({ canCommit }) => canCommit);
   if (committing.length > 1) return splitBrain(committing, words);
   const first = committing[0] ?? all.find(({ server }) => server.id === leader) ?? all[0];
+  const config =
+    first === undefined ? configIn(state.servers, cast.config) : configOf(first.server, cast.config);
+  const measure = measureOf(config);
   if (first !== undefined) return leaderVerdict(first, all, { leader, measure, words, isOutage });
 
-  const running = state.servers.filter(({ isUp, isObserver }) => isUp && !isObserver).length;
+  const running = state.servers.filter(({ id, isUp }) => isUp && config.quorum.voters.includes(id)).length;
   if (lastLeader !== null && measure.unit === 'voters' && running < measure.needed)
     return noLeader(words.ledLast, words.tooFew({ running, ...measure }));
   const isBereft = lastLeader !== null && state.servers.every((server) => server.state !== 'LOOKING');
@@ -97,14 +100,18 @@ function leaderVerdict(
   const epoch = facts.memory?.currentEpoch ?? 0;
   const others = all.filter((other) => other.server.id !== id).map((other) => other.server.id);
   const suffix = others.length === 0 ? '' : words.stillBelieve({ leaders: others });
+  const { active, pending = null } = server.members ?? {};
   if (isEstablished) {
-    const because = canCommit
-      ? words.leadsBecause({ followers, ...measure })
-      : isPaused
-        ? words.pausedBecause
-        : hasQuorum
-          ? words.notLoggedBecause
-          : words.cutOffBecause({ followers, ...measure });
+    const because =
+      active !== undefined && pending !== null && !isPaused
+        ? words.changingBecause({ followers, active: active.quorum.voters, pending: pending.quorum.voters })
+        : canCommit
+          ? words.leadsBecause({ followers, ...measure })
+          : isPaused
+            ? words.pausedBecause
+            : hasQuorum
+              ? words.notLoggedBecause
+              : words.cutOffBecause({ followers, ...measure });
     return {
       leader: id,
       isEstablished,

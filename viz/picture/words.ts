@@ -5,7 +5,8 @@ import type { ClientStanding } from '../trace/clientView.ts';
 import type { Standing } from '../trace/serverView.ts';
 import { type ClientLabel, clientText } from '../app/words/clientText.ts';
 import type { Entry } from '../trace/entries.ts';
-import type { SideStanding } from './sideMarks.ts';
+import type { SideStanding } from '../trace/members.ts';
+import type { Measure } from '../trace/tally.ts';
 import type { Outcome } from './outcome.ts';
 
 const standings: Readonly<Record<Standing, string>> = {
@@ -54,6 +55,13 @@ export const clusterInEnglish = {
   phases: { discovery: 'discovery', synchronization: 'sync', leaving: 'leaving' },
   /** In two lines. */
   side: (p: SideStanding) => [`${p.running} of ${p.total}`, p.hasQuorum ? 'quorum' : 'no quorum'],
+  noVote: 'no vote',
+  quorums: {
+    active: (p: Measure) => `quorum: ${p.needed} of ${p.total}${p.unit === 'groups' ? ' groups' : ''}`,
+    pending: (p: Measure) => `and ${p.needed} of ${p.total}${p.unit === 'groups' ? ' groups' : ''}`,
+  },
+  voters: (p: { active: readonly number[]; pending: readonly number[] | null }) =>
+    `; its voters: ${list(p.active, 'en')}${p.pending === null ? '' : `; proposed: ${list(p.pending, 'en')}`}`,
   actions: { kill: 'Kill', start: 'Start', write: 'Write' },
   actionAt: {
     kill: (p: { server: number }) => `Kill server ${p.server}`,

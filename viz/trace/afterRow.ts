@@ -83,6 +83,12 @@ function withServerRow(before: ClusterState, row: KnownRow): ClusterState {
       return withServer(before, node, ({ facts }) => ({ facts: applied(facts, row.data.zxid) }));
     case 'leaderActive':
       return change({ supporters: row.data.voters });
+    case 'configurationLoaded':
+    case 'configurationSeen':
+    case 'configurationActivated': {
+      const { active, pending } = row.data;
+      return change({ members: { active, pending }, isObserver: active.observers.includes(node) });
+    }
     case 'newLeaderAccepted':
       return change({ isSynchronized: true });
     case 'leaderLost':

@@ -1,6 +1,6 @@
 /** What can be seen of the ensemble after some row of the trace. */
 import type { QuorumSystem } from '../../model/index.ts';
-import type { QuorumConfig } from './tally.ts';
+import type { QuorumConfig } from './members.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { type ClientView, idleClient } from './clientView.ts';
 import { type NetworkState, quietNetwork } from './networkState.ts';

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from './clusterState.ts';
 import { isCut, type NetworkState } from './networkState.ts';
 import type { ServerView } from './serverView.ts';
-import type { QuorumConfig } from './tally.ts';
+import { configOf, hasPendingQuorum, type QuorumConfig } from './members.ts';
 
 export interface LeaderNow {
   readonly server: ServerView;
@@ -16,8 +16,8 @@ export interface LeaderNow {
   readonly canCommit: boolean;
 }
 
-/** @param config - Of the ensemble: some variants change what a leader takes for a quorum. */
-export const leadersIn = ({ servers, network }: ClusterState, config: QuorumConfig): readonly LeaderNow[] =>
+/** @param usual - Of the story: some variants change what a leader takes for a quorum. */
+export const leadersIn = ({ servers, network }: ClusterState, usual: QuorumConfig): readonly LeaderNow[] =>
   servers
     .filter(({ isUp, isLeaving, state }) => isUp && !isLeaving && state === 'LEADING')
     .map((server) => {
@@ -26,8 +26,10 @@ export const leadersIn = ({ servers, network }: ClusterState, config: QuorumConf
         .filter((other) => isFollowing(other, server, network))
         .map(({ id }) => id)
         .sort((a, b) => a - b);
-      const voters = [server.id, ...followers].filter((id) => counts({ config }, id));
-      const canCommit = isEstablished && !server.isPaused && isQuorumOf({ config }, voters);
+      const [config, all] = [configOf(server, usual), [server.id, ...followers]];
+      const voters = all.filter((id) => counts({ config }, id));
+      const hasQuorum = isQuorumOf({ config }, voters) && hasPendingQuorum(server, all);
+      const canCommit = isEstablished && !server.isPaused && hasQuorum;
       return { server, isEstablished, followers, canCommit };
     });
 

@@ -4,10 +4,13 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { Look } from '../app/style/palette.ts';
 import { noZxids, type ZxidRanges } from './zxidRanges.ts';
 import type { TimerView } from './timerView.ts';
+import type { Membership } from '../../model/membership/membership.ts';
 
 export interface ServerView {
   readonly id: ProcessId;
   readonly isObserver: boolean;
+  /** Its last configurations, also while it is down. Absent: it has the list of the story. */
+  readonly members?: { readonly active: Membership; readonly pending: Membership | null };
   /** It knows no election. */
   readonly isStandalone: boolean;
   readonly isUp: boolean;

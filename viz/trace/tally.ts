@@ -1,12 +1,10 @@
 /** How many votes a server has counted, and how many make a quorum, by the rules of the model. */
 import { countTowardsQuorum, isSameVote, neededForQuorum } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { isQuorumOf, type QuorumCounter } from '../../model/leading/acknowledgements.ts';
+import { isQuorumOf } from '../../model/leading/acknowledgements.ts';
 import { isOn } from '../../model/variants.ts';
 import type { ServerView } from './serverView.ts';
-
-/** Who votes, and the variants that change how votes are counted. */
-export type QuorumConfig = QuorumCounter['config'];
+import { configOf, type QuorumConfig } from './members.ts';
 
 export interface Tally {
   readonly voters: readonly ProcessId[];
@@ -15,7 +13,8 @@ export interface Tally {
 }
 
 /** @returns Null for a server that counts nothing: it is down, observes, or has just begun. */
-export function tallyOf(server: ServerView, { quorum, variants }: QuorumConfig): Tally | null {
+export function tallyOf(server: ServerView, usual: QuorumConfig): Tally | null {
+  const { quorum, variants } = configOf(server, usual);
   const { isUp, isObserver, state, vote, heard, voters } = server;
   if (!isUp || isObserver || state === null || vote === null) return null;
   const agreeing = voters ?? heard.filter((other) => isSameVote(other.vote, vote)).map(({ from }) => from);

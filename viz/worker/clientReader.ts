@@ -1,4 +1,4 @@
-/** Watches a whole run for the tracks of its clients, and for the transactions that are proposed. */
+/** Watches a whole run for the tracks of its clients, and for the transactions and members that are proposed. */
 import type { Zxid } from '../../model/index.ts';
 import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
 import { logEntryOf } from '../../scenarios/run/logEntry.ts';
@@ -17,6 +17,8 @@ export class ClientReader {
   readonly proposals = new Map<Zxid, Proposal>();
   readonly sessions: SessionFrom[] = [];
   readonly moments: ClientMoment[] = [];
+  /** The lists of voters that servers have had or seen. */
+  readonly lists = new Set<string>();
   hasLocks = false;
   hasWatches = false;
   private readonly last = new Map<ProcessId, ClientView>();
@@ -30,6 +32,9 @@ export class ClientReader {
       const earlier = this.proposals.get(record.zxid) ?? null;
       this.proposals.set(record.zxid, { ...logEntryOf(record), row: row.i, earlier });
     }
+    if (row.kind === 'configurationLoaded' || row.kind === 'configurationSeen')
+      for (const one of [row.data.active, row.data.pending ?? row.data.active])
+        this.lists.add(one.quorum.voters.toSorted((a, b) => a - b).join());
     if (state.clients.length === 0) return;
     const client = state.clients.find(({ id }) => id === row.node);
     if (client === undefined) this.noteServer(row, state);

@@ -33,6 +33,7 @@ export function showOf(
     epochs: isAboutServers,
     logs: proposals.size > 0 || members.some(({ zxid }) => zxid > 0),
     starts: false,
+    members: seen.lists.size > 1,
     clients: clients.length > 0,
     sessions: clients.length > 0,
     locks: hasLocks,

@@ -5,6 +5,7 @@ export const layerNames = [
   'epochs',
   'logs',
   'starts',
+  'members',
   'clients',
   'sessions',
   'locks',

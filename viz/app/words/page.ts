@@ -72,6 +72,12 @@ export const pageInEnglish = {
     `Server ${p.leader} leads epoch ${p.epoch} but cannot commit writes`,
   cutOffBecause: (p: { followers: readonly number[] } & Measure) =>
     `It reaches ${p.followers.length === 0 ? 'no follower' : `only ${names(p.followers)}`}, but ${measure(p)}. It steps down if no quorum answers in time.`,
+  changingBecause: (p: {
+    followers: readonly number[];
+    active: readonly number[];
+    pending: readonly number[];
+  }) =>
+    `The members are changing: it needs a quorum of ${names(p.active)}, and one of ${names(p.pending)}. It reaches ${p.followers.length === 0 ? 'no follower' : names(p.followers)}.`,
   notLoggedBecause: 'No quorum logs what it proposes: disks hang, or messages do not arrive.',
   pausedBecause: 'It is paused. Its followers look for a new leader if the pause lasts too long.',
   splitBrain: (p: { leaders: readonly number[] }) =>

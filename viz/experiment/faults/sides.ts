@@ -1,8 +1,7 @@
 /** The sides of a partition in the editor, and whether each has a quorum. */
-import { isQuorumOf } from '../../../model/leading/acknowledgements.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { ServerView } from '../../trace/serverView.ts';
-import type { QuorumConfig } from '../../trace/tally.ts';
+import { type SideStanding, standingOfSide, type QuorumConfig } from '../../trace/members.ts';
 
 export const sideNames = ['A', 'B', 'C'] as const;
 export type SideName = (typeof sideNames)[number];
@@ -11,31 +10,17 @@ export type SideName = (typeof sideNames)[number];
 export type Sides = ReadonlyMap<ProcessId, SideName | 'both'>;
 
 /** As the picture has it. */
-export interface SideText {
+export interface SideText extends SideStanding {
   readonly name: string;
-  /** Voters that run. */
-  readonly running: number;
-  /** Of the ensemble. */
-  readonly total: number;
-  readonly hasQuorum: boolean;
 }
 
 export function sideText(
   name: SideName,
   sides: Sides,
-  servers: readonly Pick<ServerView, 'id' | 'isUp'>[],
+  servers: readonly Pick<ServerView, 'id' | 'isUp' | 'members'>[],
   config: QuorumConfig,
 ): SideText {
-  const { voters } = config.quorum;
-  const running = membersOf(sides, name).filter(
-    (id) => voters.includes(id) && servers.some((server) => server.id === id && server.isUp),
-  );
-  return {
-    name,
-    running: running.length,
-    total: voters.length,
-    hasQuorum: isQuorumOf({ config }, running),
-  };
+  return { name, ...standingOfSide(membersOf(sides, name), servers, config) };
 }
 
 export const membersOf = (sides: Sides, name: SideName): readonly ProcessId[] =>

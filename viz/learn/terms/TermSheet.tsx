@@ -7,6 +7,7 @@ import type { Lab, Shown } from '../../app/lab.ts';
 import { measureOf } from '../../trace/tally.ts';
 import { askedTerm } from './Terms.tsx';
 import type { termsInEnglish } from './words.ts';
+import { configIn } from '../../trace/members.ts';
 import '../../app/sheet.css';
 
 type Term = keyof (typeof termsInEnglish)['sentences'];
@@ -79,7 +80,7 @@ function nowText(term: Term, { state, replay }: Shown, { now }: typeof termsInEn
   const memories = state.servers.flatMap(({ facts }) => facts.memory ?? []);
   switch (term) {
     case 'quorum': {
-      const { needed, total, unit } = measureOf(replay.summary.cast.config);
+      const { needed, total, unit } = measureOf(configIn(state.servers, replay.summary.cast.config));
       return unit === 'voters' ? now.quorum({ needed, total }) : '';
     }
     case 'epoch':

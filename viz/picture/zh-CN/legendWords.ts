@@ -33,6 +33,8 @@ export const legendInChinese: typeof legendInEnglish = {
   believed: '它的会话已经结束，锁已失去，而它还不知道',
   watch: '对 znode 的监视（watch）',
   promised: '虚线：它承诺跟随的纪元',
+  voters: '它自己的配置中的投票者；实线圈出的是 Leader 的配置中的投票者',
+  pendingVoters: '虚线：尚未提交的变更中的投票者。写入需要两者各自的法定人数',
   ownVote: '选举时它投给谁',
   heard: '它收到的选票；实心表示意见相同',
   quorum: '圆环合拢：达到法定人数（quorum）',

@@ -48,6 +48,13 @@ export const clusterInChinese: typeof clusterInEnglish = {
   starts: { never: '不启动', later: '稍后启动' },
   phases: { discovery: '发现', synchronization: '同步', leaving: '退出' },
   side: ({ running, total, hasQuorum }) => [`${total} 台中 ${running} 台`, hasQuorum ? '过半' : '未过半'],
+  noVote: '无票',
+  quorums: {
+    active: (p) => `法定人数：${p.total} ${p.unit === 'groups' ? '组' : '台'}中 ${p.needed}`,
+    pending: (p) => `且 ${p.total} ${p.unit === 'groups' ? '组' : '台'}中 ${p.needed}`,
+  },
+  voters: (p) =>
+    `；它的投票者：${list(p.active, 'zh-CN')}${p.pending === null ? '' : `；已提议：${list(p.pending, 'zh-CN')}`}`,
   actions: { kill: '杀死', start: '启动', write: '写入' },
   actionAt: {
     kill: ({ server }) => `杀死服务器 ${server}`,

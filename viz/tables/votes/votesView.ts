@@ -11,7 +11,8 @@ import {
   type OutsideVote,
   type ServerView,
 } from '../../trace/serverView.ts';
-import { type QuorumConfig, tallyOf } from '../../trace/tally.ts';
+import { configOf, type QuorumConfig } from '../../trace/members.ts';
+import { tallyOf } from '../../trace/tally.ts';
 import { type Ladder, ladderOf } from './ladder.ts';
 
 export interface VotesView {
@@ -100,7 +101,7 @@ function rowOf(server: ServerView, config: QuorumConfig): VoteRow {
 }
 
 function tallyShown(server: ServerView, config: QuorumConfig): TallyShown | null {
-  const { quorum } = config;
+  const { quorum } = configOf(server, config);
   const tally = tallyOf(server, config);
   if (tally === null) return null;
   const { voters, count, needed } = tally;

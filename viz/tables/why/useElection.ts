@@ -5,6 +5,7 @@ import type { Replay } from '../../trace/replay.ts';
 import { measureOf } from '../../trace/tally.ts';
 import type { Words } from '../../app/words/words.ts';
 import { type Election, electionOf } from './election.ts';
+import { configOf } from '../../trace/members.ts';
 
 /**
  * @param row - Where the leader decided.
@@ -21,10 +22,14 @@ export function useElection(lab: Lab, replay: Replay, row: number): Election | n
 }
 
 export function reasonOf({ leader, row, voters }: Election, replay: Replay, words: Words): string {
-  const late = replay.store
-    .stateAfter(row)
-    .servers.filter(({ id, isUp, isObserver }) => id > leader && !isUp && !isObserver)
+  const { servers } = replay.store.stateAfter(row);
+  const config = configOf(
+    servers.find(({ id }) => id === leader),
+    replay.summary.cast.config,
+  );
+  const late = servers
+    .filter(({ id, isUp }) => id > leader && !isUp && config.quorum.voters.includes(id))
     .map(({ id }) => id);
-  const measure = measureOf(replay.summary.cast.config);
+  const measure = measureOf(config);
   return words.rooms.election.answer({ leader, voters, late, measure });
 }

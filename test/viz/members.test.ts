@@ -1,0 +1,94 @@
+/** The picture and the headline while the members change. */
+import { describe, expect, it } from 'vitest';
+import { type Scenario, storyToLink } from '../../scenarios/index.ts';
+import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { plain, stageOf, stillAt } from '../../viz/picture/scene.ts';
+import { verdictOf } from '../../viz/picture/verdict.ts';
+import { clusterInEnglish } from '../../viz/picture/words.ts';
+import { timeAt } from '../../viz/trace/columns.ts';
+import { leadershipAt } from '../../viz/trace/leadership.ts';
+import { runStory } from '../../viz/worker/runStory.ts';
+
+const { words } = await loadSpeech('en', true);
+
+/** Slow disks keep the change pending for a second. */
+const story: Scenario = {
+  zablab: 2,
+  ensemble: { servers: 3, spare: [4, 5] },
+  steps: [
+    { at: '0s', start: [1, 2, 3] },
+    { at: '1s', start: [4, 5] },
+    { at: '2s', open: { through: 3 } },
+    { at: '2s', get: { path: '/', through: 3 } },
+    { at: '2.9s', slowDisk: 'all', latency: '1s', operations: ['sync'], for: '200ms' },
+    { at: '3s', reconfig: { add: [4, 5] } },
+    { at: '8s', kill: [1, 2] },
+    {
+      at: '9s',
+      partition: [
+        [3, 4],
+        [1, 2, 5],
+      ],
+    },
+  ],
+  until: '10s',
+};
+const replay = replayOfRun(
+  runStory({
+    source: { kind: 'file', link: storyToLink(story) },
+    seed: null,
+    settings: {},
+    interventions: [],
+  }),
+);
+
+function at(seconds: number) {
+  const rows = Array.from({ length: replay.columns.length }, (_, row) => row);
+  const i = rows.findLast((row) => timeAt(replay.columns, row) <= seconds * 1e6) ?? 0;
+  const { quorums, plates, sides } = stillAt(stageOf(replay, clusterInEnglish), i, plain);
+  const { cast, leaders } = replay.summary;
+  return {
+    quorums: quorums.map(({ voters, label }) => `${voters.join('')} ${label}`),
+    lists: plates.map(({ cells }) =>
+      cells
+        .filter(({ key }) => ['active', 'pending', 'noVote'].includes(key))
+        .map(({ text }) => text)
+        .join(' '),
+    ),
+    sides: sides.map(({ running, total, hasQuorum }) => `${running}/${total} ${hasQuorum}`),
+    verdict: verdictOf(replay.store.stateAfter(i), cast, leadershipAt(leaders, i), words),
+  };
+}
+
+describe('three servers become five', () => {
+  it('before, the new ones have no vote', () => {
+    expect(at(2.5)).toMatchObject({
+      quorums: ['123 quorum: 2 of 3'],
+      lists: ['1–3', '1–3', '1–3', '1–3 no vote', '1–3 no vote'],
+    });
+  });
+
+  it('meanwhile both quorums are drawn and named', () => {
+    const { quorums, lists, verdict } = at(3.5);
+    expect(quorums).toEqual(['123 quorum: 2 of 3', '12345 and 3 of 5']);
+    expect(lists[2]).toBe('1–3 1–5');
+    expect(verdict.because).toContain('a quorum of 1, 2 and 3, and one of 1, 2, 3, 4 and 5');
+  });
+
+  it('afterwards the new ones count', () => {
+    expect(at(8.5)).toMatchObject({
+      quorums: ['12345 quorum: 3 of 5'],
+      verdict: { leader: 3, canCommit: true },
+    });
+    expect(at(9.5)).toMatchObject({
+      quorums: [],
+      sides: ['1/5 false', '2/5 false'],
+      verdict: { canCommit: false },
+    });
+  });
+});
+
+it('a run without a change draws no members', () => {
+  expect(replayOfStory('one-write').summary.show.layers).not.toContain('members');
+});

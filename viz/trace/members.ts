@@ -1,0 +1,58 @@
+/** Who votes. Each server has its own configuration, and they differ while the members change. */
+import { isQuorumOf, type QuorumCounter } from '../../model/leading/acknowledgements.ts';
+import { containsQuorum } from '../../model/quorum.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import type { ServerView } from './serverView.ts';
+
+/** Who votes, and the variants that change how votes are counted. */
+export type QuorumConfig = QuorumCounter['config'];
+
+type Member = Pick<ServerView, 'id' | 'isUp' | 'members'> & Partial<Pick<ServerView, 'supporters'>>;
+
+/** @param usual - That of the story, for a server that has reported no other. */
+export const configOf = (
+  server: Pick<ServerView, 'members'> | undefined,
+  usual: QuorumConfig,
+): QuorumConfig =>
+  server?.members === undefined ? usual : { ...usual, quorum: server.members.active.quorum };
+
+/** @returns The server whose configuration stands for these: an established leader, or else one that runs. Of several, the newest counts. */
+export function referenceAmong<One extends Member>(servers: readonly One[]): One | undefined {
+  const rank = ({ isUp, supporters = null }: One): number => (supporters === null ? Number(isUp) : 2);
+  const version = ({ members }: One): number => members?.active.version ?? 0;
+  return servers
+    .filter(({ members }) => members !== undefined)
+    .sort((a, b) => rank(b) - rank(a) || version(b) - version(a))[0];
+}
+
+export const configIn = (servers: readonly Member[], usual: QuorumConfig): QuorumConfig =>
+  configOf(referenceAmong(servers), usual);
+
+/** @returns Whether these servers are a quorum of the configuration that a server has proposed or seen; true if there is none. */
+export function hasPendingQuorum(server: Member | undefined, ids: readonly ProcessId[]): boolean {
+  const pending = server?.members?.pending ?? null;
+  return pending === null || containsQuorum(pending.quorum, ids);
+}
+
+export interface SideStanding {
+  /** Voters that run, and those of the whole ensemble. */
+  readonly running: number;
+  readonly total: number;
+  readonly hasQuorum: boolean;
+}
+
+/** Counts by the configuration of that side, so both sides of a split brain have a quorum. */
+export function standingOfSide(
+  side: readonly ProcessId[],
+  servers: readonly Member[],
+  usual: QuorumConfig,
+): SideStanding {
+  const own = servers.filter(({ id }) => side.includes(id));
+  const reference = referenceAmong(own) ?? referenceAmong(servers);
+  const config = configOf(reference, usual);
+  const { voters } = config.quorum;
+  const up = own.filter(({ isUp }) => isUp).map(({ id }) => id);
+  const running = up.filter((id) => voters.includes(id));
+  const hasQuorum = isQuorumOf({ config }, running) && hasPendingQuorum(reference, up);
+  return { running: running.length, total: voters.length, hasQuorum };
+}

@@ -1,5 +1,7 @@
 /** Read-only mode, with the session rules of each release. */
 import { describe, expect, it } from 'vitest';
+import type { ZabProcess } from '../../../model/index.ts';
+import { fuzzCase } from '../../../scenarios/search/fuzz/fuzzCase.ts';
 import { played } from './stories.ts';
 
 const local = { readOnlyMode: true, localSessionsEnabled: true, localSessionsUpgradingEnabled: true };
@@ -63,4 +65,26 @@ describe('a server without a leader', () => {
     // The client gives up the session of the read-only server without asking for it.
     expect(of('sessionChanged').filter(({ node, state }) => node === 5 && state === 'expired')).toEqual([]);
   });
+});
+
+it('the search has clients at read-only servers once the setting is on', () => {
+  const readsOnly = (server: ZabProcess | null | undefined): boolean =>
+    server?.kind === 'server' &&
+    server.service.isReadOnly &&
+    server.clients.some(({ holder }) => holder?.isOpen);
+  const hasReader = (seed: number, settings: readonly string[]): boolean => {
+    let isSeen = false;
+    const { played: run } = fuzzCase({ profile: 'sessions', settings }, `1/${seed}`, {
+      onLook: ({ world }) => {
+        isSeen ||= [1, 2, 3].some((id) => readsOnly(world.stateOf(id)));
+      },
+    });
+    expect(run.failure).toBeNull();
+    return isSeen;
+  };
+  const settings = Object.keys(local).map((key) => `${key}=true`);
+  // About one run in twenty has one.
+  const seed = Array.from({ length: 200 }, (_, index) => index).find((index) => hasReader(index, settings));
+  expect(seed).toBeDefined();
+  expect(hasReader(seed ?? 0, [])).toBe(false);
 });

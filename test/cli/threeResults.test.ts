@@ -74,7 +74,7 @@ it('explore says what it left out', async () => {
   const argv = ['explore', 'later.yaml', '--until', '1.2s'];
   const text = await printed([...argv, '--detail'], directory);
   expect(text).toContain('left out 3 later steps of the story');
-  expect(text).toContain('progress is not checked: a leader is established');
+  expect(text).toMatch(/progress is not checked: [^:]*a leader is established/);
   expect(text).toContain('· leadership uniqueness: not exercised');
   expect(text).toMatch(/✓ agreement: held in [\d,]+ cases/);
   expect(await documentOf(argv, directory)).toMatchObject({

@@ -104,7 +104,10 @@ const sources = (): readonly Source[] => [
     '连接无响应的主机会拖延所有投票',
     applySettings(storyAt('../../../test/faults/stories/dead-machine-395.yaml'), ['release=3.5.7']),
   ),
-  ofRelease(3829, 'an added server is elected and commits nothing', '新加入的服务器当选后什么也不提交'),
+  {
+    ...ofRelease(3829, 'an added server is elected and commits nothing', '新加入的服务器当选后什么也不提交'),
+    name: 'ZOOKEEPER-3829, ZOOKEEPER-3814, ZOOKEEPER-3830, ZOOKEEPER-3842',
+  },
   ofRelease(3104, 'transactions are applied again after a SNAP', 'SNAP 之后事务被再次应用'),
   ofRelease(4925, 'the committed log has a hole after a DIFF', 'DIFF 之后已提交日志出现空洞'),
 ];

@@ -12,7 +12,7 @@ export const reconfigTexts = {
     'a learner activates a configuration that is not committed',
     'A learner that joins a leader during a reconfiguration activates the pending configuration at UPTODATE.',
   ],
-  'old-quorum-outlives-change': [
+  'old-quorum-still-needed': [
     'a write waits for servers that were removed',
     'A write that was proposed during a reconfiguration still needs a quorum of the old members after the change is committed. If they are gone, the leader stays and commits nothing.',
   ],
@@ -36,7 +36,7 @@ export const reconfigTexts = {
     'a joiner in a later round blocks the election',
     'A pending voter proposes no candidate, so its messages are ignored with their round. If its round is higher, it ignores the others too, and an election that needs it never ends.',
   ],
-  'joiner-ahead-blocks-election': [
+  'joiner-ahead-blocks': [
     'a joiner with a longer log blocks the election',
     'A pending voter cannot be a candidate, and votes for no server whose log is shorter than its own. An election that needs it never ends.',
   ],

@@ -52,7 +52,7 @@ export function compareWithOurs(
  * may need it as a pending voter: see docs/open-bugs.md.
  */
 const historyOfNonVoter = (self: Server): Vote | null =>
-  isParticipant(self) && isOn(self.config, 'joiner-ahead-blocks-election')
+  isParticipant(self) && isOn(self.config, 'joiner-ahead-blocks')
     ? { leader: -1, zxid: votedZxid(self), peerEpoch: self.currentEpoch }
     : null;
 

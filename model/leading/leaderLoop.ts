@@ -104,7 +104,7 @@ function lacksOldQuorum(self: Server, { proposals, handlers }: LeaderRole, tick:
     (handler) => handler.learnerType === 'participant' && hasAnswered(self, handler, tick),
   );
   const possible = new Set([self.id, ...oldest.acks, ...followers.map(({ sid }) => sid)]);
-  return !containsQuorum(old, [...possible]) && !isOn(self.config, 'old-quorum-outlives-change');
+  return !containsQuorum(old, [...possible]) && !isOn(self.config, 'old-quorum-still-needed');
 }
 
 /**

@@ -189,7 +189,7 @@ function onAckEpoch(
         !isOn(self.config, 'vote-ignores-zxid')));
   // What only a pending voter has is not committed: that would have taken a quorum of the active ones too.
   const isJoiner = keepsFiles(self) && !counts(self, handler.sid) && votesInPending(self, handler.sid);
-  if (isAhead && !isElectionFinished && (!isJoiner || isOn(self.config, 'joiner-ahead-blocks-election'))) {
+  if (isAhead && !isElectionFinished && (!isJoiner || isOn(self.config, 'joiner-ahead-blocks'))) {
     const theirs = { currentEpoch, zxid };
     out.observe({ kind: 'learnerAhead', learner: handler.sid, theirs, ours: stateSummary });
     return dropLearner(self, handler, 'ahead', out);

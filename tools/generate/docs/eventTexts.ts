@@ -138,6 +138,10 @@ export const eventHeadings: Partial<Readonly<Record<EventKind, string>>> = {
 
 /** What a field means in every event or message that has it. `event.field` is for one event alone, and comes first. */
 export const fieldTexts: Readonly<Record<string, string>> = {
+  version: 'the version of the configuration',
+  source: 'where the configuration came from',
+  designated: 'the next leader',
+  file: 'which file is written or deleted',
   acceptedEpoch: 'the highest epoch that the server has accepted',
   accepted: 'whether the received vote is the better one',
   after: 'number of transactions after it',

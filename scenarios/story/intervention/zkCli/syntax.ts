@@ -15,7 +15,7 @@ export interface Syntax {
   readonly inSteps?: string;
 }
 
-const MEMBER = 'serverId=host:port1:port2;port3[,...]';
+const MEMBER = 'id=host:port1:port2;port3[,...]';
 
 const table = {
   addWatch: {

@@ -1,8 +1,8 @@
 zablab: 2
-name: old-quorum-outlives-change
+name: old-quorum-still-needed
 network: { latency: 1ms }
 disk: { sync: 1ms }
-ensemble: { servers: 3, spare: [4], variants: [old-quorum-outlives-change] }
+ensemble: { servers: 3, spare: [4], variants: [old-quorum-still-needed] }
 steps:
   - { at: 0s, start: [2, 3, 4] }
   - { at: 1s, write: { path: /a, value: 1, through: 3, client: 2, session: kept } }

@@ -1,6 +1,6 @@
 zablab: 2
-name: joiner-ahead-blocks-election
-ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400, spare: [ 4 ], variants: [ joiner-ahead-blocks-election ] }
+name: joiner-ahead-blocks
+ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400, spare: [ 4 ], variants: [ joiner-ahead-blocks ] }
 network: { latency: 1ms }
 disk: { sync: 10ms }
 bugs: fixed

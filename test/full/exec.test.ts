@@ -87,6 +87,13 @@ it.each([
   expect(await laboratory().found(client('plain'), ...LOSE, ...options)).toMatchObject(expected);
 });
 
+it('--tolerate does not accept a wrong result that follows a logged connection error', async () => {
+  expect(await laboratory().found(client('logs'), ...LOSE, '--tolerate')).toMatchObject({
+    code: 1,
+    failures: [{ kind: 'wrongResult', message: 'the work is not done' }],
+  });
+});
+
 it('the printed faults repeat a failure, and one that never fires is not green', async () => {
   const { found } = laboratory();
   const command = node('docs/examples/exec/enqueue.js');

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { errorIn } from '../../scenarios/search/exec/errorMessage.ts';
+import { sitesOf } from '../../scenarios/search/exec/sites.ts';
 import { client, laboratory, node } from './execHost.ts';
 
 const EXAMPLE = 'docs/examples/exec/enqueue.js';
@@ -63,6 +64,19 @@ it.each([
     out: '',
     err: expect.stringContaining(text) as string,
   });
+});
+
+it('plans the sweep of many requests without comparing each pair', () => {
+  let looks = 0;
+  const run = Array.from({ length: 1_000 }, (_, index) => {
+    const request = { type: 'delete', path: `/a/${index % 500}` };
+    const logged = { operation: 'delete', client: 1 + (index % 2), atUs: index, connected: 2, request };
+    return new Proxy(logged, { get: (own, key) => (looks++, own[key as keyof typeof own]) });
+  }) as never;
+  const sites = sitesOf(run, run, { under: [], clients: [] });
+  expect(sites).toHaveLength(1_000);
+  expect(sites.at(-1)?.trigger).toMatchObject({ nth: 2, under: '/a/499', by: null });
+  expect(looks).toBeLessThan(100_000);
 });
 
 describe('the error in an output', () => {
@@ -127,6 +141,18 @@ describe('the error in an output', () => {
       'SESSION_EXPIRED: Exception',
       true,
     ],
+    // The program has printed the error, and continued.
+    [`${lost}the balance is 80\nConnection dropped: socket connection broken\n`, 'the balance is 80', false],
+    [`${traceback('kazoo.exceptions.BadVersionError')}余额不对\n`, '余额不对', false],
+    ['CONNECTION_LOSS: Exception\n    at f (a.js:1:2) {\n  code: -4\n}\nno leader\n', 'no leader', false],
+    ["Exception {\n  code: -4,\n  name: 'CONNECTION_LOSS',\n  path: 1\n}\nno leader\n", 'no leader', false],
+    // It has not.
+    [
+      `${lost}WARNING:kazoo.client:Session has expired\nclosed in 9 ms\nmake: *** [test] Error 1\n`,
+      'kazoo.exceptions.ConnectionLoss',
+      true,
+    ],
+    ['    Error: CONNECTION_LOSS\n      at f (a.js:1:2)\nTests: 1 failed\n', 'Error: CONNECTION_LOSS', true],
     ['', '', false],
   ])('%j', (output, message, isOfConnection) => {
     expect(errorIn(output, 'closed in 3 ms\n')).toEqual({ message, isOfConnection });

@@ -25,7 +25,9 @@ export class CommandProcess {
   constructor(command: string, { env, directory }: Pick<Io, 'env' | 'directory'>) {
     // A process group of its own can be ended as a whole. On Windows, `detached` would open a console.
     const options = { shell: true, detached: !IS_WINDOWS, windowsHide: true, cwd: directory, env };
-    const child = spawn(command, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
+    // One pipe keeps the order of the two streams, which tells a handled error from the last one.
+    const line = IS_WINDOWS ? command : `exec 2>&1; ${command}`;
+    const child = spawn(line, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
     this.child = child;
     this.exited = new Promise((resolve) => {
       child.once('exit', (code, signal) => resolve(code ?? signal ?? 1));

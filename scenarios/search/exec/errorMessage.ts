@@ -11,8 +11,13 @@ export interface CommandError {
 const OF_CONNECTION =
   /Connection_?Loss|Session_?(?:Expired|Moved)|ConnectionClosedError|RetryFailedError|(?:connection loss|session expired)$|zk: (?:connection closed|could not connect|session (?:has been expired|moved))/i;
 const ASSERTION = /^[\w.$]*Assertion\w*\b|^assert\b/;
+/** Other errors of kazoo and Node's client. */
+const OF_LIBRARY = /^kazoo\.\w+\.|^[A-Z_]+: Exception|^Exception \{/;
 /** It says only that a child process has failed. */
-const OF_CHILD = /CalledProcessError|^Error: Command failed|^exit status \d/;
+const OF_CHILD = /CalledProcessError|^Error: Command failed|^exit status \d|^g?make\S*: |^npm (?:ERR!|error)/;
+/** What kazoo and the C client log about their connections, possibly after the program's last line. */
+const LIBRARY_LOG =
+  /kazoo\.\w+:|^(?:Connection (?:dropped|closed|time-out)|Transition to CONNECTING|Session has expired|Failed connecting)|:ZOO_[A-Z]+@/;
 const JS_FRAME = /^\s+at .*:\d+:\d+\)?(?: \{)?$/;
 // oxlint-disable-next-line no-control-regex -- Colours.
 const COLOUR = /\u001B\[[\d;]*[A-Za-z]/g;
@@ -46,7 +51,8 @@ const tracebacks = (lines: Lines): Lines =>
     return section[end] === 'AssertionError' ? `AssertionError: ${code?.trim() ?? ''}` : (section[end] ?? []);
   });
 
-function ofPython(lines: Lines): Lines {
+/** The failed tests of unittest, or threads and processes that have died. */
+function ofPythonParts(lines: Lines): Lines {
   const tests = sections(lines, /^(?:FAIL|ERROR): \S+ \(/).flatMap((section) =>
     tracebacks(section).slice(-1),
   );
@@ -54,9 +60,13 @@ function ofPython(lines: Lines): Lines {
   const workers = sections(lines, /^(?:Exception in thread [^"].*|Process \S+):$/).flatMap((section) =>
     tracebacks(section).slice(0, 1),
   );
-  const own = tracebacks(lines).filter((error) => !OF_CHILD.test(error));
-  return tests.length > 0 ? tests : workers.length > 0 ? workers : own.slice(-1);
+  return tests.length > 0 ? tests : workers;
 }
+
+const ofPython = (lines: Lines): Lines =>
+  tracebacks(lines)
+    .filter((error) => !OF_CHILD.test(error))
+    .slice(-1);
 
 /** An uncaught exception, or the failed tests of JUnit 4, JUnit 5 and Maven; each with its last cause. */
 const ofJava = (lines: Lines): Lines =>
@@ -114,19 +124,36 @@ const ofNode = (lines: Lines): Lines =>
 const beforeStack = (lines: Lines): Lines =>
   lines.filter((line, index) => !JS_FRAME.test(line) && JS_FRAME.test(lines[index + 1] ?? '')).slice(-1);
 
+/** A program may print an error of its library, continue, and end with a line of its own. @returns That line, or else the error. */
+function unlessHandled(error: string, lines: Lines, isNew: (line: string) => boolean): string {
+  const isOfLibrary = !ASSERTION.test(error) && (OF_CONNECTION.test(error) || OF_LIBRARY.test(error));
+  // Test runners indent an error, and print their totals after it.
+  const head = error.replace(/(?<=\{) .*/, '');
+  const at = lines.findLastIndex((line) => line.trimEnd() === head);
+  if (!isOfLibrary || at < 0) return error;
+  return lines.slice(at + 1).findLast((line) => /^[^\s⎯]/.test(line) && isNew(line)) ?? error;
+}
+
 /** @param usual - The output of a run that passed. */
 export function errorIn(output: string, usual: string): CommandError {
   const linesOf = (text: string): Lines => text.replace(COLOUR, '').split(/\r\n?|\n/);
   const lines = linesOf(output);
   const known = new Set(linesOf(usual).map(generalised));
-  const lastNew = (): Lines =>
-    lines
-      .filter((line) => /\w/.test(line) && !/^\s+at |^Node\.js v/.test(line) && !OF_CHILD.test(line))
-      .filter((line) => !known.has(generalised(line)))
-      .slice(-1);
-  const errors = [ofPytest, ofPython, ofJava, ofGo, ofNode, ofOthers, beforeStack, lastNew].reduce<Lines>(
-    (found, find) => (found.length > 0 ? found : find(lines)),
-    [],
+  const isNew = (line: string): boolean =>
+    /[\p{L}\d]/u.test(line) &&
+    ![/^\s+at |^Node\.js v|^Traceback \(|^During handling|^The above exception/, OF_CHILD, LIBRARY_LOG].some(
+      (noise) => noise.test(line),
+    ) &&
+    !known.has(generalised(line));
+  const firstOf = (...finders: readonly ((lines: Lines) => Lines)[]): Lines =>
+    finders.reduce<Lines>((found, find) => (found.length > 0 ? found : find(lines)), []);
+  const errors = firstOf(
+    ofPytest,
+    ofPythonParts,
+    ofJava,
+    ofGo,
+    () => firstOf(ofPython, ofNode, ofOthers, beforeStack).map((one) => unlessHandled(one, lines, isNew)),
+    () => lines.filter(isNew).slice(-1),
   );
   const wrong = errors.find((error) => ASSERTION.test(error) || !OF_CONNECTION.test(error));
   return {

@@ -29,22 +29,48 @@ type Kind = Pick<TriggerText, 'operation' | 'under' | 'by'>;
 
 const AT_ONCE_US = 100_000;
 
-/** Remembers its answers: a run can have thousands of requests. */
+/** The requests of one kind, each with its number from 1, and how many of them each client sent. */
+interface Fitting {
+  readonly numbers: ReadonlyMap<LoggedRequest, number>;
+  readonly sent: ReadonlyMap<number, number>;
+}
+
+/** @returns A path, and those that it is under, without the root. */
+const lineageOf = (path: string): readonly string[] =>
+  path.split('/').map((_, index, names) => names.slice(0, index + 1).join('/'));
+
+/** Indexed by path, and remembers its answers: a run can have many thousands of requests. */
 class Counts {
   readonly run: Run;
-  private readonly known = new Map<string, Run>();
+  private readonly below = new Map<string, LoggedRequest[]>();
+  private readonly known = new Map<string, Fitting>();
 
   constructor(run: Run) {
     this.run = run;
+    for (const logged of run)
+      for (const above of new Set(pathsOf(logged.request).flatMap(lineageOf))) {
+        const requests = this.below.get(above) ?? [];
+        this.below.set(above, requests);
+        requests.push(logged);
+      }
   }
 
-  fitting(kind: Kind): Run {
+  fitting(kind: Kind): Fitting {
     const key = `${kind.operation} ${kind.by} ${kind.under}`;
-    const found =
-      this.known.get(key) ??
-      this.run.filter(({ request, client }) => (kind.by ?? client) === client && fitsPattern(request, kind));
+    const found = this.known.get(key) ?? this.count(kind);
     this.known.set(key, found);
     return found;
+  }
+
+  private count(kind: Kind): Fitting {
+    const [numbers, sent] = [new Map<LoggedRequest, number>(), new Map<number, number>()];
+    for (const logged of kind.under === null ? this.run : (this.below.get(kind.under) ?? [])) {
+      const { client, request } = logged;
+      if ((kind.by ?? client) !== client || !fitsPattern(request, kind)) continue;
+      numbers.set(logged, numbers.size + 1);
+      sent.set(client, (sent.get(client) ?? 0) + 1);
+    }
+    return { numbers, sent };
   }
 }
 
@@ -64,19 +90,31 @@ export function sitesOf(first: Run, second: Run, limits: SiteLimits): readonly S
 }
 
 function sitesIn(own: Counts, other: Counts, limits: SiteLimits): readonly Site[] {
-  return own.run.flatMap((logged, index): readonly Site[] => {
+  const successors = successorsIn(own.run);
+  return own.run.flatMap((logged): readonly Site[] => {
     const kind = kindOf(logged, own, other, limits);
     if (kind === null) return [];
-    const nth = own.fitting(kind).indexOf(logged) + 1;
+    const nth = own.fitting(kind).numbers.get(logged) ?? 0;
     // A loop that polls has another length in each run.
-    if (nth > Math.max(1, other.fitting(kind).length)) return [];
+    if (nth > Math.max(1, other.fitting(kind).numbers.size)) return [];
     const { client, request, connected, atUs } = logged;
-    const next = own.run.find((later, at) => at > index && later.client === client);
+    const next = successors.get(logged);
     const waits = 'watch' in request && request.watch;
     const isLast = next?.operation === 'close' && next.atUs - atUs < AT_ONCE_US && !waits;
     const trigger = { ...kind, nth, at: 'request' } as const;
     return [{ trigger, client, isWrite: takesZxid(request), hasCompany: connected > 1, isLast }];
   });
+}
+
+/** @returns For each request, the next one of its client. */
+function successorsIn(run: Run): ReadonlyMap<LoggedRequest, LoggedRequest> {
+  const [successors, latest] = [new Map<LoggedRequest, LoggedRequest>(), new Map<number, LoggedRequest>()];
+  for (const logged of run) {
+    const previous = latest.get(logged.client);
+    if (previous !== undefined) successors.set(previous, logged);
+    latest.set(logged.client, logged);
+  }
+  return successors;
 }
 
 /** @returns Null if the request is spared. A client can do nothing about a lost `close`. */
@@ -90,14 +128,12 @@ function kindOf(logged: LoggedRequest, own: Counts, other: Counts, limits: SiteL
   if (isSpared || operation === 'close' || client === 0) return null;
   let under =
     paths.find((path) => path.startsWith('/') && isUnder(path, top ?? '/'))?.replace(/(?<=.)\/$/, '') ?? '/';
-  while (under !== (top ?? '/') && other.fitting({ operation, under, by: null }).length === 0)
+  while (under !== (top ?? '/') && other.fitting({ operation, under, by: null }).numbers.size === 0)
     under = parentOf(under);
   const ofAll = { operation, under: under === '/' ? null : under, by: null };
   const ofClient = { ...ofAll, by: client };
   // Clients that start together get their numbers in any order, so a client is named only where that helps.
-  const senders = [...new Set(own.fitting(ofAll).map((one) => one.client))];
-  const isSteady = senders.every(
-    (by) => own.fitting({ ...ofAll, by }).length === other.fitting({ ...ofAll, by }).length,
-  );
-  return limits.clients.length > 0 || (senders.length > 1 && isSteady) ? ofClient : ofAll;
+  const [senders, others] = [own.fitting(ofAll).sent, other.fitting(ofAll).sent];
+  const isSteady = [...senders].every(([by, count]) => others.get(by) === count);
+  return limits.clients.length > 0 || (senders.size > 1 && isSteady) ? ofClient : ofAll;
 }

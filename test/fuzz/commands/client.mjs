@@ -60,6 +60,16 @@ const commands = {
     if ((await persist(() => create('/a'))) > 2) fail('gave up');
     await persist(() => create('/b'));
   },
+  async logs() {
+    const error = await create('/a').then(
+      () => null,
+      (thrown) => thrown,
+    );
+    if (error === null) return;
+    console.error(error);
+    console.log('the work is not done');
+    process.exitCode = 1;
+  },
   async orphan() {
     await persist(() => create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL));
   },

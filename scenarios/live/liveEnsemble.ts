@@ -93,7 +93,7 @@ export class LiveEnsemble {
     const { run } = resolveScenario({ ...scenario, recorded: [] });
     this.allServers = run.ensemble.servers.map(({ id }) => id);
     this.servers = run.ensemble.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [] : [id]));
-    this.inputs = new InputFaults(castOf(scenario), scenario.ensemble.juteMaxBuffer);
+    this.inputs = new InputFaults(castOf(scenario), scenario);
     this.onInput = onInput ?? (() => {});
     this.onSeen = onSeen;
     this.isChecked = properties.length > 0;

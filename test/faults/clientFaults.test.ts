@@ -186,6 +186,23 @@ describe('a client outside', () => {
     replay();
   });
 
+  it.each(['kill leader for 1s', 'on exists: kill leader for 1s'])(
+    '"%s" means the leader of the moment each time',
+    async (line) => {
+      const { host, connect, say, replay } = serving();
+      for (let round = 0; round < 2; round++) {
+        const leader = host.servers.find((id) => host.modeOf(id) === 'leader');
+        const zk = await connect();
+        say(line);
+        await zk.exists('/').catch(() => null);
+        say('tick 1ms');
+        expect(host.servers.filter((id) => !host.isUp(id))).toEqual([leader]);
+        say('tick 5s');
+      }
+      replay();
+    },
+  );
+
   it('a trigger that never fired is reported at a reset and at the end', () => {
     const { host, news, say } = serving(1);
     say('on 3rd delete: loseReply');

@@ -96,6 +96,11 @@ describe('a recording', () => {
     expect(lost?.why).toMatchObject({ kind: 'silent', timeoutMs: 6_000, tickedUs: 12_000_000 });
   });
 
+  it('of version 1 keeps its digest although it repeats "kill leader for 1s"', () => {
+    const { story, end } = readRecorded(readFileSync(new URL('twoKills.ndjson', import.meta.url), 'utf8'));
+    expect(runScenario(resolveScenario(story)).digest).toBe(end?.digest);
+  });
+
   it('ends where the disk is full, and says so once', () => {
     const stops: string[] = [];
     const recorder = new Recorder(

@@ -3,6 +3,7 @@ import { passwordOf, type RelayCommand } from '../../../model/index.ts';
 import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
 import type { Fault, ProcessId } from '../../../sim/index.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { Scenario } from '../authored/scenario.ts';
 import { changeOf } from '../resolve/resolveService.ts';
 import { afterStart, reconfigRequestOf } from '../resolve/resolveMembership.ts';
 import { resolveSteps } from '../resolve/resolveSteps.ts';
@@ -22,16 +23,18 @@ export const relayOf = (cast: Cast): ProcessId => clientProcess(cast, cast.clien
 
 export class InputFaults {
   private cast: Cast;
+  /** How many were valid. Null in a recording of format 1, where `leader` in a verb with `for` kept its first meaning. */
+  private verbs: number | null;
   private readonly connections = new Map<number, WireConnection>();
   /** By name: `letGo` is valid only beside its `hold`, and `heal` does more beside an `isolate`. */
   private readonly holds = new Map<string | undefined, AuthoredStep>();
 
   private readonly frameBytesMax: number;
 
-  /** @param frameBytesMax - `jute.maxbuffer`. */
-  constructor(cast: Cast, frameBytesMax = FRAME_BYTES_MAX) {
+  constructor(cast: Cast, { ensemble, recording = 1 }: Pick<Scenario, 'ensemble' | 'recording'>) {
     this.cast = { ...cast, isServing: true };
-    this.frameBytesMax = frameBytesMax;
+    this.frameBytesMax = ensemble.juteMaxBuffer ?? FRAME_BYTES_MAX;
+    this.verbs = recording === 1 ? null : 0;
   }
 
   get hasClients(): boolean {
@@ -99,7 +102,9 @@ export class InputFaults {
     const { steps } = resolveSteps([step, ...this.holds.values()], {
       ...this.cast,
       hidesSpare: !('start' in step),
+      ...(this.verbs !== null && { verb: this.verbs }),
     });
+    if (this.verbs !== null) this.verbs++;
     this.cast = afterStart(this.cast, step);
     if ('hold' in step) this.holds.set(step.as, step);
     if ('isolate' in step) this.holds.set('', step);

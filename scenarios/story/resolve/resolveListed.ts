@@ -38,7 +38,7 @@ interface Readers {
   readonly readRecorded: (
     recorded: readonly AuthoredInput[],
     cast: Cast,
-    frameBytesMax?: number,
+    scenario: Scenario,
   ) => readonly RecordedInput[];
   readonly readZooCfg: ZooCfgReader;
 }
@@ -109,9 +109,7 @@ export function resolveAmong(
     seed: scenario.seed ?? '1',
     steps: mapped(all, ({ step }) => step),
     ...(decisions.length === 0 ? {} : { decisions }),
-    ...(recorded === undefined
-      ? {}
-      : { inputs: readRecorded(recorded, cast, scenario.ensemble.juteMaxBuffer) }),
+    ...(recorded === undefined ? {} : { inputs: readRecorded(recorded, cast, scenario) }),
     breaks: [...new Set(scenario.breaks?.map(propertyNamed))],
     untilUs,
   };

@@ -6,6 +6,7 @@ import { LaterFaults } from '../inputs/laterFaults.ts';
 import type { LiveInput } from '../inputs/liveInput.ts';
 import { fromBase64Url } from '../link/base64Url.ts';
 import type { AuthoredInput } from '../authored/authoredInput.ts';
+import type { Scenario } from '../authored/scenario.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { type Cast, requireServer } from './servers.ts';
 
@@ -13,9 +14,9 @@ import { type Cast, requireServer } from './servers.ts';
 export function resolveRecorded(
   recorded: readonly AuthoredInput[],
   cast: Cast,
-  frameBytesMax?: number,
+  scenario: Scenario,
 ): readonly RecordedInput[] {
-  const faults = new InputFaults(cast, frameBytesMax);
+  const faults = new InputFaults(cast, scenario);
   const later = new LaterFaults();
   const inputs: RecordedInput[] = [{ us: 0, after: 0, fault: { kind: 'start', process: relayOf(cast) } }];
   // An end is the first event of its instant, and an input comes after what was due.

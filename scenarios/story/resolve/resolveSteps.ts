@@ -69,7 +69,7 @@ export function resolveSteps(
         begin(action);
         return;
       }
-      const { fault, end } = passingFault(action.fault, String(ends.length + 1));
+      const { fault, end } = passingFault(action.fault, nameIn(cast, String(ends.length + 1)));
       begin({ do: 'fault', fault });
       const endPath = [...path, 'for'];
       const endMoment = later(known, forUs);
@@ -228,11 +228,15 @@ function actionsOf(
       : faultsOf(step, cast, path);
   const healsAll = ('heal' in step && step.heal === 'all') || 'settle' in step;
   const faults = healsAll && all.some((other) => 'isolate' in other) ? [...own, ...rejoining(cast)] : own;
-  return (isArming(step) ? arming(step, effectsOf(step, faults, path), cast, path) : faults).map((fault) => ({
-    do: 'fault',
-    fault,
-  }));
+  return (isArming(step) ? arming(step, effectsOf(step, faults, cast, path), cast, path) : faults).map(
+    (fault) => ({
+      do: 'fault',
+      fault,
+    }),
+  );
 }
+
+const nameIn = ({ verb }: Cast, name: string): string => (verb === undefined ? name : `verb ${verb} ${name}`);
 
 const AT_ONCE = { forUs: null, apartUs: 0 };
 
@@ -242,12 +246,17 @@ const spansOf = (step: AuthoredStep): { readonly forUs: number | null; readonly 
 });
 
 /** @returns The faults of a step and their ends, timed from the request that fires its trigger. */
-function effectsOf(step: AuthoredStep, faults: readonly Fault[], [, index]: Path): readonly LaterFault[] {
+function effectsOf(
+  step: AuthoredStep,
+  faults: readonly Fault[],
+  cast: Cast,
+  [, index]: Path,
+): readonly LaterFault[] {
   const { forUs, apartUs } = spansOf(step);
   return faults.flatMap((asked, position) => {
     const afterUs = position * apartUs;
     if (forUs === null) return [{ fault: asked, afterUs }];
-    const { fault, end } = passingFault(asked, `${index} on ${step.on} ${position}`);
+    const { fault, end } = passingFault(asked, nameIn(cast, `${index} on ${step.on} ${position}`));
     return [
       { fault, afterUs },
       { fault: end, afterUs: afterUs + forUs },

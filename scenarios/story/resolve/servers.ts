@@ -12,6 +12,8 @@ export interface Cast {
   readonly clients: number;
   /** Whether clients outside can connect. Their numbers follow those of the story's clients. */
   readonly isServing?: boolean;
+  /** The number of a verb that comes while an ensemble serves. It keeps what `leader` means in this one apart from other verbs and steps. */
+  readonly verb?: number;
   /** Those that are not there from the beginning, but start with the first step that names them. */
   readonly lateClients: readonly number[];
   /** The servers with their roles and places in the quorum system. */

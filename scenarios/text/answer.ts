@@ -44,6 +44,10 @@ function whatOf({ verb, servers }: AddedCause): string {
     delay: `the link between ${who} is slow`,
     hold: `a message between ${who} is late`,
     dropPackets: `packets between ${who} are lost`,
+    disconnect: `client ${who} loses its connection`,
+    isolate: `client ${who} is cut off`,
+    loseRequest: `a request of client ${who} is lost`,
+    loseReply: `a reply to client ${who} is lost`,
   };
   return texts[verb] ?? `"${verb} ${who}" happens`;
 }

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { say, type Scenario } from '../../scenarios/index.ts';
 import { answerFor } from '../../scenarios/search/added/answer.ts';
-import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { modelSubject, storySubject } from '../../scenarios/search/subjects/stories.ts';
 
 const storyOf = (...steps: Scenario['steps']): Scenario => ({
   zablab: 1,
@@ -52,6 +52,22 @@ it('no added fault heals a partition of the story, or starts a server that it ha
     verbs.filter((verb) => addedVerbs(story).has(verb));
   expect(among([...cuts, ...stops], storyOf({ at: '0s', partition: [[1], [2, 3]] }))).toEqual(stops);
   expect(among([...cuts, ...stops], storyOf({ after: 'leaderActive', kill: 'leader' }))).toEqual(cuts);
+});
+
+it('a story and the default search get faults of single clients, and a named profile gets none', async () => {
+  const verbs = ['disconnect', 'isolate', 'loseRequest', 'loseReply'];
+  const withFaults = (subject: ReturnType<typeof storySubject>) =>
+    Array.from({ length: 200 }, (_, run) => subject.draw(`1/${run}`)).filter(({ story }) =>
+      story.steps.some((step) => verbs.some((verb) => verb in step)),
+    );
+  for (const subject of [storySubject(storyOf(write)), modelSubject({ profile: 'all' })]) {
+    const drawn = withFaults(subject);
+    const keys = drawn.flatMap(({ story }) => story.steps.flatMap((step) => Object.keys(step)));
+    expect(keys).toEqual(expect.arrayContaining(verbs));
+    for (const one of drawn.slice(0, 3)) expect((await subject.play(one)).failure).toBeNull();
+  }
+  for (const profile of ['sessions', 'reconfig'] as const)
+    expect(withFaults(modelSubject({ profile }))).toEqual([]);
 });
 
 it('the servers that are left recover, whichever was the leader that the story has killed', async () => {

@@ -11,6 +11,7 @@ import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { hasConverged } from '../fuzz/convergence.ts';
 import { ms } from '../fuzz/disturbances/context.ts';
+import { drawLostConnections } from '../fuzz/drawLostConnections.ts';
 import { FRESH, lastWriterOf } from '../fuzz/drawStory.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { observeRun } from '../shrink/observedRun.ts';
@@ -139,7 +140,8 @@ export function addTo(frame: Frame, seed: string, added: 'workload' | 'faults' |
   const overMs = Math.max(timeline.endMs, ...faults.map(({ untilMs: toMs }) => toMs + frame.waitMs));
   if (added === 'faults') return { ...story, seed, steps, until: ms(Math.max(overMs, untilMs)) };
   const workload = drawWorkload(frame, faults, new RandomChoices(seed, 'added workload'));
-  return closed(frame, { ...story, seed, steps: [...steps, ...workload] }, overMs);
+  const ofClients = drawLostConnections(workload, overMs, seed);
+  return closed(frame, { ...story, seed, steps: [...steps, ...workload, ...ofClients] }, overMs);
 }
 
 /** How often the last client tries to write while the ensemble recovers. */

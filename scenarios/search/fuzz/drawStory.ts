@@ -14,6 +14,7 @@ import { micros } from '../../story/syntax/latencyText.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
 import { drawFormat } from './drawFormat.ts';
+import { drawLostConnections } from './drawLostConnections.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
 import { drawStalls } from './disturbances/rounds.ts';
@@ -42,7 +43,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
     bugs: swarm.bugs,
     steps:
       swarm.profile === 'all'
-        ? compactSteps(context, swarm)
+        ? compactSteps(context, swarm, seed)
         : [
             ...starts(context),
             ...writes(context),
@@ -137,7 +138,7 @@ const FIRST_ACT_MS_MIN = 2_000;
  * The profile `all`: the first act ends with its last fault, and requests come just before faults. In the second act a write must reach all
  * servers, and each client reads its paths.
  */
-function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly AuthoredStep[] {
+function compactSteps(context: DisturbanceContext, swarm: Swarm, seed: string): readonly AuthoredStep[] {
   const { choices, ids } = context;
   const { znodes = null, clients, core, tickTime } = swarm;
   const faults = disturbances(context, swarm);
@@ -157,7 +158,7 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
       : choices.between(300, busyMs - 100);
   const everyMs = Math.max(tickTime, 300);
   const visitors = Array.from({ length: clients }, (_, index) => index + 1);
-  return [
+  const firstAct = [
     ...starts(context),
     ...writes({ ...context, swarm: { ...swarm, busyMs } }),
     ...(znodes === null
@@ -165,6 +166,11 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm): readonly Autho
       : drawZnodeSteps({ ...znodes, choices, ids, clients: visitors, tickTime }, znodes.visits, drawMs)),
     ...(swarm.search === undefined ? timed : []).flatMap(({ atMs }) => writesAround(context, atMs, busyMs)),
     ...faults,
+  ];
+  return [
+    ...firstAct,
+    // Runs with spare servers are also those of the profile `reconfig`, which keeps its seeds.
+    ...(swarm.spare === undefined ? drawLostConnections(firstAct, busyMs, seed) : []),
     { at: ms(busyMs), settle: core },
     {
       every: ms(everyMs),

@@ -37,6 +37,10 @@ function whatOf({ verb, servers }: AddedCause): string {
     delay: `${who} 之间的链路变慢`,
     hold: `${who} 之间的一条消息迟到`,
     dropPackets: `${who} 之间丢包`,
+    disconnect: `客户端 ${who} 的连接断开`,
+    isolate: `客户端 ${who} 被隔离`,
+    loseRequest: `客户端 ${who} 的一个请求丢失`,
+    loseReply: `给客户端 ${who} 的一个回复丢失`,
   };
   return texts[verb] ?? `发生 “${verb} ${who}”`;
 }

@@ -17,6 +17,8 @@ export interface Membership {
   readonly servers: readonly ServerLine[];
   readonly quorum: QuorumSystem;
   readonly observers: readonly number[];
+  /** Weights of servers that are in no group, such as observers. They count nowhere, but stay in the text. */
+  readonly unusedWeights?: readonly QuorumMember[];
 }
 
 /** Where a server listens. */
@@ -43,6 +45,7 @@ export const isMember = ({ quorum, observers }: Membership, sid: number): boolea
 export const hasSameMembers = (a: Membership, b: Membership): boolean =>
   a.servers.length === b.servers.length &&
   equalValues(a.quorum, b.quorum) &&
+  equalValues(a.unusedWeights, b.unusedWeights) &&
   a.servers.every((line) => equalValues(line, lineOf(b, line.id)));
 
 /** @returns Whether a server votes in both, and listens for its followers at the same address. */
@@ -89,7 +92,7 @@ export function lineText({ id, role, addresses, client }: ServerLine): string {
 }
 
 /** @returns What `/zookeeper/config` contains. */
-export function membershipText({ servers, quorum, version }: Membership): string {
+export function membershipText({ servers, quorum, version, unusedWeights = [] }: Membership): string {
   const groups = inBucketOrder(quorum.kind === 'hierarchical' ? quorum.groups : [], ({ group }) => group);
   const bySid = (members: readonly QuorumMember[]) =>
     inBucketOrder(
@@ -100,7 +103,9 @@ export function membershipText({ servers, quorum, version }: Membership): string
   return [
     ...servers.map(lineText),
     ...groups.map(({ group, members }) => `group.${group}=${sidsOf(members).join(':')}`),
-    ...bySid(groups.flatMap(({ members }) => members)).map(({ sid, weight }) => `weight.${sid}=${weight}`),
+    ...bySid([...groups.flatMap(({ members }) => members), ...unusedWeights]).map(
+      ({ sid, weight }) => `weight.${sid}=${weight}`,
+    ),
     `version=${version.toString(16)}`,
   ].join('\n');
 }

@@ -60,7 +60,11 @@ function withGroups(membership: Membership, { groups, weights }: Members): Membe
       group,
       members: servers.toSorted((a, b) => a - b).map((sid) => ({ sid, weight: given.get(sid) ?? 1 })),
     }));
-  return { ...membership, quorum: { kind: 'hierarchical', voters, groups: weighed } };
+  const unusedWeights = [...given]
+    .flatMap(([sid, weight]) => (grouped.includes(sid) ? [] : [{ sid, weight }]))
+    .sort((a, b) => a.sid - b.sid);
+  const quorum = { kind: 'hierarchical', voters, groups: weighed } as const;
+  return { ...membership, quorum, ...(unusedWeights.length > 0 && { unusedWeights }) };
 }
 
 export const isReconfig = ({ txn }: LogRecord): boolean =>

@@ -5,8 +5,16 @@ import { expect, it } from 'vitest';
 import { conformityWith, readService } from '../../scenarios/analysis/conformity/service/recordedService.ts';
 import type { Settings } from '../../scenarios/analysis/conformity/service/recordedServers.ts';
 
-const lines = gunzipSync(readFileSync('test/conformity/reconfig.ndjson.gz')).toString().trim().split('\n');
-const lineOf = (name: string): string => lines.find((line) => line.includes(`"${name}"`)) ?? '';
+const linesOf = (name: string) =>
+  gunzipSync(readFileSync(`test/conformity/${name}.ndjson.gz`))
+    .toString()
+    .trim()
+    .split('\n');
+const lines = linesOf('reconfig');
+/** One run each, on Debian's build of 3.8.0: other requests, ports, roles and words, and three open bugs. */
+const further = linesOf('reconfig-3.8.0');
+const lineOf = (name: string): string =>
+  [...lines, ...further].find((line) => line.includes(`"${name}"`)) ?? '';
 const differingIn = (text: string, settings: Settings = {}): readonly string[] =>
   (readService([{ text, line: 1 }]) ?? [])
     .flatMap((recorded) => conformityWith(recorded, settings).differences)
@@ -16,7 +24,19 @@ it('all 17 agree', () => {
   expect(lines.map((line) => differingIn(line))).toEqual(Array.from({ length: 17 }, () => []));
 });
 
+it('15 further cases agree', () => {
+  expect(further.map((line) => differingIn(line))).toEqual(Array.from({ length: 15 }, () => []));
+});
+
 it.each([
+  ['joiner-restarts', 'not currently serving', 'serving', 'text'],
+  ['forms-of-members', '\\nweight.4=0', '', 'data'],
+  [
+    'activated-before-commit',
+    '"servers":[2,3],"zxid":"0x100000002"',
+    '"servers":[2,3],"zxid":"0x100000009"',
+    'servers',
+  ],
   [
     'add-follower',
     '"synced_non_voting_followers":1',

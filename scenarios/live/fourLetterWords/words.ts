@@ -1,7 +1,7 @@
 /** The four-letter words that a release knows. Source: `FourLetterCommands`. */
 import type { Release } from '../../../model/index.ts';
 
-const words = [
+export const fourLetterWords = [
   'ruok',
   'isro',
   'srvr',
@@ -22,7 +22,7 @@ const words = [
   'hash',
 ] as const;
 
-export type FourLetterWord = (typeof words)[number];
+export type FourLetterWord = (typeof fourLetterWords)[number];
 
 /** Minor version in which a word was added, where it was not always there. */
 const since: Partial<Readonly<Record<FourLetterWord, number>>> = { dirs: 5, hash: 6 };
@@ -30,6 +30,6 @@ const since: Partial<Readonly<Record<FourLetterWord, number>>> = { dirs: 5, hash
 export const minorOf = (release: Release): number => Number(release.split('.')[1]);
 
 export const isFourLetterWord = (word: string, release: Release): word is FourLetterWord => {
-  const known = words.find((one) => one === word);
+  const known = fourLetterWords.find((one) => one === word);
   return known !== undefined && (since[known] ?? 0) <= minorOf(release);
 };

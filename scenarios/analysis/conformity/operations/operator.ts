@@ -10,7 +10,7 @@ import { RawConnection } from '../service/rawConnection.ts';
 import type { Keyed } from '../shapes.ts';
 import type { Input } from './readOperations.ts';
 import { shownReply } from './requests.ts';
-import { shownDisk, shownProcess } from './snapshot.ts';
+import { logHas, shownDisk, shownProcess } from './snapshot.ts';
 
 const SECOND_US = 1_000_000;
 const SETTLE_US = 60 * SECOND_US;
@@ -52,12 +52,11 @@ export class Operator {
         host.tick(host.servers.some((id) => host.isPaused(id)) ? SETTLE_IN_PAUSE_US : SETTLE_US);
         return { servers: this.ofEach((id) => ({ ...this.processOf(id), ...this.diskOf(id) })) };
       case 'logged':
-        host.tick(SECOND_US);
-        return { disks: this.ofEach((id) => this.diskOf(id)) };
+        return this.logged(input);
       case 'connect':
         return { result: this.connect(input) };
       case 'word':
-        return { result: { text: this.answer(input.word, input.server) } };
+        return { result: { text: this.answer(input.word, input.server).trim() } };
       case 'learners': {
         const rows = this.answer('mntr', input.server).matchAll(/^zk_(learners|synced_\w+)\t(\d+)$/gm);
         return { result: Object.fromEntries([...rows].map(([, key, value]) => [key, Number(value)])) };
@@ -81,9 +80,19 @@ export class Operator {
     return {};
   }
 
+  /** `servers` are those whose logs have the transaction. */
+  private logged({ servers, zxid }: Extract<Input, { kind: 'logged' }>): Keyed {
+    const { host } = this;
+    const hasLogged = (id: number): boolean => logHas(host.ensemble.diskOf(id), zxid);
+    host.awaitThat(() => servers.every(hasLogged), SETTLE_US);
+    host.tick(SECOND_US / 2);
+    return { servers: servers.filter(hasLogged), disks: this.ofEach((id) => this.diskOf(id)) };
+  }
+
   private connect(input: Extract<Input, { kind: 'connect' }>): Keyed {
     const { client, server, readOnly = false, lastZxidSeen, resume, superuser } = input;
     const earlier = this.clients.get(resume ?? '')?.connection.granted;
+    if (earlier === undefined && typeof resume === 'string') return { outcome: 'no such client' };
     const wanted = { ...earlier, timeoutMs: SESSION_MS, readOnly, lastZxidSeen };
     const connection = new RawConnection(this.host, server, wanted, REPLY_US);
     this.clients.set(client, { connection, awaited: [] });
@@ -104,11 +113,12 @@ export class Operator {
     if (input.kind === 'send' || input.kind === 'poll') {
       this.host.tick(input.kind === 'poll' ? SECOND_US : SECOND_US / 100);
       const answered =
-        connection.isLost || connection.events.length > 0 || awaited.some((xid) => connection.hasReply(xid));
+        connection.isLost || connection.hasNewEvent || awaited.some((xid) => connection.hasReply(xid));
       return input.kind === 'poll' ? { result: { answered } } : {};
     }
-    const reply = connection.replyTo((input.kind === 'call' ? awaited.pop() : awaited.shift()) ?? 0);
-    const events = connection.events.splice(0).map(({ type, path }) => [type, path]);
+    const xid = (input.kind === 'call' ? awaited.pop() : awaited.shift()) ?? 0;
+    const reply = connection.replyTo(xid);
+    const events = connection.eventsBefore(xid).map(({ type, path }) => [type, path]);
     const fields =
       reply === null ? { err: connection.isLost ? 'CONNECTIONLOSS' : 'no reply' } : shownReply(reply);
     // The recorder is slower than a commit is on its way to the other servers.

@@ -1,4 +1,5 @@
 /** Reads a recording of what an operator and some clients did to an ensemble: reconfigurations, restarts, read-only mode. */
+import { fourLetterWords } from '../../../live/fourLetterWords/words.ts';
 import { parsed, type RecordedLine } from '../../../story/syntax/json.ts';
 import { SERVER_ID_MAX } from '../../../story/words/vocabulary.ts';
 import type { Path } from '../../../text/mistakes/scenarioError.ts';
@@ -18,7 +19,7 @@ import {
   word,
 } from '../shapes.ts';
 import { ownListOf } from './ownList.ts';
-import { requestOf } from './requests.ts';
+import { requestOf, sentZxidAt } from './requests.ts';
 
 const server = integer(1, SERVER_ID_MAX);
 const servers = listOf(server, 1);
@@ -75,8 +76,11 @@ function inputOf(kind: (typeof kinds)[number], action: unknown, path: Path) {
     case 'resume':
       return { kind, servers: checked(object({ servers }), action, path).servers };
     case 'settle':
-    case 'logged':
       return { kind };
+    case 'logged': {
+      const given = checked(object({ servers, zxid: text }), action, path);
+      return { kind, servers: given.servers, zxid: zxidAt(given.zxid, [...path, 'zxid']) };
+    }
     case 'connect': {
       const optional = { readOnly: boolean, superuser: boolean, resume: orNull(text), lastZxid: text };
       const { lastZxid = '0x0', ...given } = checked(
@@ -84,7 +88,7 @@ function inputOf(kind: (typeof kinds)[number], action: unknown, path: Path) {
         action,
         path,
       );
-      return { ...given, kind, lastZxidSeen: zxidAt(lastZxid, [...path, 'lastZxid']) };
+      return { ...given, kind, lastZxidSeen: sentZxidAt(lastZxid, [...path, 'lastZxid']) };
     }
     case 'call':
     case 'send':
@@ -97,7 +101,7 @@ function inputOf(kind: (typeof kinds)[number], action: unknown, path: Path) {
     case 'poll':
       return { kind, client: checked(object({ client: text }), action, path).client };
     case 'word':
-      return { ...checked(object({ server, word: word('isro', 'ruok') }), action, path), kind };
+      return { ...checked(object({ server, word: word(...fourLetterWords) }), action, path), kind };
     case 'learners':
       return { kind, server: checked(object({ server }), action, path).server };
   }

@@ -52,6 +52,8 @@ function differencesIn(
   timing: readonly string[],
 ): readonly StepDifference[] {
   if (timing.includes(field)) return [];
+  // The newline after the answer to a four-letter word may have been left out.
+  if (field === 'result.text' && typeof recorded === 'string' && recorded.trim() === simulated) return [];
   if (!isKeyed(recorded) || !isKeyed(simulated))
     return equalValues(recorded, simulated) ? [] : [{ field, recorded, simulated }];
   return Object.keys({ ...recorded, ...simulated }).flatMap((key) =>

@@ -1,5 +1,5 @@
 /** The requests of a recording of operations, and replies in its words. */
-import { type Reply, type SentRequest, zxidAsHex } from '../../../../model/index.ts';
+import { type Reply, type SentRequest, type Zxid, zxidAsHex } from '../../../../model/index.ts';
 import { OPEN_ACL } from '../../../../model/tree/dataTree.ts';
 import { bytesOf, textOf } from '../../../../model/wire/utf8.ts';
 import type { Path } from '../../../text/mistakes/scenarioError.ts';
@@ -32,6 +32,10 @@ const op = word(
 );
 const ANY_VERSION = -1;
 
+/** A client may send any long. One that is too large for a zxid of the model is later than all of them. */
+export const sentZxidAt = (hex: string, path: Path): Zxid =>
+  /^0x[1-7][\da-f]{15}$|^0x[1-9a-f][\da-f]{13,14}$/i.test(hex) ? Number.MAX_SAFE_INTEGER : zxidAt(hex, path);
+
 /** @throws ScenarioError about the action. */
 export function requestOf(action: unknown, place: Path): SentRequest {
   const { op: type, args = {} } = checked(object({ op }, { args: anything }), action, place);
@@ -51,7 +55,7 @@ export function requestOf(action: unknown, place: Path): SentRequest {
       joining,
       leaving,
       members,
-      from: isAny ? ANY_VERSION : zxidAt(checked(text, from, [...at, 'from']), [...at, 'from']),
+      from: isAny ? ANY_VERSION : sentZxidAt(checked(text, from, [...at, 'from']), [...at, 'from']),
     };
   }
   const optional = { data: text, flags: integer(0, 6), watch: boolean, acl: listOf(listOf(anything, 3, 3)) };

@@ -1,5 +1,11 @@
 /** A simulated server as the recorder saw a real one: by four-letter words, and in its files. */
-import { membershipText, type Server, type ZabStored, zxidAsHex } from '../../../../model/index.ts';
+import {
+  membershipText,
+  type Server,
+  type ZabStored,
+  type Zxid,
+  zxidAsHex,
+} from '../../../../model/index.ts';
 import type { OwnZooCfg } from '../../../../model/configuration.ts';
 import { configFilesOn, dynamicFileName } from '../../../../model/membership/files.ts';
 import { type DiskContents, equalValues } from '../../../../sim/index.ts';
@@ -23,6 +29,9 @@ export function shownDisk(disk: DiskContents<ZabStored>, zooCfg: OwnZooCfg | und
     next: next === null ? null : sorted(membershipText(next.membership)).join('\n'),
   };
 }
+
+export const logHas = ({ log }: DiskContents<ZabStored>, zxid: Zxid): boolean =>
+  log.toArray(0).some((one) => typeof one === 'object' && one.type === 'stored' && one.record.zxid === zxid);
 
 /** @param mode - That of `LiveEnsemble`. */
 export function shownProcess({ service, database, config }: Readonly<Server>, mode: string): Keyed {

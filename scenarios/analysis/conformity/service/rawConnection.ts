@@ -33,6 +33,9 @@ export class RawConnection {
   private readonly connection: Connection;
   private readonly patienceUs: number;
   private readonly replies = new Map<number, Reply>();
+  /** By xid: the events that came between that reply and the one before. */
+  private readonly eventsByXid = new Map<number, readonly WatchEvent[]>();
+  private readonly sinceReply: WatchEvent[] = [];
   /** By xid, from 1. */
   private readonly sent: SentRequest['type'][] = [];
 
@@ -91,6 +94,16 @@ export class RawConnection {
     return this.replies.get(xid) ?? null;
   }
 
+  /** @returns The events that a client reads on its way to this reply, or to the end of the connection. */
+  eventsBefore(xid: number): readonly WatchEvent[] {
+    return this.eventsByXid.get(xid) ?? this.sinceReply.splice(0);
+  }
+
+  /** Whether an event has come after the last reply. */
+  get hasNewEvent(): boolean {
+    return this.sinceReply.length > 0;
+  }
+
   end(): void {
     this.connection.end();
   }
@@ -101,8 +114,13 @@ export class RawConnection {
       return;
     }
     const received = readReply(new JuteReader(frame), (xid) => this.sent[xid - 1]);
-    if (received.type === 'event') this.events.push({ ...received.event, atUs: this.host.nowUs });
-    else if (this.granted === null) this.refusal = received.reply.error;
-    else this.replies.set(received.xid, received.reply);
+    if (received.type === 'event') {
+      this.events.push({ ...received.event, atUs: this.host.nowUs });
+      this.sinceReply.push(received.event);
+    } else if (this.granted === null) this.refusal = received.reply.error;
+    else {
+      this.replies.set(received.xid, received.reply);
+      this.eventsByXid.set(received.xid, this.sinceReply.splice(0));
+    }
   }
 }

@@ -36,3 +36,11 @@ it('a change whose new voters are no quorum is refused', () => {
   const host = new Host(withSpare(servingStory({})));
   expect(() => doReconfig('reconfig members 3,4,5', host)).toThrow(/NEWCONFIGNOQUORUM/);
 });
+
+it('a promoted observer loses a committed change with all rules of the release, too', () => {
+  const { scenario } = readStory(
+    readFileSync('tools/generate/gallery/exhibits/observer-acks-without-log.yaml', 'utf8'),
+  );
+  const { properties } = runScenario(resolveScenario({ ...scenario, bugs: 'as-released' }));
+  expect(properties.find(({ name }) => name === 'leader completeness')?.held).toBe(false);
+});

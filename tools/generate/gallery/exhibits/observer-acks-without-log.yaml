@@ -8,8 +8,9 @@ steps:
   - { at: 0s, start: [ 3, 4, 5, 6 ] }
   - { at: 500ms, reconfig: { members: [ 3, 5, 6 ], through: 4, by: 2 } }
   - { at: 500ms, cut: [ 4, 6 ] }
-  - { at: 2s, kill: 3 }
-until: 3s
+  - { at: 1s, restart: 4 }
+  - { after: handedOver by 4, wait: 100ms, kill: 3 }
+until: 5s
 breaks:
   - leader completeness
   - contiguity

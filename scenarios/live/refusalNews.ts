@@ -7,12 +7,16 @@ import type { SeenObservation } from '../../sim/index.ts';
 
 export type RefusalNews =
   | ({ readonly kind: 'limit'; readonly server: number } & Omit<Excess, 'peer'>)
-  | { readonly kind: 'readOnlyRefused'; readonly server: number; readonly reason: ReadOnlyRefusal };
+  | { readonly kind: 'readOnlyRefused'; readonly server: number; readonly reason: ReadOnlyRefusal }
+  /** A server exits at its start, because its configuration does not list it. */
+  | { readonly kind: 'notAMember'; readonly server: number };
 
 export function refusalIn(
   { kind, process, data }: SeenObservation,
   config: Configuration,
 ): RefusalNews | null {
+  if (kind === 'bootRefused' && (data as { readonly reason: string }).reason === 'notAMember')
+    return { kind: 'notAMember', server: process };
   if (kind !== 'relayed' && kind !== 'limitExceeded' && kind !== 'readOnlyRefused') return null;
   const row = data as ZabObservation;
   if (row.kind === 'readOnlyRefused') return { kind: row.kind, server: process, reason: row.reason };

@@ -254,6 +254,15 @@ describe('a program that checks nothing', () => {
     expect(end).toMatchObject(expected);
   });
 
+  it.each([{ remov: [1] }, { remove: [1], version: '100000000' }])(
+    'fails at a reconfig of %j',
+    async (change) => {
+      expect(await resultOf(async (client) => (await client.connect()).reconfig(change as never))).toBe(
+        'TypeError: reconfig: expected add, remove or members, and a number as version',
+      );
+    },
+  );
+
   it('fails if it sleeps for something other than a number', async () => {
     expect(await resultOf((client) => client.sleep(Number('1s')))).toBe(
       'TypeError: sleep: expected a number of milliseconds',

@@ -41,6 +41,7 @@ function messageOf(news: ServerNews): CliMessage {
       return inBoth((language) => unfiredLine(news.trigger, language));
     case 'limit':
     case 'readOnlyRefused':
+    case 'notAMember':
     case 'manyConnections':
       return refusalMessage(news);
   }

@@ -12,6 +12,8 @@ import { commandNamed, oldNames } from '../../../scenarios/story/intervention/zk
 import { doVerb } from '../../../scenarios/live/doVerb.ts';
 import type { Host } from '../../../scenarios/live/host.ts';
 import { ownVersion } from '../../terminal/context.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { wrap } from '../../terminal/width.ts';
 import { verbErrorText } from '../../live/serve/answerVerb.ts';
 import type { ZooKeeper } from '../../../scenarios/client/session/zooKeeper.ts';
@@ -95,6 +97,15 @@ export class CommandLine implements Shell {
   readonly print = (line: string): void => this.options.print(`${line}\n`);
 
   readonly complain = (line: string): void => this.options.context.io.stderr.write(`${line}\n`);
+
+  readonly readText = (path: string): string => {
+    const { context } = this.options;
+    try {
+      return readWith(openFile(path, ['configuration'], context.io), asText);
+    } catch (error) {
+      throw error instanceof InputError ? new CommandError(context.text(error.problem)) : error;
+    }
+  };
 
   /** Whether a line is for the laboratory. Such a line needs no answer of a server. */
   isVerb(line: string): boolean {

@@ -11,6 +11,7 @@ import type { Context } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
+import { refusalMessage } from '../../live/refusalText.ts';
 import { realClock } from '../../live/serve/realClock.ts';
 import { Network, readAddress } from '../../live/network.ts';
 import type { Place, Target } from './clients.ts';
@@ -86,6 +87,7 @@ async function placeOf(
   const simulation = new Host(withSpare(story), { clock: isForPerson ? realClock : null, recorder }).start();
   simulation.onNews = (news) => {
     if (news.kind === 'unfired') context.io.stderr.write(`${unfiredLine(news.trigger, context.language)}\n`);
+    if (news.kind === 'notAMember') context.io.stderr.write(`${context.text(refusalMessage(news))}\n`);
   };
   const servers = simulation.servers.map(String);
   /** The one that is named comes first; the others follow when it is lost. */

@@ -33,6 +33,7 @@ function newsText(news: ProgramNews, context: Context): string {
       return `· ${context.text({ id: 'serve.leader', params: { server: news.server } })}`;
     case 'limit':
     case 'readOnlyRefused':
+    case 'notAMember':
     case 'manyConnections':
       return `· ${context.text(refusalMessage(news))}`;
   }

@@ -125,6 +125,7 @@ export class ProgramZooKeeper {
     readonly members?: readonly string[];
     readonly version?: number;
   }): Promise<{ readonly data: string; readonly stat: Stat }> {
+    checkChange(change);
     const [joining = null, leaving = null, members = null] = [change.add, change.remove, change.members].map(
       (items) => (items === undefined ? null : [items].flat().join(',')),
     );
@@ -205,6 +206,17 @@ export class Transaction {
 function checkedOptions(options: CreateOptions): CreateOptions {
   if (typeof options === 'object') return options;
   throw new ArgumentError({ id: 'program.createOptions', params: {} });
+}
+
+/** A misspelt key would send a request that changes nothing, and succeeds. */
+function checkChange(change: unknown): void {
+  const entries = typeof change === 'object' && change !== null ? Object.entries(change) : [];
+  const isKnown = ([key, value]: readonly [string, unknown]): boolean =>
+    key === 'version'
+      ? value === undefined || Number.isSafeInteger(value)
+      : ['add', 'remove', 'members'].includes(key);
+  if (entries.length === 0 || !entries.every(isKnown))
+    throw new ArgumentError({ id: 'program.reconfigArgument', params: {} });
 }
 
 function checkedWatch(watch: boolean): boolean {

@@ -1,4 +1,6 @@
 /** Commands about access lists, identities and members. Source: `GetAclCommand`, `SetAclCommand`, `GetConfigCommand`, `ReconfigCommand`. */
+import { asRead, membershipText } from '../../../model/membership/membership.ts';
+import { readMembership } from '../../../model/membership/readMembership.ts';
 import { bytesOf } from '../../../model/wire/utf8.ts';
 import { aclLines, readAcl } from '../../story/syntax/aclText.ts';
 import { numberOf } from '../../story/intervention/zkCli/arguments.ts';
@@ -39,15 +41,19 @@ export const membershipCommands = {
     print(typed.has('c') ? connectStringOf(textOf(data)) : textOf(data));
     for (const line of typed.has('s') ? statLines(stat) : []) print(line);
   },
-  reconfig: async (typed, { zooKeeper, print }) => {
-    const [members = null, joining = null, leaving = null] = ['members', 'add', 'remove'].map(
+  reconfig: async (typed, { zooKeeper, print, readText }) => {
+    const [listed = null, joining = null, leaving = null] = ['members', 'add', 'remove'].map(
       (option) => typed.valueOf(option)?.toLowerCase() ?? null,
     );
-    if (members === null && joining === null && leaving === null) throw new CommandError(typed.usage);
-    if (members !== null && (joining ?? leaving) !== null)
+    const file = typed.valueOf('file');
+    if ((file ?? listed ?? joining ?? leaving) === null) throw new CommandError(typed.usage);
+    if ((file ?? listed) !== null && (joining ?? leaving) !== null)
       throw new CommandError(
-        "Can't use -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",
+        "Can't use -file or -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",
       );
+    if (file !== null && listed !== null)
+      throw new CommandError("Can't use -file and -members together (conflicting non-incremental modes)");
+    const members = file === null ? listed : membersIn(readText(file), file);
     const version = typed.valueOf('v') ?? '-1';
     if (!/^(?:-1|[0-9a-f]{1,13})$/i.test(version))
       throw new CommandError('-v must be followed by a long (configuration version)');
@@ -57,6 +63,14 @@ export const membershipCommands = {
     for (const line of typed.has('s') ? statLines(stat) : []) print(line);
   },
 } satisfies Partial<Commands>;
+
+/** zkCli reads a dynamic configuration file itself, and sends what it has read. */
+function membersIn(text: string, file: string): string {
+  const membership = readMembership(text, 0);
+  if (typeof membership === 'string' || membership.servers.length === 0)
+    throw new CommandError(`Error processing ${file}: expected only valid server, group and weight lines`);
+  return membershipText(asRead(membership));
+}
 
 /** @returns `100000000 zk1:2181,zk2:2181`: the version, and where clients connect. */
 function connectStringOf(config: string): string {

@@ -20,6 +20,8 @@ export interface Shell {
   /** Prints on standard error. */
   readonly complain: (line: string) => void;
   readonly execute: (line: string) => Promise<void>;
+  /** @throws CommandError if the file cannot be read. */
+  readonly readText: (path: string) => string;
   /** @param name - Of a command; null: all are listed. */
   help(name: string | null): void;
   quit(): void;

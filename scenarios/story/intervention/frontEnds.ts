@@ -60,7 +60,8 @@ export const formsIn = (frontEnd: FrontEnd): readonly VerbForm[] =>
       const usage = form.usage
         .replace(/ \[-(\w)\]/g, (option, letter: string) => (inSteps.includes(letter) ? option : ''))
         .replace(/ #.*/, '')
-        .replace('host:port', 'SERVER');
+        .replace(' [-file path] |', '')
+        .replace(/host:port$|host:port(?=])/, 'SERVER');
       return { ...form, usage };
     });
 

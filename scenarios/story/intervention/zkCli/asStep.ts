@@ -29,7 +29,8 @@ const steps: Readonly<Record<StepCommandName, (typed: Typed, ...words: string[])
   stat: (typed) => ['exists', readOf(typed)],
   sync: (_typed, path) => ['get', { path, sync: true }],
   addWatch: (typed, path) => ['watch', { path, below: watchModeOf(typed) === 'recursive' }],
-  reconfig: ({ valueOf }) => {
+  reconfig: ({ has, valueOf }) => {
+    if (has('file')) throw onlyIn('reconfig -file', ['shell']);
     const lists = ['add', 'remove', 'members'].flatMap((key) => {
       const text = valueOf(key);
       return text === null ? [] : [[key, readMemberList(text.toLowerCase())] as const];

@@ -80,6 +80,8 @@ export function readTyped(command: CommandName, words: readonly string[]): Typed
     }
     const name = word.slice(1);
     if (longer.includes(name)) {
+      // zkCli would ignore it.
+      if (found.has(name)) refuseSurplus(word, usage);
       found.set(name, valueAfter(name, rest[++index]));
       continue;
     }

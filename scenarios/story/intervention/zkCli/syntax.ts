@@ -52,9 +52,9 @@ const table = {
   printwatches: { usage: 'on|off', takes: 1 },
   quit: { usage: '' },
   reconfig: {
-    usage: `[-s] [-v version] [-members ${MEMBER}] | [-add ${MEMBER}] [-remove serverId[,...]]`,
+    usage: `[-s] [-v version] [-file path] | [-members ${MEMBER}] | [-add ${MEMBER}] [-remove serverId[,...]]`,
     options: 'sv:',
-    longOptions: ['members', 'add', 'remove'],
+    longOptions: ['file', 'members', 'add', 'remove'],
     inSteps: 'v',
   },
   redo: { usage: 'cmdno', needs: 1 },

@@ -48,6 +48,7 @@ const bugs: readonly (readonly [string, readonly Release[], Release])[] = [
   ['zookeeper-2959', ['3.4.9'], '3.4.14'],
   ['zookeeper-3104', ['3.4.5', '3.4.9'], '3.5.9'],
   ['refused-for-a-second', ['3.4.5', '3.4.9', '3.5.9'], '3.8.0'],
+  ['zookeeper-3829', ['3.5.8'], '3.5.9'],
   ['zookeeper-3642', ['3.5.9'], '3.8.0'],
   ['zookeeper-3911', ['3.5.9'], '3.8.0'],
   ['zookeeper-2418', ['3.5.9'], '3.8.0'],

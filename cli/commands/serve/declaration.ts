@@ -45,7 +45,7 @@ export const serveCommand = {
       'any free ports; verbs over HTTP',
       '任意空闲端口；可用 HTTP 发送命令',
     ],
-    ["curl -d 'kill 3' http://127.0.0.1:8181", 'server 3 crashes', '服务器 3 崩溃'],
+    ['curl -d "kill 3" http://127.0.0.1:8181', 'server 3 crashes', '服务器 3 崩溃'],
     [
       'zablab serve zoo.cfg --set tickTime=500',
       'your servers and settings; addresses come from --host and --port',

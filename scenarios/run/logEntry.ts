@@ -29,7 +29,6 @@ function entryOfBody(body: TransactionBody): LogEntry {
       return value === '' || isEphemeral ? changing(`+${shortName(body.path)}`) : writing(body.path, value);
     }
     case 'setData':
-    case 'reconfig':
       return writing(body.path, dataOf(body));
     case 'delete':
     case 'deleteContainer':

@@ -89,6 +89,10 @@ describe('three servers become five', () => {
   });
 });
 
+it('a change is labelled in the logs', () => {
+  expect([...replay.summary.proposals.values()].map(({ label }) => label)).toContain('reconfig');
+});
+
 it('a run without a change draws no members', () => {
   expect(replayOfStory('one-write').summary.show.layers).not.toContain('members');
 });

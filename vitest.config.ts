@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
 
@@ -14,7 +15,8 @@ const compiledCode: Plugin = {
     if (importer === undefined || !source.startsWith('.')) return null;
     const path = relative(root, resolve(dirname(importer), source));
     const isCompiled = /^(sim|model|scenarios|cli)[\\/].*\.ts$/.test(path);
-    return isCompiled ? join(root, 'dist', path.replace(/ts$/, 'js')) : null;
+    // The compiler keeps the output of a source that was deleted.
+    return isCompiled && existsSync(join(root, path)) ? join(root, 'dist', path.replace(/ts$/, 'js')) : null;
   },
 };
 
@@ -22,7 +24,7 @@ const compiledCode: Plugin = {
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
   test: {
-    globalSetup: ['test/support/compile.ts'],
+    globalSetup: ['test/support/build.ts'],
     execArgv: [
       // Most tests are over before the work of inlining much pays off.
       '--max-inlined-bytecode-size-cumulative=200',

@@ -1,4 +1,5 @@
 // `npm run build`: compiles the packages, and meanwhile bundles the command and the page. `build.mjs code` or `page` builds only that part.
+// For tests: `modules` only compiles; `without-page` is `code`, and deletes a page that was made of other sources.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -56,12 +57,17 @@ function writeModelHash() {
   writeFileSync('dist/bin/model.hash', hash.digest('hex').slice(0, 12));
 }
 
+function isCurrent(name, hash) {
+  const stamp = `dist/${name}.sources`;
+  return existsSync(parts[name].output) && existsSync(stamp) && readFileSync(stamp, 'utf8') === hash;
+}
+
 /** Does nothing if the part was made of the same sources. The compiler knows that by itself. */
 async function bundle(name, finish) {
-  const { sources, output, bundles } = parts[name];
+  const { sources, bundles } = parts[name];
   const stamp = `dist/${name}.sources`;
   const hash = hashOf(sources);
-  if (existsSync(output) && existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return;
+  if (isCurrent(name, hash)) return;
   rmSync(stamp, { force: true });
   const { build } = await import('vite');
   for (const config of bundles) await build({ ...config, logLevel: 'warn' });
@@ -73,20 +79,20 @@ async function bundle(name, finish) {
 async function compile() {
   // The compiler is written in Go, and by default spends a third of its time collecting garbage.
   const env = { GOGC: 'off', GOMEMLIMIT: '1GiB', ...process.env };
-  // What tsc is called on Windows, only a shell can start.
-  const compiler = spawn('tsc -b tsconfig.build.json --noCheck --singleThreaded', {
-    shell: true,
-    stdio: 'inherit',
-    env,
-  });
+  const tsc = 'node_modules/@typescript/native/bin/tsc -b tsconfig.build.json --noCheck --singleThreaded';
+  const compiler = spawn(process.execPath, tsc.split(' '), { stdio: 'inherit', env });
   const [status] = await once(compiler, 'exit');
   if (status !== 0) process.exit(status ?? 1);
 }
 
-const [, , only] = process.argv;
-const compiled = only === 'page' ? null : compile();
+const [, , wanted = 'all'] = process.argv;
+const compiled = wanted === 'page' ? null : compile();
+if (wanted === 'without-page' && !isCurrent('page', hashOf(parts.page.sources)))
+  rmSync('dist/page', { recursive: true, force: true });
 await Promise.all([
   compiled,
-  only === 'page' ? null : bundle('code', () => compiled.then(writeModelHash).then(finishBuild)),
-  only === 'code' ? null : bundle('page'),
+  ['all', 'code', 'without-page'].includes(wanted)
+    ? bundle('code', () => compiled.then(writeModelHash).then(finishBuild))
+    : null,
+  ['all', 'page'].includes(wanted) ? bundle('page') : null,
 ]);

@@ -38,19 +38,26 @@ export interface QuietTail {
   /** How long they may take until a leader is established, in microseconds. */
   boundUs: number;
   /** Number of the event of the last disturbance. */
-  event: number;
+  disturbedIn: number;
 }
 
 /** With each disturbance the quiet begins again. */
 export const quietTail: Knowledge<QuietTail, ZabProcess> = {
   watches: DISTURBING,
-  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0, event: -1 }),
-  copy: ({ sinceUs, slow, held, calm, boundUs, event }) => ({ sinceUs, slow, held, calm, boundUs, event }),
+  init: () => ({ sinceUs: 0, slow: [], held: [], calm: null, boundUs: 0, disturbedIn: -1 }),
+  copy: ({ sinceUs, slow, held, calm, boundUs, disturbedIn }) => ({
+    sinceUs,
+    slow,
+    held,
+    calm,
+    boundUs,
+    disturbedIn,
+  }),
   note(tail, seen, states, event) {
     if (!isDisturbance(seen)) return;
     // A partition has a row for each link. All rows of an event are seen after it, so the first is enough.
-    if (event === tail.event && seen.kind !== 'fault') return;
-    tail.event = event ?? -1;
+    if (event === tail.disturbedIn && seen.kind !== 'fault') return;
+    tail.disturbedIn = event ?? -1;
     if (seen.kind === 'fault') {
       const fault = seen.data as Fault;
       noteSlowness(tail, fault, states);

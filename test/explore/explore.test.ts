@@ -208,6 +208,23 @@ describe('the number of states', () => {
   it('is that of Spin, which counts 517 and begins one step later', () => {
     expect(searchAcknowledged(3, false).states.size).toBe(518);
   });
+
+  // A field that says how a state was reached, such as a time or the number of an event, multiplies these. Leave it out in `stateHash.ts`.
+  it.each([
+    [1, 10],
+    [2, 4_337],
+  ])('after a crash among %i servers is %i', (servers, states) => {
+    const story: Scenario = {
+      zablab: 1,
+      ensemble: { servers },
+      network: { latency: '1ms' },
+      disk: { sync: '1ms' },
+      steps: [{ at: '0s', start: 'all' }],
+      until: '0.9s',
+    };
+    const { search } = explored(story, { crashes: 1 });
+    expect([search.states.size, search.waiting, search.found]).toEqual([states, 0, null]);
+  });
 });
 
 describe('zablab explore', () => {

@@ -39,6 +39,8 @@ const LEFT_OUT: readonly string[] = [
   'place',
   'row',
   'rows',
+  // The number of an event (`model/properties/quietTail.ts`): paths of different lengths would never meet again.
+  'disturbedIn',
   // What properties know of the observation under way alone.
   'delivered',
   'lost',

@@ -57,7 +57,7 @@ export type { Convergence } from './search/fuzz/convergence.ts';
 export { describeSwarm } from './search/fuzz/describeSwarm.ts';
 export { drawStory } from './search/fuzz/drawStory.ts';
 export { type FuzzCase, fuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
-export { ASSERTION, type Failure, failureOf } from './run/failure.ts';
+export { ASSERTION, breachesOf, type Failure, failureOf } from './run/failure.ts';
 export { knownBugBehind } from './run/knownBug.ts';
 export { type Played, type PlayOptions, playStory } from './run/play.ts';
 export { type ProfileName, profileNames } from './search/fuzz/swarmSettings.ts';
@@ -188,11 +188,20 @@ export { type ResultDocument, resultDocument } from './run/resultDocument.ts';
 export { type LossReason, type LostSession, lostSessions } from './analysis/explain/lostSessions.ts';
 export { isRecorded, readRecorded, type RecordedPart } from './live/readRecorded.ts';
 export { RECORDED_BYTES_MAX } from './story/inputs/liveInput.ts';
-export { beginRun, type RunOptions, runScenario } from './run/run.ts';
 export {
-  breachesOf,
+  type Account,
+  badIn,
+  type Entry,
+  missedIn,
+  type Remark,
+  together,
+  type Verdict,
+  verdictOf,
+} from './run/account/account.ts';
+export { remarkText } from './run/account/remarkText.ts';
+export { beginRun, resultOf, type RunOptions, runScenario } from './run/run.ts';
+export {
   type RunResult,
-  resultOf,
   type KnownBug,
   type OpenBugs,
   type ServerResult,

@@ -50,6 +50,8 @@ interface Counts {
   readonly dueUs: number[];
   /** How often it still happens. */
   readonly left: number[];
+  /** How often it has happened. */
+  readonly taken: number[];
   /** How many fitting observations a `when` has seen. */
   readonly seen: number[];
 }
@@ -79,7 +81,7 @@ export class PlanProgress {
 
   /** @throws AssertionError where a step has a moment that never comes, or falls between two microseconds. */
   static begin(plan: Plan<unknown>): PlanProgress {
-    const counts: Counts = { dueUs: [], left: [], seen: [] };
+    const counts: Counts = { dueUs: [], left: [], taken: [], seen: [] };
     const timed: number[] = [];
     const armed: number[] = [];
     const waiting = new Map<string, number[]>();
@@ -88,6 +90,7 @@ export class PlanProgress {
       const dueUs = firstDueUs(moment, index);
       counts.dueUs.push(dueUs);
       counts.left.push(moment.kind === 'every' ? moment.times : 1);
+      counts.taken.push(0);
       counts.seen.push(0);
       if (dueUs !== NEVER) (moment.kind === 'at' ? timed : armed).push(index);
       if (moment.kind !== 'when') continue;
@@ -112,15 +115,20 @@ export class PlanProgress {
 
   stepHappened(index: number, nowUs: number): void {
     const { plan } = this.outline;
-    const { left } = this.ownCounts();
+    const { left, taken } = this.ownCounts();
     const { moment } = plan[index] as PlanStep<unknown>;
     const leftHere = (left[index] ?? 1) - 1;
     left[index] = leftHere;
+    taken[index] = this.timesTaken(index) + 1;
     this.setDue(index, moment.kind === 'every' && leftHere > 0 ? nowUs + moment.us : NEVER);
     const following = plan[index + 1]?.moment;
     if (leftHere === 0 && following?.kind === 'then' && left[index + 1] !== 0)
       this.setDue(index + 1, nowUs + following.us);
     this.findNext();
+  }
+
+  timesTaken(index: number): number {
+    return this.counts.taken[index] ?? 0;
   }
 
   isLeft(index: number): boolean {
@@ -159,9 +167,9 @@ export class PlanProgress {
 
   private ownCounts(): Counts {
     if (!this.isShared) return this.counts;
-    const { dueUs, left, seen } = this.counts;
+    const { dueUs, left, taken, seen } = this.counts;
     this.isShared = false;
-    this.counts = { dueUs: dueUs.slice(), left: left.slice(), seen: seen.slice() };
+    this.counts = { dueUs: dueUs.slice(), left: left.slice(), taken: taken.slice(), seen: seen.slice() };
     return this.counts;
   }
 

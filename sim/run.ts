@@ -180,6 +180,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
     return this.setting.plan.filter((_step, index) => this.progress.isLeft(index));
   }
 
+  /** @returns How often a step of the plan has happened. */
+  timesTaken(index: number): number {
+    return this.progress.timesTaken(index);
+  }
+
   /** How many of the anchored steps happened where they had. */
   get faithfulSteps(): number {
     return this.anchored?.faithful ?? 0;

@@ -16,7 +16,7 @@ import { Decisions } from './randomness/decisions.ts';
 import { type Disk, writtenBack } from './disk/disk.ts';
 import { EVENT, type EventKind, type PendingEvent } from './kernel/event.ts';
 import { injectFault } from './faults/injectFault.ts';
-import type { Fault } from './faults/fault.ts';
+import type { Fault, FaultList } from './faults/fault.ts';
 import { longestUs } from './network/latency.ts';
 import { defaultNetwork, Network } from './network/network.ts';
 import { type Pending, pendingOf } from './kernel/pending.ts';
@@ -52,6 +52,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   rowCount = 0;
   /** What words with a name stand for; null: no process. @internal */
   namedTargets: Readonly<Record<string, ProcessId | null>> = {};
+  /** The faults that found nothing to act on. Read only. */
+  idleFaults: FaultList | null = null;
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */
@@ -133,6 +135,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.rowCount = this.rowCount;
     fork.currentRow = this.currentRow;
     fork.namedTargets = this.namedTargets;
+    fork.idleFaults = this.idleFaults;
     fork.nextOrder = this.nextOrder;
     fork.outsideRow = this.outsideRow;
     this.token = {};

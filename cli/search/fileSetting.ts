@@ -45,7 +45,11 @@ export async function fileSetting(
     options:
       story === null
         ? await codeOptions(input, changes, place)
-        : { story, ...(typed.full === true && { isFull: true }) },
+        : {
+            story,
+            ...(typed.full === true && { isFull: true }),
+            ...(wordsOf(changes).length > 0 && { isAdapted: true }),
+          },
     profile: null,
     file: input.shown,
     story,

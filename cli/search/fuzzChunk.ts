@@ -1,6 +1,6 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import { properties } from '../../model/index.ts';
-import { type Message, seedOfCase, type Shrunk } from '../../scenarios/index.ts';
+import { type Account, type Message, seedOfCase, type Shrunk, together } from '../../scenarios/index.ts';
 import { type Outcome, STUCK, type Subject } from '../../scenarios/search/subject.ts';
 import { inputErrorLine } from '../terminal/errors.ts';
 import {
@@ -20,6 +20,7 @@ export const probeNames: readonly string[] = properties
   .map(({ name }) => name);
 
 interface Counts {
+  account: Account;
   events: number;
   readonly digests: string[];
   recoverable: number;
@@ -40,6 +41,7 @@ export async function runChunk(
   given: Subject | Promise<Subject>,
 ): Promise<ChunkResult> {
   const counts: Counts = {
+    account: [],
     events: 0,
     digests: [],
     recoverable: 0,
@@ -88,6 +90,7 @@ export const shrinkFailure = async (
 
 function count(counts: Counts, index: number, outcome: Outcome): void {
   const { failure, isCutShort, convergence: verdict } = outcome;
+  counts.account = together(counts.account, outcome.account);
   counts.events += outcome.events;
   counts.requests += outcome.requests;
   counts.faults += outcome.faults;

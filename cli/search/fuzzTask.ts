@@ -1,5 +1,5 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
-import type { Failure, Message } from '../../scenarios/index.ts';
+import type { Account, Failure, Message } from '../../scenarios/index.ts';
 import type { Drawn } from '../../scenarios/search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
@@ -73,6 +73,8 @@ export interface ChunkResult {
   /** How many faults happened, and in how many runs. Results of format 1 lack them. */
   readonly faults?: number;
   readonly runsWithFaults?: number;
+  /** Of all its runs together. Results of release 0.2.0 and earlier lack it. */
+  readonly account?: Account;
   /** It was read from a file of results, and not run now. */
   readonly isReused?: true;
   readonly failures: readonly FoundFailure[];

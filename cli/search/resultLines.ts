@@ -1,6 +1,7 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
 import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
 import { type BugBehind, bugText, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
+import { type Entry, remarkText } from '../../scenarios/index.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Plan } from './fuzzOptions.ts';
 import type { ChunkResult } from './fuzzTask.ts';
@@ -106,6 +107,12 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Numb
 const isText = (value: unknown): boolean => typeof value === 'string';
 const areCounts = (counts: object): boolean => Object.values(counts).every(isCount);
 
+const isEntry = (entry: Entry): boolean =>
+  isText(entry.kind) &&
+  isText(entry.name) &&
+  (entry.outcome === 'seen' ||
+    (['missed', 'bad'].includes(entry.outcome) && isText(remarkText(entry, 'en'))));
+
 /** @throws TypeError for some lines that are not. */
 function isWhole(line: ResultLine): boolean {
   switch (line.type) {
@@ -124,6 +131,7 @@ function isWhole(line: ResultLine): boolean {
         [line.from, line.runs, line.events, line.recoverable, line.faults ?? 0].every(isCount) &&
         Number.isFinite(Date.parse(line.at) - line.ms) &&
         Array.isArray(line.digests) &&
+        (line.account ?? []).every(isEntry) &&
         areCounts(line.reached) &&
         areCounts(line.exercised ?? {}) &&
         line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&

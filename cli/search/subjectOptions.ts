@@ -15,5 +15,5 @@ interface CodeOptions {
 export type SubjectOptions =
   | FuzzOptions
   | (ClientsOptions & { readonly profile: 'clients' })
-  | { readonly story: Scenario; readonly isFull?: boolean }
+  | { readonly story: Scenario; readonly isFull?: boolean; readonly isAdapted?: boolean }
   | CodeOptions;

@@ -4,7 +4,8 @@
  */
 import { createHash } from 'node:crypto';
 import { properties } from '../../model/index.ts';
-import type { CountedVerdict } from '../../scenarios/index.ts';
+import { type Account, type CountedVerdict, together } from '../../scenarios/index.ts';
+import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
 import type { ChunkResult, FoundFailure, Unrecoverable } from './fuzzTask.ts';
 
 /** Failures of one property. */
@@ -18,6 +19,8 @@ export interface FailureGroup {
 }
 
 export interface Summary {
+  /** Of all runs together. */
+  readonly account: Account;
   readonly runs: number;
   readonly events: number;
   readonly recoverable: number;
@@ -62,9 +65,26 @@ export function verdictsOf({
 export const hasChecked = (summary: Summary): boolean =>
   summary.requests > 0 || verdictsOf(summary).some(({ exercised }) => exercised > 0);
 
+/** Results of earlier releases show only their failures, and whether any property had a case. */
+export function accountOfChunk({
+  account,
+  failures,
+  exercised = {},
+  requests = 0,
+  runs,
+  cutShort,
+}: ChunkResult): Account {
+  const isJudged = runs > cutShort && (requests > 0 || Object.values(exercised).some((cases) => cases > 0));
+  return together(
+    account ?? (isJudged ? [PROPERTIES_JUDGED] : []),
+    failures.map(({ failure }) => failureEntry(failure)),
+  );
+}
+
 const OTHERS_MAX = 5;
 
 export class SummaryBuilder {
+  private account: Account = [];
   private runs = 0;
   private events = 0;
   private recoverable = 0;
@@ -82,6 +102,7 @@ export class SummaryBuilder {
 
   /** @param chunk - The next one in order. @returns Failures of properties that had not broken before. */
   add(chunk: ChunkResult): readonly FailureGroup[] {
+    this.account = together(this.account, accountOfChunk(chunk));
     this.runs += chunk.runs;
     this.events += chunk.events;
     this.recoverable += chunk.recoverable;
@@ -128,6 +149,7 @@ export class SummaryBuilder {
   summary(): Summary {
     const { runs, events, recoverable, slowestMs, cutShort, reached } = this;
     return {
+      account: this.account,
       runs,
       events,
       recoverable,

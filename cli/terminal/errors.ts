@@ -1,4 +1,5 @@
 /** Errors, their exit codes, and the line that is printed for each. */
+import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
 import { type Language, ScenarioError, tellError } from '../../scenarios/index.ts';
 import { type CliMessage, tell } from './language/message.ts';
 
@@ -7,11 +8,16 @@ export const EXIT = {
   /** An expectation was not met, a property broke unexpectedly, or two runs differ. */
   broken: 1,
   wrongInput: 2,
-  /** A search has reached its limit before its end. */
+  /** No verdict: something that was asked for never happened, nothing was judged, or a search has reached its limit. */
   incomplete: 3,
   internalError: 70,
   interrupted: 130,
 } as const;
+
+const CODES = { passed: EXIT.ok, failed: EXIT.broken, noVerdict: EXIT.incomplete } as const;
+
+/** The exit code of each command that judges, and of the others with `--strict`. */
+export const exitCodeOf = (account: Account): number => CODES[verdictOf(account)];
 
 /** The input is wrong: an argument, a file name or a file. */
 export class InputError extends Error {

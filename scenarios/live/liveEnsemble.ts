@@ -21,9 +21,13 @@ import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
 import { type DiskContents, type Fault, type PropertyVerdict, Run } from '../../sim/index.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../story/resolve/resolve.ts';
-import type { Expectation } from '../story/resolve/resolved.ts';
+import type { Expectation, ResolvedScenario } from '../story/resolve/resolved.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
-import { type Failure, failureOf } from '../run/failure.ts';
+import type { Account } from '../run/account/account.ts';
+import { accountOf } from '../run/account/accountOf.ts';
+import { conditionsProperty } from '../run/account/conditions.ts';
+import { effectsProperty } from '../run/account/effects.ts';
+import { breachesOf, type Failure, failureOf } from '../run/failure.ts';
 import { createWorld } from '../run/runWith.ts';
 import { InputFaults } from '../story/inputs/inputFaults.ts';
 import { LaterFaults } from '../story/inputs/laterFaults.ts';
@@ -69,6 +73,8 @@ export class LiveEnsemble {
   activations = 0;
   readonly traffic = new Traffic();
   private readonly run: Run<ZabProcess, ZabVocabulary, Expectation>;
+  private readonly resolved: ResolvedScenario;
+  private readonly expected: readonly string[];
   private readonly inputs: InputFaults;
   private readonly onInput: InputListener;
   private readonly onSeen: LiveOptions['onSeen'];
@@ -90,7 +96,9 @@ export class LiveEnsemble {
     onInput: InputListener | null = null,
     { properties = [], service, onSeen }: LiveOptions = {},
   ) {
-    const { run } = resolveScenario({ ...scenario, recorded: [] });
+    this.resolved = resolveScenario({ ...scenario, recorded: [] });
+    const { run } = this.resolved;
+    this.expected = breachesOf(run);
     this.allServers = run.ensemble.servers.map(({ id }) => id);
     this.servers = run.ensemble.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [] : [id]));
     this.inputs = new InputFaults(castOf(scenario), scenario);
@@ -102,7 +110,7 @@ export class LiveEnsemble {
     this.run = Run.begin(createWorld({ ...run, ensemble }, { isIncomparable: onInput === null }), {
       plan: run.steps,
       inputs: run.inputs ?? [],
-      properties,
+      properties: this.isChecked ? [conditionsProperty, effectsProperty, ...properties] : [],
       judge: () => true,
     });
   }
@@ -116,9 +124,18 @@ export class LiveEnsemble {
     return Math.min(this.run.nextUs, this.later.first?.us ?? Number.POSITIVE_INFINITY);
   }
 
-  /** The first property that has broken; null: none has. */
+  /** The first property that has broken, and is not among the `breaks` of the story; null: none has. */
   get failure(): Failure | null {
-    return failureOf(this.run);
+    return failureOf(this.run, undefined, this.expected);
+  }
+
+  /** As far as the run has come, without the expectations of its story. @param kept - How many of its first steps are the user's. */
+  accountOf(kept?: number): Account {
+    return accountOf(this.resolved, this.run, { kept, skipsExpectations: true });
+  }
+
+  get account(): Account {
+    return this.accountOf();
   }
 
   get events(): number {

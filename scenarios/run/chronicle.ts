@@ -107,8 +107,12 @@ export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabPr
 export const chronicleOf = (run: { ghostOf(name: string): unknown }): Readonly<Chronicle> =>
   (run.ghostOf(NAME) as Readonly<Chronicle> | undefined) ?? begin();
 
-/** @returns Whether a verdict is about the protocol, and not about this book. */
-export const isVerdict = ({ name }: { readonly name: string }): boolean => name !== NAME;
+/** The names of the other records that watch a run as properties do. */
+export const [CONDITIONS, EFFECTS] = ['conditions of servers', 'effects of steps'];
+
+/** @returns Whether a verdict is about the protocol, and not about a record. */
+export const isVerdict = ({ name }: { readonly name: string }): boolean =>
+  name !== NAME && name !== CONDITIONS && name !== EFFECTS;
 
 function note(chronicle: Chronicle, { kind, process, atUs, data }: SeenObservation): void {
   if (kind === 'command') return noteCommand(chronicle, (data as Asked).command);

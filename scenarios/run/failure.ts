@@ -1,8 +1,15 @@
 /** The failure of a run. */
+import type { RunDescription } from '../story/resolve/resolved.ts';
 import type { ZabRun } from './runWith.ts';
 
 /** Stands in place of a property's name when an assertion of the model failed. */
 export const ASSERTION = 'no assertion fails';
+
+/** Stands in place of a property's name when an expectation is not met. */
+export const EXPECTED = 'expectations of the story';
+
+/** Stands in place of a property's name when an ensemble stays without a leader, although no fault is left. */
+export const LEADERLESS = 'the ensemble has a leader';
 
 /** The first thing that broke in a run. */
 export interface Failure {
@@ -21,13 +28,21 @@ export interface Failure {
   readonly message: string | null;
 }
 
-/** @returns The first breach of a run, or of one property; null if nothing broke. */
-export function failureOf(run: ZabRun, property?: string): Failure | null {
+/** @returns The properties that a story expects to break: at its end, or where an expectation says so. */
+export const breachesOf = (run: Pick<RunDescription, 'breaks' | 'steps'>): readonly string[] => [
+  ...run.breaks,
+  ...run.steps.flatMap(({ action }) =>
+    action.do === 'expect' && action.expectation.kind === 'breaks' ? action.expectation.properties : [],
+  ),
+];
+
+/** @returns The first breach of a run that is not `expected`, or that of one property; null if there is none. */
+export function failureOf(run: ZabRun, property?: string, expected: readonly string[] = []): Failure | null {
   if (run.breachCount === 0) return null;
   let first: Failure | null = null;
   for (const { name, mood, held, found } of run.verdicts()) {
     if (mood === 'sometimes' || held || found === null) continue;
-    if (property !== undefined && name !== property) continue;
+    if (property === undefined ? expected.includes(name) : name !== property) continue;
     if (first === null || found.event < first.event)
       first = { property: name, event: found.event, atUs: found.atUs, message: null };
   }

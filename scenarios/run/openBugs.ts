@@ -7,7 +7,7 @@ import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { isBehind, knownBugBehind, openBugsBehind } from './knownBug.ts';
 import { byResult } from './propertyResults.ts';
 import { runScenario } from './run.ts';
-import { breachesOf, type KnownBug, type OpenBugs, type RunResult } from './runResult.ts';
+import type { KnownBug, OpenBugs, RunResult } from './runResult.ts';
 
 /** Longer runs are not run again. */
 const EVENTS_MAX = 2_000_000;
@@ -26,8 +26,7 @@ export function withKnownBugs(scenario: ResolvedScenario, result: RunResult): Ru
 
 /**
  * @param whole - Of the whole run.
- * @returns The result with its known bugs, and with what is known of open bugs. A story that expects something of a release as it is, and is right, is not at fault for
- * properties that only a known bug of that release breaks.
+ * @returns The result with its known bugs, and with what is known of open bugs.
  */
 export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunResult {
   const result = withKnownBugs(scenario, whole);
@@ -44,13 +43,7 @@ export function withOpenBugs(scenario: ResolvedScenario, whole: RunResult): RunR
     openBugs.filter((bug) => !ensemble.variants.includes(bug)),
     (run) => outcomeOf(resultFor(run)) === outcomeOf(fixed),
   );
-  const bugs = { mode, outcomeDependsOn };
-  if (mode === 'fixed' || result.isOk) return { ...result, bugs };
-  const isOk =
-    result.expectations.length > 0 &&
-    result.expectations.every(({ met }) => met) &&
-    brokenIn(scenario, result).every((name) => !brokenIn(scenario, fixed).includes(name));
-  return { ...result, bugs, isOk };
+  return { ...result, bugs: { mode, outcomeDependsOn } };
 }
 
 /** All of them need a server that comes back, or a disk that fails. */
@@ -66,8 +59,3 @@ const outcomeOf = ({ leader, servers, expectations, properties }: RunResult): st
     expectations.map(({ met }) => met),
     properties.flatMap(({ name, mood, held }) => (mood === 'sometimes' ? [] : [[name, held]])),
   ]);
-
-const brokenIn = ({ run }: ResolvedScenario, { properties }: RunResult): readonly string[] =>
-  properties.flatMap(({ name, mood, held }) =>
-    mood === 'sometimes' || held || breachesOf(run).includes(name) ? [] : [name],
-  );

@@ -4,7 +4,8 @@ import { AssertionError, type Property } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { beginRun } from './run.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
-import { ASSERTION, type Failure, failureOf } from './failure.ts';
+import { ASSERTION, type Failure, failureOf, LEADERLESS } from './failure.ts';
+import { leaderlessIn } from './account/leaderless.ts';
 
 export interface PlayOptions {
   /**
@@ -19,6 +20,8 @@ export interface PlayOptions {
   readonly everyUs?: number;
   /** Ends a run after this many events; 5,000,000 by default. */
   readonly eventsMax?: number;
+  /** Properties whose breach neither ends the run nor is its failure. */
+  readonly expected?: readonly string[];
   /** Parts of the run that do not come from its description. */
   readonly parts?: RunParts;
 }
@@ -43,7 +46,7 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
   const { property, isOver, everyUs = EVERY_US, eventsMax = EVENTS_MAX, parts = {} } = options;
   const run = beginRun(scenario, parts);
   const { untilUs } = scenario.run;
-  const failed = (): Failure | null => failureOf(run, property);
+  const failed = (): Failure | null => failureOf(run, property, options.expected);
   const timed = parts.properties?.filter((one): one is TimedProperty => 'failureAt' in one) ?? [];
   let breaches = 0;
   try {
@@ -69,5 +72,9 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
     const { eventCount: event, nowUs: atUs } = run.world;
     return { run, failure: { property: ASSERTION, event, atUs, message: error.message }, isCutShort: false };
   }
-  return { run, failure: failed(), isCutShort: false };
+  return {
+    run,
+    failure: property === LEADERLESS ? leaderlessIn(scenario.run, run) : failed(),
+    isCutShort: false,
+  };
 }

@@ -4,7 +4,11 @@ import type { Property, Trace } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { foundInstead } from './expectations/foundInstead.ts';
 import { requireKnownEvents, unseenWarning, withUnseen } from './ownProperty.ts';
-import { type RunResult, resultOf } from './runResult.ts';
+import { factsOf, type RunResult } from './runResult.ts';
+import { verdictOf } from './account/account.ts';
+import { accountOf } from './account/accountOf.ts';
+import { conditionsProperty } from './account/conditions.ts';
+import { effectsProperty } from './account/effects.ts';
 import { recorders, type RunParts, runWith, type ZabRun } from './runWith.ts';
 import { chronicleProperty } from './chronicle.ts';
 
@@ -20,12 +24,22 @@ export interface RunOptions {
 /** Virtual time between two calls of `onProgress`. */
 const PROGRESS_US = 1_000_000;
 
+const checking = [...properties, conditionsProperty];
+
 /** @returns The run at time 0: nothing has happened yet. */
 export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunParts = {}): ZabRun {
   const { properties: own = [], isUnchecked = false, skipsOutages = false } = parts;
-  const recording = skipsOutages ? [chronicleProperty] : recorders;
+  const recording = skipsOutages ? [chronicleProperty] : [...recorders, effectsProperty];
   requireKnownEvents(own);
-  return runWith([...(isUnchecked ? [] : properties), ...recording, ...own], scenario, parts, foundInstead);
+  return runWith([...(isUnchecked ? [] : checking), ...recording, ...own], scenario, parts, foundInstead);
+}
+
+/** What became of a run that has come to its end, or as far as it has come. */
+export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
+  // A recording ends when its clients were done, whichever steps of its story were left.
+  const account = accountOf(scenario, run, { kept: scenario.run.inputs === undefined ? undefined : 0 });
+  const verdict = verdictOf(account);
+  return { ...factsOf(scenario, run), account, verdict, isOk: verdict === 'passed' };
 }
 
 /** Runs a story from its beginning to its end. */

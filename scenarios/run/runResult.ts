@@ -10,15 +10,12 @@ import {
   type VariantName,
   type Zxid,
 } from '../../model/index.ts';
-import type { Judgement, ProcessId, PropertyVerdict } from '../../sim/index.ts';
+import type { ProcessId, PropertyVerdict } from '../../sim/index.ts';
 import { chronicleOf, type ElectionEntry, isVerdict, type SyncEntry } from './chronicle.ts';
-import {
-  type ExpectationResult,
-  expectationText,
-  toldExpectation,
-} from './expectations/expectationResult.ts';
+import type { Account, Verdict } from './account/account.ts';
+import { type ExpectationResult, expectationsOf } from './expectations/expectationResult.ts';
 import type { AuthoredMode } from '../story/authored/authoredExpectation.ts';
-import type { Expectation, ResolvedScenario, RunDescription } from '../story/resolve/resolved.ts';
+import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import type { ScenarioWarning } from '../text/mistakes/scenarioError.ts';
 import { isOutageRecord, type Outage, outagesOf, type RivalLeaders } from './outages/outages.ts';
 import type { ZabRun } from './runWith.ts';
@@ -51,9 +48,15 @@ export interface RunResult {
   readonly bugs?: OpenBugs;
   /** By violated property: the bug of the release behind it, where one was looked for and found (`withKnownBugs`). */
   readonly knownBugs?: Readonly<Record<string, KnownBug>>;
-  /** All expectations met, and no property broken but those that the story expects to break. */
+  /** What was asked, and what happened to each of it. */
+  readonly account: Account;
+  readonly verdict: Verdict;
+  /** Whether the verdict is `passed`. */
   readonly isOk: boolean;
 }
+
+/** A result without a verdict. */
+export type RunFacts = Omit<RunResult, 'account' | 'verdict' | 'isOk'>;
 
 export interface KnownBug {
   /**
@@ -87,16 +90,12 @@ export interface ServerResult {
   readonly lastLoggedZxid: Zxid | null;
 }
 
-/** What became of a run that has come to its end, or as far as it has come. */
-export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
+/** The first load of the page has this, and not the account. */
+export function factsOf(scenario: ResolvedScenario, run: ZabRun): RunFacts {
   const { world } = run;
   const states = world.states();
   const verdicts = run.verdicts().filter((verdict) => isVerdict(verdict) && !isOutageRecord(verdict));
   const { elections, syncs } = chronicleOf(run);
-  const expectedBreaches = breachesOf(scenario.run);
-  const expectations = [...judged(scenario, run.judgements), ...breachesExpected(scenario, verdicts)];
-  const isUnexpected = ({ name, mood, held }: PropertyVerdict): boolean =>
-    mood !== 'sometimes' && !held && !expectedBreaches.includes(name);
   return {
     scenario: scenario.name,
     seed: scenario.run.seed,
@@ -108,10 +107,9 @@ export function resultOf(scenario: ResolvedScenario, run: ZabRun): RunResult {
     elections,
     syncs,
     ...outagesOf(run),
-    expectations,
+    expectations: expectationsOf(scenario, run),
     properties: verdicts,
     warnings: [...scenario.warnings, ...unfiredWarnings(scenario.run, states)],
-    isOk: expectations.every(({ met }) => met) && !verdicts.some(isUnexpected),
   };
 }
 
@@ -138,47 +136,4 @@ function serverResult(states: ZabStates, id: ProcessId): ServerResult {
     lastProcessedZxid: server.database.lastProcessedZxid,
     lastLoggedZxid: lastLoggedZxid(server),
   };
-}
-
-/** @returns The properties that a story expects to break: at its end, or where an expectation says so. */
-export const breachesOf = (run: Pick<RunDescription, 'breaks' | 'steps'>): readonly string[] => [
-  ...run.breaks,
-  ...run.steps.flatMap(({ action }) =>
-    action.do === 'expect' && action.expectation.kind === 'breaks' ? action.expectation.properties : [],
-  ),
-];
-
-/** In the order of the story; one that has an interval as often as it was judged. */
-function judged(
-  scenario: ResolvedScenario,
-  judgements: readonly Judgement<Expectation>[],
-): readonly ExpectationResult[] {
-  return scenario.run.steps.flatMap(({ action }): readonly ExpectationResult[] => {
-    if (action.do !== 'expect') return [];
-    const { expectation } = action;
-    const ours = judgements.filter((judgement) => judgement.expectation === expectation);
-    if (ours.length > 0) return ours.map((judgement) => toldExpectation(scenario, judgement));
-    const text = expectationText(scenario, expectation, scenario.run.untilUs);
-    const unjudged = { id: 'unjudged.neverCame', params: {} } as const;
-    return [{ text, met: false, found: null, unjudged, atUs: null }];
-  });
-}
-
-/** A property that a story expects to break must break: else the story has lost its point. */
-function breachesExpected(
-  { run }: ResolvedScenario,
-  verdicts: readonly PropertyVerdict[],
-): readonly ExpectationResult[] {
-  return run.breaks.map((property) => {
-    const found = verdicts.find(({ name }) => name === property)?.found ?? null;
-    const text = { id: 'expect.broken', params: { property } } as const;
-    const held = { id: 'expect.holds', params: { properties: [property] } } as const;
-    return {
-      text,
-      met: found !== null,
-      found: found === null ? held : null,
-      unjudged: null,
-      atUs: found?.atUs ?? null,
-    };
-  });
 }

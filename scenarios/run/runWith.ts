@@ -5,7 +5,7 @@
 import { zab, type ZabProcess, type ZabVocabulary } from '../../model/index.ts';
 import { type Actor, type Anchor, type ProcessId, type Property, Run, World } from '../../sim/index.ts';
 import { chronicleOf, chronicleProperty } from './chronicle.ts';
-import { type Instant, isMet, notExercised } from './expectations/expectation.ts';
+import { type Instant, isMet, nothingToJudge } from './expectations/expectation.ts';
 import type {
   Expectation,
   GivenDecision,
@@ -36,7 +36,7 @@ export interface RunParts {
   readonly properties?: readonly Property<ZabProcess>[];
   /** Leaves out the built-in properties, which take a third of the time; outages are still recorded. */
   readonly isUnchecked?: boolean;
-  /** Records no outages, which take a twentieth of the time. */
+  /** Records neither outages nor the effects of steps, which take a twentieth of the time. */
   readonly skipsOutages?: boolean;
 }
 
@@ -69,7 +69,7 @@ export function runWith(
     ...(run.inputs === undefined ? {} : { inputs: run.inputs }),
     ...(anchors === undefined ? {} : { anchors }),
     judge: (expectation, at, running) => isMet(expectation, run, instantOf(at, running)),
-    doubt: (expectation, running) => notExercised(expectation, () => running.verdicts()),
+    doubt: (expectation, running) => nothingToJudge(expectation, instantOf(running.world, running)),
     ...(explain === null
       ? {}
       : { describe: (expectation, at, running) => explain(expectation, run, instantOf(at, running)) }),

@@ -1,5 +1,6 @@
 /** What a search is about: the model, a story, a program or an invariant. Campaigns, shrinking and reports know nothing else of it. */
 import type { PropertyVerdict } from '../../sim/index.ts';
+import type { Account } from '../run/account/account.ts';
 import type { Failure } from '../run/failure.ts';
 import type { RunParts } from '../run/runWith.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
@@ -19,6 +20,8 @@ export interface Drawn {
 }
 
 export interface Outcome {
+  readonly account: Account;
+  /** The first thing that is bad in it. */
   readonly failure: Failure | null;
   readonly events: number;
   readonly digest: string;

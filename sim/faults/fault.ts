@@ -170,5 +170,11 @@ export type Fault =
    */
   | { readonly kind: 'settle'; readonly processes: readonly Target[]; readonly apart: readonly Target[] };
 
+/** Faults as they were asked for, the last one first. */
+export interface FaultList {
+  readonly fault: Fault;
+  readonly before: FaultList | null;
+}
+
 export type FaultKind = Fault['kind'];
 export type FaultOf<Kind extends FaultKind> = Extract<Fault, { readonly kind: Kind }>;

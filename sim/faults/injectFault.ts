@@ -7,6 +7,7 @@ import { disturbDisk } from './diskFaults.ts';
 import type { Fault, FaultOf, Target, Unsynced } from './fault.ts';
 import { flap } from './flap.ts';
 import { hold, release } from './holdFaults.ts';
+import { isIdle } from './idleFaults.ts';
 import { beginLife, endLife } from '../kernel/life.ts';
 import { bridge, cut, delay, forget, heal, losePackets, partition, reset, ring } from './linkFaults.ts';
 import { hideName, move } from '../network/names.ts';
@@ -36,6 +37,7 @@ export function injectCaused(world: AnyWorld, event: PendingEvent): boolean {
 
 function applyFault(world: AnyWorld, asked: Fault, cause: number): void {
   const fault = resolveTargets(world, asked);
+  if (isIdle(world, fault)) world.idleFaults = { fault: asked, before: world.idleFaults };
   world.currentRow = world.addSeenRow(0, 'fault', cause, fault);
   switch (fault.kind) {
     case 'cut':

@@ -31,6 +31,14 @@ export function resolveTargets(world: AnyWorld, fault: Fault): Fault {
   return fields as Fault;
 }
 
+/** @returns Whether a word of a resolved fault fits no process. */
+export function hasUnresolved(fault: Fault): boolean {
+  const fields: Fields = fault;
+  return (fields.process === undefined ? OF_LINKS : OF_PROCESS).some(
+    (field) => fields[field] !== 'all' && hasWord(fields[field] ?? 0),
+  );
+}
+
 /** @returns The process of this number, if there is one. */
 export const knownProcess = (world: AnyWorld, target: Target): ProcessId | null =>
   typeof target === 'number' && world.processes[target] !== undefined ? unboxed(target) : null;

@@ -4,6 +4,7 @@
  * leave out what only these files use, and would no longer fit the interface.
  */
 import type { ProcessId, ProcessStates } from '../actor.ts';
+import type { FaultList } from '../faults/fault.ts';
 import type { Network } from '../network/network.ts';
 import type { Decisions } from '../randomness/decisions.ts';
 import type { Streams } from '../randomness/streams.ts';
@@ -20,6 +21,7 @@ export interface AnyWorld {
   readonly nowUs: number;
   /** What words with a name stand for; null: no process. */
   namedTargets: Readonly<Record<string, ProcessId | null>>;
+  idleFaults: FaultList | null;
   /** Rows of the trace so far, whether or not they are kept. */
   readonly rowCount: number;
   /** Row of the event that is being executed: the cause of everything it does. */

@@ -1,15 +1,9 @@
 /** Executes a run and keeps what the page shows of it. The caller begins it, with the properties that it checks. */
 import { quorumSystemOf } from '../../model/index.ts';
 import { variantsNamed } from '../../model/variants.ts';
-import {
-  narrateEnding,
-  type ResolvedScenario,
-  type RunResult,
-  resultOf,
-  VERSION,
-  type ZabRun,
-} from '../../scenarios/index.ts';
+import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../scenarios/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
+import { factsOf, type RunFacts } from '../../scenarios/run/runResult.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
 import type { RunSummary } from '../app/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
@@ -88,7 +82,7 @@ export function* executingWith(
   const columns = recording.columns();
   const { objection } = recording;
   const breach = findBreach?.(scenario, about?.property ?? null, { run, columns, objection }) ?? null;
-  const result = resultOf(scenario, run);
+  const result = factsOf(scenario, run);
   const judged = verdicts === undefined ? result : { ...result, properties: verdicts };
   return {
     scenario,
@@ -102,7 +96,7 @@ export function* executingWith(
 function summaryOf(
   scenario: ResolvedScenario,
   { reader, keys, leaders, occurrences, overview, clients, trail }: PageRecording,
-  result: RunResult,
+  result: RunFacts,
   {
     untilUs,
     breach,

@@ -1,6 +1,7 @@
 /** What the results of one or several machines say together. */
-import type { Message } from '../../../scenarios/index.ts';
+import { type Account, type Message, missedIn, together } from '../../../scenarios/index.ts';
 import type { CampaignLine, ChunkLine, FailureLine, ResultLine } from '../../search/resultLines.ts';
+import { accountOfChunk } from '../../search/summary.ts';
 import { ChunkTimes, type Point } from './chunkTimes.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
 import { RunRanges, sizeOf } from './runRanges.ts';
@@ -17,6 +18,8 @@ interface FoundProperty {
 }
 
 export interface MergedResults {
+  /** Each campaign is judged by itself: what one has missed, another does not make up for. */
+  readonly account: Account;
   readonly campaigns: readonly CampaignLine[];
   readonly coverage: readonly Coverage[];
   /** Lines that could not be read. */
@@ -42,7 +45,7 @@ export interface MergedResults {
 export class ResultsMerger {
   private readonly campaigns = new Map<
     string,
-    { readonly lines: CampaignLine[]; readonly done: RunRanges }
+    { readonly lines: CampaignLine[]; readonly done: RunRanges; account: Account }
   >();
   private readonly totals = { runs: 0, events: 0, recoverable: 0, damaged: 0 };
   private readonly reached = new Map<string, number>();
@@ -76,6 +79,7 @@ export class ResultsMerger {
     }));
     return {
       ...this.totals,
+      account: ofAll(campaigns.map(({ account }) => account)),
       campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
       coverage: campaigns.map(({ lines, done }) => coverageOf(lines, done)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
@@ -89,18 +93,20 @@ export class ResultsMerger {
   }
 
   private campaignOf({ campaign }: ResultLine) {
-    const known = this.campaigns.get(campaign) ?? { lines: [], done: new RunRanges() };
+    const known = this.campaigns.get(campaign) ?? { lines: [], done: new RunRanges(), account: [] };
     this.campaigns.set(campaign, known);
     return known;
   }
 
   /** Two machines, or a campaign that continued with another number of runs, may have done runs twice. Runs and failures count once; events may count twice. */
   private addChunk(chunk: ChunkLine): void {
-    const { done } = this.campaignOf(chunk);
+    const campaign = this.campaignOf(chunk);
+    const { done } = campaign;
     const range = [chunk.from, chunk.from + chunk.runs] as const;
     const fresh = done.missingIn(range);
     if (fresh.length === 0) return;
     done.add(range);
+    campaign.account = together(campaign.account, accountOfChunk(chunk));
     const atMs = Date.parse(chunk.at);
     const see = (what: string, runs: number): void => {
       const known = this.seen.get(what) ?? { runs: 0, firstMs: atMs };
@@ -141,6 +147,12 @@ export class ResultsMerger {
     const last = points.at(-1)?.x === this.totals.runs ? [] : [{ x: this.totals.runs, y: firsts.length }];
     return [{ x: 0, y: 0 }, ...points, ...last];
   }
+}
+
+function ofAll(accounts: readonly Account[]): Account {
+  const found = together(...accounts).filter(({ outcome }) => outcome !== 'missed');
+  const missed = accounts.flatMap((account) => missedIn(account));
+  return [...found, ...new Map(missed.map((remark) => [JSON.stringify(remark), remark])).values()];
 }
 
 /** Each point of the line takes a pass over all chunks. */

@@ -10,17 +10,21 @@ import {
 } from '../../../scenarios/client/program/programRun.ts';
 import { type Language, moment, type Scenario, ScenarioError, tellError } from '../../../scenarios/index.ts';
 import { BEGINS_MS } from '../../../scenarios/live/host.ts';
-import { LOOP, type Purpose } from '../../../scenarios/search/programs/programSubject.ts';
+import { type Account, badIn, together } from '../../../scenarios/run/account/account.ts';
+import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { runScenario } from '../../../scenarios/run/run.ts';
+import { failureName, LOOP, type Purpose } from '../../../scenarios/search/programs/programSubject.ts';
+import { hasFaults } from '../../../scenarios/search/programs/drawFaults.ts';
 import { type RecordedRun, RunRecorder, storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
 import { STUCK } from '../../../scenarios/search/subject.ts';
-import { hasExpectations, unmetIn } from '../../../scenarios/search/subjects/expectations.ts';
+import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { OutsideWaits } from './outsideWaits.ts';
 import { placedIn, type PlaceIn } from './places.ts';
 import { idle } from './playProgram.ts';
-import type { OwnEnd, ProgramResult } from './programResult.ts';
+import { endEntry, inBoth, type OwnEnd, type ProgramResult } from './programResult.ts';
 import { type ProgramScope, scopes } from './programScope.ts';
 import { randomOf, replaceGlobals } from './seededGlobals.ts';
 
@@ -41,6 +45,8 @@ export interface PlayRequest {
   /** Replaces the limit of the program. */
   readonly untilUs?: number | null;
   readonly keepsHistory?: boolean;
+  /** How many of the first steps are the user's, not counting expectations. By default all, unless the seed draws faults. */
+  readonly kept?: number;
 }
 
 /** @throws InputError if the program cannot be loaded, or waits for a file or the network. */
@@ -62,26 +68,48 @@ export async function playOwn(
     throw new InputError({ id: 'program.outsideAwait', params: { place } });
   }
   const recorded = recorder?.run ?? null;
-  const unmet =
-    isJudged && end.type === 'finished' && recorded !== null ? unmetIn(judgedStory(story, recorded)) : null;
+  const expectations =
+    isJudged && end.type === 'finished' && recorded !== null ? expectationsIn(story, recorded) : [];
+  const account = together(played.account, expectations);
+  const [bad] = end.type === 'finished' ? badIn(account) : [];
   const own: OwnEnd =
-    unmet === null ? endOf(end, program) : { type: 'failed', why: unmet, isMistake: false, place: null };
+    bad === undefined
+      ? endOf(end, program)
+      : {
+          type: 'failed',
+          why: inBoth((language) => remarkText(bad, language)),
+          isMistake: false,
+          place: null,
+        };
+  const message = messageIn(own, played.atUs, history.length);
+  const isUnnamed = message !== null && badIn(account).length === 0;
   return {
     ...played,
+    account: isUnnamed
+      ? [...account, endEntry({ end: own, atUs: played.atUs }, failureName(message))]
+      : account,
     end: own,
     requests: history.length,
-    message: messageIn(own, played.atUs, history.length),
+    message,
     recorded: purpose === 'exhibit' ? recorded : null,
     history: keepsHistory ? history.text() : null,
   };
 }
 
 /** The story continues without the program until its own end. A recorded story has expectations only as steps. */
-function judgedStory(own: Scenario, recorded: RecordedRun): Scenario {
+function expectationsIn(own: Scenario, recorded: RecordedRun): Account {
   const { expect = [], ...story } = storyOfRun(recorded);
   const endUs = resolveScenario(own).run.untilUs;
   const last = expect.map((one) => ({ at: `${endUs}us`, expect: one }));
-  return { ...story, steps: [...story.steps, ...last], until: `${Math.max(endUs, recorded.end.t)}us` };
+  const judged = {
+    ...story,
+    steps: [...story.steps, ...last],
+    until: `${Math.max(endUs, recorded.end.t)}us`,
+  };
+  // Their places are not those of the user's file.
+  return runScenario(resolveScenario(judged)).account.flatMap(({ path: _path, ...entry }) =>
+    entry.kind === 'expectation' ? [entry] : [],
+  );
 }
 
 interface Playing {
@@ -97,6 +125,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
   const { shown, placeIn, onTurn = () => {} } = program;
   const { recorder, onNews } = playing;
   const seed = request.story.seed ?? '1';
+  const { kept = hasFaults(seed) ? 0 : undefined } = request;
   replaceGlobals();
   // The program decides when the run ends.
   const run = new ProgramRun(
@@ -104,6 +133,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
     {
       ...(recorder !== null && { recorder }),
       ...(onNews !== undefined && { onNews }),
+      ...(kept !== undefined && { kept }),
       isIncomparable: request.purpose === 'shrink',
       where: () => new Error('where'),
     },
@@ -190,7 +220,7 @@ function endOf(end: ProgramEnd, { placeIn }: OwnProgram): OwnEnd {
   if (end.type === 'finished') return { type: 'finished', place: null };
   if (end.type !== 'failed') return { type: end.type, place: placeOf(end.origin, placeIn) };
   const { error } = end;
-  const why = { en: errorText(error, 'en'), 'zh-CN': errorText(error, 'zh-CN') };
+  const why = inBoth((language) => errorText(error, language));
   return { type: 'failed', why, isMistake: isMistake(error), place: placeOf(error, placeIn) };
 }
 

@@ -1,5 +1,5 @@
 /** How a run of a user's program ended, as plain data and as text. */
-import { type Language, moment } from '../../../scenarios/index.ts';
+import { type Language, moment, type Remark } from '../../../scenarios/index.ts';
 import type { JudgedRun } from '../../../scenarios/search/programs/programSubject.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -19,6 +19,20 @@ export interface ProgramResult extends JudgedRun {
   /** As `zablab check-history` reads it; null unless it was asked for. */
   readonly history: string | null;
 }
+
+export const inBoth = (textIn: (language: Language) => string): Texts => ({
+  en: textIn('en'),
+  'zh-CN': textIn('zh-CN'),
+});
+
+/** @returns The entry of a program that did not finish. */
+export const endEntry = (result: Pick<ProgramResult, 'end' | 'atUs'>, name: string): Remark => ({
+  kind: 'program',
+  name,
+  outcome: 'bad',
+  text: inBoth((language) => endText(result, language)),
+  atUs: result.atUs,
+});
 
 export function endText({ end, atUs }: Pick<ProgramResult, 'end' | 'atUs'>, language: Language): string {
   const params = { at: moment(atUs), place: end.place };

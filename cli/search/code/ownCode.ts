@@ -9,6 +9,7 @@ import {
   type Shrunk,
 } from '../../../scenarios/index.ts';
 import { splitStory } from '../../../scenarios/client/program/clientPauses.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { seedOfAllKinds } from '../../../scenarios/search/programs/drawFaults.ts';
 import { programSubject } from '../../../scenarios/search/programs/programSubject.ts';
 import {
@@ -25,7 +26,7 @@ import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
 import { type PlayRequest, withPlace } from '../../live/programs/playOwn.ts';
-import type { ProgramResult } from '../../live/programs/programResult.ts';
+import { endEntry, type ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { newSharedProgress, newStop, readProgress, requestStop } from '../fuzzTask.ts';
@@ -47,7 +48,7 @@ export function ownProgramSubject(play: PlayOwn, changes: Changes, within?: Scen
       const story = programStory({ ...changes, seed: own }, within);
       return { story, kept: within?.steps.filter((step) => !('expect' in step)).length ?? 1 };
     },
-    play: ({ story }, purpose) => play({ story, purpose, untilUs }),
+    play: ({ story, kept }, purpose) => play({ story, kept, purpose, untilUs }),
   });
 }
 
@@ -113,7 +114,12 @@ export class OwnCode {
     }
     const { place, atUs, crash } = result;
     const why = { en: crash ?? '', 'zh-CN': crash ?? '' };
+    const end =
+      crash === null
+        ? ({ type: 'stuck', place } as const)
+        : ({ type: 'failed', why, isMistake: false, place } as const);
     return {
+      account: [endEntry({ end, atUs }, STUCK)],
       atUs,
       digest: '',
       events: 0,
@@ -122,7 +128,7 @@ export class OwnCode {
       verdicts: [],
       broken: null,
       history: null,
-      end: crash === null ? { type: 'stuck', place } : { type: 'failed', why, isMistake: false, place },
+      end,
       message: failureOf(result).message,
       // What its clients sent is lost with the thread.
       recorded: withoutInputs(request.story, atUs),
@@ -170,7 +176,8 @@ export class OwnCode {
     const outcome = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Outcome>(task));
     if (!(outcome instanceof Stuck)) return outcome;
     const nothing = { events: 0, digest: '', requests: 0, faults: 0, verdicts: [], convergence: null };
-    return { ...nothing, failure: failureOf(outcome), isCutShort: false };
+    const failure = failureOf(outcome);
+    return { ...nothing, account: [failureEntry(failure)], failure, isCutShort: false };
   }
 
   private async shrinkInvariant(

@@ -190,5 +190,15 @@ function judgedRun([run, verdict]: Judged): JudgedRun {
   const { t: atUs, events, digest } = run.recorded.end;
   const counts = { requests: run.log.requests.length, faults: happenedIn(run).length };
   const message = verdict === null || verdict.weight === 'accepted' ? null : verdict.name;
-  return { atUs, events, digest, ...counts, verdicts: [], broken: null, message, recorded: null };
+  return {
+    atUs,
+    events,
+    digest,
+    ...counts,
+    verdicts: [],
+    broken: null,
+    account: [],
+    message,
+    recorded: null,
+  };
 }

@@ -9,7 +9,7 @@ import { type Chronicle, chronicleOf, type ElectionEntry } from '../../run/chron
 import type { ExpectationResult } from '../../run/expectations/expectationResult.ts';
 import type { Outage, RivalLeaders } from '../../run/outages/outages.ts';
 import { beginRun } from '../../run/run.ts';
-import { resultOf } from '../../run/runResult.ts';
+import { factsOf } from '../../run/runResult.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { type DiscardedSpan, discardedBy, type History } from '../disks/histories.ts';
 import { type LateServer, lateServersProperty, waitsOf } from './serviceRecord.ts';
@@ -98,7 +98,7 @@ function runsWithin(run: ZabRun, untilUs: number, budget: Budget): boolean {
 }
 
 function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
-  const { outages, rivalLeaders, endedAtUs, events, elections, expectations, properties } = resultOf(
+  const { outages, rivalLeaders, endedAtUs, events, elections, expectations, properties } = factsOf(
     resolved,
     run,
   );

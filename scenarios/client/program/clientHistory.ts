@@ -5,11 +5,13 @@ import { writtenOperation } from '../../analysis/history/recordHistory.ts';
 import type { History } from '../../analysis/history/operation.ts';
 import type { ClientError } from '../session/session.ts';
 
-interface Asked {
+export interface Asked {
   readonly by: Pick<WrittenOperation, 'client' | 'session' | 'from'>;
   readonly request: SentRequest;
   /** Null: none yet, or none at all. */
   reply: Reply | null;
+  /** Why there is none; null: it is under way, or has a reply. */
+  error: ClientError | null;
   toMs: number;
 }
 
@@ -18,13 +20,20 @@ export class ClientHistory {
 
   /** @returns Takes what the request came to. */
   ask(by: Asked['by'], request: SentRequest, nowMs: () => number): (outcome: Reply | ClientError) => void {
-    const asked: Asked = { by, request, reply: null, toMs: 0 };
+    const asked: Asked = { by, request, reply: null, error: null, toMs: 0 };
     this.all.push(asked);
     return (outcome) => {
-      if (typeof outcome === 'string') return;
+      if (typeof outcome === 'string') {
+        asked.error = outcome;
+        return;
+      }
       asked.reply = outcome;
       asked.toMs = nowMs();
     };
+  }
+
+  get requests(): readonly Readonly<Asked>[] {
+    return this.all;
   }
 
   get length(): number {

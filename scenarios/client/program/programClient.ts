@@ -91,6 +91,11 @@ export class ProgramClient {
     return zk;
   }
 
+  /** How many clients have tried to connect. @internal */
+  get clientCount(): number {
+    return this.clients.length;
+  }
+
   /** Virtual milliseconds since the run began. */
   now(): number {
     return this.host.nowUs / 1_000;

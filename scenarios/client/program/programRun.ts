@@ -1,6 +1,8 @@
 /** One run of a program. Virtual time passes only while all its clients wait, so the same program and story give the same run. */
 import { properties as builtIn, type ZabProcess } from '../../../model/index.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
+import { type Account, together } from '../../run/account/account.ts';
+import { failureEntry } from '../../run/account/accountOf.ts';
 import type { Failure } from '../../run/failure.ts';
 import { faultCount, faultsIn } from '../../run/faultCount.ts';
 import { Host } from '../../live/host.ts';
@@ -8,6 +10,7 @@ import type { InputRecorder } from '../../story/inputs/liveInput.ts';
 import type { Property, PropertyVerdict } from '../../../sim/index.ts';
 import type { ClientHistory } from './clientHistory.ts';
 import { splitStory } from './clientPauses.ts';
+import { pauseEntries, requestEntries } from './programAccount.ts';
 import { type NewsListener, ProgramClient } from './programClient.ts';
 import { PropertyError } from './programErrors.ts';
 import { type Origin, Waits } from './waits.ts';
@@ -42,6 +45,8 @@ export interface Played<End = ProgramEnd | OutsideEnd> {
   /** How many faults happened before its end. */
   readonly faults: number;
   readonly verdicts: readonly PropertyVerdict[];
+  /** Without the failure of the program itself, which its runtime puts into words. */
+  readonly account: Account;
   /** The first property that the servers violated. */
   readonly broken: Failure | null;
 }
@@ -53,6 +58,8 @@ export interface ProgramRunOptions {
   readonly onNews?: NewsListener;
   /** A run that is not recorded has an empty digest then, and is faster. */
   readonly isIncomparable?: boolean;
+  /** How many of the first steps of the story are the user's, not counting expectations. By default all. */
+  readonly kept?: number;
   /** Called whenever the program begins to wait. */
   readonly where?: () => Origin;
 }
@@ -74,7 +81,10 @@ export class ProgramRun {
   /** A program that still waits then has failed. */
   untilUs = END_US;
   private readonly client: ProgramClient;
-  private pauses = 0;
+  /** The clients that have been paused, once for each pause. */
+  private readonly paused: number[] = [];
+  private readonly steps: Scenario['steps'];
+  private readonly kept: number | undefined;
   private readonly hasDigest: boolean;
   private end: ProgramEnd | null = null;
 
@@ -82,6 +92,8 @@ export class ProgramRun {
   constructor(story: Scenario, options: ProgramRunOptions) {
     const { properties = builtIn, recorder = null, onNews = () => {}, isIncomparable = false } = options;
     const { ofServers, pauses } = splitStory(story);
+    this.steps = story.steps.filter((step) => !('expect' in step));
+    this.kept = options.kept;
     this.hasDigest = recorder !== null || !isIncomparable;
     this.host = new Host(ofServers, {
       recorder,
@@ -91,7 +103,7 @@ export class ProgramRun {
     this.waits = new Waits(this.host, options.where ?? (() => null));
     recorder?.keep();
     this.client = new ProgramClient(this.host, this.waits, story.seed ?? '1', (atUs, news) => {
-      if (news.kind === 'paused') this.pauses++;
+      if (news.kind === 'paused') this.paused.push(news.client);
       onNews(atUs, news);
     });
     this.client.pauseAt(pauses);
@@ -118,11 +130,24 @@ export class ProgramRun {
           : ({ type: 'failed', error: new PropertyError(broken.property) } as const);
       const digest = this.hasDigest ? ensemble.summary().digest : '';
       const { events, verdicts } = ensemble;
-      const faults = faultsIn(ensemble) + this.pauses;
-      return { end, atUs, digest, history: this.client.history, broken, events, faults, verdicts };
+      const faults = faultsIn(ensemble) + this.paused.length;
+      const account =
+        end.type === 'finished' ? this.account() : broken === null ? [] : [failureEntry(broken)];
+      return { end, atUs, digest, history: this.client.history, broken, events, faults, verdicts, account };
     } finally {
       this.host.end();
     }
+  }
+
+  private account(): Account {
+    const { steps, kept, client } = this;
+    return together(
+      requestEntries(client.history.requests, client.clientCount),
+      this.host.ensemble.accountOf(
+        kept && steps.slice(0, kept).filter((step) => !('pauseClient' in step)).length,
+      ),
+      pauseEntries(steps, this.paused, kept ?? steps.length),
+    );
   }
 
   private async follow({ idle, outside }: Runtime): Promise<ProgramEnd | OutsideEnd> {

@@ -210,14 +210,30 @@ function arePropertiesMet(
   });
 }
 
-/** @returns The properties that a `holds` names and that have had no case so far; null if there are none. */
-export function notExercised(
-  expectation: Expectation,
-  verdicts: Instant['verdicts'],
-): ExpectationMessage | null {
-  if (expectation.kind !== 'holds') return null;
-  const properties = verdicts().flatMap(({ name, exercised }) =>
-    exercised === 0 && expectation.properties.includes(name) ? [name] : [],
-  );
-  return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
+/** @returns Why an expectation that is met had nothing to judge; null if it had something. */
+export function nothingToJudge(expectation: Expectation, instant: Instant): ExpectationMessage | null {
+  const { states, verdicts } = instant;
+  if (expectation.kind === 'holds') {
+    const properties = verdicts().flatMap(({ name, exercised }) =>
+      exercised === 0 && expectation.properties.includes(name) ? [name] : [],
+    );
+    return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
+  }
+  if (
+    expectation.kind === 'value' &&
+    expectation.at !== 'running' &&
+    serverAt(states, expectation.at) === null
+  )
+    return { id: 'unjudged.down', params: { server: expectation.at } };
+  return isOfRunning(expectation) && running(states).length === 0
+    ? { id: 'unjudged.noneRuns', params: {} }
+    : null;
+}
+
+function isOfRunning(expectation: Expectation): boolean {
+  if ('at' in expectation) return expectation.at === 'running';
+  if (expectation.kind === 'followers') return expectation.servers === 'everyone else';
+  // `states`, `modes`, `zxids`, `epochs` or `logs`.
+  const parts: readonly unknown[] = Object.values(expectation).flat();
+  return parts.some((part) => (part as { readonly server?: Whose } | null)?.server === 'running');
 }

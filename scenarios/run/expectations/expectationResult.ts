@@ -1,5 +1,5 @@
 /** How the judgement of an expectation reads. */
-import { equalValues, type Judgement } from '../../../sim/index.ts';
+import { equalValues, type Judgement, type PropertyVerdict } from '../../../sim/index.ts';
 import { claimOf } from './claim.ts';
 import type { Expectation, ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { Expected } from '../../text/words.ts';
@@ -14,6 +14,51 @@ export interface ExpectationResult {
   readonly unjudged: Expected | null;
   /** Null if its moment never came, or if it is about the whole run. */
   readonly atUs: number | null;
+}
+
+/** A run, as far as it is needed here. */
+interface Judged {
+  readonly judgements: readonly Judgement<Expectation>[];
+  verdicts(): readonly PropertyVerdict[];
+}
+
+/** In the order of the story; one that has an interval as often as it was judged. Then those of `breaks`. */
+export const expectationsOf = (scenario: ResolvedScenario, run: Judged): readonly ExpectationResult[] => [
+  ...scenario.run.steps.flatMap(({ action }) =>
+    action.do === 'expect' ? resultsOf(scenario, action.expectation, run) : [],
+  ),
+  ...breachesExpected(scenario, run.verdicts()),
+];
+
+export function resultsOf(
+  scenario: ResolvedScenario,
+  expectation: Expectation,
+  { judgements }: Judged,
+): readonly ExpectationResult[] {
+  const ours = judgements.filter((judgement) => judgement.expectation === expectation);
+  if (ours.length > 0) return ours.map((judgement) => toldExpectation(scenario, judgement));
+  const text = expectationText(scenario, expectation, scenario.run.untilUs);
+  const unjudged = { id: 'unjudged.neverCame', params: {} } as const;
+  return [{ text, met: false, found: null, unjudged, atUs: null }];
+}
+
+/** A property that a story expects to break must break: else the story has lost its point. */
+export function breachesExpected(
+  { run }: ResolvedScenario,
+  verdicts: readonly PropertyVerdict[],
+): readonly ExpectationResult[] {
+  return run.breaks.map((property) => {
+    const found = verdicts.find(({ name }) => name === property)?.found ?? null;
+    const text = { id: 'expect.broken', params: { property } } as const;
+    const held = { id: 'expect.holds', params: { properties: [property] } } as const;
+    return {
+      text,
+      met: found !== null,
+      found: found === null ? held : null,
+      unjudged: null,
+      atUs: found?.atUs ?? null,
+    };
+  });
 }
 
 export function toldExpectation(

@@ -1,12 +1,15 @@
 /** A story of the user as the fixed part of many runs, and the runs that are drawn around it. */
 import { isVoter, recoveryBoundMs } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
+import { expectsNoLeader } from '../../run/account/leaderless.ts';
+import { breachesOf, LEADERLESS } from '../../run/failure.ts';
 import { playStory } from '../../run/play.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import { serverAt } from '../../run/serverFacts.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
+import type { RunDescription } from '../../story/resolve/resolved.ts';
 import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { hasConverged } from '../fuzz/convergence.ts';
@@ -23,6 +26,8 @@ import { drawWorkload } from './workload.ts';
 export interface Frame extends Timeline {
   /** Without texts and expectations. */
   readonly story: Scenario;
+  /** The failures that its `breaks` and expectations allow. */
+  readonly expected: readonly string[];
   /** How many clients it has. */
   readonly clients: number;
   readonly lastWriter: ReturnType<typeof lastWriterOf>;
@@ -96,6 +101,7 @@ export function frameOf(own: Scenario): Frame {
   });
   const frame = {
     story,
+    expected: [...breachesOf(run), ...(endsWithoutLeader(run) ? [LEADERLESS] : [])],
     clients,
     lastWriter: lastWriterOf(run.ensemble, ids),
     ids,
@@ -127,6 +133,14 @@ export function frameOf(own: Scenario): Frame {
     recovers: hasConverged(plain, settled),
     eventsMax: 100_000 + 10 * plain.world.eventCount,
   };
+}
+
+/** Whether an expectation after its last fault says so. */
+function endsWithoutLeader({ steps }: RunDescription): boolean {
+  const last = steps.findLastIndex(({ action }) => action.do === 'fault' && action.fault.kind !== 'command');
+  return steps
+    .slice(last + 1)
+    .some(({ action }) => action.do === 'expect' && expectsNoLeader(action.expectation));
 }
 
 /** @returns The story of one run: the frame with this seed, and what is added to it. */

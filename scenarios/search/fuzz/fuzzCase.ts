@@ -7,7 +7,8 @@ import { Audit, type Convergence, hasConverged, settledIn } from './convergence.
 import { EarlyEnd, lastFault } from './earlyEnd.ts';
 import { drawStory } from './drawStory.ts';
 import { faultCount } from '../../run/faultCount.ts';
-import { type Played, type PlayOptions, playStory } from '../../run/play.ts';
+import { type Judged, judgeStory } from '../../run/judge.ts';
+import type { PlayOptions } from '../../run/play.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { drawSwarm, type FuzzOptions, type Swarm } from './swarm.ts';
 
@@ -16,7 +17,7 @@ export interface FuzzCase {
   readonly swarm: Swarm;
   readonly story: Scenario;
   readonly resolved: ResolvedScenario;
-  readonly played: Played;
+  readonly played: Judged;
   /** Null when unknown: something broke before, or the run was cut short. */
   readonly verdict: Convergence | null;
 }
@@ -61,7 +62,8 @@ export function playDrawn(
   const isAudited = swarm.profile === 'all';
   const early = stopsEarly === true && !isAudited ? new EarlyEnd(resolved.run, swarm) : null;
   const audit = new Audit(settled);
-  const played = playStory(resolved, {
+  const played = judgeStory(resolved, {
+    kept: 0,
     ...(isAudited && { eventsMax: AUDITED_EVENTS_MAX }),
     ...limits,
     ...(early === null && !isAudited ? {} : { everyUs: EARLY_EVERY_US }),

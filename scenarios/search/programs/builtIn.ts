@@ -63,7 +63,10 @@ export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Sub
       const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
       const recorder = purpose === 'exhibit' ? new RunRecorder() : null;
       const playing = recorder === null ? { isIncomparable: purpose === 'shrink' } : { recorder };
-      const played = await playMain((client) => (trial ?? workload)(client, choices), story, playing);
+      const played = await playMain((client) => (trial ?? workload)(client, choices), story, {
+        ...playing,
+        kept: 0,
+      });
       const message = played.broken === null ? judge(played, program) : null;
       return { ...played, requests: played.history.length, message, recorded: recorder?.run ?? null };
     },

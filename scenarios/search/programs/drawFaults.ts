@@ -17,7 +17,7 @@ const WRITES = [10, 15, 25, 60] as const;
 const WRITE_US = 2_000;
 
 /** A seed with a slash, such as `1/17`, is a run of a campaign: it has faults. */
-const hasFaults = (seed: string): boolean => seed.includes('/');
+export const hasFaults = (seed: string): boolean => seed.includes('/');
 
 /** A seed such as `1/all/18` draws from all kinds of faults. The others keep the five kinds that stored seeds mean. */
 export const seedOfAllKinds = (seed: string): string => seed.replace(/\/(?=\d+$)/, '/all/');

@@ -1,5 +1,7 @@
 /** A client program as the subject of a search. Its runs are not stories until they are recorded. */
 import type { Played } from '../../client/program/programRun.ts';
+import { together } from '../../run/account/account.ts';
+import { failureEntry } from '../../run/account/accountOf.ts';
 import type { Failure } from '../../run/failure.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { shrinking } from '../shrink/shrink.ts';
@@ -49,7 +51,24 @@ export function programSubject(runner: ProgramRunner): Subject {
       const run = await runner.play(drawn, 'judge');
       const { events, digest, requests, faults, verdicts } = run;
       const failure = failureOf(run);
-      return { failure, events, digest, requests, faults, verdicts, convergence: null, isCutShort: false };
+      const account =
+        failure === null
+          ? run.account
+          : together(
+              run.account.filter(({ outcome }) => outcome !== 'missed'),
+              [failureEntry(failure)],
+            );
+      return {
+        account,
+        failure,
+        events,
+        digest,
+        requests,
+        faults,
+        verdicts,
+        convergence: null,
+        isCutShort: false,
+      };
     },
     async shrink(drawn, property, options) {
       if (property === STUCK) return null;

@@ -2,7 +2,11 @@
 import type { ZabProcess } from '../../../model/index.ts';
 import type { Property } from '../../../sim/index.ts';
 import { faultCount, faultsIn } from '../../run/faultCount.ts';
-import { type Played, playStory } from '../../run/play.ts';
+import { together } from '../../run/account/account.ts';
+import { effectsProperty } from '../../run/account/effects.ts';
+import { EXPECTED } from '../../run/failure.ts';
+import { type Judged, judgeStory } from '../../run/judge.ts';
+import { playStory } from '../../run/play.ts';
 import type { RunParts } from '../../run/runWith.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
@@ -12,10 +16,13 @@ import { drawStory } from '../fuzz/drawStory.ts';
 import { type CaseOptions, playDrawn } from '../fuzz/fuzzCase.ts';
 import { drawSwarm, type FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
-import { numberIn, type Outcome, type Subject } from '../subject.ts';
-import { EXPECTED, hasExpectations, unmetIn } from './expectations.ts';
+import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
 
-const outcomeOf = ({ run, failure, isCutShort }: Played, convergence: Convergence | null): Outcome => ({
+const outcomeOf = (
+  { run, account, failure, isCutShort }: Judged,
+  convergence: Convergence | null,
+): Outcome => ({
+  account,
   failure,
   events: run.world.eventCount,
   digest: run.world.digest(),
@@ -50,19 +57,32 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
   },
 });
 
-/** The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. */
-export function storySubject(own: Scenario, { isFull = false } = {}): Subject {
+/**
+ * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
+ * of each run includes that of the story as it is written.
+ *
+ * @param options - `isAdapted`: an option has changed the story, so its expectations are left out.
+ */
+export function storySubject(own: Scenario, { isFull = false, isAdapted = false } = {}): Subject {
   const frame = frameOf(own);
+  const { expected, eventsMax } = frame;
+  // The runs have the violations of the story, too, and shrink them.
+  const asWritten = judgeStory(resolveScenario(own), { expected, eventsMax }).account.filter(
+    ({ kind }) => kind === 'step' || (kind === 'expectation' && !isAdapted),
+  );
   return {
     ...ofStories(),
     draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),
     play({ story }) {
       const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
-      const played = playStory(resolveScenario(story), {
-        eventsMax: frame.eventsMax,
-        parts: { skipsOutages: true, properties: [faultCount] },
+      const judged = judgeStory(resolveScenario(story), {
+        expected,
+        eventsMax,
+        kept: frame.story.steps.length,
+        parts: { skipsOutages: true, properties: [effectsProperty, faultCount] },
         isOver: (run) => audit.isOver(run) && !isFull,
       });
+      const played = { ...judged, account: together(asWritten, judged.account) };
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);
       const verdict = audit.verdictOf(run);
@@ -76,8 +96,8 @@ export function storySubject(own: Scenario, { isFull = false } = {}): Subject {
 }
 
 /**
- * Only the invariant is checked, and no requests are added: it may be about the data. Run 1 is the story as it is written, with
- * its expectations.
+ * The invariant is checked beside the built-in properties, and no requests are added: it may be about the data. Run 1 is the story as
+ * it is written, with its expectations.
  *
  * @param added - What the other runs have: faults, or only other delays.
  */
@@ -87,25 +107,25 @@ export function invariantSubject(
   added: 'faults' | 'delays',
 ): Subject {
   const frame = frameOf(own);
-  const parts = { properties: [invariant], isUnchecked: true };
-  const counted = { ...parts, properties: [invariant, faultCount] };
-  const { shrink, exhibit } = ofStories(parts);
-  const unmet = (story: Scenario) => (hasExpectations(story) ? (unmetIn(story)?.failure ?? null) : null);
+  const { shrink, exhibit } = ofStories({ properties: [invariant] });
+  const parts = { properties: [invariant, faultCount] };
+  const judge = ({ story, kept }: Drawn): Judged =>
+    judgeStory(resolveScenario(story), {
+      parts,
+      eventsMax: frame.eventsMax,
+      ...(story.seed === own.seed ? {} : { kept, expected: frame.expected }),
+    });
   return {
     shrink: (drawn, property, options) => (property === EXPECTED ? null : shrink(drawn, property, options)),
     exhibit(drawn, property) {
       if (property !== EXPECTED) return exhibit(drawn, property);
-      const failure = unmet(drawn.story);
-      return failure === null ? null : { story: drawn.story, failure };
+      const { failure } = judge(drawn);
+      return failure?.property === EXPECTED ? { story: drawn.story, failure } : null;
     },
     draw: (seed) =>
       numberIn(seed) === 1
         ? { story: own, kept: own.steps.length }
         : { story: addTo(frame, seed, added), kept: frame.story.steps.length },
-    play({ story }) {
-      const playing = { property: invariant.name, parts: counted, eventsMax: frame.eventsMax };
-      const played = playStory(resolveScenario(story), playing);
-      return outcomeOf({ ...played, failure: unmet(story) ?? played.failure }, null);
-    },
+    play: (drawn) => outcomeOf(judge(drawn), null),
   };
 }

@@ -232,4 +232,6 @@ export type AuthoredStep = AuthoredMoment &
   AuthoredAction & {
     /** From its moment on, the step waits for a request: `2nd create under /locks by 1`. */
     readonly on?: string;
+    /** A run can pass although this step never happens, finds nothing to act on, or is refused. */
+    readonly optional?: boolean;
   };

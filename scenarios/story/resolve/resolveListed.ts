@@ -125,6 +125,10 @@ export function resolveAmong(
     },
     run,
     warnings,
+    asked: {
+      steps: scenario.steps,
+      origins: all.map(({ path, isEnd, isImplied }) => (isEnd || isImplied === true ? null : path)),
+    },
   };
 }
 

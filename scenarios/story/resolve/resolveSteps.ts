@@ -34,6 +34,8 @@ export interface UnfoldedStep {
   readonly text: Text | undefined;
   /** Whether it undoes another step, `for` how long that was to last. */
   readonly isEnd: boolean;
+  /** The story does not ask for it: a client starts. */
+  readonly isImplied?: true;
 }
 
 /**
@@ -116,7 +118,7 @@ export const clientStarts = (cast: Cast): readonly UnfoldedStep[] =>
 function clientStart(cast: Cast, client: number, moment: Moment, path: Path): UnfoldedStep {
   const fault = { kind: 'start', process: clientProcess(cast, client) } as const;
   const step = { moment, action: { do: 'fault', fault } } as const;
-  return { step, atUs: latestUs(moment), path, text: undefined, isEnd: false };
+  return { step, atUs: latestUs(moment), path, text: undefined, isEnd: false, isImplied: true };
 }
 
 /** @returns By index, the steps with which clients come: of each client the first that names it. */

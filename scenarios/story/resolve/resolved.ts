@@ -16,7 +16,8 @@ import type { Show } from '../words/show.ts';
 import type { LocalText } from '../../text/language.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
 import type { AuthoredSessionState } from '../authored/authoredService.ts';
-import type { ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
+import type { AuthoredStep } from '../authored/authoredStep.ts';
+import type { Path, ScenarioWarning } from '../../text/mistakes/scenarioError.ts';
 
 export interface ResolvedScenario {
   readonly name: string;
@@ -24,6 +25,18 @@ export interface ResolvedScenario {
   readonly run: RunDescription;
   /** What is doubtful about it, and runs all the same. */
   readonly warnings: readonly ScenarioWarning[];
+  /** What its author asked for. Without it, the account of a run has no steps. */
+  readonly asked?: AskedSteps;
+}
+
+export interface AskedSteps {
+  readonly steps: readonly AuthoredStep[];
+  /** For each step of the run: where it stands in the story. Null: it starts a client, or ends a fault that lasts `for` a while. */
+  readonly origins: readonly (Path | null)[];
+  /** Steps that were left out, because an option ends the run before them. */
+  readonly leftOut?: readonly AuthoredStep[];
+  /** Its expectations were written for other settings, so they need not apply. */
+  readonly isAdapted?: boolean;
 }
 
 export interface StoryTexts {

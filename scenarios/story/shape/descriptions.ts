@@ -115,6 +115,7 @@ export const descriptions: Readonly<Record<string, string> & Record<`step.${Faul
   breaks: 'Properties that this story is expected to violate.',
   until: 'The end; by default five seconds after the last step with a time of its own.',
   'step.at': 'At this time.',
+  'step.optional': 'A run can pass although this step never happens, finds nothing to act on, or is refused.',
   'step.behind': 'After this many events of the same instant; by default before all of them.',
   'step.then': 'This long after the step before.',
   'step.every': 'Repeats the step at this interval; see `times` and `from`.',

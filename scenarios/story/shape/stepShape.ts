@@ -148,6 +148,7 @@ export const stepShape = record(
     ...requestShapes,
     ...serviceShapes,
     expect: expectationShape,
+    optional: { kind: 'boolean' },
   },
   [],
   {

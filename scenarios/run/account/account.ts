@@ -1,0 +1,85 @@
+/**
+ * The account of a run or a search: what was asked, and what happened to each of it. `verdictOf` is the only place that decides
+ * a pass (docs/decisions/0039-a-pass-needs-evidence.md).
+ */
+import type { LocalText } from '../../text/language.ts';
+import type { Message } from '../../text/message.ts';
+import type { Path } from '../../text/mistakes/scenarioError.ts';
+
+/** `failed`: something bad was seen. `noVerdict`: something that was asked for never happened, or nothing was judged. */
+export type Verdict = 'passed' | 'failed' | 'noVerdict';
+
+/** Claims are judged. `program` is the user's code or command; `finding` is a judgement of files, such as logs or a history. */
+const CLAIMS = ['property', 'invariant', 'expectation', 'program', 'finding'] as const;
+
+/** `step`: a fault, a trigger or a request. `run`: about the run or the search as a whole. */
+export type EntryKind = (typeof CLAIMS)[number] | 'step' | 'run';
+
+interface Asked {
+  readonly kind: EntryKind;
+  /** Unique within its kind, and the same in each run of a search: the name of a property, the number of a step. */
+  readonly name: string;
+  /** Where it stands in the story. */
+  readonly path?: Path;
+}
+
+/** It happened; or it is a claim that had something to judge, and held. */
+export interface Seen extends Asked {
+  readonly outcome: 'seen';
+}
+
+/** `missed`: it never happened, or had nothing to judge. `bad`: it was judged, and did not hold. */
+export interface Remark extends Asked {
+  readonly outcome: 'missed' | 'bad';
+  /** One sentence that names it; of an expectation, its claim. `remarkText` gives the whole. */
+  readonly text: Message | LocalText;
+  /** Of an expectation: what was found instead, or why it had nothing to judge. */
+  readonly because?: Message | LocalText;
+  readonly atUs?: number;
+  /** The verdict does not need it. */
+  readonly isOptional?: true;
+}
+
+/** Plain data. */
+export type Entry = Seen | Remark;
+export type Account = readonly Entry[];
+
+export function verdictOf(account: Account): Verdict {
+  if (badIn(account).length > 0) return 'failed';
+  return missedIn(account).length > 0 ? 'noVerdict' : 'passed';
+}
+
+export const badIn = (account: Account): readonly Remark[] => remarksIn(account, 'bad');
+
+/** @returns What keeps an account from a pass, besides what is bad. One in which no claim was judged has missed that. */
+export function missedIn(account: Account): readonly Remark[] {
+  const missed = remarksIn(account, 'missed');
+  const isJudged = account.some(
+    ({ kind, outcome }) => outcome !== 'missed' && CLAIMS.some((claim) => claim === kind),
+  );
+  return isJudged || missed.length > 0 ? missed : [NOTHING_JUDGED];
+}
+
+const remarksIn = (account: Account, outcome: Remark['outcome']): readonly Remark[] =>
+  account.filter((entry): entry is Remark => entry.outcome === outcome && entry.isOptional !== true);
+
+const NOTHING_JUDGED: Remark = {
+  kind: 'run',
+  name: 'judged',
+  outcome: 'missed',
+  text: { id: 'account.nothingJudged', params: {} },
+};
+
+const WEIGHTS = { missed: 0, seen: 1, bad: 2 } as const;
+
+/** @returns The account of a search. What is bad in one run is bad; what has happened in one run has happened. */
+export function together(...accounts: readonly Account[]): Account {
+  const entries = new Map<string, Entry>();
+  for (const account of accounts)
+    for (const entry of account) {
+      const key = `${entry.kind} ${entry.name}`;
+      const known = entries.get(key);
+      if (known === undefined || WEIGHTS[entry.outcome] > WEIGHTS[known.outcome]) entries.set(key, entry);
+    }
+  return [...entries.values()];
+}

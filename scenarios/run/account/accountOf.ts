@@ -1,0 +1,152 @@
+/** The account of one run, as far as it has come. */
+import { properties as builtIn } from '../../../model/index.ts';
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { breachesExpected, type ExpectationResult, resultsOf } from '../expectations/expectationResult.ts';
+import { breachesOf, type Failure, LEADERLESS } from '../failure.ts';
+import type { ZabRun } from '../runWith.ts';
+import { type Account, type Entry, type Remark, together } from './account.ts';
+import { conditionsOf } from './conditions.ts';
+import { expectsNoLeader, staysLeaderless } from './leaderless.ts';
+import { stepEntries } from './steps.ts';
+
+export interface AccountOptions {
+  /** What has ended the run early. What would have come later is not missed. */
+  readonly failure?: Failure | null;
+  /** It has used up its events. */
+  readonly isCutShort?: boolean;
+  /** In a search: how many of the first steps are the user's, not counting expectations. By default all. */
+  readonly kept?: number | undefined;
+  /** Properties that may be violated, and `LEADERLESS`; by default the `breaks` of the story. */
+  readonly expected?: readonly string[];
+  /** A live ensemble does not judge expectations. */
+  readonly skipsExpectations?: boolean;
+}
+
+export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: AccountOptions = {}): Account {
+  const { failure = null, isCutShort = false, kept, expected = breachesOf(scenario.run) } = options;
+  const judged = propertyEntries(run, expected);
+  if (failure !== null)
+    return together(
+      judged.filter(({ outcome }) => outcome !== 'missed'),
+      [failureEntry(failure)],
+    );
+  if (isCutShort) return [{ ...END, outcome: 'missed', text: { id: 'account.cutShort', params: {} } }];
+  const skips = options.skipsExpectations === true;
+  return [
+    { ...END, outcome: 'seen' },
+    ...ensembleEntries(scenario, run, expected),
+    ...stepEntries(scenario, run, kept),
+    ...(skips ? [] : expectationEntries(scenario, run)),
+    ...judged,
+  ];
+}
+
+const END = { kind: 'run', name: 'end' } as const;
+
+const builtInNames = new Set(builtIn.map(({ name }) => name));
+const kindOf = (property: string) => (builtInNames.has(property) ? 'property' : 'invariant');
+
+export function failureEntry({ property: name, own, atUs, message }: Failure): Remark {
+  const kind = name === LEADERLESS ? 'run' : own === true ? 'program' : kindOf(name);
+  const text: Remark['text'] =
+    own === true && message !== null
+      ? { en: message }
+      : { id: 'account.violated', params: { name, message } };
+  return { kind, name, outcome: 'bad', text, atUs };
+}
+
+/** The built-in properties are one claim, since no story exercises all of them. */
+function propertyEntries(run: ZabRun, expected: readonly string[]): readonly Entry[] {
+  const entries: Entry[] = [];
+  let isAnyJudged = false;
+  for (const { name, mood, held, exercised, found } of run.verdicts()) {
+    if (mood === 'sometimes') continue;
+    if (!held && !expected.includes(name))
+      entries.push(failureEntry({ property: name, event: 0, atUs: found?.atUs ?? 0, message: null }));
+    else if (builtInNames.has(name)) isAnyJudged ||= exercised > 0;
+    else if (exercised > 0) entries.push({ kind: 'invariant', name, outcome: 'seen' });
+    else
+      entries.push({
+        kind: 'invariant',
+        name,
+        outcome: 'missed',
+        text: { id: 'account.idleInvariant', params: { name } },
+      });
+  }
+  return isAnyJudged ? [PROPERTIES_JUDGED, ...entries] : entries;
+}
+
+export const PROPERTIES_JUDGED: Entry = { kind: 'property', name: 'built in', outcome: 'seen' };
+
+function expectationEntries(scenario: ResolvedScenario, run: ZabRun): readonly Entry[] {
+  const { asked } = scenario;
+  const planned = scenario.run.steps.flatMap(({ action }, index) => {
+    if (action.do !== 'expect') return [];
+    const path = asked?.origins[index]?.slice(0, 2);
+    const isOptional =
+      action.expectation.unless !== null ||
+      asked?.isAdapted === true ||
+      (path?.[0] === 'steps' && asked?.steps[Number(path[1])]?.optional === true);
+    const about = { name: path?.join(' ') ?? String(index), ...(path && { path }) };
+    return together(
+      resultsOf(scenario, action.expectation, run).map((result) => {
+        const entry = expectationEntry(result, about);
+        return isOptional && entry.outcome === 'missed' ? { ...entry, isOptional } : entry;
+      }),
+    );
+  });
+  const breaks = scenario.run.breaks.length === 0 ? [] : breachesExpected(scenario, run.verdicts());
+  return [
+    ...planned,
+    ...breaks.map((one, index) =>
+      expectationEntry(one, { name: `breaks ${index}`, path: ['breaks', index] }),
+    ),
+  ];
+}
+
+function expectationEntry(
+  { text, met, found, unjudged, atUs }: ExpectationResult,
+  about: Pick<Entry, 'name' | 'path'>,
+): Entry {
+  const kind = 'expectation';
+  if (unjudged !== null) return { kind, ...about, outcome: 'missed', text, because: unjudged };
+  if (met) return { kind, ...about, outcome: 'seen' };
+  return {
+    kind,
+    ...about,
+    outcome: 'bad',
+    text,
+    ...(found !== null && { because: found }),
+    ...(atUs !== null && { atUs }),
+  };
+}
+
+/** Properties hold easily where no server runs or none ever serves, so a story must say that it means this. */
+function ensembleEntries(
+  { run: description }: ResolvedScenario,
+  run: ZabRun,
+  expected: readonly string[],
+): readonly Entry[] {
+  const known = conditionsOf(run);
+  if (known === undefined) return [];
+  const ids = description.ensemble.servers.map(({ id }) => id);
+  const about = { kind: 'run', name: 'ensemble' } as const;
+  const missed = (id: 'account.noStart' | 'account.allDown' | 'account.neverServed'): readonly Entry[] => [
+    { ...about, outcome: 'missed', text: { id, params: { atUs: run.world.nowUs } } },
+  ];
+  if (!ids.some((id) => known.started.includes(id))) return missed('account.noStart');
+  const since = run.judgements.filter(({ atUs, doubt }) => atUs >= known.changedUs && doubt === undefined);
+  const isExpected =
+    [LEADERLESS, 'a leader is established'].some((name) => expected.includes(name)) ||
+    since.some(({ expectation, met }) => met && expectsNoLeader(expectation));
+  const leaderless = isExpected ? null : staysLeaderless(description, run);
+  if (leaderless !== null) {
+    const text = { id: 'account.leaderless', params: leaderless } as const;
+    return [{ kind: 'run', name: LEADERLESS, outcome: 'bad', text, atUs: run.world.nowUs }];
+  }
+  if (!isExpected && since.length === 0) {
+    if (!ids.some((id) => run.world.isUp(id))) return missed('account.allDown');
+    if (!known.hasServed) return missed('account.neverServed');
+  }
+  return [{ ...about, outcome: 'seen' }];
+}

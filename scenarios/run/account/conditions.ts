@@ -1,0 +1,76 @@
+/** What has been done to the servers of a run, and whether they have ever served. It watches as a property does, and claims nothing. */
+import { isStandalone, type ZabProcess } from '../../../model/server.ts';
+import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
+import { type DiskFault, type ProcessId, type Property, property } from '../../../sim/index.ts';
+import { CONDITIONS } from '../chronicle.ts';
+
+/** Fields are assigned; what they hold is replaced. */
+export interface Conditions {
+  /** The processes that have ever been started. */
+  started: readonly ProcessId[];
+  /** Those that a fault has stopped. One that has ended itself is not among them. */
+  stopped: readonly ProcessId[];
+  /** Those whose disks have ever lost data or refused it, and those whose clocks are wrong. */
+  damaged: readonly ProcessId[];
+  wrongClocks: readonly ProcessId[];
+  /** Whether a fault has made a server or a link slow. */
+  isSlow: boolean;
+  hasServed: boolean;
+  /** When a leader was last established, or a process last ended. */
+  changedUs: number;
+}
+
+const TRUE_RATE_PPM = 1_000_000;
+const DAMAGES: readonly DiskFault['kind'][] = ['flip', 'wipe', 'fail', 'fill'];
+
+const including = (ids: readonly ProcessId[], id: ProcessId) => (ids.includes(id) ? ids : [...ids, id]);
+const without = (ids: readonly ProcessId[], id: ProcessId) => ids.filter((one) => one !== id);
+
+export const conditionsProperty: Property<ZabProcess> = property<Conditions, ZabProcess, QuietTail>({
+  name: CONDITIONS,
+  mood: 'sometimes',
+  watches: [
+    'fault',
+    'start',
+    'kill',
+    'powerOff',
+    'exit',
+    'diskFault',
+    'clockChange',
+    'leaderActive',
+    'recovered',
+  ],
+  init: () => ({
+    started: [],
+    stopped: [],
+    damaged: [],
+    wrongClocks: [],
+    isSlow: false,
+    hasServed: false,
+    changedUs: 0,
+  }),
+  copy: (conditions) => ({ ...conditions }),
+  knows: quietTail,
+  observe(known, { kind, process, atUs, data }, states, { slow, held }) {
+    if (kind === 'fault') known.isSlow = slow.length + held.length > 0;
+    else if (kind === 'start') {
+      known.started = including(known.started, process);
+      known.stopped = without(known.stopped, process);
+    } else if (kind === 'diskFault') {
+      if (DAMAGES.includes((data as DiskFault).kind)) known.damaged = including(known.damaged, process);
+    } else if (kind === 'clockChange') {
+      const isRight = (data as { readonly ratePpm: number }).ratePpm === TRUE_RATE_PPM;
+      known.wrongClocks = (isRight ? without : including)(known.wrongClocks, process);
+    } else if (kind === 'recovered') known.hasServed ||= isStandalone(states.stateOf(process));
+    else {
+      known.changedUs = atUs;
+      if (kind === 'leaderActive') known.hasServed = true;
+      else if (kind !== 'exit') known.stopped = including(known.stopped, process);
+    }
+    return null;
+  },
+});
+
+/** @returns Undefined for a run that is not checked. */
+export const conditionsOf = (run: { ghostOf(name: string): unknown }): Readonly<Conditions> | undefined =>
+  run.ghostOf(CONDITIONS) as Readonly<Conditions> | undefined;

@@ -1,0 +1,173 @@
+/**
+ * What came of the steps of a story whose effect is not known when they are taken: requests, triggers, held messages and faults
+ * of clients. It watches as a property does, and claims nothing. It keeps one count for each thing that the story asks for.
+ */
+import type { ClientDisturbed, DisturbCommand } from '../../../model/client/faults/clientFault.ts';
+import { isSuccess, pathsOf } from '../../../model/client/faults/requestPattern.ts';
+import type { ClientCommand, Reply, Txn, ZabObservation, ZabProcess } from '../../../model/index.ts';
+import { type ClientRequest, takesZxid } from '../../../model/outcomes/replies.ts';
+import { type Caller, type RequestEvent, type Requests, requests } from '../../../model/outcomes/requests.ts';
+import type { PartRead } from '../../../model/requests/request.ts';
+import type { TransactionBody } from '../../../model/tree/transaction.ts';
+import {
+  type ProcessId,
+  type Property,
+  property,
+  type SeenObservation,
+  SharedMap,
+} from '../../../sim/index.ts';
+import { EFFECTS } from '../chronicle.ts';
+
+export interface Effect {
+  /** How often it has happened. */
+  readonly times: number;
+  /** Of a request: the last error that it got. */
+  readonly error: string | null;
+}
+
+/** Fields are assigned; what they hold is replaced. */
+interface Effects {
+  /** By the keys below. */
+  counts: SharedMap<Effect>;
+  /** How many requests of the story have had no reply. Without any, replies and proposals are not looked at. */
+  open: number;
+}
+
+type Command = ClientCommand | DisturbCommand | { readonly do: 'expire'; readonly session: string };
+
+const NONE: Effect = { times: 0, error: null };
+
+export const keys = {
+  reply: (process: ProcessId, request: ClientRequest): string =>
+    `${process} ${request.type} ${contentOf(request)}`,
+  proposal: (request: ClientRequest): string => `proposed ${contentOf(request)}`,
+  trigger: (text: string, fault: string): string => `on ${text}: ${fault}`,
+  hold: (name: string): string => `held ${name}`,
+  /** The client has been connected at some time. */
+  client: (name: DisturbCommand['client']): string => `client ${typeof name === 'number' ? name : 'any'}`,
+  /** The client was connected when the fault came. */
+  hit: (fault: string, name: string | number): string => `${fault} ${name}`,
+};
+
+/** What a request and its transaction have in common. A sequential znode gets its number from the leader. */
+function contentOf(asked: ClientRequest | PartRead | Txn | TransactionBody): string {
+  if ('parts' in asked) return asked.parts.map(contentOf).join();
+  if ('bodies' in asked) return asked.bodies.map(contentOf).join();
+  if (!('path' in asked) || asked.type === 'reconfig') return asked.type;
+  const data = 'value' in asked ? asked.value : 'data' in asked ? asked.data : '';
+  return `${asked.path.replace(/\d{10}$/, '')} ${data}`;
+}
+
+/** @returns The request that shows whether a command has had its effect: of many writes, the first. Null: there is none. */
+export function requestIn(command: { readonly do?: string }): ClientRequest | null {
+  const asked = command as ClientCommand;
+  if (asked.do === 'write')
+    return { type: 'set', path: asked.count === 1 ? asked.path : `${asked.path}0`, value: asked.value };
+  if (asked.do === 'read') return { type: 'get', path: asked.path };
+  if (asked.do === 'sync') return { type: 'sync' };
+  const [request = null] = asked.do === 'ask' ? asked.requests : [];
+  return request?.type === 'closeSession' ? null : request;
+}
+
+export const effectsProperty: Property<ZabProcess> = property<Effects, ZabProcess, Requests>({
+  name: EFFECTS,
+  mood: 'sometimes',
+  watches: [
+    'command',
+    'clientAnswered',
+    'requestAnswered',
+    'sessionChanged',
+    'relayed',
+    'proposed',
+    'clientDisturbed',
+    'messageHeld',
+  ],
+  init: () => ({ counts: SharedMap.empty(), open: 0 }),
+  copy: ({ counts, open }) => ({ counts, open }),
+  knows: requests,
+  observe(effects, seen, _states, view) {
+    note(effects, seen, view);
+    if (view.row === seen.row) for (const event of view.latest) noteRequest(effects, event);
+    return null;
+  },
+});
+
+/** @returns Undefined for a run that keeps no such record. */
+export function effectsOf(run: { ghostOf(name: string): unknown }): ((key: string) => Effect) | undefined {
+  const effects = run.ghostOf(EFFECTS) as Readonly<Effects> | undefined;
+  return effects && ((key) => effects.counts.get(key) ?? NONE);
+}
+
+function note(effects: Effects, { kind, process, data }: SeenObservation, view: Readonly<Requests>): void {
+  if (kind === 'command')
+    noteCommand(effects, process, (data as { readonly command: Command }).command, view);
+  else if (kind === 'messageHeld') count(effects, keys.hold((data as { readonly name: string }).name));
+  else if (kind === 'clientDisturbed') {
+    const { trigger, fault } = data as ClientDisturbed;
+    if (trigger !== null) count(effects, keys.trigger(trigger, fault));
+  } else if (kind === 'proposed' && effects.open > 0) {
+    const { txn } = (data as Extract<ZabObservation, { readonly kind: 'proposed' }>).record;
+    const key = `proposed ${contentOf(txn.type === 'service' ? txn.body : txn)}`;
+    if (effects.counts.get(key) !== undefined) count(effects, key);
+  }
+}
+
+function noteCommand(
+  effects: Effects,
+  process: ProcessId,
+  command: Command,
+  { queues }: Readonly<Requests>,
+): void {
+  if (command.do === 'disturb' || command.do === 'expire') {
+    const [fault, name] =
+      command.do === 'expire' ? ['expire', command.session] : [command.fault.kind, command.client];
+    const isHit = ({ client, session, connectedUs }: Caller): boolean =>
+      (name === 'all' || name === client || name === session) &&
+      (connectedUs !== null || (fault === 'expire' && session !== null));
+    if (queues.some(({ caller }) => isHit(caller))) count(effects, keys.hit(fault, name));
+    return;
+  }
+  const request = requestIn(command);
+  if (request === null) return;
+  effects.open++;
+  for (const key of [keys.reply(process, request), ...(takesZxid(request) ? [keys.proposal(request)] : [])])
+    if (effects.counts.get(key) === undefined) effects.counts = effects.counts.set(key, NONE);
+}
+
+function noteRequest(effects: Effects, event: RequestEvent): void {
+  const { process, client } = event.caller;
+  const isOpened =
+    event.kind === 'session'
+      ? event.state === 'connected'
+      : event.kind === 'answered' && event.pending.request.type === 'createSession';
+  if (isOpened) for (const name of [client, 'any'] as const) count(effects, keys.client(name));
+  if (event.kind !== 'answered' || effects.open === 0) return;
+  const { request } = event.pending;
+  const key = keys.reply(process, request);
+  const known = effects.counts.get(key);
+  if (known === undefined) return;
+  effects.open--;
+  const error = refusalIn(request, event.answered.reply);
+  effects.counts = effects.counts.set(
+    key,
+    error === null ? { ...known, times: known.times + 1 } : { ...known, error },
+  );
+}
+
+/** @returns The error with which a request was refused; null if it was not. That a znode is missing answers a read, unless no watch is set then. */
+export function refusalIn(request: ClientRequest, reply: Reply): string | null {
+  if (isSuccess(reply)) return null;
+  const { error, body } = reply;
+  if (body?.type === 'results')
+    return (
+      body.results.flatMap((one) => (one.type === 'error' && one.error !== 'OK' ? [one.error] : []))[0] ??
+      error
+    );
+  const needsZnode = takesZxid(request) || (request.type !== 'exists' && 'watch' in request && request.watch);
+  return error === 'NONODE' && !needsZnode && pathsOf(request).length > 0 ? null : error;
+}
+
+function count(effects: Effects, key: string): void {
+  const known = effects.counts.get(key) ?? NONE;
+  effects.counts = effects.counts.set(key, { ...known, times: known.times + 1 });
+}

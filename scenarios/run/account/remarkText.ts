@@ -1,0 +1,11 @@
+/** An entry of an account that is missed or bad, as a sentence. */
+import type { Language } from '../../text/language.ts';
+import { say } from '../../text/message.ts';
+import type { Remark } from './account.ts';
+
+export function remarkText({ kind, outcome, text, because }: Remark, language: Language): string {
+  const claim = say(text, language);
+  if (kind !== 'expectation') return claim;
+  const params = { claim, because: because === undefined ? null : say(because, language) };
+  return say({ id: outcome === 'bad' ? 'account.unmet' : 'account.unjudged', params }, language);
+}

@@ -1,0 +1,174 @@
+/** What happened to each step of a story: faults, triggers and requests. */
+import { disturbanceIn } from '../../../model/client/faults/clientFault.ts';
+import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
+import { takesZxid } from '../../../model/outcomes/replies.ts';
+import type { Fault, FaultOf } from '../../../sim/faults/fault.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { isRequest, isService } from '../../story/resolve/clients.ts';
+import type { Expectation, ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { Miss } from '../../text/account.ts';
+import type { ZabRun } from '../runWith.ts';
+import type { Entry, Remark } from './account.ts';
+import { type Effect, effectsOf, keys, requestIn } from './effects.ts';
+
+/**
+ * A step that names several servers, or is repeated, has happened if any of that has.
+ *
+ * @param kept - In a search: how many of the first steps are the user's. The others count together, as the added faults.
+ */
+export function stepEntries(
+  { run: { steps: plan }, asked }: ResolvedScenario,
+  run: ZabRun,
+  kept?: number,
+): readonly Entry[] {
+  if (asked === undefined || kept === 0) return [];
+  const planned = new Map<number, number[]>();
+  for (const [index, path] of asked.origins.entries())
+    if (path?.[0] === 'steps') planned.set(Number(path[1]), [...(planned.get(Number(path[1])) ?? []), index]);
+  const reader = new StepReader(plan, run);
+  const steps = asked.steps.flatMap((step, index) => ('expect' in step ? [] : [{ step, index }]));
+  const own = steps.slice(0, kept).map(({ step, index }, number): Entry => {
+    const miss = reader.missOf(planned.get(index) ?? []);
+    const about = { name: String(number + 1), ...(kept === undefined && { path: ['steps', index] }) };
+    return miss === null
+      ? { kind: 'step', ...about, outcome: 'seen' }
+      : { ...missedStep(step, miss), ...about };
+  });
+  const added = steps.slice(own.length).filter(({ step }) => !isRequest(step) && !isService(step));
+  const isAnySeen = added.some(({ index }) => reader.missOf(planned.get(index) ?? []) === null);
+  return [
+    ...own,
+    ...(asked.leftOut ?? []).map((step, index) => ({
+      ...missedStep(step, { why: 'late' }),
+      name: `left out ${index + 1}`,
+    })),
+    ...(added.length === 0 ? [] : [isAnySeen ? ADDED_SEEN : ADDED_MISSED]),
+  ];
+}
+
+export const ADDED_SEEN: Entry = { kind: 'run', name: 'added faults', outcome: 'seen' };
+export const ADDED_MISSED: Remark = {
+  ...ADDED_SEEN,
+  outcome: 'missed',
+  text: { id: 'account.noAddedFault', params: {} },
+};
+
+export const missedStep = (step: AuthoredStep, miss: Miss): Omit<Remark, 'name'> => ({
+  kind: 'step',
+  outcome: 'missed',
+  text: { id: 'account.step', params: { step: inOneLine(step), ...miss } },
+  ...(step.optional === true && { isOptional: true }),
+});
+
+const TEXT_MAX = 40;
+
+/** Nearly as a story file has it. */
+function inOneLine(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) {
+    const text = String(value);
+    return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
+  }
+  // `--do` gives each step its place within an instant.
+  const fields = Object.entries(value).filter(([key]) => key !== 'behind');
+  return `{ ${fields.map(([key, one]) => `${key}: ${inOneLine(one)}`).join(', ')} }`;
+}
+
+/** Is asked about the steps in their order: where two ask for the same, the second needs it to have happened twice. */
+class StepReader {
+  private readonly plan: ResolvedScenario['run']['steps'];
+  private readonly run: ZabRun;
+  private readonly effectOf: ((key: string) => Effect) | undefined;
+  private readonly idle = new Map<Fault, number>();
+  private readonly used = new Map<string, number>();
+  private expectations: readonly Expectation[] | undefined;
+
+  constructor(plan: StepReader['plan'], run: ZabRun) {
+    this.plan = plan;
+    this.run = run;
+    this.effectOf = effectsOf(run);
+    for (let one = run.world.idleFaults; one !== null; one = one.before)
+      this.idle.set(one.fault, (this.idle.get(one.fault) ?? 0) + 1);
+  }
+
+  /** @param indices - Of the steps of the plan that it was unfolded into. @returns Null if it has happened. */
+  missOf(indices: readonly number[]): Miss | null {
+    const taken = indices.flatMap((index) => {
+      const { action } = this.plan[index] ?? {};
+      const times = this.run.timesTaken(index);
+      return action?.do === 'fault' && times > 0 ? [{ fault: action.fault, times }] : [];
+    });
+    const [first] = indices;
+    if (taken.length === 0)
+      return { why: first !== undefined && this.waitsForEvent(first) ? 'noEvent' : 'late' };
+    const applied = taken.filter(({ fault, times }) => times > (this.idle.get(fault) ?? 0));
+    // All of them mean the same client, or arm the same trigger.
+    const last = applied.at(-1)?.fault;
+    return last === undefined ? { why: 'idle' } : this.missedEffect(last);
+  }
+
+  private waitsForEvent(index: number): boolean {
+    const kind = this.plan[index]?.moment.kind;
+    if (kind === 'then') return this.run.timesTaken(index - 1) === 0 && this.waitsForEvent(index - 1);
+    return kind === 'when';
+  }
+
+  private missedEffect(fault: Fault): Miss | null {
+    if (this.effectOf === undefined) return null;
+    if (fault.kind === 'hold') return this.take(keys.hold(fault.name)) ? null : { why: 'noMessage' };
+    if (fault.kind !== 'command') return null;
+    const command = fault.command as { readonly do?: string; readonly session?: string };
+    if (command.do === 'expire')
+      return this.take(keys.hit('expire', command.session ?? '')) ? null : { why: 'noClient' };
+    const disturbance = disturbanceIn(fault);
+    if (disturbance === null) return this.missedRequest(fault, this.effectOf);
+    const { client, fault: what } = disturbance;
+    if (what.kind === 'arm') {
+      const { text, action } = what.trigger;
+      if (!this.take(keys.trigger(text, typeof action === 'string' ? action : 'trigger')))
+        return { why: 'unfired' };
+      const isIdle =
+        typeof action !== 'string' &&
+        action.length > 0 &&
+        action.every((later) => this.idle.has(later.fault));
+      return isIdle ? { why: 'idle' } : null;
+    }
+    if (what.kind === 'rejoin') return null;
+    const isHit =
+      what.kind === 'disconnect' || what.kind === 'expire'
+        ? this.take(keys.hit(what.kind, client))
+        : this.effectOf(keys.client(client)).times > 0;
+    return isHit ? null : { why: 'noClient' };
+  }
+
+  /** A write has happened once a leader has proposed it: its loss may be the point of the story. */
+  private missedRequest(fault: FaultOf<'command'>, effectOf: (key: string) => Effect): Miss | null {
+    const command = fault.command as { readonly do?: string };
+    const process = Number(fault.process);
+    if (command.do === 'open') return effectOf(keys.client(process)).times > 0 ? null : { why: 'unanswered' };
+    const request = requestIn(command);
+    if (request === null) return null;
+    const key = keys.reply(process, request);
+    const { error } = effectOf(key);
+    const isProposed = error === null && takesZxid(request) && this.take(keys.proposal(request));
+    if (this.take(key) || isProposed) return null;
+    this.expectations ??= this.run.judgements.flatMap(({ expectation, doubt }) =>
+      doubt === undefined ? [expectation] : [],
+    );
+    if (this.expectations.some((one) => expectsFailure(one, pathsOf(request), error))) return null;
+    return error === null ? { why: 'unanswered' } : { why: 'refused', error };
+  }
+
+  private take(key: string): boolean {
+    const used = this.used.get(key) ?? 0;
+    if ((this.effectOf?.(key).times ?? 0) <= used) return false;
+    this.used.set(key, used + 1);
+    return true;
+  }
+}
+
+/** Whether the story says that a request gets no reply. */
+const expectsFailure = (expectation: Expectation, paths: readonly string[], error: string | null): boolean =>
+  error === null &&
+  expectation.kind === 'unanswered' &&
+  (expectation.paths === 'all' || paths.some((path) => expectation.paths.includes(path)));

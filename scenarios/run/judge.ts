@@ -1,0 +1,29 @@
+/** Runs a story for its account. It stops at the first violation that the story does not expect. */
+import type { ResolvedScenario } from '../story/resolve/resolved.ts';
+import { type Account, badIn } from './account/account.ts';
+import { type AccountOptions, accountOf } from './account/accountOf.ts';
+import { remarkText } from './account/remarkText.ts';
+import { breachesOf, EXPECTED, type Failure } from './failure.ts';
+import { type Played, type PlayOptions, playStory } from './play.ts';
+
+export interface Judged extends Played {
+  readonly account: Account;
+}
+
+/** @returns The failure is the first thing that is bad in the account: also an expectation, or an ensemble without a leader. */
+export function judgeStory(
+  scenario: ResolvedScenario,
+  options: Omit<PlayOptions, 'property'> & Pick<AccountOptions, 'kept'> = {},
+): Judged {
+  const { kept, expected = breachesOf(scenario.run) } = options;
+  const played = playStory(scenario, { ...options, expected });
+  const account = accountOf(scenario, played.run, { ...played, kept, expected });
+  return { ...played, account, failure: played.failure ?? failureIn(account, played) };
+}
+
+function failureIn(account: Account, { run: { world } }: Played): Failure | null {
+  const [bad] = badIn(account);
+  if (bad === undefined) return null;
+  const property = bad.kind === 'expectation' ? EXPECTED : bad.name;
+  return { property, own: true, event: world.eventCount, atUs: world.nowUs, message: remarkText(bad, 'en') };
+}

@@ -1,0 +1,56 @@
+/** What was asked of a run and did not happen, or went wrong: English. */
+import { propertyTitle } from '../../model/properties/titles.ts';
+import { list, moment } from './format.ts';
+
+/** Why a step has not happened. */
+export interface Miss {
+  readonly why: 'late' | 'noEvent' | 'idle' | 'noMessage' | 'unfired' | 'noClient' | 'unanswered' | 'refused';
+  readonly error?: string;
+}
+
+const misses: Readonly<Record<Miss['why'], string>> = {
+  late: 'never happened: the run ended before it',
+  noEvent: 'never happened: the event that it waits for did not come, or came too late',
+  idle: 'found nothing to act on',
+  noMessage: 'held nothing: no such message was sent',
+  unfired: 'never fired: no such request came',
+  noClient: 'found no such client or session',
+  unanswered: 'got no reply and had no effect',
+  refused: 'was refused with',
+};
+
+export const accountInEnglish = {
+  'account.nothingJudged': () => 'nothing was judged: no property, expectation or invariant had a case',
+  'account.step': (p: Miss & { step: string }) =>
+    `the step ${p.step} ${misses[p.why]}${p.error === undefined ? '' : ` ${p.error}`}`,
+  'account.noAddedFault': () => 'none of the random faults happened',
+  'account.unmet': (p: { claim: string; because: string | null }) =>
+    `not met: ${p.claim}${p.because === null ? '' : `; found: ${p.because}`}`,
+  'account.unjudged': (p: { claim: string; because: string | null }) =>
+    `not judged: ${p.claim}${p.because === null ? '' : ` (${p.because})`}`,
+  'account.violated': (p: { name: string; message: string | null }) =>
+    `violated: ${propertyTitle(p.name)}${p.message === null ? '' : `: ${p.message}`}`,
+  'account.idleInvariant': (p: { name: string }) => `the invariant "${p.name}" had nothing to judge`,
+  'account.cutShort': () => 'the run used up its events before its end',
+  'account.noStart': (_: { atUs: number }) => 'no server was started',
+  'account.allDown': (_: { atUs: number }) => 'no server runs at the end, and no expectation says so',
+  'account.neverServed': (p: { atUs: number }) =>
+    `the run ended at ${moment(p.atUs)} before its first leader, and no expectation says so`,
+  'account.leaderless': (p: {
+    untilUs: number;
+    exited: readonly number[];
+    misaddressing: readonly number[];
+  }) =>
+    [
+      `the ensemble stays without a leader (watched until ${moment(p.untilUs, 0)}), although no fault is left`,
+      ...(p.exited.length === 0 ? [] : [`${list(p.exited, 'en')} exited`]),
+      ...(p.misaddressing.length === 0
+        ? []
+        : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),
+    ].join('; '),
+  'account.noClient': () => 'the program never connected',
+  'account.underWay': (p: { count: number; first: string }) =>
+    `the program returned while ${p.count === 1 ? 'a request was' : `${p.count} requests were`} under way (${p.first}): is an await missing?`,
+  'account.allRefused': (p: { first: string; error: string }) =>
+    `no request of the program succeeded (${p.first}: ${p.error})`,
+};

@@ -1,0 +1,42 @@
+/** What was asked of a run and did not happen, or went wrong: Simplified Chinese. */
+import type { accountInEnglish, Miss } from '../account.ts';
+import type { Translation } from '../catalogue.ts';
+import { list, moment } from '../format.ts';
+import { propertyInChinese } from './properties.ts';
+
+const misses: Readonly<Record<Miss['why'], string>> = {
+  late: '从未发生：运行在它之前就结束了',
+  noEvent: '从未发生：它等待的事件没有出现，或出现得太晚',
+  idle: '没有找到作用对象',
+  noMessage: '没有扣留任何消息：没有发送过这样的消息',
+  unfired: '从未触发：没有出现这样的请求',
+  noClient: '没有找到这样的客户端或会话',
+  unanswered: '没有得到回复，也没有生效',
+  refused: '被拒绝：',
+};
+
+export const accountInChinese: Translation<typeof accountInEnglish> = {
+  'account.nothingJudged': () => '没有判定任何内容：没有任何性质、预期或不变式遇到可判定的情形',
+  'account.step': (p) => `步骤 ${p.step} ${misses[p.why]}${p.error ?? ''}`,
+  'account.noAddedFault': () => '随机故障一个也没有发生',
+  'account.unmet': (p) => `未满足：${p.claim}${p.because === null ? '' : `；实际：${p.because}`}`,
+  'account.unjudged': (p) => `未判定：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
+  'account.violated': (p) =>
+    `被破坏：${propertyInChinese(p.name)}${p.message === null ? '' : `：${p.message}`}`,
+  'account.idleInvariant': (p) => `不变式“${p.name}”没有可判定的情形`,
+  'account.cutShort': () => '运行在结束之前就用完了事件数',
+  'account.noStart': () => '没有启动任何服务器',
+  'account.allDown': () => '结束时没有服务器在运行，而且没有预期说明这一点',
+  'account.neverServed': (p) => `运行在 ${moment(p.atUs)} 结束，此前从未有过领导者，而且没有预期说明这一点`,
+  'account.leaderless': (p) =>
+    [
+      `故障都已结束，集群却始终没有领导者（观察至 ${moment(p.untilUs, 0)}）`,
+      ...(p.exited.length === 0 ? [] : [`服务器 ${list(p.exited, 'zh-CN')} 已退出`]),
+      ...(p.misaddressing.length === 0
+        ? []
+        : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),
+    ].join('；'),
+  'account.noClient': () => '程序从未连接',
+  'account.underWay': (p) => `程序返回时还有 ${p.count} 个请求未完成（${p.first}）：是否漏写了 await？`,
+  'account.allRefused': (p) => `程序的请求无一成功（${p.first}：${p.error}）`,
+};

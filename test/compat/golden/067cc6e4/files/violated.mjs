@@ -1,1 +1,0 @@
-export default { story: 'crash.yaml', always: ({ servers }) => servers.every(({ epoch }) => epoch < 2) };

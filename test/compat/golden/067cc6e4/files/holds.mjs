@@ -1,0 +1,1 @@
+export default { story: 'crash.yaml', always: ({ servers }) => servers.every(({ epoch }) => epoch < 100) };

@@ -18,10 +18,12 @@ export interface Finding {
   readonly rows: readonly number[];
   /** The values that show it, plain data. */
   readonly values: Readonly<Record<string, unknown>>;
+  /** Marks `HELD`, of which each bundle of the package has its own. */
+  readonly isHeld?: true;
 }
 
 /** What `observe` returns when it had something to judge, and the property held. */
-export const HELD: Finding = { rows: [], values: {} };
+export const HELD: Finding = { rows: [], values: {}, isHeld: true };
 
 /**
  * What several properties know together: ghost state that none of them owns. It is updated once for each observation that it

@@ -54,7 +54,8 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
 export class Run<State, V extends Vocabulary, Expectation> {
   readonly world: World<State, V>;
   private readonly setting: RunSetting<State, V, Expectation>;
-  private readonly monitors: Monitors<State>;
+  /** @internal */
+  readonly monitors: Monitors<State>;
   private readonly anchored: AnchoredSteps | null;
   private readonly progress: PlanProgress;
   /** Events of the current instant so far: with the time, the moment of an intervention. */

@@ -1,47 +1,184 @@
-/** What an invariant sees of an ensemble at one moment. */
-import { readTree } from '../../model/index.ts';
-import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
+/** What an invariant sees of an ensemble at one moment, and what it has looked at. */
+import { readTree, znodesOf } from '../../model/index.ts';
+import type { Tree } from '../../model/database/tree.ts';
+import { pathMistake } from '../../model/requests/path.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { suggest } from '../text/suggest.ts';
+import { type AnsweredWrite, treeHas } from './answeredWrites.ts';
+import { described } from './options.ts';
+import { epochsOf, modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
-export interface EnsembleView {
+export interface EnsembleView<Memory = Record<string, unknown>> {
   /** Virtual milliseconds since the run began. */
   readonly atMs: number;
   readonly servers: readonly ServerView[];
+  /** The writes that clients were told have succeeded, in the order of their answers. */
+  readonly answered: readonly AnsweredWrite[];
+  /** Yours to change. Each run begins with a copy of the option `memory`, or with `{}`. */
+  readonly memory: Memory;
 }
 
-/** A server. One that is down has no data in memory. */
+/** What an invariant can ask a server. */
+export type Question =
+  | { readonly ask: 'mode' | 'epoch' | 'zxid' }
+  | { readonly ask: 'read' | 'exists' | 'children'; readonly path: string }
+  | { readonly ask: 'has'; readonly write: AnsweredWrite };
+
+/** What one call of an invariant has looked at. */
+export class Looks {
+  /** In the order in which they were asked. */
+  readonly questions: Question[] = [];
+  /** The server that was asked last. */
+  server = 0;
+  hasSeenRunning = false;
+  hasSeenAnswered = false;
+  hasSeenMemory = false;
+}
+
+const MODE: Question = { ask: 'mode' };
+const EPOCH: Question = { ask: 'epoch' };
+const ZXID: Question = { ask: 'zxid' };
+
+/** A server at one moment: it does not change when the run continues. One that is down has no data in memory. */
 export class ServerView {
   readonly id: number;
-  private readonly states: ZabStates;
+  readonly #mode: ReturnType<typeof modeOf>;
+  readonly #epoch: number;
+  readonly #zxid: number;
+  readonly #tree: Tree | null;
+  readonly #looks: Looks;
 
-  constructor(id: number, states: ZabStates) {
+  constructor(id: number, states: ZabStates, looks = new Looks()) {
+    const server = serverAt(states, id);
     this.id = id;
-    this.states = states;
+    this.#mode = modeOf(server);
+    this.#epoch = server?.currentEpoch ?? epochsOf(states, id).current;
+    this.#zxid = server?.database.lastProcessedZxid ?? 0;
+    this.#tree = server?.database.tree ?? null;
+    this.#looks = looks;
   }
 
   /** `leader`, `follower`, `observer` or `standalone`, as `srvr` prints it; `looking` without a leader; or `down`. */
   get mode(): ReturnType<typeof modeOf> {
-    return modeOf(serverAt(this.states, this.id));
+    this.#note(MODE);
+    return this.#mode;
   }
 
-  /** The epoch of the last leader that it has accepted. */
+  /** The epoch of the last leader that it has accepted. While it is down, the one on its disk. */
   get epoch(): number {
-    return serverAt(this.states, this.id)?.currentEpoch ?? 0;
+    this.#note(EPOCH);
+    return this.#epoch;
   }
 
-  /** The last transaction that it has applied: a higher number is later. */
+  /** The last transaction that it has applied: a higher number is later. 0 while it is down. */
   get zxid(): number {
-    return serverAt(this.states, this.id)?.database.lastProcessedZxid ?? 0;
+    this.#note(ZXID);
+    return this.#zxid;
   }
 
-  /** @returns The data of a znode as this server has it; null if it does not exist. */
+  /** @returns The data of a znode as this server has it; null if it does not exist, or has no data. */
   read(path: string): string | null {
-    const server = serverAt(this.states, this.id);
-    return server === null ? null : readTree(server.database.tree, path);
+    const tree = this.#treeFor('read', path);
+    return tree === null ? null : readTree(tree, path);
+  }
+
+  exists(path: string): boolean {
+    const tree = this.#treeFor('exists', path);
+    return tree !== null && znodesOf(tree).nodes.get(path) !== undefined;
+  }
+
+  /** @returns The sorted names of the children of a znode; null if it does not exist. */
+  children(path: string): readonly string[] | null {
+    const tree = this.#treeFor('children', path);
+    return (tree && znodesOf(tree).nodes.get(path)?.children.keys().toSorted()) ?? null;
+  }
+
+  /** @returns Whether it has applied a write of `answered`. A later one, answered or not, may have replaced the data. */
+  has(write: AnsweredWrite): boolean {
+    if (typeof (write as Partial<AnsweredWrite> | undefined)?.zxid !== 'number')
+      throw wrongArgument('has', 'answered[…]', write);
+    this.#note({ ask: 'has', write });
+    return this.#tree !== null && treeHas(this.#tree, write);
+  }
+
+  #treeFor(ask: 'read' | 'exists' | 'children', path: string): Tree | null {
+    if (typeof (path as unknown) !== 'string' || pathMistake(path) !== null)
+      throw wrongArgument(ask, "'/a' | '/a/b' | …", path);
+    this.#note({ ask, path });
+    return this.#tree;
+  }
+
+  #note(question: Question): void {
+    const looks = this.#looks;
+    looks.questions.push(question);
+    looks.server = this.id;
+    looks.hasSeenRunning ||= this.#tree !== null;
   }
 }
 
-/** @param ids - Of the servers. */
-export const ensembleView = (states: ZabStates, ids: readonly number[], atUs: number): EnsembleView => ({
-  atMs: atUs / 1_000,
-  servers: ids.map((id) => new ServerView(id, states)),
-});
+const wrongArgument = (key: string, expected: string, value: unknown): ScenarioError =>
+  new ScenarioError([], { id: 'option.wrong', params: { of: '', key, expected, found: described(value) } });
+
+export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
+  readonly atMs: number;
+  readonly servers: readonly ServerView[];
+  readonly #known: Pick<EnsembleView<Memory>, 'answered' | 'memory'>;
+  readonly #looks: Looks;
+
+  /** @param ids - Of the servers. */
+  constructor(
+    states: ZabStates,
+    ids: readonly number[],
+    atUs: number,
+    known: Pick<EnsembleView<Memory>, 'answered' | 'memory'>,
+    looks: Looks,
+  ) {
+    this.atMs = atUs / 1_000;
+    this.servers = ids.map((id) => new ServerView(id, states, looks));
+    this.#known = known;
+    this.#looks = looks;
+  }
+
+  /** A function that only names it among its parameters has not looked at it. */
+  get answered(): readonly AnsweredWrite[] {
+    const looks = this.#looks;
+    return new Proxy(this.#known.answered, {
+      get(writes, key) {
+        looks.hasSeenAnswered = true;
+        const value: unknown = Reflect.get(writes, key);
+        // A method of the list itself is ten times as fast.
+        return typeof value === 'function' && key !== 'constructor' ? (value.bind(writes) as unknown) : value;
+      },
+    });
+  }
+
+  get memory(): Memory {
+    this.#looks.hasSeenMemory = true;
+    return this.#known.memory;
+  }
+}
+
+/**
+ * Tests run without a type check, and a comparison with `undefined` may hold in each run. Assertions and printers probe objects
+ * for many fields, so only names that were probably meant for a field are refused.
+ */
+function refuseGuesses(prototype: object, known: readonly string[], guesses: readonly string[]): void {
+  const get = (plain: object, word: string | symbol, receiver: unknown): unknown => {
+    if (typeof word === 'symbol' || word in plain) return Reflect.get(plain, word, receiver);
+    const suggestion = suggest(word, known);
+    if (suggestion === null && !guesses.includes(word)) return undefined;
+    throw new ScenarioError([], { id: 'option.unknownField', params: { key: word, suggestion, known } });
+  };
+  Object.setPrototypeOf(prototype, new Proxy({}, { get }));
+}
+
+refuseGuesses(
+  ServerView.prototype,
+  ['id', 'mode', 'epoch', 'zxid', 'read', 'exists', 'children', 'has'],
+  ['role', 'state', 'status', 'isLeader', 'leader', 'running', 'up', 'down', 'data', 'log', 'lastZxid'],
+);
+refuseGuesses(
+  WatchedEnsemble.prototype,
+  ['atMs', 'servers', 'answered', 'memory'],
+  ['leader', 'leaders', 'writes', 'time', 'now', 'clients'],
+);

@@ -1,5 +1,7 @@
 /** The failure of a run. */
 import type { RunDescription } from '../story/resolve/resolved.ts';
+import { propertyNames } from '../story/words/propertyNames.ts';
+import { isViolation, type OwnFinding } from './ownFinding.ts';
 import type { ZabRun } from './runWith.ts';
 
 /** Stands in place of a property's name when an assertion of the model failed. */
@@ -26,6 +28,8 @@ export interface Failure {
   readonly atUs: number;
   /** The assertion that failed; null when a property broke. */
   readonly message: string | null;
+  /** What a property that is not built in has seen. */
+  readonly finding?: OwnFinding;
 }
 
 /** @returns The properties that a story expects to break: at its end, or where an expectation says so. */
@@ -44,7 +48,17 @@ export function failureOf(run: ZabRun, property?: string, expected: readonly str
     if (mood === 'sometimes' || held || found === null) continue;
     if (property === undefined ? expected.includes(name) : name !== property) continue;
     if (first === null || found.event < first.event)
-      first = { property: name, event: found.event, atUs: found.atUs, message: null };
+      first = {
+        property: name,
+        event: found.event,
+        atUs: found.atUs,
+        message: null,
+        ...(isViolation(found.finding) && found.finding.own),
+      };
   }
   return first;
 }
+
+/** Whether only code of the user notices a failure, or an expectation of the story. */
+export const isOwn = ({ property }: Pick<Failure, 'property'>): boolean =>
+  property !== ASSERTION && !propertyNames.includes(property);

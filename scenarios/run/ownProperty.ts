@@ -7,16 +7,33 @@ import {
   type DiskFault,
   type Fault,
   type Finding,
+  HELD,
   type Mood,
   type ProcessId,
   type Property,
   property,
   type Unsynced,
 } from '../../sim/index.ts';
+import { TICK } from '../../sim/tick.ts';
 import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
-import { eventKinds } from '../story/words/events.ts';
+import { eventNamed, eventWords, type plainEventNames } from '../story/words/events.ts';
 import { suggest } from '../text/suggest.ts';
+import {
+  checkArgument,
+  checkOptions,
+  described,
+  isBoolean,
+  isFunction,
+  isListOf,
+  isObject,
+  isOneOf,
+  isText,
+  type OptionRule,
+  type OptionRules,
+} from './options.ts';
+import { FINDING_MAX, isViolation } from './ownFinding.ts';
 import type { ZabStates } from './serverFacts.ts';
+import { isMistakeOfTest, messageOf, requireNoPromise, violationOf } from './violation.ts';
 
 type Nothing = Readonly<Record<never, never>>;
 type Ends = { readonly from: ProcessId; readonly to: ProcessId };
@@ -43,14 +60,17 @@ interface OutsideEvents {
 }
 
 type Observed = { readonly [One in ZabObservation as One['kind']]: One };
-type Events = Observed & OutsideEvents;
+type OwnEvents = Observed & OutsideEvents;
+type PlainNames = typeof plainEventNames;
+type Events = OwnEvents & { readonly [Kind in keyof PlainNames as PlainNames[Kind]]: OwnEvents[Kind] };
 
-/** Name of an event: `docs/events.md` lists them with their data. */
+/** Name of an event, or its other name: `docs/events.md` lists them with their data. */
 export type EventKind = keyof Events;
 
 /** An event that a property watches. `kind` decides the type of `data`. */
 export type WatchedEvent<Kind extends EventKind = EventKind> = {
   readonly [One in Kind]: {
+    /** As in `watches`. */
     readonly kind: One;
     /** The server or client; 0: none, the event comes from outside. */
     readonly process: ProcessId;
@@ -66,40 +86,116 @@ export interface OwnPropertyDefinition<Ghost, Kind extends EventKind> {
   /** `always` by default. */
   readonly mood?: Mood;
   readonly watches: readonly Kind[];
-  /** What the property remembers of a run, at its beginning. */
-  init(): Ghost;
-  /** Copies the first level of it: runs may fork. */
-  copy(ghost: Ghost): Ghost;
-  /** Whether `observe` returns `HELD` for each case that it judges. By default each event that it watches is a case. */
+  /** What the property remembers of a run, at its beginning; `{}` by default. */
+  init?(): Ghost;
+  /** Runs may fork. By default, lists, maps, sets and plain objects are copied at each level. */
+  copy?(ghost: Ghost): Ghost;
+  /** Whether only the events for which `observe` returns true or `HELD` are cases. By default each one that it watches is. */
   readonly countsCases?: boolean;
-  /** @returns For `always`, what breaks the property; for `sometimes`, what reaches it; otherwise `HELD` or null. */
-  observe(ghost: Ghost, event: WatchedEvent<Kind>, states: ZabStates): Finding | null;
+  /**
+   * @returns True if it holds, false if it is violated, nothing if there is nothing to judge. It may also throw, or return a
+   *   `Finding` with the values that show the violation. For `sometimes`, true or a `Finding` means that it is reached.
+   */
+  observe(ghost: Ghost, event: WatchedEvent<Kind>, states: ZabStates): Finding | boolean | null | void;
   /** For `eventually`: virtual time by which something must have happened; Infinity if nothing is due. */
   deadlineUs?(ghost: Ghost): number;
 }
 
-/** @returns A property for `runScenario`, `beginRun` and `breachOf`. @throws ScenarioError if an event does not exist. */
-export function ownProperty<Ghost, const Kind extends EventKind>(
+const definitionRules: OptionRules<OwnPropertyDefinition<unknown, EventKind>> = {
+  name: ["'text'", (value) => typeof value === 'string' && value !== '' && value.length <= FINDING_MAX.text],
+  mood: isOneOf(['always', 'sometimes', 'eventually']),
+  watches: isListOf(["'applied'", isText[1]], 1),
+  init: isFunction,
+  copy: isFunction,
+  countsCases: isBoolean,
+  observe: isFunction,
+  deadlineUs: isFunction,
+};
+
+/** @returns A property for `always`, `runScenario`, `beginRun` and `breachOf`. @throws ScenarioError about its definition. */
+export function ownProperty<Ghost = Record<string, unknown>, const Kind extends EventKind = EventKind>(
   definition: OwnPropertyDefinition<Ghost, Kind>,
 ): Property<ZabProcess> {
+  const due = (definition as typeof definition | undefined)?.mood === 'eventually' ? ['deadlineUs'] : [];
+  checkOptions('ownProperty', definition, definitionRules, ['name', 'watches', 'observe', ...due]);
+  const { name, mood = 'always', countsCases = false } = definition;
+  if (definition.deadlineUs !== undefined) checkArgument('ownProperty', 'mood', mood, isEventually);
+  const words = new Map(definition.watches.map((word) => [eventNamed(word), word]));
   const checked = property<Ghost, ZabProcess>({
-    mood: 'always',
-    ...definition,
-    // Only the kinds in `watches` arrive here, with the data that the tables above give them.
-    observe: (ghost, seen, states) => definition.observe(ghost, seen as WatchedEvent<Kind>, states),
+    name,
+    mood,
+    countsCases,
+    watches: [...words.keys()],
+    init: () => (definition.init === undefined ? ({} as Ghost) : definition.init()),
+    copy: (ghost) => (definition.copy === undefined ? (copyOf(ghost) as Ghost) : definition.copy(ghost)),
+    deadlineUs: (ghost) => definition.deadlineUs?.(ghost) ?? Number.POSITIVE_INFINITY,
+    observe(ghost, seen, states) {
+      // Only the kinds in `watches` arrive here, with the data that the tables above give them.
+      const event = { ...seen, kind: words.get(seen.kind) } as WatchedEvent<Kind>;
+      try {
+        return findingOf(definition.observe(ghost, event, states), mood, seen.row);
+      } catch (error) {
+        if (isMistakeOfTest(error) || mood === 'sometimes') throw error;
+        return violationOf({ rows: [seen.row], values: {} }, messageOf(error));
+      }
+    },
   });
   requireKnownEvents([checked]);
   return checked;
 }
 
-const known: readonly string[] = [...eventKinds, 'fault', 'command'];
+const isEventually: OptionRule = ["'eventually' (deadlineUs)", (value) => value === 'eventually'];
+
+/** @param result - Of the `observe` of a user. @throws ScenarioError if it has no meaning. */
+export function findingOf(result: unknown, mood: Mood, row: number): Finding | null {
+  if (result === null || result === undefined) return null;
+  if (typeof result === 'boolean') {
+    if (result === (mood === 'sometimes')) return violationOf({ rows: [row], values: {} });
+    return result ? HELD : null;
+  }
+  requireNoPromise('observe', result);
+  const { rows = [row], values = {}, isHeld } = result as Partial<Finding>;
+  if (isHeld === true) return HELD;
+  const isFinding =
+    typeof result === 'object' && (Object.hasOwn(result, 'rows') || Object.hasOwn(result, 'values'));
+  if (isFinding && Array.isArray(rows) && isObject[1](values))
+    return isViolation(result as Finding) ? (result as Finding) : violationOf({ rows, values });
+  // `expect(…).toBe(…)` returns an instance of a class.
+  if (typeof result === 'object' && !isCopied(result) && !(result instanceof Error)) return null;
+  const params = {
+    of: '',
+    key: 'observe',
+    expected: 'true | false | null | { rows, values }',
+    found: described(result),
+  };
+  throw new ScenarioError([], { id: 'option.wrong', params });
+}
+
+const isCopied = (value: object): boolean =>
+  [Object, Array, Map, Set].some(({ prototype }) => Object.getPrototypeOf(value) === prototype);
+
+function copyOf(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || !isCopied(value)) return value;
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (value instanceof Set) return new Set(value);
+  if (value instanceof Map) return new Map([...value].map(([key, one]) => [key, copyOf(one)]));
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]));
+}
+
+/** Why the calls of an invariant were no cases: it looked at nothing, at servers that were down, or at no answered write. */
+export type Idle = 'nothing' | 'down' | 'unanswered';
+
+const known: readonly string[] = [...eventWords, 'fault', 'command'];
 
 /** @throws ScenarioError about the first event that does not exist. */
 export function requireKnownEvents(properties: readonly Property<ZabProcess>[]): void {
   for (const { name, watches } of properties) {
-    const word = watches.find((kind) => !known.includes(kind));
+    const word = watches.find(
+      (kind) => kind !== TICK && (!known.includes(kind) || eventNamed(kind) !== kind),
+    );
     if (word === undefined) continue;
-    const params = { kind: 'event', word, suggestion: suggest(word, known), known } as const;
+    const suggestion = known.includes(word) ? eventNamed(word) : suggest(word, known);
+    const params = { kind: 'event', word, suggestion, known } as const;
     throw new ScenarioError(['properties', name, 'watches'], { id: 'error.unknownWord', params });
   }
 }
@@ -115,7 +211,7 @@ export function withUnseen(own: Property<ZabProcess>): {
 } {
   const { name, mood, watches, knows, alsoKnows = null, countsCases = false } = own;
   // A property of the mood `sometimes` reports by itself that it was not reached.
-  const unseen = new Set(mood === 'sometimes' ? [] : watches);
+  const unseen = new Set(mood === 'sometimes' ? [] : watches.filter((kind) => kind !== TICK));
   // Not a spread: the property may be an instance of a class.
   const watched: Property<ZabProcess> = {
     name,

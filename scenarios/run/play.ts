@@ -1,6 +1,6 @@
 /** Runs a story only for its verdict: no trace, no narration, and it stops when something breaks. */
-import type { ZabProcess } from '../../model/index.ts';
-import { AssertionError, type Property } from '../../sim/index.ts';
+import { AssertionError } from '../../sim/index.ts';
+import { tick } from '../../sim/tick.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { beginRun } from './run.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
@@ -33,11 +33,6 @@ export interface Played {
   readonly isCutShort: boolean;
 }
 
-/** A property that may depend on the time alone. It is also checked at regular times and at the end of the run. */
-export interface TimedProperty extends Property<ZabProcess> {
-  failureAt(run: ZabRun): Failure | null;
-}
-
 const EVENTS_MAX = 5_000_000;
 const EVERY_US = 1_000_000;
 
@@ -47,7 +42,6 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
   const run = beginRun(scenario, parts);
   const { untilUs } = scenario.run;
   const failed = (): Failure | null => failureOf(run, property, options.expected);
-  const timed = parts.properties?.filter((one): one is TimedProperty => 'failureAt' in one) ?? [];
   let breaches = 0;
   try {
     for (let atUs = 0; atUs < untilUs; ) {
@@ -61,11 +55,8 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
         if (run.world.eventCount >= eventsMax) return { run, failure: null, isCutShort: true };
       }
       run.advance(atUs);
+      tick(run);
       if (failed() !== null || isOver?.(run) === true) break;
-      for (const one of timed) {
-        const failure = one.failureAt(run);
-        if (failure !== null) return { run, failure, isCutShort: false };
-      }
     }
   } catch (error) {
     if (!(error instanceof AssertionError)) throw error;

@@ -61,7 +61,11 @@ describe('an invariant over a story', () => {
 
   it('passes if it holds in each run', async () => {
     expect(
-      await failureOf('one server', { story, runs: 2, always: ({ servers }) => servers.length === 1 }),
+      await failureOf('one server', {
+        story,
+        runs: 2,
+        always: ({ servers }) => servers[0]?.mode !== 'observer',
+      }),
     ).toBe('held');
   });
 

@@ -63,11 +63,11 @@ describe('ownProperty', () => {
       ownProperty({
         name: 'typed',
         // @ts-expect-error -- the compiler knows the events, too
-        watches: ['applied'],
+        watches: ['aplied'],
         init: () => null,
         copy: () => null,
         observe: () => null,
       }),
-    ).toThrow('properties.typed.watches: unknown event kind "applied"');
+    ).toThrow('properties.typed.watches: unknown event kind "aplied"');
   });
 });

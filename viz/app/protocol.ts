@@ -278,6 +278,8 @@ export interface CapsuleFacts {
   readonly property: string;
   readonly name: Words;
   readonly sentence: Words;
+  /** Only the test of a user can check it. */
+  readonly isOwn: boolean;
   readonly recordedAtUs: number;
   /** The release that recorded it. */
   readonly zablab: string;

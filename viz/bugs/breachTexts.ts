@@ -36,10 +36,9 @@ export function breachTexts(
   }
   if (capsule === null) return null;
   const property = propertyLabel(capsule.property, speech);
-  // Only the test of a user can check its own property. Exactly the recorded run violates it again.
-  const isBroken = capsule.fidelity.kind === 'recorded';
+  const { holds, notChecked } = words.rooms.properties;
   return {
-    title: isBroken ? words.broken({ property }) : words.rooms.properties.holds({ property }),
+    title: capsule.isOwn ? notChecked({ property }) : holds({ property }),
     sentence: tell(capsule.sentence),
     when: words.rooms.properties.brokeAt({ time: moment(capsule.recordedAtUs, 4) }),
     provenance,
@@ -48,6 +47,7 @@ export function breachTexts(
 
 function withValues(sentence: string, explained: Explained | null, { tell, words }: Speech): string {
   const values = explained?.values ?? null;
+  if (values !== null && sentence === '') return tell(values);
   return values === null ? sentence : words.rooms.properties.withValues({ sentence, values: tell(values) });
 }
 

@@ -21,6 +21,8 @@ interface Happened {
   readonly objection: AssertionError | null;
 }
 
+type Where = Pick<Happened, 'columns'> & Partial<Happened>;
+
 /**
  * @param property - What broke, or an objection before that. Null: what the story is about, else whatever broke first.
  * @returns Null where nothing broke.
@@ -34,7 +36,14 @@ export function breachOf(
   const wanted = property === null ? expected : [property, ASSERTION];
   const found = wanted.map((name) => failureIn(happened, name)).find((failure) => failure !== null);
   const failure = found ?? (property === null ? failureOf(happened.run) : null);
-  if (failure === null) return null;
+  return failure && breachAt(failure, expected, happened);
+}
+
+/** @param failure - Of a property that only the test of a user can check, in exactly the run that it was found in. */
+export const recordedBreach = (failure: Failure, columns: Columns): Breach =>
+  breachAt(failure, [], { columns });
+
+function breachAt(failure: Failure, expected: readonly string[], happened: Where): Breach {
   const { property: name, event, atUs, message } = failure;
   const sentence = message === null ? propertySentence(name) : { en: message };
   const row = rowOf(failure, happened);
@@ -52,8 +61,8 @@ function failureIn({ run, objection }: Happened, property: string): Failure | nu
 }
 
 /** The last row that shows it; where only the passing of time does, or an objection, the last one until then. */
-function rowOf({ property, atUs }: Failure, { run, columns }: Happened): number {
-  const finding = run.verdicts().find(({ name }) => name === property)?.found?.finding;
+function rowOf({ property, atUs, finding: own }: Failure, { run, columns }: Where): number {
+  const finding = run?.verdicts().find(({ name }) => name === property)?.found?.finding ?? own;
   const shown = finding?.rows.at(-1) ?? -1;
   if (shown >= 0 && shown < columns.length) return shown;
   let row = columns.length - 1;
@@ -76,6 +85,6 @@ export async function explainBreach(
     chain: lines,
     values,
     damage: damageOf(scenario, failure, begin),
-    fix: fixOf(scenario, failure.property),
+    fix: failure.own === true ? null : fixOf(scenario, failure.property),
   };
 }

@@ -10,7 +10,8 @@ import {
   resolveScenario,
   type Scenario,
 } from '../../scenarios/index.ts';
-import type { CapsuleFacts, Fidelity } from '../app/protocol.ts';
+import type { CapsuleFacts, Fidelity, RunSummary } from '../app/protocol.ts';
+import { recordedBreach } from './breach.ts';
 import { capsuleInLink, REPLAY_EVENTS_MAX } from './imports.ts';
 import { executing } from './execute.ts';
 import { type About, type ExecutedRun, type Progress, EVENTS_MAX as RUN_EVENTS_MAX } from './executeWith.ts';
@@ -34,8 +35,17 @@ export function* executingCapsule(
   const { executed, fidelity } = isChanged
     ? yield* executingChanged(capsule, change)
     : yield* executingReplay(capsule);
-  const summary = { ...executed.summary, capsule: factsOf(capsule, fidelity) };
-  return { ...executed, summary };
+  const isOwn = capsule.failure.own === true && fidelity.kind === 'recorded';
+  const summary = isOwn ? withViolation(executed, capsule) : executed.summary;
+  return { ...executed, summary: { ...summary, capsule: factsOf(capsule, fidelity) } };
+}
+
+/** No property of the run notices the violation of a user's own claim. */
+function withViolation({ summary, columns }: ExecutedRun, { failure }: Capsule): RunSummary {
+  const breach = recordedBreach(failure, columns);
+  const { property: name, atUs: foundAtUs } = failure;
+  const own = { name, mood: 'always', held: false, exercised: 1, foundAtUs, rows: [breach.row] } as const;
+  return { ...summary, breach, properties: [own, ...summary.properties] };
 }
 
 interface Replayed {
@@ -81,6 +91,7 @@ function factsOf({ story, failure, zablab }: Capsule, fidelity: Fidelity): Capsu
   return {
     title: texts.title,
     property,
+    isOwn: failure.own === true,
     name: propertyName(property),
     sentence: message === null ? propertySentence(property) : { en: message },
     recordedAtUs: atUs,

@@ -1,13 +1,14 @@
 /** What a team may claim in its own tests. */
 import type { ProgramClient } from '../../../scenarios/client/program/programClient.ts';
-import type { PageParameters } from '../../files/link.ts';
 import {
   checkOptions,
-  type Invariant,
-  invariantRules,
   isBoolean,
+  isInteger,
+  isText,
   type OptionRule,
-} from '../../search/code/invariant.ts';
+} from '../../../scenarios/run/options.ts';
+import type { PageParameters } from '../../files/link.ts';
+import { type Invariant, invariantRules } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 
 interface SearchOptions {
@@ -45,10 +46,8 @@ export type InvariantOptions = StoryInvariant | ProgramInvariant;
 
 export const RUNS = 100;
 
-const isText: OptionRule = ["'text'", (value) => typeof value === 'string' && value !== ''];
-
 const searchRules = {
-  runs: ['1, 2, 3 …', (value) => Number.isInteger(value) && Number(value) >= 1],
+  runs: isInteger(1),
   seed: isText,
   violated: isBoolean,
   folder: isText,
@@ -58,12 +57,12 @@ const searchRules = {
 /** Tests run without a type check. @throws InputError about an option that would not be used. */
 export function requireValid(options: Partial<StoryInvariant & ProgramInvariant>): void {
   if (options.program === undefined)
-    return checkOptions(options, { ...invariantRules, ...searchRules }, ['story', 'always'], '');
+    return checkOptions('', options, { ...invariantRules, ...searchRules }, ['story', 'always']);
   if (options.always !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: 'always', other: 'program' } });
   const program: OptionRule = ['async (client) => …', (value) => typeof value === 'function'];
   const { story, faults } = invariantRules;
-  checkOptions(options, { program, story, faults, until: ["'10m'", isText[1]], ...searchRules }, [], '');
+  checkOptions('', options, { program, story, faults, until: ["'10m'", isText[1]], ...searchRules });
 }
 
 export interface Found {

@@ -1,15 +1,6 @@
 /** The searches of an invariant in a test. Each returns its first failure, shrunk and saved, or null. */
-import {
-  capsuleToLink,
-  moment,
-  playStory,
-  resolveScenario,
-  tellWarning,
-  writeCapsule,
-  writeSteps,
-} from '../../../scenarios/index.ts';
-import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
-import { unseenWarning, withUnseen } from '../../../scenarios/run/ownProperty.ts';
+import { capsuleToLink, moment, tellWarning, writeCapsule, writeSteps } from '../../../scenarios/index.ts';
+import { unseenWarning } from '../../../scenarios/run/ownProperty.ts';
 import { type Drawn, numberIn, type Subject } from '../../../scenarios/search/subject.ts';
 import { EXPECTED } from '../../../scenarios/search/subjects/expectations.ts';
 import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
@@ -20,7 +11,8 @@ import { playOwn, withPlace } from '../../live/programs/playOwn.ts';
 import { endText } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
 import { recordingText } from '../../live/serve/recorder.ts';
-import { propertyOf, storyOf } from '../../search/code/invariant.ts';
+import type { Calling } from '../../search/code/always.ts';
+import { propertyOf, storyOf, withoutCode } from '../../search/code/invariant.ts';
 import { ownProgramSubject, type PlayOwn } from '../../search/code/ownCode.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import { capsuleOfExhibit } from '../../search/failureReport.ts';
@@ -90,12 +82,12 @@ async function search(
 }
 
 const watched =
-  (always: (ensemble: EnsembleView) => unknown, running: Running) =>
-  (ensemble: EnsembleView): unknown => {
+  (running: Running): Calling =>
+  (code) => {
     noteTurn();
     running.isInCode = true;
     try {
-      return always(ensemble);
+      return code();
     } finally {
       running.isInCode = false;
     }
@@ -108,12 +100,9 @@ export async function searchStory(
   context: Context,
 ): Promise<Found | null> {
   const { name, folder } = setting;
-  const { always, faults = true } = invariant;
+  const { faults = true } = invariant;
   const story = storyOf(invariant.story, { directory: context.io.directory });
-  const { watched: stated, unseen } =
-    typeof always === 'function'
-      ? { watched: propertyOf(name, watched(always, setting.running), story), unseen: [] }
-      : withUnseen(always);
+  const { stated, unseen } = propertyOf(name, invariant, story, watched(setting.running));
   const subject = invariantSubject(story, stated, faults ? 'faults' : 'delays');
   const found = await search(subject, setting, progress, context);
   if (found === null) {
@@ -125,16 +114,12 @@ export async function searchStory(
   const exhibit = await subject.exhibit(short, property);
   if (exhibit === null)
     throw new Error('the invariant gave two results for one run: it must not keep variables between calls');
-  const { failure, parts = {} } = exhibit;
-  const { run } = playStory(resolveScenario(short.story), { property, parts });
-  const thrown = run.verdicts().find((one) => one.name === property)?.found?.finding.values['message'];
-  const capsule = capsuleOfExhibit(
-    run.breachCount === 0 ? { story: short.story, failure: { ...failure, own: true } } : exhibit,
-  );
+  const { failure } = exhibit;
+  const capsule = capsuleOfExhibit(withoutCode(exhibit));
   return {
     ...found,
     at: moment(failure.atUs),
-    message: typeof thrown === 'string' ? thrown : failure.message,
+    message: failure.message,
     isMistake: property === EXPECTED,
     file: folder.keep(fileWord(name), writeCapsule(capsule)),
     page: [['run', capsuleToLink(capsule)]],

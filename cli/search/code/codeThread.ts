@@ -4,7 +4,8 @@ import { dirname } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Main } from '../../../scenarios/client/program/programRun.ts';
-import { applySettings, beginRun, resolveScenario } from '../../../scenarios/index.ts';
+import { applySettings } from '../../../scenarios/index.ts';
+import { checkOptions } from '../../../scenarios/run/options.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
@@ -19,7 +20,8 @@ import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { faultOf, shrinkFailure } from '../fuzzChunk.ts';
 import { type CodeTask, type Description, type Printed, PULSE, type ThreadMessage } from './codeTask.ts';
-import { checkOptions, type Invariant, invariantRules, propertyOf, storyOf } from './invariant.ts';
+import type { Calling } from './always.ts';
+import { type Invariant, invariantRules, propertyOf, storyOf, withoutCode } from './invariant.ts';
 import { captureOutput, noteState } from './threadState.ts';
 
 const { bundle, pulse } = workerData as { readonly bundle: Bundle; readonly pulse: Float64Array };
@@ -122,7 +124,7 @@ const isInvariant = (value: unknown): value is Invariant =>
 
 function described({ default: exported, seeds = ['1'] }: Exports): Description {
   if (isInvariant(exported)) {
-    checkOptions(exported, invariantRules, ['story', 'always'], path);
+    checkOptions(path, exported, invariantRules, ['story', 'always']);
     const place: Required<Place> = { directory: dirname(bundle.path), usedFiles: [] };
     const story = storyOf(exported.story, place);
     const files = place.usedFiles.map((file) => file.path);
@@ -140,22 +142,18 @@ function described({ default: exported, seeds = ['1'] }: Exports): Description {
   return { kind: 'program', seeds: seeds as string[], hasParameter };
 }
 
-function supervised<Values extends unknown[], Result>(code: (...values: Values) => Result) {
-  return (...values: Values): Result => {
-    onTurn(0);
-    try {
-      return code(...values);
-    } finally {
-      onTurn(null);
-    }
-  };
-}
-
-const mistake = (error: Error): Error =>
-  new InputError({
-    id: 'wrong.invariant',
-    params: { place: placedIn(path, placeOf(error, placeIn)), why: oneLine(error.message) },
-  });
+const supervised: Calling = (code) => {
+  onTurn(0);
+  try {
+    return code();
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    const params = { place: placedIn(path, placeOf(error, placeIn)), why: oneLine(error.message) };
+    throw new InputError({ id: 'wrong.invariant', params });
+  } finally {
+    onTurn(null);
+  }
+};
 
 let invariant: Subject | undefined;
 
@@ -164,10 +162,8 @@ async function newInvariant(changes: Changes): Promise<Subject> {
   const about = described(exports);
   if (about.kind !== 'invariant') throw new InputError({ id: 'wrong.otherCode', params: { path } });
   const story = applySettings(about.story, settingsOf(changes));
-  const { always } = exports.default as Invariant;
-  if (typeof always !== 'function') always.observe = supervised(always.observe.bind(always));
-  const holds = typeof always === 'function' ? supervised(always) : always;
-  return invariantSubject(story, propertyOf(path, holds, story, mistake), about.added);
+  const { stated } = propertyOf(path, exports.default as Invariant, story, supervised);
+  return invariantSubject(story, stated, about.added);
 }
 
 async function answer(task: CodeTask): Promise<unknown> {
@@ -186,11 +182,7 @@ async function answer(task: CodeTask): Promise<unknown> {
   if (task.does === 'play') return await invariant.play(task.drawn);
   if (task.does === 'shrink') return await shrinkFailure(task, invariant);
   const exhibit = await invariant.exhibit(task.drawn, task.property);
-  if (exhibit?.parts === undefined) return exhibit;
-  const run = beginRun(resolveScenario(exhibit.story), exhibit.parts);
-  run.advance(exhibit.failure.atUs);
-  const rows = run.verdicts().find(({ name }) => name === task.property)?.found?.finding.rows ?? [];
-  return { story: exhibit.story, failure: exhibit.failure, rows };
+  return exhibit && withoutCode(exhibit);
 }
 
 parentPort?.on('message', (task: CodeTask) => {

@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import {
   applySettings,
-  type EventKind,
   type Failure,
   ownProperty,
   type Scenario,
@@ -21,7 +20,6 @@ import {
   type Subject,
 } from '../../../scenarios/search/subject.ts';
 import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
-import { eventKinds } from '../../../scenarios/story/words/events.ts';
 import { type Changes, settingsOf } from '../../files/changes.ts';
 import { type Place, useFile } from '../../files/files.ts';
 import { type Bundle, bundleOf, type Program } from '../../live/programs/bundle.ts';
@@ -141,11 +139,7 @@ export class OwnCode {
     if (found.kind === 'program') return ownProgramSubject(this.play, changes);
     if (found.kind === 'other')
       throw new InputError({ id: 'wrong.programExport', params: { path: this.bundle.shown } });
-    const drawing = invariantSubject(
-      applySettings(found.story, settingsOf(changes)),
-      standIn('', []),
-      found.added,
-    );
+    const drawing = invariantSubject(applySettings(found.story, settingsOf(changes)), standIn, found.added);
     return {
       draw: (seed) => drawing.draw(seed),
       play: (drawn) => this.playInvariant(drawn, changes),
@@ -209,13 +203,8 @@ export class OwnCode {
 
   private async exhibitInvariant(drawn: Drawn, changes: Changes, property: string): Promise<Exhibit | null> {
     const task = { type: 'invariant', does: 'exhibit', drawn, changes, property } as const;
-    type Answer = (Exhibit & { readonly rows?: readonly number[] }) | null;
-    const found = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Answer>(task));
-    if (found instanceof Stuck) return { story: drawn.story, failure: failureOf(found) };
-    if (found === null) return null;
-    const { story, failure, rows = [] } = found;
-    if (rows.length === 0) return { story, failure: { ...failure, own: true } };
-    return { story, failure, parts: { properties: [standIn(property, rows)], isUnchecked: true } };
+    const found = await this.unlessStuck(drawn.story, () => this.supervisor.ask<Exhibit | null>(task));
+    return found instanceof Stuck ? { story: drawn.story, failure: failureOf(found) } : found;
   }
 }
 
@@ -230,12 +219,5 @@ function failureOf({ place, atUs, crash }: Stuck): Failure {
   return { property: STUCK, own: true, event: 0, atUs, message };
 }
 
-/** Is violated where the invariant was, so that this thread can explain a run without the code of the user. */
-const standIn = (name: string, rows: readonly number[]) =>
-  ownProperty({
-    name,
-    watches: eventKinds as readonly EventKind[],
-    init: () => null,
-    copy: () => null,
-    observe: (_ghost, { row }) => (rows.every((one) => one <= row) ? { rows, values: {} } : null),
-  });
+/** Stands for the invariant where runs are only drawn. */
+const standIn = ownProperty({ name: 'invariant', watches: ['start'], observe: () => null });

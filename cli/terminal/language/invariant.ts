@@ -10,23 +10,12 @@ export const invariantInEnglish = {
     message: string | null;
   }) =>
     `violated at ${p.at} in run ${p.run} of ${p.runs} (seed ${p.seed})${p.message === null ? '' : `: ${p.message}`}`,
-  'invariant.unknownOption': (p: {
-    path: string;
-    key: string;
-    suggestion: string | null;
-    known: readonly string[];
-  }) =>
-    `${p.path === '' ? '' : `${p.path}: `}unknown option "${p.key}"${p.suggestion === null ? ` (known here: ${p.known.join(', ')})` : `: did you mean "${p.suggestion}"?`}`,
-  'invariant.wrongOption': (p: { path: string; key: string; expected: string; found: string }) =>
-    `${p.path === '' ? '' : `${p.path}: `}${p.key}: expected ${p.expected}, found ${p.found}`,
   'invariant.stuck': (p: { place: string; name: string; seed: string }) =>
     `${p.place}: "${p.name}" is in an endless loop that never waits (seed ${p.seed}); the process of this test is ended after 5 s`,
   'invariant.notViolation': () => 'expected a violation, but the test itself is wrong:',
   'invariant.unchecked': (p: { runs: number }) =>
     `the invariant had nothing to judge in ${count(p.runs, 'run')}`,
   'invariant.cutShort': (p: { runs: number }) => `${count(p.runs, 'run')} stopped early: too many events`,
-  'invariant.wrongAsync': () => 'always: expected a function that is not async',
-  'invariant.wrongResult': (p: { found: string }) => `always: expected true or false, found ${p.found}`,
   'invariant.held': (p: { runs: number }) =>
     `expected a violation, but the invariant held in ${count(p.runs, 'run')}`,
   'invariant.shrinking': (p: { steps: number }) => `violated; shrinking, ${count(p.steps, 'step')} left`,

@@ -1,13 +1,14 @@
 /** What a violation has damaged: a sentence that says what was lost or who disagrees, and where that can be seen. */
 import { asServer, type LogRecord, type Zxid, zxidAsPair } from '../../../model/index.ts';
 import type { ProcessId, TraceRow } from '../../../sim/index.ts';
-import type { Failure } from '../../run/failure.ts';
+import { type Failure, isOwn } from '../../run/failure.ts';
 import { logEntryOf } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { LocalText } from '../../text/language.ts';
+import { serverValuesOf } from '../explain/serverValues.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
-import { type Evidence, evidenceIn, type Focus } from './evidence.ts';
+import { type Evidence, evidenceIn, evidenceOfValues, type Focus } from './evidence.ts';
 import { type Facts, type Harm, harmOf, sentenceOf } from './sentences.ts';
 
 export interface Damage {
@@ -59,9 +60,15 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: (
     harm: harmOf(property),
     headline: sentenceOf(failure, facts),
     focus,
-    evidence: evidenceIn(run, focus),
+    evidence: isOfInvariant(failure)
+      ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
+      : evidenceIn(run, focus),
   };
 }
+
+/** A program has a message and no finding. It sees no server, so the logs say more. */
+const isOfInvariant = (failure: Failure): boolean =>
+  isOwn(failure) && (failure.finding !== undefined || failure.message === null);
 
 const listed = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 

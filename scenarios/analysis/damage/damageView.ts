@@ -22,6 +22,7 @@ export interface BugBehind {
 const english = {
   logs: 'Logs',
   trees: 'Znodes',
+  values: 'At the violation',
   server: (id: number) => `Server ${id}`,
   roles: {
     down: 'down',
@@ -32,7 +33,7 @@ const english = {
     observing: 'observer',
     standalone: 'standalone',
   },
-  standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing' },
+  standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing', read: '' },
   noChange: 'not a write',
   marked: 'marked',
   empty: 'All logs are empty.',
@@ -43,6 +44,7 @@ const english = {
 const chinese: typeof english = {
   logs: '日志',
   trees: 'znode',
+  values: '被破坏时',
   server: (id) => `服务器 ${id}`,
   roles: {
     down: '已停机',
@@ -53,7 +55,7 @@ const chinese: typeof english = {
     observing: 'Observer',
     standalone: '单机',
   },
-  standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有' },
+  standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
   noChange: '不改数据',
   marked: '已标出',
   empty: '所有日志都是空的。',
@@ -117,6 +119,7 @@ export const EVIDENCE_CSS = [
   '.evidence thead small{display:block}',
   '.evidence b{display:inline-block;padding:0 .4rem;border:2px solid;border-radius:.25rem;font-weight:600}',
   '.evidence .applied b{background:color-mix(in srgb,currentColor 16%,transparent)}',
+  '.evidence .read b{padding:0;border:0}',
   '.evidence .removed b{border-style:dashed;text-decoration:line-through}',
   '.evidence .marked{outline:3px solid var(--bad,#d32f2f);outline-offset:-2px}',
 ].join('');

@@ -13,6 +13,7 @@ import type { ProcessId, SharedLog } from '../../../sim/index.ts';
 import { logEntryOf, shortened } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { modeOf } from '../../run/serverFacts.ts';
+import type { ServerValues } from '../explain/serverValues.ts';
 
 /** What to look at. */
 export interface Focus {
@@ -23,7 +24,8 @@ export interface Focus {
 }
 
 export interface Evidence {
-  readonly kind: Focus['kind'];
+  /** `values`: what an invariant has read. */
+  readonly kind: Focus['kind'] | 'values';
   readonly servers: readonly {
     readonly id: ProcessId;
     readonly role: 'down' | 'elected' | Server['role']['kind'];
@@ -41,7 +43,7 @@ export interface EvidenceCell {
   /** Empty for a transaction that changes no znode. */
   readonly text: string;
   /** `logged`: in its log and not in its tree. */
-  readonly standing: 'applied' | 'logged' | 'removed' | 'missing';
+  readonly standing: 'applied' | 'logged' | 'removed' | 'missing' | 'read';
 }
 
 const ROWS_MAX = 5;
@@ -49,10 +51,7 @@ const MISSING: EvidenceCell = { text: '', standing: 'missing' };
 
 export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Focus): Evidence {
   const running = ids.map((id) => asServer(world.stateOf(id)));
-  const servers = ids.map(
-    (id, at) =>
-      ({ id, role: roleOf(running[at] ?? null), epoch: running[at]?.currentEpoch ?? null }) as const,
-  );
+  const servers = headsOf(ids, running);
   if (kind === 'trees') return { kind, servers, rows: treeRows(running) };
   const logs = ids.map((id, at) => {
     const server = running[at] ?? null;
@@ -84,6 +83,26 @@ export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Fo
   }));
   return { kind, servers, rows };
 }
+
+/** The last row is marked: what an invariant reads last has decided. */
+export const evidenceOfValues = ({ world }: ZabRun, { ids, readings }: ServerValues): Evidence => ({
+  kind: 'values',
+  servers: headsOf(
+    ids,
+    ids.map((id) => asServer(world.stateOf(id))),
+  ),
+  rows: readings.map(({ name, values }, row) => ({
+    name,
+    isMarked: row === readings.length - 1 && name.endsWith(')'),
+    cells: ids.map((_, at) => ({ text: values[at] ?? '', standing: 'read' })),
+  })),
+});
+
+const headsOf = (
+  ids: readonly ProcessId[],
+  running: readonly (Readonly<Server> | null)[],
+): Evidence['servers'] =>
+  ids.map((id, at) => ({ id, role: roleOf(running[at] ?? null), epoch: running[at]?.currentEpoch ?? null }));
 
 function roleOf(server: Readonly<Server> | null): Evidence['servers'][number]['role'] {
   if (server === null) return 'down';

@@ -4,7 +4,7 @@
  */
 import { properties } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import type { Failure } from '../../run/failure.ts';
+import { type Failure, isOwn } from '../../run/failure.ts';
 import { propertySentence } from '../../text/property.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
 import type { Claim } from '../../text/words.ts';
@@ -16,6 +16,7 @@ import { pastOf, wayBack } from './causes.ts';
 import { selectRows } from './selectRows.ts';
 import { traceToBreach, type PathToBreach } from './traceToBreach.ts';
 import { lastTurn, type Loop } from './loop.ts';
+import { type ServerValues, serverValuesOf } from './serverValues.ts';
 import { stateOrigins, syncOnWays } from './stateOrigins.ts';
 import { missingEventRows } from './missingEvent.ts';
 import { isAboutAnswers, rowsAbout } from './subject.ts';
@@ -33,6 +34,8 @@ export interface Explanation {
   readonly atUs: number;
   /** The values that show the breach; null if there are none. */
   readonly values: TellingMessage | null;
+  /** What the servers have at the breach: for an invariant, what it has read. */
+  readonly servers: ServerValues;
 }
 
 /** A longer chain is hard to read. */
@@ -58,7 +61,7 @@ export function explainFailure(
   const { property } = failure;
   const { about, removals, syncs } = rowsAbout({ property, values }, rows, pastOf(rows, ends));
   const ways = [...ends, ...removals].map((end) => wayBack(rows, end));
-  const isMissing = retraced.breach.length === 0 && failure.message === null;
+  const isMissing = retraced.breach.length === 0 && failure.message === null && !isOwn(failure);
   const last = isMissing ? missingEventRows(rows, lines) : [];
   const turn = isMissing ? lastTurn(rows, lines, failure.atUs) : null;
   // In a loop, each server that takes part decides the same again and again.
@@ -72,7 +75,10 @@ export function explainFailure(
     ends: last.length > 0 ? last.filter((row) => row < (turn?.rows[0] ?? rows.length)) : ends,
     origins: stateOrigins(rows, decisions),
     about: [...about, ...removals, ...syncs],
-    isAboutClients: isAboutAnswers(property) || ends.some((end) => isOfClient(scenario, rows[end])),
+    isAboutClients:
+      isAboutAnswers(property) ||
+      (isOwn(failure) && 'zxid' in values) ||
+      ends.some((end) => isOfClient(scenario, rows[end])),
   };
   return {
     lines: selectRows(choice, turn === null ? LINES_MAX : LINES_WITH_LOOP_MAX),
@@ -84,6 +90,7 @@ export function explainFailure(
         : { en: failure.message ?? property },
     atUs: failure.atUs,
     values: valuesText(values),
+    servers: serverValuesOf(scenario, failure, retraced.run),
   };
 }
 

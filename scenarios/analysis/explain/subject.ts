@@ -6,6 +6,7 @@
 import type { ZabObservation } from '../../../model/index.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import { answeredIn, isHousekeeping } from '../../../model/outcomes/replies.ts';
+import { isOwn } from '../../run/failure.ts';
 
 export interface About {
   /** Rows that mention the transactions, ascending. */
@@ -85,9 +86,12 @@ function concerns(
     case 'committed':
       return (data as Of<'proposed' | 'committed'>).record.zxid === zxid;
     case 'acked':
-      return (ABOUT_COMMITS.has(property) || parties.includes(node)) && (data as Of<'acked'>).zxid === zxid;
+      return (
+        (ABOUT_COMMITS.has(property) || isOwn({ property }) || parties.includes(node)) &&
+        (data as Of<'acked'>).zxid === zxid
+      );
     default:
-      return isAboutAnswers(property) && isReplyAt({ kind, data }, zxid);
+      return (isAboutAnswers(property) || isOwn({ property })) && isReplyAt({ kind, data }, zxid);
   }
 }
 

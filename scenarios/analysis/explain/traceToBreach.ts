@@ -1,7 +1,7 @@
 /** Runs a failing scenario again up to the breach and keeps its rows. */
 import { AssertionError, Trace, type TraceRow } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import type { Failure } from '../../run/failure.ts';
+import { type Failure, isOwn } from '../../run/failure.ts';
 import { beginRun } from '../../run/run.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 
@@ -27,21 +27,26 @@ export function traceToBreach(
   const trace = new Trace();
   run.world.trace = trace;
   const isFound = stepTo(run, scenario.run.untilUs, failure);
-  const found = isFound ? foundIn(run, failure.property) : null;
+  const finding = (isFound ? foundIn(run, failure.property)?.finding : null) ?? failure.finding;
   const rows = [...trace.rows()];
-  const shown = (found?.finding.rows ?? []).filter((row) => row >= 0 && row < rows.length);
+  const shown = (finding?.rows ?? []).filter((row) => row >= 0 && row < rows.length);
   const breach = [...new Set(shown)].sort((a, b) => a - b);
-  return { rows, breach, values: found?.finding.values ?? {}, run };
+  return { rows, breach, values: failure.finding?.values ?? finding?.values ?? {}, run };
 }
 
 /**
  * @returns Whether the property broke. False if an assertion of the model failed, or if this is another run.
  */
-function stepTo(run: ZabRun, untilUs: number, { property, event, own, message }: Failure): boolean {
-  const isOfProgram = own === true && message !== null;
+function stepTo(run: ZabRun, untilUs: number, failure: Failure): boolean {
+  const { property, event, atUs } = failure;
   try {
+    // The run may lack the property. Then only the failure says where it was violated.
+    if (isOwn(failure)) {
+      while (run.world.eventCount < event && run.step(Math.min(atUs, untilUs)));
+      return true;
+    }
     while (run.step(untilUs))
-      if (run.world.eventCount >= event && (isOfProgram || foundIn(run, property) !== null)) return true;
+      if (run.world.eventCount >= event && foundIn(run, property) !== null) return true;
     run.advance(untilUs);
     return true;
   } catch (error) {

@@ -9,8 +9,7 @@ import { bugModeOf } from '../../story/resolve/bugMode.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { propertyNames } from '../../story/words/propertyNames.ts';
-import { ASSERTION, type Failure } from '../../run/failure.ts';
+import { type Failure, isOwn } from '../../run/failure.ts';
 import { type PlayOptions, playStory } from '../../run/play.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { VERSION } from '../../run/version.ts';
@@ -83,12 +82,10 @@ export function capsuleOfOwn(story: Scenario, failure: Failure, eventsMax: numbe
 }
 
 function capsuleOfRun(story: Scenario, description: RunDescription, run: ZabRun, failure: Failure): Capsule {
-  const { property } = failure;
-  const isBuiltIn = property === ASSERTION || propertyNames.includes(property);
   return {
     capsule: CAPSULE_VERSION,
     zablab: VERSION,
-    failure: isBuiltIn ? failure : { ...failure, own: true },
+    failure: isOwn(failure) ? { ...failure, own: true } : failure,
     digest: run.world.digest(),
     events: run.world.eventCount,
     seed: description.seed,

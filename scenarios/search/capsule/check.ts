@@ -11,6 +11,7 @@ import { thingOf, wrongType } from '../../story/shape/valueKind.ts';
 import { clip } from '../../story/syntax/time.ts';
 import { propertyNames } from '../../story/words/propertyNames.ts';
 import { ASSERTION, type Failure } from '../../run/failure.ts';
+import { FINDING_MAX } from '../../run/ownFinding.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import { CAPSULE_VERSION, castOfRun, type RecordedDecision, type RecordedFault } from './capsule.ts';
 import { readLine } from './lines.ts';
@@ -34,10 +35,22 @@ const fault = record(
   ['step', 'kind', 'atUs', 'after', 'behind', 'behindUs'],
 );
 
-function failureOf(name: Shape): Shape {
+const short = text(FINDING_MAX.text);
+const plain = either(short, integer(Number.MIN_SAFE_INTEGER), { kind: 'boolean' });
+const reading = record({ name: short, values: listOf(short, 0, 255) }, ['name', 'values']);
+const finding = record(
+  {
+    rows: listOf(integer(0), 0, FINDING_MAX.items),
+    values: record({}, [], { others: plain }),
+    readings: listOf(reading, 0, FINDING_MAX.items),
+  },
+  ['rows', 'values', 'readings'],
+);
+
+function failureOf(name: Shape, others: Readonly<Record<string, Shape>> = {}): Shape {
   const own = { kind: 'boolean' } as const;
-  const message = either(text(10_000), nothing);
-  const fields = { property: name, own, event: integer(0), atUs: integer(0), message };
+  const message = either(text(FINDING_MAX.message), nothing);
+  const fields = { property: name, own, event: integer(0), atUs: integer(0), message, ...others };
   return record(fields, ['property', 'event', 'atUs', 'message']);
 }
 
@@ -103,7 +116,7 @@ export function checkCapsule(value: unknown, mayLack: readonly string[] = []): C
   };
 }
 
-const ownFailure = failureOf(ownProperty);
+const ownFailure = failureOf(ownProperty, { finding });
 const isOwn = (failure: unknown): boolean => (failure as { readonly own?: unknown } | null)?.own === true;
 
 /** Accepts any value. */

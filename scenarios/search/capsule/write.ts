@@ -28,6 +28,7 @@ export function documentOf(capsule: Capsule): Readonly<Record<string, unknown>> 
       event: failure.event,
       atUs: failure.atUs,
       message: failure.message,
+      ...(failure.finding === undefined ? {} : { finding: failure.finding }),
     },
     digest,
     events,

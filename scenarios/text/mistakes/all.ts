@@ -6,6 +6,7 @@ import { conformityInEnglish } from './conformity.ts';
 import { errorsInEnglish } from './errors.ts';
 import { historyInEnglish } from './history.ts';
 import { interventionsInEnglish } from './interventions.ts';
+import { optionsInEnglish } from './options.ts';
 import { recordedInEnglish } from './recorded.ts';
 import { storyErrorsInEnglish } from './storyErrors.ts';
 import { zooCfgInEnglish } from './zooCfg.ts';
@@ -17,6 +18,7 @@ export const mistakesInEnglish = {
   ...conformityInEnglish,
   ...capsulesInEnglish,
   ...recordedInEnglish,
+  ...optionsInEnglish,
   ...historyInEnglish,
   ...interventionsInEnglish,
   ...clientFaultErrorsInEnglish,

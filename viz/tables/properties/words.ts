@@ -38,6 +38,7 @@ export const propertiesInEnglish = {
   goToBreach: 'Go there',
   chain: (p: { count: number }) => (p.count === 1 ? 'Cause, in 1 step' : `Cause, in ${p.count} steps`),
   holds: (p: { property: string }) => `Not violated here: ${p.property}`,
+  notChecked: (p: { property: string }) => `Only its own test can check this in another run: ${p.property}`,
   brokeAt: (p: { time: string }) => `It was violated at ${p.time} in the recorded run`,
   recorded: (p: { zablab: string }) => `Found by zablab ${p.zablab}. This is the recorded run.`,
   byMeaning: (p: { zablab: string; percent: number }) =>

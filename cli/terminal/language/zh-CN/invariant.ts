@@ -5,17 +5,11 @@ import type { invariantInEnglish } from '../invariant.ts';
 export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.violated': (p) =>
     `第 ${p.run} 次运行（共 ${p.runs} 次，种子 ${p.seed}）在 ${p.at} 被破坏${p.message === null ? '' : `：${p.message}`}`,
-  'invariant.unknownOption': (p) =>
-    `${p.path === '' ? '' : `${p.path}：`}未知的选项 “${p.key}”${p.suggestion === null ? `（此处可用：${p.known.join('、')}）` : `：是否想写 “${p.suggestion}”？`}`,
-  'invariant.wrongOption': (p) =>
-    `${p.path === '' ? '' : `${p.path}：`}${p.key}：应为 ${p.expected}，实为 ${p.found}`,
   'invariant.stuck': (p) =>
     `${p.place}：“${p.name}” 陷入从不等待的死循环（种子 ${p.seed}）；5 秒后终止该测试的进程`,
   'invariant.notViolation': () => '应当被破坏，但测试本身有误：',
   'invariant.unchecked': (p) => `在 ${p.runs} 次运行中，不变式没有可判定的内容`,
   'invariant.cutShort': (p) => `${p.runs} 次运行提前结束：事件过多`,
-  'invariant.wrongAsync': () => 'always：应为非 async 函数',
-  'invariant.wrongResult': (p) => `always：应返回 true 或 false，实为 ${p.found}`,
   'invariant.held': (p) => `应当被破坏，但在 ${p.runs} 次运行中都成立`,
   'invariant.shrinking': (p) => `被破坏；正在缩短，还剩 ${p.steps} 步`,
 };

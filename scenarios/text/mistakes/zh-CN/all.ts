@@ -8,6 +8,7 @@ import { historyInChinese } from './history.ts';
 import { interventionsInChinese } from './interventions.ts';
 import type { Mistakes } from '../mistakes.ts';
 import type { mistakesInEnglish } from '../all.ts';
+import { optionsInChinese } from './options.ts';
 import { recordedInChinese } from './recorded.ts';
 import { storyErrorsInChinese } from './storyErrors.ts';
 import { zooCfgInChinese } from './zooCfg.ts';
@@ -19,6 +20,7 @@ export const mistakesInChinese: Translation<typeof mistakesInEnglish> = {
   ...conformityInChinese,
   ...capsulesInChinese,
   ...recordedInChinese,
+  ...optionsInChinese,
   ...historyInChinese,
   ...interventionsInChinese,
   ...clientFaultErrorsInChinese,

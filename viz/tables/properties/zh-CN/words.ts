@@ -33,6 +33,7 @@ export const propertiesInChinese: typeof propertiesInEnglish = {
   goToBreach: '跳到此刻',
   chain: ({ count }) => `原因，共 ${count} 步`,
   holds: ({ property }) => `这里没有被破坏：${property}`,
+  notChecked: ({ property }) => `在别的运行中，只有它自己的测试才能检查：${property}`,
   brokeAt: ({ time }) => `在记录的那次运行中，它在 ${time} 被破坏`,
   recorded: ({ zablab }) => `由 zablab ${zablab} 发现。这就是记录的那次运行。`,
   byMeaning: ({ zablab, percent }) =>

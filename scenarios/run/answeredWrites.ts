@@ -1,0 +1,93 @@
+/** The writes whose clients were told that they succeeded, and whether a tree has one. */
+import { type LogRecord, znodesOf } from '../../model/index.ts';
+import type { Tree } from '../../model/database/tree.ts';
+import { answeredIn, type ClientRequest } from '../../model/outcomes/replies.ts';
+import type { PartResult, ReplyBody } from '../../model/requests/reply.ts';
+import type { TransactionBody } from '../../model/tree/transaction.ts';
+import { textOf } from '../../model/wire/utf8.ts';
+import type { SeenObservation } from '../../sim/index.ts';
+
+/** A change of one znode whose client was told that it succeeded. The changes of a `multi` have the same zxid. */
+export interface AnsweredWrite {
+  /** A `write` step is a `set`, also if it has created its znode. */
+  readonly type: 'create' | 'set' | 'delete';
+  /** That of a sequential znode has its number. */
+  readonly path: string;
+  /** Null for a `delete`, and for a znode without data. */
+  readonly data: string | null;
+  readonly ephemeral: boolean;
+  /** A higher number is later. */
+  readonly zxid: number;
+  /** When the answer arrived. */
+  readonly atMs: number;
+}
+
+type Change = Omit<AnsweredWrite, 'zxid' | 'atMs'>;
+
+/** @returns The writes that are answered in a row: for each path the last one. */
+export function writesAnsweredIn(seen: SeenObservation): readonly AnsweredWrite[] {
+  const answered = answeredIn(seen);
+  if (answered?.reply.error !== 'OK') return [];
+  const { zxid, body } = answered.reply;
+  const byPath = new Map(changesOf(answered.request, body).map((change) => [change.path, change]));
+  return [...byPath.values()].map((change) => ({ ...change, zxid, atMs: seen.atUs / 1_000 }));
+}
+
+function changesOf(request: ClientRequest, result: ReplyBody | PartResult | null): readonly Change[] {
+  switch (request.type) {
+    case 'set':
+      return [{ type: 'set', path: request.path, data: request.value, ephemeral: false }];
+    case 'setData':
+      return [{ type: 'set', path: request.path, data: dataOf(request), ephemeral: false }];
+    case 'delete':
+      return [{ type: 'delete', path: request.path, data: null, ephemeral: false }];
+    case 'create':
+    case 'create2':
+    case 'createContainer':
+    case 'createTTL': {
+      const { path } = result !== null && 'path' in result ? result : request;
+      const ephemeral = request.flags === 1 || request.flags === 3;
+      return [{ type: 'create', path, data: dataOf(request), ephemeral }];
+    }
+    case 'multi':
+      return result?.type === 'results' && result.results.every(({ type }) => type !== 'error')
+        ? request.parts.flatMap((part, index) => changesOf(part, result.results[index] ?? null))
+        : [];
+    default:
+      return [];
+  }
+}
+
+const dataOf = ({ data }: { readonly data: string | null }): string | null =>
+  data === null ? null : textOf(data);
+
+/** @returns Whether the write was applied to the tree, and its znode is as it, or a later transaction, has left it. */
+export function treeHas(tree: Tree, { type, path, data, zxid }: AnsweredWrite): boolean {
+  const { history } = tree;
+  let place = 0;
+  for (let high = history.length; place < high; ) {
+    const middle = (place + high) >> 1;
+    if ((history.at(middle)?.zxid ?? 0) < zxid) place = middle + 1;
+    else high = middle;
+  }
+  const record = place < history.length ? history.at(place) : undefined;
+  // A standalone server that has lost a transaction gives its zxid to the next one.
+  if (record?.zxid !== zxid || !changes(record, path)) return false;
+  const node = znodesOf(tree).nodes.get(path);
+  if (node !== undefined) return node.mzxid > zxid || (node.mzxid === zxid && dataOf(node) === data);
+  if (type === 'delete') return true;
+  for (let later = place + 1; later < history.length; later++)
+    if (changes(history.at(later), path)) return true;
+  return false;
+}
+
+const changes = (record: LogRecord | undefined, path: string): boolean =>
+  record?.txn.type === 'set'
+    ? record.txn.path === path
+    : record?.txn.type === 'service' && mayChange(record.txn.body, path);
+
+/** Older releases do not list the ephemerals of a session that ends. */
+function mayChange(body: TransactionBody, path: string): boolean {
+  if (body.type === 'multi') return body.bodies.some((part) => mayChange(part, path));
+  return body.type === 'closeSession' || ('path' in body && body.path === path);
+}

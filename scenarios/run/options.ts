@@ -1,0 +1,103 @@
+/** The options of library functions. Their callers may have no type check, and an option that is not used proves nothing. */
+import { releases, variantNames, type ZabProcess } from '../../model/index.ts';
+import type { Property } from '../../sim/index.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { suggest } from '../text/suggest.ts';
+
+/** What an option must be, as code; the test of it; and the words that it may have. */
+export type OptionRule = readonly [
+  expected: string,
+  isRight: (value: unknown) => boolean,
+  words?: readonly string[],
+];
+
+export type OptionRules<Options> = { readonly [Key in keyof Options]-?: OptionRule };
+
+export const isBoolean: OptionRule = ['true | false', (value) => typeof value === 'boolean'];
+export const isText: OptionRule = ["'text'", (value) => typeof value === 'string' && value !== ''];
+export const isFunction: OptionRule = ['(…) => …', (value) => typeof value === 'function'];
+export const isObject: OptionRule = [
+  '{ … }',
+  (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
+];
+export const isList: OptionRule = ['[…]', Array.isArray];
+
+export const isInteger = (min: number, max = Number.MAX_SAFE_INTEGER): OptionRule => [
+  max === Number.MAX_SAFE_INTEGER ? `${min}, ${min + 1}, ${min + 2} …` : `${min} … ${max}`,
+  (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
+];
+
+/** It may be Infinity. */
+export const isLimit = (min: number): OptionRule => [
+  isInteger(min)[0],
+  (value) => typeof value === 'number' && value >= min,
+];
+
+export const isOneOf = (words: readonly string[]): OptionRule => [
+  `'${words[0]}' | …`,
+  (value) => words.includes(value as string),
+  words,
+];
+
+export const isListOf = ([expected, isRight, words = []]: OptionRule, min = 0): OptionRule => [
+  `[${expected}, …]`,
+  (value) => Array.isArray(value) && value.length >= min && value.every((one) => isRight(one)),
+  words,
+];
+
+export const isRelease = isOneOf(releases);
+export const areVariants = isListOf(isOneOf(variantNames));
+
+export const isProperty = (value: unknown): value is Property<ZabProcess> => {
+  const { observe, init, watches } = (value ?? {}) as Partial<Property<ZabProcess>>;
+  return typeof observe === 'function' && typeof init === 'function' && Array.isArray(watches);
+};
+
+export const areProperties = isListOf(['ownProperty({ … })', isProperty]);
+
+/** @param of - The function or the file; it begins the message. @throws ScenarioError about an option that is unknown, wrong or missing. */
+export function checkOptions(
+  of: string,
+  options: unknown,
+  rules: Readonly<Record<string, OptionRule>>,
+  required: readonly string[] = [],
+): void {
+  checkArgument(of, 'options', options, isObject);
+  for (const key of [...Object.keys(options as object), ...required]) {
+    const value: unknown = Reflect.get(options as object, key);
+    const rule = Object.hasOwn(rules, key) ? rules[key] : undefined;
+    if (rule === undefined) {
+      const known = Object.keys(rules);
+      const params = { of, key, suggestion: suggest(key, known), known };
+      throw new ScenarioError([], { id: 'option.unknown', params });
+    }
+    if (value !== undefined || required.includes(key)) checkArgument(of, key, value, rule);
+  }
+}
+
+/** @throws ScenarioError if the value does not follow the rule. */
+export function checkArgument(of: string, key: string, value: unknown, rule: OptionRule): void {
+  const [expected, isRight, known = []] = rule;
+  if (isRight(value)) return;
+  const word = [value].flat().find((one): one is string => typeof one === 'string' && !known.includes(one));
+  throw new ScenarioError(
+    [],
+    known.length > 0 && word !== undefined
+      ? { id: 'option.unknownWord', params: { of, key, word, suggestion: suggest(word, known), known } }
+      : { id: 'option.wrong', params: { of, key, expected, found: described(value) } },
+  );
+}
+
+const TEXT_MAX = 80;
+const ITEMS_MAX = 5;
+
+/** @returns A value as code, in one short line. */
+export function described(value: unknown): string {
+  if (typeof value === 'string')
+    return JSON.stringify(value.length > TEXT_MAX ? `${value.slice(0, TEXT_MAX)}…` : value);
+  if (typeof value === 'function') return '(…) => …';
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (!Array.isArray(value)) return '{ … }';
+  const items = value.slice(0, ITEMS_MAX).map((one) => (Array.isArray(one) ? '[…]' : described(one)));
+  return `[${[...items, ...(value.length > ITEMS_MAX ? ['…'] : [])].join(', ')}]`;
+}

@@ -1,0 +1,106 @@
+/** Makes a violation of what the code of a user returns or throws. */
+import { zxidAsPair } from '../../model/index.ts';
+import type { Finding } from '../../sim/index.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import type { AnsweredWrite } from './answeredWrites.ts';
+import { type Question, ServerView } from './ensembleView.ts';
+import { shortened } from './logEntry.ts';
+import { FINDING_MAX, type Reading, type Violation } from './ownFinding.ts';
+import type { ZabStates } from './serverFacts.ts';
+
+/** Whether an error is one of the test, and says nothing about the run. The name decides: the package has several bundles. */
+export const isMistakeOfTest = (error: unknown): error is Error =>
+  error instanceof Error &&
+  (['TypeError', 'ReferenceError', 'SyntaxError', 'ScenarioError'].includes(error.name) ||
+    'syscall' in error);
+
+/** @throws ScenarioError if a function has returned a promise: its result would come after the run. */
+export function requireNoPromise(key: string, result: unknown): void {
+  if (!(result instanceof Promise)) return;
+  result.catch(() => {});
+  throw new ScenarioError([], { id: 'option.async', params: { key } });
+}
+
+export const messageOf = (error: unknown): string =>
+  error instanceof Error ? error.message : typeof error === 'string' ? error : jsonOf(error);
+
+export function violationOf(
+  { rows, values }: Finding,
+  message: string | null = null,
+  readings: readonly Reading[] = [],
+): Violation {
+  const plain = Object.entries(values)
+    .filter(([key, value]) => key !== '' && value !== undefined)
+    .slice(0, FINDING_MAX.items)
+    .map(([key, value]) => [clipped(key), plainOf(value)] as const);
+  // Assertions colour their messages, and a capsule has no control characters.
+  const line = (message ?? '')
+    .replaceAll(/\p{Cc}\[[\d;]*m/gu, '')
+    .replaceAll(/\s+/gu, ' ')
+    .trim();
+  const finding = {
+    rows: rows.filter((row) => Number.isSafeInteger(row) && row >= 0).slice(-FINDING_MAX.items),
+    values: Object.fromEntries(plain),
+    readings,
+  };
+  return {
+    rows,
+    values,
+    own: { message: line === '' ? null : shortened(line, FINDING_MAX.message / 2), finding },
+  };
+}
+
+const clipped = (text: string): string => shortened(text, FINDING_MAX.text / 2);
+
+const plainOf = (value: unknown): string | number | boolean =>
+  typeof value === 'boolean' || Number.isSafeInteger(value)
+    ? (value as boolean | number)
+    : clipped(typeof value === 'string' && value !== '' ? value : jsonOf(value));
+
+function jsonOf(value: unknown): string {
+  const listed = (_key: string, one: unknown): unknown =>
+    one instanceof Map || one instanceof Set ? [...one] : typeof one === 'bigint' ? String(one) : one;
+  try {
+    return (JSON.stringify(value, listed) as string | undefined) ?? String(value);
+  } catch {
+    // It contains itself.
+    return '{ … }';
+  }
+}
+
+/** The last questions have decided. */
+const QUESTIONS_MAX = 4;
+
+/** @returns What each server says to these questions: its mode, the other fields that were read, and the last calls. */
+export function readingsOf(
+  questions: readonly Question[],
+  states: ZabStates,
+  ids: readonly number[],
+): readonly Reading[] {
+  const fields = (['mode', 'epoch', 'zxid'] as const)
+    .filter((ask) => ask === 'mode' || questions.length === 0 || questions.some((one) => one.ask === ask))
+    .map((ask) => ({ ask }));
+  const calls = new Map<string, Question>();
+  for (const question of questions.toReversed())
+    if (calls.size < QUESTIONS_MAX && ('path' in question || 'write' in question))
+      calls.set(nameOf(question), question);
+  const servers = ids.map((id) => new ServerView(id, states));
+  return [...fields, ...[...calls.values()].toReversed()].map((question) => ({
+    name: nameOf(question),
+    values: servers.map((server) => clipped(answerOf(server, question))),
+  }));
+}
+
+function nameOf(question: Question): string {
+  if (question.ask === 'has') return clipped(`has(${writeText(question.write)})`);
+  return 'path' in question ? clipped(`${question.ask}(${JSON.stringify(question.path)})`) : question.ask;
+}
+
+export const writeText = ({ type, path, data, zxid }: AnsweredWrite): string =>
+  `${zxidAsPair(zxid)} ${type} ${path}${data === null ? '' : ` ${JSON.stringify(shortened(data, 20))}`}`;
+
+function answerOf(server: ServerView, question: Question): string {
+  if (question.ask === 'has') return String(server.has(question.write));
+  if ('path' in question) return JSON.stringify(server[question.ask](question.path));
+  return question.ask === 'zxid' ? zxidAsPair(server.zxid) : String(server[question.ask]);
+}

@@ -1,0 +1,16 @@
+/** Stories as the compiler sees them in a plain `const`. */
+import type { Scenario } from './scenario.ts';
+
+/** Each word is any text, each number any number, and each pair any list. */
+export type Widened<Value> = Value extends string
+  ? string
+  : Value extends number
+    ? number
+    : Value extends boolean
+      ? boolean
+      : Value extends readonly (infer Item)[]
+        ? readonly Widened<Item>[]
+        : { readonly [Key in keyof Value]: Widened<Value[Key]> };
+
+/** A story with or without the type `Scenario`. Its words and numbers are checked when it is resolved. */
+export type PlainStory = Scenario | Widened<Scenario>;

@@ -1,0 +1,31 @@
+/** Errors in the arguments of library functions, and in the code of invariants: English. */
+export interface OfOption {
+  /** The function or the file; may be empty. */
+  readonly of: string;
+  readonly key: string;
+}
+
+export interface Choice {
+  readonly suggestion: string | null;
+  readonly known: readonly string[];
+}
+
+const begun = (of: string): string => (of === '' ? '' : `${of}: `);
+
+const choice = ({ suggestion, known }: Choice): string =>
+  suggestion === null ? ` (known here: ${known.join(', ')})` : `: did you mean "${suggestion}"?`;
+
+export const optionsInEnglish = {
+  'option.unknown': (p: OfOption & Choice) => `${begun(p.of)}unknown option "${p.key}"${choice(p)}`,
+  'option.unknownWord': (p: OfOption & Choice & { word: string }) =>
+    `${begun(p.of)}${p.key}: "${p.word}" is not known${choice(p)}`,
+  'option.unknownField': (p: Choice & { key: string }) => `unknown field "${p.key}"${choice(p)}`,
+  'option.wrong': (p: OfOption & { expected: string; found: string }) =>
+    `${begun(p.of)}${p.key}: expected ${p.expected}, found ${p.found}`,
+  'option.tooFewServers': (p: { of: string; kinds: readonly string[]; servers: number }) =>
+    `${begun(p.of)}kinds: ${p.kinds.join(', ')} cannot be drawn among ${p.servers === 1 ? 'one server' : `${p.servers} servers`}`,
+  'option.takenName': (p: { name: string }) => `two properties have the name "${p.name}": choose another`,
+  'option.async': (p: { key: string }) => `${p.key}: expected a function that is not async`,
+  'option.result': (p: { key: string; found: string }) =>
+    `${p.key}: expected true or false, found ${p.found}, which could never fail; to fail with a message, throw an error`,
+};

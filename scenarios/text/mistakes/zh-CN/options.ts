@@ -1,0 +1,21 @@
+/** Errors in the arguments of library functions, and in the code of invariants: Chinese. */
+import type { Translation } from '../../catalogue.ts';
+import type { Choice, optionsInEnglish } from '../options.ts';
+
+const begun = (of: string): string => (of === '' ? '' : `${of}：`);
+
+const choice = ({ suggestion, known }: Choice): string =>
+  suggestion === null ? `（此处可用：${known.join('、')}）` : `：是否想写“${suggestion}”？`;
+
+export const optionsInChinese: Translation<typeof optionsInEnglish> = {
+  'option.unknown': (p) => `${begun(p.of)}未知的选项“${p.key}”${choice(p)}`,
+  'option.unknownWord': (p) => `${begun(p.of)}${p.key}：未知的值“${p.word}”${choice(p)}`,
+  'option.unknownField': (p) => `未知的字段“${p.key}”${choice(p)}`,
+  'option.wrong': (p) => `${begun(p.of)}${p.key}：应为 ${p.expected}，实为 ${p.found}`,
+  'option.tooFewServers': (p) =>
+    `${begun(p.of)}kinds：只有 ${p.servers} 台服务器时无法生成 ${p.kinds.join('、')}`,
+  'option.takenName': (p) => `有两个性质都叫“${p.name}”：请换一个名字`,
+  'option.async': (p) => `${p.key}：应为非 async 函数`,
+  'option.result': (p) =>
+    `${p.key}：应返回 true 或 false，实为 ${p.found}，这样永远不会失败；若要带着消息失败，请抛出错误`,
+};

@@ -2,16 +2,18 @@
 import { type Failure, seedOfCase } from '../../scenarios/index.ts';
 import type { Drawn, Subject } from '../../scenarios/search/subject.ts';
 import { type Campaign, campaign } from './campaign.ts';
+import { examine, type Examined } from './failureRecord.ts';
 import { errorOf } from './fuzzTask.ts';
 import { poolOfThisThread } from './pool.ts';
 import { SHRINK_ATTEMPTS_MAX } from './shortenFailures.ts';
-import type { Summary } from './summary.ts';
+import type { FailureGroup, Summary } from './summary.ts';
 
-interface FirstFailure {
+export interface FirstFailure {
   /** From 1. */
   readonly run: number;
   readonly drawn: Drawn;
   readonly failure: Failure;
+  readonly group: FailureGroup;
 }
 
 interface Listeners {
@@ -45,14 +47,19 @@ export async function firstFailure(
   });
   await pool.stop();
   const { summary } = done;
-  const failed = summary.groups[0]?.first;
-  if (done.fault !== null && done.fault.index < (failed?.index ?? Number.POSITIVE_INFINITY))
+  const [group] = summary.groups;
+  if (done.fault !== null && done.fault.index < (group?.first.index ?? Number.POSITIVE_INFINITY))
     throw errorOf(done.fault);
-  if (failed === undefined)
+  if (group === undefined)
     return { runs: summary.runs, summary, found: null, isInterrupted: done.isInterrupted };
-  const { index: run, failure } = failed;
+  const { index: run, failure } = group.first;
   const drawn = subject.draw(seedOfCase(limits.seed, run));
-  return { runs: run - first + 1, summary, found: { run, drawn, failure }, isInterrupted: false };
+  return {
+    runs: run - first + 1,
+    summary,
+    found: { run, drawn, failure, group: { ...group, runs: 1, others: [] } },
+    isInterrupted: false,
+  };
 }
 
 /** @returns The run with the shortest story that fails in the same way. */
@@ -69,4 +76,19 @@ export async function shortened(
   };
   const shrunk = await subject.shrink(drawn, failure.property, options);
   return shrunk === null ? drawn : { ...drawn, story: shrunk.story };
+}
+
+/** Shrinks it, and plays the short story. @returns Null if the run does not fail again. */
+export async function examineFirst(
+  subject: Subject,
+  { drawn, group }: FirstFailure,
+  { onSteps, isOver = () => false }: { onSteps?: (steps: number) => void; isOver?: () => boolean } = {},
+): Promise<Examined | null> {
+  const onProgress = ({ steps }: { steps: number }): void => onSteps?.(steps);
+  const shrunk = await subject.shrink(drawn, group.property, {
+    attemptsMax: SHRINK_ATTEMPTS_MAX,
+    onProgress,
+    isOver,
+  });
+  return await examine(subject, { group, drawn, shrunk });
 }

@@ -41,6 +41,8 @@ export interface Exhibit {
   readonly failure: Failure;
   /** What else the story is run with. */
   readonly parts?: RunParts;
+  /** Where a program of the user has failed: `12:3`, or `lib/lock.ts:12:3`. */
+  readonly place?: string | null;
 }
 
 export interface Subject {

@@ -60,6 +60,20 @@ export const json = flag([
   '在标准输出上只给出一个 JSON 文档',
 ]);
 
+/** Of every command that checks something. `Reports` writes them. */
+export const reportOptions = {
+  junit: valued('FILE', 'report.xml', [
+    'write a JUnit report; its times are virtual',
+    '按 JUnit 的格式写出报告，其中的时间都是虚拟时间',
+  ]),
+  sarif: valued('FILE', 'report.sarif', [
+    'write a SARIF report, for code hosts',
+    '写出 SARIF 报告，供代码托管平台使用',
+  ]),
+  summary: valued('FILE', 'summary.md', ['write a summary in Markdown', '写出 Markdown 格式的摘要']),
+  json,
+};
+
 export const page = valued('URL', 'https://example.org/zablab/', [
   'address of the page for links (default: ZABLAB_PAGE)',
   '链接所用页面的地址（默认取 ZABLAB_PAGE）',

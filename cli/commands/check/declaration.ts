@@ -1,5 +1,5 @@
 import { type Declaration, flag, repeated, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, json, page, programLimit, workers } from '../arguments/sharedOptions.ts';
+import { ensembleOptions, page, programLimit, reportOptions, workers } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const checkCommand = {
@@ -35,17 +35,8 @@ export const checkCommand = {
       '只检查 N 份中的第 I 份，由 N 台机器分担',
     ]),
     workers,
-    junit: valued('FILE', 'report.xml', [
-      'write a JUnit report; its times are virtual',
-      '按 JUnit 的格式写出报告，其中的时间都是虚拟时间',
-    ]),
-    sarif: valued('FILE', 'report.sarif', [
-      'write a SARIF report, for code hosts',
-      '写出 SARIF 报告，供代码托管平台使用',
-    ]),
-    summary: valued('FILE', 'summary.md', ['write a summary in Markdown', '写出 Markdown 格式的摘要']),
     page,
-    json,
+    ...reportOptions,
   },
   examples: [
     ['zablab check', 'the built-in stories', 'zablab 自带的故事'],

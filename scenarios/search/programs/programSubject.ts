@@ -15,6 +15,8 @@ export interface JudgedRun extends Omit<Played, 'end' | 'history'> {
   readonly message: string | null;
   /** Null unless it was asked for. */
   readonly recorded: RecordedRun | null;
+  /** Only of a program of the user. */
+  readonly end?: { readonly type: string; readonly place?: string | null };
 }
 
 /** A run that is only a candidate of the shrinker needs no digest; one that is exhibited is recorded. */
@@ -96,7 +98,7 @@ export function programSubject(runner: ProgramRunner): Subject {
       const run = await runner.play(drawn, 'exhibit');
       const failure = failureOf(run);
       return failure?.property === property && run.recorded !== null
-        ? { story: storyOfRun(run.recorded), failure }
+        ? { story: storyOfRun(run.recorded), failure, place: run.end?.place ?? null }
         : null;
     },
   };

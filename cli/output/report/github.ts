@@ -1,0 +1,51 @@
+/** The record as workflow commands of GitHub Actions, which shows them beside the lines of the files. */
+import type { Context } from '../../terminal/context.ts';
+import type { Output } from '../../terminal/io.ts';
+import { problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
+import type { Report } from './record.ts';
+
+export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_ACTIONS'] === 'true';
+
+/** @returns A workflow command for each failure, each thing that was missed, and each warning. */
+export function annotations({ checked: done }: Report, context: Context): readonly string[] {
+  return done.flatMap((checked) => {
+    const { shown, folder, subject } = checked;
+    const title = `${subjectText(subject, context)} ${shown}`;
+    return problemsOf(checked, context).map(({ level, text, position, file: own, failure }) => {
+      const file = folder === null ? {} : { file: repositoryPath(own, context.io) };
+      const place = position === null ? {} : { line: String(position.line), col: String(position.column) };
+      return command(
+        level,
+        { ...file, ...place, title },
+        level === 'error' ? `${text}\n${repeatText(checked, failure, context)}` : text,
+      );
+    });
+  });
+}
+
+function command(name: string, values: Readonly<Record<string, string>>, text: string): string {
+  const properties = Object.entries(values).map(
+    ([key, value]) => `${key}=${data(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`,
+  );
+  return `::${name} ${properties.join(',')}::${data(text)}`;
+}
+
+const data = (text: string): string =>
+  text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
+
+/** The runner obeys `##[command]` anywhere in a line, so the text of a story could contain one. */
+const withoutCommands = (output: Output): Output => ({
+  isTTY: output.isTTY,
+  columns: output.columns,
+  write: (text) => output.write(text.replaceAll('##[', '##\u200B[')),
+});
+
+/** @returns A context whose lines the runner of GitHub cannot take for commands. Annotations and JSON need the original. */
+export function guarded(context: Context): Context {
+  const { io } = context;
+  if (!isOnGitHub(io.env)) return context;
+  return {
+    ...context,
+    io: { ...io, stdout: withoutCommands(io.stdout), stderr: withoutCommands(io.stderr) },
+  };
+}

@@ -1,0 +1,253 @@
+/**
+ * The one record of what was checked, and of each failure. All reports are written from it.
+ *
+ * A command:
+ *
+ * ```ts
+ * const reports = new Reports(options, inputs, context); // reports.ts; declare the options with `reportOptions`
+ * try {
+ *   const checked = judged({ subject, shown, folder }, { account, failures, summary, command }, context);
+ *   print(recordLines(checked, { columns, paint }, context)); // text.ts
+ *   const report = { command: 'fuzz', checked: [checked] };
+ *   reports.write(report); // JUnit, SARIF, Markdown, GitHub
+ *   reports.printJson(report, ownFields); // with --json; adds `ok`, `verdict` and `checked`
+ *   return exitCodeOf(accountOfAll(report.checked));
+ * } finally {
+ *   reports.abandon();
+ * }
+ * ```
+ *
+ * A test: `if (verdictOf(checked.account) !== 'passed') throw new Error(recordText(checked, context))`.
+ * For a failure that a search has found, see cli/search: `firstFailure`, `examineFirst`, then `failureOf`.
+ * All texts in a record are in the language of the command, and not yet escaped.
+ */
+import type { Explanation, KnownBug, LocalText, Path, Position } from '../../../scenarios/index.ts';
+import {
+  type Account,
+  badIn,
+  type EntryKind,
+  missedIn,
+  type Remark,
+  type Verdict,
+  verdictOf,
+} from '../../../scenarios/run/account/account.ts';
+import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import type { Context } from '../../terminal/context.ts';
+import { type CliMessage, tell } from '../../terminal/language/message.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import type { Block } from '../../terminal/table.ts';
+import { recordMessage } from './texts.ts';
+
+/** `search`: random runs of the model or of a story. `command`: that of `--exec`. `other`: a file that is not checked. */
+export type Subject = 'story' | 'program' | 'invariant' | 'capsule' | 'search' | 'command' | 'other';
+
+export interface About {
+  readonly subject: Subject;
+  /** The file, the command, or the name of what is built in. */
+  readonly shown: string;
+  /** The argument in which the file was found, as typed; null: it is not a file. */
+  readonly folder: string | null;
+  /** The options that change it, as typed. */
+  readonly changes?: readonly string[];
+}
+
+export interface Note {
+  /** One line that can stand alone. */
+  readonly sentence: string;
+  /** If it is not in the file that was checked, but in one that it imports. */
+  readonly file?: string;
+  readonly position?: Position | null;
+}
+
+/** About one entry of the account. */
+export interface NamedNote extends Note {
+  /** `guarantee`: the history of the clients violates one. */
+  readonly kind: EntryKind | 'guarantee';
+  /** That of the entry: the same in each run and each language. */
+  readonly name: string;
+}
+
+/** `repeat`: the run as it was found. `shortest`: with only the faults that it needs. */
+export const WAYS = ['repeat', 'shortest', 'replay', 'view', 'explain'] as const;
+
+interface Cause {
+  readonly atUs: number;
+  readonly text: string;
+}
+
+export interface FailureRecord extends NamedNote {
+  /** Under which faults it fails. */
+  readonly condition?: string | null;
+  /** The first run of a search that failed like this, its seed, and how many runs did. */
+  readonly run?: number;
+  readonly seed?: string;
+  readonly runs?: number;
+  /** Virtual time; in the short story, if there is one. */
+  readonly atUs?: number;
+  /** What else a reader needs, as rows of a table: the setup, how far it was shrunk. */
+  readonly facts?: readonly Block[];
+  /** Of the short story, as a file or `--do` has them. */
+  readonly steps?: readonly string[];
+  /** A file of results keeps only its lines, as text. */
+  readonly explanation?: Explanation | { readonly causes: readonly Cause[] } | null;
+  /** What the servers held at the violation, a line for each. */
+  readonly values?: readonly string[];
+  readonly knownBug?: KnownBug | null;
+  /** Path of the capsule or the recording. */
+  readonly saved?: string | null;
+  /** Path of the file with what a command printed. */
+  readonly output?: string;
+  /** As they are typed. */
+  readonly commands?: { readonly [Way in (typeof WAYS)[number]]?: string | null };
+  /** Of any length: the writers leave out one that is too long. */
+  readonly link?: string | null;
+}
+
+/** It has run. Only `judged` makes one, so that the lists agree with the account. */
+export interface Judged extends About {
+  readonly kind: 'judged';
+  readonly account: Account;
+  readonly failures: readonly FailureRecord[];
+  readonly missed: readonly NamedNote[];
+  readonly warnings: readonly Note[];
+  /** What was done, in one line. */
+  readonly summary: string;
+  /** Seeds and digests, from which the runs can be identified. */
+  readonly details: string;
+  /** Virtual time. */
+  readonly endedAtUs: number;
+  /** The words after `zablab` that repeat it. */
+  readonly command: readonly string[];
+}
+
+/** The file cannot be read, or is not what its name says. */
+interface Wrong extends About {
+  readonly kind: 'wrong';
+  /** One line, with file, line and column. */
+  readonly error: string;
+  readonly position: Position | null;
+}
+
+/** An internal error. */
+interface Fault extends About {
+  readonly kind: 'fault';
+  readonly error: unknown;
+}
+
+interface Skipped extends About {
+  readonly kind: 'skipped';
+  readonly why: string;
+}
+
+export type Checked = Judged | Wrong | Fault | Skipped;
+
+/** All that one command has checked. */
+export interface Report {
+  /** Its name: `check`. */
+  readonly command: string;
+  readonly checked: readonly Checked[];
+  /** By default, the summaries of what was checked. */
+  readonly summary?: string;
+  /** Paragraphs at the end of the Markdown summary. */
+  readonly notes?: readonly string[];
+}
+
+export interface Evidence
+  extends Pick<Judged, 'account' | 'summary' | 'command'>,
+    Partial<Pick<Judged, 'failures' | 'warnings' | 'details' | 'endedAtUs'>> {
+  /** Finds the place in the file of an entry that has a path. */
+  readonly positionOf?: (path: Path) => Position | null;
+  /** That file, if it is not the one that was checked. */
+  readonly storyFile?: string;
+}
+
+/** Each failure becomes a bad entry of the account, and each bad entry that no failure describes becomes a failure. */
+export function judged(about: About, evidence: Evidence, { language }: Pick<Context, 'language'>): Judged {
+  const { failures = [], warnings = [], summary, details = summary, endedAtUs = 0, command } = evidence;
+  const noteOf = (remark: Remark): FailureRecord => ({
+    kind: remark.kind,
+    name: remark.name,
+    sentence: remarkText(remark, language),
+    position: remark.path === undefined ? null : (evidence.positionOf?.(remark.path) ?? null),
+    ...(remark.path !== undefined && evidence.storyFile !== undefined && { file: evidence.storyFile }),
+    ...(remark.atUs !== undefined && { atUs: remark.atUs }),
+  });
+  const bad = badIn(evidence.account);
+  const added = failures.filter((failure) => !bad.some((entry) => describes(failure, entry))).map(entryOf);
+  const others = bad.filter((entry) => !failures.some((one) => describes(one, entry))).map(noteOf);
+  const repeat = shellWords(['zablab', ...command]);
+  const account = [...evidence.account, ...added];
+  return {
+    ...about,
+    kind: 'judged',
+    account,
+    failures: [...failures, ...others].map((one) => ({ ...one, commands: { repeat, ...one.commands } })),
+    missed: missedIn(account).map(noteOf),
+    warnings,
+    summary,
+    details,
+    endedAtUs,
+    command,
+  };
+}
+
+const entryKindOf = ({ kind }: NamedNote): EntryKind => (kind === 'guarantee' ? 'program' : kind);
+
+/** A program is one entry, however many ways to fail it has. It also fails with the sentence of another bad entry. */
+const describes = (failure: NamedNote, entry: Remark): boolean =>
+  failure.name === entry.name ||
+  failure.name === remarkText(entry, 'en') ||
+  (entry.kind === 'program' && entryKindOf(failure) === 'program');
+
+const entryOf = (failure: NamedNote): Remark => ({
+  kind: entryKindOf(failure),
+  name: failure.name,
+  outcome: 'bad',
+  text: { en: failure.sentence, 'zh-CN': failure.sentence },
+});
+
+export const localText = (message: CliMessage): LocalText => ({
+  en: tell(message, 'en'),
+  'zh-CN': tell(message, 'zh-CN'),
+});
+
+/** @returns An entry that a command adds to an account, about the run or the search as a whole. */
+export const runRemark = (outcome: Remark['outcome'], name: string, message: CliMessage): Remark => ({
+  kind: 'run',
+  name,
+  outcome,
+  text: localText(message),
+});
+
+/** For the account of a command that was interrupted. */
+export const INTERRUPTED = runRemark('missed', 'interrupted', recordMessage('record.interrupted'));
+
+/** What was judged in one of them is no evidence for another. A file that could not run has been missed. */
+export const accountOfAll = (all: readonly Checked[]): Account =>
+  all.flatMap((one): Account => {
+    if (one.kind === 'judged') return [...one.account, ...missedIn(one.account)];
+    const text = { en: one.shown, 'zh-CN': one.shown };
+    return one.kind === 'skipped' ? [] : [{ kind: 'run', name: one.shown, outcome: 'missed', text }];
+  });
+
+export type Status = Verdict | Exclude<Checked['kind'], 'judged'>;
+
+export const statusOf = (one: Checked): Status => (one.kind === 'judged' ? verdictOf(one.account) : one.kind);
+
+export const countOf = (all: readonly Checked[], ...statuses: readonly Status[]): number =>
+  all.filter((one) => statuses.includes(statusOf(one))).length;
+
+export const isRed = (one: Checked): boolean => countOf([one], 'passed', 'skipped') === 0;
+
+/** A built-in story that has passed is only counted, so that the user's files stand out. */
+export const isRoutine = (one: Checked): boolean =>
+  one.folder === null && one.subject === 'story' && statusOf(one) === 'passed';
+
+/** @returns The words after `zablab` that repeat it, or that continue after an internal error. */
+export function commandOf(one: Checked): readonly string[] {
+  const { subject, shown, changes = [] } = one;
+  if (one.kind === 'judged') return one.command;
+  return subject === 'search'
+    ? ['fuzz', ...changes]
+    : [subject === 'capsule' ? 'replay' : 'run', shown, ...changes];
+}

@@ -1,0 +1,78 @@
+/** Writes the record in each format that a command was asked for. */
+import { openOutput, type OutputFile, useFile } from '../../files/files.ts';
+import { type Context, printJson } from '../../terminal/context.ts';
+import { annotations, isOnGitHub } from './github.ts';
+import { jsonFields } from './json.ts';
+import { junitReport } from './junit.ts';
+import { markdownReport } from './markdown.ts';
+import type { Report } from './record.ts';
+import { sarifReport } from './sarif.ts';
+
+const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
+type Format = keyof typeof formats;
+const names = Object.keys(formats) as readonly Format[];
+
+type ReportOptions = { readonly [Name in Format]?: string } & {
+  readonly json?: boolean;
+  readonly detail?: boolean;
+};
+
+interface OpenReport {
+  readonly format: Format;
+  readonly file: OutputFile;
+}
+
+/** Opened before the first run, so that a path that cannot be written is reported at once. */
+export class Reports {
+  private readonly open: OpenReport[] = [];
+  private readonly context: Context;
+  private readonly options: ReportOptions;
+
+  /** @param inputs - Files that a report must not replace. @throws InputError about the first wrong path. */
+  constructor(options: ReportOptions, inputs: readonly string[], context: Context) {
+    this.context = context;
+    this.options = options;
+    try {
+      for (const input of inputs) useFile(input, null, context.io);
+      for (const format of names) {
+        const shown = options[format];
+        if (shown !== undefined)
+          this.open.push({ format, file: openOutput(shown, `--${format}`, context.io) });
+      }
+    } catch (error) {
+      this.abandon();
+      throw error;
+    }
+  }
+
+  /** Writes the files and, in GitHub Actions, annotations and the summary of the job. */
+  write(report: Report): void {
+    for (const { format, file } of this.open)
+      file.finish(formats[format](report, this.context, this.options));
+    this.writeForGitHub(report);
+  }
+
+  /** Prints the document if `--json` asks for it. @param own - The fields that only this command has. */
+  printJson({ checked }: Report, own: object): void {
+    if (this.options.json === true)
+      printJson({ ...own, ...jsonFields(checked, this.context.language) }, this.context);
+  }
+
+  /** Removes reports that have not been written. */
+  abandon(): void {
+    for (const { file } of this.open) file.abandon();
+  }
+
+  private writeForGitHub(report: Report): void {
+    const { env, stderr } = this.context.io;
+    if (!isOnGitHub(env)) return;
+    // The runner reads both outputs; standard output may be a JSON document.
+    for (const line of annotations(report, this.context)) stderr.write(`${line}\n`);
+    const path = env['GITHUB_STEP_SUMMARY'] ?? '';
+    if (path === '') return;
+    const { directory } = this.context.io;
+    openOutput(path, 'GITHUB_STEP_SUMMARY', { directory }, 'append').finish(
+      markdownReport(report, this.context),
+    );
+  }
+}

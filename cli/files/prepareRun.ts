@@ -14,8 +14,9 @@ import {
   type Setting,
   type ZabRun,
 } from '../../scenarios/index.ts';
+import { stepsAfter } from '../../scenarios/story/resolve/endEarly.ts';
 import { InputError } from '../terminal/errors.ts';
-import { type Changes, settingsOf, wordsOf } from './changes.ts';
+import { type Changes, keyAndValue, settingsOf, wordsOf } from './changes.ts';
 import type { FoundStory } from './storySource.ts';
 
 export interface PreparedRun {
@@ -34,9 +35,26 @@ export interface PreparedRun {
 /** @throws An input error if the story or a change is wrong. */
 export function prepareRun(found: FoundStory, changes: Changes): PreparedRun {
   const { scenario, capsule } = withChanges(found, changes);
-  const prepared = prepareStory(scenario, found);
+  const plain = prepareStory(scenario, found);
+  const prepared = wordsOf(changes).length === 0 ? plain : { ...plain, resolved: asChanged(plain.resolved, found, changes) };
   const begin = capsule === undefined ? prepared.begin : () => beginCapsule(capsule, prepared.begin);
   return { ...prepared, begin, accepts: (change) => isAccepted(found.scenario, change) };
+}
+
+/** Notes what the changes mean for that which the story asks for. */
+function asChanged(resolved: ResolvedScenario, { kind, scenario: original }: FoundStory, changes: Changes): ResolvedScenario {
+  if (resolved.asked === undefined) return resolved;
+  const added = changes.do?.length ?? 0;
+  const isBuiltIn = kind === 'builtIn';
+  if (isBuiltIn && added > 0)
+    return {
+      ...resolved,
+      texts: { ...resolved.texts, title: null, asks: null, answer: null },
+      asked: { ...resolved.asked, background: resolved.asked.steps.length - added },
+    };
+  const hasEnd = settingsOf(changes).some((setting) => keyAndValue(setting)[0] === 'until');
+  const leftOut = hasEnd ? stepsAfter(original, resolved.run.untilUs) : [];
+  return { ...resolved, asked: { ...resolved.asked, leftOut, isAdapted: isBuiltIn } };
 }
 
 /** A changed story is no longer the run that its capsule or recording describes. */

@@ -31,7 +31,7 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
       [failureEntry(failure)],
     );
   if (isCutShort) return [{ ...END, outcome: 'missed', text: { id: 'account.cutShort', params: {} } }];
-  const skips = options.skipsExpectations === true;
+  const skips = options.skipsExpectations === true || scenario.asked?.background !== undefined;
   return [
     { ...END, outcome: 'seen' },
     ...ensembleEntries(scenario, run, expected),
@@ -123,7 +123,7 @@ function expectationEntry(
 
 /** Properties hold easily where no server runs or none ever serves, so a story must say that it means this. */
 function ensembleEntries(
-  { run: description }: ResolvedScenario,
+  { run: description, asked }: ResolvedScenario,
   run: ZabRun,
   expected: readonly string[],
 ): readonly Entry[] {
@@ -135,7 +135,8 @@ function ensembleEntries(
     { ...about, outcome: 'missed', text: { id, params: { atUs: run.world.nowUs } } },
   ];
   if (!ids.some((id) => known.started.includes(id))) return missed('account.noStart');
-  const since = run.judgements.filter(({ atUs, doubt }) => atUs >= known.changedUs && doubt === undefined);
+  const judgements = asked?.background === undefined ? run.judgements : [];
+  const since = judgements.filter(({ atUs, doubt }) => atUs >= known.changedUs && doubt === undefined);
   const isExpected =
     [LEADERLESS, 'a leader is established'].some((name) => expected.includes(name)) ||
     since.some(({ expectation, met }) => met && expectsNoLeader(expectation));

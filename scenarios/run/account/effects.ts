@@ -31,6 +31,8 @@ interface Effects {
   counts: SharedMap<Effect>;
   /** How many requests of the story have had no reply. Without any, replies and proposals are not looked at. */
   open: number;
+  /** The clients whose `open` step waits for its session. No row says when it comes, so the next one that is proposed counts. */
+  opening: readonly ProcessId[];
 }
 
 type Command = ClientCommand | DisturbCommand | { readonly do: 'expire'; readonly session: string };
@@ -76,14 +78,16 @@ export const effectsProperty: Property<ZabProcess> = property<Effects, ZabProces
     'command',
     'clientAnswered',
     'requestAnswered',
+    'requestLost',
+    'clientFails',
     'sessionChanged',
     'relayed',
     'proposed',
     'clientDisturbed',
     'messageHeld',
   ],
-  init: () => ({ counts: SharedMap.empty(), open: 0 }),
-  copy: ({ counts, open }) => ({ counts, open }),
+  init: () => ({ counts: SharedMap.empty(), open: 0, opening: [] }),
+  copy: ({ counts, open, opening }) => ({ counts, open, opening }),
   knows: requests,
   observe(effects, seen, _states, view) {
     note(effects, seen, view);
@@ -103,10 +107,16 @@ function note(effects: Effects, { kind, process, data }: SeenObservation, view: 
     noteCommand(effects, process, (data as { readonly command: Command }).command, view);
   else if (kind === 'messageHeld') count(effects, keys.hold((data as { readonly name: string }).name));
   else if (kind === 'clientDisturbed') {
-    const { trigger, fault } = data as ClientDisturbed;
+    const { trigger, fault, client } = data as ClientDisturbed;
     if (trigger !== null) count(effects, keys.trigger(trigger, fault));
-  } else if (kind === 'proposed' && effects.open > 0) {
+    else if (fault === 'disconnect') for (const name of [client, 'all']) count(effects, keys.hit(fault, name));
+  } else if (kind === 'proposed' && effects.open + effects.opening.length > 0) {
     const { txn } = (data as Extract<ZabObservation, { readonly kind: 'proposed' }>).record;
+    const [opener, ...others] = txn.type === 'createSession' ? effects.opening : [];
+    if (opener !== undefined) {
+      effects.opening = others;
+      noteClient(effects, opener);
+    }
     const key = `proposed ${contentOf(txn.type === 'service' ? txn.body : txn)}`;
     if (effects.counts.get(key) !== undefined) count(effects, key);
   }
@@ -127,6 +137,7 @@ function noteCommand(
     if (queues.some(({ caller }) => isHit(caller))) count(effects, keys.hit(fault, name));
     return;
   }
+  if (command.do === 'open' && !effects.opening.includes(process)) effects.opening = [...effects.opening, process];
   const request = requestIn(command);
   if (request === null) return;
   effects.open++;
@@ -134,24 +145,25 @@ function noteCommand(
     if (effects.counts.get(key) === undefined) effects.counts = effects.counts.set(key, NONE);
 }
 
+/** A request that was sent and then lost with its connection has happened: that may be the point of a story. */
 function noteRequest(effects: Effects, event: RequestEvent): void {
-  const { process, client } = event.caller;
-  const isOpened =
-    event.kind === 'session'
-      ? event.state === 'connected'
-      : event.kind === 'answered' && event.pending.request.type === 'createSession';
-  if (isOpened) for (const name of [client, 'any'] as const) count(effects, keys.client(name));
-  if (event.kind !== 'answered' || effects.open === 0) return;
+  const { process, client, connectedUs } = event.caller;
+  if (event.kind === 'session' && event.state === 'connected') noteClient(effects, client);
+  if ((event.kind !== 'answered' && event.kind !== 'lost') || effects.open === 0) return;
   const { request } = event.pending;
   const key = keys.reply(process, request);
   const known = effects.counts.get(key);
   if (known === undefined) return;
   effects.open--;
-  const error = refusalIn(request, event.answered.reply);
-  effects.counts = effects.counts.set(
-    key,
-    error === null ? { ...known, times: known.times + 1 } : { ...known, error },
-  );
+  if (event.kind === 'lost' && connectedUs === null) return;
+  noteClient(effects, client);
+  const error = event.kind === 'lost' ? null : refusalIn(request, event.answered.reply);
+  effects.counts = effects.counts.set(key, error === null ? { ...known, times: known.times + 1 } : { ...known, error });
+}
+
+function noteClient(effects: Effects, client: ProcessId): void {
+  if (effects.counts.get(keys.client(client)) !== undefined) return;
+  for (const name of [client, 'any'] as const) count(effects, keys.client(name));
 }
 
 /** @returns The error with which a request was refused; null if it was not. That a znode is missing answers a read, unless no watch is set then. */

@@ -32,7 +32,7 @@ export function stepEntries(
     const about = { name: String(number + 1), ...(kept === undefined && { path: ['steps', index] }) };
     return miss === null
       ? { kind: 'step', ...about, outcome: 'seen' }
-      : { ...missedStep(step, miss), ...about };
+      : { ...missedStep(step, miss), ...about, ...(index < (asked.background ?? 0) && { isOptional: true }) };
   });
   const added = steps.slice(own.length).filter(({ step }) => !isRequest(step) && !isService(step));
   const isAnySeen = added.some(({ index }) => reader.missOf(planned.get(index) ?? []) === null);
@@ -152,6 +152,8 @@ class StepReader {
     const { error } = effectOf(key);
     const isProposed = error === null && takesZxid(request) && this.take(keys.proposal(request));
     if (this.take(key) || isProposed) return null;
+    // The story is about a violation, and has shown it. Shrunk stories often need only the session of a write.
+    if (error === null && this.run.breachCount > 0) return null;
     this.expectations ??= this.run.judgements.flatMap(({ expectation, doubt }) =>
       doubt === undefined ? [expectation] : [],
     );

@@ -23,12 +23,13 @@ interface Judged {
 }
 
 /** In the order of the story; one that has an interval as often as it was judged. Then those of `breaks`. */
-export const expectationsOf = (scenario: ResolvedScenario, run: Judged): readonly ExpectationResult[] => [
-  ...scenario.run.steps.flatMap(({ action }) =>
-    action.do === 'expect' ? resultsOf(scenario, action.expectation, run) : [],
-  ),
-  ...breachesExpected(scenario, run.verdicts()),
-];
+export function expectationsOf(scenario: ResolvedScenario, run: Judged): readonly ExpectationResult[] {
+  if (scenario.asked?.background !== undefined) return [];
+  return [
+    ...scenario.run.steps.flatMap(({ action }) => (action.do === 'expect' ? resultsOf(scenario, action.expectation, run) : [])),
+    ...breachesExpected(scenario, run.verdicts()),
+  ];
+}
 
 export function resultsOf(
   scenario: ResolvedScenario,

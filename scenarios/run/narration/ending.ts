@@ -21,7 +21,7 @@ export function narrateEnding(scenario: ResolvedScenario, result: RunFacts): rea
     if (!met && unjudged !== null && atUs === null)
       lines.push({ ...at, weight: 'key', id: 'line.neverJudged', params: { text } });
   }
-  for (const name of scenario.run.breaks) {
+  for (const name of scenario.asked?.background === undefined ? scenario.run.breaks : []) {
     const isBroken = result.properties.some((property) => property.name === name && !property.held);
     if (!isBroken) lines.push({ ...at, weight: 'key', id: 'line.notBroken', params: { name } });
   }

@@ -59,7 +59,7 @@ export function narrateKernelRow(narration: Narration, row: TraceRow): Narrated 
     case 'awaitsRetransmission':
       return awaited(narration, row);
     case 'expect':
-      return ['key', expectation(narration, row)];
+      return scenario.asked?.background === undefined ? ['key', expectation(narration, row)] : null;
     case 'send':
     case 'deliver':
       return message(row);

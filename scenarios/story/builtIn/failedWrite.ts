@@ -20,7 +20,7 @@ export const failedWrite: Story = {
   steps: [
     { at: '0s', start: 'all' },
     { at: '2s', create: { path: '/config', by: 'alice', through: 1 } },
-    { at: '2.5s', create: { path: '/config', by: 'alice' } },
+    { at: '2.5s', create: { path: '/config', by: 'alice' }, optional: true },
   ],
   expect: [{ zxid: { running: '1.3' } }, { node: { path: '/config', version: 0 } }],
   until: '4s',

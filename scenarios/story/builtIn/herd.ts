@@ -24,7 +24,7 @@ export const herd: Story = {
     ),
     { at: '4s', delete: { path: '/lock', by: 'alice' } },
     ...(['bob', 'carol', 'dave', 'erin'] as const).map(
-      (by) => ({ at: '4.1s', create: { path: '/lock', ephemeral: true, by } }) as const,
+      (by) => ({ at: '4.1s', create: { path: '/lock', ephemeral: true, by }, optional: true }) as const,
     ),
     // In line: each watches the one before it.
     { at: '6s', create: { path: '/line', by: 'alice' } },

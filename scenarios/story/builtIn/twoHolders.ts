@@ -42,6 +42,7 @@ export const twoHolders: Story = {
         by: 'alice-writes',
         parts: [{ check: { path: '/lock/alice' } }, { set: { path: '/report', data: 'by alice' } }],
       },
+      optional: true,
     },
   ],
   expect: [{ node: { path: '/report', data: 'by bob again' } }],

@@ -28,6 +28,17 @@ export function endEarly(scenario: Scenario): Scenario {
   return { ...scenario, steps };
 }
 
+/** @returns The steps that an earlier end leaves out altogether. */
+export function stepsAfter(scenario: Scenario, untilUs: number): readonly AuthoredStep[] {
+  const unfolded = resolveSteps(scenario.steps, castOf(scenario)).steps;
+  const inTime = new Set(
+    unfolded.flatMap(({ path, isEnd, atUs, step: { moment } }) =>
+      !isEnd && (moment.kind === 'every' ? moment.fromUs : (atUs ?? 0)) <= untilUs ? [path[1]] : [],
+    ),
+  );
+  return scenario.steps.filter((_step, index) => !inTime.has(index));
+}
+
 type RepeatedStep = Extract<AuthoredStep, { readonly every: unknown }>;
 
 function fewerTimes(step: RepeatedStep, untilUs: number): readonly AuthoredStep[] {

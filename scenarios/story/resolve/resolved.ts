@@ -37,6 +37,11 @@ export interface AskedSteps {
   readonly leftOut?: readonly AuthoredStep[];
   /** Its expectations were written for other settings, so they need not apply. */
   readonly isAdapted?: boolean;
+  /**
+   * The user has added steps to a built-in story that has this many. Its steps are then optional and its expectations are not
+   * reported. They stay in the run, so that the digest is that of the same interventions in the page.
+   */
+  readonly background?: number;
 }
 
 export interface StoryTexts {

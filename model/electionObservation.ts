@@ -50,7 +50,7 @@ export type ElectionObservation =
     }
   | { readonly kind: 'finalizeWaitStart'; readonly ms: number }
   /** A message that is no better restarts the wait, and is thrown away. */
-  | { readonly kind: 'finalizeWaitRenewed'; readonly from: number }
+  | { readonly kind: 'finalizeWaitRenewed'; readonly from: number; readonly higherRound?: number }
   /** A better vote ends the wait: back to the main loop. */
   | { readonly kind: 'finalizeWaitBroken'; readonly from: number; readonly vote: Vote }
   | { readonly kind: 'finalizeWaitExpired' }

@@ -11,6 +11,8 @@ import {
   remedyText,
   type ResolvedScenario,
   resolveScenario,
+  runScenario,
+  type Account,
   say,
   type Scenario,
   tell,
@@ -21,13 +23,14 @@ import {
 import { type Context, printJson } from '../terminal/context.ts';
 import { type Changes, wordsOf } from '../files/changes.ts';
 import { brokenRunOf, knownBugOf } from '../files/brokenRun.ts';
-import { withChanges } from '../files/prepareRun.ts';
+import { prepareRun, withChanges } from '../files/prepareRun.ts';
 import type { FoundStory } from '../files/storySource.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { outageTexts } from './outages.ts';
 import { ensembleText, knownBugLabel, knownBugTexts } from './releaseText.ts';
 import { type Advice, adviceOf, lossBlocks, networkNoteOf, remedyBlocks } from './remedy.ts';
+import { finding } from './strict.ts';
 import { type Block, table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 
@@ -50,6 +53,12 @@ export interface Diagnosed {
   readonly commands: readonly string[];
 }
 
+export interface Remedied {
+  /** The story with the changes and the remedy. */
+  readonly remedied: Scenario;
+  readonly accountOf: () => Account;
+}
+
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 /** Ten seconds of work at most, on a slow machine. */
@@ -65,13 +74,13 @@ const CUTS: readonly string[] = [
   'line.ring',
 ];
 
-/** @param words - That name the input. @param original - Without the changes. @returns The story with the changes and the remedy. */
+/** @param words - That name the input. @param original - Without the changes. */
 export function printDiagnosis(
   words: readonly string[],
   original: FoundStory,
   options: Changes & { readonly json?: boolean },
   context: Context,
-): Scenario {
+): Remedied {
   const found = withChanges(original, options);
   const diagnosed = diagnosedOf([...words, ...wordsOf(options)], found, context);
   for (const warning of diagnosed.resolved.warnings)
@@ -92,7 +101,24 @@ export function printDiagnosis(
       context,
     );
   }
-  return diagnosed.diagnosis?.remedy?.story ?? diagnosed.story;
+  return {
+    remedied: diagnosed.diagnosis?.remedy?.story ?? diagnosed.story,
+    accountOf: () =>
+      accountOfDiagnosis({ ...diagnosed, resolved: prepareRun(original, options).resolved }, context),
+  };
+}
+
+/** That of the run, and its problems: a long outage violates no property. */
+export function accountOfDiagnosis(
+  { diagnosis, resolved, cause, text }: Diagnosed,
+  context: Context,
+): Account {
+  if (diagnosis === null) return [finding('problems', 'missed', text)];
+  const problem = diagnosis.problems.includes('outage') ? outageTexts(diagnosis.before, context)[0] : cause;
+  return [
+    ...runScenario(resolved).account,
+    finding('problems', diagnosis.hasProblem ? 'bad' : 'seen', problem ?? text),
+  ];
 }
 
 export function diagnosedOf(

@@ -44,7 +44,11 @@ export function takeWhileFinalizing(
   if (vote === null || !compareWithOurs(self, { from, vote, round, state }, 'proposal', out).accepted) {
     ignoreNotification(from, 'discarded', out);
     out.setTimer('finalize', FINALIZE_WAIT_MS * 1_000);
-    out.observe({ kind: 'finalizeWaitRenewed', from });
+    out.observe(
+      round > self.logicalClock
+        ? { kind: 'finalizeWaitRenewed', from, higherRound: round }
+        : { kind: 'finalizeWaitRenewed', from },
+    );
     return;
   }
   const { recvset, outOfElection, pollMs } = election;

@@ -156,7 +156,10 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     otherRound: true,
   }).map((reason) => ({ kind: 'leaderUnconfirmed', leader: 3, set: 'recvset', reason })),
   finalizeWaitStart: [{ kind: 'finalizeWaitStart', ms: 200 }],
-  finalizeWaitRenewed: [{ kind: 'finalizeWaitRenewed', from: 2 }],
+  finalizeWaitRenewed: [
+    { kind: 'finalizeWaitRenewed', from: 2 },
+    { kind: 'finalizeWaitRenewed', from: 2, higherRound: 9 },
+  ],
   finalizeWaitBroken: [{ kind: 'finalizeWaitBroken', from: 2, vote }],
   finalizeWaitExpired: [{ kind: 'finalizeWaitExpired' }],
   backOff: [true, false, true].map((resent) => ({ kind: 'backOff', nextMs: 400, resent })),

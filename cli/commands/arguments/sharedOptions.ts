@@ -60,6 +60,12 @@ export const json = flag([
   '在标准输出上只给出一个 JSON 文档',
 ]);
 
+/** Of every command that only informs. */
+export const strict = flag([
+  'for CI: exit 1 if something bad was seen, and 3 if there is no verdict',
+  '用于 CI：发现问题时退出码为 1，没有结论时为 3',
+]);
+
 /** Of every command that checks something. `Reports` writes them. */
 export const reportOptions = {
   junit: valued('FILE', 'report.xml', [

@@ -9,8 +9,9 @@ import {
 } from '../../../scenarios/index.ts';
 import { INITIAL } from '../../../scenarios/analysis/history/operation.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
+import { finding } from '../../output/strict.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -44,7 +45,9 @@ export function checkHistoryFile([file]: Words, options: CheckHistoryOptions, co
   });
   print(file, report, json, context);
   if (json) context.io.stdout.write(`${JSON.stringify(documentOf(report), null, 2)}\n`);
-  return !report.isOk ? EXIT.broken : report.isDecided ? EXIT.ok : EXIT.incomplete;
+  return exitCodeOf([
+    finding('guarantees', !report.isOk ? 'bad' : report.isDecided ? 'seen' : 'missed', file),
+  ]);
 }
 
 function print(file: string, report: HistoryReport, isJson: boolean, context: Context): void {

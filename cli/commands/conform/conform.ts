@@ -10,7 +10,8 @@ import {
 } from '../../../scenarios/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT } from '../../terminal/errors.ts';
+import { finding } from '../../output/strict.ts';
+import { exitCodeOf } from '../../terminal/errors.ts';
 import { openFile, readWith } from '../../files/inputFile.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -99,6 +100,7 @@ interface Difference {
 }
 
 interface ReportDocument {
+  readonly cases: number;
   readonly differences: readonly unknown[];
   readonly [count: string]: unknown;
 }
@@ -153,7 +155,7 @@ class Report {
     const text = this.context.text(verdict);
     this.write(agrees ? this.paint.green(text) : this.paint.red(text));
     if (this.isJson) this.context.io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-    return agrees ? EXIT.ok : EXIT.broken;
+    return exitCodeOf([finding('cases', !agrees ? 'bad' : document.cases > 0 ? 'seen' : 'missed', text)]);
   }
 
   private write(line: string): void {

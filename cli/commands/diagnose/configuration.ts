@@ -5,20 +5,23 @@ import {
   outcomesOfCommonFaults,
 } from '../../../scenarios/analysis/diagnose/commonFaults.ts';
 import type { Measured } from '../../../scenarios/analysis/diagnose/measure.ts';
-import { say, type Scenario } from '../../../scenarios/index.ts';
+import { type Account, say } from '../../../scenarios/index.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import type { InputFile } from '../../files/inputFile.ts';
 import { withChanges } from '../../files/prepareRun.ts';
 import {
+  accountOfDiagnosis,
   adviceBlocks,
   type Diagnosed,
   diagnosedOf,
   diagnosisDocument,
   printScreen,
   problemBlocks,
+  type Remedied,
 } from '../../output/diagnosis.ts';
 import { ensembleText } from '../../output/releaseText.ts';
+import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Block } from '../../terminal/table.ts';
@@ -32,12 +35,11 @@ const isUnusual = ({ outageUs, lateServers, endedAtUs }: Measured, problem: stri
     ? outageUs > ORDINARY_FAILOVER_US
     : problem !== 'late' || lateServers.some(({ untilUs }) => untilUs === endedAtUs);
 
-/** @returns The story with the changes and the remedy. */
 export function diagnoseConfiguration(
   files: readonly InputFile[],
   options: Changes & { readonly json?: boolean },
   context: Context,
-): Scenario {
+): Remedied {
   const { language, io } = context;
   const read = configurationStory(...files);
   const found = withChanges(
@@ -118,5 +120,11 @@ export function diagnoseConfiguration(
       context,
     );
   }
-  return run.diagnosis?.remedy?.story ?? run.story;
+  const accountOf = (): Account => [
+    ...accountOfDiagnosis(run, context),
+    ...risks.flatMap((risk) => (risk.isSlow ? [] : [finding(risk.id, 'bad', riskText(risk))])),
+    ...outcomes.map((one) => finding(one.fault, one.losesWrites ? 'bad' : 'seen', outcomeText(one))),
+    ...(outcomes.length === 0 ? [finding('faults', 'missed', verdict)] : []),
+  ];
+  return { remedied: run.diagnosis?.remedy?.story ?? run.story, accountOf };
 }

@@ -1,5 +1,5 @@
 import { type Declaration, valued } from '../arguments/declaration.ts';
-import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { json, storyOptions, strict } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const diagnoseCommand = {
@@ -21,6 +21,7 @@ export const diagnoseCommand = {
       'write the story with the remedy, or the story of logs or disks (.yaml, .json)',
       '写出采用对策的故事，或由日志、数据目录得出的故事（.yaml、.json）',
     ]),
+    strict,
     json,
   },
   examples: [
@@ -61,5 +62,13 @@ export const diagnoseCommand = {
       ],
     },
   ],
-  exitCodes: [['0', 'the run is diagnosed', '已作出诊断']],
+  exitCodes: [
+    [
+      '0',
+      'diagnosed; with --strict: and no problem was found',
+      '已作出诊断；使用 --strict 时：且没有发现问题',
+    ],
+    ['1', 'with --strict: a problem was found', '使用 --strict 时：发现了问题'],
+    ['3', 'with --strict: the input shows too little', '使用 --strict 时：输入提供的信息不足'],
+  ],
 } as const satisfies Declaration;

@@ -1,13 +1,14 @@
 /** `zablab diagnose`: what went wrong, why, and what to do; from a story, configuration files, logs or data directories. */
-import { resolveScenario } from '../../../scenarios/index.ts';
+import { type Account, resolveScenario } from '../../../scenarios/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { InputError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { configurationStory, knownSettingsIn } from '../../files/configurationStory.ts';
 import { openAll } from '../../files/operatorFiles.ts';
 import { storyIn } from '../../files/storySource.ts';
 import { printDiagnosis } from '../../output/diagnosis.ts';
+import { informed } from '../../output/strict.ts';
 import { storyWriter } from '../../search/failureFolder.ts';
 import { diagnoseConfiguration } from './configuration.ts';
 import { diagnoseCommand } from './declaration.ts';
@@ -38,17 +39,17 @@ export async function diagnose(
     throw new InputError(diagnoseMessage('wrong.optionFor', { option, input: one.shown }));
   const out =
     options.out === undefined ? null : { path: options.out, write: storyWriter(options.out, context.io) };
-  if (logs.length > 0) diagnoseLogs(logs, knownSettingsIn(files), { ...options, out }, context);
-  else if (directories.length > 0) {
+  const ended = (account: Account): number => informed(options, () => account, context);
+  if (logs.length > 0) return ended(diagnoseLogs(logs, knownSettingsIn(files), { ...options, out }, context));
+  if (directories.length > 0) {
     const ensemble =
       files.length === 0 ? null : resolveScenario(configurationStory(...files).scenario).run.ensemble;
-    await diagnoseDisks(directories, ensemble, { ...options, out }, context);
-  } else {
-    const remedied =
-      story === undefined
-        ? diagnoseConfiguration(files, options, context)
-        : printDiagnosis(words, storyIn(story), options, context);
-    out?.write(remedied);
+    return ended(await diagnoseDisks(directories, ensemble, { ...options, out }, context));
   }
-  return EXIT.ok;
+  const { remedied, accountOf } =
+    story === undefined
+      ? diagnoseConfiguration(files, options, context)
+      : printDiagnosis(words, storyIn(story), options, context);
+  out?.write(remedied);
+  return informed(options, accountOf, context);
 }

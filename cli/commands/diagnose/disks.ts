@@ -9,9 +9,10 @@ import {
   startsOf,
   type StoppedEnsemble,
 } from '../../../scenarios/analysis/disks/starts.ts';
-import { applySettings } from '../../../scenarios/index.ts';
+import { type Account, applySettings } from '../../../scenarios/index.ts';
 import { type DataDirectory, readDataDirectory } from '../../files/dataDirectory.ts';
 import { printScreen } from '../../output/diagnosis.ts';
+import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
@@ -37,7 +38,7 @@ export async function diagnoseDisks(
   listed: EnsembleConfig | null,
   options: Options,
   context: Context,
-): Promise<void> {
+): Promise<Account> {
   const { release } = applySettings(
     { zablab: 2, ensemble: { servers: 1 }, steps: [] },
     options.release === undefined ? [] : [{ option: '--release', key: 'release', value: options.release }],
@@ -105,8 +106,18 @@ export async function diagnoseDisks(
       said(message('disks.behind', { id, lastZxid, leader: safest?.leader ?? 0 })),
     ),
   );
-  if (options.json === true)
-    return printJson({ ...documentOf(disks, starts, context), histories, notes, text: verdict }, context);
+  const isSafe =
+    disks.every(({ wouldStart }) => wouldStart) &&
+    starts.every((start) => start.leader !== null && lostBy(start) === 0);
+  const account = [
+    finding('starts', unknown.length > 0 ? 'missed' : isSafe ? 'seen' : 'bad', verdict),
+    ...damage.map((text) => finding(text, 'bad', text)),
+    ...(missing.length === 0 ? [] : [finding('missing', 'missed', notes[0] ?? verdict)]),
+  ];
+  if (options.json === true) {
+    printJson({ ...documentOf(disks, starts, context), histories, notes, text: verdict }, context);
+    return account;
+  }
   const shown =
     starts.length > STARTS_SHOWN
       ? starts.toSorted((a, b) => lostBy(b) - lostBy(a)).slice(0, STARTS_SHOWN)
@@ -137,6 +148,7 @@ export async function diagnoseDisks(
     },
     context,
   );
+  return account;
 }
 
 /** Without `myid`, the number in the name of a directory, or one that is left. @throws InputError if they contradict each other or the list. */

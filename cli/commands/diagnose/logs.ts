@@ -5,9 +5,10 @@ import { reportOf } from '../../../scenarios/analysis/logs/report.ts';
 import type { Statement } from '../../../scenarios/analysis/logs/statement.ts';
 import { isoTime } from '../../../scenarios/analysis/logs/time.ts';
 import { type KnownSettings, type Timeline, timelineOf } from '../../../scenarios/analysis/logs/timeline.ts';
-import type { Scenario } from '../../../scenarios/index.ts';
+import type { Account, Entry, Scenario } from '../../../scenarios/index.ts';
 import { printScreen } from '../../output/diagnosis.ts';
 import { findAdvice } from '../../output/remedy.ts';
+import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
@@ -27,13 +28,14 @@ export function diagnoseLogs(
   known: KnownSettings,
   options: { readonly json?: boolean; readonly out: StoryOutput | null },
   context: Context,
-): void {
+): Account {
   const { language } = context;
   const timeline = timelineOf(logs, known);
   const report = reportOf(timeline);
   const derived = options.out && writeStory(timeline, options.out, context);
   const advice = report.advice.map((one) => oneLine(one[language]));
   const topics = ['leaders', 'elections', 'outages', 'troubles', 'knownBugs', 'notes'] as const;
+  const account = [logsFinding(timeline, report, context)];
   if (options.json === true) {
     const statements = topics.flatMap((topic) =>
       report[topic].map(({ text, basis, sources }) => ({ topic, text: text[language], basis, sources })),
@@ -49,7 +51,8 @@ export function diagnoseLogs(
       fetch: report.fetch,
       next: derived?.commands[0] ?? null,
     };
-    return printJson({ ...timelineDocument(timeline, report), ...said, ...story }, context);
+    printJson({ ...timelineDocument(timeline, report), ...said, ...story }, context);
+    return account;
   }
   const cited = ({ text, basis, sources }: Statement): string => {
     const places = sources.map(({ file, line }) => `${file}:${line}`).join(', ');
@@ -84,6 +87,21 @@ export function diagnoseLogs(
   printScreen(
     { title: oneLine(report.verdict[language]), heading, blocks, commands: derived?.commands ?? [] },
     context,
+  );
+  return account;
+}
+
+/** Lines without a fault show no health unless they show a leader. */
+function logsFinding(
+  { reigns, stints }: Timeline,
+  report: ReturnType<typeof reportOf>,
+  context: Context,
+): Entry {
+  if (!report.isHealthy) return finding('logs', 'bad', report.verdict[context.language]);
+  return finding(
+    'logs',
+    reigns.length + stints.length > 0 ? 'seen' : 'missed',
+    context.text(message('logs.noLeader')),
   );
 }
 

@@ -33,6 +33,7 @@ export const diagnoseMessage = messagesOf(
         .filter(Boolean)
         .join(' · '),
     'logs.cited': (p: { basis: 'shown' | 'inferred'; places: string }) => `[${p.basis}: ${p.places}]`,
+    'logs.noLeader': () => 'these lines do not show who leads',
     'logs.more': (p: { more: number }) => `${p.more} more before these (--json has all)`,
     'logs.written': (p: { path: string; agrees: boolean }) =>
       p.agrees
@@ -77,6 +78,7 @@ export const diagnoseMessage = messagesOf(
         .filter(Boolean)
         .join(' · '),
     'logs.cited': (p) => `[${p.basis === 'shown' ? '日志所示' : '推断'}：${p.places}]`,
+    'logs.noLeader': () => '这些日志没有显示谁是领导者',
     'logs.more': (p) => `此前还有 ${p.more} 条（--json 给出全部）`,
     'logs.written': (p) =>
       p.agrees

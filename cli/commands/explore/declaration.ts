@@ -70,7 +70,15 @@ export const exploreCommand = {
   ],
   exitCodes: [
     ['0', 'complete for this bound, and no property is violated', '在此界限内完整，没有性质被违反'],
-    ['1', 'a property is violated', '有性质被违反'],
-    ['3', 'not complete', '不完整'],
+    [
+      '1',
+      'a property is violated, or the ensemble stays without a leader',
+      '有性质被违反，或集群始终没有领导者',
+    ],
+    [
+      '3',
+      'no verdict: not complete, or a step of the story never happened',
+      '没有结论：不完整，或故事的某个步骤从未发生',
+    ],
   ],
 } as const satisfies Declaration;

@@ -2,6 +2,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import {
+  type Account,
+  badIn,
+  missedIn,
+  remarkText,
+  verdictOf,
   type Bound,
   boundNames,
   capsuleOf,
@@ -16,10 +21,11 @@ import {
 import { readTimeFrom } from '../../../scenarios/story/syntax/time.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { exploredLines, type Explored } from './exploreOutput.ts';
+import { exploredAccount } from './exploredAccount.ts';
 import { leftOutOf } from './leftOut.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
@@ -38,7 +44,7 @@ const WAITING_MAX = 50_000;
 /** This long the search runs before an interruption is noticed. */
 const SLICE_MS = 100;
 
-/** @returns 0 if the search was complete, 1 if a property was violated, 3 if there is more to search. */
+/** @returns The exit code. */
 export async function explore([word]: Words, options: ExploreOptions, context: Context): Promise<number> {
   const { io } = context;
   const bound = boundOf(options.bound ?? DEFAULT_BOUND);
@@ -63,7 +69,7 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     deep.search.found === null ? deep : await shortest(deep, story, bound, statesMax, context);
   const { search } = exploration;
   const name = story.name ?? fallbackName;
-  const explored: Explored = {
+  const searched: Omit<Explored, 'account'> = {
     story: name,
     bound,
     states: search.states.size,
@@ -79,12 +85,20 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     properties: exploration.verdicts,
     leftOut: leftOutOf(found.scenario, story, bound, exploration),
   };
-  if (options.json === true) printJson({ ...documentOf(explored), otherBuilds }, context);
+  const isCutOff = story.until !== found.scenario.until;
+  const account = exploredAccount(story, searched, isCutOff ? 'chosen' : 'end');
+  const explored = { ...searched, account };
+  if (options.json === true)
+    printJson({ ...documentOf(explored), ...verdictFields(account, context), otherBuilds }, context);
   else io.stdout.write(`${exploredLines(explored, options, context).join('\n')}\n`);
-  if (explored.found !== null) return EXIT.broken;
-  if (isInterrupted) return EXIT.interrupted;
-  return explored.waiting === 0 ? EXIT.ok : EXIT.incomplete;
+  return isInterrupted && explored.found === null ? EXIT.interrupted : exitCodeOf(account);
 }
+
+const verdictFields = (account: Account, { language }: Context): object => ({
+  verdict: verdictOf(account),
+  failures: badIn(account).map((remark) => remarkText(remark, language)),
+  missed: missedIn(account).map((remark) => remarkText(remark, language)),
+});
 
 /** @returns The search with the shortest way to a violation; `deep` if too many states wait before there is one. */
 async function shortest(

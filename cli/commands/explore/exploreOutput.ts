@@ -1,5 +1,11 @@
 /** What `zablab explore` prints. */
 import {
+  type Account,
+  badIn,
+  missedIn,
+  type Remark,
+  remarkText,
+  verdictOf,
   type Bound,
   boundNames,
   type CountedVerdict,
@@ -38,6 +44,7 @@ export interface Explored {
   readonly knownBug: KnownBug | null;
   readonly properties: readonly CountedVerdict[];
   readonly leftOut: LeftOut;
+  readonly account: Account;
 }
 
 /** Wider lines are hard to read. */
@@ -48,7 +55,7 @@ export function exploredLines(
   { detail }: { readonly detail?: boolean },
   context: Context,
 ): readonly string[] {
-  const { story, bound, states, steps, depth, waiting, found, isShortest, file } = explored;
+  const { story, bound, states, steps, depth, found, isShortest, file } = explored;
   const paint = context.paint(context.io.stdout);
   const limits = boundNames.filter((name) => bound[name] > 0).map((name) => `${name}=${bound[name]}`);
   if (explored.withinUs !== null) limits.push(`within=${duration(explored.withinUs)}`);
@@ -58,12 +65,17 @@ export function exploredLines(
   const servers = explored.interchangeable;
   if (servers.length > 0) lines.push(context.text(exploreMessage('explore.symmetry', { servers })));
   if (found === null) {
+    const { account } = explored;
+    const textOf = (remark: Remark): string => oneLine(remarkText(remark, context.language));
     const verdict =
-      waiting === 0
-        ? paint.green(context.text(exploreMessage('explore.complete')))
-        : paint.yellow(
-            context.text(exploreMessage('explore.incomplete', { states, expected: explored.expected })),
-          );
+      verdictOf(account) === 'passed'
+        ? [paint.green(context.text(exploreMessage('explore.complete')))]
+        : [
+            ...badIn(account).map((remark) => paint.red(textOf(remark))),
+            ...missedIn(account).map((remark) =>
+              paint.yellow(context.text(exploreMessage('explore.noVerdict', { why: textOf(remark) }))),
+            ),
+          ];
     const blocks = [
       [
         context.text({ id: 'run.properties', params: {} }),
@@ -71,7 +83,12 @@ export function exploredLines(
       ],
       [context.text(exploreMessage('left.label')), leftOutTexts(explored.leftOut, context)],
     ] as const;
-    return [...lines, verdict, '', ...table(blocks, Math.min(context.io.stdout.columns, COLUMNS_MAX), paint)];
+    return [
+      ...lines,
+      ...verdict,
+      '',
+      ...table(blocks, Math.min(context.io.stdout.columns, COLUMNS_MAX), paint),
+    ];
   }
   for (const name of found.properties) {
     const params = { property: fullName(name, context), steps: found.depth, isShortest };

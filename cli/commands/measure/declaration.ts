@@ -1,5 +1,5 @@
 import { type Declaration, repeated, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, json } from '../arguments/sharedOptions.ts';
+import { ensembleOptions, json, strict } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
 export const measureCommand = {
@@ -38,6 +38,7 @@ export const measureCommand = {
       'write the run with the longest outage as a story',
       '把中断最长的一次运行写成故事',
     ]),
+    strict,
     json,
   },
   examples: [
@@ -78,6 +79,10 @@ export const measureCommand = {
   ],
   exitCodes: [
     ['0', 'measured', '测量完成'],
-    ['1', 'a limit is exceeded', '超过了允许的限度'],
+    [
+      '1',
+      'a limit is exceeded; with --strict also: an outage does not end, or a property is violated',
+      '超过了允许的限度；使用 --strict 时还包括：中断未结束，或性质被破坏',
+    ],
   ],
 } as const satisfies Declaration;

@@ -15,9 +15,19 @@ import {
   type Situation,
   situations,
 } from '../../../scenarios/index.ts';
+import {
+  type Account,
+  badIn,
+  missedIn,
+  together,
+  verdictOf,
+} from '../../../scenarios/run/account/account.ts';
+import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { judgeStory } from '../../../scenarios/run/judge.ts';
+import { finding } from '../../output/strict.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, ownVersion } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { numberOf, settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
@@ -68,11 +78,9 @@ export async function measure(
     situations.flatMap((situation) => {
       const limitUs = limitFor(situation, limits);
       const { longestUs } = distributionOf(timesOf(samples, situation));
-      return longestUs !== null && longestUs <= limitUs
-        ? []
-        : limitUs === NO_LIMIT
-          ? []
-          : [{ change, situation, longestUs, limitUs }];
+      const isTooLong =
+        longestUs === null ? limitUs !== NO_LIMIT || options.strict === true : longestUs > limitUs;
+      return isTooLong ? [{ change, situation, longestUs, limitUs }] : [];
     }),
   );
   const tooMany = measurements.flatMap(({ change, samples }) =>
@@ -83,22 +91,40 @@ export async function measure(
         : [{ what: situationText(situation, context), change, rounds, roundsMax }];
     }),
   );
-  const isOk = tooLong.length + tooMany.length === 0;
+  const exceeded = [
+    ...tooLong.map(({ change, situation, longestUs, limitUs }) => {
+      const longest = longestUs === null ? null : moment(longestUs, 2);
+      const limit = limitUs === NO_LIMIT ? null : duration(limitUs);
+      return measureMessage('measure.tooLong', {
+        what: situationText(situation, context),
+        change,
+        longest,
+        limit,
+      });
+    }),
+    ...tooMany.map((params) => measureMessage('measure.tooManyRounds', params)),
+  ].map((message) => context.text(message));
+  const account = together(
+    [finding('outages', 'seen', '')],
+    exceeded.map((text) => finding(text, 'bad', text)),
+    // The measured runs are not checked, which would take half as long again.
+    ...(options.strict === true ? measurements.flatMap(({ samples }) => samples.flatMap(accountsOf)) : []),
+  );
+  const isOk = verdictOf(account) === 'passed';
   const { stdout, stderr } = context.io;
   if (options.json === true) stdout.write(`${JSON.stringify(documentOf(measurements, isOk), null, 2)}\n`);
   else
     stdout.write(
       `${measureLines(measurements, resolveScenario(storyOf(base)).run.ensemble, context).join('\n')}\n`,
     );
-  for (const { change, situation, longestUs, limitUs } of tooLong) {
-    const longest = longestUs === null ? null : moment(longestUs, 2);
-    const params = { what: situationText(situation, context), change, longest, limit: duration(limitUs) };
-    stderr.write(`${context.text(measureMessage('measure.tooLong', params))}\n`);
-  }
-  for (const params of tooMany)
-    stderr.write(`${context.text(measureMessage('measure.tooManyRounds', params))}\n`);
-  return isOk ? EXIT.ok : EXIT.broken;
+  for (const remark of [...badIn(account), ...missedIn(account)])
+    stderr.write(`${remarkText(remark, context.language)}\n`);
+  return exitCodeOf(account);
 }
+
+/** Runs the stories of a sample again, with the properties. */
+const accountsOf = (sampled: Sampled): readonly Account[] =>
+  Object.values(sampled).map(({ story }) => judgeStory(resolveScenario(story), { kept: 0 }).account);
 
 /** @throws InputError if there are several files, and not all are configuration files. */
 function scenarioIn(words: readonly string[], { io }: Context): Scenario | null {

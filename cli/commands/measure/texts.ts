@@ -16,10 +16,15 @@ const english = {
   'measure.never': () => 'no end',
   'measure.tooFew': (p: { voters: number }) =>
     `With ${count(p.voters, 'server')} no other can take over: the outage lasts until the leader is back. Run three servers.`,
-  'measure.tooLong': (p: { what: string; change: string | null; longest: string | null; limit: string }) =>
+  'measure.tooLong': (p: {
+    what: string;
+    change: string | null;
+    longest: string | null;
+    limit: string | null;
+  }) =>
     `${p.what}${p.change === null ? '' : ` (${p.change})`}: ${
       p.longest === null ? 'an outage does not end' : `an outage lasts ${p.longest}`
-    }, and --max allows ${p.limit}`,
+    }${p.limit === null ? '' : `, and --max allows ${p.limit}`}`,
   'measure.tooManyRounds': (p: { what: string; change: string | null; rounds: number; roundsMax: number }) =>
     `${p.what}${p.change === null ? '' : ` (${p.change})`}: ${count(p.rounds, 'round')} of election, and --max-rounds allows ${p.roundsMax}`,
   'measure.asItIs': () => 'without changes',
@@ -45,7 +50,7 @@ const chinese: Translation<typeof english> = {
   'measure.tooLong': (p) =>
     `${p.what}${p.change === null ? '' : `（${p.change}）`}：${
       p.longest === null ? '有一次中断未结束' : `有一次中断持续 ${p.longest}`
-    }，--max 只允许 ${p.limit}`,
+    }${p.limit === null ? '' : `，--max 只允许 ${p.limit}`}`,
   'measure.tooManyRounds': (p) =>
     `${p.what}${p.change === null ? '' : `（${p.change}）`}：选举进行了 ${p.rounds} 轮，--max-rounds 只允许 ${p.roundsMax} 轮`,
   'measure.asItIs': () => '未改动',

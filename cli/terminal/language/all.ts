@@ -126,6 +126,8 @@ export const english = {
   'run.next': () => 'Try next',
 
   // Punctuation between parts
+  'text.strict': (p: { isFailed: boolean; text: string }) =>
+    `--strict: ${p.isFailed ? 'failed' : 'no verdict'}: ${p.text}`,
   'text.aside': (p: { text: string }) => ` (${p.text})`,
 
   // The list

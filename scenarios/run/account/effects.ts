@@ -109,7 +109,8 @@ function note(effects: Effects, { kind, process, data }: SeenObservation, view: 
   else if (kind === 'clientDisturbed') {
     const { trigger, fault, client } = data as ClientDisturbed;
     if (trigger !== null) count(effects, keys.trigger(trigger, fault));
-    else if (fault === 'disconnect') for (const name of [client, 'all']) count(effects, keys.hit(fault, name));
+    else if (fault === 'disconnect')
+      for (const name of [client, 'all']) count(effects, keys.hit(fault, name));
   } else if (kind === 'proposed' && effects.open + effects.opening.length > 0) {
     const { txn } = (data as Extract<ZabObservation, { readonly kind: 'proposed' }>).record;
     const [opener, ...others] = txn.type === 'createSession' ? effects.opening : [];
@@ -137,7 +138,8 @@ function noteCommand(
     if (queues.some(({ caller }) => isHit(caller))) count(effects, keys.hit(fault, name));
     return;
   }
-  if (command.do === 'open' && !effects.opening.includes(process)) effects.opening = [...effects.opening, process];
+  if (command.do === 'open' && !effects.opening.includes(process))
+    effects.opening = [...effects.opening, process];
   const request = requestIn(command);
   if (request === null) return;
   effects.open++;
@@ -157,8 +159,11 @@ function noteRequest(effects: Effects, event: RequestEvent): void {
   effects.open--;
   if (event.kind === 'lost' && connectedUs === null) return;
   noteClient(effects, client);
-  const error = event.kind === 'lost' ? null : refusalIn(request, event.answered.reply);
-  effects.counts = effects.counts.set(key, error === null ? { ...known, times: known.times + 1 } : { ...known, error });
+  const error = event.kind === 'answered' ? refusalIn(request, event.answered.reply) : null;
+  effects.counts = effects.counts.set(
+    key,
+    error === null ? { ...known, times: known.times + 1 } : { ...known, error },
+  );
 }
 
 function noteClient(effects: Effects, client: ProcessId): void {

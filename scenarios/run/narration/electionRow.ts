@@ -73,7 +73,7 @@ const isObserver = (narration: Narration, server: ProcessId): boolean =>
 /** Several servers wait for the same candidate: only the candidate's own wait is a key line. */
 function waiting(
   server: ProcessId,
-  { tally, waitMs }: ServerNotes,
+  { tally, waitMs, passedRound }: ServerNotes,
   observation: Observation<
     'finalizeWaitStart' | 'finalizeWaitRenewed' | 'finalizeWaitBroken' | 'finalizeWaitExpired'
   >,
@@ -85,8 +85,12 @@ function waiting(
         tally.leader === server ? 'key' : 'detail',
         { id: 'line.waiting', params: { server, tally, waitMs: observation.ms } },
       ];
-    case 'finalizeWaitRenewed':
-      return ['detail', { id: 'line.waitRenewed', params: { server, from: observation.from, waitMs } }];
+    case 'finalizeWaitRenewed': {
+      const { from, higherRound: round = passedRound } = observation;
+      return round === passedRound || tally?.leader !== server
+        ? ['detail', { id: 'line.waitRenewed', params: { server, from, waitMs } }]
+        : ['key', { id: 'line.roundPassedOver', params: { server, from, round } }];
+    }
     case 'finalizeWaitBroken':
       return [
         tally?.leader === server ? 'key' : 'detail',

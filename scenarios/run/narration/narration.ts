@@ -34,6 +34,8 @@ export interface ServerNotes {
   /** Its last wait before a decision, and how often the wait restarted. */
   readonly waitMs: number;
   readonly renewals: number;
+  /** The last higher round that it has passed over in such a wait; 0: none. */
+  readonly passedRound: number;
   /** Whether a line has reported that it keeps asking. */
   readonly isAsking: boolean;
   /** As a leader: the highest epoch that a learner has reported. */
@@ -88,6 +90,7 @@ export const noNotes: ServerNotes = {
   tally: null,
   waitMs: 0,
   renewals: 0,
+  passedRound: 0,
   isAsking: false,
   highestPromise: 0,
   emptyDiffs: [],

@@ -87,7 +87,11 @@ function afterObservation(
     case 'finalizeWaitStart':
       return { ...notes, waitMs: observation.ms, renewals: 0 };
     case 'finalizeWaitRenewed':
-      return { ...notes, renewals: notes.renewals + 1 };
+      return {
+        ...notes,
+        renewals: notes.renewals + 1,
+        passedRound: observation.higherRound ?? notes.passedRound,
+      };
     case 'finalizeWaitBroken':
       return { ...notes, waitMs: 0, renewals: 0 };
     case 'backOff':

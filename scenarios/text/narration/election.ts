@@ -78,7 +78,7 @@ export const electionInEnglish = {
       ? `${p.server} has no vote and asks which server leads`
       : `${p.server} starts an election: round ${p.round}, votes for ${votesFor(p.server, p.vote)} (${candidate(p.vote)})`,
   'line.roundAdopted': (p: Seen<'roundAdopted'>) =>
-    `${p.server} hears of round ${p.round} from ${p.from}: it leaves round ${p.previous} and restarts its vote count`,
+    `${p.server} hears of round ${p.round} from ${p.from}: it leaves round ${p.previous} and restarts its vote count${p.round > p.previous + 1 ? '; a higher round does not make a better candidate' : ''}`,
   'line.voteCompared': (p: Seen<'voteCompared'>) =>
     `${compared(p)}: ${reason(p.mine, p.theirs, p.decidedBy, p.accepted)}`,
   'line.voteChanged': (p: Seen<'voteChanged'> & { isObserver: boolean }) => {
@@ -97,6 +97,8 @@ export const electionInEnglish = {
     `${p.server} counts the votes for ${votesFor(p.server, p.tally)}: ${quorum(p.tally)}; it waits ${ms(p.waitMs)} for a better vote`,
   'line.waitRenewed': (p: { server: number; from: number; waitMs: number }) =>
     `${p.server} restarts its wait of ${ms(p.waitMs)}: a vote from ${p.from} arrived and is no better`,
+  'line.roundPassedOver': (p: { server: number; from: number; round: number }) =>
+    `${p.server} discards the vote of ${p.from} despite its higher round ${p.round}: in the last wait only epoch, zxid and id count`,
   'line.waitBroken': (p: Seen<'finalizeWaitBroken'>) =>
     `${p.server} stops waiting: ${p.from} has a better vote, for ${votesFor(p.from, p.vote)}`,
   'line.waitOver': (p: { server: number; waitMs: number }) =>

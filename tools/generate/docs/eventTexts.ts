@@ -13,7 +13,7 @@ export const eventTexts: Readonly<Record<EventKind, string>> = {
   quorumSeen: 'A quorum votes as this server does, or follows the leader that it has found.',
   leaderUnconfirmed: 'A quorum follows a leader, but this server may not join it yet (`checkLeader`).',
   finalizeWaitStart: 'A server has the votes of a quorum and waits for better ones before it decides.',
-  finalizeWaitRenewed: 'A message that is no better restarts the last wait.',
+  finalizeWaitRenewed: 'A message that is no better restarts the last wait, even if it has a `higherRound`.',
   finalizeWaitBroken: 'A better vote ends the last wait. The election continues.',
   finalizeWaitExpired: 'No better vote has arrived. The server decides.',
   backOff:

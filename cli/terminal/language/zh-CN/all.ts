@@ -96,6 +96,7 @@ export const chinese: Translation<typeof english> = {
   'run.properties': () => '性质',
   'run.next': () => '接下来可以输入',
 
+  'text.strict': (p) => `--strict：${p.isFailed ? '失败' : '没有结论'}：${p.text}`,
   'text.aside': (p) => `（${p.text}）`,
 
   'list.next': () => '运行其中之一：“zablab run 名称”。',

@@ -79,7 +79,7 @@ export const electionInChinese: Translation<typeof electionInEnglish> = {
       ? `服务器 ${p.server} 没有选票，询问谁是领导者`
       : `服务器 ${p.server} 开始选举：第 ${p.round} 轮，投票给${votesFor(p.server, p.vote)}（${candidate(p.vote)}）`,
   'line.roundAdopted': (p) =>
-    `服务器 ${p.server} 从 ${p.from} 得知第 ${p.round} 轮：它离开第 ${p.previous} 轮，重新计票`,
+    `服务器 ${p.server} 从 ${p.from} 得知第 ${p.round} 轮：它离开第 ${p.previous} 轮，重新计票${p.round > p.previous + 1 ? '；轮次更高并不代表候选者更优' : ''}`,
   'line.voteCompared': (p) => `${compared(p)}：${reason(p.mine, p.theirs, p.decidedBy, p.accepted)}`,
   'line.voteChanged': (p) => {
     if (p.after === null) return `服务器 ${p.server} 现在没有选票`;
@@ -93,6 +93,8 @@ export const electionInChinese: Translation<typeof electionInEnglish> = {
   'line.waiting': (p) => `${counts(p.server, p.tally)}；再等待 ${ms(p.waitMs)}，看是否有更优的选票`,
   'line.waitRenewed': (p) =>
     `服务器 ${p.server} 重新开始 ${ms(p.waitMs)} 的等待：收到 ${p.from} 的选票，并不更优`,
+  'line.roundPassedOver': (p) =>
+    `服务器 ${p.server} 丢弃 ${p.from} 的选票，尽管它的轮次 ${p.round} 更高：最后的等待中只比较纪元、zxid 和 id`,
   'line.waitBroken': (p) =>
     `服务器 ${p.server} 停止等待：${p.from} 的选票更优，投给${votesFor(p.from, p.vote)}`,
   'line.waitOver': (p) => `服务器 ${p.server} 在 ${ms(p.waitMs)} 内没有收到更优的选票`,

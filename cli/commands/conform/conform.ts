@@ -100,7 +100,7 @@ interface Difference {
 }
 
 interface ReportDocument {
-  readonly cases: number;
+  readonly agreeing: number;
   readonly differences: readonly unknown[];
   readonly [count: string]: unknown;
 }
@@ -155,7 +155,7 @@ class Report {
     const text = this.context.text(verdict);
     this.write(agrees ? this.paint.green(text) : this.paint.red(text));
     if (this.isJson) this.context.io.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-    return exitCodeOf([finding('cases', !agrees ? 'bad' : document.cases > 0 ? 'seen' : 'missed', text)]);
+    return exitCodeOf([finding('cases', !agrees ? 'bad' : document.agreeing > 0 ? 'seen' : 'missed', text)]);
   }
 
   private write(line: string): void {

@@ -51,7 +51,7 @@ const observations: EventTable<
     reason: { words: { silent: true, notLeading: true, otherRound: true } },
   },
   finalizeWaitStart: { ms: 'integer' },
-  finalizeWaitRenewed: { from: 'server', higherRound: 'integer' },
+  finalizeWaitRenewed: { from: 'server' },
   finalizeWaitBroken: { from: 'server' },
   finalizeWaitExpired: {},
   backOff: { nextMs: 'integer', resent: 'boolean' },

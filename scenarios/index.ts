@@ -2,7 +2,6 @@ import './text/mistakes/errorMessages.ts';
 export {
   type Capsule,
   CAPSULE_VERSION,
-  capsuleOf,
   decisionsOf,
   type RecordedDecision,
   type RecordedFault,
@@ -56,10 +55,10 @@ export { firstQuorum, type FirstQuorum } from './run/expectations/firstQuorum.ts
 export type { Convergence } from './search/fuzz/convergence.ts';
 export { describeSwarm } from './search/fuzz/describeSwarm.ts';
 export { drawStory } from './search/fuzz/drawStory.ts';
-export { type FuzzCase, fuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
+export { type FuzzCase, seedOfCase } from './search/fuzz/fuzzCase.ts';
 export { ASSERTION, breachesOf, type Failure, failureOf } from './run/failure.ts';
 export { knownBugBehind } from './run/knownBug.ts';
-export { type Played, type PlayOptions, playStory } from './run/play.ts';
+export type { Played, PlayOptions } from './run/play.ts';
 export { type ProfileName, profileNames } from './search/fuzz/swarmSettings.ts';
 export { type SearchName, searchNames } from './search/fuzz/swarmSettings.ts';
 export { drawSwarm, type FuzzOptions, type Swarm } from './search/fuzz/swarm.ts';
@@ -129,7 +128,7 @@ export {
   moment,
   ordinal,
 } from './text/format.ts';
-export { checkHistory, type HistoryOptions, type HistoryReport } from './analysis/history/checkHistory.ts';
+export type { HistoryOptions, HistoryReport } from './analysis/history/checkHistory.ts';
 export type { Finding, Guarantee, HistoryVerdict, Reason } from './analysis/history/guarantees.ts';
 export type { History, Operation as HistoryOperation } from './analysis/history/operation.ts';
 export { readHistory } from './analysis/history/readHistory.ts';
@@ -199,7 +198,7 @@ export {
   verdictOf,
 } from './run/account/account.ts';
 export { remarkText } from './run/account/remarkText.ts';
-export { beginRun, resultOf, type RunOptions, runScenario } from './run/run.ts';
+export { resultOf, type RunOptions } from './run/run.ts';
 export {
   type RunResult,
   type KnownBug,
@@ -272,7 +271,17 @@ export {
   write,
   zxidIs,
 } from './story/script/verbs.ts';
-export { type Shrunk, type ShrinkOptions, shrinkStory } from './search/shrink/shrink.ts';
+export {
+  beginRun,
+  capsuleOf,
+  checkHistory,
+  fuzzCase,
+  playStory,
+  runScenario,
+  shrinkStory,
+} from './search/library.ts';
+export type { PlainStory } from './story/authored/plainStory.ts';
+export type { Shrunk, ShrinkOptions } from './search/shrink/shrink.ts';
 export { establishedLeader, modeOf, phaseOf, serverAt, type ZabStates } from './run/serverFacts.ts';
 export { type Start, startTimes } from './run/expectations/startTimes.ts';
 export { loadStory, storyTitles } from './story/builtIn/load.ts';

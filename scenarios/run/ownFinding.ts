@@ -1,5 +1,6 @@
 /** What a property of a user has found, as plain data: with it, a capsule is explained without the code of that user. */
 import type { Finding } from '../../sim/index.ts';
+import type { Idle } from '../text/account.ts';
 
 /** One value of each server, such as `read("/a")`. */
 export interface Reading {
@@ -23,3 +24,9 @@ export interface Violation extends Finding {
 }
 
 export const isViolation = (finding: Finding): finding is Violation => 'own' in finding;
+
+/** Under this key, the ghost of an invariant says why its calls were no cases. */
+export const IDLE = Symbol('idle');
+
+export const idleIn = (ghost: unknown): Idle | null =>
+  (ghost as { readonly [IDLE]?: Idle } | null | undefined)?.[IDLE] ?? null;

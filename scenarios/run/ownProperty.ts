@@ -182,9 +182,6 @@ function copyOf(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]));
 }
 
-/** Why the calls of an invariant were no cases: it looked at nothing, at servers that were down, or at no answered write. */
-export type Idle = 'nothing' | 'down' | 'unanswered';
-
 const known: readonly string[] = [...eventWords, 'fault', 'command'];
 
 /** @throws ScenarioError about the first event that does not exist. */

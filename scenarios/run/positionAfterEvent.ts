@@ -2,7 +2,7 @@
 import type { AuthoredStep } from '../story/authored/authoredStep.ts';
 import { castOf, resolveScenario } from '../story/resolve/resolve.ts';
 import { clientStarts, resolveSteps } from '../story/resolve/resolveSteps.ts';
-import type { Scenario } from '../story/authored/scenario.ts';
+import { asScenario, type PlainStory } from '../story/authored/plainStory.ts';
 import { beginRun } from './run.ts';
 import { withInterventions } from '../story/intervention/withInterventions.ts';
 
@@ -17,10 +17,11 @@ import { withInterventions } from '../story/intervention/withInterventions.ts';
  * @returns How many of these no intervention caused.
  */
 export function positionAfterEvent(
-  scenario: Scenario,
+  given: PlainStory,
   interventions: readonly string[] | readonly AuthoredStep[],
   { us, events }: { readonly us: number; readonly events: number },
 ): number {
+  const scenario = asScenario(given);
   if (interventions.length === 0 || events === 0) return events;
   const story = withInterventions(scenario, interventions);
   const cast = castOf(story);

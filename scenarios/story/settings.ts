@@ -9,6 +9,7 @@ import { endEarly } from './resolve/endEarly.ts';
 import { resolveScenario } from './resolve/resolve.ts';
 import { listServers } from './resolve/listServers.ts';
 import type { AuthoredEnsemble, AuthoredServerList } from './authored/authoredEnsemble.ts';
+import { asScenario, type PlainStory } from './authored/plainStory.ts';
 import type { Scenario } from './authored/scenario.ts';
 import { type Path, ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { scenarioShape } from './shape/scenarioShape.ts';
@@ -127,7 +128,8 @@ export const settingKeys: readonly string[] = [
  * @returns The story with every change made.
  * @throws ScenarioError whose path begins with the option that is to blame.
  */
-export function applySettings(scenario: Scenario, settings: readonly Setting[]): Scenario {
+export function applySettings(given: PlainStory, settings: readonly Setting[]): Scenario {
+  const scenario = asScenario(given);
   const parsed = settings.map(parseSetting);
   const changed = withAll(scenario, parsed);
   const error = contradictionOf(() => changed);

@@ -19,6 +19,15 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   refused: 'was refused with',
 };
 
+/** What an invariant has looked at, if that was no evidence. */
+export type Idle = 'nothing' | 'down' | 'unanswered';
+
+const idles: Readonly<Record<Idle, string>> = {
+  nothing: 'it never read a value of a server or an answered write',
+  down: 'each server that it looked at was down',
+  unanswered: 'no write had been answered when it looked at `answered`',
+};
+
 export const accountInEnglish = {
   'account.nothingJudged': () => 'nothing was judged: no property, expectation or invariant had a case',
   'account.step': (p: Miss & { step: string }) =>
@@ -30,7 +39,8 @@ export const accountInEnglish = {
     `not judged: ${p.claim}${p.because === null ? '' : ` (${p.because})`}`,
   'account.violated': (p: { name: string; message: string | null }) =>
     `violated: ${propertyTitle(p.name)}${p.message === null ? '' : `: ${p.message}`}`,
-  'account.idleInvariant': (p: { name: string }) => `the invariant "${p.name}" had nothing to judge`,
+  'account.idleInvariant': (p: { name: string; idle?: Idle | null }) =>
+    `the invariant "${p.name}" had nothing to judge${p.idle === undefined || p.idle === null ? '' : `: ${idles[p.idle]}`}`,
   'account.cutShort': () => 'the run used up its events before its end',
   'account.noStart': (_: { atUs: number }) => 'no server was started',
   'account.allDown': (_: { atUs: number }) => 'no server runs at the end, and no expectation says so',

@@ -9,8 +9,8 @@ import {
   WatchedEnsemble,
 } from '../../../scenarios/run/ensembleView.ts';
 import { described } from '../../../scenarios/run/options.ts';
-import type { Violation } from '../../../scenarios/run/ownFinding.ts';
-import type { Idle } from '../../../scenarios/run/ownProperty.ts';
+import { IDLE, type Violation } from '../../../scenarios/run/ownFinding.ts';
+import type { Idle } from '../../../scenarios/text/account.ts';
 import { serverAt, type ZabStates } from '../../../scenarios/run/serverFacts.ts';
 import {
   isMistakeOfTest,
@@ -34,7 +34,7 @@ interface Ghost {
   answered: readonly AnsweredWrite[];
   readonly memory: object;
   /** Why its calls were no cases. */
-  idle: Idle;
+  [IDLE]: Idle;
 }
 
 /** @param ids - Of the servers. @param memory - What each run begins with. */
@@ -51,7 +51,7 @@ export function alwaysProperty(
     countsCases: true,
     // Every event may change what an invariant is about.
     watches: [...eventKinds, TICK],
-    init: () => ({ answered: Object.freeze([]), memory: structuredClone(memory), idle: 'nothing' }),
+    init: () => ({ answered: Object.freeze([]), memory: structuredClone(memory), [IDLE]: 'nothing' }),
     copy: (ghost) => ({ ...ghost, memory: structuredClone(ghost.memory) }),
     observe(ghost, seen, states) {
       const writes = writesAnsweredIn(seen);
@@ -73,7 +73,7 @@ export function alwaysProperty(
       const idle =
         isConstant && ids.some((id) => serverAt(states, id) !== null) ? null : idleOf(looks, ghost);
       if (idle === null) return HELD;
-      if (IDLE_WEIGHTS[idle] > IDLE_WEIGHTS[ghost.idle]) ghost.idle = idle;
+      if (IDLE_WEIGHTS[idle] > IDLE_WEIGHTS[ghost[IDLE]]) ghost[IDLE] = idle;
       return null;
     },
   });

@@ -2,6 +2,7 @@
  * From the problems of a run to a remedy: a setting or an action. Each answer comes from runs of the same story with one change, and no
  * remedy loses what the run kept (`harm.ts`).
  */
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import type { Message } from '../../text/message.ts';
 import { actionRemedy } from './actionRemedy.ts';
@@ -47,10 +48,11 @@ export interface DiagnoseOptions {
 
 /** @returns Null if the run alone has too many events. */
 export function diagnose(
-  story: Scenario,
+  given: PlainStory,
   eventsMax: number = EVENTS_MAX,
   options: DiagnoseOptions = {},
 ): Diagnosis | null {
+  const story = asScenario(given);
   const budget = { events: eventsMax };
   const before = measure(story, budget);
   if (before === null) return null;

@@ -1,6 +1,6 @@
 /** Format 1 lets a healed link deliver at once, which is the more reassuring of the two true behaviours. Finds out whether that matters. */
 import type { FaultKind } from '../../../sim/index.ts';
-import type { Scenario } from '../../story/authored/scenario.ts';
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import { stallsByFormat } from '../../story/migrate.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Message } from '../../text/message.ts';
@@ -17,7 +17,8 @@ const DIFFERENCE_US = 1_000_000;
  * @param eventsMax - Longer runs are not run again.
  * @returns Null if the story says which behaviour it means, or if its outages are the same with dropped packets.
  */
-export function droppedPacketsNote(story: Scenario, eventsMax: number): Message | null {
+export function droppedPacketsNote(given: PlainStory, eventsMax: number): Message | null {
+  const story = asScenario(given);
   // The inputs of a recording answer the run as it was.
   if (!stallsByFormat(story) || story.recorded !== undefined) return null;
   const { steps } = resolveScenario(story).run;

@@ -1,6 +1,6 @@
 /** The cause of a problem: the faults and mistakes behind it, as lines of the narration. A retry is never a cause. */
 import { Trace } from '../../../sim/index.ts';
-import type { Scenario } from '../../story/authored/scenario.ts';
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Line } from '../../run/narration/line.ts';
 import { beginNarration, narrate } from '../../run/narration/narrate.ts';
@@ -65,10 +65,11 @@ function windowOf(run: Measured, problem: Problem): Window | null {
  * @returns The faults in their order, then a mistake that they do not explain, or the event that says why the wait was long.
  */
 export function findCauses(
-  story: Scenario,
+  given: PlainStory,
   measured: Measured,
   problem: Problem = problemsOf(measured)[0] ?? 'outage',
 ): readonly Line[] {
+  const story = asScenario(given);
   const window = windowOf(measured, problem);
   if (window === null) return [];
   const resolved = resolveScenario(story);
@@ -89,7 +90,7 @@ export function findCauses(
 }
 
 /** @returns The one of `findCauses` that says most: a mistake, or else a fault that lasts, or else the last fault. */
-export const findCause = (story: Scenario, measured: Measured): Line | null =>
+export const findCause = (story: PlainStory, measured: Measured): Line | null =>
   mainCause(findCauses(story, measured));
 
 export function mainCause(causes: readonly Line[]): Line | null {

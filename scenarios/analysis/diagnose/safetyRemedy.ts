@@ -1,7 +1,7 @@
 /** The setting that keeps a run from losing data, alone. `diagnose` finds it, too. */
 import type { FlagName } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/zooCfg/index.ts';
-import type { Scenario } from '../../story/authored/scenario.ts';
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { MessageOf } from '../../text/catalogue.ts';
 import type { remediesInEnglish } from '../../text/remedies.ts';
 import { diagnose } from './diagnose.ts';
@@ -21,10 +21,11 @@ export interface SafetyRemedy {
  * @deprecated Use `diagnose`, whose remedy also has a price.
  */
 export function safetyRemedy(
-  story: Scenario,
+  given: PlainStory,
   violated: readonly string[],
   eventsMax: number,
 ): SafetyRemedy | null {
+  const story = asScenario(given);
   if (!violated.some((name) => ABOUT_LOSS.includes(name))) return null;
   const diagnosis = diagnose(story, 4 * eventsMax, {
     isQuick: true,

@@ -5,7 +5,7 @@ import { seenIn } from '../../../sim/trace.ts';
 import { Trace, type TraceRow } from '../../../sim/index.ts';
 import { isDisturbance } from './disturbances.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
-import type { Scenario } from '../../story/authored/scenario.ts';
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { Line } from '../../run/narration/line.ts';
 import { narrateAll } from '../../run/narration/narrate.ts';
 import { beginRun } from '../../run/run.ts';
@@ -48,7 +48,8 @@ interface Known {
 }
 
 /** @returns In the order in which they were lost. */
-export function lostSessions(story: Scenario): readonly LostSession[] {
+export function lostSessions(given: PlainStory): readonly LostSession[] {
+  const story = asScenario(given);
   const resolved = resolveScenario(story);
   const run = beginRun(resolved, { isUnchecked: true });
   const trace = new Trace();

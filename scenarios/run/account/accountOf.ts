@@ -3,6 +3,7 @@ import { properties as builtIn } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { breachesExpected, type ExpectationResult, resultsOf } from '../expectations/expectationResult.ts';
 import { breachesOf, type Failure, LEADERLESS } from '../failure.ts';
+import { idleIn } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
@@ -70,7 +71,7 @@ function propertyEntries(run: ZabRun, expected: readonly string[]): readonly Ent
         kind: 'invariant',
         name,
         outcome: 'missed',
-        text: { id: 'account.idleInvariant', params: { name } },
+        text: { id: 'account.idleInvariant', params: { name, idle: idleIn(run.ghostOf(name)) } },
       });
   }
   return isAnyJudged ? [PROPERTIES_JUDGED, ...entries] : entries;

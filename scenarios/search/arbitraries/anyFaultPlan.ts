@@ -3,6 +3,8 @@
  * They shrink towards fewer steps, earlier and rounder times, lower server ids and milder faults.
  */
 import fc from 'fast-check';
+import { checkOptions, isInteger, isListOf, isOneOf, type OptionRules } from '../../run/options.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { anyMoment } from './anyMoment.ts';
 import type { FaultVerb } from '../../story/words/faults.ts';
@@ -41,19 +43,50 @@ export interface FaultPlanConstraints {
   readonly busyMs?: number;
 }
 
-/** Any plan of faults: steps for your own story. */
-export function anyFaultPlan({
+export const SERVERS_MAX = 255;
+/** A day. */
+export const isSpan = isInteger(0, 86_400_000);
+
+const areIds = isListOf(isInteger(0, SERVERS_MAX), 1)[1];
+
+export const planRules: OptionRules<FaultPlanConstraints> = {
+  ids: [
+    '[1, 2, 3, …]',
+    (value) => areIds(value) && new Set(value as number[]).size === (value as number[]).length,
+  ],
+  kinds: isListOf(isOneOf(faultWords), 1),
+  faultsMax: isInteger(0, 1_000),
+  busyMs: isSpan,
+};
+
+/** @throws ScenarioError if each of the kinds needs more servers. */
+export function requirePossible(of: string, servers: number, asked: readonly FaultWord[] = []): void {
+  const faults = faultsAmong(Array.from({ length: servers }, (_, index) => index + 1));
+  const kinds = asked.filter((word) => faults[word] === null);
+  if (kinds.length > 0 && kinds.length === asked.length)
+    throw new ScenarioError([], { id: 'option.tooFewServers', params: { of, kinds, servers } });
+}
+
+/** Any plan of faults: steps for your own story. Each is `optional`: it may come too late, or find nothing to act on. */
+export function anyFaultPlan(constraints: FaultPlanConstraints = {}): fc.Arbitrary<AuthoredStep[]> {
+  checkOptions('anyFaultPlan', constraints, planRules);
+  requirePossible('anyFaultPlan', constraints.ids?.length ?? 3, constraints.kinds);
+  return planOf(constraints);
+}
+
+/** Leaves out the kinds that need more servers. */
+export function planOf({
   ids = [1, 2, 3],
   kinds = faultWords,
   faultsMax = 12,
   busyMs = 10_000,
-}: FaultPlanConstraints = {}): fc.Arbitrary<AuthoredStep[]> {
+}: FaultPlanConstraints): fc.Arbitrary<AuthoredStep[]> {
   const faults = faultsAmong(ids);
   const possible = kinds.map((word) => faults[word]).filter((fault) => fault !== null);
   if (possible.length === 0) return fc.constant([]);
   const step = fc
     .tuple(anyMoment({ ids, busyMs }), fc.oneof({ withCrossShrink: true }, ...possible))
-    .map(([moment, fault]): AuthoredStep => ({ ...moment, ...fault }));
+    .map(([moment, fault]): AuthoredStep => ({ ...moment, ...fault, optional: true }));
   return fc.array(step, { maxLength: faultsMax });
 }
 

@@ -3,7 +3,23 @@ import fc from 'fast-check';
 import type { Release } from '../../../model/index.ts';
 import type { AuthoredStep, AuthoredTarget } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { anyFaultPlan, type FaultPlanConstraints } from './anyFaultPlan.ts';
+import {
+  areVariants,
+  checkArgument,
+  checkOptions,
+  isInteger,
+  isListOf,
+  isRelease,
+  type OptionRules,
+} from '../../run/options.ts';
+import {
+  type FaultPlanConstraints,
+  isSpan,
+  planOf,
+  planRules,
+  requirePossible,
+  SERVERS_MAX,
+} from './anyFaultPlan.ts';
 import { anyMoment } from './anyMoment.ts';
 
 export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
@@ -24,25 +40,48 @@ export interface StoryConstraints extends Omit<FaultPlanConstraints, 'ids'> {
 /** Short ticks, so that a run of a few seconds reaches every time-out. */
 const SHORT = { tickTime: 200, cnxTimeout: 500, maxNotificationInterval: 2_000 } as const;
 
+const areCounts = isListOf(isInteger(1, SERVERS_MAX))[1];
+
+const storyRules: OptionRules<StoryConstraints> = {
+  kinds: planRules.kinds,
+  faultsMax: planRules.faultsMax,
+  busyMs: planRules.busyMs,
+  servers: [
+    '[min, max] (1 ≤ min ≤ max ≤ 255)',
+    (value) =>
+      Array.isArray(value) && areCounts(value) && value.length === 2 && Number(value[0]) <= Number(value[1]),
+  ],
+  observersMax: isInteger(0, SERVERS_MAX),
+  writesMax: isInteger(0, 1_000),
+  release: isRelease,
+  variants: areVariants,
+  tailMs: isSpan,
+};
+
 /**
- * Any story: `run` it, or ask `breachOf` what breaks first. It shrinks towards few servers, no observers, few
+ * Any story: an ensemble that starts, and optional writes and faults. It shrinks towards few servers, no observers, few
  * steps at round times.
  *
  * ```ts
- * fc.assert(fc.property(anyStory({ servers: [3, 3] }), (story) => breachOf(story) === null));
+ * fc.assert(fc.property(anyStory({ servers: [3, 3] }), (story) => assertHolds(story)));
  * ```
  */
-export function anyStory({
-  servers = [3, 5],
-  observersMax = 1,
-  writesMax = 6,
-  busyMs = 10_000,
-  tailMs = 10_000,
-  release,
-  variants,
-  ...faults
-}: StoryConstraints = {}): fc.Arbitrary<Scenario> {
+export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scenario> {
+  checkOptions('anyStory', constraints, storyRules);
+  const {
+    servers = [3, 5],
+    observersMax = 1,
+    writesMax = 6,
+    busyMs = 10_000,
+    tailMs = 10_000,
+    release,
+    variants,
+    ...faults
+  } = constraints;
   const [min, max] = servers;
+  checkArgument('anyStory', 'observersMax', observersMax, isInteger(0, SERVERS_MAX - max));
+  checkArgument('anyStory', 'busyMs + tailMs', busyMs + tailMs, isInteger(1));
+  requirePossible('anyStory', max + observersMax, faults.kinds);
   return fc
     .record({
       voters: fc.integer({ min, max }),
@@ -53,7 +92,7 @@ export function anyStory({
       const ids = Array.from({ length: voters + observers }, (_, index) => index + 1);
       const drawn = fc.record({
         writes: fc.array(anyWrite(ids, busyMs), { maxLength: writesMax }),
-        plan: anyFaultPlan({ ...faults, ids, busyMs }),
+        plan: planOf({ ...faults, ids, busyMs }),
       });
       return drawn.map(
         ({ writes, plan }): Scenario => ({
@@ -89,5 +128,5 @@ function anyWrite(ids: readonly number[], busyMs: number): fc.Arbitrary<Authored
   });
   return fc
     .tuple(anyMoment({ ids, busyMs }), write)
-    .map(([moment, asked]): AuthoredStep => ({ ...moment, write: asked }));
+    .map(([moment, asked]): AuthoredStep => ({ ...moment, write: asked, optional: true }));
 }

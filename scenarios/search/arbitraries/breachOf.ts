@@ -1,18 +1,35 @@
 import type { ZabProcess } from '../../../model/index.ts';
 import type { Property } from '../../../sim/index.ts';
-import type { Scenario } from '../../story/authored/scenario.ts';
-import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { remarkText } from '../../run/account/remarkText.ts';
 import type { Failure } from '../../run/failure.ts';
+import { areProperties, checkOptions } from '../../run/options.ts';
 import { playStory } from '../../run/play.ts';
+import type { PlainStory } from '../../story/authored/plainStory.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { checkScenario } from '../../story/shape/checkScenario.ts';
+import { hasExpectations } from '../subjects/expectations.ts';
+import { judgeAlone, requireVerdict } from './judgeAlone.ts';
 
 /**
- * Runs a story until a property is violated.
+ * Returns the first thing that goes wrong in a story: a violated property, also one that it lists in `breaks`; an expectation that is not met; or
+ * an ensemble that stays without a leader.
  *
  * @param options - `properties`: checked besides the built-in ones.
- * @returns The first property that must hold and did not, and when; null if none.
- * @throws ScenarioError if the story is wrong.
+ * @returns Null if the story passes.
+ * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story.
  */
-export const breachOf = (
-  story: Scenario,
+export function breachOf(
+  story: PlainStory,
   options: { readonly properties?: readonly Property<ZabProcess>[] } = {},
-): Failure | null => playStory(resolveScenario(story), { parts: options }).failure;
+): Failure | null {
+  checkOptions('breachOf', options, { properties: areProperties });
+  const checked = checkScenario(story);
+  const { properties = [] } = options;
+  const first = hasExpectations(checked)
+    ? playStory(resolveScenario(checked), { parts: { properties } }).failure
+    : null;
+  if (first !== null) return first;
+  const { account, failure } = judgeAlone(checked, properties);
+  requireVerdict(account, (missed) => `no verdict: ${missed.map((one) => remarkText(one, 'en')).join('; ')}`);
+  return failure;
+}

@@ -1,6 +1,7 @@
 /** Searches every order from the end of a story, and turns what breaks into a story. */
 import { digestOf, type ProcessId } from '../../../sim/index.ts';
 import { Branch, noteSeen, watch } from '../../../sim/choices/branch.ts';
+import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { isService } from '../../story/resolve/clients.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
@@ -34,7 +35,8 @@ export class Exploration {
   private readonly cast: Cast;
   private readonly budget: number;
 
-  constructor(story: Scenario, bound: Bound, options: Omit<SearchOptions, 'cast' | 'budget'> = {}) {
+  constructor(given: PlainStory, bound: Bound, options: Omit<SearchOptions, 'cast' | 'budget'> = {}) {
+    const story = asScenario(given);
     const { servers, clients } = castOf(story);
     // A story without clients has none in its world; the search needs one that writes.
     this.story = { ...story, ensemble: { ...story.ensemble, clients: Math.max(1, clients) } };

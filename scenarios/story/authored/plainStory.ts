@@ -14,3 +14,6 @@ export type Widened<Value> = Value extends string
 
 /** A story with or without the type `Scenario`. Its words and numbers are checked when it is resolved. */
 export type PlainStory = Scenario | Widened<Scenario>;
+
+/** @returns The same object, for code that resolves it or only copies it. */
+export const asScenario = (story: PlainStory): Scenario => story as Scenario;

@@ -1,4 +1,5 @@
 /** All changes to a story for one run: settings first, then interventions. */
+import type { PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { applySettings, type Setting } from '../settings.ts';
 import { withInterventions } from './withInterventions.ts';
@@ -9,7 +10,7 @@ import { withInterventions } from './withInterventions.ts';
  * @throws ScenarioError about the option that caused it.
  */
 export function applyChanges(
-  scenario: Scenario,
+  scenario: PlainStory,
   settings: readonly Setting[],
   interventions: readonly string[],
 ): Scenario {

@@ -11,6 +11,7 @@ import { checkShape } from '../shape/checkShape.ts';
 import { micros } from '../syntax/latencyText.ts';
 import { castOf, resolveScenario } from '../resolve/resolve.ts';
 import { resolveSteps, type UnfoldedStep } from '../resolve/resolveSteps.ts';
+import { asScenario, type PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { stepShape } from '../shape/stepShape.ts';
@@ -47,10 +48,11 @@ interface Placed {
  * @throws ScenarioError about the option `--do` if one of them is not valid, or does not fit the story.
  */
 export function withInterventions(
-  scenario: Scenario,
+  given: PlainStory,
   interventions: readonly string[] | readonly AuthoredStep[],
   { isEndFixed = false }: InterventionOptions = {},
 ): Scenario {
+  const scenario = asScenario(given);
   if (interventions.length === 0) return scenario;
   const placed = interventions.map(place).toSorted((a, b) => a.us - b.us || a.behind - b.behind);
   const added = (behind: (index: number) => number): Scenario => ({

@@ -2,6 +2,7 @@
 import { checkPlain, STORY_VALUES_MAX } from '../shape/checkPlain.ts';
 import { checkScenario } from '../shape/checkScenario.ts';
 import { resolveScenario } from '../resolve/resolve.ts';
+import type { PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { PACKED_CHARACTERS_MAX, packed, unpacked } from './packed.ts';
@@ -12,7 +13,7 @@ import { PACKED_CHARACTERS_MAX, packed, unpacked } from './packed.ts';
  * @param scenario - A story that has been checked.
  * @throws ScenarioError if it is too large for a link.
  */
-export function storyToLink(scenario: Scenario): string {
+export function storyToLink(scenario: PlainStory): string {
   const link = packed(scenario);
   if (link.length > PACKED_CHARACTERS_MAX)
     throw new ScenarioError([], {

@@ -8,6 +8,7 @@ import { resolveEnsemble } from './resolveEnsemble.ts';
 import { clientsOf } from './clients.ts';
 import { resolveAmong } from './resolveListed.ts';
 import { oldReleasesOf } from './resolveService.ts';
+import { asScenario, type PlainStory } from '../authored/plainStory.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { type Cast, memberOf } from './servers.ts';
 import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
@@ -16,7 +17,8 @@ import { resolveZooCfg, zooCfgReader } from './zooCfgEnsemble.ts';
  * @param fallbackName - What a story that has no name is called.
  * @throws ScenarioError at the first mistake, also in a story that was written in JavaScript without types.
  */
-export function resolveScenario(scenario: Scenario, fallbackName = 'unnamed'): ResolvedScenario {
+export function resolveScenario(given: PlainStory, fallbackName = 'unnamed'): ResolvedScenario {
+  const scenario = asScenario(given);
   const { ensemble } = checkScenario(scenario);
   const { clients } = clientsOf(scenario);
   const known =

@@ -85,7 +85,7 @@ export function resolveAmong(
   const { recorded } = scenario;
   // An ensemble that serves clients does not know when it will end: its recording has the same steps.
   const isServing = recorded !== undefined;
-  if (!isServing) requireBeforeEnd(steps, untilUs);
+  if (!isServing) requireBeforeEnd(steps, untilUs, scenario);
   const all = [
     ...clientStarts(cast),
     // What would end after the run does not end.
@@ -167,9 +167,10 @@ const resolveDisk = (disk: AuthoredDisk): RunDescription['disk'] => ({
   sync: toLatency(disk.sync ?? '500us..2ms'),
 });
 
-function requireBeforeEnd(steps: readonly UnfoldedStep[], untilUs: number): void {
+function requireBeforeEnd(steps: readonly UnfoldedStep[], untilUs: number, story: Scenario): void {
   for (const { step, atUs, path, isEnd } of steps) {
-    if (isEnd || atUs === null || atUs <= untilUs) continue;
+    if (isEnd || atUs === null || atUs <= untilUs || story.steps[Number(path[1])]?.optional === true)
+      continue;
     const { action } = step;
     const server = action.do === 'fault' && action.fault.kind === 'start' ? action.fault.process : null;
     throw new ScenarioError(

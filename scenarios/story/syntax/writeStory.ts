@@ -1,6 +1,6 @@
 /** A story as people write it: a file, and its steps one line each. */
 import { Document, isMap, isSeq, type Node, visit } from 'yaml';
-import type { Scenario } from '../authored/scenario.ts';
+import type { PlainStory } from '../authored/plainStory.ts';
 
 const LINE_WIDTH = 0; // Never folded: a step is a line.
 
@@ -8,7 +8,7 @@ const LINE_WIDTH = 0; // Never folded: a step is a line.
 const WITHOUT_ALIASES = { aliasDuplicateObjects: false } as const;
 
 /** @returns The text of a story file: YAML, each step in one line. `readStory` reads it back. */
-export function writeStory(story: Scenario): string {
+export function writeStory(story: PlainStory): string {
   const document = new Document(story, WITHOUT_ALIASES);
   visit(document, {
     Map: (_key, node, path) => (path.length > 1 ? inOneLine(node) : undefined),
@@ -17,7 +17,7 @@ export function writeStory(story: Scenario): string {
 }
 
 /** @returns The steps as that file has them, without indentation. */
-export const writeSteps = ({ steps }: Pick<Scenario, 'steps'>): readonly string[] => {
+export const writeSteps = ({ steps }: Pick<PlainStory, 'steps'>): readonly string[] => {
   const document = new Document(steps, WITHOUT_ALIASES);
   visit(document, { Map: (_key, node) => inOneLine(node) });
   return document.toString({ lineWidth: LINE_WIDTH }).trimEnd().split('\n');

@@ -15,6 +15,12 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   refused: '被拒绝：',
 };
 
+const idles = {
+  nothing: '它从未读取服务器的值或已应答的写入',
+  down: '它查看的服务器都已停机',
+  unanswered: '它查看 `answered` 时还没有写入得到应答',
+};
+
 export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.nothingJudged': () => '没有判定任何内容：没有任何性质、预期或不变式遇到可判定的情形',
   'account.step': (p) => `步骤 ${p.step} ${misses[p.why]}${p.error ?? ''}`,
@@ -23,7 +29,8 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.unjudged': (p) => `未判定：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
   'account.violated': (p) =>
     `被破坏：${propertyInChinese(p.name)}${p.message === null ? '' : `：${p.message}`}`,
-  'account.idleInvariant': (p) => `不变式“${p.name}”没有可判定的情形`,
+  'account.idleInvariant': (p) =>
+    `不变式“${p.name}”没有可判定的情形${p.idle === undefined || p.idle === null ? '' : `：${idles[p.idle]}`}`,
   'account.cutShort': () => '运行在结束之前就用完了事件数',
   'account.noStart': () => '没有启动任何服务器',
   'account.allDown': () => '结束时没有服务器在运行，而且没有预期说明这一点',

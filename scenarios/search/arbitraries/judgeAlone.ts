@@ -1,0 +1,65 @@
+/** The verdict on one story, which may be one of the many that fast-check draws. */
+import type { ZabProcess } from '../../../model/index.ts';
+import type { Property } from '../../../sim/index.ts';
+import { type Account, missedIn, verdictOf } from '../../run/account/account.ts';
+import type { Failure } from '../../run/failure.ts';
+import { judgeStory } from '../../run/judge.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { Scenario } from '../../story/authored/scenario.ts';
+import { isRequest, isService } from '../../story/resolve/clients.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+
+export interface JudgedAlone {
+  /** The story that the failure is of. */
+  readonly story: Scenario;
+  readonly account: Account;
+  readonly failure: Failure | null;
+}
+
+const isOptionalFault = (step: AuthoredStep): boolean =>
+  step.optional === true && !isRequest(step) && !isService(step) && !('expect' in step) && !('start' in step);
+
+/**
+ * An optional fault may keep a request from happening, or leave an invariant nothing to judge. As in a search, it is enough that
+ * these happen in the run without such faults.
+ *
+ * @param properties - Checked besides the built-in ones.
+ */
+export function judgeAlone(story: Scenario, properties: readonly Property<ZabProcess>[]): JudgedAlone {
+  const judge = (one: Scenario) => ({
+    ...judgeStory(resolveScenario(one), { parts: { properties } }),
+    story: one,
+  });
+  const judged = judge(story);
+  const steps = story.steps.filter((step) => !isOptionalFault(step));
+  if (verdictOf(judged.account) !== 'noVerdict' || judged.isCutShort) return judged;
+  return steps.length === story.steps.length || steps.length === 0 ? judged : judge({ ...story, steps });
+}
+
+/** After this many runs in a row without a verdict, a property will get none. */
+const SKIPS_MAX = 100;
+const skipped = { stack: '', runs: 0 };
+
+/**
+ * A run without a verdict fails a test that has only that run. To fast-check the error is a precondition that is not met: it draws
+ * another story, and never shrinks a violation to one that checks nothing.
+ *
+ * @param textOf - Is called if there is no verdict.
+ * @throws Error if there is none.
+ */
+export function requireVerdict(
+  account: Account,
+  textOf: (missed: ReturnType<typeof missedIn>) => string,
+): void {
+  if (verdictOf(account) !== 'noVerdict') {
+    skipped.runs = 0;
+    return;
+  }
+  const { stack = '' } = new Error('where');
+  skipped.runs = (stack === skipped.stack ? skipped.runs % SKIPS_MAX : 0) + 1;
+  skipped.stack = stack;
+  const error = new Error(textOf(missedIn(account)));
+  if (skipped.runs < SKIPS_MAX)
+    Object.defineProperty(error, 'footprint', { value: Symbol.for('fast-check/PreconditionFailure') });
+  throw error;
+}

@@ -1,0 +1,178 @@
+/** The functions of the package that judge, for callers without a type check: each refuses arguments that it would not use. */
+import { bugModes, type ZabProcess } from '../../model/index.ts';
+import type { Property } from '../../sim/index.ts';
+import * as histories from '../analysis/history/checkHistory.ts';
+import type { History } from '../analysis/history/operation.ts';
+import { ASSERTION, EXPECTED, type Failure, LEADERLESS } from '../run/failure.ts';
+import {
+  areProperties,
+  areVariants,
+  checkArgument,
+  checkOptions,
+  isBoolean,
+  isFunction,
+  isInteger,
+  isLimit,
+  isList,
+  isListOf,
+  isObject,
+  isOneOf,
+  isRelease,
+  isText,
+  type OptionRule,
+  type OptionRules,
+} from '../run/options.ts';
+import * as playing from '../run/play.ts';
+import * as running from '../run/run.ts';
+import type { RunResult } from '../run/runResult.ts';
+import type { RunParts, ZabRun } from '../run/runWith.ts';
+import type { PlainStory } from '../story/authored/plainStory.ts';
+import type { ResolvedScenario } from '../story/resolve/resolved.ts';
+import { checkScenario } from '../story/shape/checkScenario.ts';
+import { propertyNames } from '../story/words/propertyNames.ts';
+import * as capsules from './capsule/capsule.ts';
+import * as cases from './fuzz/fuzzCase.ts';
+import type { FuzzOptions } from './fuzz/swarm.ts';
+import { profileNames, searchNames } from './fuzz/swarmSettings.ts';
+import * as shrinking from './shrink/shrink.ts';
+import type { HistoryOptions, HistoryReport } from '../analysis/history/checkHistory.ts';
+import type { Played, PlayOptions } from '../run/play.ts';
+import type { RunOptions } from '../run/run.ts';
+import type { Capsule } from './capsule/capsule.ts';
+import type { CaseOptions, FuzzCase } from './fuzz/fuzzCase.ts';
+import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
+
+const isResolved: OptionRule = [
+  'resolveScenario(story)',
+  (value) => isObject[1]((value as Partial<ResolvedScenario> | null | undefined)?.run),
+];
+
+/** A property that the run does not have is never violated. */
+const isChecked = (own: readonly Property<ZabProcess>[] = []): OptionRule =>
+  isOneOf([...propertyNames, ASSERTION, EXPECTED, LEADERLESS, ...own.map(({ name }) => name)]);
+
+const partRules: OptionRules<RunParts> = {
+  protocol: isFunction,
+  keepsDecisions: isBoolean,
+  isIncomparable: isBoolean,
+  given: isList,
+  anchors: isList,
+  properties: areProperties,
+  isUnchecked: isBoolean,
+  skipsOutages: isBoolean,
+};
+
+/** @returns The run at time 0: nothing has happened yet. */
+export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunParts = {}): ZabRun {
+  checkArgument('beginRun', 'scenario', scenario, isResolved);
+  checkOptions('beginRun', parts, partRules);
+  return running.beginRun(scenario, parts);
+}
+
+const runRules: OptionRules<RunOptions> = {
+  trace: isObject,
+  onProgress: isFunction,
+  properties: areProperties,
+};
+
+/** Runs a story from its beginning to its end. */
+export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
+  checkArgument('runScenario', 'scenario', scenario, isResolved);
+  checkOptions('runScenario', options, runRules);
+  return running.runScenario(scenario, options);
+}
+
+const playRules: OptionRules<PlayOptions> = {
+  property: isText,
+  isOver: isFunction,
+  everyUs: isLimit(1),
+  eventsMax: isLimit(0),
+  expected: isListOf(isText),
+  parts: isObject,
+};
+
+/** Runs a story until something breaks, `isOver` returns true, or it ends. */
+export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
+  checkArgument('playStory', 'scenario', scenario, isResolved);
+  checkOptions('playStory', options, playRules);
+  const { property, parts = {} } = options;
+  checkOptions('playStory: parts', parts, partRules);
+  if (property !== undefined) checkArgument('playStory', 'property', property, isChecked(parts.properties));
+  return playing.playStory(scenario, options);
+}
+
+/**
+ * Runs a story again and records the random decisions and faults.
+ *
+ * @param failure - Its property breaks. Other breaches do not end the run.
+ * @param options - Parts and limit of the run, if they differ from the defaults.
+ * @returns Null if the property does not break.
+ */
+export function capsuleOf(
+  story: PlainStory,
+  failure: Pick<Failure, 'property'>,
+  options: Pick<PlayOptions, 'parts' | 'eventsMax'> = {},
+): Capsule | null {
+  checkArgument('capsuleOf', 'failure', failure, isObject);
+  checkOptions('capsuleOf', options, { parts: isObject, eventsMax: playRules.eventsMax });
+  checkOptions('capsuleOf: parts', options.parts ?? {}, partRules);
+  checkArgument('capsuleOf', 'property', failure.property, isChecked(options.parts?.properties));
+  return capsules.capsuleOf(checkScenario(story), failure, options);
+}
+
+const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept'>> = {
+  attemptsMax: isLimit(0),
+  isOver: isFunction,
+  onProgress: isFunction,
+  properties: areProperties,
+};
+
+/**
+ * Returns the simplest story found that breaks the same property.
+ *
+ * @param property - Name of a property of mood `always` or `eventually`, or `ASSERTION`.
+ * @returns Null where the story does not break the property.
+ */
+export function shrinkStory(story: PlainStory, property: string, options: ShrinkOptions = {}): Shrunk | null {
+  const checked = checkScenario(story);
+  checkOptions('shrinkStory', options, { ...shrinkRules, kept: isInteger(0, checked.steps.length) });
+  checkArgument('shrinkStory', 'property', property, isChecked(options.properties));
+  return shrinking.shrinkStory(checked, property, options);
+}
+
+const fuzzRules: OptionRules<FuzzOptions> = {
+  profile: isOneOf(profileNames),
+  servers: isInteger(1, 9),
+  release: isRelease,
+  isAlsoInNewest: isBoolean,
+  variants: areVariants,
+  bugs: isOneOf(bugModes),
+  search: isOneOf(searchNames),
+  stopsEarly: isBoolean,
+  isFull: isBoolean,
+  settings: isListOf(["'tickTime=500'", isText[1]]),
+};
+
+const caseRules: OptionRules<CaseOptions> = {
+  eventsMax: playRules.eventsMax,
+  isIncomparable: isBoolean,
+  rules: isObject,
+  onLook: isFunction,
+};
+
+/** Draws and runs the story of a seed. The same options and seed give the same run everywhere. */
+export function fuzzCase(options: FuzzOptions, seed: string, limits: CaseOptions = {}): FuzzCase {
+  checkOptions('fuzzCase', options, fuzzRules, ['profile']);
+  checkArgument('fuzzCase', 'seed', seed, isText);
+  checkOptions('fuzzCase', limits, caseRules);
+  return cases.fuzzCase(options, seed, limits);
+}
+
+const historyRules: OptionRules<HistoryOptions> = { readsAreLinearizable: isBoolean, statesMax: isLimit(0) };
+
+/** Checks whether a history keeps the guarantees of ZooKeeper. */
+export function checkHistory(history: History, options: HistoryOptions = {}): HistoryReport {
+  checkArgument('checkHistory', 'history', history, ['readHistory(text)', isObject[1]]);
+  checkOptions('checkHistory', options, historyRules);
+  return histories.checkHistory(history, options);
+}

@@ -20,6 +20,7 @@ const modules: UserConfig = {
       input: {
         zablab: here('entries/zablab.ts'),
         serve: here('entries/serve.ts'),
+        test: here('entries/test.ts'),
         vitest: here('entries/vitest.ts'),
         nodeTest: here('entries/nodeTest.ts'),
         poolWorker: here('search/poolWorker.ts'),

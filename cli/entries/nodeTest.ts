@@ -1,13 +1,19 @@
 /** `zablab/node-test`: an invariant of your own, as a test of `node:test`. */
 import { test } from 'node:test';
-import { fileOfCaller, requireInvariant } from './invariants/invariant.ts';
+import { checkArgument, isText } from '../../scenarios/run/options.ts';
+import { fileOfCaller } from './invariants/caller.ts';
+import { requireInvariant } from './invariants/invariant.ts';
 import type { InvariantOptions } from './invariants/options.ts';
 
-export type { EnsembleView, ServerView } from '../../scenarios/run/ensembleView.ts';
+export * from './test.ts';
 export type { InvariantOptions, ProgramInvariant, StoryInvariant } from './invariants/options.ts';
 
 /** Adds a test that searches for a run in which the invariant does not hold. */
-export function invariant(name: string, options: InvariantOptions): void {
+export function invariant<Memory = Record<string, unknown>>(
+  name: string,
+  options: InvariantOptions<Memory>,
+): void {
+  checkArgument('invariant', 'name', name, isText);
   const path = fileOfCaller();
   void test(name, () => requireInvariant(name, options, path));
 }

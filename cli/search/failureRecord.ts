@@ -15,6 +15,7 @@ import {
   type Swarm,
   writeSteps,
 } from '../../scenarios/index.ts';
+import { serverLines } from '../../scenarios/analysis/explain/serverValues.ts';
 import { ASSERTION, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { GUARANTEE } from '../../scenarios/search/programs/builtIn.ts';
 import { type Drawn, type Exhibit, STUCK, type Subject } from '../../scenarios/search/subject.ts';
@@ -119,6 +120,7 @@ export function failureOf(examined: Examined, context: Context, why: Unshrunk = 
     facts: factsOf(examined, isStuck ? 'stuck' : why, context),
     steps: shrunk === null ? [] : writeSteps(story),
     explanation: isStuck ? null : explanation,
+    values: isStuck ? [] : serverLines(explanation.servers),
     knownBug,
   };
 }

@@ -1,27 +1,29 @@
-/** An invariant as a test: it passes if it holds in every run, and otherwise reports the shortest one found. */
-import { dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { type Context, languageFor, contextOf } from '../../terminal/context.ts';
-import { inputErrorLine } from '../../terminal/errors.ts';
-import type { Output } from '../../terminal/io.ts';
-import { shellWords } from '../../terminal/oneLine.ts';
-import { LINK_CHARACTERS_MAX, LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
+/** An invariant as a test: it passes if the account of its search does, and otherwise reports the shortest failing run. */
+import { tellWarning, writeSteps } from '../../../scenarios/index.ts';
+import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { unseenWarning } from '../../../scenarios/run/ownProperty.ts';
+import type { Subject } from '../../../scenarios/search/subject.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
-import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
-import { type Found, type InvariantOptions, type ProgramInvariant, requireValid, RUNS } from './options.ts';
+import type { FailureRecord } from '../../output/report/record.ts';
+import { failureOf, placeIn } from '../../search/failureRecord.ts';
+import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { Canary, preferring, type Violated } from './canary.ts';
+import { type InvariantOptions, requireValid, RUNS } from './options.ts';
 import { InvariantProgress } from './progress.ts';
-import { searchProgram, searchStory } from './searches.ts';
+import { forUser, testContext, TestReport } from './report.ts';
+import { type Running, type Search, searchOf } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
-export async function requireInvariant(name: string, options: InvariantOptions, path: string): Promise<void> {
-  const { runs = RUNS, folder = DEFAULT_FOLDER } = options;
-  const given: unknown = options.seed ?? '1';
-  const seed = typeof given === 'number' ? String(given) : (given as string);
-  const context = contextOf(testIo(), languageFor([], process.env));
-  const progress = new InvariantProgress(name, context);
-  const running = { seed, isInCode: false };
+export async function requireInvariant<Memory>(
+  name: string,
+  options: InvariantOptions<Memory>,
+  path: string,
+): Promise<void> {
+  const context = testContext();
+  const running = { seed: '1', isInCode: false };
   const stopWatching = await watchForLoops((stack) => {
     const place = running.isInCode ? placesInFile(path)(stack) : null;
     if (place === null && (!running.isInCode || scopes.getStore() === undefined)) return null;
@@ -30,83 +32,141 @@ export async function requireInvariant(name: string, options: InvariantOptions, 
       params: { place: placedIn(path, place), name, seed: running.seed },
     });
   });
-  let found: Found | null;
   try {
-    // A number is a seed, too.
-    requireValid({ ...options, seed });
-    const setting = {
-      name,
-      running,
-      path,
-      runs,
-      seed,
-      hasFaults: options.faults !== false,
-      folder: new FailureFolder(folder, context.io),
-    };
-    found = await (isOfProgram(options)
-      ? searchProgram(options, setting, progress, context)
-      : searchStory(options, setting, progress, context));
+    const valid = requireValid(options);
+    const { runs = RUNS, violated = false } = valid;
+    const seed = String(valid.seed ?? '1');
+    const report = new TestReport(name, valid, context);
+    const search = searchOf(valid, { name, path, seed, running }, context);
+    const test = new Test({ name, path, runs, seed, running, report }, search);
+    const { account, text } = await (violated === false ? test.holds() : test.isViolated(violated));
+    if (verdictOf(account) === 'passed') return;
+    const error = new Error(text());
+    // It would name only files of zablab.
+    error.stack = `${error.name}: ${error.message}`;
+    throw error;
   } catch (error) {
-    const line = inputErrorLine(error, context.language);
-    throw line === null ? error : new Error(line, { cause: error });
+    throw forUser(error, context);
   } finally {
     stopWatching();
   }
-  const isCanary = options.violated === true;
-  if (found === null && isCanary) throw new Error(context.text({ id: 'invariant.held', params: { runs } }));
-  if (found === null || (isCanary && !found.isMistake)) return;
-  const text = textOf(found, runs, pageAddress(options.page, process.env) ?? LOCAL_PAGE, context);
-  const error = new Error(
-    isCanary ? `${context.text({ id: 'invariant.notViolation', params: {} })} ${text}` : text,
-  );
-  // It would name only files of zablab.
-  error.stack = `${error.name}: ${error.message}`;
-  throw error;
 }
 
-const isOfProgram = (options: InvariantOptions): options is ProgramInvariant =>
-  'program' in options && options.program !== undefined;
-
-function textOf(found: Found, runs: number, page: string, context: Context): string {
-  const { run, seed, at, message, steps, file } = found;
-  const link = found.page === null ? null : pageLink(page, found.page);
-  const view = shellWords(['zablab', 'view', file]);
-  return [
-    context.text({ id: 'invariant.violated', params: { run, runs, seed, at, message } }),
-    '',
-    ...steps.map((line) => `  ${line}`),
-    '',
-    `  ${view}  ${context.text({ id: 'program.view', params: {} })}`,
-    ...(link === null || link.length > LINK_CHARACTERS_MAX ? [] : [`  ${link}`]),
-  ].join('\n');
+interface Setting {
+  readonly name: string;
+  readonly path: string;
+  readonly runs: number;
+  readonly seed: string;
+  readonly running: Running;
+  readonly report: TestReport;
 }
 
-/** A test runner handles signals and the terminal itself. */
-function testIo(): Context['io'] {
-  const outputOf = (stream: NodeJS.WriteStream): Output => ({
-    isTTY: false,
-    columns: 100,
-    write: (text) => {
-      stream.write(text);
-    },
-  });
-  return {
-    stdout: outputOf(process.stdout),
-    stderr: outputOf(process.stderr),
-    env: process.env,
-    directory: process.cwd(),
-    onInterrupt: () => () => {},
-  };
+interface Result {
+  readonly account: Account;
+  readonly text: () => string;
 }
 
-const own = dirname(fileURLToPath(import.meta.url)).replace(/[\\/]invariants$/, '');
+class Test {
+  private readonly setting: Setting;
+  private readonly search: Search;
+  private readonly progress: InvariantProgress;
 
-/** @returns The file that called this package. */
-export function fileOfCaller(): string {
-  for (const line of (new Error('where').stack ?? '').split('\n').slice(1)) {
-    const [, place = ''] = /\(?((?:file:\/\/|[A-Za-z]:\\|\/)[^()]*?):\d+:\d+\)?$/.exec(line) ?? [];
-    const path = place.startsWith('file:') ? fileURLToPath(place) : place;
-    if (path !== '' && !path.startsWith(own)) return path;
+  constructor(setting: Setting, search: Search) {
+    this.setting = setting;
+    this.search = search;
+    this.progress = new InvariantProgress(setting.name, setting.report.context);
   }
-  return 'test';
+
+  async holds(): Promise<Result> {
+    const { name, report } = this.setting;
+    const { context } = report;
+    const { subject, claim, unseen } = this.search;
+    const { found, summary } = await this.run(preferring(subject, claim.property));
+    const { account, cutShort } = summary;
+    if (found !== null) {
+      const failure = await this.recordOf(found, account);
+      return {
+        account,
+        text: () =>
+          report.textOf(
+            account.filter(({ outcome }) => outcome !== 'missed'),
+            [failure],
+          ),
+      };
+    }
+    const doubts = [
+      ...(cutShort > 0 ? [context.text({ id: 'invariant.cutShort', params: { runs: cutShort } })] : []),
+      ...[...unseen].map((kind) =>
+        tellWarning(unseenWarning(claim.property ?? name, kind), context.language),
+      ),
+    ];
+    for (const doubt of doubts) context.io.stderr.write(`${name}: ${doubt}\n`);
+    return { account, text: () => report.textOf(account) };
+  }
+
+  /** A canary claims that the search finds one failure. That is the only entry of its account. */
+  async isViolated(violated: Violated): Promise<Result> {
+    const { name, runs, report } = this.setting;
+    const canary = new Canary(this.search.subject, this.search.claim, violated);
+    const { found, summary } = await this.run(canary.subject);
+    const about = { kind: 'invariant', name } as const;
+    if (canary.isFound) return { account: [{ ...about, outcome: 'seen' }], text: () => '' };
+    const other = found ?? canary.other;
+    const expected = violated === true ? null : String(violated);
+    const sentence = report.context.text(
+      found !== null
+        ? { id: 'invariant.notViolation', params: {} }
+        : { id: other === null ? 'invariant.held' : 'invariant.otherFailure', params: { runs, expected } },
+    );
+    const failures = other === null ? [] : [await this.recordOf(other, summary.account)];
+    const rest = report.textOf(other === null ? summary.account : [SEARCHED], failures);
+    return {
+      account: [{ ...about, outcome: 'bad', text: { en: sentence } }],
+      text: () => `${sentence}\n\n${rest}`.trim(),
+    };
+  }
+
+  private async run(subject: Subject) {
+    const { runs, seed, running } = this.setting;
+    const play: Subject['play'] = (drawn) => {
+      running.seed = drawn.story.seed ?? '1';
+      return subject.play(drawn);
+    };
+    const limits = { seed, runs, forMs: Number.POSITIVE_INFINITY };
+    return await firstFailure({ ...subject, play }, limits, {
+      onProgress: (done) => this.progress.show(done, runs),
+    });
+  }
+
+  /** Shrinks a failure and saves it. @throws InputError if its run does not fail again. */
+  private async recordOf(found: Omit<FirstFailure, 'group'>, account: Account): Promise<FailureRecord> {
+    const { path, runs, report } = this.setting;
+    const { run, drawn, failure } = found;
+    const group = { property: failure.property, first: { index: run, failure }, runs: 1, others: [] };
+    const onSteps = (steps: number): void => this.progress.shrunkTo(steps);
+    const examined = await examineFirst(this.search.subject, { ...found, group }, { onSteps });
+    const where = [drawn.story.seed ?? '1', { run, runs }] as const;
+    if (examined === null)
+      throw new InputError({
+        id: 'invariant.notAgain',
+        params: { sentence: report.sentenceOf(failure, ...where) },
+      });
+    const { exhibit, story } = examined;
+    const record = failureOf(examined, report.context);
+    // The failure of an unmet expectation stands for its entry.
+    const entry = account.find(
+      ({ kind, outcome }) => outcome === 'bad' && kind !== 'property' && failure.own === true,
+    );
+    return {
+      ...record,
+      ...(entry && { kind: entry.kind, name: entry.name }),
+      ...placeIn(path, exhibit.place ?? null),
+      sentence: report.sentenceOf(exhibit.failure, ...where),
+      facts: examined.shrunk === null ? [] : (record.facts ?? []),
+      steps: writeSteps(story),
+      ...report.save(exhibit),
+    };
+  }
 }
+
+const SEARCHED = { kind: 'finding', name: 'search', outcome: 'seen' } as const;

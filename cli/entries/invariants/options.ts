@@ -1,4 +1,5 @@
 /** What a team may claim in its own tests. */
+import { types } from 'node:util';
 import type { ProgramClient } from '../../../scenarios/client/program/programClient.ts';
 import {
   checkOptions,
@@ -6,29 +7,41 @@ import {
   isInteger,
   isText,
   type OptionRule,
+  type OptionRules,
 } from '../../../scenarios/run/options.ts';
-import type { PageParameters } from '../../files/link.ts';
 import { type Invariant, invariantRules } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 
-interface SearchOptions {
-  /** How many runs, each with other delays and faults; 100 by default. */
-  readonly runs?: number;
-  /** `1` by default. */
-  readonly seed?: string;
-  /**
-   * The test passes only if the invariant is violated. With a bug that is switched on, such a test shows that the
-   * others search where bugs are.
-   */
-  readonly violated?: boolean;
+export interface ReportOptions {
   /** Where a failure is saved; `zablab-failures` by default. */
   readonly folder?: string;
   /** Address of the page for links; `ZABLAB_PAGE` or that of `zablab view` by default. */
   readonly page?: string;
 }
 
+/** What `assertHolds` checks besides the story itself. */
+export interface HoldsOptions<Memory = Record<string, unknown>>
+  extends ReportOptions,
+    Partial<Pick<Invariant<Memory>, 'always' | 'memory'>> {
+  /** Of `always` in the report, and of the capsule. */
+  readonly name?: string;
+}
+
+interface SearchOptions extends ReportOptions {
+  /** How many runs, each with other delays and faults; 100 by default. */
+  readonly runs?: number;
+  /** `1` by default. */
+  readonly seed?: string | number;
+  /**
+   * The test passes only if the search finds this failure. True: `always` is violated, or the program throws an error of its own.
+   * Otherwise the name of a built-in property, or a part of the message. With a bug that is switched on, such a test shows that
+   * the others search where bugs are.
+   */
+  readonly violated?: boolean | string | RegExp;
+}
+
 /** A claim about the servers, whatever goes wrong. */
-export interface StoryInvariant extends SearchOptions, Invariant {}
+export interface StoryInvariant<Memory = Record<string, unknown>> extends SearchOptions, Invariant<Memory> {}
 
 /** A claim about clients: code that throws if it is not true. */
 export interface ProgramInvariant extends SearchOptions {
@@ -42,43 +55,33 @@ export interface ProgramInvariant extends SearchOptions {
   readonly until?: string;
 }
 
-export type InvariantOptions = StoryInvariant | ProgramInvariant;
+export type InvariantOptions<Memory = Record<string, unknown>> = StoryInvariant<Memory> | ProgramInvariant;
 
 export const RUNS = 100;
 
-const searchRules = {
+export const reportRules: OptionRules<ReportOptions> = { folder: isText, page: isText };
+
+const searchRules: OptionRules<SearchOptions> = {
   runs: isInteger(1),
-  seed: isText,
-  violated: isBoolean,
-  folder: isText,
-  page: isText,
-} satisfies Record<keyof SearchOptions, OptionRule>;
+  seed: [isText[0], (value) => isText[1](value) || Number.isFinite(value)],
+  violated: [
+    "true | false | 'text' | /pattern/",
+    (value) => isBoolean[1](value) || isText[1](value) || types.isRegExp(value),
+  ],
+  ...reportRules,
+};
 
-/** Tests run without a type check. @throws InputError about an option that would not be used. */
-export function requireValid(options: Partial<StoryInvariant & ProgramInvariant>): void {
-  if (options.program === undefined)
-    return checkOptions('', options, { ...invariantRules, ...searchRules }, ['story', 'always']);
-  if (options.always !== undefined)
+/** Tests run without a type check. @throws An input error about an option that would not be used. */
+export function requireValid(options: unknown): InvariantOptions {
+  const given = (options ?? {}) as Partial<StoryInvariant & ProgramInvariant>;
+  if (given.program === undefined)
+    checkOptions('', options, { ...invariantRules, ...searchRules }, ['story', 'always']);
+  else if (given.always !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: 'always', other: 'program' } });
-  const program: OptionRule = ['async (client) => …', (value) => typeof value === 'function'];
-  const { story, faults } = invariantRules;
-  checkOptions('', options, { program, story, faults, until: ["'10m'", isText[1]], ...searchRules });
-}
-
-export interface Found {
-  /** From 1. */
-  readonly run: number;
-  readonly seed: string;
-  /** Virtual time. */
-  readonly at: string;
-  /** What the code of the invariant threw; null: it returned false. */
-  readonly message: string | null;
-  /** The test itself is wrong, so this is not the violation that a canary expects. */
-  readonly isMistake: boolean;
-  /** What happened, as a story writes it. */
-  readonly steps: readonly string[];
-  /** Path of the saved run. */
-  readonly file: string;
-  /** Null if the run is too large for a link. */
-  readonly page: PageParameters | null;
+  else {
+    const program: OptionRule = ['async (client) => …', (value) => typeof value === 'function'];
+    const { story, faults } = invariantRules;
+    checkOptions('', options, { program, story, faults, until: ["'10m'", isText[1]], ...searchRules });
+  }
+  return options as InvariantOptions;
 }

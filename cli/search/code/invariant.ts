@@ -1,11 +1,14 @@
 /** An invariant of the user over a story, as a property. */
 import { fileURLToPath } from 'node:url';
 import type { ZabProcess } from '../../../model/index.ts';
-import { checkScenario, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
+import { beginRun, checkScenario, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
 import { isBoolean, isObject, isProperty, isText, type OptionRules } from '../../../scenarios/run/options.ts';
 import { findingOf, withUnseen } from '../../../scenarios/run/ownProperty.ts';
-import { isOwn } from '../../../scenarios/run/failure.ts';
-import type { Exhibit } from '../../../scenarios/search/subject.ts';
+import { ASSERTION, EXPECTED, isOwn, LEADERLESS } from '../../../scenarios/run/failure.ts';
+import { faultCount } from '../../../scenarios/run/faultCount.ts';
+import { shortened } from '../../../scenarios/run/logEntry.ts';
+import { FINDING_MAX } from '../../../scenarios/run/ownFinding.ts';
+import { type Exhibit, STUCK } from '../../../scenarios/search/subject.ts';
 import type { PlainStory } from '../../../scenarios/story/authored/plainStory.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import type { Property } from '../../../sim/index.ts';
@@ -58,21 +61,36 @@ export function storyOf(story: Invariant['story'], place: Place): Scenario {
   return checked;
 }
 
+let taken: readonly string[] | undefined;
+
+/** A run tells its properties apart by their names, and a capsule keeps one short line. */
+function freeName(name: string): string {
+  const empty = { zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 1 }] };
+  taken ??= beginRun(resolveScenario(empty), { properties: [faultCount] })
+    .verdicts()
+    .map((one) => one.name)
+    .concat(ASSERTION, EXPECTED, LEADERLESS, STUCK);
+  return taken.includes(name) ? `${name} (always)` : shortened(name, FINDING_MAX.text);
+}
+
 /** @returns The claim of an invariant as a property, and the events that it watches and has not seen so far. */
 export function propertyOf(
   name: string,
-  { always, memory }: Pick<Invariant, 'always' | 'memory'>,
+  { always, memory }: { readonly always: Invariant['always']; readonly memory?: object | undefined },
   story: Scenario,
   calling: Calling = (code) => code(),
 ): { readonly stated: Property<ZabProcess>; readonly unseen: ReadonlySet<string> } {
   if (typeof always === 'function') {
     const claim = { always: always as Always<object>, memory };
-    return { stated: alwaysProperty(name, claim, castOf(story).servers, calling), unseen: new Set() };
+    return {
+      stated: alwaysProperty(freeName(name), claim, castOf(story).servers, calling),
+      unseen: new Set(),
+    };
   }
   const { watched, unseen } = withUnseen(always);
   const observe: Property<ZabProcess>['observe'] = (ghost, seen, ...others) =>
     calling(() => findingOf(watched.observe(ghost, seen, ...others), watched.mood, seen.row));
-  return { stated: { ...watched, observe }, unseen };
+  return { stated: { ...watched, name: freeName(watched.name), observe }, unseen };
 }
 
 /** @returns The same failure in a form that is explained and saved without the code of the user. */

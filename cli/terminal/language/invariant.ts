@@ -1,6 +1,12 @@
 /** Texts about invariants in the tests of a team: English. */
 import { count } from '../../../scenarios/index.ts';
 
+/** `expected`: null for the claim of the test. */
+type Expected = { readonly runs: number; readonly expected: string | null };
+
+const violation = ({ expected }: Expected): string =>
+  expected === null ? 'a violation' : `the failure "${expected}"`;
+
 export const invariantInEnglish = {
   'invariant.violated': (p: {
     run: number;
@@ -10,13 +16,20 @@ export const invariantInEnglish = {
     message: string | null;
   }) =>
     `violated at ${p.at} in run ${p.run} of ${p.runs} (seed ${p.seed})${p.message === null ? '' : `: ${p.message}`}`,
+  'invariant.violatedAlone': (p: { seed: string; at: string; message: string | null }) =>
+    `violated at ${p.at} (seed ${p.seed})${p.message === null ? '' : `: ${p.message}`}`,
+  'invariant.builtIn': (p: { property: string }) => `the built-in property "${p.property}"`,
+  'invariant.notAgain': (p: { sentence: string }) =>
+    `${p.sentence}; but the same run passed when it was repeated. The test must not keep variables between runs or use a real clock; \`always\` can use \`memory\``,
+  'invariant.noFastCheck': () =>
+    'anyStory and anyFaultPlan need fast-check: npm install --save-dev fast-check',
   'invariant.stuck': (p: { place: string; name: string; seed: string }) =>
     `${p.place}: "${p.name}" is in an endless loop that never waits (seed ${p.seed}); the process of this test is ended after 5 s`,
   'invariant.notViolation': () => 'expected a violation, but the test itself is wrong:',
-  'invariant.unchecked': (p: { runs: number }) =>
-    `the invariant had nothing to judge in ${count(p.runs, 'run')}`,
   'invariant.cutShort': (p: { runs: number }) => `${count(p.runs, 'run')} stopped early: too many events`,
-  'invariant.held': (p: { runs: number }) =>
-    `expected a violation, but the invariant held in ${count(p.runs, 'run')}`,
+  'invariant.held': (p: Expected) =>
+    `expected ${violation(p)}, but the invariant held in ${count(p.runs, 'run')}`,
+  'invariant.otherFailure': (p: Expected) =>
+    `expected ${violation(p)}, but found only other failures in ${count(p.runs, 'run')}. \`violated\` can name the expected one. The first was:`,
   'invariant.shrinking': (p: { steps: number }) => `violated; shrinking, ${count(p.steps, 'step')} left`,
 };

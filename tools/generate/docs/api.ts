@@ -79,7 +79,8 @@ const purposes: Readonly<Record<string, string>> = {
   zablab: 'stories, runs, sentences, fuzzing. `zablab/scenarios` is the same.',
   'zablab/serve': 'an ensemble that serves real clients, [for your tests](serve.md)',
   'zablab/recipes': '[locks, queues and elections](recipes.md) for client programs',
-  'zablab/vitest': '[your own invariants](invariants.md), as tests of vitest',
+  'zablab/test': '[an assertion about a story](invariants.md), and arbitraries, for any test runner',
+  'zablab/vitest': 'the same, and searches as tests of vitest',
   'zablab/node-test': 'the same for `node:test`',
   'zablab/fast-check': 'arbitraries for property tests',
   'zablab/model': "ZooKeeper's servers, and the properties that are checked",
@@ -169,8 +170,16 @@ const entryList = Object.entries(purposes)
   .map(([use, text]) => wrap(`- \`${use}\`: ${text}`, '  '))
   .join('\n');
 
+/** The entries for test runners repeat `zablab/test`. */
+const ownExportsOf = (entry: string): readonly Exported[] =>
+  exportsOfEntry(entry).filter(
+    ({ name, file }) =>
+      entry === 'zablab/test' ||
+      !exportsOfEntry('zablab/test').some((one) => one.name === name && one.file === file),
+  );
+
 const sections = (names: readonly string[], level: string): string =>
-  names.map((entry) => `${level} \`${entry}\`\n\n${listOf(exportsOfEntry(entry))}\n`).join('\n');
+  names.map((entry) => `${level} \`${entry}\`\n\n${listOf(ownExportsOf(entry))}\n`).join('\n');
 
 export const apiPage = `# Using zablab in a program
 
@@ -187,7 +196,7 @@ fields and cases. \`readonly\` is left out of the fields below.
 ## The core
 
 ${tasks.map(taskSection).join('\n')}
-${sections(['zablab/serve', 'zablab/vitest', 'zablab/node-test', 'zablab/recipes'], '###')}
+${sections(['zablab/serve', 'zablab/test', 'zablab/vitest', 'zablab/node-test', 'zablab/recipes'], '###')}
 ## Other exports
 
 ${byGroup}

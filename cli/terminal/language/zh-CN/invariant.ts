@@ -2,14 +2,25 @@
 import type { Translation } from '../../../../scenarios/index.ts';
 import type { invariantInEnglish } from '../invariant.ts';
 
+const expectation = (expected: string | null): string =>
+  expected === null ? '应当被破坏' : `应当出现失败“${expected}”`;
+
 export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.violated': (p) =>
     `第 ${p.run} 次运行（共 ${p.runs} 次，种子 ${p.seed}）在 ${p.at} 被破坏${p.message === null ? '' : `：${p.message}`}`,
+  'invariant.violatedAlone': (p) =>
+    `在 ${p.at} 被破坏（种子 ${p.seed}）${p.message === null ? '' : `：${p.message}`}`,
+  'invariant.builtIn': (p) => `自带的性质“${p.property}”`,
+  'invariant.notAgain': (p) =>
+    `${p.sentence}；但重复同一次运行时却通过了。测试不能在运行之间保留变量，也不能使用真实时钟；\`always\` 可以使用 \`memory\``,
+  'invariant.noFastCheck': () =>
+    'anyStory 和 anyFaultPlan 需要 fast-check：npm install --save-dev fast-check',
   'invariant.stuck': (p) =>
     `${p.place}：“${p.name}” 陷入从不等待的死循环（种子 ${p.seed}）；5 秒后终止该测试的进程`,
   'invariant.notViolation': () => '应当被破坏，但测试本身有误：',
-  'invariant.unchecked': (p) => `在 ${p.runs} 次运行中，不变式没有可判定的内容`,
   'invariant.cutShort': (p) => `${p.runs} 次运行提前结束：事件过多`,
-  'invariant.held': (p) => `应当被破坏，但在 ${p.runs} 次运行中都成立`,
+  'invariant.held': (p) => `${expectation(p.expected)}，但在 ${p.runs} 次运行中都成立`,
+  'invariant.otherFailure': (p) =>
+    `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。可以用 \`violated\` 指明预期的失败。第一个是：`,
   'invariant.shrinking': (p) => `被破坏；正在缩短，还剩 ${p.steps} 步`,
 };

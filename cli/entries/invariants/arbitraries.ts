@@ -1,0 +1,21 @@
+/** The arbitraries of `zablab/fast-check`, loaded at their first use: a test without them needs no fast-check. */
+import { createRequire } from 'node:module';
+import type * as arbitraries from '../../../scenarios/search/arbitraries/index.ts';
+import { InputError } from '../../terminal/errors.ts';
+
+function loaded(): typeof arbitraries {
+  const load = createRequire(import.meta.url);
+  try {
+    load.resolve('fast-check');
+  } catch (error) {
+    throw new InputError({ id: 'invariant.noFastCheck', params: {} }, { cause: error });
+  }
+  return load('zablab/fast-check') as typeof arbitraries;
+}
+
+/** An arbitrary of fast-check for whole stories: an ensemble that starts, and optional writes and faults. */
+export const anyStory: typeof arbitraries.anyStory = (constraints) => loaded().anyStory(constraints);
+
+/** An arbitrary of fast-check for optional faults, as steps for your own story. */
+export const anyFaultPlan: typeof arbitraries.anyFaultPlan = (constraints) =>
+  loaded().anyFaultPlan(constraints);

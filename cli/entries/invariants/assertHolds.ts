@@ -1,0 +1,89 @@
+/** One story as an assertion. */
+import { basename } from 'node:path';
+import { explainFailure, playStory, resolveScenario, writeSteps } from '../../../scenarios/index.ts';
+import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
+import { verdictOf } from '../../../scenarios/run/account/account.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
+import { isOwn } from '../../../scenarios/run/failure.ts';
+import { checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
+import {
+  judgeAlone,
+  type JudgedAlone,
+  requireVerdict,
+} from '../../../scenarios/search/arbitraries/judgeAlone.ts';
+import { type Invariant, invariantRules, propertyOf, storyOf } from '../../search/code/invariant.ts';
+import { fileOfCaller, framesOfCaller, isInProperty } from './caller.ts';
+import { type HoldsOptions, reportRules } from './options.ts';
+import { forUser, testContext, TestReport } from './report.ts';
+
+const rules = { always: invariantRules.always, memory: invariantRules.memory, name: isText, ...reportRules };
+
+/**
+ * Runs a story once, and throws unless it passes: the built-in properties, its expectations and `always` hold, and each of its
+ * steps happens. It works in any test runner, alone or inside `fc.property`.
+ *
+ * @throws Error with the report of the failure, whose capsule is saved; or one that names what was not checked.
+ */
+export function assertHolds<Memory = Record<string, unknown>>(
+  story: Invariant['story'],
+  options: HoldsOptions<Memory> = {},
+): void {
+  const context = testContext();
+  try {
+    checkArgument('assertHolds', 'story', story, invariantRules.story);
+    checkOptions(
+      'assertHolds',
+      options,
+      rules,
+      (options as HoldsOptions | null)?.memory === undefined ? [] : ['always'],
+    );
+    const { always, memory, name } = options as HoldsOptions;
+    const scenario = storyOf(story, { directory: context.io.directory });
+    const properties =
+      always === undefined ? [] : [propertyOf(name ?? 'always', { always, memory }, scenario).stated];
+    const report = new TestReport(name ?? basename(fileOfCaller()).replace(/\..*/, ''), options, context);
+    const judged = judgeAlone(scenario, properties);
+    requireVerdict(judged.account, () => report.textOf(judged.account));
+    if (verdictOf(judged.account) === 'passed') return;
+    // The claim of the test comes first, also if a built-in property was violated before it.
+    const [property] = judged.failure !== null && !isOwn(judged.failure) ? properties : [];
+    const later =
+      property &&
+      playStory(resolveScenario(judged.story), { property: property.name, parts: { properties } }).failure;
+    throw errorOf(
+      later?.property === property?.name && later ? { ...judged, failure: later } : judged,
+      report,
+    );
+  } catch (error) {
+    throw forUser(error, context);
+  }
+}
+
+/** fast-check drops the errors of all stories but the simplest. So in a property, the report is made when it is read after that. */
+function errorOf({ story, account, failure }: JudgedAlone, report: TestReport): Error {
+  if (failure === null) throw new TypeError('what is bad in an account is a failure');
+  const resolved = resolveScenario(story);
+  const sentence = report.sentenceOf(failure, resolved.run.seed);
+  const whole = (): string => {
+    const explanation = explainFailure(resolved, failure);
+    const { kind, name } =
+      account.find((entry) => failure.own === true && entry.outcome === 'bad') ?? failureEntry(failure);
+    const shown = { steps: writeSteps(story), explanation, values: serverLines(explanation.servers) };
+    return report.textOf(account, [{ kind, name, sentence, ...shown, ...report.save({ story, failure }) }]);
+  };
+  const frames = framesOfCaller().slice(0, Error.stackTraceLimit);
+  let text = isInProperty() ? null : whole();
+  const message = (): string => text ?? (isInProperty() ? sentence : (text = whole()));
+  const error = new Error(sentence);
+  computed(error, 'message', message);
+  computed(error, 'stack', () => [`Error: ${message()}`, ...frames].join('\n'));
+  return error;
+}
+
+/** Test runners replace both fields. */
+function computed(error: Error, key: 'message' | 'stack', get: () => string): void {
+  const set = (value: string): void => {
+    Object.defineProperty(error, key, { value, writable: true, configurable: true });
+  };
+  Object.defineProperty(error, key, { get, set, configurable: true });
+}

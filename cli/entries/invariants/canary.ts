@@ -1,0 +1,92 @@
+/** Which failure a test is looking for. */
+import { badIn } from '../../../scenarios/run/account/account.ts';
+import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
+import { type Drawn, numberIn, STUCK, type Subject } from '../../../scenarios/search/subject.ts';
+import { propertyTitle } from '../../../model/properties/titles.ts';
+import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
+import type { ProgramResult } from '../../live/programs/programResult.ts';
+
+/** True: the claim of the test. Otherwise the name of a built-in property, or a part of the message. */
+export type Violated = true | string | RegExp;
+
+/** What a search needs to know about the claim of its test. */
+export interface Claim {
+  /** Of an invariant; null for a program, which ends at its first failure. */
+  readonly property: string | null;
+  /** What the failure of the last run was: the claim's own, a mistake in the test, or something else. */
+  kindOf(failure: Failure): 'own' | 'mistake' | 'other';
+}
+
+export const claimOfInvariant = (property: string): Claim => ({
+  property,
+  kindOf: (failure) =>
+    failure.property === property ? 'own' : failure.property === EXPECTED ? 'mistake' : 'other',
+});
+
+/** Errors that zablab throws into a program. One that the program has not caught is no assertion. */
+const OF_CLIENT = /^(?:KeeperError|PathError|PropertyError): /;
+
+export const claimOfProgram = (last: () => ProgramResult | null): Claim => ({
+  property: null,
+  kindOf(failure) {
+    const { end, requests = 0, account = [] } = last() ?? {};
+    if (failure.own !== true || end?.type !== 'failed') return 'other';
+    if (end.isMistake) return 'mistake';
+    const isThrown = badIn(account).every(({ kind }) => kind === 'program');
+    return isThrown && requests > 0 && !OF_CLIENT.test(end.why.en) ? 'own' : 'other';
+  },
+});
+
+/** @returns The same runs. One that violates this property has that failure, also if another one comes first. */
+export function preferring(subject: Subject, property: string | null): Subject {
+  return {
+    ...subject,
+    async play(drawn) {
+      const outcome = await subject.play(drawn);
+      const first = outcome.failure?.property ?? property;
+      if (property === null || first === property || first === EXPECTED) return outcome;
+      const later = (await subject.exhibit(drawn, property))?.failure;
+      return later?.property === property ? { ...outcome, failure: later } : outcome;
+    },
+  };
+}
+
+/** Searches on after failures that are not the expected one. */
+export class Canary {
+  /** Whether the failure that has ended the search is the expected one, and not a mistake. */
+  isFound = false;
+  /** The first failure that was not expected. */
+  other: { readonly run: number; readonly drawn: Drawn; readonly failure: Failure } | null = null;
+  readonly subject: Subject;
+
+  constructor(subject: Subject, claim: Claim, violated: Violated) {
+    const builtIn = propertyNames.find((name) => name === violated || propertyTitle(name) === violated);
+    const searched = preferring(subject, claim.property && (builtIn ?? claim.property));
+    const isExpected = (failure: Failure): boolean => {
+      if (builtIn !== undefined) return failure.property === builtIn;
+      if (violated === true) return claim.kindOf(failure) === 'own';
+      const texts = [failure.property, failure.message ?? ''];
+      return texts.some((text) =>
+        typeof violated === 'string' ? text.includes(violated) : text.search(violated) >= 0,
+      );
+    };
+    const runs = new WeakMap<Drawn, number>();
+    this.subject = {
+      ...searched,
+      draw(seed) {
+        const drawn = searched.draw(seed);
+        runs.set(drawn, numberIn(seed));
+        return drawn;
+      },
+      play: async (drawn) => {
+        const outcome = await searched.play(drawn);
+        const { failure } = outcome;
+        if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
+        this.isFound = isExpected(failure);
+        if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
+        this.other ??= { run: runs.get(drawn) ?? 1, drawn, failure };
+        return { ...outcome, failure: null };
+      },
+    };
+  }
+}

@@ -1,0 +1,102 @@
+/** What a test prints when it has not passed: the record of the commands, with the files that it saves. */
+import { capsuleToLink, moment, writeCapsule } from '../../../scenarios/index.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import { type Failure, isOwn } from '../../../scenarios/run/failure.ts';
+import type { Exhibit } from '../../../scenarios/search/subject.ts';
+import { LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { type FailureRecord, judged } from '../../output/report/record.ts';
+import { recordText } from '../../output/report/text.ts';
+import { withoutCode } from '../../search/code/invariant.ts';
+import { DEFAULT_FOLDER, FailureFolder, fileWord } from '../../search/failureFolder.ts';
+import { capsuleOfExhibit } from '../../search/failureReport.ts';
+import { type Context, contextOf, languageFor } from '../../terminal/context.ts';
+import { inputErrorLine } from '../../terminal/errors.ts';
+import type { Output } from '../../terminal/io.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import type { ReportOptions } from './options.ts';
+
+/** File systems allow 255 bytes. */
+const NAME_MAX = 200;
+
+export class TestReport {
+  readonly context: Context;
+  private readonly name: string;
+  private readonly folder: FailureFolder;
+  private readonly page: string;
+
+  /** @param name - Of the test; its capsule is named after it. @throws InputError if the folder or the page cannot be used. */
+  constructor(name: string, { folder = DEFAULT_FOLDER, page }: ReportOptions, context: Context) {
+    this.name = name;
+    this.context = context;
+    this.folder = new FailureFolder(folder, context.io);
+    this.page = pageAddress(page, process.env) ?? LOCAL_PAGE;
+  }
+
+  /** @param search - Which of how many runs has failed, if the test has several. */
+  sentenceOf(
+    failure: Failure,
+    seed: string,
+    search?: { readonly run: number; readonly runs: number },
+  ): string {
+    const { context, name } = this;
+    const { property, message, own, atUs } = failure;
+    // The message of an expectation or a program says it all, and the runner prints the name of the test.
+    const isNamed = property !== name && (own !== true || message === null);
+    const claim = isOwn(failure)
+      ? property
+      : context.text({ id: 'invariant.builtIn', params: { property: fullName(property, context) } });
+    const said = [...(isNamed ? [claim] : []), ...(message === null ? [] : [message])];
+    const params = { seed, at: moment(atUs), message: said.length === 0 ? null : said.join(': ') };
+    return context.text(
+      search === undefined
+        ? { id: 'invariant.violatedAlone', params }
+        : { id: 'invariant.violated', params: { ...params, ...search } },
+    );
+  }
+
+  /** Saves the capsule of a failure. @returns The commands and the link that open it. */
+  save(exhibit: Exhibit): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
+    const capsule = capsuleOfExhibit(withoutCode(exhibit));
+    const saved = this.folder.keep(fileWord(this.name).slice(0, NAME_MAX), writeCapsule(capsule));
+    const command = (name: string): string => shellWords(['zablab', name, saved]);
+    return {
+      saved,
+      commands: { view: command('view'), explain: command('explain') },
+      link: pageLink(this.page, [['run', capsuleToLink(capsule)]]),
+    };
+  }
+
+  textOf(account: Account, failures: readonly FailureRecord[] = []): string {
+    const about = { subject: 'invariant', shown: this.name, folder: null } as const;
+    return recordText(
+      judged(about, { account, failures, summary: '', command: [] }, this.context),
+      this.context,
+    );
+  }
+}
+
+/** A test runner handles signals and the terminal itself. */
+export function testContext(): Context {
+  const outputOf = (stream: NodeJS.WriteStream): Output => ({
+    isTTY: false,
+    columns: 100,
+    write: (text) => {
+      stream.write(text);
+    },
+  });
+  const io = {
+    stdout: outputOf(process.stdout),
+    stderr: outputOf(process.stderr),
+    env: process.env,
+    directory: process.cwd(),
+    onInterrupt: () => () => {},
+  };
+  return contextOf(io, languageFor([], process.env));
+}
+
+/** @returns An input error in the language of the user; any other error as it is. */
+export function forUser(error: unknown, { language }: Context): unknown {
+  const line = inputErrorLine(error, language);
+  return line === null ? error : new Error(line, { cause: error });
+}

@@ -14,6 +14,7 @@ import {
   type Setting,
   type ZabRun,
 } from '../../scenarios/index.ts';
+import { EXPECTED, LEADERLESS } from '../../scenarios/run/failure.ts';
 import { stepsAfter } from '../../scenarios/story/resolve/endEarly.ts';
 import { InputError } from '../terminal/errors.ts';
 import { type Changes, keyAndValue, settingsOf, wordsOf } from './changes.ts';
@@ -36,13 +37,37 @@ export interface PreparedRun {
 export function prepareRun(found: FoundStory, changes: Changes): PreparedRun {
   const { scenario, capsule } = withChanges(found, changes);
   const plain = prepareStory(scenario, found);
-  const prepared = wordsOf(changes).length === 0 ? plain : { ...plain, resolved: asChanged(plain.resolved, found, changes) };
+  const prepared =
+    wordsOf(changes).length === 0 ? plain : { ...plain, resolved: asChanged(plain.resolved, found, changes) };
   const begin = capsule === undefined ? prepared.begin : () => beginCapsule(capsule, prepared.begin);
-  return { ...prepared, begin, accepts: (change) => isAccepted(found.scenario, change) };
+  const resolved = withClaim(prepared.resolved, found.capsule?.failure, capsule);
+  return { ...prepared, resolved, begin, accepts: (change) => isAccepted(found.scenario, change) };
+}
+
+/** @param capsule - Undefined if an option has changed its story. */
+function withClaim(
+  resolved: ResolvedScenario,
+  failure?: Capsule['failure'],
+  capsule?: Capsule,
+): ResolvedScenario {
+  const { asked } = resolved;
+  // A run judges its expectations and its ensemble by itself.
+  if (asked === undefined || failure?.own !== true || [EXPECTED, LEADERLESS].includes(failure.property))
+    return resolved;
+  const { property, message, finding } = failure;
+  const atUs = capsule !== undefined && replayCapsule(capsule).isExact ? failure.atUs : null;
+  // The error of a program has no other name than its message.
+  const isOfProgram = resolved.run.inputs !== undefined && finding === undefined && message !== null;
+  const named = isOfProgram ? { name: message, message: null } : { name: property, message };
+  return { ...resolved, asked: { ...asked, claim: { ...named, atUs } } };
 }
 
 /** Notes what the changes mean for that which the story asks for. */
-function asChanged(resolved: ResolvedScenario, { kind, scenario: original }: FoundStory, changes: Changes): ResolvedScenario {
+function asChanged(
+  resolved: ResolvedScenario,
+  { kind, scenario: original }: FoundStory,
+  changes: Changes,
+): ResolvedScenario {
   if (resolved.asked === undefined) return resolved;
   const added = changes.do?.length ?? 0;
   const isBuiltIn = kind === 'builtIn';

@@ -28,6 +28,9 @@ const idles: Readonly<Record<Idle, string>> = {
   unanswered: 'no write had been answered when it looked at `answered`',
 };
 
+const claimText = ({ name, message }: { name: string; message: string | null }): string =>
+  message === null ? name : `${name}: ${message}`;
+
 export const accountInEnglish = {
   'account.nothingJudged': () => 'nothing was judged: no property, expectation or invariant had a case',
   'account.step': (p: Miss & { step: string }) =>
@@ -41,6 +44,10 @@ export const accountInEnglish = {
     `violated: ${propertyTitle(p.name)}${p.message === null ? '' : `: ${p.message}`}`,
   'account.idleInvariant': (p: { name: string; idle?: Idle | null }) =>
     `the invariant "${p.name}" had nothing to judge${p.idle === undefined || p.idle === null ? '' : `: ${idles[p.idle]}`}`,
+  'account.recorded': (p: { name: string; message: string | null; atUs: number }) =>
+    `violated at ${moment(p.atUs)}, as recorded: ${claimText(p)}`,
+  'account.otherRun': (p: { name: string }) =>
+    `"${p.name}" was not checked: this is not the recorded run, and only its own test can check it`,
   'account.cutShort': () => 'the run used up its events before its end',
   'account.noStart': (_: { atUs: number }) => 'no server was started',
   'account.allDown': (_: { atUs: number }) => 'no server runs at the end, and no expectation says so',

@@ -11,6 +11,7 @@ import {
   tell,
 } from '../../../scenarios/index.ts';
 import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
+import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
@@ -20,7 +21,7 @@ import { openInput, storyIn } from '../../files/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError } from '../../terminal/errors.ts';
 import { printDiagnosis } from '../../output/diagnosis.ts';
-import { explanationLines } from '../../output/explanationOutput.ts';
+import { storyLines } from '../../output/report/text.ts';
 import { lostSessionLines } from './lostSessions.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
@@ -41,6 +42,9 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const broken = brokenRunOf(found);
   if (found.kind === 'recording' && explainClients(found.scenario, broken, options, context)) return EXIT.ok;
   if (broken === null) {
+    const { own, property = '' } = found.capsule?.failure ?? {};
+    if (own === true)
+      throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
     if (!hasProblem(found.scenario)) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
     printDiagnosis([word], original, options, context);
     return EXIT.ok;
@@ -58,10 +62,10 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const lines = [
     paint.bold(fullName(failure.property, context)),
     ...wrap(heading, columns).map((line) => paint.dim(line)),
-    '',
-    ...explanationLines(explanation, columns, context, paint),
+    ...storyLines({ explanation, values: serverLines(explanation.servers) }, { columns, paint }, context),
   ];
-  const advice = findAdvice(word, wordsOf(options), story, null, context);
+  // Advice is about outages, and cannot know what a claim of the user needs.
+  const advice = failure.own === true ? null : findAdvice(word, wordsOf(options), story, null, context);
   const command = advice?.command ?? null;
   const knownBug = knownBugOf(broken);
   const blocks: readonly Block[] = [
@@ -83,6 +87,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
         atMs: atUs / 1_000,
         chain,
         loop,
+        servers: serversOf(explanation.servers),
         knownBug,
         remedy: remedyDocument(advice),
       },
@@ -91,6 +96,12 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   }
   return EXIT.ok;
 }
+
+const serversOf = ({ ids, readings }: Explanation['servers']) =>
+  ids.map((id, at) => ({
+    id,
+    values: Object.fromEntries(readings.map(({ name, values }) => [name, values[at]])),
+  }));
 
 const chainOf = (lines: Explanation['lines'], { language }: Context) =>
   lines.map((line) => ({ atMs: line.atUs / 1_000, text: tell(line, language) }));

@@ -1,8 +1,10 @@
 /** An invariant as a test: it passes if the account of its search does, and otherwise reports the shortest failing run. */
-import { tellWarning, writeSteps } from '../../../scenarios/index.ts';
-import { type Account, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { resolveScenario, tellWarning, writeSteps } from '../../../scenarios/index.ts';
+import { type Account, type Entry, together, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/ownProperty.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
+import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
@@ -104,13 +106,16 @@ class Test {
     return { account, text: () => report.textOf(account) };
   }
 
-  /** A canary claims that the search finds one failure. That is the only entry of its account. */
+  /** A canary claims that the steps of its story happen, and that the search finds one failure. */
   async isViolated(violated: Violated): Promise<Result> {
     const { name, runs, report } = this.setting;
     const canary = new Canary(this.search.subject, this.search.claim, violated);
     const { found, summary } = await this.run(canary.subject);
     const about = { kind: 'invariant', name } as const;
-    if (canary.isFound) return { account: [{ ...about, outcome: 'seen' }], text: () => '' };
+    if (canary.isFound) {
+      const account = [...this.missedSteps(summary.account), { ...about, outcome: 'seen' } as const];
+      return { account, text: () => report.textOf(account) };
+    }
     const other = found ?? canary.other;
     const expected = violated === true ? null : String(violated);
     const sentence = report.context.text(
@@ -124,6 +129,15 @@ class Test {
       account: [{ ...about, outcome: 'bad', text: { en: sentence } }],
       text: () => `${sentence}\n\n${rest}`.trim(),
     };
+  }
+
+  /** A claim about a znode is violated, too, if the step that creates it is refused. A run that fails says nothing of its steps. */
+  private missedSteps(searched: Account): Account {
+    const { story } = this.search;
+    if (story === null) return [];
+    const { account } = judgeStory(resolveScenario(story), { expected: propertyNames });
+    const isStep = ({ kind }: Entry): boolean => kind === 'step';
+    return together(account.filter(isStep), searched.filter(isStep));
   }
 
   private async run(subject: Subject) {
@@ -162,7 +176,7 @@ class Test {
       ...(entry && { kind: entry.kind, name: entry.name }),
       ...placeIn(path, exhibit.place ?? null),
       sentence: report.sentenceOf(exhibit.failure, ...where),
-      facts: examined.shrunk === null ? [] : (record.facts ?? []),
+      facts: story.steps.length === drawn.story.steps.length ? [] : (record.facts ?? []),
       steps: writeSteps(story),
       ...report.save(exhibit),
     };

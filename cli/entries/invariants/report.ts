@@ -98,5 +98,5 @@ export function testContext(): Context {
 /** @returns An input error in the language of the user; any other error as it is. */
 export function forUser(error: unknown, { language }: Context): unknown {
   const line = inputErrorLine(error, language);
-  return line === null ? error : new Error(line, { cause: error });
+  return line === null ? error : new Error(line);
 }

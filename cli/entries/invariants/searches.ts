@@ -1,4 +1,5 @@
 /** The subject of the search of a test: an invariant over a story, or a program. */
+import type { Scenario } from '../../../scenarios/index.ts';
 import { type Drawn, numberIn, type Subject } from '../../../scenarios/search/subject.ts';
 import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
 import { placesInFile } from '../../live/programs/places.ts';
@@ -31,6 +32,8 @@ interface Setting {
 export interface Search {
   readonly subject: Subject;
   readonly claim: Claim;
+  /** Of an invariant; null for a program. */
+  readonly story: Scenario | null;
   /** The events that an own property watches and has not seen in any run so far. */
   readonly unseen: ReadonlySet<string>;
 }
@@ -55,7 +58,7 @@ function ofStory(invariant: StoryInvariant, { name, running }: Setting, { io }: 
   const story = storyOf(invariant.story, { directory: io.directory });
   const { stated, unseen } = propertyOf(name, invariant, story, watched);
   const subject = invariantSubject(story, stated, invariant.faults === false ? 'delays' : 'faults');
-  return { subject, claim: claimOfInvariant(stated.name), unseen };
+  return { subject, claim: claimOfInvariant(stated.name), story, unseen };
 }
 
 function ofProgram(
@@ -80,5 +83,5 @@ function ofProgram(
   });
   const draw = (ofRun: string): Drawn =>
     faults && numberIn(ofRun) > 1 ? subject.draw(ofRun) : plain(numberIn(ofRun));
-  return { subject: { ...subject, draw }, claim: claimOfProgram(() => last), unseen: new Set() };
+  return { subject: { ...subject, draw }, claim: claimOfProgram(() => last), story: null, unseen: new Set() };
 }

@@ -175,7 +175,7 @@ export function judged(about: About, evidence: Evidence, { language }: Pick<Cont
   const bad = badIn(evidence.account);
   const added = failures.filter((failure) => !bad.some((entry) => describes(failure, entry))).map(entryOf);
   const others = bad.filter((entry) => !failures.some((one) => describes(one, entry))).map(noteOf);
-  const repeat = shellWords(['zablab', ...command]);
+  const repeat = command.length === 0 ? null : shellWords(['zablab', ...command]);
   const account = [...evidence.account, ...added];
   return {
     ...about,

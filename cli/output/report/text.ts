@@ -75,8 +75,8 @@ export function failureLines(
 }
 
 /** @returns The steps, the explanation and the values of the servers, each after an empty line. */
-function storyLines(
-  { steps = [], explanation = null, values = [] }: FailureRecord,
+export function storyLines(
+  { steps = [], explanation = null, values = [] }: Partial<FailureRecord>,
   { columns, paint }: Layout,
   context: Context,
 ): readonly string[] {

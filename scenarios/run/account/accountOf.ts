@@ -39,7 +39,17 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
     ...stepEntries(scenario, run, kept),
     ...(skips ? [] : expectationEntries(scenario, run)),
     ...judged,
+    ...claimEntries(scenario),
   ];
+}
+
+function claimEntries({ asked }: ResolvedScenario): readonly Entry[] {
+  if (asked?.claim === undefined) return [];
+  const { name, message, atUs } = asked.claim;
+  const about = { kind: 'invariant', name } as const;
+  return atUs === null
+    ? [{ ...about, outcome: 'missed', text: { id: 'account.otherRun', params: { name } } }]
+    : [{ ...about, outcome: 'bad', text: { id: 'account.recorded', params: { name, message, atUs } }, atUs }];
 }
 
 const END = { kind: 'run', name: 'end' } as const;

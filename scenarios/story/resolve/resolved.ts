@@ -35,6 +35,10 @@ export interface AskedSteps {
   readonly origins: readonly (Path | null)[];
   /** Steps that were left out, because an option ends the run before them. */
   readonly leftOut?: readonly AuthoredStep[];
+  /**
+   * The claim of the user that a capsule is about, which no run checks. `atUs`: when it was violated; null if this is not the recorded run.
+   */
+  readonly claim?: { readonly name: string; readonly message: string | null; readonly atUs: number | null };
   /** Its expectations were written for other settings, so they need not apply. */
   readonly isAdapted?: boolean;
   /**

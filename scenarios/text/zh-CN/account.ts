@@ -31,6 +31,9 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
     `被破坏：${propertyInChinese(p.name)}${p.message === null ? '' : `：${p.message}`}`,
   'account.idleInvariant': (p) =>
     `不变式“${p.name}”没有可判定的情形${p.idle === undefined || p.idle === null ? '' : `：${idles[p.idle]}`}`,
+  'account.recorded': (p) =>
+    `如记录所示，在 ${moment(p.atUs)} 被破坏：${p.name}${p.message === null ? '' : `：${p.message}`}`,
+  'account.otherRun': (p) => `“${p.name}”没有得到检查：这不是记录的那次运行，只有它自己的测试才能检查`,
   'account.cutShort': () => '运行在结束之前就用完了事件数',
   'account.noStart': () => '没有启动任何服务器',
   'account.allDown': () => '结束时没有服务器在运行，而且没有预期说明这一点',

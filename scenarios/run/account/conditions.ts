@@ -1,7 +1,6 @@
 /** What has been done to the servers of a run, and whether they have ever served. It watches as a property does, and claims nothing. */
 import { isStandalone, type ZabProcess } from '../../../model/server.ts';
-import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
-import { type DiskFault, type ProcessId, type Property, property } from '../../../sim/index.ts';
+import { type DiskFault, type Fault, type ProcessId, type Property, property } from '../../../sim/index.ts';
 import { CONDITIONS } from '../chronicle.ts';
 
 /** Fields are assigned; what they hold is replaced. */
@@ -13,8 +12,8 @@ export interface Conditions {
   /** Those whose disks have ever lost data or refused it, and those whose clocks are wrong. */
   damaged: readonly ProcessId[];
   wrongClocks: readonly ProcessId[];
-  /** Whether a fault has made a server or a link slow. */
-  isSlow: boolean;
+  /** A name for each fault that slows a server or a link, and has not ended. */
+  slowing: readonly string[];
   hasServed: boolean;
   /** When a leader was last established, or a process last ended. */
   changedUs: number;
@@ -26,7 +25,7 @@ const DAMAGES: readonly DiskFault['kind'][] = ['flip', 'wipe', 'fail', 'fill'];
 const including = (ids: readonly ProcessId[], id: ProcessId) => (ids.includes(id) ? ids : [...ids, id]);
 const without = (ids: readonly ProcessId[], id: ProcessId) => ids.filter((one) => one !== id);
 
-export const conditionsProperty: Property<ZabProcess> = property<Conditions, ZabProcess, QuietTail>({
+export const conditionsProperty: Property<ZabProcess> = property<Conditions, ZabProcess>({
   name: CONDITIONS,
   mood: 'sometimes',
   watches: [
@@ -45,14 +44,13 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     stopped: [],
     damaged: [],
     wrongClocks: [],
-    isSlow: false,
+    slowing: [],
     hasServed: false,
     changedUs: 0,
   }),
   copy: (conditions) => ({ ...conditions }),
-  knows: quietTail,
-  observe(known, { kind, process, atUs, data }, states, { slow, held }) {
-    if (kind === 'fault') known.isSlow = slow.length + held.length > 0;
+  observe(known, { kind, process, atUs, data }, states) {
+    if (kind === 'fault') known.slowing = slowingAfter(known.slowing, data as Fault);
     else if (kind === 'start') {
       known.started = including(known.started, process);
       known.stopped = without(known.stopped, process);
@@ -70,6 +68,39 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     return null;
   },
 });
+
+function slowingAfter(slowing: readonly string[], fault: Fault): readonly string[] {
+  // Servers that it leaves out are cut off, which is a fault of its own.
+  if (fault.kind === 'settle') return [];
+  const change = slowingBy(fault);
+  if (change === null) return slowing;
+  const [name, isOver] = change;
+  return [...slowing.filter((one) => one !== name), ...(isOver ? [] : [name])];
+}
+
+function slowingBy(fault: Fault): readonly [name: string, isOver: boolean] | null {
+  switch (fault.kind) {
+    case 'delay':
+      return [`delay ${fault.from} ${fault.to} ${fault.ways}`, fault.latency === null];
+    case 'loss':
+      return [`loss ${fault.from} ${fault.to} ${fault.ways}`, fault.lossPpm === 0];
+    case 'hold':
+    case 'release':
+      return [`hold ${fault.name}`, fault.kind === 'release'];
+    case 'name':
+      return [`name ${fault.process}`, fault.hiddenFrom.length === 0];
+    // Nothing ends these: servers may wait on a dead connection or address for many minutes.
+    case 'forget':
+    case 'move':
+      return [fault.kind, false];
+    case 'disk':
+      return fault.disk.kind === 'slow'
+        ? [`disk ${fault.process} ${fault.disk.operations.join()}`, fault.disk.latency === null]
+        : null;
+    default:
+      return null;
+  }
+}
 
 /** @returns Undefined for a run that is not checked. */
 export const conditionsOf = (run: { ghostOf(name: string): unknown }): Readonly<Conditions> | undefined =>

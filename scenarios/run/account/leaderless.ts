@@ -32,7 +32,11 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
   if (known === undefined || hasLeader(ids, run.world.states())) return null;
   const started = ids.filter((id) => known.started.includes(id));
   const troubled = [...known.stopped, ...known.damaged, ...known.wrongClocks];
-  if (known.isSlow || started.some((id) => troubled.includes(id)) || !areUndisturbed(started, run))
+  if (
+    known.slowing.length > 0 ||
+    started.some((id) => troubled.includes(id)) ||
+    !areUndisturbed(started, run)
+  )
     return null;
   const running = serversOf(started, run.world.states());
   const voters = ensemble.servers.filter(({ isSpare }) => isSpare !== true).length;
@@ -42,7 +46,8 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
       : running.every((server) => hasBothQuorums(server, started));
   if (!haveQuorum) return null;
   const untilUs =
-    run.world.nowUs + Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
+    run.world.states().underWayUntilUs() +
+    Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
   const world = run.world.fork();
   for (let events = 0; events < EVENTS_MAX && world.step(untilUs); events++) {
     // A link that flaps, or the fault of a trigger.

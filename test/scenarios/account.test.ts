@@ -1,0 +1,262 @@
+import { describe, expect, it } from 'vitest';
+import {
+  badIn,
+  type Entry,
+  missedIn,
+  readStory,
+  remarkText,
+  resolveScenario,
+  runScenario,
+  together,
+  verdictOf,
+} from '../../scenarios/index.ts';
+import { judgeStory } from '../../scenarios/run/judge.ts';
+
+/** @param steps - Those after the start of three servers. */
+const storyOf = (steps: string, rest = 'until: 8s') =>
+  resolveScenario(
+    readStory(`{ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: 0s, start: all }, ${steps}], ${rest} }`)
+      .scenario,
+  );
+
+function said(story: ReturnType<typeof storyOf>): string {
+  const { account, verdict, isOk } = runScenario(story);
+  expect(isOk).toBe(verdict === 'passed');
+  const remarks = [...badIn(account), ...missedIn(account)];
+  for (const remark of remarks) expect(remarkText(remark, 'zh-CN')).toMatch(/\p{Script=Han}/u);
+  return [verdict, ...remarks.map((remark) => remarkText(remark, 'en'))].join(': ');
+}
+
+const SESSION = '{ at: 1s, create: { path: /a } }';
+
+describe('a step', () => {
+  /** The step that does not happen, its reason, and a step like it that does. `before` comes first in both stories. */
+  const cases: readonly (readonly [missed: string, why: string, twin: string, before?: string])[] = [
+    ['after: 5th leaderActive, kill: 1', 'the event that it waits for', 'after: leaderActive, kill: 1'],
+    ['after: leaderActive, wait: 1m, kill: 1', 'came too late', 'after: leaderActive, wait: 1s, kill: 1'],
+    [
+      'then: 1s, pause: 2',
+      'the event that it waits for',
+      'at: 1s, pause: 2',
+      '{ after: 5th leaderActive, kill: 1, optional: true }',
+    ],
+    ['at: 1ms, kill: leader', 'nothing to act on', 'at: 1s, kill: leader'],
+    ['at: 1ms, cut: [leader, 1]', 'nothing to act on', 'at: 1s, cut: [leader, 1]'],
+    ['at: 1s, cut: [leader, 3]', 'nothing to act on', 'at: 1s, cut: [leader, 2]'],
+    ['at: 2s, pause: 1', 'nothing to act on', 'at: 2s, pause: [1, 2]', '{ at: 1s, kill: 1 }'],
+    ['at: 2s, loseDisk: 2', 'nothing to act on', 'at: 2s, loseDisk: 1', '{ at: 1s, kill: 1 }'],
+    [
+      'at: 2s, flipByte: 1, of: { record: 50 }',
+      'nothing to act on',
+      'at: 2s, flipByte: 1, of: { record: 0 }',
+      SESSION,
+    ],
+    ['at: 2s, reset: [1, 3]', 'nothing to act on', 'at: 2s, reset: [2, 3]', '{ at: 1s, kill: 1 }'],
+    [
+      'at: 1s, hold: [3, 1], message: { type: trunc }',
+      'held nothing',
+      'at: 1s, hold: [3, 1], message: { type: ping }',
+    ],
+    ['at: 0s, on: 2nd create, kill: 1', 'never fired', 'at: 0s, on: 1st create, kill: 1', SESSION],
+    [
+      'at: 0s, on: 1st create, kill: an observer',
+      'nothing to act on',
+      'at: 0s, on: 1st create, kill: a follower',
+      SESSION,
+    ],
+    ['at: 2s, loseReply: 1', 'never fired', 'at: 0s, loseReply: 1', SESSION],
+    ['at: 500ms, disconnect: 1', 'no such client', 'at: 2s, disconnect: 1', SESSION],
+    ['at: 500ms, expire: 1', 'no such client', 'at: 2s, expire: 1', SESSION],
+    ['at: 500ms, expire: all', 'no such client', 'at: 2s, expire: all', SESSION],
+    ['at: 2s, isolate: 1', 'nothing to act on', 'at: 2s, heal: all'],
+    ['at: 2s, create: { path: /b/c }', 'refused with NONODE', 'at: 2s, create: { path: /a/c }', SESSION],
+    [
+      'at: 2s, create: { path: /a }',
+      'refused with NODEEXISTS',
+      'at: 2s, create: { path: /a, sequential: true }',
+      SESSION,
+    ],
+    [
+      'at: 2s, set: { path: /a, data: x, version: 3 }',
+      'refused with BADVERSION',
+      'at: 2s, set: { path: /a, data: x, version: 0 }',
+      SESSION,
+    ],
+    [
+      'at: 2s, multi: { parts: [{ create: { path: /c } }, { check: { path: /b } }] }',
+      'refused with NONODE',
+      'at: 2s, multi: { parts: [{ create: { path: /c } }, { check: { path: /a } }] }',
+      SESSION,
+    ],
+    [
+      'at: 2s, get: { path: /b, watch: true }',
+      'refused with NONODE',
+      'at: 2s, exists: { path: /b, watch: true }',
+    ],
+    [
+      'at: 2s, write: { path: /x, value: 1, through: 1 }',
+      'no reply',
+      'at: 2s, write: { path: /x, value: 1, through: 2, count: 3 }',
+      '{ at: 1s, kill: 1 }',
+    ],
+    [
+      'at: 2s, read: { path: /x, through: 1 }',
+      'no reply',
+      'at: 2s, read: { path: /x, through: 2 }',
+      '{ at: 1s, kill: 1 }',
+    ],
+    ['at: 2s, open: { through: 1 }', 'no reply', 'at: 2s, open: { through: 2 }', '{ at: 1s, kill: 1 }'],
+    ['at: 5s, create: { path: /b }', 'no reply', 'at: 1s, create: { path: /b }', '{ at: 2s, kill: [1, 2] }'],
+    ['at: 8s, set: { path: /a, data: x }', 'no reply', 'at: 7s, set: { path: /a, data: x }', SESSION],
+  ];
+
+  it.each(cases)('{ %s } has not happened: %s', (missed, why, twin, before) => {
+    const after = (step: string) => said(storyOf([before ?? [], `{ ${step} }`].flat().join(', ')));
+    expect(after(missed)).toMatch(new RegExp(`^noVerdict: the step \\{ ${missed.split(',')[0]}.*${why}`));
+    expect(after(`${missed}, optional: true`)).toBe('passed');
+    expect(after(twin)).toBe('passed');
+  });
+
+  it('has happened if a leader has proposed its write, or it was lost with its connection', () => {
+    const through = '{ at: 1s, create: { path: /a, through: 3 } }';
+    const set = '{ at: 2s, set: { path: /a, data: x } }';
+    expect(said(storyOf(`${through}, { at: 2s, pause: [1, 2] }, ${set}`, 'until: 3s'))).toBe('passed');
+    expect(said(storyOf(`${through}, { at: 2s, kill: 3 }, ${set}`))).toBe('passed');
+  });
+
+  it('need not be answered if the story expects that', () => {
+    const steps = '{ at: 1s, kill: 1 }, { at: 2s, write: { path: /x, value: 1, through: 1 } }';
+    expect(said(storyOf(steps, 'expect: [{ unanswered: [/x] }]'))).toBe('passed');
+  });
+
+  it('has the same digest when it is optional', () => {
+    const digestOf = (mark: string) => runScenario(storyOf(`{ at: 1s, kill: 1${mark} }`)).digest;
+    expect(digestOf(', optional: true')).toBe(digestOf(''));
+  });
+});
+
+describe('an expectation', () => {
+  it.each([
+    'node: { path: /nowhere, at: running, data: x }',
+    'value: { path: /x, at: running, is: 1 }',
+    'value: { path: /x, at: 1, is: null }',
+    'state: { running: LEADING }',
+    'mode: { running: leader }',
+    "zxid: { running: '9.9' }",
+    'epoch: { running: 9 }',
+    "log: { running: '9.9' }",
+    'followers: everyone else',
+    'holds: [a write is answered]',
+  ])('{ %s } has nothing to judge when all servers are down', (claim) => {
+    const steps = `{ at: 1s, kill: all }, { at: 2s, expect: { ${claim} } }, { at: 3s, start: all }`;
+    expect(said(storyOf(steps))).toMatch(/^noVerdict: not judged: /);
+  });
+
+  it('whose event never comes is not judged', () => {
+    expect(said(storyOf('{ after: 5th leaderActive, expect: { leader: 1 } }'))).toMatch(
+      /^noVerdict: not judged: 1 leads/,
+    );
+  });
+
+  it('that is not met outweighs what was missed', () => {
+    expect(said(storyOf('{ at: 1ms, kill: leader }', 'expect: [{ leader: 1 }]'))).toMatch(
+      /^failed: not met: 1 leads.*: the step/,
+    );
+  });
+});
+
+describe('the ensemble', () => {
+  const plain = (rest: string) =>
+    resolveScenario(readStory(`{ zablab: 2, ensemble: { servers: 3 }, ${rest} }`).scenario);
+
+  it('must have been started, whatever is expected', () => {
+    expect(said(plain('steps: [], expect: [{ leader: none }]'))).toBe('noVerdict: no server was started');
+  });
+
+  it.each([
+    ['{ at: 0s, start: all }, { at: 1s, kill: all }', '5s', 'no server runs at the end'],
+    ['{ at: 0s, start: 1 }', '5s', 'before its first leader'],
+    ['{ at: 0s, start: all }', '10ms', 'before its first leader'],
+  ])('with %s until %s shows nothing, unless that is expected', (steps, until, why) => {
+    const story = `steps: [${steps}], until: ${until}`;
+    expect(said(plain(story))).toMatch(new RegExp(`^noVerdict: .*${why}`));
+    expect(said(plain(`${story}, expect: [{ established: none }]`))).toBe('passed');
+  });
+
+  const cfgOf = (host: (id: number) => string) =>
+    JSON.stringify(
+      [
+        'tickTime=200',
+        'initLimit=10',
+        'syncLimit=5',
+        'dataDir=/d',
+        ...[1, 2, 3].map((id) => `server.${id}=${host(id)}:2888:3888`),
+      ].join('\n'),
+    );
+  const lost = cfgOf(() => 'localhost');
+  const restarted = (more: string, rest = '') =>
+    resolveScenario(
+      readStory(`{ zablab: 2, ensemble: { zooCfg: ${cfgOf((id) => `zk${id}`)} }, until: 9s, ${rest}
+        steps: [{ at: 0s, start: all }, ${more} { at: 5s, restart: all, zooCfg: ${lost} }] }`).scenario,
+    );
+
+  it.each([
+    '',
+    '{ at: 1s, slow: 1, latency: 1s, for: 1s },',
+    '{ at: 1s, slowDisk: 1, latency: 1s, for: 1s },',
+    '{ at: 1s, kill: 1, for: 1s },',
+  ])('fails if it stays without a leader after %j', (before) => {
+    expect(said(restarted(before))).toMatch(/^failed: the ensemble stays without a leader.*wrong address/);
+  });
+
+  it('may stay without a leader if that is expected after the last one was lost', () => {
+    expect(said(restarted('', 'expect: [{ leader: none }],'))).toBe('passed');
+    expect(said(restarted('{ at: 1ms, expect: { leader: none } },'))).toMatch(/^failed/);
+  });
+
+  it.each([
+    '{ at: 1s, kill: [1, 2] }',
+    '{ at: 1s, pause: [2, 3] }',
+    '{ at: 1s, partition: [[1], [2], [3]] }',
+    '{ at: 1s, blockPort: all, port: election }, { at: 2s, restart: 3 }',
+    '{ at: 1s, slow: all, latency: 1m }',
+    '{ at: 29.99s, restart: all }',
+  ])('may be without a leader after %s', (steps) => {
+    const story = storyOf(steps, 'until: 30s');
+    expect(runScenario(story).servers.filter(({ mode, paused }) => mode === 'follower' && !paused)).toEqual(
+      [],
+    );
+    expect(said(story)).toBe('passed');
+  });
+});
+
+describe('a run', () => {
+  it('that has used up its events has not passed', () => {
+    const story = storyOf('{ at: 1s, kill: 1 }');
+    expect(verdictOf(judgeStory(story, { eventsMax: 200 }).account)).toBe('noVerdict');
+    expect(verdictOf(judgeStory(story).account)).toBe('passed');
+  });
+});
+
+describe('an account', () => {
+  const entry = (kind: Entry['kind'], name: string, outcome: Entry['outcome']): Entry =>
+    ({ kind, name, outcome, text: { en: name } }) as Entry;
+  const judged = entry('property', 'any', 'seen');
+
+  it('needs a claim that was judged', () => {
+    expect(verdictOf([])).toBe('noVerdict');
+    expect(verdictOf([entry('step', '1', 'seen')])).toBe('noVerdict');
+    expect(verdictOf([judged])).toBe('passed');
+  });
+
+  it.each([
+    ['missed', 'missed', 'noVerdict'],
+    ['missed', 'seen', 'passed'],
+    ['seen', 'bad', 'failed'],
+    ['missed', 'bad', 'failed'],
+  ] as const)('of a search with runs that are %s and %s is %s, in any order', (one, other, verdict) => {
+    const runs = [one, other].map((outcome) => [judged, entry('step', '1', outcome)]);
+    expect(verdictOf(together(...runs))).toBe(verdict);
+    expect(verdictOf(together(...runs.toReversed()))).toBe(verdict);
+  });
+});

@@ -4,6 +4,7 @@ import {
   breachesOf,
   byResult,
   list,
+  missedIn,
   moment,
   propertyName,
   type RunResult,
@@ -49,6 +50,7 @@ export function outcomeLines(
   const ended = moment(result.endedAtUs);
   const size = context.text(runMessage('run.size', { events: result.events, ended: unbroken(ended) }));
   const quiet = leftOut === 0 ? [] : [context.text(runMessage('run.quiet', { lines: leftOut }))];
+  const missed = isInterrupted ? null : missedIn(result.account);
   const blocks: readonly Block[] = [
     [context.text(runMessage('run.answer')), answerTexts(outcome, context)],
     [context.text(runMessage('run.leader')), [leaderText(result, context, paint)]],
@@ -64,7 +66,7 @@ export function outcomeLines(
     ...remedyBlocks(outcome.advice, context),
     [
       context.text(runMessage('run.expectations')),
-      result.expectations.map((expectation) => expectationText(expectation, isInterrupted, context, paint)),
+      result.expectations.map((expectation) => expectationText(expectation, missed, context, paint)),
     ],
     [
       context.text({ id: 'run.properties', params: {} }),

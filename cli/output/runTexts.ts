@@ -53,6 +53,7 @@ const english = {
     `${p.count} ${p.count === 1 ? 'other was' : 'others were'} not reached: use --detail to list ${p.count === 1 ? 'it' : 'them'}`,
   'run.notReached': (p: { names: string }) => `not reached in this run: ${p.names}`,
   'run.unjudged': (p: { why: string }) => `does not apply (${p.why})`,
+  'run.notJudged': (p: { why: string }) => `not judged (${p.why})`,
   'run.unmet': (p: { found: string | null }) => (p.found === null ? 'not met' : `not met; found: ${p.found}`),
   'run.interrupted': (p: { at: string }) => `Interrupted at ${p.at}. Results so far:`,
   'run.progress': (p: { at: string; until: string; events: number }) =>
@@ -116,6 +117,7 @@ const chinese: Translation<typeof english> = {
   'run.othersNotReached': (p) => `另有 ${p.count} 项未出现：--detail 逐一列出`,
   'run.notReached': (p) => `本次运行未出现：${p.names}`,
   'run.unjudged': (p) => `不适用（${p.why}）`,
+  'run.notJudged': (p) => `未判定（${p.why}）`,
   'run.unmet': (p) => (p.found === null ? '未满足' : `未满足；实际：${p.found}`),
   'run.interrupted': (p) => `在 ${p.at} 被中断。到此为止：`,
   'run.progress': (p) => `${p.at}，共 ${p.until} · ${grouped(p.events)} 个事件`,

@@ -8,10 +8,11 @@ import {
   propertyName,
   propertyResult,
   propertySentence,
+  type Remark,
   type RunResult,
   say,
 } from '../../scenarios/index.ts';
-import type { PropertyVerdict } from '../../sim/index.ts';
+import { equalValues, type PropertyVerdict } from '../../sim/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { fullName } from './propertyText.ts';
@@ -20,23 +21,29 @@ import { runMessage } from './runTexts.ts';
 
 const YES = '✓';
 const NO = '✗';
+/** It had nothing to judge. */
+const OPEN = '?';
 /** Does not apply to this run, or is only information. */
 const NEUTRAL = '·';
 
+/** @param missed - What keeps the run from a verdict. Null: it was interrupted, so it is not known what would have come. */
 export function expectationText(
   { text, met, found, unjudged, atUs }: ExpectationResult,
-  isInterrupted: boolean,
+  missed: readonly Remark[] | null,
   context: Context,
   paint: Paint,
 ): string {
   const { language } = context;
   const claim = say(text, language) + (atUs === null ? '' : paint.dim(aside(at(atUs), context)));
-  // After an interruption, it is not known whether the moment would have come.
-  if (unjudged !== null && (met || isInterrupted))
-    return `${NEUTRAL} ${claim}${because(met ? doesNotApply(say(unjudged, language), context) : say(unjudged, language), context)}`;
+  if (unjudged !== null) {
+    const why = say(unjudged, language);
+    return missed?.some((one) => equalValues(one.text, text)) === true
+      ? `${paint.yellow(OPEN)} ${claim}${paint.yellow(because(context.text(runMessage('run.notJudged', { why })), context))}`
+      : `${NEUTRAL} ${claim}${because(met ? doesNotApply(why, context) : why, context)}`;
+  }
   if (met) return `${paint.green(YES)} ${claim}`;
   const params = { found: found === null ? null : say(found, language) };
-  const why = unjudged === null ? context.text(runMessage('run.unmet', params)) : say(unjudged, language);
+  const why = context.text(runMessage('run.unmet', params));
   return `${paint.red(NO)} ${claim}${paint.red(because(why, context))}`;
 }
 

@@ -9,7 +9,6 @@ import { programStory, untilOf } from '../live/programs/programStory.ts';
 import { InputError } from '../terminal/errors.ts';
 import { bugOf, type CampaignOptions, type FuzzSetting, limitsOf } from './fuzzOptions.ts';
 import { OwnCode } from './code/ownCode.ts';
-import type { SubjectOptions } from './subjectOptions.ts';
 
 /** @throws An input error about the file, or about the first wrong option. */
 export async function fileSetting(
@@ -42,14 +41,15 @@ export async function fileSetting(
   const { ensemble } = resolveScenario(story ?? programStory(changes)).run;
   return {
     ...limits,
-    options:
-      story === null
-        ? await codeOptions(input, changes, place)
-        : {
+    ...(story === null
+      ? await codeSetting(input, changes, place)
+      : {
+          options: {
             story,
             ...(typed.full === true && { isFull: true }),
             ...(wordsOf(changes).length > 0 && { isAdapted: true }),
           },
+        }),
     profile: null,
     file: input.shown,
     story,
@@ -68,11 +68,16 @@ export async function fileSetting(
   };
 }
 
-async function codeOptions(input: Input, changes: Changes, place: Place): Promise<SubjectOptions> {
+async function codeSetting(
+  input: Input,
+  changes: Changes,
+  place: Place,
+): Promise<Pick<FuzzSetting, 'options' | 'isInvariant'>> {
   const code = { shown: input.shown, path: 'path' in input ? input.path : input.shown };
   const own = await OwnCode.open(code, place);
   try {
-    return { code, hash: await own.hash(), changes };
+    const options = { code, hash: await own.hash(), changes };
+    return { options, isInvariant: (await own.describe()).kind === 'invariant' };
   } finally {
     own.close();
   }

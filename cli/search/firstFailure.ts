@@ -62,22 +62,6 @@ export async function firstFailure(
   };
 }
 
-/** @returns The run with the shortest story that fails in the same way. */
-export async function shortened(
-  subject: Subject,
-  { drawn, failure }: FirstFailure,
-  onSteps: (steps: number) => void = () => {},
-  isOver: () => boolean = () => false,
-): Promise<Drawn> {
-  const options = {
-    attemptsMax: SHRINK_ATTEMPTS_MAX,
-    onProgress: ({ steps }: { steps: number }) => onSteps(steps),
-    isOver,
-  };
-  const shrunk = await subject.shrink(drawn, failure.property, options);
-  return shrunk === null ? drawn : { ...drawn, story: shrunk.story };
-}
-
 /** Shrinks it, and plays the short story. @returns Null if the run does not fail again. */
 export async function examineFirst(
   subject: Subject,

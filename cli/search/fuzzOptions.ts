@@ -50,6 +50,8 @@ export interface FuzzSetting {
   readonly file: string | null;
   /** The story in that file, with the changes. */
   readonly story: Scenario | null;
+  /** The file is a module that exports an invariant. */
+  readonly isInvariant?: boolean;
   readonly seed: string;
   readonly bug: Bug | null;
   readonly release: Release;

@@ -1,29 +1,16 @@
-/** Prints a campaign: its options, each failure as a short story, and the summary. */
-import { DEFAULT_RELEASE, fixesAfter, releaseMeant } from '../../model/index.ts';
-import {
-  describeSwarm,
-  list,
-  moment,
-  propertyName,
-  say,
-  type Scenario,
-  type Swarm,
-  writeSteps,
-} from '../../scenarios/index.ts';
-import { STUCK } from '../../scenarios/search/subject.ts';
+/** Prints a campaign: its options and its summary. */
+import { DEFAULT_RELEASE } from '../../model/index.ts';
+import { list, moment, propertyName, say, type Scenario, writeSteps } from '../../scenarios/index.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
-import { explanationLines } from '../output/explanationOutput.ts';
-import type { FailureReport } from './failureReport.ts';
 import { probeNames } from './fuzzChunk.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { ratesOf, ratesOfCpu } from './fuzzProgress.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
-import { fullName } from '../output/propertyText.ts';
-import { knownBugTexts, openBugsFixedTexts } from '../output/releaseText.ts';
+import { openBugsFixedTexts } from '../output/releaseText.ts';
 import { heldTexts } from '../output/verdicts.ts';
-import { hasChecked, verdictsOf } from './summary.ts';
+import { verdictsOf } from './summary.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
 
@@ -55,117 +42,11 @@ export function headingLines(
   ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
 }
 
-/** The configuration drawn for a campaign of one run. */
-export const swarmLines = (
-  swarm: Swarm,
-  columns: number,
-  context: Context,
-  paint: Paint,
-): readonly string[] => table([[label('fuzz.swarm', context), swarmTexts(swarm, context)]], columns, paint);
-
-/** The configuration drawn for one run. */
-const swarmTexts = (swarm: Swarm, { language }: Context): readonly string[] =>
-  describeSwarm(swarm).map((part) => `${NEUTRAL} ${say(part, language)}`);
-
-export interface PrintedFailure extends FailureReport {
-  /** An internal error during shrinking, or null. */
-  readonly fault: unknown;
-  /** Why it was not shrunk, if it was not. */
-  readonly why: 'interrupted' | 'late' | 'fault';
-}
-
-export function failureLines(
-  report: PrintedFailure,
-  { runs }: Pick<FuzzSetting, 'runs'>,
-  columns: number,
-  context: Context,
-  paint: Paint,
-): readonly string[] {
-  const { group, swarm, program, answer, stepsDrawn, shrunk, explanation, again, replay, rerun, link } =
-    report;
-  const isStuck = group.property === STUCK;
-  const isOfProgram = group.first.failure.own === true;
-  const params = {
-    property: oneLine(isOfProgram ? (group.first.failure.message ?? '') : fullName(group.property, context)),
-    isOfProgram,
-    runs: group.runs,
-    first: group.first.index,
-    seed: report.story.seed ?? report.seed,
-    others: group.others,
-  };
-  const heading = `${NO} ${context.text({ id: 'fuzz.group', params })}`;
-  const shrunkText =
-    shrunk === null
-      ? context.text({ id: 'fuzz.notShrunk', params: { why: isStuck ? 'stuck' : report.why } })
-      : context.text({
-          id: 'fuzz.shrunkTo',
-          params: {
-            before: stepsDrawn,
-            after: shrunk.steps,
-            events: shrunk.eventsAfter,
-            isDone: shrunk.isDone,
-          },
-        });
-  const linkText =
-    link ?? context.text({ id: 'fuzz.linkTooLong', params: { characters: report.linkCharacters } });
-  return [
-    '',
-    ...wrap(heading, columns, '  ').map(paint.red),
-    ...(answer === null ? [] : wrap(`  ${say(answer, context.language)}`, columns, '  ').map(paint.bold)),
-    ...table(
-      [
-        // For a campaign of one run, the configuration has already been printed.
-        [label('fuzz.swarm', context), runs === 1 || swarm === null ? [] : swarmTexts(swarm, context)],
-        [label('fuzz.program', context), program === null ? [] : [program]],
-        [label('fuzz.shrunk', context), [shrunkText]],
-        [label('fuzz.bug', context), causeTexts(report, context)],
-      ],
-      columns,
-      paint,
-    ),
-    ...(shrunk === null ? [] : stepsOf(report.story)),
-    ...(isStuck ? [] : ['', ...explanationLines(explanation, columns, context, paint)]),
-    '',
-    ...commandLines(
-      [
-        [label('fuzz.again', context), again],
-        ...(rerun === null ? [] : [[label('fuzz.rerun', context), rerun] as const]),
-        [label('fuzz.replay', context), replay],
-        [label('fuzz.link', context), linkText],
-      ],
-      paint,
-    ),
-  ];
-}
-
-/** Of a release with bugs that later ones have repaired. */
-function causeTexts(
-  { knownBug, shrunk, story, failure }: FailureReport,
-  context: Context,
-): readonly string[] {
-  if (knownBug !== null) return knownBugTexts(knownBug, context);
-  const release = releaseMeant(story.ensemble.release);
-  const isSearched = shrunk !== null && failure.own !== true && fixesAfter(release).length > 0;
-  return isSearched ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [];
-}
-
 /** The steps as a story file has them, so that they can be copied. */
 export const stepsOf = (story: Scenario): readonly string[] => [
   '',
   ...writeSteps(story).map((line) => `  ${oneLine(line)}`),
 ];
-
-/** Commands are never wrapped, so that they can be copied. */
-export function commandLines(
-  commands: readonly (readonly [label: string, typed: string])[],
-  paint: Paint,
-): readonly string[] {
-  return table(
-    commands.map(([name, typed]) => [name, [typed]]),
-    Number.POSITIVE_INFINITY,
-    paint,
-  );
-}
 
 export function summaryLines(
   { summary, elapsedMs, cpuMs, isInterrupted, hasGaps }: CampaignResult,
@@ -190,9 +71,7 @@ export function summaryLines(
   const broken = context.text({ id: 'fuzz.brokenProperties', params: { broken: groups.length } });
   const results = [
     ...(groups.length === 0 ? [] : [paint.red(`${NO} ${broken}`)]),
-    ...(hasChecked(summary)
-      ? heldTexts(verdicts, isDetailed, context, paint)
-      : [paint.yellow(context.text({ id: 'fuzz.unchecked', params: summary }))]),
+    ...heldTexts(verdicts, isDetailed, context, paint),
   ];
   const requests = summary.requests === 0 ? [] : [context.text({ id: 'fuzz.requests', params: summary })];
   // Runs of programs and invariants have no second part.
@@ -283,14 +162,6 @@ const nameOf = (property: string, { language }: Context): string => say(property
 type Label =
   | 'fuzz.added'
   | 'fuzz.notJudged'
-  | 'fuzz.program'
-  | 'fuzz.rerun'
-  | 'fuzz.bug'
-  | 'fuzz.swarm'
-  | 'fuzz.shrunk'
-  | 'fuzz.again'
-  | 'fuzz.replay'
-  | 'fuzz.link'
   | 'fuzz.runs'
   | 'fuzz.verdicts'
   | 'fuzz.probes'

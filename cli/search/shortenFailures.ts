@@ -2,11 +2,11 @@
 import { seedOfCase } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
-import type { PrintedFailure } from './fuzzOutput.ts';
 import { fullName } from '../output/propertyText.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { FailureFolder } from './failureFolder.ts';
-import { failureReport } from './failureReport.ts';
+import { examine } from './failureRecord.ts';
+import { type FailureReport, failureReport, originOf } from './failureReport.ts';
 import { Interruption, type ShrinkProgress } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
@@ -23,6 +23,11 @@ interface Means {
   readonly progress: { showText(text: string): void; clear(): void };
 }
 
+export interface ShortenedFailure extends FailureReport {
+  /** An internal error during shrinking, or null. */
+  readonly fault: unknown;
+}
+
 /** All are shrunk in parallel. @returns One report for each property, in the order of their first runs. */
 export async function* shortenFailures(
   setting: FuzzSetting,
@@ -30,22 +35,18 @@ export async function* shortenFailures(
   { pool, kept, progress }: Means,
   isInterrupted: () => boolean,
   context: Context,
-): AsyncGenerator<PrintedFailure> {
+): AsyncGenerator<ShortenedFailure> {
   if (groups.length === 0) return;
   const { options, seed } = setting;
   const subject = await subjectOf(options);
-  const searches = groups.map((group) => ({
-    group,
-    shrinking: isStopped
+  const searches = groups.map((group) => {
+    const drawn = subject.draw(seedOfCase(seed, group.first.index));
+    const shrinking = isStopped
       ? null
-      : startShrinking(
-          pool,
-          { options, drawn: subject.draw(seedOfCase(seed, group.first.index)) },
-          group.property,
-          SHRINK_ATTEMPTS_MAX,
-        ),
-  }));
-  for (const [index, { group, shrinking }] of searches.entries()) {
+      : startShrinking(pool, { options, drawn }, group.property, SHRINK_ATTEMPTS_MAX);
+    return { group, drawn, shrinking };
+  });
+  for (const [index, { group, drawn, shrinking }] of searches.entries()) {
     const params = { property: fullName(group.property, context), number: index + 1, of: groups.length };
     const showing = context.text({ id: 'fuzz.shrinking', params });
     progress.showText(showing);
@@ -67,6 +68,8 @@ export async function* shortenFailures(
     progress.clear();
     const isInTime = shrinking !== null && !isInterrupted();
     const why = fault !== null ? 'fault' : isInTime ? 'late' : 'interrupted';
-    yield { ...(await failureReport(setting, subject, group, shrunk, kept)), fault, why };
+    const examined = await examine(subject, { group, drawn, shrunk });
+    if (examined === null) throw new Error('what broke once breaks again');
+    yield { ...failureReport(originOf(setting, kept), examined, context, why), fault };
   }
 }

@@ -61,10 +61,6 @@ export function verdictsOf({
   }));
 }
 
-/** Whether any run has judged any property. If not, the campaign says nothing. */
-export const hasChecked = (summary: Summary): boolean =>
-  summary.requests > 0 || verdictsOf(summary).some(({ exercised }) => exercised > 0);
-
 /** Results of earlier releases show only their failures, and whether any property had a case. */
 export function accountOfChunk({
   account,

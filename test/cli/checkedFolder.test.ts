@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { filesOf } from '../../cli/commands/check/checkedFiles.ts';
-import { sarifReport } from '../../cli/commands/check/sarif.ts';
+import { sarifReport } from '../../cli/output/report/sarif.ts';
 import { contextOf } from '../../cli/terminal/context.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 
@@ -111,5 +111,5 @@ it('a failure of what is built in has a location in SARIF, too', () => {
     error: 'x',
   } as const;
   const context = contextOf({ env: {}, directory: folder.path } as never, 'en');
-  expect(sarifReport([failed], context)).toContain('"uri": "package.json"');
+  expect(sarifReport({ command: 'check', checked: [failed] }, context)).toContain('"uri": "package.json"');
 });

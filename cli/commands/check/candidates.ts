@@ -83,7 +83,9 @@ export async function selection(
     candidates.push(...(await storySearch(file, setting, context)));
   }
   if (search !== null && !noBuiltIn)
-    candidates.push(searchCandidate(fuzzSetting(search), null, page ?? LOCAL_PAGE, context));
+    candidates.push(
+      searchCandidate(fuzzSetting(search), { folder: null, page: page ?? LOCAL_PAGE }, context),
+    );
   return { candidates, files: files.map(({ path }) => path) };
 }
 
@@ -136,12 +138,15 @@ function candidateOf(
     case 'program':
       return codeCandidate(
         file,
-        search && limitsOf(search),
-        { ...forGeneratedStory(changes), until },
+        {
+          limits: search && limitsOf(search),
+          changes: { ...forGeneratedStory(changes), until },
+          page: page ?? LOCAL_PAGE,
+        },
         context,
       );
     case 'capsule':
-      return capsuleCandidate(file, folder, context);
+      return capsuleCandidate(file, context);
   }
 }
 
@@ -154,14 +159,18 @@ async function storySearch(
   const about = { subject: 'search', shown: file.shown, folder: file.folder } as const;
   let isValid = false;
   try {
-    const { recorded, breaks = [] } = storyIn(file.open()).scenario;
+    const found = storyIn(file.open());
+    const { recorded, breaks = [] } = found.scenario;
     isValid = true;
     if (recorded === undefined && breaks.length === 0)
       return [
         searchCandidate(
           await fileSetting(file.open(), search, context.io),
-          file.folder,
-          page ?? LOCAL_PAGE,
+          {
+            folder: file.folder,
+            page: page ?? LOCAL_PAGE,
+            positionOf: (path) => found.positionOf({ path, within: null }),
+          },
           context,
         ),
       ];
@@ -174,6 +183,6 @@ async function storySearch(
   } catch (error) {
     if (inputErrorLine(error, context.language) === null) throw error;
     // The own run of a file reports that it is wrong.
-    return isValid ? [{ ...about, run: () => Promise.reject(error) }] : [];
+    return isValid ? [{ about, run: () => Promise.reject(error) }] : [];
   }
 }

@@ -3,24 +3,40 @@
  * reports whether each came out as expected.
  */
 import { setImmediate } from 'node:timers/promises';
+import { type Remark, remarkText } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { selection } from './candidates.ts';
+import type { Candidate, CheckResult } from './checkResult.ts';
+import { guarded } from '../../output/report/github.ts';
+import { errorsOf, placedText, placeOf, repeatOf } from '../../output/report/problems.ts';
 import {
-  type Candidate,
-  type CheckResult,
+  type About,
+  accountOfAll,
+  type Checked,
   commandOf,
   countOf,
-  hasCheckedEnough,
+  INTERRUPTED,
   isRed,
   isRoutine,
-} from './checkResult.ts';
-import { errorsOf, placeOf, repeatOf } from './problems.ts';
+  judged,
+  runRemark,
+  statusOf,
+} from '../../output/report/record.ts';
+import { Reports } from '../../output/report/reports.ts';
+import { recordMessage } from '../../output/report/texts.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
-import { isOnGitHub, Reports, withoutCommands } from './reports.ts';
+import { totalTexts } from './storyProperties.ts';
 import { summaryText } from './summaryText.ts';
-import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError, inputErrorLine, InternalError, StoryFileError } from '../../terminal/errors.ts';
+import { type Context, forLines } from '../../terminal/context.ts';
+import {
+  EXIT,
+  exitCodeOf,
+  InputError,
+  inputErrorLine,
+  InternalError,
+  StoryFileError,
+} from '../../terminal/errors.ts';
 import type { Output } from '../../terminal/io.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -47,31 +63,59 @@ export async function check(
     interrupted = true;
     stopThreads();
   });
-  const shown = options.json === true ? io.stderr : io.stdout;
-  const outputs = isOnGitHub(io.env)
-    ? { lines: withoutCommands(shown), problems: withoutCommands(io.stderr) }
-    : { lines: shown, problems: io.stderr };
+  const lines = forLines(guarded(context), options);
   const reports = new Reports(options, files, context);
   try {
     const done = await checkAll(
       candidates,
-      { ...options, output: outputs.lines },
+      { ...options, output: lines.io.stdout },
       () => interrupted,
       context,
     );
     const isWhole = done.length === candidates.length;
-    printSummary(done, candidates.length, outputs, context);
-    if (isWhole) reports.write(done);
-    if (options.json === true) {
-      const document = checkDocument(done, context);
-      printJson(isWhole ? document : { ...document, ok: false, interrupted: true }, context);
-    }
-    return isWhole ? exitCodeOf(done) : EXIT.interrupted;
+    const rest = isWhole ? unusedPaths(paths, done, context) : [ofAll(paths, INTERRUPTED, context)];
+    const summary = summaryText(done, context);
+    const report = {
+      command: 'check',
+      checked: [...done, ...rest],
+      summary,
+      notes: totalTexts(done, context),
+    };
+    const closing = isWhole
+      ? [summary, ...rest.flatMap((one) => errorsOf(one, context).map(({ text }) => text))]
+      : [
+          context.text(checkMessage('check.interrupted', { done: done.length, all: candidates.length })),
+          summary,
+        ];
+    printEnd(closing, done, lines);
+    if (isWhole) reports.write(report);
+    if (options.json === true)
+      reports.printJson(report, { ...checkDocument(done, context), ...(!isWhole && { interrupted: true }) });
+    return isWhole ? exitCodeOfAll(report.checked) : EXIT.interrupted;
   } finally {
     stopListening();
     reports.abandon();
   }
 }
+
+/** The paths were asked for, too: it is not enough that the built-in stories pass, if all files turn out to be other scripts. */
+function unusedPaths(
+  paths: readonly string[],
+  done: readonly Checked[],
+  context: Context,
+): readonly Checked[] {
+  const own = done.filter(({ folder }) => folder !== null);
+  const asked = own.some((one) => 'changes' in one) ? own : done;
+  if (countOf(asked, 'skipped') < asked.length) return [];
+  return [ofAll(paths, runRemark('missed', 'files', checkMessage('check.nothing')), context)];
+}
+
+const ofAll = (paths: readonly string[], remark: Remark, context: Context): Checked =>
+  judged(
+    { subject: 'other', shown: ['check', ...paths].join(' '), folder: null },
+    { account: [remark], summary: remarkText(remark, context.language), command: ['check', ...paths] },
+    context,
+  );
 
 /** @returns What has been checked; fewer than `candidates` if interrupted. */
 async function checkAll(
@@ -81,11 +125,10 @@ async function checkAll(
   context: Context,
 ): Promise<readonly CheckResult[]> {
   const paint = context.paint(output);
-  const isCounted = (one?: Pick<Candidate, 'folder' | 'subject'>): boolean =>
-    !detail && one?.folder === null && one.subject === 'story';
-  const builtIn = context.text(checkMessage('check.builtIn'));
+  const isCounted = (one?: About): boolean => !detail && one?.folder === null && one.subject === 'story';
+  const builtIn = context.text(recordMessage('record.builtIn'));
   const nameWidth = candidates.reduce(
-    (most, one) => Math.max(most, widthOf(isCounted(one) ? builtIn : oneLine(one.shown))),
+    (most, { about }) => Math.max(most, widthOf(isCounted(about) ? builtIn : oneLine(about.shown))),
     0,
   );
   const done: CheckResult[] = [];
@@ -97,9 +140,10 @@ async function checkAll(
     done.push(checked);
     if (detail || !isRoutine(checked))
       output.write(`${linesOf(checked, nameWidth, context, paint).join('\n')}\n`);
-    const passed = isCounted(checked) && !isCounted(candidates[index + 1]) ? countOf(done, 'passed') : 0;
+    const passed =
+      isCounted(checked) && !isCounted(candidates[index + 1]?.about) ? countOf(done, 'passed') : 0;
     if (passed === 0) continue;
-    const text = context.text(checkMessage('check.builtInPassed', { passed }));
+    const text = context.text(recordMessage('record.builtInPassed', { passed }));
     output.write(`${paint.green('✓')} ${padEnd(builtIn, nameWidth)}  ${paint.dim(text)}\n`);
   }
   return done;
@@ -107,13 +151,12 @@ async function checkAll(
 
 /** @returns Null if it was interrupted. */
 async function checkOne(
-  { run, ...about }: Candidate,
+  { run, about }: Candidate,
   isInterrupted: () => boolean,
   { language }: Context,
 ): Promise<CheckResult | null> {
   try {
-    const ran = await run(isInterrupted);
-    return ran === null ? null : { ...about, ...ran };
+    return await run(isInterrupted);
   } catch (error) {
     if (error instanceof Interruption) return null;
     // A module names its other inputs only when it is loaded. No report may then be written over one.
@@ -126,31 +169,36 @@ async function checkOne(
   }
 }
 
-/** A failure has a second line, with its place and the command that repeats it. */
-function linesOf(checked: CheckResult, nameWidth: number, context: Context, paint: Paint): readonly string[] {
+/** What was missed has a line each. The last line has the place of the first failure, and the commands that show it. */
+function linesOf(checked: Checked, nameWidth: number, context: Context, paint: Paint): readonly string[] {
   const name = padEnd(oneLine(checked.shown), nameWidth);
   const text = oneLine(statusText(checked, context));
   if (!isRed(checked))
     return [
-      `${checked.kind === 'passed' ? paint.green('✓') : paint.yellow('-')} ${name}  ${paint.dim(text)}`,
+      `${checked.kind === 'judged' ? paint.green('✓') : paint.yellow('-')} ${name}  ${paint.dim(text)}`,
     ];
-  const line = `${paint.red('✗')} ${name}  ${text}`;
-  if (checked.kind !== 'failed') return [line];
-  const places = errorsOf(checked, context).flatMap((error) => placeOf(checked, error) ?? []);
-  return [line, `  ${paint.dim(oneLine([...places.slice(0, 1), repeatOf(checked)].join(' · ')))}`];
+  const line = `${statusOf(checked) === 'noVerdict' ? paint.yellow('?') : paint.red('✗')} ${name}  ${text}`;
+  if (checked.kind !== 'judged') return [line];
+  const errors = errorsOf(checked, context);
+  const inFirstLine = Math.max(1, checked.failures.length);
+  const places = errors.slice(0, inFirstLine).flatMap((error) => placeOf(checked, error) ?? []);
+  const [first = null] = checked.failures;
+  const ways = [...places.slice(0, 1), repeatOf(checked, first), first?.commands?.replay ?? []].flat();
+  return [
+    line,
+    ...errors.slice(inFirstLine).map((error) => `  ${oneLine(placedText(checked, error))}`),
+    `  ${paint.dim(oneLine(ways.join(' · ')))}`,
+  ];
 }
 
-function statusText(checked: CheckResult, context: Context): string {
+function statusText(checked: Checked, context: Context): string {
   switch (checked.kind) {
-    case 'passed':
-      return checked.summary;
     case 'skipped':
       return context.text(checkMessage('check.skipped', checked));
-    case 'failed':
-    case 'unchecked': {
-      const [first = '', ...others] = errorsOf(checked, context).map(({ text }) => text);
-      if (others.length === 0) return first;
-      return context.text(checkMessage('check.more', { first, more: others.length }));
+    case 'judged': {
+      const first = errorsOf(checked, context)[0]?.text ?? checked.summary;
+      const more = checked.failures.length - 1;
+      return more < 1 ? first : context.text(checkMessage('check.more', { first, more }));
     }
     case 'wrong': {
       const { subject, position } = checked;
@@ -164,33 +212,19 @@ function statusText(checked: CheckResult, context: Context): string {
   }
 }
 
-/** Prints the summary; then, on standard error, warnings and errors in files. */
-function printSummary(
-  done: readonly CheckResult[],
-  all: number,
-  { lines: output, problems }: { readonly lines: Output; readonly problems: Output },
-  context: Context,
-): void {
-  const interrupted =
-    done.length < all ? [context.text(checkMessage('check.interrupted', { done: done.length, all }))] : [];
-  const nothing =
-    done.length === all && !hasCheckedEnough(done) ? [context.text(checkMessage('check.nothing'))] : [];
-  const lines = [...interrupted, summaryText(done, context), ...nothing].flatMap((line) =>
-    wrap(line, output.columns),
-  );
-  output.write(`\n${lines.join('\n')}\n`);
+/** Prints the closing lines; then, on standard error, warnings and errors in files. */
+function printEnd(closing: readonly string[], done: readonly Checked[], { io }: Context): void {
+  io.stdout.write(`\n${closing.flatMap((line) => wrap(line, io.stdout.columns)).join('\n')}\n`);
   const notes = [
-    ...done.flatMap((one) => ('warnings' in one ? one.warnings : [])),
+    ...done.flatMap((one) => (one.kind === 'judged' ? one.warnings.map(({ sentence }) => sentence) : [])),
     ...done.flatMap((one) => (one.kind === 'wrong' ? [one.error] : [])),
   ];
-  for (const note of notes) problems.write(`${oneLine(note)}\n`);
+  for (const note of notes) io.stderr.write(`${oneLine(note)}\n`);
 }
 
 /** @throws InternalError if zablab itself failed. All results have been printed by then. */
-function exitCodeOf(done: readonly CheckResult[]): number {
-  const fault = done.find((one) => one.kind === 'fault');
+function exitCodeOfAll(all: readonly Checked[]): number {
+  const fault = all.find((one) => one.kind === 'fault');
   if (fault !== undefined) throw new InternalError(fault.error, commandOf(fault));
-  if (done.some(({ kind }) => kind === 'wrong')) return EXIT.wrongInput;
-  if (countOf(done, 'failed') > 0) return EXIT.broken;
-  return countOf(done, 'unchecked') === 0 && hasCheckedEnough(done) ? EXIT.ok : EXIT.incomplete;
+  return countOf(all, 'wrong') > 0 ? EXIT.wrongInput : exitCodeOf(accountOfAll(all));
 }

@@ -1,8 +1,9 @@
-/** The JSON document that `check --json` prints. */
+/** The fields that only the document of `check --json` has. */
 import { type KnownBug, resultDocument, type ResultDocument } from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
-import { type CheckResult, countOf, hasCheckedEnough, isRed, type Subject } from './checkResult.ts';
-import { errorsOf } from './problems.ts';
+import { errorsOf } from '../../output/report/problems.ts';
+import { countOf, isRed, type Subject } from '../../output/report/record.ts';
+import type { CheckResult } from './checkResult.ts';
 
 export interface CheckDocument {
   readonly stories: readonly StoryEntry[];
@@ -19,7 +20,6 @@ export interface CheckDocument {
   readonly passed: number;
   readonly failed: number;
   readonly wrong: number;
-  readonly ok: boolean;
 }
 
 interface Entry {
@@ -68,9 +68,8 @@ export function checkDocument(all: readonly CheckResult[], context: Context): Ch
     storySearches: entriesOf('search'),
     skipped: all.flatMap((one) => (one.kind === 'skipped' ? [{ file: one.shown, reason: one.why }] : [])),
     passed,
-    failed: countOf(done, 'failed', 'unchecked', 'fault'),
+    failed: countOf(done, 'failed', 'noVerdict', 'fault'),
     wrong: countOf(done, 'wrong'),
-    ok: !done.some(isRed) && hasCheckedEnough(all),
   };
 }
 
@@ -80,7 +79,7 @@ function sharedFields(checked: CheckResult, context: Context) {
     ok: !isRed(checked),
     failures: errors.map(({ text }) => text),
     command: 'command' in checked ? ['zablab', ...checked.command] : null,
-    ...errors.find(({ file = checked.shown }) => file === checked.shown)?.position,
+    ...errors.find(({ file }) => file === checked.shown)?.position,
   };
 }
 
@@ -92,7 +91,7 @@ const entryOf = (checked: CheckResult, context: Context): Entry => ({
 });
 
 function storyEntryOf(checked: CheckResult, context: Context): StoryEntry {
-  const story = 'story' in checked ? checked.story : null;
+  const story = checked.story ?? null;
   return {
     story: checked.shown,
     ...sharedFields(checked, context),

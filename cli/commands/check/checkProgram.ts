@@ -1,62 +1,70 @@
 /** Checks a module. A client program runs twice with each of its seeds, an invariant once with its story; then both with random faults. */
 import { moment } from '../../../scenarios/index.ts';
-import { STUCK, type Subject } from '../../../scenarios/search/subject.ts';
+import { type Account, together, verdictOf } from '../../../scenarios/run/account/account.ts';
+import type { Subject } from '../../../scenarios/search/subject.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
-import { locationOf } from '../../live/programs/places.ts';
-import { endText, type ProgramResult } from '../../live/programs/programResult.ts';
 import { programStory, untilOf } from '../../live/programs/programStory.ts';
+import {
+  type About,
+  type FailureRecord,
+  type Judged,
+  judged,
+  runRemark,
+} from '../../output/report/record.ts';
+import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
-import { firstFailure } from '../../search/firstFailure.ts';
+import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
+import { briefFailure } from '../../search/failureRecord.ts';
+import { failureReport, type Origin, stemOf } from '../../search/failureReport.ts';
+import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
-import { hasChecked } from '../../search/summary.ts';
+import { programFailures } from '../../search/searchRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { CheckedFile } from './checkedFiles.ts';
-import { type Candidate, type Outcome, plain, type Problem, unplaced } from './checkResult.ts';
+import type { Candidate } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 
-type Limits = Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'>;
-
-interface Checking {
-  readonly code: OwnCode;
+interface CodeOptions {
   /** For random faults; null: none. */
-  readonly limits: Limits | null;
+  readonly limits: Pick<FuzzSetting, 'seed' | 'first' | 'runs' | 'forMs' | 'workers'> | null;
   readonly changes: Changes;
+  /** Address of the page for links. */
+  readonly page: string;
+}
+
+interface Checking extends CodeOptions {
+  readonly about: About;
+  readonly code: OwnCode;
   readonly isInterrupted: () => boolean;
   readonly context: Context;
 }
 
-export function codeCandidate(
-  file: CheckedFile,
-  limits: Limits | null,
-  changes: Changes,
-  context: Context,
-): Candidate {
+export function codeCandidate(file: CheckedFile, options: CodeOptions, context: Context): Candidate {
   const { shown, folder } = file;
+  const { changes } = options;
+  const about = { subject: 'program', shown, folder, changes: wordsOf(changes) } as const;
   return {
-    subject: 'program',
-    shown,
-    folder,
-    changes: wordsOf(changes),
+    about,
     async run(isInterrupted) {
       const code = await OwnCode.open(file.open(), context.io);
       try {
-        const about = await code.describe();
-        const checking = { code, limits, changes, isInterrupted, context };
+        const found = await code.describe();
+        const checking = { ...options, about, code, isInterrupted, context };
         const isNamed = shown === folder;
-        if (about.kind === 'invariant') {
+        if (found.kind === 'invariant') {
           const { seed: _seed, until: _until, ...own } = changes;
           return await checkInvariant(
-            await code.subject(own, about),
+            await code.subject(own, found),
             { ...checking, changes: own },
             changes.seed,
           );
         }
-        if (about.kind === 'program' && (about.hasParameter || isNamed))
-          return await checkProgram(changes.seed === undefined ? about.seeds : [changes.seed], checking);
+        if (found.kind === 'program' && (found.hasParameter || isNamed))
+          return await checkProgram(changes.seed === undefined ? found.seeds : [changes.seed], checking);
         if (isNamed) throw new InputError({ id: 'wrong.programExport', params: { path: shown } });
-        const why = checkMessage(about.kind === 'other' ? 'skip.otherExport' : 'skip.noParameter');
-        return { subject: 'other', kind: 'skipped', why: context.text(why) };
+        const why = checkMessage(found.kind === 'other' ? 'skip.otherExport' : 'skip.noParameter');
+        return { ...about, subject: 'other', kind: 'skipped', why: context.text(why) };
       } finally {
         code.close();
       }
@@ -80,62 +88,57 @@ export async function hasProgram(files: readonly CheckedFile[], { io }: Context)
   return false;
 }
 
-async function checkProgram(seeds: readonly string[], checking: Checking): Promise<Outcome | null> {
-  const { code, limits, changes, isInterrupted, context } = checking;
-  const { shown } = code.bundle;
-  const play = (seed: string): Promise<ProgramResult> =>
-    code.play({
-      story: programStory({ ...changes, seed }),
-      purpose: 'judge',
-      untilUs: untilOf(changes.until),
-    });
+async function checkProgram(seeds: readonly string[], checking: Checking): Promise<Judged | null> {
+  const { about, code, limits, changes, isInterrupted, context } = checking;
+  const { shown } = about;
+  const again = (seed = changes.seed): readonly string[] => ['run', shown, ...wordsOf({ ...changes, seed })];
   const totals = { runs: 0, faults: 0, endedAtUs: 0 };
   const digests: string[] = [];
-  const ended = (failure?: Problem, seed?: string): Outcome => ({
-    ...plain,
-    kind: failure === undefined ? 'passed' : 'failed',
-    failures: failure === undefined ? [] : [failure],
-    summary: context.text(checkMessage('check.program', { ...totals, ended: moment(totals.endedAtUs) })),
-    details: context.text(checkMessage('check.programOutput', { seeds, digests })),
-    endedAtUs: totals.endedAtUs,
-    command: ['run', shown, ...wordsOf({ ...changes, seed: seed ?? changes.seed })],
-  });
-  const failed = (seed: string, result: ProgramResult): Outcome => {
-    const text = context.text(checkMessage('check.seed', { seed, text: endText(result, context.language) }));
-    if (result.end.place === null) return ended(unplaced(text), seed);
-    const { file, ...position } = locationOf(shown, result.end.place);
-    return ended({ text, position, file }, seed);
+  const accounts: Account[] = [];
+  const ended = (failures: readonly FailureRecord[], seed?: string): Judged => {
+    const evidence = {
+      account: together(...accounts),
+      failures,
+      summary: context.text(recordMessage('record.program', { ...totals, ended: moment(totals.endedAtUs) })),
+      details: context.text(checkMessage('check.programOutput', { seeds, digests })),
+      endedAtUs: totals.endedAtUs,
+      command: again(seed),
+    };
+    return judged(about, evidence, context);
   };
   for (const seed of seeds) {
     const both: string[] = [];
     while (both.length < 2) {
       if (isInterrupted()) return null;
-      const result = await play(seed);
+      const story = programStory({ ...changes, seed });
+      const result = await code.play({ story, purpose: 'judge', untilUs: untilOf(changes.until) });
       totals.runs++;
       totals.faults += result.faults;
       totals.endedAtUs += result.atUs;
+      accounts.push(result.account);
       if (both.push(result.digest) === 1) digests.push(result.digest);
-      if (result.end.type !== 'finished') return failed(seed, result);
+      const failures = programFailures({ shown, seed }, result, context).map((failure) => ({
+        ...failure,
+        sentence: context.text(checkMessage('check.seed', { seed, text: failure.sentence })),
+      }));
+      if (failures.length > 0 || verdictOf(result.account) === 'failed') return ended(failures, seed);
     }
-    if (both[0] !== both[1])
-      return ended(
-        unplaced(context.text(checkMessage('check.programDiffers', { seed, digests: both }))),
-        seed,
-      );
+    if (both[0] === both[1]) continue;
+    accounts.push([
+      runRemark('bad', 'repeatable', checkMessage('check.programDiffers', { seed, digests: both })),
+    ]);
+    return ended([], seed);
   }
-  if (limits === null) return ended();
+  if (limits === null) return ended([]);
   const subject = await code.subject(changes, { kind: 'program', seeds, hasParameter: true });
   const done = await firstFailure(subject, { ...limits, first: limits.first + 1 }, { isInterrupted });
   if (done.isInterrupted) return null;
   totals.runs += done.runs;
   totals.faults += done.summary.faults;
-  if (done.found === null) return ended();
-  const { seed = '1' } = done.found.drawn.story;
-  const again = await play(seed);
-  const text = context.text(
-    checkMessage('check.seed', { seed, text: done.found.failure.message ?? done.found.failure.property }),
-  );
-  return again.end.type === 'finished' ? ended(unplaced(text), seed) : failed(seed, again);
+  accounts.push(done.summary.account);
+  if (done.found === null) return ended([]);
+  const failure = await reported(subject, done.found, (_run, seed) => again(seed), checking);
+  return ended([failure], failure.seed);
 }
 
 /** @param ownSeed - Of `--seed` without a search: run 2 has its faults. */
@@ -143,8 +146,8 @@ async function checkInvariant(
   subject: Subject,
   checking: Checking,
   ownSeed?: string,
-): Promise<Outcome | null> {
-  const { code, limits, changes, isInterrupted, context } = checking;
+): Promise<Judged | null> {
+  const { about, limits, changes, isInterrupted, context } = checking;
   const seed = limits?.seed ?? ownSeed ?? '1';
   const asWritten = { seed, runs: ownSeed === undefined ? 1 : 2, forMs: Number.POSITIVE_INFINITY };
   const searches = [await firstFailure(subject, asWritten, { isInterrupted })];
@@ -159,31 +162,45 @@ async function checkInvariant(
     sum((one) => one.summary.faults),
     sum((one) => one.summary.events),
   ];
-  const failures = (found === null ? [] : [found]).map(({ run, failure: { atUs, message, property } }) =>
-    unplaced(
-      property === STUCK
-        ? context.text(checkMessage('check.seed', { seed: `${seed}/${run}`, text: message ?? '' }))
-        : context.text({
-            id: 'invariant.violated',
-            params: { run, runs, seed: `${seed}/${run}`, at: moment(atUs), message },
-          }),
+  const again = (run: number): readonly string[] => [
+    'fuzz',
+    about.shown,
+    ...wordsOf({ ...changes, seed }),
+    '--only',
+    String(run),
+  ];
+  const account = together(...searches.map(({ summary }) => summary.account));
+  const digest = searches.at(-1)?.summary.digest ?? '';
+  const evidence = {
+    account,
+    failures: found === null ? [] : [await reported(subject, found, again, checking)],
+    summary: context.text(
+      checkMessage('check.invariant', { runs, faults, hasHeld: verdictOf(account) === 'passed' }),
     ),
-  );
-  return {
-    ...plain,
-    subject: 'invariant',
-    kind:
-      found !== null
-        ? 'failed'
-        : searches.some(({ summary }) => hasChecked(summary))
-          ? 'passed'
-          : 'unchecked',
-    failures,
-    summary: context.text(checkMessage('check.invariant', { runs, faults })),
-    details: context.text(
-      checkMessage('check.output', { seed, digest: searches.at(-1)?.summary.digest ?? '', events }),
-    ),
+    details: context.text(recordMessage('record.identity', { seed, digest, events })),
     endedAtUs: found?.failure.atUs ?? 0,
-    command: ['fuzz', code.bundle.shown, ...wordsOf({ ...changes, seed }), '--only', String(found?.run ?? 1)],
+    command: again(found?.run ?? 1),
   };
+  return judged({ ...about, subject: 'invariant' }, evidence, context);
+}
+
+/** With `--fuzz` a failure is shrunk and saved, as `zablab fuzz` does it. Otherwise `check` writes no file. */
+async function reported(
+  subject: Subject,
+  found: FirstFailure,
+  again: Origin['again'],
+  { about, limits, changes, page, isInterrupted, context }: Checking,
+): Promise<FailureRecord> {
+  const examined = limits && (await examineFirst(subject, found, { isOver: isInterrupted }));
+  if (limits === null || examined === null) return briefFailure(found, context);
+  const origin = {
+    words: [stemOf(about.shown), limits.seed],
+    file: about.shown,
+    story: null,
+    until: changes.until,
+    again,
+    folder: new FailureFolder(DEFAULT_FOLDER, context.io),
+    page,
+  };
+  return failureReport(origin, examined, context).record;
 }

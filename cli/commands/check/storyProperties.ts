@@ -1,22 +1,13 @@
 /** The results of the properties in the stories that `zablab check` has run. */
 import { byResult, type CountedVerdict, list, propertyName, say } from '../../../scenarios/index.ts';
-import { heldSummary } from '../../output/verdicts.ts';
+import { resultsText } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { CheckResult } from './checkResult.ts';
 import { checkMessage } from './texts.ts';
 
 /** @returns The properties that must hold; none unless it is a story that ran. */
 const propertiesOf = (checked: CheckResult): readonly CountedVerdict[] =>
-  ('story' in checked ? (checked.story?.result.properties ?? []) : []).filter(
-    ({ mood }) => mood !== 'sometimes',
-  );
-
-/** @returns "14 held, 22 not exercised, 1 violated". */
-export function resultsText(verdicts: readonly CountedVerdict[], context: Context): string {
-  const held = heldSummary(verdicts, context);
-  const violated = byResult(verdicts).violated.length;
-  return violated === 0 ? held : context.text(checkMessage('check.violated', { held, violated }));
-}
+  (checked.story?.result.properties ?? []).filter(({ mood }) => mood !== 'sometimes');
 
 /** @returns The results of the user's stories together (without any, of the built-in ones), and the properties that none of them exercised. */
 export function totalTexts(done: readonly CheckResult[], context: Context): readonly string[] {

@@ -24,42 +24,24 @@ const english = {
   'skip.otherExport': () => 'its default export is neither a function nor an invariant',
   'skip.noParameter': () => 'its function has no parameter for the client',
   'check.skipped': (p: { why: string }) => `skipped: ${p.why}`,
-  'check.unchecked': (p: { summary: string }) => `nothing was checked: ${p.summary}`,
-  'check.nothing': () => 'None of your files was checked.',
-  'check.builtIn': () => 'built-in stories',
-  'check.builtInPassed': (p: { passed: number }) => `${p.passed} passed`,
-  'check.repeat': (p: { command: string }) => `To repeat it: ${p.command}`,
-  'check.invariant': (p: { runs: number; faults: number }) =>
-    `held in ${runs(p.runs)}; ${count(p.faults, 'fault')} happened`,
-  'check.subject.invariant': () => 'invariant',
-  'check.subject.other': () => 'file',
+  'check.nothing': () => 'none of your files was checked',
+  'check.invariant': (p: { runs: number; faults: number; hasHeld: boolean }) =>
+    `${p.hasHeld ? 'held in ' : ''}${runs(p.runs)}; ${count(p.faults, 'fault')} happened`,
   'wrong.budget': (p: { word: string }) =>
     `--fuzz: expected a number of runs such as 500 or a real time such as 60s, found "${p.word}"`,
-  'check.story': (p: { events: number; ended: string; properties: string }) =>
-    `${grouped(p.events)} ${p.events === 1 ? 'event' : 'events'}, ${p.ended}; ${p.properties}`,
-  'check.violated': (p: { held: string; violated: number }) => `${p.held}, ${p.violated} violated`,
   'check.properties': (p: { isOwn: boolean; results: string }) =>
     `Properties in ${p.isOwn ? 'your' : 'the built-in'} stories: ${p.results}`,
   'check.notExercised': (p: { names: string }) => `Not exercised by any of them: ${p.names}`,
-  'check.program': (p: { runs: number; faults: number; ended: string }) =>
-    `${runs(p.runs)}, ${p.ended}; ${count(p.faults, 'fault')} happened`,
   'check.capsule': (p: { property: string; at: string }) => `violated again at ${p.at}: ${p.property}`,
   'check.capsuleMatched': (p: { property: string; percent: number }) =>
     `violated again, ${p.percent} % as recorded: ${p.property}`,
-  'check.search': () => 'random runs',
-  'check.searched': (p: { runs: number; events: number }) => `${runs(p.runs)}, ${grouped(p.events)} events`,
-  'check.notRecovered': (p: { runs: number }) => `${runs(p.runs)} did not recover`,
   'check.breaksAnyway': () => 'not searched: the story violates a property on purpose',
   'check.isRecorded': () => 'not searched: it is a recorded run',
-  'check.found': (p: { property: string; run: number; capsule: string }) =>
-    `violated: ${p.property} (run ${p.run}, saved as ${p.capsule})`,
   'check.seed': (p: { seed: string; text: string }) => `seed ${p.seed}: ${p.text}`,
   'check.differs': (p: { digests: readonly string[] }) =>
     `two runs with the same seed differ: digests ${p.digests.join(' and ')}`,
   'check.programDiffers': (p: { seed: string; digests: readonly string[] }) =>
     `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses an unseeded source of randomness, such as crypto`,
-  'check.unmet': (p: { text: string; found: string | null }) =>
-    `not met: ${p.text}${p.found === null ? '' : `; found: ${p.found}`}`,
   'check.more': (p: { first: string; more: number }) => `${p.first}, and ${p.more} more`,
   'check.wrong': () => 'invalid story',
   'check.wrongAt': (p: { line: number; column: number }) =>
@@ -90,21 +72,15 @@ const english = {
       `${what}: ${p.passed} passed`,
       ...(p.failed === 0 ? [] : [`${p.failed} failed`]),
       ...(p.wrong === 0 ? [] : [`${count(p.wrong, 'file')} invalid`]),
-      ...(p.unchecked === 0 ? [] : [`${p.unchecked} checked nothing`]),
+      ...(p.unchecked === 0 ? [] : [`${p.unchecked} without a verdict`]),
       ...(p.skipped === 0 ? [] : [`${p.skipped} skipped`]),
       `${p.ended} of virtual time`,
     ].join(', ');
   },
   'check.interrupted': (p: { done: number; all: number }) =>
     `Interrupted after ${p.done} of ${count(p.all, 'story', 'stories')}. Results so far:`,
-  'check.output': (p: { seed: string; digest: string; events: number }) =>
-    `seed ${p.seed}, digest ${p.digest}, ${grouped(p.events)} events`,
   'check.programOutput': (p: { seeds: readonly string[]; digests: readonly string[] }) =>
     p.digests.map((digest, index) => `seed ${p.seeds[index] ?? ''}, digest ${digest}`).join('; '),
-  'check.subject.story': () => 'story',
-  'check.subject.program': () => 'client program',
-  'check.subject.capsule': () => 'recorded failure',
-  'check.subject.search': () => 'search',
 };
 
 const chinese: Translation<typeof english> = {
@@ -125,33 +101,20 @@ const chinese: Translation<typeof english> = {
   'skip.otherExport': () => '默认导出既不是函数，也不是不变式',
   'skip.noParameter': () => '其函数没有用于客户端的参数',
   'check.skipped': (p) => `已跳过：${p.why}`,
-  'check.unchecked': (p) => `未做任何检查：${p.summary}`,
-  'check.nothing': () => '你的文件都没有被检查。',
-  'check.builtIn': () => '自带的故事',
-  'check.builtInPassed': (p) => `${p.passed} 个符合预期`,
-  'check.repeat': (p) => `再现：${p.command}`,
-  'check.invariant': (p) => `在 ${grouped(p.runs)} 次运行中成立；发生了 ${p.faults} 个故障`,
-  'check.subject.invariant': () => '不变式',
-  'check.subject.other': () => '文件',
+  'check.nothing': () => '你的文件都没有被检查',
+  'check.invariant': (p) =>
+    `${p.hasHeld ? `在 ${grouped(p.runs)} 次运行中成立` : `${grouped(p.runs)} 次运行`}；发生了 ${p.faults} 个故障`,
   'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,
-  'check.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.properties}`,
-  'check.violated': (p) => `${p.held}，${p.violated} 项被破坏`,
   'check.properties': (p) => `${p.isOwn ? '你的' : '自带的'}故事中的性质：${p.results}`,
   'check.notExercised': (p) => `这些故事都未检验：${p.names}`,
-  'check.program': (p) => `${grouped(p.runs)} 次运行，${p.ended}；发生了 ${p.faults} 个故障`,
   'check.capsule': (p) => `在 ${p.at} 再次被破坏：${p.property}`,
   'check.capsuleMatched': (p) => `再次被破坏，与记录相符 ${p.percent} %：${p.property}`,
-  'check.search': () => '随机运行',
-  'check.searched': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件`,
-  'check.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,
   'check.breaksAnyway': () => '未搜索：该故事有意破坏某条性质',
   'check.isRecorded': () => '未搜索：这是录制的运行',
-  'check.found': (p) => `被破坏：${p.property}（运行 ${p.run}，已存为 ${p.capsule}）`,
   'check.seed': (p) => `种子 ${p.seed}：${p.text}`,
   'check.differs': (p) => `种子相同的两次运行不一致：摘要为 ${p.digests.join(' 和 ')}`,
   'check.programDiffers': (p) =>
     `种子 ${p.seed}：两次运行不一致（摘要为 ${p.digests.join(' 和 ')}）：程序使用了不由种子决定的内容，例如 crypto`,
-  'check.unmet': (p) => `未满足：${p.text}${p.found === null ? '' : `；实际：${p.found}`}`,
   'check.more': (p) => `${p.first}；另有 ${p.more} 项`,
   'check.wrong': () => '不是可以运行的故事',
   'check.wrongAt': (p) => `不是可以运行的故事：第 ${p.line} 行，第 ${p.column} 列`,
@@ -169,19 +132,14 @@ const chinese: Translation<typeof english> = {
       `${what}：${p.passed} 个符合预期`,
       ...(p.failed === 0 ? [] : [`${p.failed} 个不符合`]),
       ...(p.wrong === 0 ? [] : [`${p.wrong} 个文件有误`]),
-      ...(p.unchecked === 0 ? [] : [`${p.unchecked} 个未做任何检查`]),
+      ...(p.unchecked === 0 ? [] : [`${p.unchecked} 个没有结论`]),
       ...(p.skipped === 0 ? [] : [`${p.skipped} 个已跳过`]),
       `虚拟时间共 ${p.ended}`,
     ].join('，');
   },
   'check.interrupted': (p) => `完成 ${p.done} 个故事后被中断，共 ${p.all} 个。到此为止：`,
-  'check.output': (p) => `种子 ${p.seed}，摘要 ${p.digest}，${grouped(p.events)} 个事件`,
   'check.programOutput': (p) =>
     p.digests.map((digest, index) => `种子 ${p.seeds[index] ?? ''}，摘要 ${digest}`).join('；'),
-  'check.subject.story': () => '故事',
-  'check.subject.program': () => '客户端程序',
-  'check.subject.capsule': () => '记录的失败',
-  'check.subject.search': () => '搜索',
 };
 
 export const checkMessage = messagesOf(english, chinese);

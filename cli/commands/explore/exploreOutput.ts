@@ -15,7 +15,7 @@ import {
 } from '../../../scenarios/index.ts';
 import type { Context } from '../../terminal/context.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
-import { commandLines } from '../../search/fuzzOutput.ts';
+import { commandLines } from '../../output/report/text.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { knownBugLines } from '../../output/releaseText.ts';
 import { heldTexts } from '../../output/verdicts.ts';

@@ -1,5 +1,5 @@
 import { type Declaration, flag, repeated, unlisted, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, json, page, programLimit, workers } from '../arguments/sharedOptions.ts';
+import { ensembleOptions, page, programLimit, reportOptions, workers } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 import { bugNames } from '../../../model/index.ts';
 
@@ -41,7 +41,6 @@ export const execOptions = {
     'with --exec: run with these faults instead of searching (repeatable)',
     '配合 --exec：不做搜索，只用这些故障运行，可重复给出',
   ]),
-  junit: valued('FILE', 'zablab.xml', ['with --exec: write a JUnit report', '配合 --exec：写出 JUnit 报告']),
 };
 
 export const fuzzCommand = {
@@ -135,7 +134,7 @@ export const fuzzCommand = {
     ...execOptions,
     workers,
     page,
-    json,
+    ...reportOptions,
   },
   examples: [
     ['zablab fuzz', '1000 runs with all kinds of faults', '一千次运行，包含各种故障'],
@@ -191,7 +190,7 @@ export const fuzzCommand = {
     },
   ],
   exitCodes: [
-    ['0', 'no property was violated', '没有破坏任何性质'],
+    ['0', 'something was checked, and nothing failed', '做了检查，且没有失败'],
     [
       '1',
       'a property was violated, or the command of --exec failed under a fault',
@@ -204,8 +203,8 @@ export const fuzzCommand = {
     ],
     [
       '3',
-      'nothing was checked: no run was done, or none exercised a property',
-      '未做任何检查：没有完成任何运行，或没有运行检验到性质',
+      'no verdict: something that was asked for happened in no run, or nothing was judged',
+      '没有结论：要求的某件事在所有运行中都没有发生，或没有可判定的内容',
     ],
     [
       '130',

@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
   type Language,
+  type Path,
   resolveScenario,
   seedOfCase,
   tellWarning,
@@ -13,20 +14,21 @@ import { openFile } from '../../files/inputFile.ts';
 import { type Campaign, campaign, type CampaignResult } from '../../search/campaign.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { errorOf, Interruption } from '../../search/fuzzTask.ts';
-import { hasChecked } from '../../search/summary.ts';
-import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { type Context, forLines } from '../../terminal/context.ts';
+import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
-import {
-  failureLines,
-  headingLines,
-  summaryLines,
-  swarmLines,
-  type PrintedFailure,
-} from '../../search/fuzzOutput.ts';
+import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
+import { guarded } from '../../output/report/github.ts';
+import { type About, INTERRUPTED, type Note } from '../../output/report/record.ts';
+import { Reports } from '../../output/report/reports.ts';
+import { failureLines, layoutOf, recordLines } from '../../output/report/text.ts';
+import { recordMessage } from '../../output/report/texts.ts';
+import { swarmBlock } from '../../search/failureRecord.ts';
+import { searchRecord } from '../../search/searchRecord.ts';
+import { table } from '../../terminal/table.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
 import { type WorkerPool, startPool } from '../../search/pool.ts';
 import { oneLine, shellWords } from '../../terminal/oneLine.ts';
@@ -34,7 +36,7 @@ import { fullName } from '../../output/propertyText.ts';
 import { ownBuild } from '../../search/build.ts';
 import { type RedisAddress, redisAddress } from '../../search/queue/address.ts';
 import { CHUNK_RUNS, DEFAULT_RESULTS, ResultsFile } from '../../search/resultsFile.ts';
-import { shortenFailures } from '../../search/shortenFailures.ts';
+import { type ShortenedFailure, shortenFailures } from '../../search/shortenFailures.ts';
 import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { subjectOf } from '../../search/subjects.ts';
@@ -43,10 +45,7 @@ import { fuzzMessage } from './texts.ts';
 
 type FuzzCommand = OptionsOf<typeof fuzzCommand>;
 
-/** Wider lines are hard to read. */
-const COLUMNS_MAX = 100;
-
-/** @returns The exit code: 0 if nothing broke, 1 if something did, 3 if nothing was checked. */
+/** @returns The exit code: that of the verdict. */
 export async function fuzz([word]: readonly string[], typed: FuzzCommand, context: Context): Promise<number> {
   if (typed.exec !== undefined)
     return await (await import('./exec.ts')).fuzzExec(typed.exec, word, typed, context);
@@ -62,59 +61,63 @@ async function fuzzStories(word: string | undefined, typed: FuzzCommand, context
   const queue = redisAddress(typed.queue, io.env);
   // A mistake in a file is reported before the heading.
   const subject = await subjectOf(setting.options);
-  for (const warning of input === null || input.kind === 'program'
-    ? []
-    : warningsOf(storyIn(input), language))
-    io.stderr.write(`${oneLine(warning)}
-`);
+  const story = input === null || input.kind === 'program' ? null : storyIn(input);
+  const warnings = story === null ? [] : warningsOf(story, language);
+  const lines = forLines(guarded(context), typed);
+  for (const { sentence } of warnings) lines.io.stderr.write(`${oneLine(sentence)}\n`);
   const kept = {
     folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
     page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
   };
-  const { pool, results } = await openPool(typed.results, queue, setting, context);
+  const about: About = {
+    subject: input?.kind !== 'program' ? 'search' : setting.isInvariant === true ? 'invariant' : 'program',
+    shown: setting.file ?? context.text(recordMessage('record.search')),
+    folder: input?.kind === 'builtIn' ? null : setting.file,
+  };
+  const reports = new Reports(typed, [], context);
+  const { pool, results } = await openPool(typed.results, queue, setting, context).catch((error: unknown) => {
+    reports.abandon();
+    throw error;
+  });
   let interrupted = false;
   const stopListening = io.onInterrupt(() => {
     interrupted = true;
     stopThreads();
   });
   try {
-    const output = typed.json === true ? io.stderr : io.stdout;
-    const columns = Math.min(output.columns, COLUMNS_MAX);
-    const paint = context.paint(output);
-    const print = (lines: readonly string[]): void => output.write(`${lines.join('\n')}\n`);
-    const progress = new FuzzProgress(setting, context);
-    print(headingLines(setting, columns, context, paint));
-    if (queue !== null) {
-      const command = shellWords(['zablab', 'worker', '--queue', queue.shown]);
-      print([context.text(fuzzMessage('fuzz.queue', { command, build: ownBuild() }))]);
-    }
-    if (results !== null && results.runs > 0)
-      print([context.text(fuzzMessage('fuzz.continued', { runs: results.runs, path: results.shown }))]);
-    if (results !== null && results.runsOfOtherBuilds > 0)
-      print([
-        context.text(
-          fuzzMessage('fuzz.otherBuild', { runs: results.runsOfOtherBuilds, path: results.shown }),
-        ),
-      ]);
+    const layout = layoutOf(lines.io.stdout, context);
+    const { columns, paint } = layout;
+    const print = (texts: readonly string[]): void => {
+      if (texts.length > 0) lines.io.stdout.write(`${texts.join('\n')}\n`);
+    };
+    const progress = new FuzzProgress(setting, lines);
+    print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
     const swarm =
       setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
-    if (swarm !== undefined) print(swarmLines(swarm, columns, context, paint));
+    const setup = swarm === undefined ? null : swarmBlock(swarm, context);
+    if (setup !== null) print(table([setup], columns, paint));
     const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
     const done = await run({ ...setting, ...chunks }, pool, progress, () => interrupted, context);
     if (done.fault?.problem !== undefined) throw errorOf(done.fault);
-    const reports: PrintedFailure[] = [];
-    const means = { pool, kept, progress };
-    for await (const report of shortenFailures(setting, done, means, () => interrupted, context)) {
-      reports.push(report);
-      results?.addFailure(report, writeSteps(report.story));
-      print(failureLines(report, setting, columns, context, paint));
+    const found: ShortenedFailure[] = [];
+    for await (const one of shortenFailures(
+      setting,
+      done,
+      { pool, kept, progress },
+      () => interrupted,
+      context,
+    )) {
+      found.push(one);
+      results?.addFailure(one, writeSteps(one.story));
+      const facts = (one.record.facts ?? []).filter(([label]) => label !== setup?.[0]);
+      print(failureLines(about, { ...one.record, facts }, layout, context));
     }
-    const isAlone = results === null;
-    const whole = {
-      ...done,
-      cpuMs: isAlone ? done.cpuMs : null,
-      isInterrupted: done.isInterrupted || interrupted,
-    };
+    const isInterrupted = done.isInterrupted || interrupted;
+    const whole = { ...done, cpuMs: results === null ? done.cpuMs : null, isInterrupted };
+    const account = [...done.summary.account, ...(isInterrupted || done.fault !== null ? [INTERRUPTED] : [])];
+    const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
+    const searched = { setting, summary: { ...done.summary, account }, reports: found, warnings, positionOf };
+    const checked = searchRecord(about, searched, context);
     print(
       summaryLines(
         whole,
@@ -124,28 +127,24 @@ async function fuzzStories(word: string | undefined, typed: FuzzCommand, context
         paint,
       ),
     );
+    if (!isInterrupted) print(recordLines(checked, layout, context, found.length));
     if (results !== null) {
       const command = shellWords(['zablab', 'report', results.shown]);
       print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
     }
-    if (typed.json === true) printJson(fuzzDocument(setting, whole, reports, language), context);
-    if (done.fault !== null)
-      throw new InternalError(errorOf(done.fault), [
-        'fuzz',
-        ...setting.drawOptions,
-        '--only',
-        String(done.fault.index),
-      ]);
-    const failed = reports.find(({ fault }) => fault !== null);
-    if (failed !== undefined)
-      throw new InternalError(failed.fault, [
-        'fuzz',
-        ...setting.drawOptions,
-        '--only',
-        String(failed.group.first.index),
-      ]);
-    if (whole.isInterrupted) return EXIT.interrupted;
-    return reports.length > 0 ? EXIT.broken : hasChecked(done.summary) ? EXIT.ok : EXIT.incomplete;
+    const report = { command: 'fuzz', checked: [checked] };
+    reports.write(report);
+    reports.printJson(report, fuzzDocument(setting, whole, found, language));
+    const only = (index: number): readonly string[] => [
+      'fuzz',
+      ...setting.drawOptions,
+      '--only',
+      String(index),
+    ];
+    if (done.fault !== null) throw new InternalError(errorOf(done.fault), only(done.fault.index));
+    const failed = found.find(({ fault }) => fault !== null);
+    if (failed !== undefined) throw new InternalError(failed.fault, only(failed.group.first.index));
+    return isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
   } catch (error) {
     if (error instanceof Interruption) return EXIT.interrupted;
     if (error instanceof InternalError || inputErrorLine(error, language) !== null) throw error;
@@ -154,7 +153,23 @@ async function fuzzStories(word: string | undefined, typed: FuzzCommand, context
     stopListening();
     await pool.stop();
     results?.close();
+    reports.abandon();
   }
+}
+
+/** @returns Where else the runs come from: other machines, or a file of results. */
+function sourceLines(
+  queue: RedisAddress | null,
+  results: ResultsFile | null,
+  context: Context,
+): readonly string[] {
+  const { runs = 0, runsOfOtherBuilds = 0, shown: path = '' } = results ?? {};
+  const command = queue && shellWords(['zablab', 'worker', '--queue', queue.shown]);
+  return [
+    ...(command === null ? [] : [fuzzMessage('fuzz.queue', { command, build: ownBuild() })]),
+    ...(runs === 0 ? [] : [fuzzMessage('fuzz.continued', { runs, path })]),
+    ...(runsOfOtherBuilds === 0 ? [] : [fuzzMessage('fuzz.otherBuild', { runs: runsOfOtherBuilds, path })]),
+  ].map((message) => context.text(message));
 }
 
 /** @throws InputError about Redis, or about the file of results. */
@@ -208,6 +223,9 @@ async function run(
 }
 
 /** What is doubtful about the story or the `zoo.cfg`. */
-const warningsOf = (found: FoundStory, language: Language): readonly string[] =>
-  found.warningsIn?.(language) ??
-  resolveScenario(found.scenario).warnings.map((warning) => tellWarning(warning, language));
+const warningsOf = (found: FoundStory, language: Language): readonly Note[] =>
+  found.warningsIn?.(language).map((sentence) => ({ sentence })) ??
+  resolveScenario(found.scenario).warnings.map((warning) => ({
+    sentence: tellWarning(warning, language),
+    position: found.positionOf(warning),
+  }));

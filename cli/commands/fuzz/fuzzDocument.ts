@@ -1,19 +1,12 @@
-/** The JSON document that `fuzz --json` prints. */
-import {
-  type Explanation,
-  type Failure,
-  type Language,
-  moment,
-  say,
-  tell,
-} from '../../../scenarios/index.ts';
-import { GUARANTEE } from '../../../scenarios/search/programs/builtIn.ts';
+/** The fields that only the document of `fuzz --json` has. */
+import { type Language, say, seedOfCase } from '../../../scenarios/index.ts';
+import { explanationEntry } from '../../output/report/json.ts';
 import type { CampaignResult } from '../../search/campaign.ts';
 import type { FailureReport } from '../../search/failureReport.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { ratesOfCpu } from '../../search/fuzzProgress.ts';
-import { hasChecked, type Summary, verdictsOf } from '../../search/summary.ts';
+import { type Summary, verdictsOf } from '../../search/summary.ts';
 
 /**
  * Only `elapsedMs`, `cpuMs` and the rates depend on the machine; everything else is the same in each run of a
@@ -50,8 +43,7 @@ export function fuzzDocument(
     verdicts: { ...verdicts(summary, language), cutShort },
     properties: verdictsOf(summary),
     probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
-    failures: reports.map((report) => failureEntry(report, language)),
-    ok: reports.length === 0 && !isInterrupted && hasChecked(summary),
+    failures: reports.map((report) => failureEntry(report, setting, language)),
     ...(isInterrupted ? { interrupted: true } : {}),
   };
 }
@@ -68,56 +60,37 @@ function verdicts({ recoverable, slowestMs, unrecoverable }: Summary, language: 
   };
 }
 
-function failureEntry(report: FailureReport, language: Language) {
-  const { group, seed, swarm, stepsDrawn, shrunk, story, failure, explanation } = report;
+function failureEntry(report: FailureReport, { seed, story: own }: FuzzSetting, language: Language) {
+  const { group, drawn, shrunk, story, exhibit, explanation, record } = report;
+  const { index, failure } = group.first;
   return {
     property: group.property,
-    ...kindOf(group.first.failure),
-    answer: report.answer === null ? null : say(report.answer, language),
-    program: report.program,
+    kind: record.kind === 'program' || record.kind === 'guarantee' ? record.kind : 'property',
+    name: record.name,
+    answer: own === null ? null : (record.condition ?? null),
+    program: drawn.program ?? null,
     runs: group.runs,
-    run: group.first.index,
+    run: index,
     otherRuns: group.others,
-    seed,
-    event: group.first.failure.event,
-    atMs: group.first.failure.atUs / 1_000,
-    message: group.first.failure.message,
-    swarm,
-    steps: stepsDrawn,
-    shrunk:
-      shrunk === null
-        ? null
-        : {
-            steps: shrunk.steps,
-            attempts: shrunk.attempts,
-            events: failure.event,
-            isDone: shrunk.isDone,
-          },
+    seed: seedOfCase(seed, index),
+    event: failure.event,
+    atMs: failure.atUs / 1_000,
+    message: failure.message,
+    swarm: drawn.swarm ?? null,
+    steps: drawn.story.steps.length,
+    shrunk: shrunk && {
+      steps: shrunk.steps,
+      attempts: shrunk.attempts,
+      events: exhibit.failure.event,
+      isDone: shrunk.isDone,
+    },
     story,
     explanation: explanationEntry(explanation, language),
     knownBug: report.knownBug,
     capsule: report.capsule,
     again: report.again,
     replay: report.replay,
-    rerun: report.rerun,
+    rerun: record.commands?.shortest ?? null,
     link: report.link,
   };
 }
-
-/** A property of the servers, a guarantee that the history of the clients violates, or an error of a program. */
-function kindOf({ property, own, message }: Failure): { readonly kind: string; readonly name: string } {
-  if (own !== true || message === null) return { kind: 'property', name: property };
-  return message.startsWith(GUARANTEE)
-    ? { kind: 'guarantee', name: message.slice(GUARANTEE.length) }
-    : { kind: 'program', name: message };
-}
-
-const explanationEntry = (
-  { lines, sentence, values, atUs }: Explanation,
-  language: Language,
-): Readonly<Record<string, unknown>> => ({
-  lines: lines.map((line) => ({ at: moment(line.atUs), server: line.node, text: tell(line, language) })),
-  sentence: say(sentence, language),
-  values: values === null ? null : say(values, language),
-  at: moment(atUs),
-});

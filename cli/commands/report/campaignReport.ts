@@ -10,22 +10,23 @@ import { probeNames } from '../../search/fuzzChunk.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
+import { problemsOf } from '../../output/report/problems.ts';
+import type { Judged } from '../../output/report/record.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
 import { reportMessage } from './texts.ts';
 
-/** @param doubts - Missing runs and other builds, one sentence each. */
-export function campaignReport(
-  results: MergedResults,
-  context: Context,
-  doubts: readonly string[] = [],
-): string {
+export function campaignReport(results: MergedResults, context: Context, checked: Judged): string {
   const { runs, events, campaigns, found, saturation, seenOnce, speed, recoverable, unrecoverable } = results;
   const text = (id: TextId): string => context.text(reportMessage(id));
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
   const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
   const verdicts = verdictsOf({ exercised: results.exercised, groups: found });
+  // The failures of single runs have sections of their own.
+  const doubts = problemsOf(checked, context).flatMap(({ text: line, failure }) =>
+    failure?.run === undefined ? [line] : [],
+  );
   return page(text('report.title'), context.language, [
     element('style', {}, EVIDENCE_CSS),
     ...campaigns.map(({ options, zablab }) =>

@@ -3,17 +3,19 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { OptionsOf } from '../arguments/declaration.ts';
-import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
-import { keepOutput, openOutput } from '../../files/files.ts';
+import { type Context, forLines } from '../../terminal/context.ts';
+import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
+import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
 import { openFile } from '../../files/inputFile.ts';
-import { fullName } from '../../output/propertyText.ts';
-import { ownBuild } from '../../search/build.ts';
+import { guarded } from '../../output/report/github.ts';
+import { Reports } from '../../output/report/reports.ts';
+import { layoutOf, recordLines } from '../../output/report/text.ts';
 import { readResults } from '../../search/resultLines.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
 import { campaignReport } from './campaignReport.ts';
 import { reportCommand } from './declaration.ts';
 import { type MergedResults, ResultsMerger } from './mergedResults.ts';
+import { buildsOf, resultsRecord } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
 
 const DEFAULT_OUT = 'zablab-report.html';
@@ -36,47 +38,43 @@ export async function report(
   const stopListening = io.onInterrupt(() => {
     interrupted = true;
   });
-  const file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
+  let file: OutputFile | null = null;
+  let reports: Reports | null = null;
   try {
+    file = isReplaced ? openOutput(out ?? DEFAULT_OUT, '--out', io) : null;
+    reports = new Reports(options, [], context);
     const results = await merged(files, () => interrupted, context);
     if (results === null) return EXIT.interrupted;
-    const doubts = doubtsOf(results, context);
-    const page = campaignReport(results, context, doubts) + MARK;
+    const checked = resultsRecord(files, results, context);
+    const page = campaignReport(results, context, checked) + MARK;
     file?.finish(page);
     const path = file === null ? keepOutput(DEFAULT_OUT, '--out', page, io) : (out ?? DEFAULT_OUT);
     const { runs, found, coverage, damaged } = results;
     const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
-    const isCertain =
-      isComplete && coverage.every((one) => one.isComplete === true) && buildsOf(results).length === 1;
-    if (options.json === true) {
-      const verdict = { complete: isComplete, ok: isCertain && found.length === 0 };
-      printJson(
-        {
-          file: path,
-          runs,
-          failures: found,
-          campaigns: coverage,
-          builds: buildsOf(results),
-          damaged,
-          ...verdict,
-        },
-        context,
-      );
-    }
+    const { stdout } = forLines(guarded(context), options).io;
     const lines = [
-      context.text(reportMessage('report.written', { runs, found: found.length, path, isComplete })),
-      ...found.map(
-        (one) =>
-          `✗ ${fullName(one.property, context)}: ${shellWords(['zablab', 'fuzz', ...one.options, '--only', String(one.first)])}`,
-      ),
-      ...doubts,
+      oneLine(context.text(reportMessage('report.written', { runs, found: found.length, path, isComplete }))),
+      ...checked.warnings.map(({ sentence }) => oneLine(sentence)),
+      ...recordLines(checked, layoutOf(stdout, context), context),
     ];
-    (options.json === true ? io.stderr : io.stdout).write(`${lines.map(oneLine).join('\n')}\n`);
-    if (strict && found.length > 0) return EXIT.broken;
-    return (strict ? isCertain : isComplete) ? EXIT.ok : EXIT.incomplete;
+    stdout.write(`${lines.join('\n')}\n`);
+    const whole = { command: 'report', checked: [checked] };
+    reports.write(whole);
+    const builds = buildsOf(results);
+    reports.printJson(whole, {
+      file: path,
+      runs,
+      failures: found,
+      campaigns: coverage,
+      builds,
+      damaged,
+      complete: isComplete,
+    });
+    return strict ? exitCodeOf(checked.account) : isComplete ? EXIT.ok : EXIT.incomplete;
   } finally {
     stopListening();
     file?.abandon();
+    reports?.abandon();
   }
 }
 
@@ -104,34 +102,4 @@ async function merged(
     if (whole === 0) throw new InputError({ id: 'wrong.noResults', params: { path } });
   }
   return merger.results();
-}
-
-const buildsOf = ({ coverage }: MergedResults): readonly (string | null)[] => [
-  ...new Set(coverage.map(({ build }) => build)),
-];
-
-/** What the results do not show, one sentence each. */
-function doubtsOf(results: MergedResults, context: Context): readonly string[] {
-  const { coverage, damaged } = results;
-  const builds = buildsOf(results).map((build) => ({
-    build,
-    runs: coverage.reduce((sum, one) => sum + (one.build === build ? one.runs : 0), 0),
-  }));
-  const messages = [
-    ...coverage
-      .filter(({ isComplete }) => isComplete !== true)
-      .map((one) => {
-        const command = shellWords(['zablab', 'fuzz', ...(one.options ?? ['…'])]);
-        return reportMessage(one.isComplete === null ? 'report.unplanned' : 'report.incomplete', {
-          ...one,
-          command,
-        });
-      }),
-    ...(builds.length > 1 ? [reportMessage('report.builds', { builds })] : []),
-    ...(builds.length === 1 && builds[0]?.build !== ownBuild()
-      ? [reportMessage('report.otherBuild', { build: builds[0]?.build ?? null, own: ownBuild() })]
-      : []),
-    ...(damaged > 0 ? [reportMessage('report.damaged', { lines: damaged })] : []),
-  ];
-  return messages.map((message) => context.text(message));
 }

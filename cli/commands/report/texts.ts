@@ -30,6 +30,8 @@ const english = {
   'report.found': () => 'Violated properties',
   'report.nothing': () => 'No property was violated.',
   'report.needsPage': () => 'These links open while "zablab view" runs on this machine.',
+  'report.failure': (p: { name: string; times: string; isOfProgram: boolean }) =>
+    `${p.name}: ${p.isOfProgram ? 'failed' : 'violated'} ${p.times}`,
   'report.runs': (p: { runs: number; first: number }) => `in ${runs(p.runs)}; first in run ${p.first}`,
   'report.saturation': () => 'Different situations seen, by number of runs',
   'report.unseen': (p: { seenOnce: number; runs: number }) =>
@@ -64,6 +66,7 @@ const chinese: Translation<typeof english> = {
   'report.found': () => '被破坏的性质',
   'report.nothing': () => '没有性质被破坏。',
   'report.needsPage': () => '在本机运行 “zablab view” 时，这些链接才能打开。',
+  'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被破坏'}，${p.times}`,
   'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
   'report.saturation': () => '随运行次数增加而见到的不同情形',
   'report.unseen': (p) =>

@@ -1,5 +1,5 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { reportOptions, storyOptions } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
 import { formsIn } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { targetWords } from '../../../scenarios/story/intervention/targets.ts';
@@ -52,7 +52,7 @@ export const runCommand = {
       'programs only: up to N runs with random faults',
       '仅用于程序：带随机故障运行至多 N 次',
     ]),
-    json,
+    ...reportOptions,
   },
   examples: [
     ['zablab run fresh-five', 'a built-in story', 'zablab 自带的故事'],

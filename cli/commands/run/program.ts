@@ -1,37 +1,45 @@
 /** `zablab run PROGRAM`: runs a program that uses clients, once or many times with faults. */
-import { basename, extname } from 'node:path';
-import type { Scenario } from '../../../scenarios/index.ts';
+import { extname } from 'node:path';
+import { moment, type Scenario, writeStory } from '../../../scenarios/index.ts';
+import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
-import { type Context, forLines, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { type Context, forLines } from '../../terminal/context.ts';
+import { EXIT, exitCodeOf, InputError, inputErrorLine } from '../../terminal/errors.ts';
 import { forGeneratedStory, numberOf, wordsOf } from '../../files/changes.ts';
 import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
-import { findStory } from '../../files/storySource.ts';
+import { LOCAL_PAGE, pageAddress, pageLink } from '../../files/link.ts';
+import { findStory, type FoundStory } from '../../files/storySource.ts';
+import { viewTarget } from '../../files/viewTarget.ts';
 import type { Program } from '../../live/programs/bundle.ts';
 import { newsLine } from '../../live/programs/programNews.ts';
 import { endText, type ProgramResult } from '../../live/programs/programResult.ts';
-import { programStory, untilOf } from '../../live/programs/programStory.ts';
+import { programStory, savedStory, untilOf } from '../../live/programs/programStory.ts';
 import { recordingText } from '../../live/serve/recorder.ts';
+import { guarded } from '../../output/report/github.ts';
+import { type Evidence, type FailureRecord, INTERRUPTED, judged } from '../../output/report/record.ts';
+import { Reports } from '../../output/report/reports.ts';
+import { layoutOf, recordLines } from '../../output/report/text.ts';
+import { recordMessage } from '../../output/report/texts.ts';
 import { runMessage } from '../../output/runTexts.ts';
 import { OwnCode, ownProgramSubject } from '../../search/code/ownCode.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
-import { firstFailure, shortened } from '../../search/firstFailure.ts';
+import { briefFailure, failureOf, programPart } from '../../search/failureRecord.ts';
+import { stemOf } from '../../search/failureReport.ts';
+import { examineFirst, firstFailure } from '../../search/firstFailure.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
+import { programFailures } from '../../search/searchRecord.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import type { runCommand } from './declaration.ts';
-import { printNeededFaults, printWays, waysOf } from './reportFailure.ts';
 
 type ProgramOptions = OptionsOf<typeof runCommand>;
 
 const RUNS_MAX = 1_000_000;
 
-/** The document of `--json`. */
-interface Outcome {
-  readonly ok: boolean;
-  readonly interrupted?: true;
-  readonly [field: string]: unknown;
+interface Outcome extends Evidence {
+  /** Those that only the document of `run` has. */
+  readonly fields: { readonly interrupted?: true; readonly [field: string]: unknown };
 }
 
 interface Setting {
@@ -42,7 +50,7 @@ interface Setting {
   readonly isInterrupted: () => boolean;
 }
 
-/** @returns The exit code: 1 if the program fails. */
+/** @returns The exit code. */
 export async function runProgram(program: Program, typed: ProgramOptions, context: Context): Promise<number> {
   const { io } = context;
   const other = (['do', 'trace', 'detail'] as const).find((name) => typed[name] !== undefined);
@@ -51,7 +59,9 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
   const runs = numberOf('--fuzz', options.fuzz, 1, RUNS_MAX);
   if (runs !== null && options.history !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: '--fuzz', other: '--history' } });
-  const story = options.story === undefined ? undefined : findStory(options.story, io).scenario;
+  const found =
+    options.story === undefined ? undefined : { ...findStory(options.story, io), shown: options.story };
+  const story = found?.scenario;
   const code = await OwnCode.open(program, io);
   let interrupted = false;
   const stopListening = io.onInterrupt(() => {
@@ -60,30 +70,57 @@ export async function runProgram(program: Program, typed: ProgramOptions, contex
   });
   let record: OutputFile | null = null;
   let history: OutputFile | null = null;
+  let reports: Reports | null = null;
   try {
+    reports = new Reports(options, [], context);
     record = options.record === undefined ? null : openOutput(options.record, '--record', io, 'append');
     history = options.history === undefined ? null : openOutput(options.history, '--history', io);
     const setting = { code, options, record, history, isInterrupted: () => interrupted };
-    const lines = forLines(context, options);
+    const lines = forLines(guarded(context), options);
     const outcome = await (runs === null
       ? runAlone(programStory(options, story), setting, lines)
       : search({ runs, within: story }, setting, lines)
     ).catch((error: unknown): Outcome => {
-      if (error instanceof Interruption) return { ok: false, interrupted: true };
+      if (error instanceof Interruption) return stopped(setting, {}, context);
       throw error;
     });
-    if (options.json === true) printJson({ program: program.shown, ...outcome }, context);
-    return outcome.interrupted === true ? EXIT.interrupted : outcome.ok ? EXIT.ok : EXIT.broken;
+    const { shown } = program;
+    const checked = judged({ subject: 'program', shown, folder: shown }, placedIn(found, outcome), context);
+    const report = { command: 'run', checked: [checked] };
+    const isOver = outcome.fields.interrupted !== true;
+    const { stdout } = lines.io;
+    if (isOver) {
+      for (const line of recordLines(checked, layoutOf(stdout, context), context)) stdout.write(`${line}\n`);
+      reports.write(report);
+    }
+    reports.printJson(report, { program: shown, ...outcome.fields });
+    return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
   } finally {
     stopListening();
     history?.abandon();
     record?.abandon();
+    reports?.abandon();
     code.close();
   }
 }
 
-const outcomeOf = ({ seed = '1' }: Scenario, { end, digest, atUs, faults }: ProgramResult): Outcome => ({
-  ok: end.type === 'finished',
+/** Steps and expectations stand in the file of `--story`. */
+const placedIn = (
+  story: (FoundStory & { readonly shown: string }) | undefined,
+  evidence: Evidence,
+): Evidence =>
+  story === undefined
+    ? evidence
+    : { ...evidence, storyFile: story.shown, positionOf: (path) => story.positionOf({ path, within: null }) };
+
+const stopped = (setting: Setting, fields: object, context: Context): Outcome => ({
+  account: [INTERRUPTED],
+  summary: context.text(recordMessage('record.interrupted')),
+  command: commandOf(setting, setting.options.seed),
+  fields: { ...fields, interrupted: true },
+});
+
+const fieldsOf = ({ seed = '1' }: Scenario, { end, digest, atUs, faults }: ProgramResult) => ({
   seed,
   digest,
   end: end.type,
@@ -94,13 +131,32 @@ const outcomeOf = ({ seed = '1' }: Scenario, { end, digest, atUs, faults }: Prog
 });
 
 async function runAlone(story: Scenario, setting: Setting, context: Context): Promise<Outcome> {
-  const { result } = await runOnce(story, setting, context);
+  const { result, recording } = await runOnce(story, setting, context);
   const { options, code } = setting;
-  if (result.digest !== '' && (options.story !== undefined || story.steps.length > 1))
+  const { seed = '1' } = story;
+  const { account, digest, events, faults, atUs } = result;
+  if (result.end.type === 'finished') context.io.stdout.write(`${endText(result, context.language)}\n`);
+  if (digest !== '' && (options.story !== undefined || story.steps.length > 1))
     context.io.stdout.write(`${context.text({ id: 'program.faults', params: result })}\n`);
-  if (result.end.type !== 'finished')
-    printWays([[shellWords(commandOf(code, options, story)), 'program.again']], context);
-  return outcomeOf(story, result);
+  const command = commandOf(setting, seed);
+  const saved = recording === null ? null : (options.record ?? null);
+  const commands = {
+    repeat: shellWords(['zablab', ...command]),
+    view: saved && shellWords(['zablab', 'view', saved]),
+  };
+  return {
+    account,
+    failures: programFailures({ shown: code.bundle.shown, seed }, result, context).map((one) => ({
+      ...one,
+      saved,
+      commands,
+    })),
+    summary: context.text(recordMessage('record.program', { runs: 1, faults, ended: moment(atUs) })),
+    details: context.text(recordMessage('record.identity', { seed, digest, events })),
+    endedAtUs: atUs,
+    command,
+    fields: fieldsOf(story, result),
+  };
 }
 
 /** Prints what happens, and writes the files that were asked for. A run that was stuck has none. */
@@ -121,7 +177,6 @@ async function runOnce(
     if (printed.type === 'news') io.stdout.write(`${newsLine(printed.atUs, printed.news, context)}\n`);
     else io[printed.type].write(printed.text);
   });
-  io.stdout.write(`${endText(result, context.language)}\n`);
   const recording =
     result.recorded === null || result.recorded.end.digest === '' ? null : recordingText(result.recorded);
   if (result.history !== null) history?.finish(result.history);
@@ -151,36 +206,99 @@ async function search(
       progress.show(context.text({ id: 'program.progress', params: { done: soFar, runs } })),
     isInterrupted,
   }).finally(() => progress.clear());
-  if (done.isInterrupted) return { ok: false, runs: done.runs, interrupted: true };
+  if (done.isInterrupted) return stopped(setting, { runs: done.runs }, context);
+  const { account, faults, runsWithFaults, events, digest } = summary;
+  const searched = {
+    account,
+    summary: [
+      recordMessage('record.searched', { runs: done.runs, events }),
+      recordMessage('program.faultsOfRuns', summary),
+    ]
+      .map((message) => context.text(message))
+      .join(' · '),
+    details: context.text(recordMessage('record.identity', { seed: limits.seed, digest, events })),
+  };
   if (found === null) {
-    const { faults, runsWithFaults } = summary;
-    print({ id: 'program.survived', params: { runs, faults, runsWithFaults } });
+    if (verdictOf(account) === 'failed') io.stdout.write(`${searched.summary}\n`);
+    else print({ id: 'program.survived', params: { runs, faults, runsWithFaults } });
     if (within !== undefined && hasExpectations(within) && runs > 1)
       print({ id: 'program.partlyJudged', params: {} });
     if (options.record !== undefined) print({ id: 'program.notRecorded', params: { path: options.record } });
-    return { ok: true, runs, faults, runsWithFaults };
+    const command = [...commandOf(setting, options.seed), '--fuzz', String(runs)];
+    return { ...searched, command, fields: { runs, faults, runsWithFaults } };
   }
   const { run, drawn } = found;
-  print({ id: 'program.found', params: { run, runs, seed: drawn.story.seed ?? '1' } });
-  const short = await shortened(subject, found, undefined, isInterrupted);
+  const { seed = '1' } = drawn.story;
+  print({ id: 'program.found', params: { run, runs, seed } });
+  const examined = await examineFirst(subject, found, { isOver: isInterrupted });
   const whole = await code.play({ story: drawn.story, purpose: 'judge', untilUs: untilOf(options.until) });
-  printNeededFaults(drawn, short, context);
-  const { recording } = await runOnce(short.story, setting, context);
-  const name = options.record ?? `${basename(shown, extname(shown))}-${run}.ndjson`;
-  const file = recording === null ? null : (options.record ?? keepOutput(name, '--record', recording, io));
-  const command = shellWords(commandOf(code, options, drawn.story));
-  const again = ['zablab', 'run', shown, ...wordsOf({ until: options.until })];
-  printWays(waysOf({ again, story: short.story, name: file ?? name, file, command }, context), context);
-  return { ...outcomeOf(drawn.story, whole), runs: run, recording: file, command };
+  const { story } = examined ?? drawn;
+  const { recording } = await runOnce(story, setting, context);
+  const command = commandOf(setting, seed);
+  const failure = {
+    ...(examined === null
+      ? briefFailure(found, context)
+      : { ...failureOf(examined, context), ...programPart(shown, examined, context) }),
+    ...kept({ story, recording, run, command }, setting, context),
+  };
+  const fields = {
+    ...fieldsOf(drawn.story, whole),
+    runs: run,
+    recording: failure.saved,
+    command: failure.commands?.repeat,
+  };
+  return { ...searched, failures: [failure], endedAtUs: whole.atUs, command, fields };
 }
 
-/** The command that repeats a run. */
-const commandOf = (
-  code: OwnCode,
-  { story, ...changes }: ProgramOptions,
-  { seed = '1' }: Scenario,
-): readonly string[] => [
-  'zablab',
+interface FailedRun {
+  /** The shortest story, and its recording if it has one. */
+  readonly story: Scenario;
+  readonly recording: string | null;
+  readonly run: number;
+  /** Repeats the run with all its faults. */
+  readonly command: readonly string[];
+}
+
+/** Saves the recording, and the story beside it. */
+function kept(
+  { story, recording, run, command }: FailedRun,
+  { code, options }: Setting,
+  { io }: Context,
+): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
+  const { shown } = code.bundle;
+  const wanted = options.record ?? `${stemOf(shown)}-${run}.ndjson`;
+  const saved = recording === null ? null : (options.record ?? keepOutput(wanted, '--record', recording, io));
+  const name = saved ?? wanted;
+  const path = `${name.slice(0, name.length - extname(name).length)}.yaml`;
+  const storyFile = keepOutput(path, '--record', writeStory(savedStory(story)), io);
+  const commands = {
+    repeat: shellWords(['zablab', ...command]),
+    shortest: shellWords([
+      'zablab',
+      'run',
+      shown,
+      ...wordsOf({ until: options.until }),
+      '--story',
+      storyFile,
+    ]),
+    view: saved && shellWords(['zablab', 'view', saved]),
+  };
+  return { saved, commands, link: saved && linkTo(saved, io) };
+}
+
+/** @returns Null if the run is too large for a link. */
+function linkTo(file: string, io: Context['io']): string | null {
+  const page = pageAddress(undefined, io.env) ?? LOCAL_PAGE;
+  try {
+    return pageLink(page, viewTarget(file, [], [], { ...io, usedFiles: [] }));
+  } catch (error) {
+    if (inputErrorLine(error, 'en') === null) throw error;
+    return null;
+  }
+}
+
+/** The words after `zablab` that repeat a run. */
+const commandOf = ({ code, options: { story, ...changes } }: Setting, seed = '1'): readonly string[] => [
   'run',
   code.bundle.shown,
   ...wordsOf({ ...changes, seed: undefined }),

@@ -11,19 +11,26 @@ import {
   HistoryRecorder,
   type ResolvedScenario,
 } from '../../../scenarios/index.ts';
+import { badIn } from '../../../scenarios/run/account/account.ts';
 import { impossibleIn, posedOf } from '../../../scenarios/story/impossibleDisks.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
-import { type Context, ownVersion } from '../../terminal/context.ts';
+import { type Context, forLines, ownVersion } from '../../terminal/context.ts';
 import { wordsOf } from '../../files/changes.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
-import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { prepareRun, type PreparedRun } from '../../files/prepareRun.ts';
 import { findAdvice, networkNoteOf, remedyDocument } from '../../output/remedy.ts';
+import { pageAddress } from '../../files/link.ts';
+import { guarded } from '../../output/report/github.ts';
+import { type FailureRecord, INTERRUPTED, type Judged } from '../../output/report/record.ts';
+import { Reports } from '../../output/report/reports.ts';
+import { layoutOf, recordLines } from '../../output/report/text.ts';
+import { storyRecord } from '../../output/storyRecord.ts';
 import { RunOutput } from '../../output/runOutput.ts';
 import { TraceFile } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
@@ -50,20 +57,36 @@ export async function run([word]: Words, options: RunOptions, context: Context):
   });
   let trace: TraceFile | null = null;
   let history: HistoryFile | null = null;
+  let reports: Reports | null = null;
   try {
+    const page = pageAddress(undefined, io.env);
+    reports = new Reports(options, [], context);
     history = options.history === undefined ? null : new HistoryFile(options.history, prepared.resolved, io);
     trace = options.trace === undefined ? null : openTrace(options.trace, prepared, context);
-    const result = await execute(
-      word,
-      prepared,
-      options,
-      { trace, history, isCapsule: input.kind === 'capsule', isInterrupted: () => interrupted },
+    const lines = forLines(guarded(context), options);
+    const watching = {
+      trace,
+      history,
+      isCapsule: input.kind === 'capsule',
+      isInterrupted: () => interrupted,
+    };
+    const { result, isOver, fields } = await execute(word, prepared, options, watching, lines);
+    // What an interrupted run has not reached is not missing from the story.
+    const account = isOver ? result.account : [...badIn(result.account), INTERRUPTED];
+    const checked = storyRecord(
+      { subject: 'story', shown: word, folder: input.kind === 'builtIn' ? null : word },
+      { input, found, prepared, changes: options, page, result: { ...result, account } },
       context,
     );
-    if (result === null) return EXIT.interrupted;
-    if (found.recorded !== undefined && wordsOf(options).length === 0)
-      warnOfDifference(found.recorded, result, context);
-    return result.isOk ? EXIT.ok : EXIT.broken;
+    const report = { command: 'run', checked: [checked] };
+    if (isOver) {
+      printRest(checked, lines);
+      if (found.recorded !== undefined && wordsOf(options).length === 0)
+        warnOfDifference(found.recorded, result, lines);
+      reports.write(report);
+    }
+    reports.printJson(report, fields);
+    return isOver ? exitCodeOf(checked.account) : EXIT.interrupted;
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
     throw new InternalError(error, [
@@ -77,7 +100,24 @@ export async function run([word]: Words, options: RunOptions, context: Context):
     stopListening();
     trace?.abandon();
     history?.abandon();
+    reports?.abandon();
   }
+}
+
+/** Ends the output with what the table has no row for: other failures, and what was missed. */
+function printRest(checked: Judged, context: Context): void {
+  const { stdout } = context.io;
+  const isInTable = ({ kind }: FailureRecord): boolean => kind === 'property' || kind === 'expectation';
+  const failures = checked.failures
+    .map((one) => ({ ...one, commands: {}, link: null }))
+    .sort((a, b) => Number(isInTable(b)) - Number(isInTable(a)));
+  const lines = recordLines(
+    { ...checked, failures },
+    layoutOf(stdout, context),
+    context,
+    failures.filter(isInTable).length,
+  );
+  for (const line of lines) stdout.write(`${line}\n`);
 }
 
 /** Another version of zablab may give another run. */
@@ -103,16 +143,16 @@ interface Watching {
   readonly isInterrupted: () => boolean;
 }
 
-/** @returns Null if the run was interrupted; what happened until then has been printed. */
+/** Prints what happens, also if the run is interrupted. @returns With the fields that only the document of `run` has. */
 async function execute(
   word: string,
   { scenario, resolved, begin, accepts, warnedAt }: PreparedRun,
   options: RunOptions,
   { trace, history, isCapsule, isInterrupted }: Watching,
   context: Context,
-): Promise<RunResult | null> {
+): Promise<{ readonly result: RunResult; readonly isOver: boolean; readonly fields: object }> {
   const { io, language } = context;
-  const output = options.json === true ? io.stderr : io.stdout;
+  const output = io.stdout;
   const about = {
     word,
     scenario: resolved,
@@ -158,17 +198,13 @@ async function execute(
   narrator.end(result, !isOver, advice, networkNote);
   for (const warning of isOver ? result.warnings.slice(resolved.warnings.length) : [])
     io.stderr.write(`${oneLine(tellWarning(warning, language, word))}\n`);
-  if (options.json === true) {
-    const document = {
-      version: ownVersion(),
-      ...resultDocument(result, language, warnedAt),
-      remedy: remedyDocument(advice),
-      ...(networkNote === null ? {} : { networkNote }),
-    };
-    const report = isOver ? document : { ...document, ok: false, interrupted: true };
-    io.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-  }
-  return isOver ? result : null;
+  const fields = {
+    ...resultDocument(result, language, warnedAt),
+    remedy: remedyDocument(advice),
+    ...(networkNote === null ? {} : { networkNote }),
+    ...(isOver ? {} : { interrupted: true }),
+  };
+  return { result, isOver, fields };
 }
 
 class HistoryFile {

@@ -87,14 +87,15 @@ function problemLines(checked: Checked, context: Context): readonly string[] {
   if (status === 'passed' || status === 'skipped') return [];
   const [name, type] = elements[status];
   const errors = errorsOf(checked, context);
-  const lines = [
-    ...errors.flatMap((error) => [
-      placedText(checked, error),
-      ...(error.failure === null ? [] : plainDetails(error.failure, context)),
-    ]),
-    ...new Set(errors.map(({ failure }) => repeatText(checked, failure, context))),
-  ];
-  return [element(name, { message: errors[0]?.text ?? '', type: type ?? checked.subject }, lines.join('\n'))];
+  const repeats = errors.map(({ failure }) => repeatText(checked, failure, context));
+  const isShared = new Set(repeats).size === 1;
+  const parts = errors.map((error, index) => [
+    placedText(checked, error),
+    ...(error.failure === null ? [] : plainDetails(error.failure, context)),
+    ...(isShared && index < errors.length - 1 ? [] : repeats.slice(index, index + 1)),
+  ]);
+  const text = parts.map((lines) => lines.join('\n')).join(isShared ? '\n' : '\n\n');
+  return [element(name, { message: errors[0]?.text ?? '', type: type ?? checked.subject }, text)];
 }
 
 function outputLines(checked: Checked): readonly string[] {

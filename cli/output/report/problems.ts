@@ -37,13 +37,15 @@ export function problemsOf(checked: Checked, context: Context): readonly Problem
   switch (checked.kind) {
     case 'judged': {
       const { failures, missed, warnings } = checked;
-      const id = failures.length === 0 ? 'record.noVerdict' : 'record.missed';
       return [
         ...failures.map((failure) => ({ ...error(failure), text: lineOf(failure, context), failure })),
-        ...missed.map((one) => ({
-          ...error(one),
-          text: context.text(recordMessage(id, { text: one.sentence })),
-        })),
+        ...missed
+          .map(error)
+          .map((one, index) =>
+            index + failures.length > 0
+              ? one
+              : { ...one, text: context.text(recordMessage('record.noVerdict', one)) },
+          ),
         ...warnings.map((one): Problem => ({ ...error(one), level: 'warning' })),
       ];
     }

@@ -99,7 +99,7 @@ export function plainDetails(failure: FailureRecord, context: Context): readonly
   const others = { ...failure, commands: { ...failure.commands, repeat: null }, link: null };
   const ways = wayLines(others, PLAIN.paint, context);
   const lines = [...storyLines(failure, PLAIN, context), ...(ways.length === 0 ? [] : ['', ...ways])];
-  return lines.length === 0 ? [] : [...lines, ''];
+  return lines.length === 0 || ways.length > 0 ? lines : [...lines, ''];
 }
 
 /** @returns The commands, files and links that show more. */

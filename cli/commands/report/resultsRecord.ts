@@ -1,0 +1,96 @@
+/** The record of the results of campaigns. */
+import { badIn, type Remark } from '../../../scenarios/index.ts';
+import { fullName } from '../../output/propertyText.ts';
+import { type FailureRecord, type Judged, judged, runRemark } from '../../output/report/record.ts';
+import { recordMessage } from '../../output/report/texts.ts';
+import { ownBuild } from '../../search/build.ts';
+import type { Context } from '../../terminal/context.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import type { MergedResults } from './mergedResults.ts';
+import { reportMessage } from './texts.ts';
+
+/** @param files - As typed. */
+export function resultsRecord(files: readonly string[], results: MergedResults, context: Context): Judged {
+  const { runs, events, found, damaged, campaigns } = results;
+  const [build = null, ...others] = buildsOf(results);
+  const warnings = [
+    ...(runs > 0 && others.length === 0 && build !== ownBuild()
+      ? [reportMessage('report.otherBuild', { build, own: ownBuild() })]
+      : []),
+    ...(damaged > 0 ? [reportMessage('report.damaged', { lines: damaged })] : []),
+  ];
+  const [file = null, ...otherFiles] = new Set(campaigns.map(({ options }) => fileIn(options)));
+  const folder = otherFiles.length === 0 ? file : null;
+  return judged(
+    { subject: 'search', shown: folder ?? context.text(recordMessage('record.search')), folder },
+    {
+      account: [...results.account, ...gapsOf(results)],
+      failures: found.map((one) => failureOf(one, results, context)),
+      warnings: warnings.map((message) => ({ sentence: context.text(message) })),
+      summary: context.text(reportMessage('report.size', { runs, events, found: found.length })),
+      command: ['report', ...files, '--strict'],
+    },
+    context,
+  );
+}
+
+/** @returns The file that a campaign has searched; null: it has searched the model. */
+const fileIn = ([first]: readonly string[]): string | null =>
+  first === undefined || first.startsWith('--') ? null : first;
+
+function failureOf(
+  { property, runs, first, options, failure }: MergedResults['found'][number],
+  { account }: MergedResults,
+  context: Context,
+): FailureRecord {
+  const { language } = context;
+  const { damage = null, steps = [], capsule = null, replay = null, link = null } = failure ?? {};
+  const file = fileIn(options);
+  const kind = badIn(account).find((entry) => entry.name === property)?.kind ?? 'property';
+  const headline = damage?.headline[language] ?? null;
+  // That of a program is its error, of which the name has only the general form.
+  const [name, condition] =
+    kind === 'program' ? [headline ?? property, null] : [fullName(property, context), headline];
+  const times = context.text(reportMessage('report.runs', { runs, first }));
+  return {
+    kind,
+    name: property,
+    sentence: context.text(reportMessage('report.failure', { name, times, isOfProgram: kind === 'program' })),
+    ...(file !== null && { file }),
+    condition,
+    run: first,
+    runs,
+    steps,
+    explanation: damage && {
+      causes: damage.causes.map(({ atUs, text }) => ({ atUs, text: text[language] })),
+    },
+    saved: capsule,
+    commands: { repeat: shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]), replay },
+    link,
+  };
+}
+
+export const buildsOf = ({ coverage }: MergedResults): readonly (string | null)[] => [
+  ...new Set(coverage.map(({ build }) => build)),
+];
+
+/** Runs that were planned and are missing, or that do not belong together. */
+function gapsOf(results: MergedResults): readonly Remark[] {
+  const { coverage } = results;
+  const builds = buildsOf(results).map((build) => ({
+    build,
+    runs: coverage.reduce((sum, one) => sum + (one.build === build ? one.runs : 0), 0),
+  }));
+  return [
+    ...coverage
+      .filter(({ isComplete }) => isComplete !== true)
+      .map((one) => {
+        const command = shellWords(['zablab', 'fuzz', ...(one.options ?? ['…'])]);
+        const id = one.isComplete === null ? 'report.unplanned' : 'report.incomplete';
+        return runRemark('missed', command, reportMessage(id, { ...one, command }));
+      }),
+    ...(builds.length > 1
+      ? [runRemark('missed', 'one build', reportMessage('report.builds', { builds }))]
+      : []),
+  ];
+}

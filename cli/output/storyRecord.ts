@@ -1,0 +1,83 @@
+/** The record of one run of a story, for `run` and `check`. */
+import { byResult, type CountedVerdict, moment, type RunResult, tellWarning } from '../../scenarios/index.ts';
+import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
+import { pageLink } from '../files/link.ts';
+import type { PreparedRun } from '../files/prepareRun.ts';
+import type { FoundStory, Input } from '../files/storySource.ts';
+import { pageParameters } from '../files/viewTarget.ts';
+import type { Context } from '../terminal/context.ts';
+import { StoryFileError } from '../terminal/errors.ts';
+import { withKnownBugText } from './releaseText.ts';
+import { type About, type Judged, judged } from './report/record.ts';
+import { recordMessage } from './report/texts.ts';
+import { heldSummary, resultText } from './verdicts.ts';
+
+export interface StoryRun {
+  readonly input: Input;
+  readonly found: FoundStory;
+  readonly prepared: PreparedRun;
+  readonly changes: Changes;
+  readonly result: RunResult;
+  /** Address of the page for links; null: none. */
+  readonly page: string | null;
+}
+
+export function storyRecord(about: About, run: StoryRun, context: Context): Judged {
+  const { found, prepared, changes, result } = run;
+  const { account, digest, events, endedAtUs, seed, properties, knownBugs = {} } = result;
+  const { language } = context;
+  const warnings =
+    found.warningsIn?.(language) ??
+    result.warnings.map((warning, index) =>
+      tellWarning(warning, language, about.shown, prepared.warnedAt[index]),
+    );
+  // Violations in a story that passed are those that it expects.
+  const results = [...new Set(Object.values(knownBugs))].reduce(
+    (line, bug) => withKnownBugText(line, bug, context),
+    resultsText(properties, context),
+  );
+  const record = judged(
+    about,
+    {
+      account,
+      positionOf: (path) => found.positionOf({ path, within: null }),
+      warnings: warnings.map((sentence, index) => ({ sentence, position: prepared.warnedAt[index] ?? null })),
+      summary: context.text(recordMessage('record.story', { events, ended: moment(endedAtUs), results })),
+      details: [
+        context.text(recordMessage('record.identity', { seed, digest, events })),
+        ...Object.values(byResult(properties))
+          .flat()
+          .map((verdict) => resultText(verdict, context)),
+      ].join('\n'),
+      endedAtUs,
+      command: ['run', about.shown, ...wordsOf(changes)],
+    },
+    context,
+  );
+  const link = record.failures.length === 0 ? null : linkTo(run);
+  const failures = record.failures.map((failure) => ({
+    ...failure,
+    seed,
+    link,
+    knownBug: failure.kind === 'property' ? (knownBugs[failure.name] ?? null) : null,
+  }));
+  return { ...record, failures };
+}
+
+/** @returns "14 held, 22 not exercised, 1 violated". */
+export function resultsText(verdicts: readonly CountedVerdict[], context: Context): string {
+  const held = heldSummary(verdicts, context);
+  const violated = byResult(verdicts).violated.length;
+  return violated === 0 ? held : context.text(recordMessage('record.violated', { held, violated }));
+}
+
+function linkTo({ input, changes, page }: StoryRun): string | null {
+  try {
+    return page === null
+      ? null
+      : pageLink(page, pageParameters(input, settingsOf(changes), changes.do ?? []));
+  } catch (error) {
+    if (error instanceof StoryFileError) return null;
+    throw error;
+  }
+}

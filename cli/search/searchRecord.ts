@@ -1,0 +1,76 @@
+/** The record of a campaign, and of a run of a program. */
+import { badIn, remarkText } from '../../scenarios/index.ts';
+import { endText, type ProgramResult } from '../live/programs/programResult.ts';
+import {
+  type About,
+  type Evidence,
+  type FailureRecord,
+  type Judged,
+  judged,
+} from '../output/report/record.ts';
+import { recordMessage } from '../output/report/texts.ts';
+import { heldSummary } from '../output/verdicts.ts';
+import type { Context } from '../terminal/context.ts';
+import { kindOf, placeIn } from './failureRecord.ts';
+import type { FailureReport } from './failureReport.ts';
+import type { FuzzSetting } from './fuzzOptions.ts';
+import { type Summary, verdictsOf } from './summary.ts';
+
+interface Searched extends Pick<Evidence, 'positionOf' | 'warnings'> {
+  readonly setting: FuzzSetting;
+  readonly summary: Summary;
+  readonly reports: readonly FailureReport[];
+}
+
+export function searchRecord(
+  about: About,
+  { setting, summary, reports, ...rest }: Searched,
+  context: Context,
+): Judged {
+  const { account, runs, events, digest, slowestMs } = summary;
+  const unfinished = summary.unrecoverable.reduce((sum, one) => sum + one.runs, summary.cutShort);
+  const parts = [
+    context.text(recordMessage('record.searched', { runs, events })),
+    context.text({ id: 'program.faultsOfRuns', params: summary }),
+    heldSummary(verdictsOf(summary), context),
+    ...(unfinished === 0 ? [] : [context.text(recordMessage('record.notRecovered', { runs: unfinished }))]),
+  ];
+  const [first] = reports;
+  const which = first === undefined ? rangeOf(setting, runs) : ['--only', String(first.group.first.index)];
+  return judged(
+    about,
+    {
+      ...rest,
+      account,
+      failures: reports.map(({ record }) => record),
+      summary: parts.join(' · '),
+      details: context.text(recordMessage('record.identity', { seed: setting.seed, digest, events })),
+      endedAtUs: slowestMs * 1_000,
+      command: ['fuzz', ...setting.drawOptions, ...which],
+    },
+    context,
+  );
+}
+
+/** What a search has missed depends on its runs. */
+function rangeOf({ first, plan }: FuzzSetting, runs: number): readonly string[] {
+  const { index, count } = plan.shard;
+  if (count === 1) return first > 1 ? ['--only', String(first)] : ['--runs', String(Math.max(1, runs))];
+  return plan.runs === null ? [] : ['--runs', String(plan.runs), '--shard', `${index}/${count}`];
+}
+
+/** @returns How the program itself failed in one run; nothing if it finished. */
+export function programFailures(
+  { shown, seed }: { readonly shown: string; readonly seed: string },
+  result: ProgramResult,
+  { language }: Context,
+): readonly FailureRecord[] {
+  const { end, atUs, events, account } = result;
+  if (end.type === 'finished') return [];
+  const message = result.message ?? end.type;
+  // A program that has returned fails with the sentence of a violated property.
+  const { kind, name } =
+    badIn(account).find((entry) => entry.kind === 'property' && remarkText(entry, 'en') === message) ??
+    kindOf({ property: end.type, own: true, event: events, atUs, message });
+  return [{ kind, name, sentence: endText(result, language), ...placeIn(shown, end.place), seed, atUs }];
+}

@@ -1,9 +1,10 @@
 /** A thousand clients at a time, twice ten thousand sessions, and half of the clients killed in the middle of a packet. */
-import { connect } from 'node:net';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { serve } from '../../cli/entries/serve.ts';
 import { anyone, TestClient } from '../serve/testClient.ts';
 
@@ -23,8 +24,20 @@ function heapBytes(): number {
   return process.memoryUsage().heapUsed;
 }
 
-const openSockets = (): number =>
-  process.getActiveResourcesInfo().filter((resource) => resource === 'TCPSocketWrap').length;
+/** Counts the sockets of this test. Its process may have others, of a browser that an earlier file has started. */
+function countSockets(): { readonly opened: number; readonly open: number } {
+  const count = { opened: 0, open: 0 };
+  const onSocket = (message: unknown): void => {
+    count.opened++;
+    count.open++;
+    (message as { readonly socket: Socket }).socket.once('close', () => count.open--);
+  };
+  for (const channel of ['net.client.socket', 'net.server.socket']) {
+    subscribe(channel, onSocket);
+    onTestFinished(() => void unsubscribe(channel, onSocket));
+  }
+  return count;
+}
 
 async function ask(address: string): Promise<string> {
   const [host = '', port = ''] = address.split(':');
@@ -40,6 +53,7 @@ async function ask(address: string): Promise<string> {
 }
 
 it('nothing of clients that have gone stays', { timeout: 300_000 }, async () => {
+  const sockets = countSockets();
   const ensemble = await serve({ servers: 3 });
   const addresses = ensemble.connectString.split(',');
   const wave = async (): Promise<void> => {
@@ -71,7 +85,7 @@ it('nothing of clients that have gone stays', { timeout: 300_000 }, async () => 
   ensemble.tick('10h');
   expect(heapBytes() - idle).toBeLessThan(1_000_000);
   await ensemble.close();
-  await sleep(100);
-  expect(openSockets()).toBe(0);
+  expect(sockets.opened).toBeGreaterThan(2 * 2 * WAVES * CLIENTS);
+  await expect.poll(() => sockets.open).toBe(0);
   await expect(ask(addresses[0] ?? '')).rejects.toThrow('ECONNREFUSED');
 });

@@ -1,5 +1,5 @@
 /** Campaigns on several machines: workers and the campaign itself are killed, Redis is absent, full, closed or goes away. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -40,16 +40,21 @@ async function startRedisAt(port: number, options: readonly string[] = []): Prom
   const argv = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', ...options];
   const child = spawn('redis-server', argv, { stdio: ['ignore', 'pipe', 'ignore'] });
   children.push(child);
-  await new Promise<void>((resolve) => {
+  await new Promise<void>((resolve, reject) => {
+    let log = '';
     child.stdout.on('data', (text: Buffer) => {
-      if (text.toString().includes('Ready to accept connections')) resolve();
+      log += text.toString();
+      if (log.includes('Ready to accept connections')) resolve();
     });
+    child.once('close', () => reject(new Error(`redis-server has ended:\n${log}`)));
   });
   return { address: `redis://127.0.0.1:${port}`, port, process: child };
 }
 
 interface Started {
   readonly process: ChildProcess;
+  /** Standard error so far. */
+  readonly err: () => string;
   readonly ended: Promise<{ readonly code: number | null; readonly out: string; readonly err: string }>;
 }
 
@@ -65,7 +70,7 @@ function start(directory: string, ...argv: readonly string[]): Started {
   const ended = new Promise<Awaited<Started['ended']>>((resolve) => {
     child.once('close', (code) => resolve({ code, out, err }));
   });
-  return { process: child, ended };
+  return { process: child, err: () => err, ended };
 }
 
 /** A bug that each run finds at once. */
@@ -109,6 +114,7 @@ describe('zablab fuzz --queue', () => {
     first.process.kill('SIGKILL');
     await untilChunks(2);
     interrupted.process.kill('SIGKILL');
+    await interrupted.ended;
     const whole = await start(folder.path, ...campaign, '--queue', address).ended;
     expect(whole.code).toBe(1);
     expect(chunks()).toBe(6);
@@ -182,6 +188,8 @@ describe('a campaign ends with the digest of a local run', () => {
     const running = start(path, ...long, '--queue', redis.address);
     await untilResults();
     redis.process.kill('SIGKILL');
+    await expect.poll(running.err, { timeout: 120_000 }).toContain('waiting for it to return');
+    // The length of the outage. On a busy machine it is longer, which changes nothing.
     await sleep(12_000);
     await startRedisAt(redis.port);
     const { out, err } = await running.ended;
@@ -196,11 +204,16 @@ describe('a campaign ends with the digest of a local run', () => {
     start(path, 'worker', '--queue', address, '--workers', '1');
     const running = start(path, ...long, '--queue', address);
     await untilResults();
-    const evict = "local key = redis.call('RANDOMKEY') if key then redis.call('DEL', key) end";
-    for (let count = 0; count < 40; count++) {
-      spawnSync('redis-cli', ['-p', String(port), 'EVAL', evict, '0']);
+    const evict =
+      "local key = redis.call('RANDOMKEY') if key then return redis.call('DEL', key) end return 0";
+    let evicted = 0;
+    while (evicted < 40 && running.process.exitCode === null) {
+      evicted += Number(
+        execFileSync('redis-cli', ['-p', String(port), 'EVAL', evict, '0'], { encoding: 'utf8' }),
+      );
       await sleep(100);
     }
+    expect(evicted).toBeGreaterThan(0);
     expect(resultOf((await running.ended).out)).toEqual(local);
   });
 

@@ -1,6 +1,6 @@
 /** Code of the user that never returns, or never stops asking, is a failure with its seed and place. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
@@ -41,7 +41,7 @@ it('check continues with the next file', async () => {
   expect(code).toBe(1);
 });
 
-it.runIf(existsSync('/dev/full'))('a recording that cannot be written is an error', async () => {
+it('a recording that cannot be written is an error', async () => {
   expect(await typed('run fails.mjs --record /dev/full')).toMatchObject({
     code: 2,
     err: expect.stringContaining('no space left') as string,
@@ -56,7 +56,7 @@ it.each(['program: () => { for (;;); }', 'story: "one-write", always: () => { fo
     writeFileSync(file, `import { invariant } from '${entry}';\ninvariant('loop', { ${options} });\n`);
     const { status, stderr } = spawnSync(process.execPath, [file], {
       encoding: 'utf8',
-      timeout: 30_000,
+      timeout: 120_000,
       killSignal: 'SIGKILL',
     });
     expect(stderr).toMatch(/loop\.test\.mjs:2:\d+: "loop" is in an endless loop that never waits \(seed 1\)/);

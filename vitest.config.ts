@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
@@ -20,6 +21,10 @@ const compiledCode: Plugin = {
   },
 };
 
+const seedOr = (otherwise: number) => ({
+  ZABLAB_PROPERTY_SEED: process.env['ZABLAB_PROPERTY_SEED'] ?? String(otherwise),
+});
+
 /** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. */
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
@@ -36,10 +41,7 @@ export default defineConfig(({ mode }) => ({
     include: ['test/**/*.test.ts'],
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
     setupFiles: ['test/support/propertySeed.ts'],
-    env:
-      mode === 'full'
-        ? { ZABLAB_FULL: 'yes' }
-        : { ZABLAB_PROPERTY_SEED: process.env['ZABLAB_PROPERTY_SEED'] ?? '20261121' },
+    env: mode === 'full' ? { ZABLAB_FULL: 'yes', ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
     // By default vitest leaves one core idle, which is half of a two-core machine.
     maxWorkers: '100%',
     // No module keeps state between tests, and loading them again for each file takes longer than the tests.

@@ -1,7 +1,7 @@
-/** Other versions of Node, fetched from the registry, compute the digests that are pinned. */
+/** Other versions of Node compute the digests that are pinned: those that `.ci/tools` has installed, or else those on npm. */
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Bundle, bundleDigests } from '../determinism/bundle.ts';
@@ -20,15 +20,11 @@ beforeAll(async () => {
 afterAll(() => bundle.remove());
 
 it.each([22, 24])('Node %i computes the pinned digests', async (major) => {
-  const command = [
-    'exec',
-    '--yes',
-    `--package=node@${major}`,
-    '--',
-    'node',
-    join(bundle.folder, 'print.mjs'),
-  ];
-  const { stdout } = await run('npm', command, { cwd: bundle.folder, maxBuffer: 1 << 24 });
+  const installed = resolve(`node_modules/.cache/node-${major}/bin/node`);
+  const [node = '', ...words] = existsSync(installed)
+    ? [installed]
+    : ['npm', 'exec', '--yes', `--package=node@${major}`, '--', 'node'];
+  const { stdout } = await run(node, [...words, 'print.mjs'], { cwd: bundle.folder, maxBuffer: 1 << 24 });
   const { version, digests } = JSON.parse(stdout) as { readonly version: string; readonly digests: unknown };
   expect(version).toMatch(new RegExp(`^v${major}\\.`, 'u'));
   expect(digests).toEqual(pinned);

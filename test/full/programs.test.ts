@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablabProcess } from '../cli/terminal.ts';
 import { codeOf } from '../docs/codeOf.ts';
+import { seed } from '../support/propertySeed.ts';
 
 const folder = folderWith({});
 afterAll(() => folder.remove());
@@ -21,6 +22,6 @@ it.each([
 });
 
 it('recipes, guarantees and properties hold in 3,000 runs', async () => {
-  const typed = ['fuzz', '--profile', 'clients', '--runs', '3000', '--seed', 'full', '--out', folder.path];
+  const typed = ['fuzz', '--profile', 'clients', '--runs', '3000', '--seed', seed, '--out', folder.path];
   expect(await zablabProcess(typed)).toMatchObject({ code: 0 });
 }, 600_000);

@@ -1,0 +1,141 @@
+/** Each way to check, with each sabotage: none is green, and each sound twin is. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
+import { resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
+import { type Answer, answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
+import { client } from '../fuzz/execHost.ts';
+import { isFull, oneIn } from '../support/amount.ts';
+import { type Sabotage, sabotages } from './sabotages.ts';
+
+const all = Object.entries<Sabotage>(sabotages).map(([name, sabotage], index) => ({ name, index, ...sabotage }));
+const twins = all.flatMap(({ index, spoilt, sound }) => [[`spoilt-${index}`, spoilt] as const, [`sound-${index}`, sound] as const]);
+
+/** True of any ensemble, so that only the account can turn it red. */
+const ALWAYS = '({ servers }) => servers.every(({ epoch }) => epoch < 1000)';
+const testFile = (entry: string): string =>
+  [
+    `import { invariant } from 'zablab/${entry}';`,
+    ...twins.map(([name]) => `invariant('${name}', { story: '${name}.json', runs: 3, always: ${ALWAYS} });`),
+  ].join('\n');
+
+const folder = folderWith({
+  ...Object.fromEntries(twins.map(([name, story]) => [`${name}.json`, JSON.stringify(story)])),
+  'vitest.test.mjs': testFile('vitest'),
+  'node.mjs': testFile('node-test'),
+});
+afterAll(() => folder.remove());
+
+const zablab = async (...argv: string[]): Promise<Answer> =>
+  answerOf(await builtProgram(), argv, { directory: folder.path, env: { ...process.env, ZABLAB_LANG: 'en', GITHUB_ACTIONS: '' } });
+
+const SEARCH = ['--runs', '3', '--workers', '1'];
+
+const commands: Readonly<Record<string, (file: string) => Promise<Answer>>> = {
+  run: (file) => zablab('run', file),
+  check: (file) => zablab('check', file, '--no-built-in'),
+  'fuzz FILE': (file) => zablab('fuzz', file, ...SEARCH),
+  explore: (file) => zablab('explore', file, '--bound', 'writes=0', '--within', '100ms'),
+  async 'report --strict'(file) {
+    await zablab('fuzz', file, ...SEARCH, '--results', `${file}.ndjson`);
+    return zablab('report', `${file}.ndjson`, '--strict', '--out', `${file}.html`);
+  },
+};
+
+const textOf = ({ out, err }: Answer): string => (out + err).replaceAll(/\s+/g, ' ');
+
+describe.each(Object.entries(commands))('%s', (_way, command) => {
+  it.each(all)('$name', async ({ index, code, named }) => {
+    const spoilt = await command(`spoilt-${index}.json`);
+    expect([spoilt.code, textOf(spoilt)]).toEqual([code, expect.stringMatching(code === 1 ? /./ : named)]);
+    const sound = await command(`sound-${index}.json`);
+    expect(sound.code, textOf(sound)).toBe(0);
+  });
+});
+
+describe('fuzz --exec', () => {
+  const exec = (file: string) => zablab('fuzz', file, '--exec', client('careful'), '--faults', 'loseRequest', '--timeout', '10s');
+  // Without servers the command waits for its time limit.
+  const cases = isFull ? all : oneIn(2, all.slice(2));
+
+  it.each(cases)('$name', async ({ index }) => {
+    const spoilt = await exec(`spoilt-${index}.json`);
+    expect([1, 2, 3], textOf(spoilt)).toContain(spoilt.code);
+    const sound = await exec(`sound-${index}.json`);
+    expect(sound.code, textOf(sound)).toBe(0);
+  });
+});
+
+describe('a test runner', () => {
+  beforeAll(async () => {
+    await builtProgram();
+    mkdirSync(join(folder.path, 'node_modules'));
+    symlinkSync(repository, join(folder.path, 'node_modules/zablab'), 'junction');
+    symlinkSync(join(repository, 'node_modules/vitest'), join(folder.path, 'node_modules/vitest'), 'junction');
+  });
+
+  it.each([
+    ['vitest', [join(repository, 'node_modules/vitest/vitest.mjs'), 'run', '--reporter=tap-flat']],
+    ['node:test', ['--test', '--test-reporter=tap', 'node.mjs']],
+  ])('%s fails each spoilt story, and passes each twin', (_runner, argv) => {
+    const env = { PATH: process.env['PATH'], ZABLAB_LANG: 'en' };
+    const { stdout } = spawnSync(process.execPath, argv, { cwd: folder.path, env, encoding: 'utf8' });
+    const results = [...stdout.matchAll(/^(not ok|ok) \d+ - .*?((?:spoilt|sound)-\d)/gm)].map(([, result, name]) => [name, result]);
+    expect(results).toEqual(twins.map(([name]) => [name, name.startsWith('sound') ? 'ok' : 'not ok']));
+    for (const { named } of all) expect(stdout.replaceAll(/(?:\s|\\n)+/g, ' ')).toMatch(named);
+  });
+});
+
+describe('fast-check', () => {
+  const check = (story: Scenario) =>
+    fc.check(
+      fc.property(anyFaultPlan({ ids: [1, 2], busyMs: 3_000 }), (faults) =>
+        assertHolds({ ...story, steps: [...story.steps, ...faults] }, { folder: folder.path }),
+      ),
+      { numRuns: 5, endOnFailure: true },
+    );
+
+  it.each(all)('$name', ({ spoilt, sound }) => {
+    expect(check(spoilt).failed).toBe(true);
+    expect(check(sound).failed).toBe(false);
+  });
+});
+
+describe('a generated story', () => {
+  /** Whatever its faults are, the ensemble has a leader again before its last step. */
+  const anySound = anyStory({ servers: [3, 3], busyMs: 2_000, tailMs: 1_000 }).map(
+    (story): Scenario => ({
+      ...story,
+      steps: [...story.steps, { at: '20s', settle: 'all' }, { at: '40s', create: { path: '/last', by: 2 } }],
+      until: '42s',
+    }),
+  );
+  const adding = (step: Scenario['steps'][number]) => (story: Scenario) => ({ ...story, steps: [...story.steps, step] });
+  const spoilers: Readonly<Record<keyof typeof sabotages, (story: Scenario) => Scenario>> = {
+    'no server starts': (story) => ({ ...story, steps: story.steps.filter((step) => 'write' in step || 'create' in step) }),
+    'all die': adding({ at: '41s', kill: 'all' }),
+    'a trigger never fires': adding({ at: '30s', on: '2nd create under /last by 2', restart: 1 }),
+    'the run ends early': (story) => ({ ...story, until: '40s' }),
+    'each request is refused': (story) => ({
+      ...story,
+      steps: story.steps.flatMap((step) => ('write' in step ? [] : 'create' in step ? { ...step, create: { path: '/no/parent' } } : step)),
+    }),
+    'a bug is on': (story) =>
+      adding({ at: '41s', write: { path: '/late', value: 1 } })({ ...story, ensemble: { ...story.ensemble, variants: ['apply-twice'] } }),
+  };
+
+  it('passes, and does not with any sabotage', () => {
+    const verdictOf = (story: Scenario) => runScenario(resolveScenario(story)).verdict;
+    fc.assert(
+      fc.property(anySound, (story) => {
+        expect(verdictOf(story)).toBe('passed');
+        for (const [name, spoil] of Object.entries(spoilers))
+          expect(verdictOf(spoil(story)), name).toBe(name === 'a bug is on' ? 'failed' : 'noVerdict');
+      }),
+      { numRuns: isFull ? 200 : 10 },
+    );
+  });
+});

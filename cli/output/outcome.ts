@@ -112,7 +112,10 @@ function leaderText(result: RunResult, context: Context, paint: Paint): string {
       ? context.text(runMessage('run.epoch', { epoch }))
       : context.text(runMessage('run.notEstablished'));
   const aside = context.text({ id: 'text.aside', params: { text } });
-  return paint.bold(paintServer(paint, leader, name)) + paint.dim(aside);
+  const others = servers.flatMap(({ id, mode }) => (mode === 'leader' && id !== leader ? [id] : []));
+  const rivals = context.text(runMessage('run.otherLeaders', { servers: others }));
+  const own = paint.bold(paintServer(paint, leader, name)) + paint.dim(aside);
+  return others.length === 0 ? own : `${own} · ${paint.yellow(rivals)}`;
 }
 
 /** The last zxid that each server has applied, grouped by zxid. */

@@ -7,6 +7,8 @@ const english = {
     `${p.option} is for stories: it does not apply to a program`,
   'run.variant': (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name})`,
   'run.changed': (p: { settings: string }) => `Changed for this run: ${p.settings}`,
+  'run.dropped': () => 'The title and the expectations of the built-in story are dropped: they are about another run.',
+  'run.otherLeaders': (p: { servers: readonly number[] }) => `${list(p.servers.map(String), 'en')} also ${p.servers.length === 1 ? 'acts' : 'act'} as leader`,
   'run.repeats': (p: { lines: number; times: number }) =>
     `${p.lines === 1 ? 'The last line repeats' : `The last ${p.lines} lines repeat`} ${p.times === 1 ? 'once more' : `${grouped(p.times)} more times`}`,
   'explained.loop': (p: { from: string; times: number }) =>
@@ -76,6 +78,8 @@ const chinese: Translation<typeof english> = {
   'wrong.programOption': (p) => `${p.option} 用于故事，不适用于程序`,
   'run.variant': (p) => `已打开的缺陷：${p.title}（${p.name}）`,
   'run.changed': (p) => `本次运行改动了故事：${p.settings}`,
+  'run.dropped': () => '自带故事的标题和预期已去掉：它们说的是另一次运行。',
+  'run.otherLeaders': (p) => `服务器 ${list(p.servers.map(String), 'zh-CN')} 也在充当领导者`,
   'run.repeats': (p) => `以上 ${p.lines} 行又重复了 ${grouped(p.times)} 次`,
   'explained.loop': (p) => `从 ${p.from} 起的步骤再次开始：这是循环中的一轮，共 ${grouped(p.times)} 轮`,
   'run.quiet': (p) => `略去 ${grouped(p.lines)} 行：--detail 全部讲述`,

@@ -32,15 +32,21 @@ afterAll(() => folder.remove());
 const zablab = async (...argv: string[]): Promise<Answer> =>
   answerOf(await builtProgram(), argv, { directory: folder.path, env: { ...process.env, ZABLAB_LANG: 'en', GITHUB_ACTIONS: '' } });
 
-const SEARCH = ['--runs', '3', '--workers', '1'];
+const searches = new Map<string, Promise<Answer>>();
+
+function search(file: string): Promise<Answer> {
+  const answer = searches.get(file) ?? zablab('fuzz', file, '--runs', '6', '--workers', '1', '--results', `${file}.ndjson`);
+  searches.set(file, answer);
+  return answer;
+}
 
 const commands: Readonly<Record<string, (file: string) => Promise<Answer>>> = {
   run: (file) => zablab('run', file),
   check: (file) => zablab('check', file, '--no-built-in'),
-  'fuzz FILE': (file) => zablab('fuzz', file, ...SEARCH),
-  explore: (file) => zablab('explore', file, '--bound', 'writes=0', '--within', '100ms'),
+  'fuzz FILE': search,
+  explore: (file) => zablab('explore', file, '--within', '50ms'),
   async 'report --strict'(file) {
-    await zablab('fuzz', file, ...SEARCH, '--results', `${file}.ndjson`);
+    await search(file);
     return zablab('report', `${file}.ndjson`, '--strict', '--out', `${file}.html`);
   },
 };
@@ -90,9 +96,10 @@ describe('a test runner', () => {
 });
 
 describe('fast-check', () => {
+  // A drawn restart would undo two of the sabotages.
   const check = (story: Scenario) =>
     fc.check(
-      fc.property(anyFaultPlan({ ids: [1, 2], busyMs: 3_000 }), (faults) =>
+      fc.property(anyFaultPlan({ ids: [1, 2], busyMs: 3_000, kinds: ['pause', 'cut'] }), (faults) =>
         assertHolds({ ...story, steps: [...story.steps, ...faults] }, { folder: folder.path }),
       ),
       { numRuns: 5, endOnFailure: true },
@@ -124,7 +131,7 @@ describe('a generated story', () => {
       steps: story.steps.flatMap((step) => ('write' in step ? [] : 'create' in step ? { ...step, create: { path: '/no/parent' } } : step)),
     }),
     'a bug is on': (story) =>
-      adding({ at: '41s', write: { path: '/late', value: 1 } })({ ...story, ensemble: { ...story.ensemble, variants: ['apply-twice'] } }),
+      adding({ at: '41s', write: { path: '/late', value: 1 } })({ ...story, ensemble: { ...story.ensemble, variants: ['ack-before-sync'] } }),
   };
 
   it('passes, and does not with any sabotage', () => {

@@ -1,16 +1,20 @@
 /** Runs a story, and makes its record. */
 import {
+  type Account,
   type Remark,
+  say,
   resultOf,
   type RunResult,
   withKnownBugs,
   withOpenBugs,
 } from '../../../scenarios/index.ts';
+import { outcomesOfCommonFaults } from '../../../scenarios/analysis/diagnose/commonFaults.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
-import { type Input, storyIn } from '../../files/storySource.ts';
+import { type FoundStory, type Input, storyIn } from '../../files/storySource.ts';
 import { type About, runRemark } from '../../output/report/record.ts';
 import { storyRecord } from '../../output/storyRecord.ts';
+import { finding } from '../../output/strict.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
@@ -46,7 +50,7 @@ export function storyCandidate(
         again.digest === result.digest
           ? []
           : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests }))];
-      const whole = { ...result, account: [...result.account, ...differs] };
+      const whole = { ...result, account: [...result.account, ...differs, ...lossesOf(found, prepared, context)] };
       return {
         ...storyRecord(about, { input, found, prepared, changes, page, result: whole }, context),
         story: { result, warnedAt: prepared.warnedAt },
@@ -54,6 +58,13 @@ export function storyCandidate(
     },
   };
 }
+
+/** A `zoo.cfg` has no faults of its own, so it gets those that `diagnose` tries. */
+const lossesOf = ({ kind }: FoundStory, { scenario, resolved }: PreparedRun, { language }: Context): Account =>
+  (kind === 'configuration' ? outcomesOfCommonFaults(scenario) : []).flatMap((outcome) => {
+    const params = { ...outcome, isAlone: resolved.run.ensemble.servers.length === 1 };
+    return outcome.losesWrites ? [finding(outcome.fault, 'bad', say({ id: 'found.fault', params }, language))] : [];
+  });
 
 /** @returns Null if it was interrupted. */
 async function runOnce(

@@ -42,6 +42,8 @@ const NONE: Effect = { times: 0, error: null };
 export const keys = {
   reply: (process: ProcessId, request: ClientRequest): string =>
     `${process} ${request.type} ${contentOf(request)}`,
+  /** It was sent, and then lost with its connection. */
+  loss: (process: ProcessId, request: ClientRequest): string => `lost ${keys.reply(process, request)}`,
   proposal: (request: ClientRequest): string => `proposed ${contentOf(request)}`,
   trigger: (text: string, fault: string): string => `on ${text}: ${fault}`,
   hold: (name: string): string => `held ${name}`,
@@ -147,7 +149,6 @@ function noteCommand(
     if (effects.counts.get(key) === undefined) effects.counts = effects.counts.set(key, NONE);
 }
 
-/** A request that was sent and then lost with its connection has happened: that may be the point of a story. */
 function noteRequest(effects: Effects, event: RequestEvent): void {
   const { process, client, connectedUs } = event.caller;
   if (event.kind === 'session' && event.state === 'connected') noteClient(effects, client);
@@ -160,10 +161,8 @@ function noteRequest(effects: Effects, event: RequestEvent): void {
   if (event.kind === 'lost' && connectedUs === null) return;
   noteClient(effects, client);
   const error = event.kind === 'answered' ? refusalIn(request, event.answered.reply) : null;
-  effects.counts = effects.counts.set(
-    key,
-    error === null ? { ...known, times: known.times + 1 } : { ...known, error },
-  );
+  if (error !== null) effects.counts = effects.counts.set(key, { ...known, error });
+  else count(effects, event.kind === 'lost' ? keys.loss(process, request) : key);
 }
 
 function noteClient(effects: Effects, client: ProcessId): void {

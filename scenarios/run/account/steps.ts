@@ -25,7 +25,7 @@ export function stepEntries(
   const planned = new Map<number, number[]>();
   for (const [index, path] of asked.origins.entries())
     if (path?.[0] === 'steps') planned.set(Number(path[1]), [...(planned.get(Number(path[1])) ?? []), index]);
-  const reader = new StepReader(plan, run);
+  const reader = new StepReader(plan, run, kept === undefined ? 'own' : 'added');
   const steps = asked.steps.flatMap((step, index) => ('expect' in step ? [] : [{ step, index }]));
   const own = steps.slice(0, kept).map(({ step, index }, number): Entry => {
     const miss = reader.missOf(planned.get(index) ?? []);
@@ -79,11 +79,14 @@ class StepReader {
   private readonly plan: ResolvedScenario['run']['steps'];
   private readonly run: ZabRun;
   private readonly effectOf: ((key: string) => Effect) | undefined;
+  private readonly mayBeLost: boolean;
   private readonly idle = new Map<Fault, number>();
   private readonly used = new Map<string, number>();
   private expectations: readonly Expectation[] | undefined;
 
-  constructor(plan: StepReader['plan'], run: ZabRun) {
+  /** @param faults - `added`: a search has added some. What they stop shows nothing, since it may be refused in all other runs. */
+  constructor(plan: StepReader['plan'], run: ZabRun, faults: 'own' | 'added') {
+    this.mayBeLost = faults === 'own';
     this.plan = plan;
     this.run = run;
     this.effectOf = effectsOf(run);
@@ -152,8 +155,8 @@ class StepReader {
     const { error } = effectOf(key);
     const isProposed = error === null && takesZxid(request) && this.take(keys.proposal(request));
     if (this.take(key) || isProposed) return null;
-    // The story is about a violation, and has shown it. Shrunk stories often need only the session of a write.
-    if (error === null && this.run.breachCount > 0) return null;
+    // A story that has shown its violation often needs only the session of a write.
+    if (this.mayBeLost && error === null && (this.take(keys.loss(process, request)) || this.run.breachCount > 0)) return null;
     this.expectations ??= this.run.judgements.flatMap(({ expectation, doubt }) =>
       doubt === undefined ? [expectation] : [],
     );

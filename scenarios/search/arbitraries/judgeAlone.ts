@@ -26,14 +26,15 @@ const isOptionalFault = (step: AuthoredStep): boolean =>
  * @param properties - Checked besides the built-in ones.
  */
 export function judgeAlone(story: Scenario, properties: readonly Property<ZabProcess>[]): JudgedAlone {
-  const judge = (one: Scenario) => ({
-    ...judgeStory(resolveScenario(one), { parts: { properties } }),
+  const judge = (one: Scenario, kept?: number) => ({
+    ...judgeStory(resolveScenario(one), { parts: { properties }, kept }),
     story: one,
   });
-  const judged = judge(story);
   const steps = story.steps.filter((step) => !isOptionalFault(step));
+  if (steps.length === story.steps.length || steps.length === 0) return judge(story);
+  const judged = judge(story, story.steps.length);
   if (verdictOf(judged.account) !== 'noVerdict' || judged.isCutShort) return judged;
-  return steps.length === story.steps.length || steps.length === 0 ? judged : judge({ ...story, steps });
+  return judge({ ...story, steps });
 }
 
 /** After this many runs in a row without a verdict, a property will get none. */

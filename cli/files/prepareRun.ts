@@ -1,5 +1,6 @@
 /** Applies the changes of a command line to a story. */
 import {
+  type Account,
   applyChanges,
   applySettings,
   beginReplay,
@@ -9,6 +10,7 @@ import {
   replayCapsule,
   type ResolvedScenario,
   resolveScenario,
+  resultOf,
   type Scenario,
   ScenarioError,
   type Setting,
@@ -37,8 +39,13 @@ export interface PreparedRun {
 export function prepareRun(found: FoundStory, changes: Changes): PreparedRun {
   const { scenario, capsule } = withChanges(found, changes);
   const plain = prepareStory(scenario, found);
-  const prepared =
-    wordsOf(changes).length === 0 ? plain : { ...plain, resolved: asChanged(plain.resolved, found, changes) };
+  const { asked: _asked, ...repeated } = plain.resolved;
+  // A capsule repeats what has happened, and asks for nothing.
+  const unchanged = capsule === undefined ? plain.resolved : repeated;
+  const prepared = {
+    ...plain,
+    resolved: wordsOf(changes).length === 0 ? unchanged : asChanged(plain.resolved, found, changes),
+  };
   const begin = capsule === undefined ? prepared.begin : () => beginCapsule(capsule, prepared.begin);
   const resolved = withClaim(prepared.resolved, found.capsule?.failure, capsule);
   return { ...prepared, resolved, begin, accepts: (change) => isAccepted(found.scenario, change) };
@@ -60,6 +67,14 @@ function withClaim(
   const isOfProgram = resolved.run.inputs !== undefined && finding === undefined && message !== null;
   const named = isOfProgram ? { name: message, message: null } : { name: property, message };
   return { ...resolved, asked: { ...asked, claim: { ...named, atUs } } };
+}
+
+/** Runs a story without printing it. @throws An input error if the story or a change is wrong. */
+export function accountOfStory(found: FoundStory, changes: Changes): Account {
+  const { resolved, begin } = prepareRun(found, changes);
+  const run = begin();
+  run.advance(resolved.run.untilUs);
+  return resultOf(resolved, run).account;
 }
 
 /** Notes what the changes mean for that which the story asks for. */

@@ -1,6 +1,7 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { list, moment, propertyName, say, type Scenario, writeSteps } from '../../scenarios/index.ts';
+import { hasExpectations } from '../../scenarios/search/subjects/expectations.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
 import { probeNames } from './fuzzChunk.ts';
@@ -29,9 +30,7 @@ export function headingLines(
   const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers };
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
   const all = [...parts, ...settings, ...openBugsFixedTexts(setting, context)];
-  const expects =
-    story !== null &&
-    ((story.expect ?? story.breaks) !== undefined || story.steps.some((step) => 'expect' in step));
+  const expects = story !== null && 'isAdapted' in setting.options && hasExpectations(story);
   return [
     all.map(unbroken).join(SEPARATOR),
     ...('isAlsoInNewest' in setting.options

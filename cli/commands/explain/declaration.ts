@@ -1,5 +1,5 @@
 import type { Declaration } from '../arguments/declaration.ts';
-import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { json, storyOptions, strict } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const explainCommand = {
@@ -12,7 +12,7 @@ export const explainCommand = {
     takes: STORY_KINDS,
     missing: { id: 'wrong.fileForgotten', params: { command: 'explain' } },
   },
-  options: { ...storyOptions, json },
+  options: { ...storyOptions, strict, json },
   examples: [
     ['zablab explain ack-outlives-log', 'a built-in story with a failure', '自带的、会破坏性质的故事'],
     ['zablab explain failure.zsim', 'a capsule written by "fuzz"', '由 “fuzz” 写出的胶囊'],
@@ -41,6 +41,11 @@ export const explainCommand = {
     },
   ],
   exitCodes: [
+    [
+      '0, 1, 3',
+      'with --strict: the run has passed, has failed, or has no verdict',
+      '使用 --strict 时：该运行通过、失败或没有结论',
+    ],
     ['0', 'the failure is explained', '已经解释'],
     ['2', 'invalid input, or the run has no failure', '文件有误，或其中没有性质被破坏'],
   ],

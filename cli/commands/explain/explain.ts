@@ -16,10 +16,10 @@ import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { withChanges } from '../../files/prepareRun.ts';
+import { accountOfStory, withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { InputError } from '../../terminal/errors.ts';
 import { printDiagnosis } from '../../output/diagnosis.ts';
 import { storyLines } from '../../output/report/text.ts';
 import { lostSessionLines } from './lostSessions.ts';
@@ -27,6 +27,8 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
 import { findAdvice, hasProblem, remedyBlocks, remedyDocument } from '../../output/remedy.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
+import { informed } from '../../output/strict.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { wrap } from '../../terminal/width.ts';
 import { explainCommand } from './declaration.ts';
@@ -40,14 +42,21 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const original = storyIn(openInput(word, explainCommand.argument.takes, context.io));
   const found = withChanges(original, options);
   const broken = brokenRunOf(found);
-  if (found.kind === 'recording' && explainClients(found.scenario, broken, options, context)) return EXIT.ok;
+  const exitCode = (): number =>
+    informed(
+      options,
+      () => (broken === null ? accountOfStory(original, options) : [failureEntry(broken.failure)]),
+      context,
+    );
+  if (found.kind === 'recording' && explainClients(found.scenario, broken, options, context))
+    return exitCode();
   if (broken === null) {
     const { own, property = '' } = found.capsule?.failure ?? {};
     if (own === true)
       throw new InputError({ id: 'capsule.ownChanged', params: { property: oneLine(property) } });
-    if (!hasProblem(found.scenario)) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
-    printDiagnosis([word], original, options, context);
-    return EXIT.ok;
+    if (options.strict !== true && !hasProblem(found.scenario))
+      throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
+    return informed(options, printDiagnosis([word], original, options, context).accountOf, context);
   }
   const { story, resolved, failure, begin, path } = broken;
   const explanation = explainFailure(resolved, failure, begin);
@@ -94,7 +103,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
       context,
     );
   }
-  return EXIT.ok;
+  return exitCode();
 }
 
 const serversOf = ({ ids, readings }: Explanation['servers']) =>

@@ -1,5 +1,5 @@
 import type { Declaration } from '../arguments/declaration.ts';
-import { json } from '../arguments/sharedOptions.ts';
+import { json, strict } from '../arguments/sharedOptions.ts';
 
 export const replayCommand = {
   name: 'replay',
@@ -14,7 +14,7 @@ export const replayCommand = {
     takes: ['capsule'],
     missing: { id: 'wrong.fileForgotten', params: { command: 'replay' } },
   },
-  options: { json },
+  options: { strict, json },
   examples: [
     [
       'zablab replay failure.zsim',
@@ -41,6 +41,11 @@ export const replayCommand = {
     },
   ],
   exitCodes: [
+    [
+      '0, 1, 3',
+      'with --strict: the run has passed, has failed, or has no verdict',
+      '使用 --strict 时：该运行通过、失败或没有结论',
+    ],
     ['0', 'the same property is violated', '同一条性质被破坏'],
     ['1', 'it is not', '没有被破坏'],
   ],

@@ -20,9 +20,14 @@ import type { Paint } from '../../terminal/paint.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
 import { knownBugOfReplay } from '../../files/brokenRun.ts';
-import { capsuleIn, isKnownInput } from '../../files/storySource.ts';
+import { capsuleIn, findStory, isKnownInput } from '../../files/storySource.ts';
 import { table } from '../../terminal/table.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
+import type { Account } from '../../../scenarios/run/account/account.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
+import { accountOfStory } from '../../files/prepareRun.ts';
+import { runRemark } from '../../output/report/record.ts';
+import { informed } from '../../output/strict.ts';
 import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
 
@@ -50,11 +55,26 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
     );
     if (options.json === true)
       io.stdout.write(`${JSON.stringify(replayDocument(capsule, replayed), null, 2)}\n`);
-    return replayed.breaks ? EXIT.ok : EXIT.broken;
+    if (options.strict !== true) return replayed.breaks ? EXIT.ok : EXIT.broken;
+    const { failure } = replayed;
+    return informed(
+      options,
+      () => (failure === null ? accountWithout(capsule, word, context) : [failureEntry(failure)]),
+      context,
+    );
   } catch (error) {
     if (inputErrorLine(error, context.language) !== null) throw error;
     throw new InternalError(error, ['replay', word]);
   }
+}
+
+/** Of a capsule whose failure is gone. It ends where that was, so only its properties count. One of a user's claim cannot be judged without its code. */
+function accountWithout({ failure }: Capsule, word: string, context: Context): Account {
+  if (failure.own === true)
+    return [
+      runRemark('missed', 'claim', { id: 'capsule.ownChanged', params: { property: failure.property } }),
+    ];
+  return accountOfStory(findStory(word, context.io), {}).filter(({ kind }) => kind === 'property');
 }
 
 function replayLines(

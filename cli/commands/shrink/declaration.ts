@@ -1,5 +1,5 @@
 import { type Declaration, valued } from '../arguments/declaration.ts';
-import { json, storyOptions } from '../arguments/sharedOptions.ts';
+import { json, storyOptions, strict } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const shrinkCommand = {
@@ -21,6 +21,7 @@ export const shrinkCommand = {
       'output file: a capsule (.zsim) or a story (.yaml, .json)',
       '胶囊（.zsim）或故事（.yaml、.json）',
     ]),
+    strict,
     json,
   },
   examples: [
@@ -40,6 +41,11 @@ export const shrinkCommand = {
     },
   ],
   exitCodes: [
+    [
+      '0, 1, 3',
+      'with --strict: the run has passed, has failed, or has no verdict',
+      '使用 --strict 时：该运行通过、失败或没有结论',
+    ],
     ['0', 'the short story is written', '已经缩短'],
     ['2', 'invalid input, or the run has no failure', '文件有误，或其中没有性质被破坏'],
     ['130', 'interrupted; the shortest story so far is written', '被中断：写出目前最短的结果'],

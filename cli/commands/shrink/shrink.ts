@@ -15,7 +15,7 @@ import { type BrokenRun, brokenRunOf } from '../../files/brokenRun.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { withChanges } from '../../files/prepareRun.ts';
+import { accountOfStory, withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
 import { commandLines } from '../../output/report/text.ts';
@@ -27,6 +27,8 @@ import { knownBugLines } from '../../output/releaseText.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
 import { clipped, wrap } from '../../terminal/width.ts';
+import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
+import { informed } from '../../output/strict.ts';
 import { shrinkCommand } from './declaration.ts';
 import { shrinkMessage } from './texts.ts';
 
@@ -41,9 +43,10 @@ const ATTEMPTS_MAX = 20_000;
 
 export async function shrink([word]: Words, options: ShrinkOptions, context: Context): Promise<number> {
   const { io, language } = context;
-  const broken = brokenRunOf(
-    withChanges(storyIn(openInput(word, shrinkCommand.argument.takes, io)), options),
-  );
+  const found = storyIn(openInput(word, shrinkCommand.argument.takes, io));
+  const broken = brokenRunOf(withChanges(found, options));
+  if (broken === null && options.strict === true)
+    return informed(options, () => accountOfStory(found, options), context);
   if (broken === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
   const { property, own } = broken.failure;
   if (own === true) throw new InputError(shrinkMessage('wrong.ownShrunk', { path: word, property }));
@@ -71,7 +74,7 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     const knownBug = interrupted ? null : knownBugBehind(resolveScenario(shrunk.story), property);
     printShrunk(broken, { ...shrunk, knownBug }, file, interrupted, forLines(context, options));
     if (options.json === true) printJson({ property, file, ...shrunk, knownBug, interrupted }, context);
-    return interrupted ? EXIT.interrupted : EXIT.ok;
+    return interrupted ? EXIT.interrupted : informed(options, () => [failureEntry(broken.failure)], context);
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
     throw new InternalError(error, ['shrink', word, ...wordsOf(options)]);

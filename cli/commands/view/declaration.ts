@@ -1,5 +1,5 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
-import { json, page, storyOptions } from '../arguments/sharedOptions.ts';
+import { json, page, storyOptions, strict } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../files/fileKinds.ts';
 
 export const viewCommand = {
@@ -32,6 +32,7 @@ export const viewCommand = {
       'start no server; write the page and the run into one file instead',
       '不提供网页，而把网页与这次运行写进一个文件',
     ]),
+    strict,
     json,
   },
   examples: [
@@ -77,6 +78,11 @@ export const viewCommand = {
     },
   ],
   exitCodes: [
+    [
+      '0, 1, 3',
+      'with --strict: the run has passed, has failed, or has no verdict',
+      '使用 --strict 时：该运行通过、失败或没有结论',
+    ],
     [
       '0',
       'stopped with Ctrl-C, or the link was printed, or the file written',

@@ -3,8 +3,11 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { InputError } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
+import { accountOfStory } from '../../files/prepareRun.ts';
+import { findStory } from '../../files/storySource.ts';
+import { informed } from '../../output/strict.ts';
 import { exportPage } from './exportPage.ts';
 import { pageLink, pageAddress, type PageParameters } from '../../files/link.ts';
 import { builtPage, servePage } from './servePage.ts';
@@ -48,8 +51,22 @@ export async function view(
   context: Context,
   host = defaultHost(),
 ): Promise<number> {
+  // Before the page is served, so that a file that is no story is refused at once.
+  const account =
+    options.strict === true ? accountOfStory(findStory(words[0] ?? DEFAULT_STORY, context.io), options) : [];
+  await (options.export === undefined
+    ? show(words, options, context, host)
+    : exported(words, options.export, options, context, host));
+  return informed(options, () => account, context);
+}
+
+async function show(
+  words: readonly string[],
+  options: ViewOptions,
+  context: Context,
+  host: ViewHost,
+): Promise<void> {
   const { io } = context;
-  if (options.export !== undefined) return exported(words, options.export, options, context, host);
   const port = portOf(options);
   // `--port` on the command line takes precedence over ZABLAB_PAGE in the environment.
   const page = port === null ? pageAddress(options.page, io.env) : null;
@@ -59,10 +76,7 @@ export async function view(
     if (options.json === true) printJson({ link }, context);
     else io.stdout.write(`${link}\n`);
     if (options.open === true) await openLink(link, host, context);
-    return EXIT.ok;
-  }
-  await serve(shown, port, options, host, context);
-  return EXIT.ok;
+  } else await serve(shown, port, options, host, context);
 }
 
 async function exported(
@@ -71,7 +85,7 @@ async function exported(
   options: ViewOptions,
   context: Context,
   host: ViewHost,
-): Promise<number> {
+): Promise<void> {
   const { io } = context;
   for (const other of ['port', 'page'] as const)
     if (options[other] !== undefined)
@@ -81,7 +95,6 @@ async function exported(
   if (options.json === true) printJson({ file, bytes }, context);
   else io.stdout.write(`${context.text(viewMessage('view.exported', { file: oneLine(file), kilobytes }))}\n`);
   if (options.open === true) await openLink(pathToFileURL(resolve(io.directory, file)).href, host, context);
-  return EXIT.ok;
 }
 
 /** Serves the page until interrupted. */

@@ -73,8 +73,7 @@ export const fuzzInEnglish = {
   'fuzz.otherReasons': (p: { runs: number }) =>
     `${grouped(p.runs)} could not recover for other reasons (--detail lists them)`,
   'fuzz.added': () => 'Each run adds requests, and faults that ZooKeeper is meant to survive.',
-  'fuzz.notJudged': () =>
-    'The expectations of the story are not judged: they were written for a run without these faults.',
+  'fuzz.notJudged': () => 'The expectations of the story are not judged: an option has changed it.',
   'fuzz.progress': (p: {
     runs: number;
     of: number | null;

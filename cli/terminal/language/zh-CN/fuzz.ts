@@ -49,7 +49,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.alsoInNewest': (p) => `该版本还有其他缺陷，因此一半的运行使用只带这一个缺陷的 ${p.release}。`,
   'fuzz.otherReasons': (p) => `${grouped(p.runs)} 次因其他原因不可恢复（--detail 可列出）`,
   'fuzz.added': () => '每次运行都会加入请求，以及 ZooKeeper 理应承受的故障。',
-  'fuzz.notJudged': () => '不判定故事中的预期：它们是为没有这些故障的运行而写的。',
+  'fuzz.notJudged': () => '不判定故事中的预期：有选项改动了这个故事。',
   'fuzz.progress': (p) =>
     [
       p.of === null ? `${grouped(p.runs)} 次运行` : `${grouped(p.runs)} / ${grouped(p.of)} 次运行`,

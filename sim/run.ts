@@ -55,7 +55,7 @@ export class Run<State, V extends Vocabulary, Expectation> {
   readonly world: World<State, V>;
   private readonly setting: RunSetting<State, V, Expectation>;
   /** @internal */
-  readonly monitors: Monitors<State>;
+  monitors: Monitors<State>;
   private readonly anchored: AnchoredSteps | null;
   private readonly progress: PlanProgress;
   /** Events of the current instant so far: with the time, the moment of an intervention. */
@@ -164,6 +164,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
 
   verdicts(): readonly PropertyVerdict[] {
     return this.monitors.verdicts();
+  }
+
+  /** Drops all properties, and what they remember. */
+  stopWatching(): void {
+    this.monitors = Monitors.begin([], this.world.token);
   }
 
   /** How many properties that must hold are broken so far: cheap to ask after each event. */

@@ -5,7 +5,18 @@
  *     const client = createClient(ensemble.connectString);
  *     ensemble.kill(3);
  */
-import { applySettings, type Scenario, ScenarioError, tellError } from '../../scenarios/index.ts';
+import {
+  applySettings,
+  badIn,
+  type Remark,
+  type Scenario,
+  ScenarioError,
+  tellError,
+  together,
+  type Verdict,
+  verdictOf,
+} from '../../scenarios/index.ts';
+import { accountSinceReset, verdictLine } from '../../scenarios/live/verdictLine.ts';
 import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
 import { openOutput } from '../files/files.ts';
 import { answerVerb, unfiredLine } from '../live/serve/answerVerb.ts';
@@ -13,6 +24,8 @@ import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts
 import { Recorder } from '../live/serve/recorder.ts';
 import { withStopped } from '../live/serve/stopped.ts';
 import { ignoredSettings, isNotSimulated } from '../live/ignoredSettings.ts';
+import { requireOptions } from '../live/serve/libraryOptions.ts';
+import { judgeMessage } from '../live/verdictTexts.ts';
 import { tell } from '../terminal/language/message.ts';
 
 export interface ServeOptions extends EnsembleOptions {
@@ -26,26 +39,25 @@ export interface ServeOptions extends EnsembleOptions {
   readonly host?: string;
   /** A file from which `zablab run`, `view` and `explain` repeat this run. */
   readonly record?: string;
+  /** `close` rejects unless the verdict is `passed`, as `zablab serve --strict` exits. */
+  readonly strict?: boolean;
 }
 
-/** Tests may run without a type check. */
-const OPTIONS: readonly string[] = [
-  'servers',
-  'release',
-  'seed',
-  'port',
-  'set',
-  'stopped',
-  'host',
-  'record',
-] satisfies (keyof ServeOptions)[];
+/** What `serve` gives its ensemble. */
+interface Checks {
+  readonly isStrict: boolean;
+  /** The violations for which `assertHolds` has not thrown yet. */
+  readonly unasserted: Remark[];
+}
 
 /** An ensemble that serves clients. Each method returns when its effect can be seen. */
 export class Ensemble {
   private readonly server: EnsembleServer;
+  private readonly checks: Checks;
 
   /** Use `serve`. */
-  constructor(server: EnsembleServer) {
+  constructor(server: EnsembleServer, checks: Checks = { isStrict: false, unasserted: [] }) {
+    this.checks = checks;
     this.server = server;
   }
 
@@ -116,6 +128,19 @@ export class Ensemble {
     return this.server.host.modeOf(id);
   }
 
+  /** Of all that has happened since the start, across resets. */
+  get verdict(): Verdict {
+    return verdictOf(this.server.account);
+  }
+
+  /** @throws Error if a property was violated since the last reset, or before it and since the last call. */
+  assertHolds(): void {
+    const { server, checks } = this;
+    const account = server.isClosed ? server.account : accountSinceReset(server.host);
+    const bad = badIn(together(account, checks.unasserted.splice(0)));
+    if (bad.length > 0) throw new Error(verdictLine(bad));
+  }
+
   /** Any verb of `zablab serve` except `quit`. @throws Error where the line is wrong. */
   do(line: string): string {
     if (this.server.isClosed) throw new Error('the ensemble is closed');
@@ -126,8 +151,14 @@ export class Ensemble {
     return text;
   }
 
+  /** Warns of what has failed. @throws Error with the option `strict`, unless the verdict is `passed`. */
   async close(): Promise<void> {
+    if (this.server.isClosed) return;
     await this.server.close();
+    const { account } = this.server;
+    const verdict = verdictOf(account);
+    if (this.checks.isStrict && verdict !== 'passed') throw new Error(verdictLine(account));
+    if (verdict === 'failed') process.emitWarning(verdictLine(account));
   }
 
   /** The same as `close`. */
@@ -140,7 +171,10 @@ export class Ensemble {
   }
 }
 
-function onNews(news: ServerNews): void {
+function report(news: ServerNews, { unasserted }: Checks): void {
+  if (news.kind === 'violated' && !unasserted.some(({ name }) => name === news.remark.name))
+    unasserted.push(news.remark);
+  if ('remark' in news) process.emitWarning(tell(judgeMessage(news), 'en').replace('warning: ', ''));
   if (news.kind === 'unfired') process.emitWarning(unfiredLine(news.trigger, 'en').replace('warning: ', ''));
 }
 
@@ -164,12 +198,16 @@ function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario
 
 /** @returns An ensemble that is ready for its first client. @throws Error where an option is wrong, or a port cannot be used. */
 export async function serve(options: ServeOptions = {}): Promise<Ensemble> {
-  const unknown = Object.keys(options).find((key) => !OPTIONS.includes(key));
-  if (unknown !== undefined) throw new Error(`unknown option "${unknown}" (known: ${OPTIONS.join(', ')})`);
+  requireOptions(options);
+  const checks: Checks = { isStrict: options.strict === true, unasserted: [] };
+  const onNews = (news: ServerNews): void => report(news, checks);
   const { port = 0, host = '127.0.0.1', record } = options;
   const recording = record === undefined ? {} : { recorder: recorderOf(record) };
   try {
-    return new Ensemble(await EnsembleServer.start(storyOf(options), { port, host, onNews, ...recording }));
+    return new Ensemble(
+      await EnsembleServer.start(storyOf(options), { port, host, onNews, ...recording }),
+      checks,
+    );
   } catch (error) {
     recording.recorder?.close();
     if (!(error instanceof ScenarioError)) throw error;

@@ -40,8 +40,8 @@ export function ignoredSettings(settings: readonly string[], story: Scenario): r
   ];
 }
 
-/** @returns The warning about what a story says and a live ensemble replaces or never judges. */
-export function ignoredInStory(story: Scenario): readonly CliMessage[] {
+/** @returns The warning about what a story says and a live ensemble replaces, or judges only with `--strict`. */
+export function ignoredInStory(story: Scenario, { strict = false }): readonly CliMessage[] {
   const judges = story.expect !== undefined || story.steps.some((step) => 'expect' in step);
   return [
     ...ignored(
@@ -49,7 +49,7 @@ export function ignoredInStory(story: Scenario): readonly CliMessage[] {
       'a live ensemble takes its latencies from --set only',
       '运行中的集群只从 --set 获取延迟',
     ),
-    ...ignored(judges ? ['expect'] : [], 'only zablab run judges a story', '只有 zablab run 会判定故事'),
+    ...ignored(judges && !strict ? ['expect'] : [], 'only --strict judges it', '只有 --strict 会判定它'),
   ];
 }
 

@@ -11,6 +11,11 @@ import { openOutput } from '../files/files.ts';
 
 const SERVERS_MAX = 51;
 
+interface Judged {
+  /** The command judges the expectations of the story. */
+  readonly strict?: boolean;
+}
+
 /**
  * @param word - A story or a zoo.cfg.
  * @param warn - Takes each warning. A command that may still refuse an option prints them afterwards.
@@ -18,13 +23,13 @@ const SERVERS_MAX = 51;
  */
 export async function liveStory(
   word: string | undefined,
-  typed: Changes,
+  typed: Changes & Judged,
   context: Context,
   warn = (line: string): void => printWarning(line, context),
 ): Promise<Scenario> {
   const changes = forGeneratedStory(typed);
   const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
-  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, context, warn);
+  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, typed, context, warn);
   const { set = [] } = changes;
   const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
   const changed = settings.length === 0 ? story : applySettings(story, settings);
@@ -34,7 +39,12 @@ export async function liveStory(
 
 export const printWarning = (line: string, { io }: Context): void => io.stderr.write(`${oneLine(line)}\n`);
 
-async function storyNamed(word: string, context: Context, warn: (line: string) => void): Promise<Scenario> {
+async function storyNamed(
+  word: string,
+  judged: Judged,
+  context: Context,
+  warn: (line: string) => void,
+): Promise<Scenario> {
   const { io, language } = context;
   // Each reader is loaded when it is needed, because a test waits for this start.
   const input = looksLikePath(word)
@@ -45,7 +55,7 @@ async function storyNamed(word: string, context: Context, warn: (line: string) =
     const { scenario } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
       warn(tellWarning(warning, language, word, null));
-    for (const warning of ignoredInStory(scenario)) warn(context.text(warning));
+    for (const warning of ignoredInStory(scenario, judged)) warn(context.text(warning));
     return { ...scenario, ...fastSurroundings, until: '1000h' };
   }
   const { configurationStory } = await import('../files/configurationStory.ts');

@@ -8,6 +8,7 @@ import { requireNamedClient, sessionsText, sessionToExpire } from './clientVerbs
 import type { Host } from './host.ts';
 import { doReconfig, withMembersToStart } from './members.ts';
 import { doTreeVerb, isTreeVerb } from './treeVerbs.ts';
+import { accountSinceReset, verdictLine } from './verdictLine.ts';
 
 /**
  * @returns The reply to a line, after it has taken effect: `ok kill 3`.
@@ -44,6 +45,9 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
     case 'triggers':
       refuseSurplus(first, verb);
       return host.ensemble.armedTriggers.join('; ') || 'no triggers';
+    case 'verdict':
+      refuseSurplus(first, verb);
+      return verdictLine(accountSinceReset(host));
     case 'disconnect':
     case 'isolate':
       requireNamedClient(text, host);

@@ -8,6 +8,7 @@
 import { OversizeFrame } from '../../model/wire/frames.ts';
 import { MalformedFrame } from '../../model/wire/juteReader.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
+import type { Judge, JudgeNews } from './judge.ts';
 import { LiveEnsemble } from './liveEnsemble.ts';
 import type { LiveOptions, News } from './liveTypes.ts';
 import type { InputRecorder } from '../story/inputs/liveInput.ts';
@@ -34,6 +35,7 @@ export interface Clock {
 export type HostNews =
   | News
   | ConnectionNews
+  | JudgeNews
   /** The process of a server has ended, or runs again. */
   | { readonly kind: 'process'; readonly server: number; readonly isUp: boolean }
   /** The ensemble ends or is reset while a trigger still waits. */
@@ -47,6 +49,8 @@ export interface HostOptions extends LiveOptions {
   readonly recorder?: InputRecorder | null;
   /** Computes the digest of a run that is not recorded, too. */
   readonly hasDigest?: boolean;
+  /** Replaces `properties` and `onSeen`. */
+  readonly judge?: Judge;
 }
 
 interface Timer {
@@ -60,6 +64,7 @@ export class Host implements Surroundings {
   onNews = (_news: HostNews): void => {};
   /** A server has another configuration, which may give it another port. */
   onReconfigured = (): void => {};
+  readonly judge: Judge | null;
   private activations = 0;
   private readonly scenario: Scenario;
   private readonly options: HostOptions;
@@ -85,6 +90,7 @@ export class Host implements Surroundings {
     this.scenario = scenario;
     this.options = options;
     this.clock = options.clock ?? null;
+    this.judge = options.judge ?? null;
     this.uptimeMs = scenario.ensemble.uptimeMs ?? this.clock?.dateMs() ?? 0;
     this.ensemble = this.begin();
   }
@@ -130,8 +136,7 @@ export class Host implements Surroundings {
     this.isEnded = true;
     this.alarm?.cancel();
     this.listeners.clear();
-    this.reportUnfired();
-    this.endRecording();
+    this.endRun();
     this.options.recorder?.close();
   }
 
@@ -264,8 +269,7 @@ export class Host implements Surroundings {
 
   /** New servers with an empty tree. Clients are disconnected, and their sessions are gone. */
   reset(): void {
-    this.reportUnfired();
-    this.endRecording();
+    this.endRun();
     const listeners = [...this.listeners.values()];
     const beforeUs = this.nowUs;
     this.listeners.clear();
@@ -288,7 +292,7 @@ export class Host implements Surroundings {
     const ensemble = new LiveEnsemble(
       scenario,
       recorder !== null || hasDigest ? (input, place) => recorder?.add(input, place) : null,
-      this.options,
+      { ...this.options, ...this.judge?.begin(scenario) },
     );
     ensemble.awaitService();
     ensemble.give({ kind: 'clocks', us: dateMs * 1_000 });
@@ -299,12 +303,17 @@ export class Host implements Surroundings {
   }
 
   /** What is under way ends first, as it does when the recording is replayed. */
-  private endRecording(): void {
+  private endRun(): void {
     const { recorder = null } = this.options;
-    if (recorder === null) return;
-    this.catchUp();
-    this.ensemble.settle();
-    recorder.end(this.ensemble.summary());
+    const { ensemble, judge } = this;
+    if (recorder !== null || judge !== null) {
+      this.catchUp();
+      ensemble.settle();
+    }
+    for (const trigger of ensemble.armedTriggers) this.onNews({ kind: 'unfired', trigger });
+    recorder?.end(ensemble.summary());
+    this.reportViolations();
+    judge?.endRun(ensemble);
   }
 
   /** The virtual time that an action takes passes without waiting for the clock. */
@@ -342,8 +351,8 @@ export class Host implements Surroundings {
     return all.length > 0;
   }
 
-  private reportUnfired(): void {
-    for (const trigger of this.ensemble.armedTriggers) this.onNews({ kind: 'unfired', trigger });
+  private reportViolations(): void {
+    if (this.judge !== null) for (const news of this.judge.look(this.ensemble)) this.onNews(news);
   }
 
   private reportNews(): void {
@@ -357,5 +366,6 @@ export class Host implements Surroundings {
       this.onNews({ kind: 'process', server, isUp });
     }
     for (const news of this.ensemble.takeNews()) this.onNews(news);
+    this.reportViolations();
   }
 }

@@ -38,6 +38,7 @@ import type { ZabStates } from '../run/serverFacts.ts';
 import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
 import type { Heard, InputListener, LiveOptions, News } from './liveTypes.ts';
 import { refusalIn } from './refusalNews.ts';
+import { leaderAmong, modeOf } from './roles.ts';
 import { Traffic } from './traffic.ts';
 
 interface Received {
@@ -54,14 +55,6 @@ const ANSWER_US = 5_000_000;
 
 /** Marks the pings that are sent in the name of a client, whose replies it must not get. No client library uses this number. */
 const OWN_PING_XID = -31_337;
-
-const modes = {
-  looking: 'looking',
-  following: 'follower',
-  leading: 'leader',
-  observing: 'observer',
-  standalone: 'standalone',
-} as const;
 
 export class LiveEnsemble {
   /** A spare server is one of them from its first start on. */
@@ -80,7 +73,7 @@ export class LiveEnsemble {
   private readonly onSeen: LiveOptions['onSeen'];
   private readonly later = new LaterFaults();
   /** Properties read the whole log, so nothing may be forgotten. */
-  private readonly isChecked: boolean;
+  private isChecked: boolean;
   private expiries = noExpiries;
   private received: Received[] = [];
   private news: News[] = [];
@@ -94,7 +87,7 @@ export class LiveEnsemble {
   constructor(
     scenario: Scenario,
     onInput: InputListener | null = null,
-    { properties = [], service, onSeen }: LiveOptions = {},
+    { properties = [], service, onSeen, onGiven }: LiveOptions = {},
   ) {
     this.resolved = resolveScenario({ ...scenario, recorded: [] });
     const { run } = this.resolved;
@@ -102,7 +95,10 @@ export class LiveEnsemble {
     this.allServers = run.ensemble.servers.map(({ id }) => id);
     this.servers = run.ensemble.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [] : [id]));
     this.inputs = new InputFaults(castOf(scenario), scenario);
-    this.onInput = onInput ?? (() => {});
+    this.onInput = (input, place) => {
+      onInput?.(input, place);
+      onGiven?.(input, place);
+    };
     this.onSeen = onSeen;
     this.isChecked = properties.length > 0;
     const ensemble = { ...run.ensemble, service: { ...serviceForTests, ...service } };
@@ -136,6 +132,16 @@ export class LiveEnsemble {
 
   get account(): Account {
     return this.accountOf();
+  }
+
+  get breachCount(): number {
+    return this.run.breachCount;
+  }
+
+  /** From now on nothing is judged, and old transactions are forgotten. */
+  stopChecking(): void {
+    this.isChecked = false;
+    this.run.stopWatching();
   }
 
   get events(): number {
@@ -190,9 +196,7 @@ export class LiveEnsemble {
 
   /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
   modeOf(id: number): string {
-    const server = this.serverAt(id);
-    if (server === null) return 'down';
-    return this.isServing(id) ? modes[server.role.kind] : 'looking';
+    return modeOf(this.serverAt(id));
   }
 
   isPaused(server: number): boolean {
@@ -229,12 +233,7 @@ export class LiveEnsemble {
 
   /** The leader of the newest epoch, or the standalone server. A paused one may not know that it was replaced. */
   get leader(): Readonly<ServerProcess> | undefined {
-    return this.running
-      .filter(
-        (server) =>
-          isServing(server) && (server.role.kind === 'leading' || server.role.kind === 'standalone'),
-      )
-      .sort((a, b) => b.currentEpoch - a.currentEpoch)[0];
+    return leaderAmong(this.running);
   }
 
   /** Lets time pass until every server that runs serves clients, or `withinUs` has passed. @returns Whether they do. */

@@ -28,5 +28,7 @@ export interface LiveOptions {
   readonly properties?: readonly Property<ZabProcess>[];
   /** A recording does not keep these. */
   readonly service?: Partial<ServiceOptions>;
+  /** As the listener of a recording, but the run needs no digest for it. */
+  readonly onGiven?: InputListener;
   readonly onSeen?: (seen: SeenObservation) => void;
 }

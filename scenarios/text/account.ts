@@ -65,6 +65,12 @@ export const accountInEnglish = {
         ? []
         : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),
     ].join('; '),
+  'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
+  'live.unfired': (p: { trigger: string }) => `the trigger "${p.trigger}" never fired`,
+  'live.allRefused': (p: { first: string; error: string }) =>
+    `no request of a client succeeded (${p.first}: ${p.error})`,
+  'live.tooLong': (p: { transactionsMax: number }) =>
+    `the properties were judged only for the first ${p.transactionsMax} transactions after a start or reset`,
   'account.noClient': () => 'the program never connected',
   'account.underWay': (p: { count: number; first: string }) =>
     `the program returned while ${p.count === 1 ? 'a request was' : `${p.count} requests were`} under way (${p.first}): is an await missing?`,

@@ -92,7 +92,7 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
     'disconnect all; isolate all for 1ms; moveClient all 2, loseRequest; loseReply; commitLate; on 9th get: kill 2',
   ],
   [['serve', 'shell', 'console'], 'status, help cut, sessions'],
-  [['serve', 'shell'], 'tick 1s, reset, triggers'],
+  [['serve', 'shell'], 'tick 1s, reset, triggers, verdict'],
   [['shell', 'console'], 'client 2 1, connect 2, deleteall /a, getAcl /a, ls -R /a'],
   [['console'], 'undo'],
   [['shell'], 'addauth digest a:b, config, delquota /a, exit, getAllChildrenNumber /a'],

@@ -1,4 +1,4 @@
-import { type Declaration, valued } from '../arguments/declaration.ts';
+import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { json, liveOptions } from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
 
@@ -31,6 +31,10 @@ export const serveCommand = {
     controlHost: valued('ADDRESS', '0.0.0.0', [
       'interface of that port instead, for a container; each client that reaches it controls the ensemble',
       '改用此接口作为该端口的接口，用于容器；能访问它就能控制集群',
+    ]),
+    strict: flag([
+      'exit with 1 if a property was violated, and with 3 if nothing happened or a step never came',
+      '有性质被破坏时以 1 退出；什么都没有发生或有步骤从未发生时以 3 退出',
     ]),
     json: { ...json, text: ['print one JSON object per line', '每行输出一个 JSON 对象'] },
   },
@@ -97,6 +101,11 @@ export const serveCommand = {
           '虚拟时间立即前进；同上，但已连接的客户端保留会话',
         ],
         ['reset', 'empty tree, same ports', '清空数据，端口不变'],
+        [
+          'verdict',
+          'passed, failed or no verdict, since the last reset',
+          '自上次 reset 以来的结论：passed、failed 或 no verdict',
+        ],
         ['help, help cut', 'list all verbs; print the arguments of one', '列出全部命令；显示某条命令的参数'],
         ['status, quit', 'print the state of the servers; end', '输出各服务器的状态；结束'],
       ],
@@ -104,6 +113,16 @@ export const serveCommand = {
   ],
   exitCodes: [
     ['0', 'ended by quit, the end of the input, or a signal', '由 quit、输入结束或信号结束'],
+    [
+      '1',
+      'with --strict: a property was violated, or an expectation not met',
+      '配合 --strict：有性质被破坏，或有预期未满足',
+    ],
     ['2', 'invalid input, or a port is in use', '输入有误，或端口被占用'],
+    [
+      '3',
+      'with --strict: nothing happened, or a step or trigger never came',
+      '配合 --strict：什么都没有发生，或有步骤、触发器从未发生',
+    ],
   ],
 } as const satisfies Declaration;

@@ -1,8 +1,17 @@
 /** What `serve` reports on standard error. A test often leaves that unread, which must neither fill the memory nor keep the process alive. */
-import { type Language, say } from '../../../scenarios/index.ts';
+import {
+  type Account,
+  badIn,
+  type Language,
+  missedIn,
+  remarkText,
+  say,
+  verdictOf,
+} from '../../../scenarios/index.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import type { ServerNews } from '../../live/serve/ensembleServer.ts';
 import { refusalMessage } from '../../live/refusalText.ts';
+import { failedMessages, judgeMessage, missedMessages } from '../../live/verdictTexts.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 import { serveMessage } from './texts.ts';
@@ -15,11 +24,36 @@ export function newsPrinter(format: 'text' | 'json', context: Context): (news: S
   const { stderr } = context.io;
   let last = '';
   return (news) => {
-    const line = format === 'json' ? JSON.stringify(news) : context.text(messageOf(news));
+    const line = format === 'json' ? JSON.stringify(fieldsOf(news, context)) : context.text(messageOf(news));
     if (line === last && (news.kind === 'limit' || news.kind === 'readOnlyRefused')) return;
     last = line;
-    if ((stderr.unread?.() ?? 0) < UNREAD_BYTES_MAX) stderr.write(`${line}\n`);
+    if (news.kind === 'violated' || (stderr.unread?.() ?? 0) < UNREAD_BYTES_MAX) stderr.write(`${line}\n`);
   };
+}
+
+function fieldsOf(news: ServerNews, { language }: Context): object {
+  if (!('remark' in news)) return news;
+  const { kind, remark } = news;
+  return { kind, ...(kind === 'violated' && { property: remark.name }), text: remarkText(remark, language) };
+}
+
+/** Repeats what was violated, which a long output may have hidden. With `--strict` it also names what never happened. */
+export function printEnd(
+  account: Account,
+  { json, strict }: { readonly json?: boolean; readonly strict?: boolean },
+  context: Context,
+): void {
+  const [bad, missed] = [badIn(account), strict === true ? missedIn(account) : []];
+  if (bad.length === 0 && strict !== true) return;
+  const [failed, unchecked] = [bad, missed].map((remarks) =>
+    remarks.map((one) => remarkText(one, context.language)),
+  );
+  const messages = [...failedMessages(account), ...(strict === true ? missedMessages(account) : [])];
+  const lines =
+    json === true
+      ? [JSON.stringify({ kind: 'verdict', verdict: verdictOf(account), failed, missed: unchecked })]
+      : messages.map((message) => context.text(message));
+  for (const line of lines) context.io.stderr.write(`${line}\n`);
 }
 
 /** Ends the process soon if only unread lines keep it alive. */
@@ -39,6 +73,9 @@ function messageOf(news: ServerNews): CliMessage {
       return inBoth((language) => say({ id: 'line.clientDisturbed', params: news }, language));
     case 'unfired':
       return inBoth((language) => unfiredLine(news.trigger, language));
+    case 'violated':
+    case 'unjudged':
+      return judgeMessage(news);
     case 'limit':
     case 'readOnlyRefused':
     case 'notAMember':

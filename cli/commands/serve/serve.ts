@@ -3,14 +3,15 @@ import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Readable } from 'node:stream';
 import { ScenarioError } from '../../../scenarios/index.ts';
+import { Judge } from '../../../scenarios/live/judge.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT, InputError, systemCode } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError, systemCode } from '../../terminal/errors.ts';
 import { numberOf } from '../../files/changes.ts';
 import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import type { PortChoice } from '../../live/serve/clientPorts.ts';
 import { withStopped } from '../../live/serve/stopped.ts';
-import { abandonUnread, newsPrinter } from './news.ts';
+import { abandonUnread, newsPrinter, printEnd } from './news.ts';
 import { answerFor, attend, verbInput } from '../../live/serve/attend.ts';
 import { EnsembleServer } from '../../live/serve/ensembleServer.ts';
 import type { serveCommand } from './declaration.ts';
@@ -24,7 +25,7 @@ const PORT_MAX = 65_535;
 const HOST_ERRORS: readonly string[] = ['ENOTFOUND', 'EADDRNOTAVAIL', 'EAI_AGAIN'];
 const LOOPBACK = /^(?:127\.|::1$|localhost$)/;
 
-/** @returns The exit code: 0 also after Ctrl-C, the normal way to end it. */
+/** @returns The exit code: without `--strict` 0, also after Ctrl-C, the normal way to end it. */
 export async function serve(
   [file]: readonly string[],
   options: ServeCommandOptions,
@@ -49,10 +50,13 @@ export async function serve(
   const recording = recorder === null ? {} : { recorder };
   // Standard output has the answers and nothing else, so that a test can read it line by line.
   const onNews = newsPrinter(options.json === true ? 'json' : 'text', context);
+  const judge = new Judge(
+    options.strict === true ? await import('../../../scenarios/live/expectationsIn.ts') : {},
+  );
   const server = await listening(
     '--port',
     port,
-    EnsembleServer.start(story, { port, host, onNews, ...recording }).catch(hostError('--host', host)),
+    EnsembleServer.start(story, { port, host, onNews, judge, ...recording }).catch(hostError('--host', host)),
   );
   const answer = answerFor(server, language);
   let control: HttpServer | null = null;
@@ -81,9 +85,11 @@ export async function serve(
     control?.close();
     control?.closeAllConnections();
     await server.close();
-    abandonUnread(context);
   }
-  return EXIT.ok;
+  const { account } = server;
+  printEnd(account, options, context);
+  abandonUnread(context);
+  return options.strict === true ? exitCodeOf(account) : EXIT.ok;
 }
 
 /** `2181`, or `2181,2191,2201`. */

@@ -139,7 +139,9 @@ export class CommandLine implements Shell {
     if (command !== null) return await commands[command](readTyped(command, words), this);
     const reply = doVerb(line, this.hostFor(first));
     if (reply === 'ok reset') this.clients.reopen();
-    this.print(['status', 'sessions', 'triggers'].includes(first) ? reply.replace(/^ok /, '') : reply);
+    this.print(
+      ['status', 'sessions', 'triggers', 'verdict'].includes(first) ? reply.replace(/^ok /, '') : reply,
+    );
   };
 
   help(word: string | null): void {

@@ -2,16 +2,18 @@
 import type { Readable } from 'node:stream';
 import type { EnsembleConfig } from '../../../model/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';
+import { Judge } from '../../../scenarios/live/judge.ts';
 import { withSpare } from '../../../scenarios/live/members.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { liveOptions } from '../arguments/sharedOptions.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { openBugsFixedTexts } from '../../output/releaseText.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT, InputError } from '../../terminal/errors.ts';
+import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { liveStory, printWarning, recorderOf } from '../../live/liveStory.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import { refusalMessage } from '../../live/refusalText.ts';
+import { failedMessages, judgeMessage, missedMessages } from '../../live/verdictTexts.ts';
 import { realClock } from '../../live/serve/realClock.ts';
 import { Network, readAddress } from '../../live/network.ts';
 import type { Place, Target } from './clients.ts';
@@ -43,6 +45,7 @@ export async function shell(
     context,
     print: (text) => print(text),
   });
+  let code: number = EXIT.ok;
   try {
     if (!(await commandLine.session.begin())) {
       const params = {
@@ -51,16 +54,22 @@ export async function shell(
       };
       throw new InputError({ id: 'shell.noServer', params });
     }
-    if (!isForPerson) return await runScript(first === undefined ? input : words, commandLine, context);
-    context.io.stdout.write(`${welcome(ensemble, options, context)}\n`);
-    await prompt(commandLine, context, (how) => {
-      print = how;
-    });
-    return EXIT.ok;
+    if (isForPerson) {
+      context.io.stdout.write(`${welcome(ensemble, options, context)}\n`);
+      await prompt(commandLine, context, (how) => {
+        print = how;
+      });
+    } else code = await runScript(first === undefined ? input : words, commandLine, context);
   } finally {
     await commandLine.clients.close();
     place.simulation?.end();
   }
+  const account = place.simulation?.judge?.ofAll(place.simulation.ensemble);
+  if (account === undefined) return code;
+  const isStrict = options.strict === true;
+  for (const message of [...failedMessages(account), ...(isStrict ? missedMessages(account) : [])])
+    context.io.stderr.write(`${context.text(message)}\n`);
+  return isStrict && code === EXIT.ok ? exitCodeOf(account) : code;
 }
 
 async function placeOf(
@@ -70,7 +79,7 @@ async function placeOf(
 ): Promise<{ readonly place: Place; readonly target: Target; readonly ensemble: EnsembleConfig | null }> {
   const { connect } = options;
   if (connect !== undefined) {
-    const option = Object.keys(liveOptions).find((key) => key in options);
+    const option = [...Object.keys(liveOptions), 'strict'].find((key) => key in options);
     if (option !== undefined) throw new InputError({ id: 'shell.either', params: { option: `--${option}` } });
     const target = realTarget(connect);
     if (target === null) throw new InputError({ id: 'shell.address', params: { found: connect } });
@@ -84,12 +93,16 @@ async function placeOf(
   const story = await liveStory(options.story, options, context, (line) => warnings.push(line));
   const recorder = options.record === undefined ? null : recorderOf(options.record, context);
   for (const line of warnings) printWarning(line, context);
-  const simulation = new Host(withSpare(story), { clock: isForPerson ? realClock : null, recorder }).start();
+  const judge = new Judge(
+    options.strict === true ? await import('../../../scenarios/live/expectationsIn.ts') : {},
+  );
+  const simulation = new Host(withSpare(story), { clock: isForPerson ? realClock : null, recorder, judge });
   simulation.onNews = (news) => {
+    if ('remark' in news) context.io.stderr.write(`${context.text(judgeMessage(news))}\n`);
     if (news.kind === 'unfired') context.io.stderr.write(`${unfiredLine(news.trigger, context.language)}\n`);
     if (news.kind === 'notAMember') context.io.stderr.write(`${context.text(refusalMessage(news))}\n`);
   };
-  const servers = simulation.servers.map(String);
+  const servers = simulation.start().servers.map(String);
   /** The one that is named comes first; the others follow when it is lost. */
   const targetOf = (text: string): Target | null => {
     const all = simulation.servers.map(String);

@@ -3,16 +3,19 @@
  * machine could send requests here, too, so those are refused.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { type Answer, isQuit } from './attend.ts';
+import type { VerbAnswer } from './answerVerb.ts';
+import { isQuit } from './attend.ts';
+
+type Answer = (line: string, query: URLSearchParams) => Promise<VerbAnswer>;
 
 const BODY_BYTES_MAX = 10_000;
 
 /** @returns The server, when it listens. It emits `quit` after it has answered that verb. Rejects where the port cannot be used. */
 export function openControlPort(port: number, answer: Answer, host = '127.0.0.1'): Promise<Server> {
   const server = createServer((request, response) =>
-    respond(request, response, host, (line) => {
+    respond(request, response, host, (line, query) => {
       if (isQuit(line)) response.once('close', () => server.emit('quit'));
-      return answer(line);
+      return answer(line, query);
     }),
   );
   return new Promise((listening, failed) => {
@@ -30,7 +33,7 @@ function respond(request: IncomingMessage, response: ServerResponse, host: strin
   };
   if (isFromPage(request, host)) return say(403, 'error: web pages cannot control this ensemble');
   const reply = async (line: string): Promise<void> => {
-    const { isOk, text } = await answer(line);
+    const { isOk, text } = await answer(line, new URLSearchParams(request.url?.split('?')[1]));
     say(isOk ? 200 : 400, text);
   };
   if (request.method === 'GET') return void reply('status');

@@ -1,10 +1,11 @@
 /** The TCP transport of a host: one port for each simulated server, for real clients and four-letter words. */
 import type { Socket } from 'node:net';
 import { lineOf } from '../../../model/index.ts';
-import type { Scenario } from '../../../scenarios/index.ts';
+import type { Account, Scenario } from '../../../scenarios/index.ts';
 import { answerWord } from '../../../scenarios/live/fourLetterWords/answer.ts';
 import { isFourLetterWord } from '../../../scenarios/live/fourLetterWords/words.ts';
-import { Host, type HostNews, type HostOptions } from '../../../scenarios/live/host.ts';
+import { Host, type HostNews } from '../../../scenarios/live/host.ts';
+import { Judge } from '../../../scenarios/live/judge.ts';
 import { withSpare } from '../../../scenarios/live/members.ts';
 import type { InputRecorder } from '../../../scenarios/story/inputs/liveInput.ts';
 import { listServers } from '../../../scenarios/story/resolve/listServers.ts';
@@ -21,7 +22,9 @@ const TLS_REFUSAL = Uint8Array.of(21, TLS_MAJOR_VERSION, 1, 0, 2, 2, 40);
 
 export type ServerNews = Exclude<HostNews, { readonly kind: 'process' }>;
 
-export interface EnsembleServerOptions extends Pick<HostOptions, 'properties'> {
+export interface EnsembleServerOptions {
+  /** By default one that judges the built-in properties. */
+  readonly judge?: Judge;
   /** One for each server, or that of the first. 0: any that is free. */
   readonly port: number | readonly number[];
   readonly host: string;
@@ -51,7 +54,7 @@ export class EnsembleServer {
 
   /** @throws ScenarioError about the story; or the error of the system where a port cannot be used. */
   static async start(scenario: Scenario, options: EnsembleServerOptions): Promise<EnsembleServer> {
-    const { port, recorder = null, onNews, properties = [] } = options;
+    const { port, recorder = null, onNews, judge = new Judge() } = options;
     const story = withSpare(scenario);
     const members = listServers(story.ensemble)
       .map(({ id }) => id)
@@ -67,7 +70,7 @@ export class EnsembleServer {
     try {
       await ports.open(port);
       const ensemble = { ...story.ensemble, clientAddresses: ports.addresses };
-      host = new Host({ ...story, ensemble }, { clock: realClock, recorder, properties });
+      host = new Host({ ...story, ensemble }, { clock: realClock, recorder, judge });
     } catch (error) {
       await ports.close();
       recorder?.close();
@@ -87,6 +90,12 @@ export class EnsembleServer {
   /** What clients connect to: `127.0.0.1:2181,127.0.0.1:2182`. */
   get connectString(): string {
     return this.ports.connectString;
+  }
+
+  /** Of all runs since its start, across resets. */
+  get account(): Account {
+    if (!this.isClosed) this.host.settle();
+    return this.host.judge?.ofAll(this.host.ensemble) ?? [];
   }
 
   /** Waits until clients reach each server that runs. @throws ScenarioError if another process has taken a port meanwhile. */

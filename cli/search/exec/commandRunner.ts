@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { withSpare } from '../../../scenarios/live/members.ts';
 import type { AuthoredStep, Scenario } from '../../../scenarios/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';
+import { Judge } from '../../../scenarios/live/judge.ts';
 import { openSessions } from '../../../scenarios/live/sessionList.ts';
 import { RequestLog } from '../../../scenarios/run/requestLog.ts';
 import type { Stage } from '../../../scenarios/search/exec/sweep.ts';
@@ -72,7 +73,8 @@ export class CommandRunner {
   /** @throws Interruption after `stop`. */
   async run(steps: readonly AuthoredStep[], limit: TimeLimit): Promise<CommandRun> {
     const [log, recorder] = [new RequestLog(this.lastServer), new RunRecorder()];
-    const options = { port: 0, host: '127.0.0.1', recorder, properties: [log.watcher] };
+    const judge = new Judge({ watchers: () => [log.watcher], transactionsMax: Number.POSITIVE_INFINITY });
+    const options = { port: 0, host: '127.0.0.1', recorder, judge };
     const server = await EnsembleServer.start(this.storyWith(steps), options);
     let ended;
     try {

@@ -62,6 +62,7 @@ export class ProgramClient {
           this.tell({ kind: 'limit', server, what: 'request', size: size.bytes, max: size.bytesMax });
         return;
       }
+      if ('remark' in news) return;
       if (news.kind !== 'expired') return this.tell(news);
       const client = 1 + this.clients.findIndex(({ zk }) => zk.session === news.session);
       if (client > 0) this.tell({ kind: 'expired', client, silentMs: news.silentMs });

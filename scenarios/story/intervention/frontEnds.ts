@@ -31,6 +31,7 @@ export const verbTable: readonly VerbForm[] = [
   { name: 'status', usage: 'status', syntax: 'control', frontEnds: [...LIVE, 'console'] },
   { name: 'sessions', usage: 'sessions', syntax: 'control', frontEnds: [...LIVE, 'console'] },
   { name: 'triggers', usage: 'triggers', syntax: 'control', frontEnds: LIVE },
+  { name: 'verdict', usage: 'verdict', syntax: 'control', frontEnds: LIVE },
   { name: 'tick', usage: 'tick TIME [pinging]', syntax: 'control', frontEnds: LIVE },
   { name: 'reset', usage: 'reset', syntax: 'control', frontEnds: LIVE },
   { name: 'undo', usage: 'undo', syntax: 'control', frontEnds: ['console'] },

@@ -46,6 +46,10 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
         ? []
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),
     ].join('；'),
+  'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
+  'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,
+  'live.allRefused': (p) => `客户端的请求没有一个成功（${p.first}：${p.error}）`,
+  'live.tooLong': (p) => `只对启动或 reset 之后的前 ${p.transactionsMax} 个事务判定了性质`,
   'account.noClient': () => '程序从未连接',
   'account.underWay': (p) => `程序返回时还有 ${p.count} 个请求未完成（${p.first}）：是否漏写了 await？`,
   'account.allRefused': (p) => `程序的请求无一成功（${p.first}：${p.error}）`,

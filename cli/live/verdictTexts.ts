@@ -1,0 +1,39 @@
+/** What `serve` and the shell say about the properties. */
+import {
+  type Account,
+  badIn,
+  missedIn,
+  type Remark,
+  remarkText,
+  type Translation,
+} from '../../scenarios/index.ts';
+import type { JudgeNews } from '../../scenarios/live/judge.ts';
+import type { CliMessage } from '../terminal/language/message.ts';
+import { oneLine } from '../terminal/oneLine.ts';
+
+const english = {
+  'verdict.violated': (p: { text: string }) => `✗ ${p.text}`,
+  'verdict.unjudged': (p: { text: string }) => `warning: ${p.text}`,
+  'verdict.failed': (p: { text: string }) => `failed: ${p.text}`,
+  'verdict.noVerdict': (p: { text: string }) => `no verdict: ${p.text}`,
+};
+
+const chinese: Translation<typeof english> = {
+  'verdict.violated': (p) => `✗ ${p.text}`,
+  'verdict.unjudged': (p) => `警告：${p.text}`,
+  'verdict.failed': (p) => `失败：${p.text}`,
+  'verdict.noVerdict': (p) => `没有结论：${p.text}`,
+};
+
+function messageOf(id: keyof typeof english, remark: Remark): CliMessage {
+  const params = (language: 'en' | 'zh-CN') => ({ text: oneLine(remarkText(remark, language)) });
+  return { en: english[id](params('en')), 'zh-CN': chinese[id](params('zh-CN')) };
+}
+
+export const judgeMessage = ({ kind, remark }: JudgeNews): CliMessage => messageOf(`verdict.${kind}`, remark);
+
+export const failedMessages = (account: Account): readonly CliMessage[] =>
+  badIn(account).map((remark) => messageOf('verdict.failed', remark));
+
+export const missedMessages = (account: Account): readonly CliMessage[] =>
+  missedIn(account).map((remark) => messageOf('verdict.noVerdict', remark));

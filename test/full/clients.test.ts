@@ -79,6 +79,32 @@ describe.each(fixtures)('the fixture for $name', ({ name, packages, commands, pr
     ).toEqual(processes);
   });
 
+  it('fails a test during which the servers violate a property', () => {
+    const buggy = join(folder, 'buggy');
+    writeFileSync(
+      buggy,
+      `#!/bin/sh\nexec "${process.execPath}" "${binary}" "$@" --set variants=ack-before-sync\n`,
+      { mode: 0o755 },
+    );
+    const { status, output } = run(commands.at(-1) ?? [], { ZABLAB: buggy });
+    expect(status).not.toBe(0);
+    expect(output).toContain('zablab: failed: violated: proposals are synced before their ACK');
+  });
+
+  it('resets the ensemble of fuzz --exec, and sends it verbs', () => {
+    const command = (commands.at(-1) ?? []).map((word) => `'${word}'`).join(' ');
+    const { status, output } = run([
+      process.execPath,
+      binary,
+      'fuzz',
+      '--exec',
+      command,
+      '--do',
+      'lag all 1ms',
+    ]);
+    expect(status, output).toBe(0);
+  });
+
   it('says so if zablab is not installed', () => {
     const { status, output } = run(commands.at(-1) ?? [], { ZABLAB: join(folder, 'nothing') });
     expect(status).not.toBe(0);

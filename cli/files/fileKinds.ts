@@ -39,6 +39,12 @@ export const fileKinds = {
     command: 'explore STORY --save FILE',
     extension: null,
   },
+  accepted: {
+    en: 'a list of accepted failures',
+    'zh-CN': '已接受失败的列表',
+    command: 'fuzz --exec COMMAND --accept FILE',
+    extension: null,
+  },
   link: { en: 'a link', 'zh-CN': '链接', command: 'view FILE', extension: null },
 } as const;
 
@@ -70,6 +76,7 @@ const BY_KEYS: readonly (readonly [FileKind, ...keys: string[]])[] = [
   ['configuration', 'apiVersion'],
   ['configuration', 'services'],
   ['capsule', 'capsule'],
+  ['accepted', 'accepted', 'failures'],
   ['recording', 'recording'],
   ['trace', 'trace', 'digest'],
   ['results', 'type', 'campaign'],
@@ -88,6 +95,7 @@ const BY_KEYS: readonly (readonly [FileKind, ...keys: string[]])[] = [
 const BY_TEXT: readonly (readonly [FileKind, RegExp])[] = [
   // The header of V8's serialisation, which is not UTF-8.
   ['search', /^\uFFFD.o".identity/su],
+  ['accepted', /^accepted: *\d+\s*(?:#.*)?$/m],
   ['program', /^(?:import\b.*['"{]|export\s+(?:default|const|async|function|\{)|module\.exports\b)/m],
   ['story', /^[ {]*["']?(?:zablab|ensemble)["']? *:/m],
   [

@@ -33,6 +33,7 @@ const samples: Readonly<Record<FileKind, readonly [content: Buffer, line: string
   history: [golden('history.ndjson'), 'check-history FILE'],
   results: [golden('results.ndjson'), 'report FILE'],
   search: [golden('search.json'), 'explore one-write --states 1 --save FILE'],
+  accepted: [Buffer.from('accepted: 1\nfailures: []\n'), 'fuzz --exec exit --accept FILE'],
   link: [Buffer.from(`${PAGE}#story=one-write&seed=4\n`), 'view FILE'],
 };
 
@@ -53,6 +54,7 @@ const readers: readonly (readonly [line: string, takes: readonly string[]])[] = 
   ['shell --story FILE ls /', ['story', 'capsule', 'recording', 'configuration']],
   ['explore one-write --save FILE', ['search']],
   ['fuzz --results FILE', ['results']],
+  ['fuzz --exec exit --accept FILE', ['accepted']],
 ];
 
 const utf16 = (bytes: Buffer): Buffer => Buffer.from(`\uFEFF${bytes.toString()}`, 'utf16le');

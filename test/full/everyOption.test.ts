@@ -162,6 +162,7 @@ const unseen: Readonly<Record<string, string>> = {
   'explore recording --out': 'nothing breaks',
   'explain capsule --release': 'a variant breaks it in every release',
   'explain --bugs': 'these stories name their variants',
+  'fuzz command --strict': 'no session expires: test/full/execVerdicts.test.ts has one',
   'view --open': 'it starts a browser',
   'shell --connect': 'it needs a server: test/shell/network.test.ts has one',
 };

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { binary, repository } from '../cli/host.ts';
-import { client, laboratory, node } from '../fuzz/execHost.ts';
+import { client, curatorJars, laboratory, node } from '../fuzz/execHost.ts';
 
 vi.setConfig({ testTimeout: 400_000 });
 
@@ -39,14 +39,8 @@ describe('without hints', () => {
 
   it("Curator's InterProcessMutex fails, and passes when it is corrected", async () => {
     const { found, path } = laboratory();
-    const names =
-      'curator-client curator-framework curator-recipes zookeeper zookeeper-jute guava slf4j-api netty-handler netty-common';
-    const jars = names
-      .split(' ')
-      .map((name) => `/usr/share/java/${name}.jar`)
-      .join(':');
-    execFileSync('javac', ['-cp', jars, '-d', path, file('Mutex.java')]);
-    const command = `java -XX:TieredStopAtLevel=1 -cp .:${jars} Mutex`;
+    execFileSync('javac', ['-cp', curatorJars, '-d', path, file('Mutex.java')]);
+    const command = `java -XX:TieredStopAtLevel=1 -cp .:${curatorJars} Mutex`;
     expect(await found(command, '--workers', '3')).toMatchObject({
       code: 1,
       failures: [
@@ -79,12 +73,25 @@ const LOSE = ['--faults', 'loseReply'];
 
 it.each([
   [['--under', '/a'], { code: 1, runs: 1, failures: [{ kind: 'connectionError' }] }],
-  [['--tolerate'], { code: 0, runs: 2, accepted: 2 }],
-  [['--client', '1', '--tolerate'], { code: 0, runs: 2 }],
+  [
+    ['--tolerate'],
+    {
+      code: 3,
+      runs: 2,
+      accepted: 2,
+      acceptedErrors: [{ message: expect.stringContaining('CONNECTION_LOSS') as string, runs: 2 }],
+    },
+  ],
+  [['--client', '1', '--tolerate'], { code: 3, runs: 2 }],
   [['--client', '2'], { code: 3, runs: 0 }],
-  [['--servers', '1', '--release', '3.4.14', '--tolerate'], { code: 0, runsWithFaults: 2, servers: 1 }],
+  [['--servers', '1', '--release', '3.4.14', '--tolerate'], { code: 3, runsWithFaults: 2, servers: 1 }],
 ])('%s', async (options, expected) => {
   expect(await laboratory().found(client('plain'), ...LOSE, ...options)).toMatchObject(expected);
+});
+
+it('--tolerate passes if a run with a fault has passed', async () => {
+  const report = await laboratory().found(client('halfCareful'), ...LOSE, '--tolerate');
+  expect(report).toMatchObject({ code: 0, passed: 1, accepted: 1 });
 });
 
 it('--tolerate does not accept a wrong result that follows a logged connection error', async () => {

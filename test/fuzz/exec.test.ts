@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { errorIn } from '../../scenarios/search/exec/errorMessage.ts';
+import { errorsIn } from '../../scenarios/search/exec/errorMessage.ts';
 import { sitesOf } from '../../scenarios/search/exec/sites.ts';
 import { client, laboratory, node } from './execHost.ts';
 
@@ -25,7 +25,9 @@ it('finds the lost reply of the example, and keeps a recording that explains it'
   expect((await zablab('explain', recording)).out.replaceAll(/\s+/g, ' ')).toMatch(
     /job-0000000000" of client 1 is committed as .* is lost.*job-0000000001/,
   );
-  expect(readFileSync(join(path, 'j.xml'), 'utf8')).toContain(`<failure message="${sentence}"`);
+  expect(readFileSync(join(path, 'j.xml'), 'utf8')).toMatch(
+    new RegExp(`<failure message="Wrong result: .*2 jobs.*${sentence}`),
+  );
 }, 60_000);
 
 it('passes the corrected example', async () => {
@@ -70,7 +72,14 @@ it('plans the sweep of many requests without comparing each pair', () => {
   let looks = 0;
   const run = Array.from({ length: 1_000 }, (_, index) => {
     const request = { type: 'delete', path: `/a/${index % 500}` };
-    const logged = { operation: 'delete', client: 1 + (index % 2), atUs: index, connected: 2, request };
+    const logged = {
+      operation: 'delete',
+      path: request.path,
+      client: 1 + (index % 2),
+      atUs: index,
+      connected: 2,
+      request,
+    };
     return new Proxy(logged, { get: (own, key) => (looks++, own[key as keyof typeof own]) });
   }) as never;
   const sites = sitesOf(run, run, { under: [], clients: [] });
@@ -155,6 +164,6 @@ describe('the error in an output', () => {
     ['    Error: CONNECTION_LOSS\n      at f (a.js:1:2)\nTests: 1 failed\n', 'Error: CONNECTION_LOSS', true],
     ['', '', false],
   ])('%j', (output, message, isOfConnection) => {
-    expect(errorIn(output, 'closed in 3 ms\n')).toEqual({ message, isOfConnection });
+    expect(errorsIn(output, 'closed in 3 ms\n')[0]).toMatchObject({ message, isOfConnection });
   });
 });

@@ -155,7 +155,8 @@ function fileInFolder(file: Listed, io: Io): CheckedFile | SkippedFile {
   const name = basename(file.path);
   if (OF_TOOLS.test(name)) return { ...file, why: checkMessage('skip.ofTool') };
   const kind = kindByName(name, takes);
-  if (kind === undefined || (kind === 'configuration' && !/^zoo\.cfg$/i.test(name))) {
+  const isList = kind === 'story' && contentKindOf(file, io) === 'accepted';
+  if (kind === undefined || isList || (kind === 'configuration' && !/^zoo\.cfg$/i.test(name))) {
     const content = contentKindOf(file, io);
     if (content === undefined) return { ...file, why: checkMessage('skip.unknown') };
     if (content !== kind) {

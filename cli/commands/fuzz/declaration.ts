@@ -18,8 +18,8 @@ const inventedBugs: string = bugNames.filter((name) => !name.startsWith(JIRA)).j
 /** Only `--exec` takes these. */
 export const execOptions = {
   faults: valued('KIND,…', 'loseReply,commitLate', [
-    'with --exec: only these of loseReply, commitLate, staleRead, loseRequest, disconnect, isolate and expire',
-    '配合 --exec：只用这些故障，可选 loseReply、commitLate、staleRead、loseRequest、disconnect、isolate 和 expire',
+    'with --exec: only these of loseReply, commitLate, staleRead, loseRequest, disconnect, isolate, lostLeader, expire and outage',
+    '配合 --exec：只用这些故障，可选 loseReply、commitLate、staleRead、loseRequest、disconnect、isolate、lostLeader、expire 和 outage',
   ]),
   under: repeated('PATH', '/locks', [
     'with --exec: faults only at requests for this znode or below (repeatable)',
@@ -32,6 +32,14 @@ export const execOptions = {
   tolerate: flag([
     'with --exec: a connection error that reaches the caller is not a failure',
     '配合 --exec：传到调用方的连接错误不算失败',
+  ]),
+  accept: valued('FILE', 'accepted.yaml', [
+    'with --exec: the failures that this file lists are known, and do not count',
+    '配合 --exec：该文件列出的失败是已知的，不计入',
+  ]),
+  strict: flag([
+    'with --exec: failures after the expiry of a session count, too',
+    '配合 --exec：会话过期之后的失败也计入',
   ]),
   timeout: valued('TIME', '30s', [
     'with --exec: time limit of a run (default: 10 s more than three times a run without faults)',

@@ -1,18 +1,31 @@
 /** `zablab fuzz --exec`: runs a command of the user with each single fault at each of its requests. */
 import { performance } from 'node:perf_hooks';
-import { sitesOf } from '../../../scenarios/search/exec/sites.ts';
-import { drawCombination, singleFaults } from '../../../scenarios/search/exec/sweep.ts';
-import { openOutput } from '../../files/files.ts';
-import { type CommandRun, CommandRunner } from '../../search/exec/commandRunner.ts';
+import { badIn } from '../../../scenarios/index.ts';
+import { distinct, type Site, sitesOf } from '../../../scenarios/search/exec/sites.ts';
+import {
+  drawCombination,
+  type FaultKind,
+  kindOfStep,
+  singleFaults,
+} from '../../../scenarios/search/exec/sweep.ts';
+import { guarded } from '../../output/report/github.ts';
+import { Reports } from '../../output/report/reports.ts';
+import { type CommandRun, logsLike, requestsIn } from '../../search/exec/commandRun.ts';
+import { CommandRunner } from '../../search/exec/commandRunner.ts';
 import { CommandSearch } from '../../search/exec/commandSearch.ts';
+import type { Judging } from '../../search/exec/endings.ts';
+import { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
+import { Findings } from '../../search/exec/findings.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
-import { type Context, forLines, printJson } from '../../terminal/context.ts';
-import { EXIT } from '../../terminal/errors.ts';
-import { execDocument, execJunit } from './execDocuments.ts';
+import { type Context, forLines } from '../../terminal/context.ts';
+import { EXIT, exitCodeOf } from '../../terminal/errors.ts';
+import { execAccount } from './execAccount.ts';
+import { execDocument, execRecord } from './execDocuments.ts';
 import { type ExecSetting, execSetting, type FuzzOptions } from './execOptions.ts';
 import { cleanFailure, ExecOutput } from './execOutput.ts';
-import { type ExecReport, execReport } from './execReport.ts';
+import { execReport } from './execReport.ts';
+import { ExecResults } from './execResults.ts';
 import { execMessage } from './execTexts.ts';
 
 const CLEAN_MS_MAX = 120_000;
@@ -29,13 +42,15 @@ export async function fuzzExec(
   const { io } = context;
   const setting = await execSetting(command, word, typed, context);
   const folder = new FailureFolder(typed.out ?? DEFAULT_FOLDER, io);
-  const runner = new CommandRunner(command, setting.story, io);
-  const junit = typed.junit === undefined ? null : openOutput(typed.junit, '--junit', io);
-  const output = new ExecOutput(setting, forLines(context, typed));
+  const runner = new CommandRunner(command, setting.story, setting.origin, io);
+  const output = new ExecOutput(setting, forLines(guarded(context), typed));
+  const searching = new Searching(setting, runner, output);
+  const reports = new Reports(typed, [], context);
   const [beganMs, cpuBefore] = [performance.now(), process.cpuUsage()];
-  const searching = new Searching(setting, runner, output, typed.tolerate === true ? 'tolerates' : 'strict');
   const stopListening = io.onInterrupt(() => searching.stop());
+  let results: ExecResults | null = null;
   try {
+    if (typed.results !== undefined) results = new ExecResults(typed.results, setting.words, io);
     await searching.run().catch((error: unknown) => {
       if (!(error instanceof Interruption)) throw error;
     });
@@ -44,44 +59,49 @@ export async function fuzzExec(
       elapsedMs: performance.now() - beganMs,
       cpuMs: (user + system) / 1_000,
       allRuns: runner.runs,
+      events: runner.events,
     };
-    const report = { ...execReport(setting, searching, folder, context), ...cost };
-    output.end(report);
-    if (typed.json === true) printJson(execDocument(setting, report), context);
-    junit?.finish(execJunit(setting, report, context));
-    return exitCodeOf(report);
+    const found = { ...execReport({ setting, runner, folder }, searching, context), ...cost };
+    const checked = execRecord(setting, found, execAccount(setting, searching), context);
+    output.end(found, checked);
+    const report = { command: 'fuzz', checked: [checked] };
+    results?.finish(checked, found);
+    reports.write(report);
+    reports.printJson(report, execDocument(setting, found, checked));
+    if (found.isInterrupted) return EXIT.interrupted;
+    // A command that fails without faults is a wrong input, whether it does so always or sometimes.
+    return found.flaky.length > 0 && checked.failures.length === 0
+      ? EXIT.wrongInput
+      : exitCodeOf(checked.account);
   } finally {
     stopListening();
     output.progress.clear();
-    junit?.abandon();
+    reports.abandon();
+    results?.close();
   }
-}
-
-function exitCodeOf({ outcome }: ExecReport): number {
-  const codes = { passed: EXIT.ok, failed: EXIT.broken, flaky: EXIT.wrongInput, unchecked: EXIT.incomplete };
-  return outcome === 'interrupted' ? EXIT.interrupted : codes[outcome];
 }
 
 /** The phases of a search, and what they have found so far. */
 class Searching {
   readonly clean: CommandRun[] = [];
-  search: CommandSearch | null = null;
+  readonly findings: Findings;
+  readonly toAccept: EntriesToAccept;
+  planned: readonly FaultKind[] = [];
   isInterrupted = false;
   private readonly setting: ExecSetting;
+  private readonly judging: Judging;
   private readonly runner: CommandRunner;
   private readonly output: ExecOutput;
-  private readonly tolerates: boolean;
 
-  constructor(
-    setting: ExecSetting,
-    runner: CommandRunner,
-    output: ExecOutput,
-    errors: 'tolerates' | 'strict',
-  ) {
+  constructor(setting: ExecSetting, runner: CommandRunner, output: ExecOutput) {
     this.setting = setting;
     this.runner = runner;
     this.output = output;
-    this.tolerates = errors === 'tolerates';
+    const { tolerates, accepted, given, isExpiryWanted } = setting;
+    const minds = isExpiryWanted ? 'expiry' : 'noExpiry';
+    this.judging = { clean: this.clean, tolerates, accepted, minds, areGiven: given !== null };
+    this.findings = new Findings(this.judging);
+    this.toAccept = new EntriesToAccept(this.clean, output.context.io.directory);
   }
 
   stop(): void {
@@ -91,24 +111,28 @@ class Searching {
 
   /** @throws InputError if a clean run fails; Interruption after `stop`. */
   async run(): Promise<void> {
-    const { setting, runner, output } = this;
-    const { given, kinds, combinations, isExpiryWanted } = setting;
+    const { setting, runner, output, findings } = this;
+    const { given, kinds, namedKinds, combinations } = setting;
     output.begin();
-    const [first, second] = [await this.runClean(), await this.runClean()];
-    const sites = sitesOf(first.log.requests, second.log.requests, setting.limits);
+    const first = await this.runClean();
+    const second = first && (await this.runClean());
+    if (first === null || second === null) return;
+    const sites = this.sitesIn(first, second);
     const singles = given === null ? singleFaults(sites, kinds, runner.stage) : [given];
-    if (singles.length === 0 || first.log.requests.length === 0) return;
+    if (singles.length === 0 || requestsIn(first).length === 0) return;
+    if (given === null)
+      this.planned = kinds.filter((kind) => singles.flat().some((step) => kindOfStep(step) === kind));
     const limitMs =
       setting.timeoutMs ?? Math.ceil((SLOWER * Math.max(first.ms, second.ms) + WAITING_MS) / 1_000) * 1_000;
     const search = this.newSearch(limitMs);
     output.beginSweep(first, singles.length, limitMs);
     await search.sweep(singles);
     if (combinations !== null) {
-      const mixed = kinds.filter((kind) => kind !== 'expire' || isExpiryWanted);
+      const mixed = namedKinds ?? kinds.filter((kind) => kind !== 'expire' && kind !== 'outage');
       output.beginCombinations(combinations);
       await search.combine(combinations, (choices) => drawCombination(choices, sites, mixed, runner.stage));
     }
-    const groups = [...search.findings.weighing('failure'), ...search.findings.weighing('afterExpiry')];
+    const groups = findings.toConfirm;
     for (const [index, group] of groups.entries()) {
       output.status(execMessage('exec.confirming', { number: index + 1, of: groups.length }));
       if (given === null) await search.shrink(group);
@@ -117,32 +141,44 @@ class Searching {
     await search.control();
   }
 
-  private async runClean(): Promise<CommandRun> {
+  /** @returns Null if the servers have failed in it: each run with faults would show that again. */
+  private async runClean(): Promise<CommandRun | null> {
     const ms = this.setting.timeoutMs ?? CLEAN_MS_MAX;
     this.output.status(execMessage('exec.cleanRun', { number: this.clean.length + 1 }));
     const run = await this.runner.run([], { ms, isPatient: false });
-    if (run.exit !== 0) throw cleanFailure(run, this.clean.length + 1, this.output);
+    const bad = run.parts.flatMap(({ account }) => badIn(account));
+    // An expectation is not met just because the command has failed.
+    if (run.exit !== 0 && bad.every(({ kind }) => kind === 'expectation'))
+      throw cleanFailure(run, this.clean.length + 1, this.output);
+    this.findings.addServers(run);
     this.clean.push(run);
-    return run;
+    return bad.length === 0 ? run : null;
+  }
+
+  /** A trigger waits in each part of a run, so tests that make the same request share one run. */
+  private sitesIn(first: CommandRun, second: CommandRun): readonly Site[] {
+    return distinct(
+      first.parts.flatMap((part) =>
+        sitesOf(part.log.requests, logsLike(part, first, [second])[0]?.requests ?? [], this.setting.limits),
+      ),
+    );
   }
 
   private newSearch(ms: number): CommandSearch {
-    const { setting, runner, output, clean, tolerates } = this;
-    const search = new CommandSearch({
+    const { setting, runner, output, findings, toAccept } = this;
+    return new CommandSearch({
+      ...this.judging,
       runner,
-      clean,
-      tolerates,
-      minds: setting.isExpiryWanted ? 'expiry' : 'noExpiry',
+      findings,
+      toAccept,
       limit: { ms, isPatient: setting.timeoutMs === null },
       seed: setting.seed,
       workers: setting.workers,
       listeners: {
         onProgress: (done, elapsedMs) => output.show(done, elapsedMs),
-        onBroken: ({ property }) => output.found(search.findings.verdicts.get(property)?.what),
+        onBroken: ({ property }) => output.found(findings.failureNamed(property)),
         isInterrupted: () => this.isInterrupted,
       },
     });
-    this.search = search;
-    return search;
   }
 }

@@ -1,53 +1,117 @@
-/** What `fuzz --exec` writes for programs: JSON, and JUnit's format. */
-import { resolveScenario } from '../../../scenarios/index.ts';
-import { element, junitDocument, testCase } from '../../output/junit.ts';
+/** What `fuzz --exec` has found as the record that all reports are written from, and the fields of its own in JSON. */
+import { type Account, resolveScenario } from '../../../scenarios/index.ts';
+import { type FailureRecord, type Judged, judged, type Note } from '../../output/report/record.ts';
 import type { Context } from '../../terminal/context.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { clipped } from '../../terminal/width.ts';
+import { acceptedMessage } from './execAcceptedTexts.ts';
 import type { ExecSetting } from './execOptions.ts';
-import { detailsOf, summaryOf, titleOf } from './execOutput.ts';
-import type { Cost, ExecReport, Finding } from './execReport.ts';
+import type { Cost, ExecReport, Finding, ListedEntry } from './execReport.ts';
+import { execMessage } from './execTexts.ts';
 
-export function execDocument({ command, story, seed }: ExecSetting, report: ExecReport & Cost): object {
+const MESSAGE_COLUMNS_MAX = 300;
+
+export const shown = (message: string): string => clipped(oneLine(message), MESSAGE_COLUMNS_MAX);
+
+export const titleOf = ({ kind, message }: Pick<Finding, 'kind' | 'message'>, context: Context): string =>
+  context.text(execMessage('exec.title', { kind, message: shown(message) }));
+
+export function recordOf(finding: Finding, context: Context): FailureRecord {
+  const { sentence, faults, runs, again, recording, output, test, about } = finding;
+  const label = (row: 'test' | 'runs'): string => context.text(execMessage('exec.row', { row }));
+  const isWarning = finding.kind === 'twice' || finding.kind === 'orphan';
+  return {
+    ...about,
+    sentence: titleOf(finding, context),
+    condition: sentence,
+    runs,
+    facts: [
+      [label('test'), test === null ? [] : [shown(test)]],
+      [label('runs'), [context.text(execMessage('exec.counts', finding))]],
+    ],
+    steps: faults,
+    saved: recording,
+    commands: {
+      repeat: again,
+      view: shellWords(['zablab', 'view', recording]),
+      explain: isWarning ? null : shellWords(['zablab', 'explain', recording]),
+    },
+    ...(!isWarning && { output }),
+  };
+}
+
+export const entryText = (entry: ListedEntry, context: Context): string =>
+  oneLine(
+    context.text(
+      acceptedMessage('accepted.entry', {
+        ...entry,
+        title: titleOf({ kind: entry.result, message: entry.message }, context),
+      }),
+    ),
+  );
+
+export function summaryOf({ tallies, runs, elapsedMs }: ExecReport & Cost, context: Context): string {
+  return context.text(execMessage('exec.summary', { ...tallies, runs, seconds: elapsedMs / 1_000 }));
+}
+
+export function execRecord(
+  setting: ExecSetting,
+  report: ExecReport & Cost,
+  account: Account,
+  context: Context,
+): Judged {
+  const noteOf = (finding: Finding): Note => ({
+    sentence: `${titleOf(finding, context)}. ${oneLine(finding.sentence)}`,
+  });
+  const warnings: readonly Note[] = [
+    ...[...report.warnings, ...report.afterExpiry].map(noteOf),
+    ...report.acceptedErrors.map(({ message, runs }) => ({
+      sentence: context.text(execMessage('exec.acceptedError', { message: shown(message), runs })),
+    })),
+    ...report.notOccurring.map((entry) => ({
+      sentence: context.text(acceptedMessage('accepted.didNotOccur', { entry: entryText(entry, context) })),
+      file: setting.accept ?? '',
+      position: { line: entry.line, column: 1 },
+    })),
+  ];
+  return judged(
+    { subject: 'command', shown: setting.command, folder: null },
+    {
+      account,
+      failures: report.failures.map((finding) => recordOf(finding, context)),
+      warnings,
+      summary: summaryOf(report, context),
+      command: ['fuzz', ...setting.words],
+    },
+    context,
+  );
+}
+
+export function execDocument(
+  { command, story, seed }: ExecSetting,
+  report: ExecReport & Cost,
+  checked: Judged,
+): object {
   const { servers, release } = resolveScenario(story).run.ensemble;
-  const { outcome, unchecked, elapsedMs, cpuMs, ...found } = report;
+  const { tallies, isInterrupted, elapsedMs, cpuMs, failures, flaky, afterExpiry, warnings, ...found } =
+    report;
+  const plain = (findings: readonly Finding[]) => findings.map(({ about: _about, ...finding }) => finding);
+  const isUnchecked = !isInterrupted && failures.length + flaky.length === 0 && checked.missed.length > 0;
   return {
     command,
     release,
     servers: servers.length,
     seed,
     ...found,
+    passed: tallies.passed,
+    accepted: tallies.accepted,
+    failures: plain(failures),
+    flaky: plain(flaky),
+    afterExpiry: plain(afterExpiry),
+    warnings: plain(warnings),
     elapsedMs: Math.round(elapsedMs),
     cpuMs: Math.round(cpuMs),
-    ok: outcome === 'passed',
-    ...(outcome === 'unchecked' && { unchecked }),
-    ...(outcome === 'interrupted' && { interrupted: true }),
+    ...(isUnchecked && { unchecked: checked.missed.map(({ sentence }) => sentence).join('; ') }),
+    ...(isInterrupted && { interrupted: true }),
   };
-}
-
-/** One case for the search, and one for each group of failures. Warnings are the error output of the first. */
-export function execJunit({ command }: ExecSetting, report: ExecReport & Cost, context: Context): string {
-  const textOf = (finding: Finding): string =>
-    [titleOf(finding, context), ...detailsOf(finding, context)].join('\n');
-  const caseOf = (name: string, inside: readonly string[]) =>
-    testCase({ name, classname: 'zablab.exec' }, inside);
-  const problem = (tag: string) => (finding: Finding) =>
-    caseOf(titleOf(finding, context), [
-      element(tag, { message: finding.sentence, type: finding.kind }, textOf(finding)),
-    ]);
-  const notes = [...report.warnings, ...report.afterExpiry].map(textOf).join('\n\n');
-  const isOpen = report.outcome === 'unchecked' || report.outcome === 'interrupted';
-  const why = report.unchecked || report.outcome;
-  const search = caseOf(command, [
-    ...(isOpen ? [element('failure', { message: why, type: report.outcome }, why)] : []),
-    element('system-out', {}, context.text(summaryOf(report))),
-    ...(notes === '' ? [] : [element('system-err', {}, notes)]),
-  ]);
-  const cases = [search, ...report.failures.map(problem('failure')), ...report.flaky.map(problem('error'))];
-  const totals = {
-    tests: String(cases.length),
-    failures: String(report.failures.length + (isOpen ? 1 : 0)),
-    errors: String(report.flaky.length),
-    skipped: '0',
-    time: (report.elapsedMs / 1_000).toFixed(3),
-  };
-  return junitDocument(totals, [{ name: command, totals, lines: cases.flat() }]);
 }

@@ -6,16 +6,20 @@ import {
   suggest,
   withInterventions,
 } from '../../../scenarios/index.ts';
+import type { AcceptedEntry } from '../../../scenarios/search/exec/accepted.ts';
 import type { SiteLimits } from '../../../scenarios/search/exec/sites.ts';
 import { type FaultKind, faultKinds } from '../../../scenarios/search/exec/sweep.ts';
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
 import { numberOf, wordsOf } from '../../files/changes.ts';
+import { looksLikePath } from '../../files/fileKinds.ts';
 import { liveStory } from '../../live/liveStory.ts';
+import type { Origin } from '../../search/exec/commandRunner.ts';
 import { limitsOf, wallTime } from '../../search/fuzzOptions.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { optionName, type OptionsOf } from '../arguments/declaration.ts';
 import type { fuzzCommand } from './declaration.ts';
+import { readAccepted } from './execAccepted.ts';
 import { execMessage } from './execTexts.ts';
 
 export type FuzzOptions = OptionsOf<typeof fuzzCommand>;
@@ -29,13 +33,23 @@ export interface ExecSetting {
   readonly timeoutMs: number | null;
   readonly limits: SiteLimits;
   readonly kinds: readonly FaultKind[];
+  /** Those of `--faults`; null without it. */
+  readonly namedKinds: readonly FaultKind[] | null;
+  /** Failures after an expiry count. */
   readonly isExpiryWanted: boolean;
+  readonly tolerates: boolean;
+  /** The file of `--accept`, and its entries. */
+  readonly accept: string | null;
+  readonly accepted: readonly AcceptedEntry[];
+  readonly origin: Origin;
   /** Null: there is no search, only the sweep. */
   readonly combinations: { readonly runs: number; readonly forMs: number } | null;
   /** Those of `--do`, which replace the search; null without it. */
   readonly given: readonly AuthoredStep[] | null;
   /** The words of a command that runs with the same ensemble. */
   readonly again: readonly string[];
+  /** The words after `zablab fuzz` that repeat the search. */
+  readonly words: readonly string[];
 }
 
 const OF_STORIES = [
@@ -47,7 +61,6 @@ const OF_STORIES = [
   'until',
   'shard',
   'queue',
-  'results',
   'detail',
   'page',
 ] as const;
@@ -66,13 +79,20 @@ export async function execSetting(
   const { servers, release, bugs, set = [], timeout } = typed;
   const { seed, runs, forMs } = limitsOf(typed);
   const changes = { servers, release, bugs, set, seed: typed.seed };
-  const story = await liveStory(word, changes, context);
+  const story = await liveStory(word, { ...changes, strict: true }, context);
   if (story.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: word ?? '' } });
   const timeoutMs = timeout === undefined ? null : wallTime(timeout);
   if (timeout !== undefined && timeoutMs === null)
     throw new InputError(execMessage('exec.timeout', { word: timeout }));
-  const kinds = typed.faults === undefined ? faultKinds : kindsOf(typed.faults);
+  const namedKinds = typed.faults === undefined ? null : kindsOf(typed.faults);
+  const ofEnsemble = [
+    ...(word === undefined ? [] : [word]),
+    '--exec',
+    command,
+    ...wordsOf(changes),
+    ...(timeout === undefined ? [] : ['--timeout', timeout]),
+  ];
   return {
     command,
     story,
@@ -84,21 +104,27 @@ export async function execSetting(
       under: (typed.under ?? []).map(underOf),
       clients: (typed.client ?? []).flatMap((one) => numberOf('--client', one, 1, 999_999) ?? []),
     },
-    kinds,
-    isExpiryWanted: typed.do !== undefined || (typed.faults !== undefined && kinds.includes('expire')),
+    kinds: namedKinds ?? faultKinds,
+    namedKinds,
+    isExpiryWanted:
+      typed.strict === true || typed.do !== undefined || namedKinds?.includes('expire') === true,
+    tolerates: typed.tolerate === true,
+    accept: typed.accept ?? null,
+    accepted: typed.accept === undefined ? [] : readAccepted(typed.accept, context.io),
+    origin: typed.do === undefined ? 'search' : looksLikePath(word ?? '') ? 'givenWithFile' : 'given',
     combinations: typed.runs === undefined && typed.for === undefined ? null : { runs, forMs },
     given: typed.do === undefined ? null : stepsOf(typed.do, story),
-    again: [
-      'zablab',
-      'fuzz',
-      ...(word === undefined ? [] : [word]),
-      '--exec',
-      command,
-      ...wordsOf(changes),
-      ...(timeout === undefined ? [] : ['--timeout', timeout]),
-    ],
+    again: ['zablab', 'fuzz', ...ofEnsemble],
+    words: [...ofEnsemble, ...searchWords(typed)],
   };
 }
+
+const searchWords = (typed: FuzzOptions): readonly string[] =>
+  ([...OF_SEARCH, 'do', 'accept', 'tolerate', 'strict'] as const).flatMap((key) =>
+    [typed[key] ?? []]
+      .flat()
+      .flatMap((value) => [optionName(key), ...(typeof value === 'string' ? [value] : [])]),
+  );
 
 function refuse(one: string, others: readonly (keyof FuzzOptions)[], typed: FuzzOptions): void {
   const other = others.find((key) => typed[key] !== undefined);

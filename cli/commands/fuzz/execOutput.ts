@@ -1,21 +1,23 @@
 /** The lines that `fuzz --exec` prints. */
 import { resolveScenario } from '../../../scenarios/index.ts';
-import { errorIn } from '../../../scenarios/search/exec/errorMessage.ts';
-import type { CommandRun } from '../../search/exec/commandRunner.ts';
-import type { Verdict } from '../../search/exec/findings.ts';
+import { errorsIn } from '../../../scenarios/search/exec/errorMessage.ts';
+import type { Judged } from '../../output/report/record.ts';
+import { failureLines, type Layout, layoutOf, missedLines } from '../../output/report/text.ts';
+import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
+import type { Ending } from '../../search/exec/endings.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import type { Summary } from '../../search/summary.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
-import { clipped, padEnd, widthOf, wrap } from '../../terminal/width.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
+import { wrap } from '../../terminal/width.ts';
+import { acceptedMessage } from './execAcceptedTexts.ts';
+import { entryText, recordOf, shown, titleOf } from './execDocuments.ts';
 import type { ExecSetting } from './execOptions.ts';
-import type { Cost, ExecReport, Finding } from './execReport.ts';
+import type { ExecReport, Finding, ListedEntry } from './execReport.ts';
 import { execMessage } from './execTexts.ts';
 
-const COLUMNS_MAX = 100;
-const MESSAGE_COLUMNS_MAX = 300;
 const TAIL_LINES = 15;
 const UNFIRED_SHOWN = 5;
 
@@ -43,8 +45,8 @@ export class ExecOutput {
     );
   }
 
-  beginSweep({ log, ms }: CommandRun, runs: number, limitMs: number): void {
-    const clean = { requests: log.requests.length, clients: log.clients, seconds: ms / 1_000 };
+  beginSweep(run: CommandRun, runs: number, limitMs: number): void {
+    const clean = { requests: requestsIn(run).length, clients: clientsIn(run), seconds: run.ms / 1_000 };
     const singles = this.setting.given === null ? runs : null;
     this.paragraph(execMessage('exec.sweep', { ...clean, singles, limit: limitMs / 1_000 }));
     this.progress = this.progressOf({ runs, forMs: Number.POSITIVE_INFINITY });
@@ -66,16 +68,17 @@ export class ExecOutput {
     this.progress.showText(this.context.text(message));
   }
 
-  found(verdict: Verdict | undefined): void {
-    if (verdict?.weight !== 'failure' || this.announced.has(verdict.name)) return;
-    this.announced.add(verdict.name);
-    const title = this.context.text(execMessage('exec.title', verdict));
+  found(ending: Ending | undefined): void {
+    if (ending === undefined || this.announced.has(ending.name)) return;
+    this.announced.add(ending.name);
+    const title = titleOf(ending, this.context);
     if (this.setting.given === null)
       this.progress.say(this.context.text(execMessage('exec.found', { title })));
   }
 
-  end(report: ExecReport & Cost): void {
-    const { failures, flaky, afterExpiry, warnings, unfired } = report;
+  end(report: ExecReport, checked: Judged): void {
+    const { context, setting } = this;
+    const { failures, flaky, afterExpiry, warnings, unfired, acceptedErrors, toAccept } = report;
     const apart = failures.filter(({ kind }) => kind === 'connectionError');
     this.section(
       null,
@@ -86,19 +89,31 @@ export class ExecOutput {
     this.section(execMessage('exec.flaky'), flaky, 'red');
     this.section(execMessage('exec.warnings'), warnings, 'yellow');
     this.section(execMessage('exec.afterExpiry'), afterExpiry, 'yellow');
-    if (unfired.length > 0) {
-      this.print('');
-      this.paragraph(execMessage('exec.unfired', { count: unfired.length }));
-      this.print(...unfired.slice(0, UNFIRED_SHOWN).map((trigger) => `  ${oneLine(trigger)}`));
-    }
-    this.print('');
-    if (report.runs > 0) this.paragraph(summaryOf(report));
-    if (report.outcome === 'unchecked') this.print(...wrap(report.unchecked, this.columns));
-    if (report.outcome === 'interrupted') this.paragraph(execMessage('exec.interrupted'));
+    this.list(
+      execMessage('exec.acceptedErrors'),
+      acceptedErrors.map(
+        (error) =>
+          `  ${context.text(execMessage('exec.errorRuns', { ...error, message: shown(error.message) }))}`,
+      ),
+    );
+    const path = oneLine(setting.accept ?? '');
+    const entryLine = (entry: ListedEntry): string => `  ${path}:${entry.line}: ${entryText(entry, context)}`;
+    this.list(acceptedMessage('accepted.known', { path }), report.known.map(entryLine));
+    this.list(acceptedMessage('accepted.gone', { path }), report.notOccurring.map(entryLine));
+    // The account names those of `--do`.
+    const triggers = setting.given === null ? unfired.slice(0, UNFIRED_SHOWN) : [];
+    this.list(
+      execMessage('exec.unfired', { count: unfired.length }),
+      triggers.map((trigger) => `  ${oneLine(trigger)}`),
+    );
+    this.list(acceptedMessage('accepted.toPaste', { path: setting.accept && path }), toAccept);
+    if (report.runs > 0) this.print('', ...wrap(checked.summary, this.layout.columns));
+    if (report.isInterrupted) this.paragraph(execMessage('exec.interrupted'));
+    else if (checked.missed.length > 0) this.print(...missedLines(checked, this.layout, context));
   }
 
-  private get columns(): number {
-    return Math.min(this.context.io.stdout.columns, COLUMNS_MAX);
+  private get layout(): Layout {
+    return layoutOf(this.context.io.stdout, this.context);
   }
 
   private progressOf(limits: { readonly runs: number; readonly forMs: number }): FuzzProgress {
@@ -106,18 +121,29 @@ export class ExecOutput {
   }
 
   private section(heading: CliMessage | null, findings: readonly Finding[], colour: 'red' | 'yellow'): void {
-    const { context } = this;
-    const paint = context.paint(context.io.stdout);
-    if (findings.length > 0 && heading !== null) {
-      this.print('');
-      this.paragraph(heading);
-    }
-    for (const finding of findings)
-      this.print('', paint[colour](titleOf(finding, context)), ...detailsOf(finding, context));
+    const { context, layout } = this;
+    const coloured = { ...layout, paint: { ...layout.paint, red: layout.paint[colour] } };
+    // The command that repeats it has the steps.
+    const lines = findings.flatMap((finding) =>
+      failureLines(
+        { shown: this.setting.command },
+        { ...recordOf(finding, context), steps: [] },
+        coloured,
+        context,
+      ),
+    );
+    // What does not count has no cross.
+    this.list(heading, colour === 'red' ? lines : lines.map((line) => line.replace(/^(\S*)✗/, '$1!')));
+  }
+
+  private list(heading: CliMessage | null, lines: readonly string[]): void {
+    if (lines.length === 0) return;
+    if (heading !== null) this.print('', ...wrap(this.context.text(heading), this.layout.columns));
+    this.print(...lines);
   }
 
   private paragraph(message: CliMessage): void {
-    this.print(...wrap(this.context.text(message), this.columns));
+    this.print(...wrap(this.context.text(message), this.layout.columns));
   }
 
   private print(...lines: readonly string[]): void {
@@ -126,58 +152,16 @@ export class ExecOutput {
   }
 }
 
-const shown = (message: string): string => clipped(oneLine(message), MESSAGE_COLUMNS_MAX);
-
-export const titleOf = ({ kind, message }: Finding, context: Context): string =>
-  context.text(execMessage('exec.title', { kind, message: shown(message) }));
-
-export function detailsOf(finding: Finding, context: Context): readonly string[] {
-  const { sentence, again, recording, output } = finding;
-  const all = [
-    ['again', again],
-    ['view', shellWords(['zablab', 'view', recording])],
-    ['explain', shellWords(['zablab', 'explain', recording])],
-    ['output', output],
-  ] as const;
-  const ways = finding.kind === 'twice' || finding.kind === 'orphan' ? all.slice(0, 2) : all;
-  const labels = ways.map(([way]) => context.text(execMessage('exec.way', { way })));
-  const width = Math.max(...labels.map(widthOf));
-  return [
-    oneLine(sentence),
-    context.text(execMessage('exec.counts', finding)),
-    ...ways.map(([, text], index) => `${padEnd(labels[index] ?? '', width)}  ${oneLine(text)}`),
-  ].map((line) => `  ${line}`);
-}
-
-export function summaryOf(report: ExecReport & Cost): CliMessage {
-  const runsOf = (findings: readonly Finding[]): number => findings.reduce((sum, { runs }) => sum + runs, 0);
-  const { runs, passed, accepted, elapsedMs } = report;
-  const [failed, flaky, afterExpiry] = [
-    runsOf(report.failures),
-    runsOf(report.flaky),
-    runsOf(report.afterExpiry),
-  ];
-  return execMessage('exec.summary', {
-    runs,
-    passed,
-    failed,
-    flaky,
-    accepted,
-    afterExpiry,
-    seconds: elapsedMs / 1_000,
-  });
-}
-
 /** Prints the end of its output. @returns The error about a run without faults that has failed. */
 export function cleanFailure(run: CommandRun, number: number, { context, progress }: ExecOutput): InputError {
-  const { exit, output, ms, log } = run;
+  const { exit, output, ms } = run;
   const tail = output
     .split(/\r?\n/)
     .filter((line) => line.trim() !== '')
     .slice(-TAIL_LINES);
   progress.clear();
   for (const line of tail) context.io.stderr.write(`  | ${shown(line.replaceAll('\t', '  '))}\n`);
-  const message = exit === null ? '' : shown(errorIn(output, '').message);
-  const params = { number, exit, message, seconds: Math.round(ms / 1_000), hasConnected: log.clients > 0 };
+  const message = exit === null ? '' : shown(errorsIn(output, '')[0].message);
+  const params = { number, exit, message, seconds: Math.round(ms / 1_000), hasConnected: clientsIn(run) > 0 };
   return new InputError(execMessage('exec.cleanFails', params));
 }

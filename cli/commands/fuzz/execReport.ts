@@ -1,47 +1,67 @@
-/** What `fuzz --exec` has found, in sentences, with the files that it keeps. Text, JSON and JUnit are made of it. */
-import { writeIntervention } from '../../../scenarios/index.ts';
-import { isAppliedTwice, repetitionsOf, type Suspicion } from '../../../scenarios/search/exec/suspicions.ts';
-import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
-import type { LoggedRequest } from '../../../scenarios/run/requestLog.ts';
+/** What `fuzz --exec` has found, in sentences, with the files that it keeps. */
+import { explainFailure, type Remark, remarkText, resolveScenario } from '../../../scenarios/index.ts';
+import type { LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
+import { type AcceptedEntry, entryLines, HEADING_LINES } from '../../../scenarios/search/exec/accepted.ts';
+import { isAppliedAgain, repetitionsOf, type Suspicion } from '../../../scenarios/search/exec/suspicions.ts';
+import { type FaultKind, kindOfStep, msOf } from '../../../scenarios/search/exec/sweep.ts';
+import { storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
 import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { recordingText } from '../../live/serve/recorder.ts';
-import type { CommandRun } from '../../search/exec/commandRunner.ts';
-import type { CommandSearch } from '../../search/exec/commandSearch.ts';
-import { type Group, type Happened, happenedIn, type Verdict } from '../../search/exec/findings.ts';
+import type { FailureRecord } from '../../output/report/record.ts';
+import {
+  clientsIn,
+  type CommandRun,
+  type Happened,
+  logsLike,
+  type Part,
+  requestsIn,
+} from '../../search/exec/commandRun.ts';
+import type { CommandRunner } from '../../search/exec/commandRunner.ts';
+import { type Ending, stepText } from '../../search/exec/endings.ts';
+import type { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
+import type { Group, Tally } from '../../search/exec/findings.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
+import type { Searched } from './execAccount.ts';
 import type { ExecSetting } from './execOptions.ts';
 import { execMessage, type FindingKind, type Sequel } from './execTexts.ts';
 
+type What = Ending | Suspicion | Remark;
+
 export interface Finding {
   readonly kind: FindingKind;
-  /** The error of the command, or what is suspicious. */
+  /** The error of the command, what is suspicious, or what the servers have violated. */
   readonly message: string;
+  /** Null: the output names none. */
+  readonly test: string | null;
   readonly sentence: string;
   /** As `--do` takes them. */
   readonly faults: readonly string[];
   /** How many runs ended alike, and under which kinds of faults. */
   readonly runs: number;
   readonly faultKinds: readonly FaultKind[];
-  readonly reruns: Group<Verdict>['reruns'];
+  readonly reruns: Group<What>['reruns'];
   readonly again: string;
   /** Paths of files. */
   readonly recording: string;
   readonly output: string;
+  /** For the record. */
+  readonly about: Pick<FailureRecord, 'kind' | 'name' | 'atUs' | 'explanation'>;
+}
+
+export interface ListedEntry extends AcceptedEntry {
+  /** In how many it has occurred. */
+  readonly runs: number;
 }
 
 export interface ExecReport {
-  readonly outcome: 'passed' | 'failed' | 'flaky' | 'unchecked' | 'interrupted';
-  /** Why nothing was checked; empty otherwise. */
-  readonly unchecked: string;
+  readonly isInterrupted: boolean;
   /** Of a clean run. */
   readonly requests: number;
   readonly clients: number;
   readonly runs: number;
-  readonly passed: number;
-  /** Runs that ended with an accepted connection error. */
-  readonly accepted: number;
+  readonly tallies: Readonly<Record<Tally, number>>;
   readonly faults: number;
   readonly runsWithFaults: number;
   readonly unfired: readonly string[];
@@ -49,6 +69,13 @@ export interface ExecReport {
   readonly flaky: readonly Finding[];
   readonly afterExpiry: readonly Finding[];
   readonly warnings: readonly Finding[];
+  /** Connection errors that do not count. */
+  readonly acceptedErrors: readonly Pick<Finding, 'message' | 'runs' | 'faultKinds'>[];
+  /** The entries of `--accept` that have occurred, and the others. */
+  readonly known: readonly ListedEntry[];
+  readonly notOccurring: readonly ListedEntry[];
+  /** The lines for that file that accept the failures of the command. */
+  readonly toAccept: readonly string[];
 }
 
 export interface Cost {
@@ -57,94 +84,112 @@ export interface Cost {
   readonly cpuMs: number;
   /** With clean runs, reruns and candidates of the shrinker. */
   readonly allRuns: number;
-}
-
-interface Searched {
-  readonly clean: readonly CommandRun[];
-  readonly search: CommandSearch | null;
-  readonly isInterrupted: boolean;
-}
-
-export function execReport(
-  setting: ExecSetting,
-  { clean, search, isInterrupted }: Searched,
-  folder: FailureFolder,
-  context: Context,
-): ExecReport {
-  const findings = search?.findings;
-  const { runs = 0, passed = 0, faults = 0, runsWithFaults = 0, unfired = [] } = findings ?? {};
-  const describe = (group: Group<Verdict | Suspicion>): Finding =>
-    findingOf(group, { setting, clean, folder }, context);
-  const weighing = (weight: Verdict['weight']) => findings?.weighing(weight) ?? [];
-  const [failures, flaky] = [weighing('failure').map(describe), weighing('flaky').map(describe)];
-  const [requests, clients] = [clean[0]?.log.requests.length ?? 0, clean[0]?.log.clients ?? 0];
-  const found =
-    failures.length > 0 ? 'failed' : flaky.length > 0 ? 'flaky' : faults > 0 ? 'passed' : 'unchecked';
-  const hasAsked = clean[0]?.log.requests.some(({ operation }) => operation !== 'close') === true;
-  const why =
-    clients === 0 ? 'noConnection' : !hasAsked ? 'noRequest' : runs === 0 ? 'allSpared' : 'noneFired';
-  const outcome = isInterrupted ? 'interrupted' : found;
-  return {
-    outcome,
-    unchecked: outcome === 'unchecked' ? context.text(execMessage('exec.unchecked', { why })) : '',
-    requests,
-    clients,
-    runs,
-    passed,
-    faults,
-    runsWithFaults,
-    unfired,
-    failures,
-    flaky,
-    accepted: weighing('accepted').reduce((sum, group) => sum + group.runs, 0),
-    afterExpiry: weighing('afterExpiry').map(describe),
-    warnings: [...(findings?.suspicions.values() ?? [])].map(describe),
-  };
+  readonly events: number;
 }
 
 interface Means {
   readonly setting: ExecSetting;
-  readonly clean: readonly CommandRun[];
+  readonly runner: CommandRunner;
   readonly folder: FailureFolder;
+}
+
+export function execReport(
+  means: Means,
+  { clean, findings, toAccept, isInterrupted }: Searched & { readonly toAccept: EntriesToAccept },
+  context: Context,
+): ExecReport {
+  const { runs, faults, runsWithFaults, unfired } = findings;
+  const describe = (group: Group<What>): Finding => findingOf(group, { ...means, clean }, context);
+  const [failures, [first]] = [findings.weighing('failure'), clean];
+  const { accept, accepted } = means.setting;
+  const listed = accepted.map((entry) => ({ ...entry, runs: findings.known.get(entry) ?? 0 }));
+  const lines = toAccept.of(failures.map(({ plainest }) => plainest.what)).flatMap(entryLines);
+  const runsThat = (tally: Tally): number => findings.runsThat(tally);
+  return {
+    isInterrupted,
+    requests: first === undefined ? 0 : requestsIn(first).length,
+    clients: first === undefined ? 0 : clientsIn(first),
+    runs,
+    tallies: {
+      passed: runsThat('passed'),
+      failure: runsThat('failure'),
+      flaky: runsThat('flaky'),
+      afterExpiry: runsThat('afterExpiry'),
+      known: runsThat('known'),
+      accepted: runsThat('accepted'),
+    },
+    faults,
+    runsWithFaults,
+    unfired,
+    failures: [...findings.violations.values(), ...failures].map(describe),
+    flaky: findings.weighing('flaky').map(describe),
+    afterExpiry: findings.weighing('afterExpiry').map(describe),
+    warnings: [...findings.suspicions.values()].map(describe),
+    acceptedErrors: findings.weighing('accepted').map((group) => ({
+      message: group.plainest.what.message,
+      runs: group.runs,
+      faultKinds: [...group.kinds],
+    })),
+    known: listed.filter((entry) => entry.runs > 0),
+    notOccurring: isInterrupted || runs === 0 ? [] : listed.filter((entry) => entry.runs === 0),
+    toAccept: accept === null && lines.length > 0 ? [...HEADING_LINES, ...lines] : lines,
+  };
 }
 
 const NAME_MAX = 120;
 
 function findingOf(
-  group: Group<Verdict | Suspicion>,
-  { setting, clean, folder }: Means,
+  { plainest: { what, run, part }, runs, reruns, kinds }: Group<What>,
+  { setting, runner, clean, folder }: Means & Pick<Searched, 'clean'>,
   context: Context,
 ): Finding {
-  const { what, run, runs, reruns } = group;
-  const happened = happenedIn(run);
+  const { happened } = part;
   const steps = happened.length === 0 ? [] : run.steps;
-  const faults = steps.map((step) => writeIntervention(step).replace(/^0s /, ''));
-  const sentences = happened.map((one) => sentenceOf(one, run, clean, context));
+  const faults = steps.map(stepText);
+  const logs = logsLike(part, run, clean);
+  const sentences = happened.map((one) => sentenceOf(one, part.log, logs, context));
   const last = happened.at(-1);
-  const about = [what.kind, last && kindOfStep(last.step), last?.fired?.request?.operation];
+  const kind = 'outcome' in what ? 'violation' : what.kind;
+  const words = [kind, last && kindOfStep(last.step), last?.fired?.request?.operation];
   const name = [
     'exec',
-    ...about.flatMap((word) => (word ? fileWord(word.replace(/[A-Z]/g, '-$&').toLowerCase()) : [])),
+    ...words.flatMap((word) => (word ? fileWord(word.replace(/[A-Z]/g, '-$&').toLowerCase()) : [])),
   ]
     .join('-')
     .slice(0, NAME_MAX);
-  const recording = folder.keep(name, recordingText(run.recorded), '.ndjson');
+  const recording = folder.keep(name, recordingText(part.recorded), '.ndjson');
   const kept = /([^/\\]*)\.ndjson$/.exec(recording)?.[1] ?? name;
+  const settings = Object.entries(runner.settingsFor(steps)).flatMap(([key, value]) => [
+    '--set',
+    `${key}=${value}`,
+  ]);
   return {
-    kind: what.kind,
+    kind,
     message: messageOf(what, run, context),
+    test: ('test' in what ? what.test : null) ?? part.test,
     sentence: context.text(execMessage('exec.sentences', { sentences })),
     faults,
     runs,
-    faultKinds: [...group.kinds],
+    faultKinds: [...kinds],
     reruns,
-    again: shellWords([...setting.again, ...faults.flatMap((fault) => ['--do', fault])]),
+    again: shellWords([...setting.again, ...settings, ...faults.flatMap((fault) => ['--do', fault])]),
     recording,
     output: folder.keep(kept, run.output, '.log'),
+    about:
+      'outcome' in what
+        ? aboutServers(what, part)
+        : { kind: 'program', name: 'name' in what ? what.name : kind },
   };
 }
 
-function messageOf(what: Verdict | Suspicion, { exit, ms }: CommandRun, context: Context): string {
+function aboutServers({ kind, name, atUs }: Remark, { failure, recorded }: Part): Finding['about'] {
+  const explanation =
+    failure?.property === name ? explainFailure(resolveScenario(storyOfRun(recorded)), failure) : null;
+  return { kind, name, explanation, ...(atUs !== undefined && { atUs }) };
+}
+
+function messageOf(what: What, { exit, ms }: CommandRun, context: Context): string {
+  if ('outcome' in what) return remarkText(what, context.language);
   if ('write' in what)
     return context.text(
       execMessage(`exec.${what.kind}`, { operation: what.write.operation, path: what.path }),
@@ -155,32 +200,25 @@ function messageOf(what: Verdict | Suspicion, { exit, ms }: CommandRun, context:
 
 function sentenceOf(
   { step, fired }: Happened,
-  run: CommandRun,
-  clean: readonly CommandRun[],
+  log: RequestLog,
+  clean: readonly RequestLog[],
   context: Context,
 ): string {
   const [kind, trigger] = [kindOfStep(step), readTrigger(fired?.trigger ?? '')];
   const request = fired?.request ?? null;
   if (kind === null || trigger === null || request === null)
-    return context.text(execMessage('exec.verb', { verb: writeIntervention(step).replace(/^0s /, '') }));
+    return context.text(execMessage('exec.verb', { verb: stepText(step) }));
   const { nth, operation, under } = trigger;
   const path = under === null || under === request.path ? request.path : `${under}/…`;
-  const client = run.log.clients > 1 && clean.some(({ log }) => log.clients > 1) ? request.client : null;
-  const sequel = sequelOf(request, run, clean);
-  return context.text(execMessage('exec.fault', { kind, nth, operation, path, client, sequel }));
+  const client = log.clients > 1 && clean.some(({ clients }) => clients > 1) ? request.client : null;
+  const [sequel, seconds] = [sequelOf(request, log, clean), msOf(step) / 1_000];
+  return context.text(execMessage('exec.fault', { kind, nth, operation, path, client, sequel, seconds }));
 }
 
 /** What the client did about a write without a reply. */
-function sequelOf(write: LoggedRequest, { log }: CommandRun, clean: readonly CommandRun[]): Sequel {
+function sequelOf(write: LoggedRequest, log: RequestLog, clean: readonly RequestLog[]): Sequel {
   const [again] = write.reply === null ? repetitionsOf(log, write) : [];
   if (again === undefined) return null;
-  if (
-    isAppliedTwice(
-      log,
-      write,
-      clean.map((run) => run.log),
-    )
-  )
-    return write.operation === 'create' ? 'created' : 'wrote';
+  if (isAppliedAgain(log, write, clean)) return write.operation === 'create' ? 'created' : 'wrote';
   return again.reply === null || again.reply.error === 'OK' ? null : { error: again.reply.error };
 }

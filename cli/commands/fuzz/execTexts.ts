@@ -4,7 +4,10 @@ import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
-export type FindingKind = 'wrongResult' | 'hang' | 'connectionError' | 'twice' | 'orphan';
+export type FindingKind = 'wrongResult' | 'hang' | 'connectionError' | 'twice' | 'orphan' | 'violation';
+
+/** Why a search says nothing about the command. */
+export type Unchecked = 'noConnection' | 'noRequest' | 'allSpared' | 'noneFired' | 'nonePassed';
 
 /** What a client did about a write without a reply: it was applied again, or its repetition failed. */
 export type Sequel = 'created' | 'wrote' | { readonly error: string } | null;
@@ -17,9 +20,11 @@ interface FaultParams {
   /** Null: the command has one client. */
   readonly client: number | null;
   readonly sequel: Sequel;
+  /** How long it lasted. */
+  readonly seconds: number;
 }
 
-function faultInEnglish({ kind, nth, operation, path, client, sequel }: FaultParams): string {
+function faultInEnglish({ kind, nth, operation, path, client, sequel, seconds: down }: FaultParams): string {
   const who = client === null ? 'the client' : `client ${client}`;
   const request = `the ${ordinal(nth)} ${operation === 'children' ? 'getChildren' : operation}${path === null ? '' : ` of ${path}`}`;
   const whose = client === null ? request : `${request} (${who})`;
@@ -31,12 +36,14 @@ function faultInEnglish({ kind, nth, operation, path, client, sequel }: FaultPar
     disconnect: `${who} lost its connection after ${request}`,
     isolate: `${who} was cut off after ${request}`,
     expire: `${who} was cut off after ${request}, and its session expired`,
+    lostLeader: `the leader crashed at ${whose}`,
+    outage: `all servers were down for ${down} s after ${whose}`,
   }[kind];
   if (sequel === null) return happened;
   return `${happened}; the client ${typeof sequel === 'string' ? `${sequel} it again` : `sent it again and got ${sequel.error}`}`;
 }
 
-function faultInChinese({ kind, nth, operation, path, client, sequel }: FaultParams): string {
+function faultInChinese({ kind, nth, operation, path, client, sequel, seconds: down }: FaultParams): string {
   const who = client === null ? '客户端' : `客户端 ${client} `;
   const request = `${path === null ? '' : `对 ${path} 的`}第 ${nth} 次 ${operation === 'children' ? 'getChildren' : operation} `;
   const happened = {
@@ -47,6 +54,8 @@ function faultInChinese({ kind, nth, operation, path, client, sequel }: FaultPar
     disconnect: `${who}在${request}之后连接断开`,
     isolate: `${who}在${request}之后被隔离`,
     expire: `${who}在${request}之后被隔离，会话过期`,
+    lostLeader: `leader 在${who}${request}时崩溃`,
+    outage: `所有服务器在${who}${request}之后停机 ${down} 秒`,
   }[kind];
   if (sequel === null) return happened;
   const again =
@@ -98,7 +107,9 @@ const english = {
     `shrinking and repeating failure ${p.number} of ${p.of}`,
   'exec.found': (p: { title: string }) => `found: ${p.title}`,
   'exec.title': (p: { kind: FindingKind; message: string }) =>
-    `${{ wrongResult: 'Wrong result', hang: 'Hang', connectionError: 'Connection error', twice: 'Applied twice', orphan: 'Orphan' }[p.kind]}${p.message && `: ${p.message}`}`,
+    p.kind === 'violation'
+      ? p.message
+      : `${{ wrongResult: 'Wrong result', hang: 'Hang', connectionError: 'Connection error', twice: 'Applied twice', orphan: 'Orphan' }[p.kind]}${p.message && `: ${p.message}`}`,
   'exec.hung': (p: { seconds: number }) => `the command still ran after ${p.seconds} s`,
   'exec.exit': (p: { exit: number | string }) =>
     typeof p.exit === 'number' ? `exit code ${p.exit}` : p.exit,
@@ -118,20 +129,32 @@ const english = {
     faultKinds: readonly string[];
     reruns: { failed: number; of: number } | null;
   }) =>
-    `Seen in ${count(p.runs, 'run')}${p.faultKinds.length === 0 ? '' : ` (${p.faultKinds.join(', ')})`}${p.reruns === null ? '' : `; ${p.reruns.failed} of ${p.reruns.of} reruns failed`}.`,
-  'exec.way': (p: { way: 'again' | 'view' | 'explain' | 'output' }): string =>
-    p.way === 'again' ? 'repeat' : p.way,
+    `in ${count(p.runs, 'run')}${p.faultKinds.length === 0 ? '' : ` (${p.faultKinds.join(', ')})`}${p.reruns === null ? '' : `; ${p.reruns.failed} of ${p.reruns.of} reruns failed`}`,
+  'exec.row': (p: { row: 'test' | 'runs' }): string => ({ test: 'test', runs: 'seen' })[p.row],
+  'exec.acceptedErrors': () =>
+    'These connection errors reached the caller. They are accepted, because of --tolerate or because the client could reach no server:',
+  'exec.errorRuns': (p: { message: string; runs: number; faultKinds: readonly string[] }) =>
+    `${p.message} (${count(p.runs, 'run')}: ${p.faultKinds.join(', ')})`,
+  'exec.acceptedError': (p: { message: string; runs: number }) =>
+    `accepted connection error in ${count(p.runs, 'run')}: ${p.message}`,
+  'exec.isFlaky': (p: { message: string }) =>
+    `the command also fails without faults${p.message && `: ${p.message}`}`,
+  'exec.idleKind': (p: { kind: FaultKind; isPossible: boolean }) =>
+    `the fault ${p.kind} happened in no run: ${p.isPossible ? 'its requests did not come again' : 'it is not possible at any request of the command'}`,
+  'exec.idleOption': (p: { option: string; word: string }) =>
+    `${p.option} ${p.word} matches no request of the command`,
   'exec.apart': () => 'A connection error reached the caller. --tolerate accepts that.',
   'exec.flaky': () => 'The command is flaky: it also fails like this without faults.',
   'exec.warnings': () => 'Warnings, from what the servers saw. They do not change the exit code.',
   'exec.afterExpiry': () =>
-    'Failures after a session had expired. A test may rightly assume that its session lives, so they count only if --faults names expire.',
+    'Failures after an expiry, or an outage longer than a session. A test may assume that its session lives, so they count only with --strict.',
   'exec.unfired': (p: { count: number }) =>
     `${count(p.count, 'trigger')} never fired, because the request did not come:`,
   'exec.summary': (p: {
     runs: number;
     passed: number;
-    failed: number;
+    failure: number;
+    known: number;
     flaky: number;
     accepted: number;
     afterExpiry: number;
@@ -140,22 +163,22 @@ const english = {
     `${count(p.runs, 'run')} in ${seconds(p.seconds)} s: ${listed(
       [
         [p.passed, 'passed'],
-        [p.failed, 'failed'],
+        [p.failure, 'failed'],
+        [p.known, 'failed in a known way'],
         [p.flaky, 'failed as without faults'],
         [p.afterExpiry, 'failed after an expiry'],
         [p.accepted, 'ended with an accepted connection error'],
       ],
       ', ',
     )}.`,
-  'exec.unchecked': (p: { why: 'noConnection' | 'noRequest' | 'allSpared' | 'noneFired' }) =>
-    `Nothing was checked: ${
-      {
-        noConnection: 'the command did not connect to the servers in the variable ZOOKEEPER',
-        noRequest: 'the command connected, but made no request',
-        allSpared: '--under, --client and --faults leave no fault for any of its requests',
-        noneFired: 'no fault happened',
-      }[p.why]
-    }.`,
+  'exec.unchecked': (p: { why: Unchecked }): string =>
+    ({
+      noConnection: 'the command did not connect to the servers in the variable ZOOKEEPER',
+      noRequest: 'the command connected, but made no request',
+      allSpared: '--under, --client and --faults leave no fault for any of its requests',
+      noneFired: 'no fault happened',
+      nonePassed: 'no run with a fault passed',
+    })[p.why],
   'exec.interrupted': () => 'Interrupted: the search is not complete.',
 };
 
@@ -184,7 +207,9 @@ const chinese: Translation<typeof english> = {
   'exec.confirming': (p) => `正在缩短并重复第 ${p.number} 种失败，共 ${p.of} 种`,
   'exec.found': (p) => `发现：${p.title}`,
   'exec.title': (p) =>
-    `${{ wrongResult: '结果错误', hang: '挂起', connectionError: '连接错误', twice: '重复执行', orphan: '孤儿节点' }[p.kind]}${p.message && `：${p.message}`}`,
+    p.kind === 'violation'
+      ? p.message
+      : `${{ wrongResult: '结果错误', hang: '挂起', connectionError: '连接错误', twice: '重复执行', orphan: '孤儿节点' }[p.kind]}${p.message && `：${p.message}`}`,
   'exec.hung': (p) => `命令在 ${p.seconds} 秒后仍在运行`,
   'exec.exit': (p) => (typeof p.exit === 'number' ? `退出码 ${p.exit}` : p.exit),
   'exec.twice': (p) => `${p.operation} ${p.path}`,
@@ -194,19 +219,28 @@ const chinese: Translation<typeof english> = {
   'exec.sentences': ({ sentences }) =>
     sentences.length === 0 ? '没有发生故障。' : `${sentences.join('。随后，')}。`,
   'exec.counts': (p) =>
-    `出现于 ${p.runs} 次运行${p.faultKinds.length === 0 ? '' : `（${p.faultKinds.join(', ')}）`}${p.reruns === null ? '' : `；重跑 ${p.reruns.of} 次，失败 ${p.reruns.failed} 次`}。`,
-  'exec.way': (p) => ({ again: '重复', view: '查看', explain: '解释', output: '输出' })[p.way],
+    `${p.runs} 次运行${p.faultKinds.length === 0 ? '' : `（${p.faultKinds.join(', ')}）`}${p.reruns === null ? '' : `；重跑 ${p.reruns.of} 次，失败 ${p.reruns.failed} 次`}`,
+  'exec.row': (p) => ({ test: '测试', runs: '出现于' })[p.row],
+  'exec.acceptedErrors': () =>
+    '以下连接错误传到了调用方。由于 --tolerate，或客户端当时无法连接任何服务器，它们被接受：',
+  'exec.errorRuns': (p) => `${p.message}（${p.runs} 次运行：${p.faultKinds.join(', ')}）`,
+  'exec.acceptedError': (p) => `${p.runs} 次运行中出现可接受的连接错误：${p.message}`,
+  'exec.isFlaky': (p) => `命令在没有故障时也会失败${p.message && `：${p.message}`}`,
+  'exec.idleKind': (p) =>
+    `故障 ${p.kind} 在所有运行中都没有发生：${p.isPossible ? '相应的请求没有再出现' : '它不适用于命令的任何请求'}`,
+  'exec.idleOption': (p) => `${p.option} ${p.word} 不匹配命令的任何请求`,
   'exec.apart': () => '连接错误传到了调用方。--tolerate 可以接受这类失败。',
   'exec.flaky': () => '命令不稳定：没有故障时也会这样失败。',
   'exec.warnings': () => '根据服务器所见给出的警告，不影响退出码。',
   'exec.afterExpiry': () =>
-    '会话过期之后的失败。测试可以合理地假定会话不会过期，所以只有 --faults 写明 expire 时才计入。',
+    '会话过期或停机时间超过会话之后的失败。测试可以假定会话不会过期，所以只有配合 --strict 时才计入。',
   'exec.unfired': (p) => `有 ${p.count} 个触发器从未触发，因为相应的请求没有出现：`,
   'exec.summary': (p) =>
     `${p.runs} 次运行，用时 ${seconds(p.seconds)} 秒：${listed(
       [
         [p.passed, '次通过'],
-        [p.failed, '次失败'],
+        [p.failure, '次失败'],
+        [p.known, '次以已知方式失败'],
         [p.flaky, '次与无故障时一样失败'],
         [p.afterExpiry, '次在会话过期后失败'],
         [p.accepted, '次以可接受的连接错误结束'],
@@ -214,14 +248,13 @@ const chinese: Translation<typeof english> = {
       '，',
     )}。`,
   'exec.unchecked': (p) =>
-    `未做任何检查：${
-      {
-        noConnection: '命令没有连接环境变量 ZOOKEEPER 中的服务器',
-        noRequest: '命令已连接，但没有发出请求',
-        allSpared: '--under、--client 和 --faults 排除了所有请求的故障',
-        noneFired: '没有发生任何故障',
-      }[p.why]
-    }。`,
+    ({
+      noConnection: '命令没有连接环境变量 ZOOKEEPER 中的服务器',
+      noRequest: '命令已连接，但没有发出请求',
+      allSpared: '--under、--client 和 --faults 排除了所有请求的故障',
+      noneFired: '没有发生任何故障',
+      nonePassed: '没有一次带故障的运行通过',
+    })[p.why],
   'exec.interrupted': () => '已中断：搜索没有完成。',
 };
 

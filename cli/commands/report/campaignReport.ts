@@ -14,6 +14,7 @@ import { problemsOf } from '../../output/report/problems.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
+import { repeatOf } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
 
 export function campaignReport(results: MergedResults, context: Context, checked: Judged): string {
@@ -112,7 +113,7 @@ function foundPart(
   { property, runs, first, options, failure }: MergedResults['found'][number],
   context: Context,
 ): string {
-  const again = shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]);
+  const again = repeatOf({ first, options, failure });
   const link = failure?.link ?? null;
   const damage = failure?.damage;
   const name = fullName(property, context);

@@ -38,6 +38,16 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
 const fileIn = ([first]: readonly string[]): string | null =>
   first === undefined || first.startsWith('--') ? null : first;
 
+/** The runs of a command are repeated by their faults, not by their numbers. */
+export const repeatOf = ({
+  first,
+  options,
+  failure,
+}: Pick<MergedResults['found'][number], 'first' | 'options' | 'failure'>): string =>
+  options.includes('--exec')
+    ? (failure?.again ?? shellWords(['zablab', 'fuzz', ...options]))
+    : shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]);
+
 function failureOf(
   { property, runs, first, options, failure }: MergedResults['found'][number],
   { account }: MergedResults,
@@ -65,7 +75,7 @@ function failureOf(
       causes: damage.causes.map(({ atUs, text }) => ({ atUs, text: text[language] })),
     },
     saved: capsule,
-    commands: { repeat: shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]), replay },
+    commands: { repeat: repeatOf({ first, options, failure }), replay },
     link,
   };
 }

@@ -1,31 +1,27 @@
 /** Runs a command against a fresh ensemble, with the faults of a story. */
 import { performance } from 'node:perf_hooks';
+import { negotiatedTimeout } from '../../../model/sessions/connecting.ts';
 import { withSpare } from '../../../scenarios/live/members.ts';
 import type { AuthoredStep, Scenario } from '../../../scenarios/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';
-import { Judge } from '../../../scenarios/live/judge.ts';
 import { openSessions } from '../../../scenarios/live/sessionList.ts';
-import { RequestLog } from '../../../scenarios/run/requestLog.ts';
-import type { Stage } from '../../../scenarios/search/exec/sweep.ts';
-import { type RecordedRun, RunRecorder } from '../../../scenarios/search/programs/runRecorder.ts';
+import { msOf, outageMsOf, type Stage, stopsAllClients } from '../../../scenarios/search/exec/sweep.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
 import { EnsembleServer } from '../../live/serve/ensembleServer.ts';
 import type { Io } from '../../terminal/io.ts';
 import { Interruption } from '../fuzzTask.ts';
+import { type Control, openControl } from './commandControl.ts';
 import { CommandProcess } from './commandProcess.ts';
+import type { CommandRun } from './commandRun.ts';
+import { PartsRecorder } from './partsRecorder.ts';
 
-export interface CommandRun {
-  /** Those that were added to the ensemble's own. */
-  readonly steps: readonly AuthoredStep[];
-  /** As `CommandProcess.exited`; null: it reached its time limit. */
-  readonly exit: number | string | null;
-  readonly output: string;
-  readonly ms: number;
-  readonly log: RequestLog;
-  /** Triggers that never fired. */
-  readonly unfired: readonly string[];
-  readonly recorded: RecordedRun;
-}
+/** Where the steps of the runs come from: the search, or `--do`. That leaves the expectations of a file, and drops those of a built-in story. */
+export type Origin = 'search' | 'givenWithFile' | 'given';
+
+/** The shortest session that ZooKeeper gives by default. */
+const SESSION_MS = 4_000;
+/** For the fault in each further test of a run. */
+const PART_MS = 3_000;
 
 export interface TimeLimit {
   readonly ms: number;
@@ -38,6 +34,10 @@ export class CommandRunner {
   readonly story: Scenario;
   readonly stage: Stage;
   runs = 0;
+  events = 0;
+  /** The most that a run without faults has had. */
+  private parts = 1;
+  private readonly origin: Origin;
   private readonly command: string;
   private readonly io: Pick<Io, 'env' | 'directory'>;
   private readonly lastServer: number;
@@ -45,8 +45,9 @@ export class CommandRunner {
   private isStopped = false;
 
   /** @throws ScenarioError about the story. */
-  constructor(command: string, story: Scenario, io: Pick<Io, 'env' | 'directory'>) {
+  constructor(command: string, story: Scenario, origin: Origin, io: Pick<Io, 'env' | 'directory'>) {
     this.command = command;
+    this.origin = origin;
     this.io = io;
     const { ensemble, servers } = new Host(story);
     const leader = servers.find((id) => ensemble.modeOf(id) === 'leader') ?? null;
@@ -56,12 +57,22 @@ export class CommandRunner {
     const to = learners.length > 1 || leader === null ? learners : [...learners, leader];
     this.story = { ...story, steps: [...story.steps, { at: '0s', moveClient: 'all', to }] };
     const serves = leader !== null && ensemble.serverAt(leader)?.config.leaderServes === true;
-    this.stage = { servers: servers.length, leader: serves ? leader : null };
+    const { tickTime: tickMs, minSessionTimeout: minMs, maxSessionTimeout: maxMs } = ensemble.config;
+    const sessionMs = negotiatedTimeout(SESSION_MS, { tickMs, minMs, maxMs });
+    this.stage = { servers: servers.length, leader: serves ? leader : null, sessionMs, tickMs };
     this.lastServer = Math.max(...servers, ...(withSpare(story).ensemble.spare ?? []));
   }
 
   storyWith(steps: readonly AuthoredStep[]): Scenario {
-    return { ...this.story, steps: [...this.story.steps, ...steps] };
+    const ensemble = { ...this.story.ensemble, ...this.settingsFor(steps) };
+    return { ...this.story, ensemble, steps: [...this.story.steps, ...steps] };
+  }
+
+  /** Clients ask for sessions of up to a minute. The servers shorten them for an outage, or a test would be over before its session. */
+  settingsFor(steps: readonly AuthoredStep[]): { readonly maxSessionTimeout?: number } {
+    return this.origin === 'search' && steps.some(stopsAllClients)
+      ? { maxSessionTimeout: this.stage.sessionMs }
+      : {};
   }
 
   /** Ends all runs at once. */
@@ -72,27 +83,47 @@ export class CommandRunner {
 
   /** @throws Interruption after `stop`. */
   async run(steps: readonly AuthoredStep[], limit: TimeLimit): Promise<CommandRun> {
-    const [log, recorder] = [new RequestLog(this.lastServer), new RunRecorder()];
-    const judge = new Judge({ watchers: () => [log.watcher], transactionsMax: Number.POSITIVE_INFINITY });
-    const options = { port: 0, host: '127.0.0.1', recorder, judge };
+    const { lastServer, origin } = this;
+    const judgesExpectations = steps.length === 0 || origin === 'givenWithFile';
+    const recorder = new PartsRecorder({
+      lastServer,
+      steps,
+      kept: this.story.steps.length,
+      judgesExpectations,
+    });
+    const options = { port: 0, host: '127.0.0.1', recorder, judge: recorder.judge };
     const server = await EnsembleServer.start(this.storyWith(steps), options);
+    let control: Control | undefined;
     let ended;
     try {
-      ended = await this.runOn(server, limit);
+      control = await openControl(server, recorder, steps, outageMsOf(this.stage));
+      ended = await this.runOn(server, control, { ...limit, ms: limit.ms + this.waitingMs(steps, limit) });
     } finally {
+      control?.close();
       await server.close();
     }
-    if (recorder.run === null) throw new Error('a host that ends completes its recording');
+    const [first, ...others] = recorder.parts;
+    if (first === undefined) throw new Error('a host that ends completes its last run');
     this.runs++;
-    return { ...ended, steps, log, unfired: server.host.ensemble.armedTriggers, recorded: recorder.run };
+    this.events += recorder.parts.reduce((sum, { recorded }) => sum + recorded.end.events, 0);
+    if (steps.length === 0)
+      this.parts = Math.max(this.parts, recorder.parts.filter(({ log }) => log.clients > 0).length);
+    return { ...ended, steps, parts: [first, ...others] };
+  }
+
+  /** A client that backs off may come back as long after an outage as that has lasted. */
+  private waitingMs(steps: readonly AuthoredStep[], { isPatient }: TimeLimit): number {
+    const downMs = steps.filter(stopsAllClients).reduce((sum, step) => sum + msOf(step), 0);
+    return this.parts * 2 * downMs + (isPatient ? (this.parts - 1) * PART_MS : 0);
   }
 
   private async runOn(
     server: EnsembleServer,
+    control: Control,
     limit: TimeLimit,
   ): Promise<Pick<CommandRun, 'exit' | 'output' | 'ms'>> {
     if (this.isStopped) throw new Interruption();
-    const env = { ...this.io.env, ZOOKEEPER: server.connectString };
+    const env = { ...this.io.env, ZOOKEEPER: server.connectString, ZABLAB_CONTROL: control.address };
     const child = new CommandProcess(this.command, { env, directory: this.io.directory });
     this.running.add(child);
     const beganMs = performance.now();

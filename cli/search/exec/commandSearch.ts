@@ -1,19 +1,32 @@
 /** A command as the subject of a search (docs/decisions/0035-commands-as-subjects.md). */
 import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
 import { RandomChoices } from '../../../scenarios/run/randomChoices.ts';
-import { generalised } from '../../../scenarios/search/exec/errorMessage.ts';
+import { controlsOf } from '../../../scenarios/search/exec/sweep.ts';
 import { type JudgedRun, programSubject } from '../../../scenarios/search/programs/programSubject.ts';
 import { numberIn, type Subject } from '../../../scenarios/search/subject.ts';
 import { type Campaign, campaign, type CampaignListeners } from '../campaign.ts';
 import { errorOf, Interruption } from '../fuzzTask.ts';
 import { poolOfThisThread } from '../pool.ts';
-import type { CommandRun, CommandRunner, TimeLimit } from './commandRunner.ts';
-import { Findings, type Group, happenedIn, type Judging, type Verdict, verdictOf } from './findings.ts';
+import {
+  clientsIn,
+  type CommandRun,
+  happenedIn,
+  kindsIn,
+  partOf,
+  requestsIn,
+  unfiredIn,
+} from './commandRun.ts';
+import type { CommandRunner, TimeLimit } from './commandRunner.ts';
+import { type Ending, endingsOf, isAlike, type Judging } from './endings.ts';
+import type { EntriesToAccept } from './entriesToAccept.ts';
+import type { Findings, Group } from './findings.ts';
 
 type Steps = readonly AuthoredStep[];
 
 export interface SearchSetting extends Judging {
   readonly runner: CommandRunner;
+  readonly findings: Findings;
+  readonly toAccept: EntriesToAccept;
   readonly limit: TimeLimit;
   readonly seed: string;
   readonly workers: number;
@@ -31,12 +44,12 @@ const SHRINK_ATTEMPTS_MAX = 500;
 const textsOf = (steps: Steps): readonly string[] => steps.map(writeIntervention);
 
 export class CommandSearch {
-  readonly findings: Findings;
+  private readonly findings: Findings;
   private readonly setting: SearchSetting;
 
   constructor(setting: SearchSetting) {
     this.setting = setting;
-    this.findings = new Findings(setting);
+    this.findings = setting.findings;
   }
 
   /** Runs the command once with each of these. */
@@ -46,10 +59,10 @@ export class CommandSearch {
       (seed) => singles[numberIn(seed)] ?? [],
       async (steps) => {
         let run = await this.run(steps);
-        for (let tries = 1; tries < TRIES_TO_FIRE && run.exit === 0 && run.unfired.length > 0; tries++)
+        for (let tries = 1; tries < TRIES_TO_FIRE && run.exit === 0 && unfiredIn(run).length > 0; tries++)
           run = await this.run(steps);
-        this.findings.unfired.push(...run.unfired);
-        return [run, this.findings.add(run)];
+        this.findings.unfired.push(...unfiredIn(run));
+        return await this.count(run);
       },
     );
   }
@@ -61,23 +74,24 @@ export class CommandSearch {
     await this.play(
       limits,
       (seed) => draw(new RandomChoices(seed, 'faults of a command')),
-      async (steps) => {
-        const run = await this.run(steps);
-        return [run, this.findings.add(run)];
-      },
+      async (steps) => await this.count(await this.run(steps)),
     );
   }
 
   /** Removes the faults that a failure does not need. Each candidate takes seconds, so only those with fewer faults are run. */
-  async shrink(group: Group<Verdict>): Promise<void> {
-    const { run: first, what } = group;
-    const happened = happenedIn(first).map(({ step }) => step);
+  async shrink(group: Group<Ending>): Promise<void> {
+    const { run: first, what } = group.plainest;
+    const happened = happenedIn(first);
     // One that never fired has had no effect.
     const steps = first.steps.filter((step) => happened.includes(step) || 'moveClient' in step);
-    group.run = { ...first, steps, unfired: [] };
+    group.plainest = { ...group.plainest, run: { ...first, steps } };
     if (steps.length < 2) return;
     const texts = textsOf(steps);
-    const tried = new Map([[texts.join('\n'), group.run]]);
+    const tried = new Map([[texts.join('\n'), group.plainest.run]]);
+    const sameIn = (run: CommandRun): Ending | null =>
+      endingsOf(run, this.setting).find(
+        ({ name, weight }) => name === what.name && weight !== 'accepted' && weight !== 'flaky',
+      ) ?? null;
     const subject = this.subjectOf(
       () => steps,
       async (candidate) => {
@@ -85,30 +99,42 @@ export class CommandSearch {
         if (own.length === 0 || !own.every((text) => texts.includes(text))) return [first, null];
         const run = tried.get(own.join('\n')) ?? (await this.run(candidate));
         tried.set(own.join('\n'), run);
-        return [run, verdictOf(run, this.setting)];
+        return [run, sameIn(run)];
       },
     );
     const shrunk = await subject.shrink(subject.draw(''), what.name, { attemptsMax: SHRINK_ATTEMPTS_MAX });
-    const shortest =
-      tried.get(textsOf(shrunk?.story.steps.slice(this.kept) ?? steps).join('\n')) ?? group.run;
-    group.run = shortest;
-    group.what = verdictOf(shortest, this.setting) ?? what;
+    const run =
+      tried.get(textsOf(shrunk?.story.steps.slice(this.kept) ?? steps).join('\n')) ?? group.plainest.run;
+    const shortest = { ...(sameIn(run) ?? what), weight: what.weight };
+    group.plainest = { what: shortest, run, part: partOf(run, shortest.test) };
+    if (what.weight === 'failure') this.setting.toAccept.add(shortest, run);
   }
 
   /** An outside process is not deterministic, so it is measured how often a failure repeats. */
-  async rerun(group: Group<Verdict>): Promise<void> {
-    const verdicts = await this.repeat(group.run.steps, RERUNS);
-    const failed = verdicts.filter(([, verdict]) => verdict !== null && isAlike(verdict, group.what)).length;
-    group.reruns = { failed, of: RERUNS };
+  async rerun(group: Group<Ending>): Promise<void> {
+    const { run: first, what } = group.plainest;
+    const messages: string[] = [];
+    const quiet = { ...this.setting.listeners, onProgress: () => {}, onBroken: () => {} };
+    const judge = async (): Promise<Judged> => {
+      const run = await this.run(first.steps);
+      const alike = endingsOf(run, this.setting).filter((ending) => isAlike(ending, what));
+      const again = alike.find(({ test }) => test === what.test) ?? alike[0] ?? null;
+      if (again !== null) messages.push(again.message);
+      return [run, again];
+    };
+    await this.play({ runs: RERUNS, forMs: Number.POSITIVE_INFINITY }, () => first.steps, judge, quiet);
+    group.reruns = { failed: messages.length, of: RERUNS };
+    this.setting.toAccept.addRepeated(what, [what.message, ...messages]);
   }
 
   /** Runs the command without faults again. What fails like that is not blamed on a fault. */
   async control(): Promise<void> {
     const { findings } = this;
-    const blamed = [...findings.weighing('failure'), ...findings.weighing('afterExpiry')];
-    const isFlaky = ({ what }: Group<Verdict>): boolean =>
-      findings.weighing('flaky').some((flaky) => isAlike(flaky.what, what));
-    const isDoubtful = (group: Group<Verdict>): boolean => group.reruns?.failed !== RERUNS && !isFlaky(group);
+    const blamed = findings.toConfirm;
+    const flakyLike = ({ plainest }: Group<Ending>) =>
+      findings.weighing('flaky').find((flaky) => isAlike(flaky.plainest.what, plainest.what));
+    const isDoubtful = (group: Group<Ending>): boolean =>
+      group.reruns?.failed !== RERUNS && !flakyLike(group);
     // One run in any case: a failed run may have left a file behind that fails all later ones.
     for (
       let done = 0;
@@ -116,12 +142,11 @@ export class CommandSearch {
       done++
     ) {
       const run = await this.run([]);
-      if (run.exit !== 0) findings.add(run);
+      if (run.exit !== 0) findings.add(run, endingsOf(run, this.setting));
     }
-    for (const group of blamed.filter((one) => isFlaky(one))) {
-      const flaky = findings.weighing('flaky').find(({ what }) => isAlike(what, group.what));
-      if (flaky !== undefined) flaky.runs += group.runs;
-      findings.verdicts.delete(group.what.name);
+    for (const group of blamed) {
+      const flaky = flakyLike(group);
+      if (flaky !== undefined) findings.blameOn(flaky, group);
     }
   }
 
@@ -129,21 +154,55 @@ export class CommandSearch {
     return this.setting.runner.story.steps.length;
   }
 
-  private run(steps: Steps): Promise<CommandRun> {
-    return this.setting.runner.run(steps, this.setting.limit);
+  private async run(steps: Steps): Promise<CommandRun> {
+    const run = await this.setting.runner.run(steps, this.setting.limit);
+    this.findings.addServers(run);
+    return run;
   }
 
-  private async repeat(steps: Steps, runs: number): Promise<readonly Judged[]> {
-    const all: Judged[] = [];
-    const quiet = { ...this.setting.listeners, onProgress: () => {}, onBroken: () => {} };
-    const judge = async (): Promise<Judged> => {
-      const run = await this.run(steps);
-      const judged = [run, verdictOf(run, this.setting)] as const;
-      all.push(judged);
-      return judged;
-    };
-    await this.play({ runs, forMs: Number.POSITIVE_INFINITY }, () => steps, judge, quiet);
-    return all;
+  private async count(run: CommandRun): Promise<Judged> {
+    const endings = endingsOf(run, this.setting);
+    const own = await this.ofOutage(run, endings);
+    const weighed = endings.map((one) =>
+      own.includes(one) ? ({ ...one, weight: 'failure' } as const) : one,
+    );
+    const failures = this.findings.add(run, weighed).filter(({ weight }) => weight === 'failure');
+    for (const failure of failures) this.setting.toAccept.add(failure, run);
+    return [run, failures[0] ?? null];
+  }
+
+  /**
+   * After an outage the servers keep a session that its client has given up. A test cannot have assumed anything about that if it survives
+   * a plain expiry, short or long, at the same request (docs/decisions/0035-commands-as-subjects.md).
+   *
+   * @returns The endings of a run that only this state explains.
+   */
+  private async ofOutage(run: CommandRun, endings: readonly Ending[]): Promise<readonly Ending[]> {
+    const { findings, setting } = this;
+    const kinds = kindsIn(run);
+    const hasNewSession = setting.clean.every((clean) => clientsIn(run) > clientsIn(clean));
+    if (!kinds.includes('outage') || kinds.includes('expire') || !hasNewSession) return [];
+    const isOfExpiry = (ending: Ending): boolean =>
+      findings
+        .weighing('afterExpiry')
+        .some(({ kinds: under, plainest }) => under.has('expire') && isAlike(plainest.what, ending));
+    const open = endings.filter(
+      (one) => one.weight === 'afterExpiry' && findings.entriesFor(one, run).length === 0 && !isOfExpiry(one),
+    );
+    const confirmed = open.filter(({ name }) => findings.failureNamed(name) !== undefined);
+    let doubtful = open.filter((one) => !confirmed.includes(one));
+    for (const steps of controlsOf(run.steps, setting.runner.stage)) {
+      if (doubtful.length === 0) break;
+      const control = await this.run(steps);
+      const others = endingsOf(control, setting);
+      // A test that hangs, or loses its connection for good, has not come to its check.
+      const hides = (other: Ending, one: Ending): boolean =>
+        isAlike(other, one) ||
+        (other.kind !== 'wrongResult' && (other.test ?? one.test) === (one.test ?? other.test));
+      const hasHappened = kindsIn(control).includes('expire');
+      doubtful = doubtful.filter((one) => hasHappened && !others.some((other) => hides(other, one)));
+    }
+    return [...confirmed, ...doubtful];
   }
 
   private subjectOf(draw: (seed: string) => Steps, judge: (steps: Steps) => Promise<Judged>): Subject {
@@ -181,15 +240,13 @@ export class CommandSearch {
   }
 }
 
-type Judged = readonly [CommandRun, Verdict | null];
+type Judged = readonly [CommandRun, Ending | null];
 
-const isAlike = (one: Verdict, other: Verdict): boolean =>
-  one.kind === other.kind && generalised(one.message) === generalised(other.message);
-
-function judgedRun([run, verdict]: Judged): JudgedRun {
-  const { t: atUs, events, digest } = run.recorded.end;
-  const counts = { requests: run.log.requests.length, faults: happenedIn(run).length };
-  const message = verdict === null || verdict.weight === 'accepted' ? null : verdict.name;
+/** The campaign only hands out the runs: `Findings` has their account. */
+function judgedRun([run, ending]: Judged): JudgedRun {
+  const { t: atUs, events, digest } = run.parts[0].recorded.end;
+  const counts = { requests: requestsIn(run).length, faults: happenedIn(run).length };
+  const message = ending?.name ?? null;
   return {
     atUs,
     events,

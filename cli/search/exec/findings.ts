@@ -1,144 +1,146 @@
-/** Judges the runs of a command, and groups those that end alike. */
-import { errorIn, generalised } from '../../../scenarios/search/exec/errorMessage.ts';
+/** Groups the runs of a command that end alike, and keeps what the servers did in all of them. */
+import { type Account, badIn, type Remark, together } from '../../../scenarios/index.ts';
+import { type AcceptedEntry, accepts, resultKinds } from '../../../scenarios/search/exec/accepted.ts';
+import { generalised } from '../../../scenarios/search/exec/errorMessage.ts';
 import { type Suspicion, suspicionsIn } from '../../../scenarios/search/exec/suspicions.ts';
-import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
-import { failureName } from '../../../scenarios/search/programs/programSubject.ts';
-import type { AuthoredStep } from '../../../scenarios/index.ts';
-import type { LoggedFault } from '../../../scenarios/run/requestLog.ts';
-import { readTrigger, writeTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
-import type { CommandRun } from './commandRunner.ts';
+import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
+import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
+import { type CommandRun, happenedIn, kindsIn, logsLike, type Part, partOf } from './commandRun.ts';
+import { type Ending, type Judging, signatureOf, type Weight } from './endings.ts';
 
-export interface Verdict {
-  readonly kind: 'wrongResult' | 'hang' | 'connectionError';
-  /** From the output; empty if it has none. */
-  readonly message: string;
-  /**
-   * `accepted`: a connection error that is tolerated, or that is the right answer of a client that reaches no server. `afterExpiry`: the session was
-   * lost, which many correct tests cannot survive. `flaky`: the command also ends like this without faults.
-   */
-  readonly weight: 'failure' | 'accepted' | 'afterExpiry' | 'flaky';
-  /** The same for runs that end alike. */
-  readonly name: string;
+export interface Occurrence<What> {
+  readonly what: What;
+  readonly run: CommandRun;
+  readonly part: Part;
 }
 
 export interface Group<What> {
-  what: What;
   /** The one with the simplest faults. */
-  run: CommandRun;
+  plainest: Occurrence<What>;
   runs: number;
   readonly kinds: Set<FaultKind>;
   /** Null: it was not run again. */
   reruns: { readonly failed: number; readonly of: number } | null;
 }
 
-export interface Judging {
-  readonly clean: readonly CommandRun[];
-  readonly tolerates: boolean;
-  /** The user has asked for expiries, so what follows them counts. */
-  readonly minds: 'expiry' | 'noExpiry';
-}
+/** How a run is counted: by the first of these that fits. */
+const TALLIES = ['failure', 'flaky', 'afterExpiry', 'known', 'accepted', 'passed'] as const;
+export type Tally = (typeof TALLIES)[number];
 
-/** A step of a run that took effect; with its request, if it has a trigger. */
-export interface Happened {
-  readonly step: AuthoredStep;
-  readonly fired: LoggedFault | null;
-}
-
-/** @returns The faults of a run that happened: those without a trigger, and then the others in their order. */
-export function happenedIn({ steps, log }: CommandRun): readonly Happened[] {
-  const waits = (step: AuthoredStep): boolean =>
-    step.on !== undefined || /^(?:lose|commit)/.test(kindOfStep(step) ?? '');
-  const left = steps.filter(waits);
-  const plain = steps.filter((step) => !waits(step) && !('moveClient' in step));
-  const fired = log.faults.flatMap((fault): readonly Happened[] => {
-    const index = left.findIndex((step) => isTriggerOf(step, fault));
-    return index < 0 ? [] : left.splice(index, 1).map((step) => ({ step, fired: fault }));
-  });
-  return [...plain.map((step) => ({ step, fired: null })), ...fired];
-}
-
-function isTriggerOf(step: AuthoredStep, { fault, trigger }: LoggedFault): boolean {
-  const [own, fired] = [readTrigger(step.on ?? 'write'), readTrigger(trigger ?? '')];
-  if (own === null || fired === null) return false;
-  if (fault === 'trigger')
-    return !/^(?:lose|commit)/.test(kindOfStep(step) ?? '') && writeTrigger(own) === trigger;
-  // The verb may have named the client, and `loseReply` always waits for a reply.
-  return fault in step && writeTrigger({ ...own, at: fired.at, by: own.by ?? fired.by }) === trigger;
-}
-
-const kindsIn = (run: CommandRun): readonly FaultKind[] =>
-  happenedIn(run).flatMap(({ step }) => kindOfStep(step) ?? []);
-
-/** @returns Null if the command has passed. */
-export function verdictOf(run: CommandRun, { clean, tolerates, minds }: Judging): Verdict | null {
-  if (run.exit === 0) return null;
-  const error = run.exit === null ? null : errorIn(run.output, clean[0]?.output ?? '');
-  const kind = error === null ? 'hang' : error.isOfConnection ? 'connectionError' : 'wrongResult';
-  const message = error?.message ?? '';
-  const [happened, kinds] = [happenedIn(run), kindsIn(run)];
-  const isExpired = kinds.includes('expire');
-  const isAccepted = kind === 'connectionError' && (tolerates || isExpired || kinds.includes('isolate'));
-  const weight =
-    happened.length === 0
-      ? 'flaky'
-      : isAccepted
-        ? 'accepted'
-        : isExpired && minds === 'noExpiry'
-          ? 'afterExpiry'
-          : 'failure';
-  const detail = kind === 'hang' && !isExpired ? placeOf(happened.at(-1)) : generalised(message);
-  return {
-    kind,
-    message,
-    weight,
-    name: failureName(`${weight}${isExpired ? ' expired' : ''} ${kind} ${detail}`),
-  };
-}
-
-/** A hang has no message, so its last fault tells it from others. Most faults are a lost connection to the client. */
-function placeOf(last: Happened | undefined): string {
-  const kind = last === undefined ? null : kindOfStep(last.step);
-  return `${kind === 'commitLate' || kind === 'staleRead' ? kind : ''} ${last?.fired?.request?.operation ?? ''}`;
-}
+const keyOf = ({ weight, name }: Pick<Ending, 'weight' | 'name'>): string => `${weight} ${name}`;
 
 export class Findings {
-  readonly verdicts = new Map<string, Group<Verdict>>();
   readonly suspicions = new Map<string, Group<Suspicion>>();
+  /** Violated properties and unmet expectations. */
+  readonly violations = new Map<string, Group<Remark>>();
+  /** In how many runs each entry of `--accept` has occurred. */
+  readonly known = new Map<AcceptedEntry, number>();
   /** Triggers of single faults that never fired. */
   readonly unfired: string[] = [];
-  runs = 0;
-  passed = 0;
+  /** Of the faults that happened. */
+  readonly kinds = new Set<FaultKind>();
+  /** Of the runs with steps of the search, or of `--do`. */
+  account: Account = [];
   faults = 0;
   runsWithFaults = 0;
+  /** Runs with a fault that passed, or failed as `--accept` expects. */
+  survived = 0;
+  private readonly endings = new Map<string, Group<Ending>>();
+  /** For each run that counts, the keys of its groups, and what else it is counted as. */
+  private readonly counted: { readonly keys: readonly string[]; readonly least: Tally }[] = [];
+  private readonly notBlamed = new Set<string>();
   private readonly judging: Judging;
 
   constructor(judging: Judging) {
     this.judging = judging;
   }
 
-  add(run: CommandRun): Verdict | null {
-    const verdict = verdictOf(run, this.judging);
+  get runs(): number {
+    return this.counted.length;
+  }
+
+  /** For each run, also one that only repeats or shrinks a failure. */
+  addServers(run: CommandRun): void {
+    const bad = run.parts.flatMap((part) => badIn(part.account).map((what) => ({ what, run, part })));
+    for (const [key, one] of firstOfEach(bad, ({ what }) => `${what.kind} ${what.name}`))
+      count(this.violations, key, one);
+    if (run.steps.length > 0)
+      this.account = together(this.account, ...run.parts.map(({ account }) => account));
+  }
+
+  entriesFor(ending: Ending, run: CommandRun): readonly AcceptedEntry[] {
+    const seen = signatureOf(ending, run);
+    return ending.weight === 'flaky' ? [] : this.judging.accepted.filter((entry) => accepts(entry, seen));
+  }
+
+  /** @returns The endings that `--accept` does not list. */
+  add(run: CommandRun, all: readonly Ending[]): readonly Ending[] {
+    const entries = new Set(all.flatMap((ending) => this.entriesFor(ending, run)));
+    for (const entry of entries) this.known.set(entry, (this.known.get(entry) ?? 0) + 1);
+    const endings = all.filter((ending) => this.entriesFor(ending, run).length === 0);
+    const groups = firstOfEach(endings, keyOf);
+    for (const [key, what] of groups) count(this.endings, key, { what, run, part: partOf(run, what.test) });
+    const isViolated = run.parts.some(({ account }) => badIn(account).length > 0);
+    const least = isViolated ? 'failure' : entries.size > 0 ? 'known' : 'passed';
+    this.counted.push({ keys: [...groups.keys()], least });
     const { length } = happenedIn(run);
-    this.runs++;
     this.faults += length;
     if (length > 0) this.runsWithFaults++;
-    if (verdict === null) this.passed++;
-    else count(this.verdicts, verdict.name, verdict, run);
-    const logs = this.judging.clean.map(({ log }) => log);
-    const suspicions = suspicionsIn(run.log, logs).map(
-      (one) => [`${one.kind} ${one.write.operation} ${folderOf(one.path)}`, one] as const,
-    );
-    for (const [name, suspicion] of new Map(suspicions)) count(this.suspicions, name, suspicion, run);
-    return verdict;
+    if (length > 0 && (all.length === 0 || entries.size > 0)) this.survived++;
+    for (const kind of kindsIn(run)) this.kinds.add(kind);
+    this.addSuspicions(run);
+    return endings;
   }
 
   /** @returns The groups of one weight, the worst first. */
-  weighing(weight: Verdict['weight']): readonly Group<Verdict>[] {
-    const groups = [...this.verdicts.values()].filter(({ what }) => what.weight === weight);
-    return (['wrongResult', 'hang', 'connectionError'] as const).flatMap((kind) =>
-      groups.filter(({ what }) => what.kind === kind),
-    );
+  weighing(weight: Weight): readonly Group<Ending>[] {
+    const groups = [...this.endings.values()].filter(({ plainest }) => plainest.what.weight === weight);
+    return resultKinds.flatMap((kind) => groups.filter(({ plainest }) => plainest.what.kind === kind));
   }
+
+  /** What is shrunk and repeated. An outage takes long, so one is repeated only where it counts. */
+  get toConfirm(): readonly Group<Ending>[] {
+    return [
+      ...this.weighing('failure'),
+      ...this.weighing('afterExpiry').filter(({ kinds }) => kinds.has('expire')),
+    ];
+  }
+
+  failureNamed(name: string): Ending | undefined {
+    return this.endings.get(keyOf({ weight: 'failure', name }))?.plainest.what;
+  }
+
+  /** The command fails like this without faults, too. */
+  blameOn(flaky: Group<Ending>, group: Group<Ending>): void {
+    const key = keyOf(group.plainest.what);
+    flaky.runs += group.runs;
+    this.endings.delete(key);
+    this.notBlamed.add(key);
+  }
+
+  runsThat(tally: Tally): number {
+    const tallyOf = (key: string) =>
+      this.notBlamed.has(key) ? 'flaky' : this.endings.get(key)?.plainest.what.weight;
+    return this.counted.filter(
+      ({ keys, least }) =>
+        TALLIES.find((one) => one === least || keys.some((key) => tallyOf(key) === one)) === tally,
+    ).length;
+  }
+
+  private addSuspicions(run: CommandRun): void {
+    const all = run.parts.flatMap((part) =>
+      suspicionsIn(part.log, logsLike(part, run, this.judging.clean)).map((what) => ({ what, run, part })),
+    );
+    const nameOf = ({ what }: Occurrence<Suspicion>) =>
+      `${what.kind} ${what.write.operation} ${folderOf(what.path)}`;
+    for (const [name, one] of firstOfEach(all, nameOf)) count(this.suspicions, name, one);
+  }
+}
+
+function firstOfEach<One>(all: readonly One[], nameOf: (one: One) => string): ReadonlyMap<string, One> {
+  const firsts = new Map<string, One>();
+  for (const one of all) if (!firsts.has(nameOf(one))) firsts.set(nameOf(one), one);
+  return firsts;
 }
 
 const folderOf = (path: string): string => path.split('/').map(generalised).slice(0, -1).join('/');
@@ -150,7 +152,9 @@ const PLAINEST_FIRST: readonly FaultKind[] = [
   'staleRead',
   'isolate',
   'commitLate',
+  'lostLeader',
   'expire',
+  'outage',
 ];
 
 /** Fewer and plainer faults are easier to read. One that names no client does not depend on which client connects first. */
@@ -158,11 +162,11 @@ const difficultyOf = (run: CommandRun): number =>
   kindsIn(run).reduce((sum, kind) => sum + 100 + 2 * PLAINEST_FIRST.indexOf(kind), 0) +
   Number(run.steps.some(({ on = '' }) => readTrigger(on)?.by));
 
-function count<What>(groups: Map<string, Group<What>>, name: string, what: What, run: CommandRun): void {
-  const group = groups.get(name) ?? { what, run, runs: 0, kinds: new Set(), reruns: null };
+function count<What>(groups: Map<string, Group<What>>, name: string, one: Occurrence<What>): void {
+  const group = groups.get(name) ?? { plainest: one, runs: 0, kinds: new Set(), reruns: null };
   groups.set(name, group);
   group.runs++;
   // Runs overlap, so they end in any order.
-  if (difficultyOf(run) < difficultyOf(group.run)) Object.assign(group, { what, run });
-  for (const kind of kindsIn(run)) group.kinds.add(kind);
+  if (difficultyOf(one.run) < difficultyOf(group.plainest.run)) group.plainest = one;
+  for (const kind of kindsIn(one.run)) group.kinds.add(kind);
 }

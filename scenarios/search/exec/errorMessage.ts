@@ -3,9 +3,16 @@
 export interface CommandError {
   /** Empty if the output has none. */
   readonly message: string;
-  /** Each error is one that a client library raises when its connection or session is lost. */
+  /** A client library raises it when its connection or session is lost. */
   readonly isOfConnection: boolean;
+  /** As its runner names it; null if the output does not. */
+  readonly test: string | null;
 }
+
+type Errors = readonly Pick<CommandError, 'message' | 'test'>[];
+
+const ofTest = (test: string | undefined, messages: readonly string[]): Errors =>
+  messages.map((message) => ({ message, test: test ?? null }));
 
 /** Of Java, Curator, kazoo, Node, C and Go. */
 const OF_CONNECTION =
@@ -34,12 +41,12 @@ function sections(lines: Lines, heading: RegExp): readonly Lines[] {
 }
 
 /** The last exception of each failed test. */
-const ofPytest = (lines: Lines): Lines =>
+const ofPytest = (lines: Lines): Errors =>
   sections(lines, /^_+ \S.* _+$/).flatMap((section) => {
     const firsts = section.filter(
       (line, index) => /^E\s/.test(line) && !/^E\b/.test(section[index - 1] ?? ''),
     );
-    return matches(firsts, /^E\s+(\S.*)/).slice(-1);
+    return ofTest(/^_+ (.*) _+$/.exec(section[0] ?? '')?.[1], matches(firsts, /^E\s+(\S.*)/).slice(-1));
   });
 
 /** @returns The exception of each traceback; with the line that raised it, if it has no message. */
@@ -52,15 +59,15 @@ const tracebacks = (lines: Lines): Lines =>
   });
 
 /** The failed tests of unittest, or threads and processes that have died. */
-function ofPythonParts(lines: Lines): Lines {
+function ofPythonParts(lines: Lines): Errors {
   const tests = sections(lines, /^(?:FAIL|ERROR): \S+ \(/).flatMap((section) =>
-    tracebacks(section).slice(-1),
+    ofTest(section[0]?.split(' ')[1], tracebacks(section).slice(-1)),
   );
   // What the main thread asserts after a worker has died follows from that.
   const workers = sections(lines, /^(?:Exception in thread [^"].*|Process \S+):$/).flatMap((section) =>
     tracebacks(section).slice(0, 1),
   );
-  return tests.length > 0 ? tests : workers;
+  return tests.length > 0 ? tests : ofTest(undefined, workers);
 }
 
 const ofPython = (lines: Lines): Lines =>
@@ -68,34 +75,45 @@ const ofPython = (lines: Lines): Lines =>
     .filter((error) => !OF_CHILD.test(error))
     .slice(-1);
 
-/** An uncaught exception, or the failed tests of JUnit 4, JUnit 5 and Maven; each with its last cause. */
-const ofJava = (lines: Lines): Lines =>
-  sections(lines, /^Exception in thread "|^\d+\) \S+\(|^\s+=> |<<< (?:FAILURE|ERROR)!$/).flatMap(
-    ([head = '', ...rest]) => {
-      const own = /^(?:Exception in thread "[^"]*"|\s+=>) (.*)/.exec(head)?.[1];
-      const [error = '', ...after] = own === undefined ? rest : [own, ...rest];
-      const end = after.findIndex((line) => !/^(?:\s|Caused by: )/.test(line));
-      const cause = matches(end < 0 ? after : after.slice(0, end), /^Caused by: (.*)/).at(-1);
-      if (!/^[\w$]+\.[\w.$]+(?::|$)/.test(error)) return [];
-      return cause === undefined || error.includes(cause) ? error : `${error} (${cause})`;
-    },
-  );
+const JAVA_TEST = /^\d+\) ([^\s(]+)\(|methodName = '([^']+)'|^(?:\[ERROR\] )?([^\s(]+).*<<< /;
 
-const ofGo = (lines: Lines): Lines => [
-  ...matches(lines, /^panic: (.*?)(?: \[recovered.*)?$/).slice(0, 1),
+/** An uncaught exception, or the failed tests of JUnit 4, JUnit 5 and Maven; each with its last cause. */
+const ofJava = (lines: Lines): Errors =>
+  sections(
+    lines,
+    /^Exception in thread "|^\d+\) \S+\(|^\s+(?:=> |MethodSource \[)|<<< (?:FAILURE|ERROR)!$/,
+  ).flatMap(([head = '', ...rest], index, all) => {
+    const test = JAVA_TEST.exec(/^\s+=> /.test(head) ? (all[index - 1]?.[0] ?? '') : head)
+      ?.slice(1)
+      .find(Boolean);
+    const own = /^(?:Exception in thread "[^"]*"|\s+=>) (.*)/.exec(head)?.[1];
+    const [error = '', ...after] = own === undefined ? rest : [own, ...rest];
+    const end = after.findIndex((line) => !/^(?:\s|Caused by: )/.test(line));
+    const cause = matches(end < 0 ? after : after.slice(0, end), /^Caused by: (.*)/).at(-1);
+    if (!/^[\w$]+\.[\w.$]+(?::|$)/.test(error)) return [];
+    return ofTest(test, [cause === undefined || error.includes(cause) ? error : `${error} (${cause})`]);
+  });
+
+const ofGo = (lines: Lines): Errors => [
+  ...ofTest(undefined, matches(lines, /^panic: (.*?)(?: \[recovered.*)?$/).slice(0, 1)),
   ...sections(lines, /^\s*--- FAIL: /).flatMap((section) =>
-    matches(section, /^\s+\w+\.go:\d+: (.+)/).slice(-1),
+    ofTest(/FAIL: (\S+)/.exec(section[0] ?? '')?.[1], matches(section, /^\s+\w+\.go:\d+: (.+)/).slice(-1)),
   ),
 ];
 
-/** Node's test runner as TAP; otherwise the last error with a name, as JavaScript, Ruby and C# print it. */
+/** Node's test runner, as TAP. */
+const ofTap = (lines: Lines): Errors =>
+  sections(lines, /^\s*not ok \d/).flatMap((section) =>
+    section.flatMap((line, index) => {
+      const [, error] = /^\s+error: (.*)/.exec(line) ?? [];
+      if (error === undefined || /^'\d+ subtests? failed'/.test(error)) return [];
+      const message = error.startsWith('|') ? (section[index + 1] ?? '') : error.replace(/^'(.*)'$/, '$1');
+      return ofTest(/ - (.*)/.exec(section[0] ?? '')?.[1], [message]);
+    }),
+  );
+
+/** The last error with a name, as JavaScript, Ruby and C# print it. */
 function ofOthers(lines: Lines): Lines {
-  const tests = lines.flatMap((line, index) => {
-    const [, error] = /^\s+error: (.*)/.exec(line) ?? [];
-    if (error === undefined || /^'\d+ subtests? failed'/.test(error)) return [];
-    return error.startsWith('|') ? (lines[index + 1]?.trim() ?? '') : error.replace(/^'(.*)'$/, '$1');
-  });
-  if (tests.length > 0 && lines.some((line) => /^\s*not ok \d/.test(line))) return tests;
   const named = lines.flatMap((line, index) => {
     const [, error] =
       /^\s*(?:Unhandled exception\. )?((?:[A-Z]\w*\.)*(?:[A-Z]\w*)?(?:Error|Exception)(?: \[\w+\])?(?::.*| \{)?)$/.exec(
@@ -134,8 +152,8 @@ function unlessHandled(error: string, lines: Lines, isNew: (line: string) => boo
   return lines.slice(at + 1).findLast((line) => /^[^\s⎯]/.test(line) && isNew(line)) ?? error;
 }
 
-/** @param usual - The output of a run that passed. */
-export function errorIn(output: string, usual: string): CommandError {
+/** @param usual - The output of a run that passed. @returns An error for each failed test or thread, and at least one. Those of connections come last. */
+export function errorsIn(output: string, usual: string): readonly [CommandError, ...CommandError[]] {
   const linesOf = (text: string): Lines => text.replace(COLOUR, '').split(/\r\n?|\n/);
   const lines = linesOf(output);
   const known = new Set(linesOf(usual).map(generalised));
@@ -145,21 +163,32 @@ export function errorIn(output: string, usual: string): CommandError {
       (noise) => noise.test(line),
     ) &&
     !known.has(generalised(line));
-  const firstOf = (...finders: readonly ((lines: Lines) => Lines)[]): Lines =>
-    finders.reduce<Lines>((found, find) => (found.length > 0 ? found : find(lines)), []);
-  const errors = firstOf(
+  const firstOf = <Found>(...finders: readonly ((lines: Lines) => readonly Found[])[]): readonly Found[] =>
+    finders.reduce<readonly Found[]>((found, find) => (found.length > 0 ? found : find(lines)), []);
+  const ofProgram =
+    (...finders: readonly ((lines: Lines) => Lines)[]) =>
+    (): Errors =>
+      ofTest(
+        undefined,
+        firstOf(...finders).map((one) => unlessHandled(one, lines, isNew)),
+      );
+  const [first = { message: '', isOfConnection: false, test: null }, ...others] = firstOf(
     ofPytest,
     ofPythonParts,
     ofJava,
     ofGo,
-    () => firstOf(ofPython, ofNode, ofOthers, beforeStack).map((one) => unlessHandled(one, lines, isNew)),
-    () => lines.filter(isNew).slice(-1),
-  );
-  const wrong = errors.find((error) => ASSERTION.test(error) || !OF_CONNECTION.test(error));
-  return {
-    message: (wrong ?? errors[0] ?? '').trim(),
-    isOfConnection: wrong === undefined && errors.length > 0,
-  };
+    ofProgram(ofPython, ofNode),
+    ofTap,
+    ofProgram(ofOthers, beforeStack),
+    () => ofTest(undefined, lines.filter(isNew).slice(-1)),
+  )
+    .map(({ message, test }) => ({ message: message.trim(), test }))
+    .map((one) => ({
+      ...one,
+      isOfConnection: !ASSERTION.test(one.message) && OF_CONNECTION.test(one.message),
+    }))
+    .toSorted((a, b) => Number(a.isOfConnection) - Number(b.isOfConnection));
+  return [first, ...others];
 }
 
 /** @returns A message without what differs between runs: numbers, ids, paths and lists. */

@@ -16,6 +16,8 @@ export interface Site {
   readonly hasCompany: boolean;
   /** Its client closed its session at once after it. */
   readonly isLast: boolean;
+  /** Its client relies on its session afterwards: it has created an ephemeral znode or set a watch, or all clients wait. */
+  readonly isHeld: boolean;
 }
 
 /** Empty: no limit. */
@@ -28,6 +30,9 @@ type Run = readonly LoggedRequest[];
 type Kind = Pick<TriggerText, 'operation' | 'under' | 'by'>;
 
 const AT_ONCE_US = 100_000;
+const PAUSE_US = 250_000;
+/** `flags` of a create. */
+const EPHEMERAL: readonly number[] = [1, 3];
 
 /** The requests of one kind, each with its number from 1, and how many of them each client sent. */
 interface Fitting {
@@ -76,14 +81,20 @@ class Counts {
 
 export function sitesOf(first: Run, second: Run, limits: SiteLimits): readonly Site[] {
   const [one, other] = [new Counts(first), new Counts(second)];
+  return distinct([...sitesIn(one, other, limits), ...sitesIn(other, one, limits)]);
+}
+
+/** @returns One site for each trigger, with the faults that are possible at any of them. */
+export function distinct(all: readonly Site[]): readonly Site[] {
   const sites = new Map<string, Site>();
-  for (const site of [...sitesIn(one, other, limits), ...sitesIn(other, one, limits)]) {
+  for (const site of all) {
     const text = writeTrigger(site.trigger);
     const known = sites.get(text) ?? site;
     sites.set(text, {
       ...known,
       hasCompany: known.hasCompany || site.hasCompany,
       isLast: known.isLast && site.isLast,
+      isHeld: known.isHeld || site.isHeld,
     });
   }
   return [...sites.values()];
@@ -91,7 +102,7 @@ export function sitesOf(first: Run, second: Run, limits: SiteLimits): readonly S
 
 function sitesIn(own: Counts, other: Counts, limits: SiteLimits): readonly Site[] {
   const successors = successorsIn(own.run);
-  return own.run.flatMap((logged): readonly Site[] => {
+  return own.run.flatMap((logged, index): readonly Site[] => {
     const kind = kindOf(logged, own, other, limits);
     if (kind === null) return [];
     const nth = own.fitting(kind).numbers.get(logged) ?? 0;
@@ -102,8 +113,21 @@ function sitesIn(own: Counts, other: Counts, limits: SiteLimits): readonly Site[
     const waits = 'watch' in request && request.watch;
     const isLast = next?.operation === 'close' && next.atUs - atUs < AT_ONCE_US && !waits;
     const trigger = { ...kind, nth, at: 'request' } as const;
-    return [{ trigger, client, isWrite: takesZxid(request), hasCompany: connected > 1, isLast }];
+    const isHeld = leavesSomething(logged) || (own.run[index + 1]?.atUs ?? atUs) - atUs >= PAUSE_US;
+    return [{ trigger, client, isWrite: takesZxid(request), hasCompany: connected > 1, isLast, isHeld }];
   });
+}
+
+/** A watch or an ephemeral znode. Curator watches the configuration by itself. */
+function leavesSomething({ request, operation, path }: LoggedRequest): boolean {
+  if (isUnder(path ?? '/', '/zookeeper')) return false;
+  const parts = request.type === 'multi' ? request.parts : [request];
+  return (
+    operation === 'watch' ||
+    parts.some(
+      (part) => ('watch' in part && part.watch) || ('flags' in part && EPHEMERAL.includes(part.flags)),
+    )
+  );
 }
 
 /** @returns For each request, the next one of its client. */

@@ -36,18 +36,36 @@ export const repetitionsOf = (log: RequestLog, write: LoggedRequest): readonly L
       )
     : [];
 
+const createdBy = (log: RequestLog, write: LoggedRequest): readonly string[] =>
+  log
+    .changesOf(write)
+    .flatMap((change) => (change.type.startsWith('create') && 'path' in change ? change.path : []));
+
+/** Whether its client has deleted the first znode of a repeated create; or has found that one, and deleted the second. */
+function isTakenBack(log: RequestLog, write: LoggedRequest): boolean {
+  const deleted = laterOf(log, write)
+    .flatMap((one) => log.changesOf(one))
+    .flatMap((change) => (change.type === 'delete' ? change.path : []));
+  const isDeleted = (one: LoggedRequest): boolean =>
+    createdBy(log, one).some((path) => deleted.includes(path));
+  const isFound = createdBy(log, write).some((path) => isKnown(log, write, path));
+  return isDeleted(write) || (isFound && repetitionsOf(log, write).some(isDeleted));
+}
+
+/** Whether the client of a write without a reply has learnt the name of its znode. */
+function isKnown(log: RequestLog, write: LoggedRequest, path: string): boolean {
+  // A list that it reads after it has created another one does not tell it that this one is its own.
+  const againUs = repetitionsOf(log, write)[0]?.atUs ?? Number.POSITIVE_INFINITY;
+  return laterOf(log, write).some(
+    (one) =>
+      one.reply !== null && (pathsOf(one.request).includes(path) || (one.atUs < againUs && lists(one, path))),
+  );
+}
+
 /** A loop makes the same write many times, so only one more than without faults counts. */
-export function isAppliedTwice(log: RequestLog, write: LoggedRequest, clean: readonly RequestLog[]): boolean {
+export function isAppliedAgain(log: RequestLog, write: LoggedRequest, clean: readonly RequestLog[]): boolean {
   if (write.reply !== null || !log.isApplied(write)) return false;
-  const again = repetitionsOf(log, write).find((one) => log.isApplied(one));
-  if (again === undefined) return false;
-  const between = laterOf(log, write).filter(({ atUs }) => atUs < again.atUs);
-  const paths = log.changesOf(write).flatMap((change) => ('path' in change ? change.path : []));
-  // The client has removed the first one.
-  if (
-    between.some((one) => one.operation === 'delete' && paths.includes(one.path ?? '') && log.isApplied(one))
-  )
-    return false;
+  if (!repetitionsOf(log, write).some((one) => log.isApplied(one))) return false;
   const applied = (run: RequestLog) =>
     run.requests.filter((one) => one.operation === write.operation && run.isApplied(one));
   const alike = (run: RequestLog) => applied(run).filter((one) => shapeOf(one) === shapeOf(write));
@@ -72,13 +90,7 @@ function orphansOf(log: RequestLog, write: LoggedRequest): readonly string[] {
       !('path' in change)
     )
       return [];
-    const { path } = change;
-    // A list that it reads after it has created another one does not tell it that this one is its own.
-    const againUs = repetitionsOf(log, write)[0]?.atUs ?? Number.POSITIVE_INFINITY;
-    const isKnown = later.some(
-      (one) => pathsOf(one.request).includes(path) || (one.atUs < againUs && lists(one, path)),
-    );
-    return isKnown ? [] : [path];
+    return isKnown(log, write, change.path) ? [] : [change.path];
   });
 }
 
@@ -93,7 +105,7 @@ export function suspicionsIn(log: RequestLog, clean: readonly RequestLog[]): rea
   return log.requests
     .filter(({ reply, proposal }) => reply === null && proposal !== null)
     .flatMap((write): readonly Suspicion[] => [
-      ...(isAppliedTwice(log, write, clean)
+      ...(isAppliedAgain(log, write, clean) && !isTakenBack(log, write)
         ? [{ kind: 'twice', write, path: write.path ?? '/' } as const]
         : []),
       ...orphansOf(log, write).map((path) => ({ kind: 'orphan', write, path }) as const),

@@ -1,6 +1,7 @@
 /** The faults that a command is run with: each single one at each request, and random combinations. */
 import type { RandomChoices } from '../../run/randomChoices.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { readTimeFrom } from '../../story/syntax/time.ts';
 import { writeTrigger } from '../../story/syntax/triggerText.ts';
 import type { Site } from './sites.ts';
 
@@ -12,7 +13,9 @@ export const faultKinds = [
   'loseRequest',
   'disconnect',
   'isolate',
+  'lostLeader',
   'expire',
+  'outage',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
@@ -22,15 +25,34 @@ export interface Stage {
   readonly servers: number;
   /** Null: clients cannot use it. */
   readonly leader: number | null;
+  /** No session is longer in a run with an outage, so that the outage can be short. */
+  readonly sessionMs: number;
+  readonly tickMs: number;
 }
 
 /** Long enough for another client to act, and for the client to react to its warning; shorter than any session. */
 const CUT_OFF = '1s';
 const LAG = '500ms';
+/** For a client to notice that its session is over. */
+const NOTICE_MS = 2_000;
+
+export const outageMsOf = ({ sessionMs }: Stage): number => sessionMs + NOTICE_MS;
+
+/** A new leader gives each session its whole timeout again, so the znodes of one that was given up stay this long. */
+const aftermathMsOf = (stage: Stage): number => outageMsOf(stage) + stage.sessionMs + stage.tickMs;
+
+/** @returns How long a fault lasts; 0 if it has no `for`. */
+export function msOf(step: AuthoredStep): number {
+  const us = 'for' in step ? readTimeFrom(step.for ?? '', 0) : null;
+  return typeof us === 'number' ? us / 1_000 : 0;
+}
+
+const timeText = (ms: number): string => (ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`);
 
 /** @returns Null where this fault cannot happen, or would look like another one to the client. */
-function stepsOf(kind: FaultKind, site: Site, { servers, leader }: Stage): readonly AuthoredStep[] | null {
-  const { trigger, client, isWrite, hasCompany, isLast } = site;
+function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredStep[] | null {
+  const { servers, leader } = stage;
+  const { trigger, client, isWrite, hasCompany, isLast, isHeld } = site;
   const at = { at: '0s', on: writeTrigger(trigger) } as const;
   const after = { at: '0s', on: writeTrigger({ ...trigger, at: 'reply' }) } as const;
   const cutOff = { ...after, isolate: 'any', refuse: true, for: CUT_OFF } as const;
@@ -55,12 +77,41 @@ function stepsOf(kind: FaultKind, site: Site, { servers, leader }: Stage): reado
       return isLast || !hasCompany ? null : [cutOff];
     case 'expire':
       return isLast ? null : [{ ...cutOff, expires: true }];
+    case 'lostLeader':
+      if (servers === 1 || !(isWrite || (isHeld && !isLast))) return null;
+      return [{ ...(isWrite ? at : after), kill: 'leader', for: CUT_OFF }];
+    // Each takes many seconds, and a loop adds nothing.
+    case 'outage':
+      if (isLast || !isHeld || trigger.nth > EARLY_NTH_MAX) return null;
+      return [{ ...after, kill: 'all', for: timeText(outageMsOf(stage)) }];
   }
 }
+
+/**
+ * @returns The same faults with a plain expiry of all sessions in place of each outage: one after a moment, and one that takes as long as
+ * the outage and its aftermath. A test that assumes that its session lives, or that an answer comes in time, fails under one of these, too.
+ */
+export const controlsOf = (
+  steps: readonly AuthoredStep[],
+  stage: Stage,
+): readonly (readonly AuthoredStep[])[] =>
+  [CUT_OFF, timeText(aftermathMsOf(stage))].map((time) =>
+    steps.map((step) =>
+      kindOfStep(step) === 'outage' && step.on !== undefined
+        ? { at: '0s', on: step.on, isolate: 'all', refuse: true, expires: true, for: time }
+        : step,
+    ),
+  );
+
+/** An outage, or what `controlsOf` puts in its place. */
+export const stopsAllClients = (step: AuthoredStep): boolean =>
+  kindOfStep(step) === 'outage' || ('isolate' in step && step.isolate === 'all');
 
 /** @returns Null for a step that the sweep does not make, or that only prepares a fault. */
 export function kindOfStep(step: AuthoredStep): FaultKind | null {
   if ('lag' in step) return 'staleRead';
+  if ('kill' in step && step.kill === 'leader') return 'lostLeader';
+  if ('kill' in step && step.kill === 'all' && step.for !== undefined) return 'outage';
   if ('isolate' in step && step.expires === true) return 'expire';
   return faultKinds.find((kind) => kind in step) ?? null;
 }
@@ -69,17 +120,22 @@ export function kindOfStep(step: AuthoredStep): FaultKind | null {
 const EARLY_NTH_MAX = 3;
 
 export function singleFaults(
-  sites: readonly Site[],
+  given: readonly Site[],
   kinds: readonly FaultKind[],
   stage: Stage,
 ): readonly (readonly AuthoredStep[])[] {
+  // A command that holds nothing gets one outage.
+  const first = given.some(({ isHeld, isLast }) => isHeld && !isLast)
+    ? null
+    : given.find(({ isLast }) => !isLast);
+  const sites = given.map((site) => (site === first ? { ...site, isHeld: true } : site));
   const isEarly = ({ trigger }: Site): boolean => trigger.nth <= EARLY_NTH_MAX;
   return [sites.filter(isEarly), sites.filter((site) => !isEarly(site))].flatMap((some) =>
     kinds.flatMap((kind) => some.map((site) => stepsOf(kind, site, stage)).filter((steps) => steps !== null)),
   );
 }
 
-/** @param sites - A single fault is possible at one of them. @returns Two to four faults. Some aim at the retries that the others cause. */
+/** @returns Nothing if none of these faults is possible. Otherwise two to four faults. Some aim at the retries that the others cause. */
 export function drawCombination(
   choices: RandomChoices,
   sites: readonly Site[],
@@ -89,6 +145,7 @@ export function drawCombination(
   const possible = kinds
     .map((kind) => ({ kind, at: sites.filter((site) => stepsOf(kind, site, stage) !== null) }))
     .filter(({ at }) => at.length > 0);
+  if (possible.length === 0) return [];
   let previous: Site | null = null;
   const steps = Array.from({ length: choices.between(2, 4) }, () => {
     const { kind, at } = choices.pick(possible);

@@ -48,6 +48,28 @@ const commands = {
     await create('/fixture');
     await create('/a');
   },
+  async persists() {
+    await persist(() => create('/a'));
+  },
+  async halfCareful() {
+    await persist(() => create('/a'));
+    await create('/b');
+  },
+  async refused() {
+    await persist(() => create('/no/parent'));
+  },
+  async tidies() {
+    await persist(() => create('/job-', zookeeper.CreateMode.PERSISTENT_SEQUENTIAL));
+    const jobs = (await getChildren('/')).filter((name) => name.startsWith('job-')).sort();
+    for (const job of jobs.slice(0, -1)) await promisify(client.remove.bind(client))(`/${job}`);
+  },
+  async findsItsOwn() {
+    await persist(async () => {
+      const isThere = (await getChildren('/')).some((name) => name.startsWith('job-'));
+      const path = await create('/job-', zookeeper.CreateMode.PERSISTENT_SEQUENTIAL);
+      if (isThere) await promisify(client.remove.bind(client))(path);
+    });
+  },
   async hangs() {
     leaveChild();
     await create('/a').catch(() => sleep(600_000));

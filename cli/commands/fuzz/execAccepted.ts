@@ -1,0 +1,123 @@
+/** Reads the file of `--accept`. */
+import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { suggest } from '../../../scenarios/index.ts';
+import {
+  ACCEPTED_VERSION,
+  type AcceptedEntry,
+  resultKinds,
+} from '../../../scenarios/search/exec/accepted.ts';
+import { asText, openFile, readWith } from '../../files/inputFile.ts';
+import { InputError } from '../../terminal/errors.ts';
+import type { Io } from '../../terminal/io.ts';
+import { type AcceptedMistake, acceptedMessage } from './execAcceptedTexts.ts';
+
+const BYTES_MAX = 1_048_576;
+/** A combination has at most four. */
+const FAULTS_MAX = 8;
+
+/** @throws InputError about its first mistake, with the line. */
+export function readAccepted(path: string, io: Io): readonly AcceptedEntry[] {
+  const bytes = readWith(openFile(path, ['accepted'], io), (all) => all, BYTES_MAX);
+  if (bytes.length > BYTES_MAX)
+    throw new InputError({ id: 'wrong.tooLarge', params: { path, bytesMax: BYTES_MAX } });
+  return new Reader(path).entriesIn(asText(bytes));
+}
+
+class Reader {
+  private readonly path: string;
+  private readonly lines = new LineCounter();
+
+  constructor(path: string) {
+    this.path = path;
+  }
+
+  entriesIn(text: string): readonly AcceptedEntry[] {
+    // With this schema each value is a text, also `404` and `no`.
+    const options = {
+      lineCounter: this.lines,
+      schema: 'failsafe',
+      prettyErrors: false,
+      logLevel: 'error',
+    } as const;
+    const { errors, contents } = parseDocument(text, options);
+    const [error] = errors;
+    if (error !== undefined)
+      throw this.wrong({ range: error.pos }, { is: 'notYaml', reason: error.message.split('\n')[0] ?? '' });
+    const version = isMap(contents) ? contents.get('accepted') : undefined;
+    if (typeof version !== 'string' || !/^[1-9]\d*$/.test(version))
+      throw this.wrong(contents, { is: 'noVersion' });
+    if (Number(version) > ACCEPTED_VERSION) {
+      const params = { path: this.path, found: Number(version), known: ACCEPTED_VERSION };
+      throw new InputError({ id: 'wrong.laterFormat', params });
+    }
+    const failures = this.fieldsOf(contents, ['accepted', 'failures']).get('failures');
+    if (isSeq(failures)) return failures.items.map((node) => this.entryOf(node));
+    if (failures === undefined || (isScalar(failures) && failures.value === '')) return [];
+    throw this.wrong(failures, { is: 'notList' });
+  }
+
+  private entryOf(node: unknown): AcceptedEntry {
+    const fields = this.fieldsOf(node, ['result', 'test', 'message', 'faults', 'reason']);
+    const optional = (key: string): string | null =>
+      fields.has(key) ? this.textOf(fields.get(key), key) : null;
+    const required = (key: string): unknown => {
+      if (!fields.has(key)) throw this.wrong(node, { is: 'missing', key });
+      return fields.get(key);
+    };
+    const word = this.textOf(required('result'), 'result');
+    const result = resultKinds.find((kind) => kind === word);
+    if (result === undefined) throw this.wrong(fields.get('result'), unknown('result', word, resultKinds));
+    if (result === 'hang' && fields.has('message'))
+      throw this.wrong(fields.get('message'), { is: 'hangMessage' });
+    const message = result === 'hang' ? '' : this.textOf(required('message'), 'message');
+    const listed = required('faults');
+    const faults = (isSeq(listed) ? listed.items : [listed]).map((one) => this.textOf(one, 'faults'));
+    if (faults.length === 0 || faults.length > FAULTS_MAX || faults.includes(''))
+      throw this.wrong(listed, { is: 'faults', max: FAULTS_MAX });
+    return {
+      result,
+      test: optional('test'),
+      message,
+      faults,
+      reason: optional('reason') || null,
+      line: this.lineOf(node),
+    };
+  }
+
+  private fieldsOf(node: unknown, known: readonly string[]): ReadonlyMap<string, unknown> {
+    if (!isMap(node)) throw this.wrong(node, { is: 'notEntry' });
+    return new Map(
+      node.items.map(({ key, value }) => {
+        const word = isScalar(key) ? String(key.value) : '';
+        if (!known.includes(word)) throw this.wrong(key, unknown('key', word, known));
+        return [word, value];
+      }),
+    );
+  }
+
+  private textOf(node: unknown, key: string): string {
+    if (isScalar(node) && typeof node.value === 'string') return node.value;
+    throw this.wrong(node, { is: 'notText', key });
+  }
+
+  private lineOf(node: unknown): number {
+    return Math.max(
+      1,
+      this.lines.linePos((node as { range?: readonly number[] } | null)?.range?.[0] ?? 0).line,
+    );
+  }
+
+  private wrong(node: unknown, mistake: AcceptedMistake): InputError {
+    return new InputError(
+      acceptedMessage('accepted.mistake', { path: this.path, line: this.lineOf(node), mistake }),
+    );
+  }
+}
+
+const unknown = (what: 'key' | 'result', word: string, known: readonly string[]): AcceptedMistake => ({
+  is: 'unknown',
+  what,
+  word: word.slice(0, 60),
+  suggestion: suggest(word, known),
+  known,
+});

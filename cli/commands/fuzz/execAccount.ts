@@ -1,0 +1,98 @@
+/** The account of `fuzz --exec`: what was asked of the command and of the servers, and what happened to it in any run. */
+import { isUnder, pathsOf } from '../../../model/client/faults/requestPattern.ts';
+import { type Account, type Entry, type Remark, together } from '../../../scenarios/index.ts';
+import { USE } from '../../../scenarios/live/judge.ts';
+import { INTERRUPTED } from '../../output/report/record.ts';
+import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
+import type { Findings } from '../../search/exec/findings.ts';
+import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
+import { type CliMessage, tell } from '../../terminal/language/message.ts';
+import type { ExecSetting } from './execOptions.ts';
+import { execMessage, type Unchecked } from './execTexts.ts';
+
+export interface Searched {
+  readonly clean: readonly CommandRun[];
+  readonly findings: Findings;
+  /** The kinds of the single faults that were to be tried. */
+  readonly planned: readonly FaultKind[];
+  readonly isInterrupted: boolean;
+}
+
+const missed = (kind: Entry['kind'], name: string, message: CliMessage): Remark => ({
+  kind,
+  name,
+  outcome: 'missed',
+  text: { en: tell(message, 'en'), 'zh-CN': tell(message, 'zh-CN') },
+});
+
+/** Without the failures of the command, which the record adds. */
+export function execAccount(setting: ExecSetting, searched: Searched): Account {
+  const { clean, findings, isInterrupted } = searched;
+  const violations = [...findings.violations.values()].map(({ plainest }) => plainest.what);
+  // The search has stopped at these, so what it did not try is not missed.
+  if (isInterrupted || (violations.length > 0 && findings.runs === 0))
+    return [...violations, ...(isInterrupted ? [INTERRUPTED] : [])];
+  const why = whyUnchecked(searched);
+  const ofServers = serverEntries(setting, clean, findings.account);
+  return [
+    ...together(ofServers, violations),
+    why === null
+      ? { kind: 'program', name: 'command', outcome: 'seen' }
+      : missed('run', 'command', execMessage('exec.unchecked', { why })),
+    ...findings
+      .weighing('flaky')
+      .map(({ plainest: { what } }) =>
+        missed('run', `flaky ${what.name}`, execMessage('exec.isFlaky', { message: what.message })),
+      ),
+    ...(findings.faults === 0 ? [] : idleOptions(setting, searched)),
+  ];
+}
+
+function whyUnchecked({ clean, findings }: Searched): Unchecked | null {
+  if (clean.every((run) => clientsIn(run) === 0)) return 'noConnection';
+  if (clean.flatMap(requestsIn).every(({ operation }) => operation === 'close')) return 'noRequest';
+  if (findings.faults === 0) return findings.runs === 0 ? 'allSpared' : 'noneFired';
+  const hasFailed = findings.weighing('failure').length + findings.weighing('flaky').length > 0;
+  return findings.survived > 0 || hasFailed ? null : 'nonePassed';
+}
+
+/**
+ * A run with a fault may end at any moment, so of those runs counts only what has happened, and what became of the steps of `--do`.
+ * The step after the story's own chooses the servers of the clients.
+ */
+function serverEntries(
+  { story, given }: ExecSetting,
+  clean: readonly CommandRun[],
+  disturbed: Account,
+): Account {
+  const placeOf = ({ kind, path }: Entry): number =>
+    (kind === 'step' ? Number(path?.[1] ?? -1) : -1) - story.steps.length;
+  const counts = (entry: Entry): boolean =>
+    placeOf(entry) > 0 ? given !== null : entry.outcome !== 'missed' && entry.name !== 'requests';
+  return together(
+    ...clean.flatMap(({ parts }) => parts.map(({ account }) => account)),
+    disturbed.filter(counts),
+  ).filter((entry) => placeOf(entry) !== 0 && !(entry.kind === 'run' && entry.name === USE));
+}
+
+/** A fault, a path or a client that was asked for, and that no run has had. */
+function idleOptions({ namedKinds, limits }: ExecSetting, { clean, findings, planned }: Searched): Account {
+  const requests = clean.flatMap(requestsIn).filter(({ operation }) => operation !== 'close');
+  const idle = (option: string, word: string) =>
+    missed('step', `${option} ${word}`, execMessage('exec.idleOption', { option, word }));
+  return [
+    ...(namedKinds ?? planned)
+      .filter((kind) => !findings.kinds.has(kind))
+      .map((kind) =>
+        missed('step', kind, execMessage('exec.idleKind', { kind, isPossible: planned.includes(kind) })),
+      ),
+    ...limits.under
+      .filter(
+        (above) => !requests.some(({ request }) => pathsOf(request).some((path) => isUnder(path, above))),
+      )
+      .map((path) => idle('--under', path)),
+    ...limits.clients
+      .filter((number) => !requests.some(({ client }) => client === number))
+      .map((number) => idle('--client', String(number))),
+  ];
+}

@@ -1,0 +1,104 @@
+/** Appends what `fuzz --exec` has found to a file of results, for `zablab report`. Another process is not deterministic, so no search continues from one. */
+import { randomBytes } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { openOutput, type OutputFile } from '../../files/files.ts';
+import { openFile } from '../../files/inputFile.ts';
+import type { Judged } from '../../output/report/record.ts';
+import { ownBuild } from '../../search/build.ts';
+import { readResults, type ResultLine, RESULTS_VERSION } from '../../search/resultLines.ts';
+import { ownVersion } from '../../terminal/context.ts';
+import { InputError } from '../../terminal/errors.ts';
+import type { Io } from '../../terminal/io.ts';
+import type { Cost, ExecReport } from './execReport.ts';
+
+export class ExecResults {
+  private readonly file: OutputFile;
+  /** Each search has a name of its own, so that none is taken for the repetition of another. */
+  private readonly campaign = randomBytes(8).toString('hex');
+
+  /** Writes the first line at once: a search that does not come to its end is reported as incomplete. @throws InputError about the file. */
+  constructor(shown: string, words: readonly string[], io: Io) {
+    const { directory } = io;
+    const stats = statOf(resolve(directory, shown));
+    const isUsed = stats?.isFile() === true && stats.size > 0;
+    if (isUsed) requireResults(shown, directory);
+    this.file = openOutput(shown, '--results', io, 'append');
+    // The last line may be incomplete.
+    if (isUsed) this.file.write('\n');
+    const about = { results: RESULTS_VERSION, zablab: ownVersion(), build: ownBuild() };
+    const plan = { from: 0, runs: null, shard: { index: 1, count: 1 } };
+    this.add({ type: 'campaign', campaign: this.campaign, ...about, options: words, plan });
+  }
+
+  /** One chunk has all runs, with those without faults. */
+  finish({ account, failures }: Judged, report: ExecReport & Cost): void {
+    const { campaign } = this;
+    const { allRuns: runs, faults, runsWithFaults, requests, events } = report;
+    const named = failures.map((failure, number) => ({
+      failure,
+      property: failure.kind === 'property' ? failure.name : failure.sentence,
+      index: Math.min(number, runs - 1),
+    }));
+    this.add({
+      type: 'chunk',
+      campaign,
+      at: new Date().toISOString(),
+      ms: Math.round(report.elapsedMs),
+      ...{ from: 0, runs, events, digests: [], faults, runsWithFaults, requests },
+      // `failures` has the others.
+      account: account.filter(({ outcome }) => outcome !== 'bad'),
+      ...{ recoverable: 0, slowestMs: 0, unrecoverable: [], cutShort: 0, reached: {}, fault: null },
+      failures: named.map(({ failure: { kind, atUs = 0 }, property, index }) => ({
+        index,
+        failure: {
+          property,
+          event: 0,
+          atUs,
+          ...(kind === 'property' ? { message: null } : { own: true, message: property }),
+        },
+      })),
+    });
+    for (const { failure, property, index: run } of named) {
+      const { steps = [], saved, commands } = failure;
+      const [again, replay] = [
+        commands?.repeat ?? '',
+        commands?.explain?.replace('zablab explain', 'zablab run') ?? '',
+      ];
+      this.add({
+        type: 'failure',
+        campaign,
+        property,
+        run,
+        steps,
+        capsule: saved ?? '',
+        again,
+        replay,
+        link: null,
+      });
+    }
+  }
+
+  close(): void {
+    this.file.abandon();
+  }
+
+  private add(line: ResultLine): void {
+    this.file.write(`${JSON.stringify(line)}\n`);
+  }
+}
+
+/** `openOutput` reports a path that cannot be used. */
+function statOf(path: string) {
+  try {
+    return statSync(path);
+  } catch {
+    return null;
+  }
+}
+
+function requireResults(shown: string, directory: string): void {
+  for (const { line } of readResults(openFile(shown, ['results'], { directory }).chunks(), shown))
+    if (line !== null) return;
+  throw new InputError({ id: 'wrong.noResults', params: { path: shown } });
+}

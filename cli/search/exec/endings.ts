@@ -1,0 +1,92 @@
+/** How a run of a command has failed, and whether that counts. */
+import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
+import type { AcceptedEntry, ResultKind, Signature } from '../../../scenarios/search/exec/accepted.ts';
+import { errorsIn, generalised } from '../../../scenarios/search/exec/errorMessage.ts';
+import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
+import { failureName } from '../../../scenarios/search/programs/programSubject.ts';
+import { type CommandRun, type Happened, happenedIn, kindsIn, partOf } from './commandRun.ts';
+
+/**
+ * `accepted`: a connection error that is tolerated, or that is the right answer of a client that reaches no server. `afterExpiry`: the session was
+ * lost, or no server answered for longer than it lasts, which many correct tests cannot survive. `flaky`: the command also ends like this without faults.
+ */
+export type Weight = 'failure' | 'accepted' | 'afterExpiry' | 'flaky';
+
+export interface Ending {
+  readonly kind: ResultKind;
+  /** From the output; empty if it has none. */
+  readonly message: string;
+  readonly test: string | null;
+  readonly weight: Weight;
+  /** The same for runs that end alike. */
+  readonly name: string;
+}
+
+export interface Judging {
+  readonly clean: readonly CommandRun[];
+  readonly tolerates: boolean;
+  /** The user has asked for expiries, so what follows them counts. */
+  readonly minds: 'expiry' | 'noExpiry';
+  /** The faults are those of `--do`. */
+  readonly areGiven: boolean;
+  readonly accepted: readonly AcceptedEntry[];
+}
+
+const HANG = { kind: 'hang', message: '', test: null } as const;
+
+/** @returns One for each test that has failed; nothing if the command has passed. */
+export function endingsOf(
+  run: CommandRun,
+  { clean, tolerates, minds, areGiven }: Judging,
+): readonly Ending[] {
+  if (run.exit === 0) return [];
+  const kinds = kindsIn(run);
+  const hasAny = (...some: readonly FaultKind[]): boolean => some.some((kind) => kinds.includes(kind));
+  const loss = hasAny('expire') ? 'expired ' : hasAny('outage') ? 'outage ' : '';
+  const isUnreachable = hasAny('expire', 'isolate') || (!areGiven && hasAny('lostLeader', 'outage'));
+  const weightOf = (kind: ResultKind): Weight => {
+    if (happenedIn(run).length === 0) return 'flaky';
+    if (kind === 'connectionError' && (tolerates || isUnreachable)) return 'accepted';
+    return loss !== '' && minds === 'noExpiry' ? 'afterExpiry' : 'failure';
+  };
+  const errors =
+    run.exit === null
+      ? [HANG]
+      : errorsIn(run.output, clean[0]?.output ?? '').map(
+          ({ isOfConnection, ...error }) =>
+            ({ ...error, kind: isOfConnection ? 'connectionError' : 'wrongResult' }) as const,
+        );
+  return errors.map((error) => {
+    const { kind, message } = error;
+    const weight = weightOf(kind);
+    const detail =
+      kind === 'hang' && loss === '' ? placeOf(partOf(run, null).happened.at(-1)) : generalised(message);
+    return { ...error, weight, name: failureName(`${weight === 'accepted' ? '' : loss}${kind} ${detail}`) };
+  });
+}
+
+/** A hang has no message, so its last fault tells it from others. Most faults are a lost connection to the client. */
+function placeOf(last: Happened | undefined): string {
+  const kind = last === undefined ? null : kindOfStep(last.step);
+  return `${kind === 'commitLate' || kind === 'staleRead' ? kind : ''} ${last?.fired?.request?.operation ?? ''}`;
+}
+
+export const isAlike = (one: Ending, other: Ending): boolean =>
+  one.kind === other.kind && generalised(one.message) === generalised(other.message);
+
+/** As `--do` takes it. */
+export const stepText = (step: AuthoredStep): string => writeIntervention(step).replace(/^0s /, '');
+
+/** @param pathOf - What to write for the path of a request. */
+export function signatureOf(
+  { kind, message, test }: Ending,
+  run: CommandRun,
+  pathOf = (path: string): string => path,
+): Signature {
+  const faults = partOf(run, test).happened.map(({ step, fired }) => {
+    const [fault, request] = [kindOfStep(step), fired?.request ?? null];
+    if (fault === null || request === null) return stepText(step);
+    return `${fault} at ${request.operation}${request.path === null ? '' : ` ${pathOf(request.path)}`}`;
+  });
+  return { result: kind, test, message: kind === 'hang' ? '' : message || `exit ${run.exit}`, faults };
+}

@@ -1,0 +1,135 @@
+/** `fuzz --exec` in CI: known failures, outages, fixtures and reports. It needs the packages that exec.test.ts names. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { repository } from '../cli/host.ts';
+import { client, curatorJars, laboratory, node } from '../fuzz/execHost.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
+
+const LOSE = ['--faults', 'loseReply'];
+const file = (name: string): string => join(repository, 'test/full/commands', name);
+const missing = (text: string) => ({
+  code: 3,
+  verdict: 'noVerdict',
+  checked: [
+    {
+      missed: expect.arrayContaining([
+        expect.objectContaining({ sentence: expect.stringContaining(text) as string }),
+      ]) as unknown,
+    },
+  ],
+});
+
+it('the printed entries accept a failure with another seed, not a new one, and are named once it is fixed', async () => {
+  const { found, path } = laboratory();
+  const enqueue = (...words: string[]) => node('docs/examples/exec/enqueue.js', ...words);
+  const { toAccept } = await found(enqueue(), ...LOSE, '--workers', '5');
+  writeFileSync(join(path, 'known.yaml'), toAccept.join('\n').replace('reason: ""', 'reason: no retry'));
+  const accept = ['--accept', 'known.yaml', '--seed', '7', '--workers', '5'];
+  expect(await found(enqueue(), ...LOSE, ...accept)).toMatchObject({
+    code: 0,
+    failures: [],
+    known: [{ line: 3, runs: 1, reason: 'no retry', faults: ['loseReply at create /jobs/job-'] }],
+    notOccurring: [],
+  });
+  expect(await found(enqueue(), '--faults', 'loseReply,commitLate', ...accept)).toMatchObject({
+    code: 1,
+    failures: [{ faultKinds: ['commitLate'] }],
+    toAccept: expect.arrayContaining(['    faults: ["commitLate at create /jobs/job-"]']) as unknown,
+  });
+  expect(await found(enqueue('fixed'), ...LOSE, ...accept)).toMatchObject({
+    code: 0,
+    known: [],
+    notOccurring: [{ line: 3 }],
+  });
+});
+
+it('a failure after an expiry counts with --strict, unless it is accepted', async () => {
+  const { found, path } = laboratory();
+  const options = ['--workers', '6', '--strict'];
+  const { code, toAccept } = await found(client('registers'), ...options);
+  expect([code, toAccept]).toEqual([1, expect.arrayContaining(['    faults: ["expire at create /a"]'])]);
+  writeFileSync(join(path, 'known.yaml'), toAccept.join('\n'));
+  expect(await found(client('registers'), ...options, '--accept', 'known.yaml')).toMatchObject({ code: 0 });
+});
+
+const STORY = 'zablab: 2\nensemble: { servers: 3 }\nuntil: 900s\nsteps:\n  - { at: 0s, start: all }\n';
+const BREAKS = 'breaks: [proposals are synced before their ACK]\n';
+
+it.each([
+  [['--do', '600s kill leader'], missing('kill: leader } never happened')],
+  [['--do', 'loseReply', '--do', 'on delete: loseRequest'], missing('never happened')],
+  [['--faults', 'loseReply,staleRead'], missing('the fault staleRead happened in no run')],
+  [[...LOSE, '--under', '/a', '--under', '/b'], missing('--under /b matches no request')],
+  [[...LOSE, 'late.yaml'], missing('kill: 1 } never happened')],
+  [[...LOSE, 'breaks.yaml'], missing('synced before')],
+  [[...LOSE, 'breaks.yaml', '--set', 'variants=ack-before-sync'], { code: 0 }],
+  [[...LOSE, 'unmet.yaml'], { code: 1, failures: [{ kind: 'violation' }] }],
+  [['--faults', 'lostLeader', 'met.yaml'], { code: 0, runsWithFaults: 1 }],
+])('%j', async (options, expected) => {
+  const { found } = laboratory({
+    'late.yaml': `${STORY}  - { at: 600s, kill: 1 }\n`,
+    'breaks.yaml': STORY + BREAKS,
+    'unmet.yaml': `${STORY}expect:\n  - { leader: 1 }\n`,
+    'met.yaml': `${STORY}expect:\n  - { leader: 3 }\n`,
+  });
+  expect(await found(client('persists'), ...options)).toMatchObject(expected);
+});
+
+it('a command whose every request is refused has no verdict, in each report', async () => {
+  const { found, zablab, path } = laboratory();
+  const files = ['--junit', 'j.xml', '--sarif', 's.sarif', '--summary', 's.md', '--results', 'r.ndjson'];
+  const text = 'no request of a client succeeded (create /no/parent: NONODE)';
+  expect(await found(client('refused'), ...LOSE, ...files)).toMatchObject(missing(text));
+  for (const name of ['j.xml', 's.sarif', 's.md'])
+    expect(readFileSync(join(path, name), 'utf8')).toContain(text);
+  expect((await zablab('report', 'r.ndjson', '--strict')).code).toBe(3);
+  await found(client('persists'), ...LOSE, '--results', 'sound.ndjson');
+  expect((await zablab('report', 'sound.ndjson', '--strict')).code).toBe(0);
+});
+
+it.each(['tidies', 'findsItsOwn'])(
+  'does not warn of a write that was applied twice if the client %s',
+  async (name) => {
+    const report = await laboratory().found(client(name), ...LOSE);
+    expect(report).toMatchObject({ code: 0, runsWithFaults: 1, warnings: [] });
+  },
+);
+
+it('the pytest fixture resets the ensemble and sends verbs, and the failure names its test', async () => {
+  const command = `PYTHONPATH="${join(repository, 'fixtures/pytest')}" /usr/bin/python3 -B -m pytest -p no:cacheprovider -p zablab_fixture "${file('test_fixture.py')}"`;
+  const { found, path } = laboratory();
+  const report = await found(command, ...LOSE, '--workers', '2');
+  expect(report).toMatchObject({
+    code: 1,
+    failures: [{ test: 'test_careless', message: 'kazoo.exceptions.NodeExistsError', runs: 1 }],
+  });
+  writeFileSync(join(path, 'known.yaml'), report.toAccept.join('\n'));
+  expect(await found(command, ...LOSE, '--accept', 'known.yaml')).toMatchObject({ code: 0 });
+});
+
+describe("an outage with Curator's LeaderLatch", () => {
+  const search = async (mode: string) => {
+    const { found, path } = laboratory();
+    execFileSync('javac', ['-cp', curatorJars, '-d', path, file('Latch.java')]);
+    const command = `java -XX:TieredStopAtLevel=1 -cp .:${curatorJars} Latch ${mode}`;
+    return await found(command, '--faults', 'outage', '--under', '/l', '--client', '2', '--workers', '5');
+  };
+
+  it('gives two leaders (CURATOR-696)', async () => {
+    const again = expect.stringMatching(/--set maxSessionTimeout=4000 --do ".*: kill all for 6s"/) as string;
+    expect(await search('')).toMatchObject({
+      code: 1,
+      failures: [{ message: 'java.lang.AssertionError: two leaders', again }],
+    });
+  });
+
+  it('is no failure of a test that fences its leaders, and only assumes that its session lives', async () => {
+    expect(await search('assumes')).toMatchObject({
+      failures: [],
+      afterExpiry: [{ message: 'java.lang.AssertionError: the znode is gone' }],
+    });
+  });
+});

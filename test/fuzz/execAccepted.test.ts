@@ -1,0 +1,109 @@
+/** The file of `--accept`, and the verdict of `fuzz --exec`. test/full/execVerdicts.test.ts has whole searches. */
+import { describe, expect, it } from 'vitest';
+import {
+  accepts,
+  entryLines,
+  messagePattern,
+  pathPattern,
+  type Signature,
+} from '../../scenarios/search/exec/accepted.ts';
+import { errorsIn } from '../../scenarios/search/exec/errorMessage.ts';
+import { client, laboratory } from './execHost.ts';
+
+const seen = (message: string, ...faults: string[]): Signature => ({
+  result: 'wrongResult',
+  test: null,
+  message,
+  faults,
+});
+const LATE = 'commitLate at create /lock/*';
+
+describe('an entry', () => {
+  it.each([
+    ['no node /lock/_c_ac7d8eaa-7d51-4437-b586-d44e69a375cb-lock-0000000007', 'no node /lock/_c_*-lock-*'],
+    ['session 0x2a2b106f12d0000 at 127.0.0.1:40375 after 1.5 s or 30 ms', 'session * at * after * s or * ms'],
+    ['/home/a/project/t.py: the queue has 2 jobs', '*/t.py: the queue has 2 jobs'],
+  ])('leaves open what varies in %s', (message, pattern) => {
+    expect(messagePattern(message, [], ['/home/a/project'])).toBe(pattern);
+    expect(accepts(seen(pattern, LATE), seen(message, 'commitLate at create /lock/x'))).toBe(true);
+  });
+
+  it('leaves open what differs between reruns, and a path that two clean runs do not share', () => {
+    expect(messagePattern('3 of /xkq are [a, b]', ['7 of /zzp are [a, b]'], [])).toBe('* of /* are [a, b]');
+    expect(messagePattern('are [a] now', ['are [b, c] now'], [])).toBe('are [*] now');
+    const clean = ['/lock/abc', '/lock/xyz'].map((path) => [{ request: { type: 'delete', path } }]) as never;
+    expect(['/lock/q', '/lock', '/other/a'].map((path) => pathPattern(path, clean))).toEqual([
+      '/lock/*',
+      '/lock',
+      '/*',
+    ]);
+  });
+
+  const entry = { ...seen('the queue has 2 jobs', LATE), test: 'test_a' };
+  const known = { ...entry, faults: ['commitLate at create /lock/x'] };
+  it.each([
+    [true, {}],
+    [true, { faults: ['disconnect at get /a', ...known.faults] }],
+    [false, { message: 'the queue has 0 jobs' }],
+    [false, { message: 'the queue has 2 jobs, and 1 is lost' }],
+    [false, { test: 'test_b' }],
+    [false, { result: 'connectionError' as const }],
+    [false, { faults: ['loseReply at create /lock/x'] }],
+    [false, { faults: ['commitLate at create /locks'] }],
+  ])('accepts (%s) %j', (isAccepted, other) => {
+    expect(accepts(entry, { ...known, ...other })).toBe(isAccepted);
+  });
+
+  it('is quoted', () => {
+    expect(entryLines(seen('a: "b"\u001B[0m\u009B # ##[x]', LATE))[1]).toBe(
+      String.raw`    message: "a: \"b\"\u001b[0m\u009b # \u0023#[x]"`,
+    );
+  });
+});
+
+it.each([
+  '___ a ___\nE   assert 1\n___ b ___\nE   assert 2\n',
+  '--- FAIL: a (0.1s)\n    a_test.go:9: x\n--- FAIL: b (0.1s)\n    a_test.go:9: y\n',
+  '1) a(T)\njava.lang.AssertionError: x\n2) b(T)\njava.lang.AssertionError: y\n',
+  "    MethodSource [className = 'T', methodName = 'a']\n    => a.B: x\n    MethodSource [methodName = 'b']\n    => a.B: y\n",
+  "not ok 1 - a\n  error: 'x'\nnot ok 2 - b\n  error: 'y'\n",
+])('a known failure cannot hide that of another test in %j', (output) => {
+  expect(errorsIn(output, '').map(({ test }) => test)).toEqual(['a', 'b']);
+});
+
+const ENTRY = 'accepted: 1\nfailures:\n  - result: hang\n';
+it.each([
+  ['', 'known.yaml:1: a list of accepted failures begins with "accepted: 1"'],
+  ['accepted: 2\n', 'known.yaml'],
+  ['accepted: 1\nfailures: [', 'not valid YAML'],
+  [ENTRY, 'known.yaml:3: the entry needs "faults"'],
+  [`${ENTRY}    fault: x\n`, 'known.yaml:4: unknown key "fault": did you mean "faults"?'],
+  [`${ENTRY}    faults: []\n`, 'expected 1 to 8 texts'],
+  [`${ENTRY.replace('hang', 'wrongResult')}    faults: x\n`, 'the entry needs "message"'],
+  ['zablab: 2\nensemble: { servers: 3 }\n', 'found a story'],
+])('refuses the list %j', async (text, error) => {
+  expect(await laboratory({ 'known.yaml': text }).fuzz('exit 0', '--accept', 'known.yaml')).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringContaining(error) as string,
+  });
+});
+
+it('check skips the list in a folder', async () => {
+  const { zablab } = laboratory({
+    'known.yaml': 'accepted: 1\nfailures: []\n',
+    'story.yaml': 'zablab: 2\nensemble: { servers: 1 }\nsteps: [{ at: 0s, start: all }]\n',
+  });
+  const { out } = await zablab('check', '.', '--no-built-in', '--json');
+  expect(JSON.parse(out)).toMatchObject({ ok: true, wrong: 0, passed: 1 });
+});
+
+it('a property that is violated without faults fails the search, and its report', async () => {
+  const { found, zablab } = laboratory();
+  const bug = ['--set', 'variants=ack-before-sync'];
+  const report = await found(client('plain'), ...bug, '--results', 'r.ndjson');
+  expect(report).toMatchObject({ code: 1, verdict: 'failed', failures: [{ kind: 'violation', faults: [] }] });
+  const { code, out } = await zablab('report', 'r.ndjson', '--strict');
+  expect([code, out]).toEqual([1, expect.stringContaining(report.failures[0]?.again ?? '?')]);
+  expect(out).not.toContain('--only');
+});

@@ -78,8 +78,10 @@ export class RunOutput {
           settings: oneLine(shellWords(settings)).replaceAll(SETTING, `$1${UNBROKEN_SPACE}`),
         }),
       );
-      const dropped = scenario.asked?.background === undefined ? [] : [context.text(runMessage('run.dropped'))];
-      for (const line of [changed, ...dropped].flatMap((text) => wrap(text, this.columns()))) this.print(paint.yellow(line));
+      const dropped =
+        scenario.asked?.background === undefined ? [] : [context.text(runMessage('run.dropped'))];
+      for (const line of [changed, ...dropped].flatMap((text) => wrap(text, this.columns())))
+        this.print(paint.yellow(line));
     } else if (asks !== null)
       for (const line of wrap(context.explainTerms(textIn(asks, context.language)), this.columns()))
         this.print(line);

@@ -7,8 +7,10 @@ const english = {
     `${p.option} is for stories: it does not apply to a program`,
   'run.variant': (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name})`,
   'run.changed': (p: { settings: string }) => `Changed for this run: ${p.settings}`,
-  'run.dropped': () => 'The title and the expectations of the built-in story are dropped: they are about another run.',
-  'run.otherLeaders': (p: { servers: readonly number[] }) => `${list(p.servers.map(String), 'en')} also ${p.servers.length === 1 ? 'acts' : 'act'} as leader`,
+  'run.dropped': () =>
+    'The title and the expectations of the built-in story are dropped: they are about another run.',
+  'run.otherLeaders': (p: { servers: readonly number[] }) =>
+    `${list(p.servers.map(String), 'en')} also ${p.servers.length === 1 ? 'acts' : 'act'} as leader`,
   'run.repeats': (p: { lines: number; times: number }) =>
     `${p.lines === 1 ? 'The last line repeats' : `The last ${p.lines} lines repeat`} ${p.times === 1 ? 'once more' : `${grouped(p.times)} more times`}`,
   'explained.loop': (p: { from: string; times: number }) =>

@@ -50,7 +50,7 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
           .map((verdict) => resultText(verdict, context)),
       ].join('\n'),
       endedAtUs,
-      command: ['run', about.shown, ...wordsOf(changes)],
+      command: [run.input.kind === 'configuration' ? 'diagnose' : 'run', about.shown, ...wordsOf(changes)],
     },
     context,
   );

@@ -7,6 +7,7 @@ import {
   type FailureRecord,
   type Judged,
   judged,
+  runRemark,
 } from '../output/report/record.ts';
 import { recordMessage } from '../output/report/texts.ts';
 import { heldSummary } from '../output/verdicts.ts';
@@ -41,7 +42,7 @@ export function searchRecord(
     about,
     {
       ...rest,
-      account,
+      account: runs > 0 ? account : [...account, runRemark('missed', 'runs', recordMessage('record.noRuns'))],
       failures: reports.map(({ record }) => record),
       summary: parts.join(' · '),
       details: context.text(recordMessage('record.identity', { seed: setting.seed, digest, events })),

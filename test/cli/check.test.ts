@@ -23,7 +23,10 @@ beforeAll(() => {
   for (const name of ['good', ...below, 'bad', 'wrong', 'empty']) mkdirSync(inFolder(name));
   writeFileSync(inFolder('good', 'b.yaml'), smallStory);
   writeFileSync(inFolder('good', 'a.yml'), smallStory);
-  writeFileSync(inFolder('good', 'deep', 'c.json'), '{"zablab": 1, "ensemble": {"servers": 1}, "steps": []}');
+  writeFileSync(
+    inFolder('good', 'deep', 'c.json'),
+    '{"zablab": 1, "ensemble": {"servers": 1}, "steps": [{"at": "0s", "start": 1}]}',
+  );
   writeFileSync(inFolder('good', 'deep', 'notes.md'), '# none');
   writeFileSync(inFolder('good', '.hidden', 'x.yaml'), 'no story');
   writeFileSync(inFolder('good', 'node_modules', 'x.yaml'), 'no story');
@@ -122,6 +125,12 @@ describe('zablab check', () => {
       expect.stringMatching(/^wrong\/c\.json:1:13: this is neither YAML nor JSON: /) as string,
       'zablab: wrong/d.yaml: no such file',
     ]);
+  });
+
+  it('exits with 2 for a wrong file, also beside a failure', async () => {
+    const { code, out } = await zablab(['check', 'bad/fails.yaml', 'wrong/a.yaml', '--no-built-in'], here);
+    expect(out).toContain('1 failed, 1 file invalid');
+    expect(code).toBe(2);
   });
 
   it('reports a missing folder before anything runs', async () => {

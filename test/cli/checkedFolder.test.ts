@@ -98,7 +98,7 @@ it('takes several paths, and checks a file once', async () => {
 it('a shard that has nothing to do does not pass', async () => {
   expect(await check('ok.yaml --shard 2/2')).toMatchObject({
     code: 3,
-    out: expect.stringContaining('None of your files') as string,
+    out: expect.stringContaining('no verdict: none of your files') as string,
   });
 });
 

@@ -39,7 +39,7 @@ afterAll(() => folder.remove());
 type Found = Record<'answer' | 'link' | 'replay' | 'rerun' | 'capsule', string> & {
   story: { steps: unknown[] };
 };
-type Document = { digest: string; properties: unknown[]; failures: [Found] };
+type Document = { digest: string; properties: { held: boolean }[]; failures: [Found] };
 
 const program = await builtProgram();
 const zablab = (line: string) => answerOf(program, line.split(' '), { directory: folder.path });
@@ -65,7 +65,7 @@ describe('a story', () => {
   it('keeps its steps, and the answer names the added faults between them', async () => {
     const { code, err, document } = await fuzz('grow.yaml --runs 6');
     expect(code).toBe(1);
-    expect(err).toMatch(/^The expectations of the story are not judged/m);
+    expect(err).not.toContain('are not judged');
     expect(document).toMatchObject({ file: 'grow.yaml', profile: null, servers: 5, ok: false });
     const [failure] = document.failures;
     expect(failure.answer).toMatch(/^[A-Z"].* if .* (between your steps \d and \d|after your step \d)/);
@@ -164,10 +164,11 @@ describe('code', () => {
     expect(err).toMatch(/typo\.mjs:1:\d+: error in the invariant: Cannot read/);
   });
 
-  it('an invariant is the only property of its search', async () => {
+  it('an invariant is judged beside the built-in properties', async () => {
     const { code, document } = await fuzz('epoch.mjs --runs 10');
     expect(code).toBe(1);
-    expect(document.properties).toMatchObject([{ name: 'epoch.mjs', held: false }]);
+    expect(document.properties.filter(({ held }) => !held)).toMatchObject([{ name: 'epoch.mjs' }]);
+    expect(document.properties).toContainEqual(expect.objectContaining({ name: 'leadership uniqueness' }));
     expect((await typed(document.failures[0].replay)).out).toContain('violated as recorded');
   });
 });

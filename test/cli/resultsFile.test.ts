@@ -30,7 +30,7 @@ const chunkOf = ({ from, count }: Pick<ChunkTask, 'from' | 'count'>): ChunkResul
     failures: indices
       .filter((index) => index % 10 === 7)
       .map((index) => ({ index, failure: { property: 'agreement', event: 1, atUs: 1, message: null } })),
-    exercised: {},
+    exercised: { agreement: count },
     fault: null,
   };
 };

@@ -9,9 +9,11 @@ import { binary, folderWith, repository } from '../cli/host.ts';
 const textOf = (name: string): string => readFileSync(join(repository, 'docs/examples/ci', name), 'utf8');
 
 /** @returns The texts in a file that call zablab. */
-function commandsIn(value: unknown): readonly string[] {
-  if (typeof value === 'string') return /zablab (?:check|fuzz)/.test(value) ? [value] : [];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(commandsIn) : [];
+function commandsIn(value: unknown, pattern = /zablab (?:check|fuzz)/): readonly string[] {
+  if (typeof value === 'string') return pattern.test(value) ? [value] : [];
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).flatMap((part) => commandsIn(part, pattern))
+    : [];
 }
 
 const sound = 'zablab: 1\nensemble: { servers: 4 }\nsteps: [{ at: 0s, start: all }]\nuntil: 5s\n';
@@ -71,4 +73,16 @@ it('the report after the Job is red for a violation, and for a pod that is missi
   expect(good.run(report, 1)).toBe(0);
   for (const part of [1, 2, 3, 4]) bad.run(command, part);
   expect(bad.run(report, 1)).toBe(1);
+});
+
+it.each(['github.yml', 'gitlab.yml'])('%s is red for a zoo.cfg that loses answered writes', (name) => {
+  const [command = ''] = commandsIn(parse(textOf(name)), /zablab diagnose/);
+  const { path, run } = place(sound);
+  const servers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`);
+  const codeWith = (...more: readonly string[]): number | null => {
+    const lines = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=/d', 'clientPort=2181'];
+    writeFileSync(join(path, 'zoo.cfg'), [...lines, ...servers, ...more].join('\n'));
+    return run(`${command} --runs 2`, 1);
+  };
+  expect([codeWith(), codeWith('forceSync=no')]).toEqual([0, 1]);
 });

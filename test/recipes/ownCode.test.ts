@@ -20,7 +20,7 @@ export const until = '10m';
 export default async function (client: any) {
   const counts = [state.next(), calls(), ((globalThis as any).count = ((globalThis as any).count ?? 0) + 1)];
   if (counts.join() !== '1,1,1') throw new Error('variables of another run');
-  const began = Date.now();
+  const [, began] = [await client.connect(), Date.now()];
   await backOff(200_000);
   await promisify(setTimeout)(100);
   await sleep(5_000, null, { signal: AbortSignal.timeout(20) }).catch(() => {});
@@ -35,7 +35,7 @@ export default async function (client: any) {
 process.env.LEFT = '1';
 process.on('SIGTERM', () => {});
 globalThis.fetch = { left: 1 };
-module.exports = (client) => { if (found !== ',0,') throw new Error(found); };`,
+module.exports = async (client) => { if (found !== ',0,') throw new Error(found); await client.connect(); await client.sleep(9000); };`,
   'logs.cjs':
     'module.exports = (client) => { require("fs").writeSync(1, "logged"); process.kill(process.pid, "SIGCONT"); };',
   'generator.mjs': 'export default async function* (client) { throw new Error("never"); }',
@@ -71,13 +71,17 @@ it('TypeScript, packages and timers work, and what the program prints is not in 
 it.each([
   ['late.mjs', 1, /failed at 3\.\d+ s, line 2:28: Error: deadline/],
   ['leaves.cjs --fuzz 2', 0, /^2 runs, none failed/],
-  ['logs.cjs', 1, /^logged.*process\.kill/],
+  ['logs.cjs', 1, /^logged\n✗ .*process\.kill/],
   ['generator.mjs', 2, /expected a program/],
   ['stackless.mjs', 1, /Error: odd/],
   ['all.ts --until 1m', 1, /is still waiting at .*, line 14:9/],
   ['syntax.ts', 2, /^zablab: syntax\.ts:2:9: cannot load this program/],
   ['idle.mjs --story unmet.yaml', 1, /not met: .*found: 3 leads/],
-  ['idle.mjs --story later.yaml --fuzz 1', 0, /^1 run, none failed; no fault happened in any run\n$/],
+  [
+    'idle.mjs --story later.yaml --fuzz 1',
+    3,
+    /^1 run, none failed; no fault happened in any run\n\nNo verdict: .*\n\? .*kill: 1/,
+  ],
   ['all.ts --history helper.ts', 2, /this file is an input/],
 ])('%s', async (line, expected, text) => {
   const { code, out, err } = await run(line);
@@ -88,7 +92,7 @@ it.each([
 it('a loop of retries fails with its seed and its line, and its story replaces no file', async () => {
   const { code, out } = await run('retry.mjs --fuzz 5 --record retry.ndjson');
   expect(out).toMatch(
-    /^run 1 of 5 failed \(seed 1\/1\)\n[^]*line 4:\d+: endless loop[^]*--story retry-2\.yaml/,
+    /^run 1 of 5 failed \(seed 1\/1\)\n[^]*✗ endless loop.*, line 4:\d+: [^]*--story retry-2\.yaml/,
   );
   expect(code).toBe(1);
   expect(readFileSync(join(folder.path, 'retry.yaml'), 'utf8')).toBe('my notes');

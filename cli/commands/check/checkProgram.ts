@@ -14,11 +14,12 @@ import {
 import { recordMessage } from '../../output/report/texts.ts';
 import { OwnCode } from '../../search/code/ownCode.ts';
 import { DEFAULT_FOLDER, FailureFolder } from '../../search/failureFolder.ts';
-import { briefFailure } from '../../search/failureRecord.ts';
+import { briefFailure, examine, failureOf } from '../../search/failureRecord.ts';
 import { failureReport, type Origin, stemOf } from '../../search/failureReport.ts';
 import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { programFailures } from '../../search/searchRecord.ts';
+import type { Summary } from '../../search/summary.ts';
 import type { Context } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { CheckedFile } from './checkedFiles.ts';
@@ -135,7 +136,7 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
   if (done.isInterrupted) return null;
   totals.runs += done.runs;
   totals.faults += done.summary.faults;
-  accounts.push(done.summary.account);
+  accounts.push(accountOf(done));
   if (done.found === null) return ended([]);
   const failure = await reported(subject, done.found, (_run, seed) => again(seed), checking);
   return ended([failure], failure.seed);
@@ -169,7 +170,7 @@ async function checkInvariant(
     '--only',
     String(run),
   ];
-  const account = together(...searches.map(({ summary }) => summary.account));
+  const account = together(...searches.map(accountOf));
   const digest = searches.at(-1)?.summary.digest ?? '';
   const evidence = {
     account,
@@ -184,6 +185,10 @@ async function checkInvariant(
   return judged({ ...about, subject: 'invariant' }, evidence, context);
 }
 
+/** The runs without faults do not make up for a search that had no time. */
+const accountOf = ({ summary }: { readonly summary: Summary }): Account =>
+  summary.runs > 0 ? summary.account : [runRemark('missed', 'runs', recordMessage('record.noSearch'))];
+
 /** With `--fuzz` a failure is shrunk and saved, as `zablab fuzz` does it. Otherwise `check` writes no file. */
 async function reported(
   subject: Subject,
@@ -191,8 +196,14 @@ async function reported(
   again: Origin['again'],
   { about, limits, changes, page, isInterrupted, context }: Checking,
 ): Promise<FailureRecord> {
-  const examined = limits && (await examineFirst(subject, found, { isOver: isInterrupted }));
-  if (limits === null || examined === null) return briefFailure(found, context);
+  if (limits === null) {
+    const asWritten = await examine(subject, { ...found, shrunk: null });
+    const failure = asWritten === null ? briefFailure(found, context) : failureOf(asWritten, context);
+    const when = context.text({ id: 'text.aside', params: { text: moment(found.failure.atUs) } });
+    return { ...failure, sentence: failure.sentence + when };
+  }
+  const examined = await examineFirst(subject, found, { isOver: isInterrupted });
+  if (examined === null) return briefFailure(found, context);
   const origin = {
     words: [stemOf(about.shown), limits.seed],
     file: about.shown,

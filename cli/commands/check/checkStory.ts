@@ -50,7 +50,10 @@ export function storyCandidate(
         again.digest === result.digest
           ? []
           : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests }))];
-      const whole = { ...result, account: [...result.account, ...differs, ...lossesOf(found, prepared, context)] };
+      const whole = {
+        ...result,
+        account: [...result.account, ...differs, ...lossesOf(found, prepared, context)],
+      };
       return {
         ...storyRecord(about, { input, found, prepared, changes, page, result: whole }, context),
         story: { result, warnedAt: prepared.warnedAt },
@@ -60,10 +63,18 @@ export function storyCandidate(
 }
 
 /** A `zoo.cfg` has no faults of its own, so it gets those that `diagnose` tries. */
-const lossesOf = ({ kind }: FoundStory, { scenario, resolved }: PreparedRun, { language }: Context): Account =>
-  (kind === 'configuration' ? outcomesOfCommonFaults(scenario) : []).flatMap((outcome) => {
+const lossesOf = (
+  { kind }: FoundStory,
+  { scenario, resolved }: PreparedRun,
+  { language }: Context,
+): Account =>
+  (kind === 'configuration' ? outcomesOfCommonFaults(scenario) : []).map((outcome) => {
     const params = { ...outcome, isAlone: resolved.run.ensemble.servers.length === 1 };
-    return outcome.losesWrites ? [finding(outcome.fault, 'bad', say({ id: 'found.fault', params }, language))] : [];
+    return finding(
+      outcome.fault,
+      outcome.losesWrites ? 'bad' : 'seen',
+      say({ id: 'found.fault', params }, language),
+    );
   });
 
 /** @returns Null if it was interrupted. */

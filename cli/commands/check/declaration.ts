@@ -107,8 +107,8 @@ export const checkCommand = {
     ['2', 'a file is invalid; all others have run', '有文件有误：其余已全部运行'],
     [
       '3',
-      'nothing failed, but a search had nothing to judge, or nothing has run',
-      '没有失败，但有的搜索没有可判定的内容，或什么都没有运行',
+      'nothing failed, but at least one has no verdict, or nothing has run',
+      '没有失败，但至少一个没有结论，或什么都没有运行',
     ],
     ['130', 'interrupted; no report is written', '被中断，不写出报告'],
   ],

@@ -82,4 +82,13 @@ export const runCommand = {
       rows: interventionRows.map(([verb, usage]) => [verb, usage, usage]),
     },
   ],
+  exitCodes: [
+    ['0', 'all that was asked for happened, and nothing failed', '要求的都已发生，且没有失败'],
+    ['1', 'an expectation, a property or the program failed', '预期未满足、性质被破坏，或程序失败'],
+    [
+      '3',
+      'no verdict: a step never happened, or a claim had nothing to judge',
+      '没有结论：某一步从未发生，或某项断言没有可判定的内容',
+    ],
+  ],
 } as const satisfies Declaration;

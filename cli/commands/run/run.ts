@@ -59,7 +59,6 @@ export async function run([word]: Words, options: RunOptions, context: Context):
   let history: HistoryFile | null = null;
   let reports: Reports | null = null;
   try {
-    const page = pageAddress(undefined, io.env);
     reports = new Reports(options, [], context);
     history = options.history === undefined ? null : new HistoryFile(options.history, prepared.resolved, io);
     trace = options.trace === undefined ? null : openTrace(options.trace, prepared, context);
@@ -73,6 +72,7 @@ export async function run([word]: Words, options: RunOptions, context: Context):
     const { result, isOver, fields } = await execute(word, prepared, options, watching, lines);
     // What an interrupted run has not reached is not missing from the story.
     const account = isOver ? result.account : [...badIn(result.account), INTERRUPTED];
+    const page = result.verdict === 'failed' ? pageOf(io) : null;
     const checked = storyRecord(
       { subject: 'story', shown: word, folder: input.kind === 'builtIn' ? null : word },
       { input, found, prepared, changes: options, page, result: { ...result, account } },
@@ -101,6 +101,16 @@ export async function run([word]: Words, options: RunOptions, context: Context):
     trace?.abandon();
     history?.abandon();
     reports?.abandon();
+  }
+}
+
+/** A wrong ZABLAB_PAGE costs only the link of a report. */
+function pageOf({ env }: Io): string | null {
+  try {
+    return pageAddress(undefined, env);
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
   }
 }
 

@@ -19,6 +19,8 @@ const english = {
   'record.noVerdict': (p: { text: string }) => `no verdict: ${p.text}`,
   'record.noVerdictHeading': () => 'No verdict: nothing failed, but not all that was asked for was checked.',
   'record.missedHeading': () => 'Also, not all that was asked for was checked.',
+  'record.noRuns': () => 'nothing was checked: no run was done',
+  'record.noSearch': () => 'the search had no time for a run with random faults',
   'record.interrupted': () => 'it was interrupted before its end',
   'record.story': (p: { events: number; ended: string; results: string }) =>
     `${grouped(p.events)} ${p.events === 1 ? 'event' : 'events'}, ${p.ended}; ${p.results}`,
@@ -57,6 +59,8 @@ const chinese: Translation<typeof english> = {
   'record.noVerdict': (p) => `没有结论：${p.text}`,
   'record.noVerdictHeading': () => '没有结论：没有发现失败，但要求的内容没有全部得到检查。',
   'record.missedHeading': () => '此外，要求的内容没有全部得到检查。',
+  'record.noRuns': () => '未做任何检查：没有完成任何运行',
+  'record.noSearch': () => '搜索没有时间完成任何带随机故障的运行',
   'record.interrupted': () => '在结束之前被中断',
   'record.story': (p) => `${grouped(p.events)} 个事件，${p.ended}；${p.results}`,
   'record.violated': (p) => `${p.held}，${p.violated} 项被破坏`,

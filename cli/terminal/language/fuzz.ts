@@ -117,14 +117,9 @@ export const fuzzInEnglish = {
   'fuzz.bug': () => 'cause',
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,
-  'fuzz.again': () => 'repeat',
   'fuzz.program': () => 'clients',
-  'fuzz.rerun': () => 'shortest',
   'fuzz.requests': (p: { requests: number }) => `programs made ${grouped(p.requests)} requests`,
   'fuzz.replay': () => 'replay',
-  'fuzz.link': () => 'link',
-  'fuzz.linkTooLong': (p: { characters: number }) =>
-    `none: it would be too long (${grouped(p.characters)} characters)`,
   'fuzz.runs': () => 'runs',
   'fuzz.size': (p: {
     runs: number;
@@ -143,8 +138,6 @@ export const fuzzInEnglish = {
     `${grouped(p.runs)} could not recover: ${p.because}${p.first === null ? '' : ` (${p.runs === 1 ? '' : 'first in '}run\u00a0${p.first})`}`,
   'fuzz.reused': (p: { runs: number }) =>
     `${grouped(p.runs)} read from the file of results, and not run again`,
-  'fuzz.unchecked': (p: { runs: number }) =>
-    `nothing was checked: ${p.runs === 0 ? 'no run was done' : 'no run exercised a property'}`,
   'fuzz.undecided': (p: { runs: number }) => `${grouped(p.runs)} failed before recovery was checked`,
   'fuzz.cutShort': (p: { runs: number }) => `${grouped(p.runs)} stopped early: too many events`,
   'fuzz.probes': () => 'probes',

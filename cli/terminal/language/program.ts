@@ -71,8 +71,4 @@ export const programInEnglish = {
     `the session of client ${p.client} has expired: nothing heard for ${p.silentMs / 1_000} s`,
   'program.process': (p: { server: number; isUp: boolean }) =>
     `server ${p.server} ${p.isUp ? 'runs again' : 'is down'}`,
-  'program.again': () => 'the same run again',
-  'program.whole': () => 'with all faults of that run',
-  'program.view': () => 'what the servers did, in a browser',
-  'program.link': () => 'the same, as a link',
 };

@@ -28,3 +28,15 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: 'failures-${{ matrix.part }}', path: zablab-failures, if-no-files-found: ignore }
+  # These commands only inform by default. With --strict, they fail the job for a problem, or if nothing was checked.
+  configuration:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22, cache: npm }
+      - run: npm ci
+      - if: hashFiles('zoo.cfg') != ''
+        run: npx --no-install zablab diagnose zoo.cfg --strict && npx --no-install zablab measure zoo.cfg --strict
+      # For client code in any language, give the command of its tests:
+      # - run: npx --no-install zablab fuzz --exec "pytest test_lock.py" --strict

@@ -13,3 +13,14 @@ zookeeper:
     when: always
     reports: { junit: zablab.xml }
     paths: [zablab-failures]
+
+# These commands only inform by default. With --strict, they fail the job for a problem, or if nothing was checked.
+zookeeper-configuration:
+  image: node:22
+  rules:
+    - exists: [zoo.cfg]
+  script:
+    - npm ci
+    - npx --no-install zablab diagnose zoo.cfg --strict && npx --no-install zablab measure zoo.cfg --strict
+    # For client code in any language, give the command of its tests:
+    # - npx --no-install zablab fuzz --exec "pytest test_lock.py" --strict --junit exec.xml

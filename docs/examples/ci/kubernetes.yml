@@ -11,7 +11,7 @@ spec:
   completions: 20
   parallelism: 20
   backoffLimitPerIndex: 3
-  # A violation (1), a wrong file (2) and a search that checked nothing (3) would be the same again.
+  # A violation (1), a wrong file (2) and a search without a verdict (3) would be the same again.
   podFailurePolicy:
     rules:
       - action: FailIndex

@@ -76,13 +76,9 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.bug': () => '原因',
   'fuzz.noKnownBug': (p) => `未知：${p.release} 之后的修复都不能避免它`,
   'fuzz.brokenAt': (p) => `被破坏：${p.sentence}`,
-  'fuzz.again': () => '再现',
   'fuzz.program': () => '客户端',
-  'fuzz.rerun': () => '最短',
   'fuzz.requests': (p) => `程序发出了 ${grouped(p.requests)} 个请求`,
   'fuzz.replay': () => '重放',
-  'fuzz.link': () => '链接',
-  'fuzz.linkTooLong': (p) => `无：会有 ${grouped(p.characters)} 个字符`,
   'fuzz.runs': () => '运行',
   'fuzz.size': (p) =>
     `${grouped(p.runs)} 次，${grouped(p.events)} 个事件，用时 ${p.elapsed}（每秒 ${rate(p.runsPerSecond)} 次、${rate(p.eventsPerSecond)} 个事件）`,
@@ -93,7 +89,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.unrecoverable': (p) =>
     `${grouped(p.runs)} 次不可恢复：${p.because}${p.first === null ? '' : `（${p.runs === 1 ? '' : '首次为'}运行 ${p.first}）`}`,
   'fuzz.reused': (p) => `${grouped(p.runs)} 次读自结果文件，未重新运行`,
-  'fuzz.unchecked': (p) => `未做任何检查：${p.runs === 0 ? '没有完成任何运行' : '没有运行检验到性质'}`,
   'fuzz.undecided': (p) => `${grouped(p.runs)} 次没有结论：性质已被破坏`,
   'fuzz.cutShort': (p) => `${grouped(p.runs)} 次提前结束：事件过多`,
   'fuzz.probes': () => '路标',

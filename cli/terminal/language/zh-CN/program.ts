@@ -49,8 +49,4 @@ export const programInChinese: Translation<typeof programInEnglish> = {
   'program.session': (p) => `客户端 ${p.client} ${sessionStates[p.state]}`,
   'program.expired': (p) => `客户端 ${p.client} 的会话已过期：${p.silentMs / 1_000} 秒没有收到它的消息`,
   'program.process': (p) => `服务器 ${p.server} ${p.isUp ? '重新运行' : '已停止'}`,
-  'program.again': () => '再次执行这次运行',
-  'program.whole': () => '包含那次运行的所有故障',
-  'program.view': () => '在浏览器中查看服务器做了什么',
-  'program.link': () => '同样的内容，以链接打开',
 };

@@ -1,0 +1,73 @@
+/** One record: each command gives the same verdict in each format. test/full/record.test.ts has the searches. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { accountOfAll, type Evidence, judged, runRemark } from '../../cli/output/report/record.ts';
+import { recordText } from '../../cli/output/report/text.ts';
+import { contextOf } from '../../cli/terminal/context.ts';
+import { verdictOf } from '../../scenarios/index.ts';
+import { folderForFormats } from './formats.ts';
+
+const { path, type, inEachFormat, expectUnfired } = folderForFormats();
+
+it.each(['run unfired.yaml', 'check unfired.yaml --no-built-in'])(
+  'a step that never happens has no verdict, and is named with its place: %s',
+  (line) => expectUnfired(line),
+);
+
+it('a sound story is green in each format', async () => {
+  const { code, document, junit, sarif, markdown } = await inEachFormat('run sound.yaml');
+  expect([code, document.ok, document.verdict]).toEqual([0, true, 'passed']);
+  expect(junit).toContain('tests="1" failures="0" errors="0"');
+  expect(sarif).toContain('"results": []');
+  expect(markdown).toContain('✅');
+});
+
+it('run gives no ✓ to an expectation that had nothing to judge, and ends with what it has missed', async () => {
+  const { code, out } = await type('run dead.yaml');
+  expect(code).toBe(3);
+  expect(out).toMatch(/\nexpected +\? /);
+  expect(out).toMatch(/\nNo verdict: .*\n(?:[? ] .*\n)+$/);
+});
+
+it.each(['run sound.yaml', 'run throws.mjs', 'fuzz sound.yaml'])(
+  'a wrong report is refused before the work: %s',
+  async (line) => {
+    const { code, out, err } = await type(`${line} --junit early.xml --sarif ${line.split(' ')[1]}`);
+    expect({ code, out }).toEqual({ code: 2, out: '' });
+    expect(err).toContain('is an input of the command');
+    expect(existsSync(join(path, 'early.xml'))).toBe(false);
+  },
+);
+
+describe('the record', () => {
+  const context = contextOf({ env: {} } as never, 'en');
+  const held = { kind: 'property', name: 'built in', outcome: 'seen' } as const;
+  const recordOf = (evidence: Pick<Evidence, 'account' | 'failures'>) =>
+    judged(
+      { subject: 'search', shown: 'a', folder: null },
+      { ...evidence, summary: '', command: ['fuzz'] },
+      context,
+    );
+
+  it('has failed if it has a failure, whatever its account said', () => {
+    const { account } = recordOf({
+      account: [held],
+      failures: [{ kind: 'program', name: 'x', sentence: 'x' }],
+    });
+    expect(verdictOf(account)).toBe('failed');
+  });
+
+  it('prints a bad entry for which a search has no run, and no control character', () => {
+    const bad = runRemark('bad', 'x', { en: 'it is \u001B[31mbad', 'zh-CN': '' });
+    expect(recordText(recordOf({ account: [held, bad] }), context)).toBe(
+      '✗ it is \\x1b[31mbad\n\nrepeat  zablab fuzz',
+    );
+  });
+
+  it('is no evidence for another one in which nothing was judged', () => {
+    expect(verdictOf(accountOfAll([recordOf({ account: [held] }), recordOf({ account: [] })]))).toBe(
+      'noVerdict',
+    );
+  });
+});

@@ -30,7 +30,7 @@ export function writesAnsweredIn(seen: SeenObservation): readonly AnsweredWrite[
   if (answered?.reply.error !== 'OK') return [];
   const { zxid, body } = answered.reply;
   const byPath = new Map(changesOf(answered.request, body).map((change) => [change.path, change]));
-  return [...byPath.values()].map((change) => ({ ...change, zxid, atMs: seen.atUs / 1_000 }));
+  return [...byPath.values()].map((change) => Object.freeze({ ...change, zxid, atMs: seen.atUs / 1_000 }));
 }
 
 function changesOf(request: ClientRequest, result: ReplyBody | PartResult | null): readonly Change[] {
@@ -61,8 +61,18 @@ function changesOf(request: ClientRequest, result: ReplyBody | PartResult | null
 const dataOf = ({ data }: { readonly data: string | null }): string | null =>
   data === null ? null : textOf(data);
 
+/** An invariant asks about each write after each event, and servers that agree share one tree. */
+const lastTreeWith = new WeakMap<AnsweredWrite, Tree>();
+
 /** @returns Whether the write was applied to the tree, and its znode is as it, or a later transaction, has left it. */
-export function treeHas(tree: Tree, { type, path, data, zxid }: AnsweredWrite): boolean {
+export function treeHas(tree: Tree, write: AnsweredWrite): boolean {
+  if (lastTreeWith.get(write) === tree) return true;
+  const has = isIn(tree, write);
+  if (has) lastTreeWith.set(write, tree);
+  return has;
+}
+
+function isIn(tree: Tree, { type, path, data, zxid }: AnsweredWrite): boolean {
   const { history } = tree;
   let place = 0;
   for (let high = history.length; place < high; ) {

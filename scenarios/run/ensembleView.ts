@@ -52,7 +52,9 @@ export class ServerView {
     const server = serverAt(states, id);
     this.id = id;
     this.#mode = modeOf(server);
-    this.#epoch = server?.currentEpoch ?? epochsOf(states, id).current;
+    // A server that starts has not read its disk yet.
+    this.#epoch =
+      server === null || server.currentEpoch === 0 ? epochsOf(states, id).current : server.currentEpoch;
     this.#zxid = server?.database.lastProcessedZxid ?? 0;
     this.#tree = server?.database.tree ?? null;
     this.#looks = looks;
@@ -101,6 +103,17 @@ export class ServerView {
     return this.#tree !== null && treeHas(this.#tree, write);
   }
 
+  /** Whether an invariant could not tell the two apart. */
+  static areSame(one: ServerView, other?: ServerView): boolean {
+    return (
+      other !== undefined &&
+      one.#tree === other.#tree &&
+      one.#mode === other.#mode &&
+      one.#epoch === other.#epoch &&
+      one.#zxid === other.#zxid
+    );
+  }
+
   #treeFor(ask: 'read' | 'exists' | 'children', path: string): Tree | null {
     if (typeof (path as unknown) !== 'string' || pathMistake(path) !== null)
       throw wrongArgument(ask, "'/a' | '/a/b' | …", path);
@@ -135,7 +148,7 @@ export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
   ) {
     this.atMs = atUs / 1_000;
     this.servers = ids.map((id) => new ServerView(id, states, looks));
-    this.#known = known;
+    this.#known = { answered: known.answered, memory: known.memory };
     this.#looks = looks;
   }
 

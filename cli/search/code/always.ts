@@ -33,6 +33,8 @@ export type Calling = <Result>(code: () => Result) => Result;
 interface Ghost {
   answered: readonly AnsweredWrite[];
   readonly memory: object;
+  /** What its last call saw. */
+  last: EnsembleView<object> | null;
   /** Why its calls were no cases. */
   [IDLE]: Idle;
 }
@@ -51,13 +53,21 @@ export function alwaysProperty(
     countsCases: true,
     // Every event may change what an invariant is about.
     watches: [...eventKinds, TICK],
-    init: () => ({ answered: Object.freeze([]), memory: structuredClone(memory), [IDLE]: 'nothing' }),
+    init: () => ({
+      answered: Object.freeze([]),
+      memory: structuredClone(memory),
+      last: null,
+      [IDLE]: 'nothing',
+    }),
     copy: (ghost) => ({ ...ghost, memory: structuredClone(ghost.memory) }),
     observe(ghost, seen, states) {
       const writes = writesAnsweredIn(seen);
       if (writes.length > 0) ghost.answered = Object.freeze([...ghost.answered, ...writes]);
       const looks = new Looks();
       const view = new WatchedEnsemble(states, ids, seen.atUs, ghost, looks);
+      // One event has several observations.
+      if (writes.length === 0 && isSame(view, ghost.last)) return null;
+      ghost.last = view;
       const failed = calling((): { readonly message: string | null } | null => {
         try {
           return holds(always(view), looks, view) ? null : { message: null };
@@ -78,6 +88,9 @@ export function alwaysProperty(
     },
   });
 }
+
+const isSame = ({ atMs, servers }: EnsembleView<object>, last: Ghost['last']): boolean =>
+  atMs === last?.atMs && servers.every((server, at) => ServerView.areSame(server, last.servers[at]));
 
 const IDLE_WEIGHTS = { nothing: 0, down: 1, unanswered: 2 } as const;
 

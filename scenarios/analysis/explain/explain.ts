@@ -74,7 +74,7 @@ export function explainFailure(
     turn: turn?.rows ?? [],
     ends: last.length > 0 ? last.filter((row) => row < (turn?.rows[0] ?? rows.length)) : ends,
     origins: stateOrigins(rows, decisions),
-    about: [...about, ...removals, ...syncs],
+    about: [...about, ...removals, ...syncs, ...rowsAboutPaths(failure, lines)],
     isAboutClients:
       isAboutAnswers(property) ||
       (isOwn(failure) && 'zxid' in values) ||
@@ -92,6 +92,20 @@ export function explainFailure(
     values: valuesText(values),
     servers: serverValuesOf(scenario, failure, retraced.run),
   };
+}
+
+const PATH_LINES_MAX = 3;
+
+/** @returns The last requests for the znodes that an invariant has read: one that was lost or refused has no other trace. */
+function rowsAboutPaths({ finding }: Failure, lines: ReadonlyMap<number, Line>): readonly number[] {
+  const paths = (finding?.readings ?? []).flatMap(({ name }) => /^\w+\((".*")\)$/.exec(name)?.[1] ?? []);
+  if (paths.length === 0) return [];
+  return [...lines.values()]
+    .filter(
+      ({ weight, params }) => weight === 'key' && paths.some((path) => JSON.stringify(params).includes(path)),
+    )
+    .slice(-PATH_LINES_MAX)
+    .map(({ row }) => row);
 }
 
 /** Clients have higher ids than the servers. */

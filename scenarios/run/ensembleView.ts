@@ -6,7 +6,7 @@ import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
 import { type AnsweredWrite, treeHas } from './answeredWrites.ts';
 import { described } from './options.ts';
-import { epochsOf, modeOf, serverAt, type ZabStates } from './serverFacts.ts';
+import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
 export interface EnsembleView<Memory = Record<string, unknown>> {
   /** Virtual milliseconds since the run began. */
@@ -53,8 +53,9 @@ export class ServerView {
     this.id = id;
     this.#mode = modeOf(server);
     // A server that starts has not read its disk yet.
-    this.#epoch =
-      server === null || server.currentEpoch === 0 ? epochsOf(states, id).current : server.currentEpoch;
+    const epoch = server?.currentEpoch ?? 0;
+    const stored = epoch === 0 ? states.diskOf(id).contents.cells['currentEpoch'] : null;
+    this.#epoch = typeof stored === 'number' ? stored : epoch;
     this.#zxid = server?.database.lastProcessedZxid ?? 0;
     this.#tree = server?.database.tree ?? null;
     this.#looks = looks;

@@ -16,6 +16,7 @@ import { doVerb } from '../../scenarios/live/doVerb.ts';
 import { Host } from '../../scenarios/live/host.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';
 import { RunRecorder, storyOfRun } from '../../scenarios/search/programs/runRecorder.ts';
+import { readSession } from '../../scenarios/story/resolve/resolveClientFaults.ts';
 import { requestFrame, connectRequestFrame, NEW_SESSION } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 
@@ -307,4 +308,15 @@ describe('a client of a story', () => {
     const text = narrated(story('0s on 2nd exists: loseRequest', '5s exists /c by bob'));
     expect(text.match(/The request .* is lost/g)).toEqual(['The request "exists /a" of alice is lost']);
   });
+});
+
+it.each([
+  ['72057594037927937', '0x100000000000001'],
+  // Server 255: Java, Go and Python print its ids as negative numbers.
+  ['-72057594037927935', '0xff00000000000001'],
+  ['-9223372036854775808', '0x8000000000000000'],
+  ['-9223372036854775809', null],
+  ['18446744073709551616', null],
+])('the session id %s is %s', (text, id) => {
+  expect(readSession(text)).toBe(id);
 });

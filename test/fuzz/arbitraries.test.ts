@@ -17,15 +17,6 @@ describe('anyStory', () => {
     );
   });
 
-  it('finds no breach in the model without bugs', () => {
-    fc.assert(
-      fc.property(anyStory(), (story) => {
-        expect(breachOf(story)).toBeNull();
-      }),
-      { numRuns: 60 },
-    );
-  });
-
   it('finds the bug "half is a quorum" and shrinks it to starts only', () => {
     const four = anyStory({ servers: [4, 4], observersMax: 0, variants: ['half-is-a-quorum'] });
     const { counterexample } = fc.check(

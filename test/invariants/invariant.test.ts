@@ -56,7 +56,7 @@ describe('an invariant over a story', () => {
     );
     const typo = (({ server }: { server: number[] }) => server.length === 1) as never;
     expect(await failureOf('canary', { story, runs: 1, violated: true, always: typo })).toContain(
-      'undefined',
+      'did you mean "servers"',
     );
   });
 
@@ -74,8 +74,10 @@ describe('an invariant over a story', () => {
     const always = ({ servers }: EnsembleView): boolean =>
       servers.every((server) => server.epoch < 2 || server.mode !== 'leader');
     const text = await failureOf('one epoch', { story, always });
-    expect(text).toMatch(/^violated at .* in run \d+ of 100 \(seed 1\/\d+\)\n\n {2}- \{ at: 0s, start: /);
-    expect(text).toMatch(/\n {2}zablab view \S+\/one-epoch\.zsim /);
+    expect(text).toMatch(
+      /^✗ violated at .* in run \d+ of 100 \(seed 1\/\d+\)\n(?:shrunk .*\n)?\n {2}- \{ at: 0s, start: /,
+    );
+    expect(text).toMatch(/\nview +zablab view \S+\/one-epoch\.zsim\n/);
     const capsule = readCapsule(readFileSync(join(folder, 'one-epoch.zsim')));
     expect(capsule.failure).toMatchObject({ property: 'one epoch', own: true });
     expect(capsule.story.steps.length).toBeLessThan(4);
@@ -107,7 +109,7 @@ describe('an invariant over a story', () => {
       observe: (_ghost, { row }) => ({ rows: [row], values: {} }),
     });
     expect(await failureOf('own', { story, always })).toMatch(
-      /^violated at 2\.\d+ s in run 1 of 100 \(seed 1\)/,
+      /^✗ violated at 2\.\d+ s in run 1 of 100 \(seed 1\)/,
     );
     const throws = (): never => expect.fail('because');
     expect(await failureOf('throws', { story, always: throws })).toMatch(/in run 1 of .*: because\n/);
@@ -181,6 +183,31 @@ describe('each of these tests fails', () => {
   });
 });
 
+describe('a canary', () => {
+  const setUp = async (client: ProgramClient) => (await client.connect()).create('/no/parent');
+  const buggy = { ...story, ensemble: { servers: 3, variants: ['ack-before-sync'] }, until: '3s' };
+  const refused = {
+    ...story,
+    steps: [
+      { at: '0s', start: 1 },
+      { at: '1s', create: { path: '/no/parent' } },
+    ],
+  };
+  const never = ({ servers }: EnsembleView): boolean => servers[0]?.mode !== 'observer';
+  it.each<[string, InvariantOptions]>([
+    ['only other failures', { violated: true, program: setUp }],
+    ['only other failures', { violated: true, program: () => expect.fail('before any request') }],
+    ['held', { violated: 'NONODE', program: setUp }],
+    ['expected the failure "/NODEEXISTS/"', { violated: /NODEEXISTS/, program: setUp }],
+    ['only other failures', { violated: true, story: buggy, always: never }],
+    ['held', { violated: 'acknowledged is synced', story: buggy, always: never }],
+    ['refused with NONODE', { violated: true, story: refused, always: ({ atMs }) => atMs < 2_000 }],
+  ])('%s: %#', async (text, options) => {
+    const printed = await failureOf('canary', { ...options, runs: 1 });
+    expect(text === 'held' ? printed : printed.match(text)?.[0]).toBe(text);
+  });
+});
+
 describe('an invariant over code with clients', () => {
   it('is reported with the faults that it needs', async () => {
     const text = await failureOf('a lock', {
@@ -192,17 +219,18 @@ describe('an invariant over code with clients', () => {
         if ((await zk.getChildren('/lock')).length !== 1) throw new Error('the lock is gone');
       },
     });
-    expect(text).toMatch(/^violated at .* in run \d+ of 100 \(seed 1\/\d+\): /);
-    expect(text).toMatch(/\n {2}zablab view \S+\/a-lock\.ndjson /);
+    expect(text).toMatch(/^✗ violated at .* in run \d+ of 100 \(seed 1\/\d+\): /);
+    expect(text).toMatch(/\nview +zablab view \S+\/a-lock\.zsim\n/);
   });
 
   it('has virtual timers, and a clock of its own beside another test', async () => {
-    const sleeping = (ms: number) => async (): Promise<void> => {
+    const sleeping = (ms: number) => async (client: ProgramClient): Promise<void> => {
+      await (await client.connect()).exists('/');
       const before = Date.now();
       await new Promise((resolve) => setTimeout(resolve, ms));
       expect(Date.now() - before).toBe(ms);
     };
-    const both = [1_000, 60_000].map((ms) => failureOf('timer', { runs: 2, program: sleeping(ms) }));
+    const both = [1_000, 60_000].map((ms) => failureOf('timer', { runs: 2, faults: false, program: sleeping(ms) }));
     expect(await Promise.all(both)).toEqual(['held', 'held']);
   });
 

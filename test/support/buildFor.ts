@@ -9,7 +9,7 @@ const root = resolve(import.meta.dirname, '../..');
 
 /** Each way to a bundle: through `cli`, another process or thread, a path, or an entry of the package. */
 const REACHES_BUNDLES =
-  /\/cli\/|child_process|worker_threads|createRequire|\bdist\b|zablab\/(?:serve|vitest|node-test)/;
+  /\/cli\/|child_process|worker_threads|createRequire|\bdist\b|zablab\/(?:serve|test|vitest|node-test)/;
 /** A test that this misses cannot get an old page: `without-page` deletes one. */
 const NAMES_PAGE =
   /playwright-core|dist\/page|['"`]view['"` ]|zablab view|commandTable|^test.compat|'pack'|npm pack/;

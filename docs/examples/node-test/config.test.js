@@ -10,6 +10,13 @@ const story = {
   until: '20s',
 };
 
+invariant('no answered write is lost', {
+  story,
+  runs: 50,
+  always: ({ servers, answered }) =>
+    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
+});
+
 invariant('two leaders never have the same epoch', {
   story,
   runs: 50,

@@ -21,7 +21,7 @@ function drawFrom(seed: number): Draw {
 }
 
 /** After these a crash, a cut or a pause may find a window. */
-export const WINDOWS: readonly ZabObservation['kind'][] = [
+const WINDOWS: readonly ZabObservation['kind'][] = [
   'leaderStarts',
   'epochProposed',
   'epochAccepted',
@@ -219,7 +219,7 @@ function window({ draw, ids }: Making): Moment {
  *
  * @param servers - Whom each client asks.
  */
-export const quiet = (
+const quiet = (
   ids: readonly number[],
   fromMs: number,
   servers: readonly number[],

@@ -52,7 +52,7 @@ const tasks: readonly Task[] = [
   {
     title: 'Test with fast-check',
     example: 'fastCheck',
-    names: ['anyStory', 'breachOf'],
+    names: ['assertHolds'],
   },
   {
     title: 'Simulate your own protocol',

@@ -1,0 +1,172 @@
+/** A test of a user passes only with evidence, and says why if it does not. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, describe, expect, it } from 'vitest';
+import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
+import { fuzzCase, playStory, resolveScenario, runScenario, shrinkStory } from '../../scenarios/index.ts';
+import { anyFaultPlan, anyStory, breachOf } from '../../scenarios/search/arbitraries/index.ts';
+import { folderWith, zablab } from '../cli/terminal.ts';
+
+const place = folderWith({});
+afterAll(() => place.remove());
+const folder = place.path;
+
+const start = { at: '0s', start: 'all' };
+const create = { at: '1s', create: { path: '/a', data: 'x' } };
+const story = { zablab: 2, ensemble: { servers: 1 }, steps: [start, create], until: '3s' };
+const withSteps = (...steps: readonly object[]) => ({ ...story, steps: steps as typeof story.steps });
+
+function textOf(one: Parameters<typeof assertHolds>[0], options: HoldsOptions = {}): string {
+  try {
+    assertHolds(one, { folder, ...options });
+    return 'passed';
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+const hasAll = ({ servers, answered }: EnsembleView): boolean =>
+  answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write)));
+
+describe('assertHolds', () => {
+  const down = withSteps(start, { at: '1s', kill: 1, for: '1500ms' });
+  const whileDown = ({ atMs, servers }: EnsembleView) => atMs !== 2_000 || servers[0]?.read('/a') === null;
+
+  it.each<[string, typeof story, HoldsOptions['always']]>([
+    ['passed', story, hasAll],
+    ['passed', story, () => true],
+    ['passed', story, ({ atMs, servers }) => atMs < 3_000 || servers[0]?.read('/a')],
+    ['passed', withSteps(start, { at: '900ms', kill: 1, optional: true }, create), hasAll],
+    ['passed', withSteps(start, create, { at: '9s', kill: 1, optional: true }), hasAll],
+    ['no write had been answered', withSteps(start), hasAll],
+    ['each server that it looked at was down', down, whileDown],
+    ['it never read a value', story, ({ atMs, answered }) => atMs < 9_000 || answered.length > 0],
+    ['was refused with NONODE', withSteps(start, { at: '1s', set: { path: '/b', data: '' } }), () => true],
+    ['found "it is lost", which could never fail', story, ({ atMs }) => atMs < 2_000 || 'it is lost'],
+    ['which could never fail', story, ({ atMs }) => atMs < 2_000 || new Error('it is lost')],
+    ['which could never fail', story, ({ servers }) => servers.filter(({ mode }) => mode !== 'down')],
+    ['read: expected', story, ({ servers }) => servers[0]?.read('a') === null],
+    ['did you mean "mode"', story, ({ servers }) => Reflect.get(servers[0] ?? {}, 'mdoe') !== 'leader'],
+  ])('%s: %#', (text, one, always) => {
+    expect(textOf(one, always === undefined ? {} : { always })).toContain(text);
+  });
+
+  it('judges expectations and built-in properties, except those in `breaks`', () => {
+    expect(textOf({ ...story, expect: [{ epoch: { 1: 7 } }] })).toMatch(/^✗ violated at 3.000 s .*not met/);
+    expect(breachOf({ ...story, expect: [{ epoch: { 1: 7 } }] })?.message).toContain('not met');
+    const buggy = { ...story, ensemble: { servers: 3, variants: ['ack-before-sync'] } };
+    expect(textOf(buggy, { always: hasAll })).toContain('the built-in property "proposals are synced');
+    const breaks = runScenario(resolveScenario(buggy)).properties.flatMap(({ name, mood, held }) =>
+      held || mood === 'sometimes' ? [] : name,
+    );
+    expect(textOf({ ...buggy, breaks }, { always: hasAll })).toBe('passed');
+  });
+
+  it('gives each run its own memory, in which a server stays as it was', () => {
+    const memory: Record<string, unknown> = { calls: [] };
+    const always = ({ servers: [server], memory: own }: EnsembleView): void => {
+      const first = (own['first'] ??= server) as typeof server;
+      if (server?.exists('/a') === true && first?.exists('/a') === false) throw new Error('it has changed');
+    };
+    expect(textOf(story, { always, memory })).toContain('it has changed');
+    expect(memory).toEqual({ calls: [] });
+  });
+
+  it('reports the values of an own property, and what it throws', () => {
+    const watching = (observe: () => never | object | boolean) => ({
+      always: ownProperty({ name: 'total order', watches: ['applied'], observe: observe as () => boolean }),
+    });
+    expect(
+      textOf(
+        story,
+        watching(() => true),
+      ),
+    ).toBe('passed');
+    expect(
+      textOf(
+        story,
+        watching(() => false),
+      ),
+    ).toContain('(seed 1): total order (always)');
+    expect(
+      textOf(
+        story,
+        watching(() => ({ values: { seen: [1, 2] } })),
+      ),
+    ).toContain('seen [1,2]');
+    expect(
+      textOf(
+        story,
+        watching(() => expect.fail('because')),
+      ),
+    ).toMatch(/because\n.*zablab view/s);
+  });
+
+  it('saves only the story that fast-check reports, also if each error is read', () => {
+    const options = { folder: join(folder, 'drawn'), always: ({ atMs }: EnsembleView) => atMs < 1 };
+    const holds = fc.property(anyFaultPlan({ ids: [1], faultsMax: 2 }), (faults) => {
+      try {
+        assertHolds(withSteps(start, ...faults), options);
+      } catch (error) {
+        throw new Error(String(error), { cause: error });
+      }
+    });
+    const { errorInstance } = fc.check(holds, { seed: 1 });
+    expect(String((errorInstance as Error).cause)).toContain('#run=');
+    expect(readdirSync(options.folder)).toHaveLength(1);
+  });
+
+  it('lets fast-check skip a story without a verdict, but not all of them', () => {
+    const idle = { ...withSteps(start), until: '10ms' };
+    const some = fc.property(fc.constantFrom(story, idle), (one) => assertHolds(one, { always: hasAll }));
+    expect(fc.check(some, { seed: 1, numRuns: 4 })).toMatchObject({ failed: false, numRuns: 4 });
+    const all = fc.check(fc.property(fc.constant(idle), (one) => assertHolds(one, { always: hasAll })));
+    expect(String(all.errorInstance)).toContain('No verdict');
+  });
+});
+
+it('the capsule of an invariant is explained up to its violation, and `run` names it', async () => {
+  const restarts = { every: '1s', from: '2500ms', times: 5, restart: 1 };
+  const always = ({ atMs, servers }: EnsembleView) => atMs < 2_000 || servers[0]?.read('/a') === null;
+  textOf({ ...withSteps(start, create, restarts), until: '9s' }, { always, name: 'gone' });
+  const here = { directory: folder };
+  const { out } = await zablab(['explain', 'gone.zsim'], here);
+  expect(out).toMatch(/2\.000 s {2}Violated: gone\n\nservers {2}1: mode leader, read\("\/a"\) "x"\n$/);
+  expect(out).not.toMatch(/restarts|loop/);
+  const run = await zablab(['run', 'gone.zsim'], here);
+  expect(run).toMatchObject({ code: 1, out: expect.stringContaining('as recorded: gone') as string });
+  const other = await zablab(['run', 'gone.zsim', '--seed', '2'], here);
+  expect(other).toMatchObject({ code: 3, out: expect.stringContaining('"gone" was not checked') as string });
+});
+
+it.each<[string, (wrong: never) => unknown, unknown]>([
+  ['anyStory: unknown option "variant": did you mean "variants"?', anyStory, { variant: [] }],
+  ['anyStory: servers: expected [min, max]', anyStory, { servers: 3 }],
+  ['found [5, 3]', anyStory, { servers: [5, 3] }],
+  ['"no-trunk" is not known: did you mean "no-trunc"?', anyStory, { variants: ['no-trunk'] }],
+  ['anyFaultPlan: kinds: "crash" is not known', anyFaultPlan, { kinds: ['crash'] }],
+  ['ring cannot be drawn among 2 servers', anyFaultPlan, { ids: [1, 2], kinds: ['ring'] }],
+  ['did you mean "properties"', (wrong) => breachOf(story, wrong), { propertes: [] }],
+  ['assertHolds: unknown option "runs"', (wrong) => assertHolds(story, wrong), { runs: 5 }],
+  ['ownProperty: observe: expected', ownProperty, { name: 'a', watches: ['applied'] }],
+  [
+    'ownProperty: deadlineUs',
+    ownProperty,
+    { name: 'a', mood: 'eventually', watches: ['kill'], observe() {} },
+  ],
+  ['runScenario: scenario: expected resolveScenario(story)', runScenario, story],
+  [
+    'playStory: property: "total odrer"',
+    (wrong) => playStory(resolveScenario(story), wrong),
+    { property: 'total odrer' },
+  ],
+  [
+    'fuzzCase: servers: expected 1 … 9, found 0',
+    (wrong) => fuzzCase(wrong, '1'),
+    { profile: 'all', servers: 0 },
+  ],
+  ['shrinkStory: property: "nothing"', (wrong) => shrinkStory(story, wrong), 'nothing'],
+])('is refused: %s', (sentence, call, wrong) => {
+  expect(() => call(wrong as never)).toThrow(sentence);
+});

@@ -216,3 +216,15 @@ it('the time between restarts that is proposed is longer than a start', () => {
   const { remedy } = diagnosed(incident({ servers: 3, startup: '20s' }, restarts, '90s'));
   expect(remedy).toMatchObject({ kind: 'restarts', betterUs: 24_000_000, after: { withoutQuorumUs: 0 } });
 });
+
+it('without a quorum, another server is proposed before a setting that would help a little', () => {
+  const split = {
+    at: '5s',
+    partition: [
+      [1, 2],
+      [3, 4],
+    ],
+    for: '27s',
+  };
+  expect(diagnosed({ ...incident({ servers: 4 }, [split], '80s'), zablab: 2 }).remedy?.kind).toBe('server');
+});

@@ -224,13 +224,17 @@ describe('an invariant over code with clients', () => {
   });
 
   it('has virtual timers, and a clock of its own beside another test', async () => {
-    const sleeping = (ms: number) => async (client: ProgramClient): Promise<void> => {
-      await (await client.connect()).exists('/');
-      const before = Date.now();
-      await new Promise((resolve) => setTimeout(resolve, ms));
-      expect(Date.now() - before).toBe(ms);
-    };
-    const both = [1_000, 60_000].map((ms) => failureOf('timer', { runs: 2, faults: false, program: sleeping(ms) }));
+    const sleeping =
+      (ms: number) =>
+      async (client: ProgramClient): Promise<void> => {
+        await (await client.connect()).exists('/');
+        const before = Date.now();
+        await new Promise((resolve) => setTimeout(resolve, ms));
+        expect(Date.now() - before).toBe(ms);
+      };
+    const both = [1_000, 60_000].map((ms) =>
+      failureOf('timer', { runs: 2, faults: false, program: sleeping(ms) }),
+    );
     expect(await Promise.all(both)).toEqual(['held', 'held']);
   });
 

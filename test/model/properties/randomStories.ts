@@ -219,11 +219,7 @@ function window({ draw, ids }: Making): Moment {
  *
  * @param servers - Whom each client asks.
  */
-const quiet = (
-  ids: readonly number[],
-  fromMs: number,
-  servers: readonly number[],
-): readonly Step[] => [
+const quiet = (ids: readonly number[], fromMs: number, servers: readonly number[]): readonly Step[] => [
   { moment: at(fromMs), fault: { kind: 'heal', between: 'all' } },
   ...ids.flatMap((process): readonly Step[] => [
     { moment: at(fromMs), fault: { kind: 'resume', process } },

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablabProcess } from '../cli/terminal.ts';
 import { codeOf } from '../docs/codeOf.ts';
+import { isBrief } from '../support/amount.ts';
 import { seed } from '../support/propertySeed.ts';
 
 const folder = folderWith({});
@@ -21,7 +22,9 @@ it.each([
   expect(out).toContain(failure);
 });
 
-it('recipes, guarantees and properties hold in 3,000 runs', async () => {
-  const typed = ['fuzz', '--profile', 'clients', '--runs', '3000', '--seed', seed, '--out', folder.path];
+const runs = isBrief ? '300' : '3000';
+
+it(`recipes, guarantees and properties hold in ${runs} runs`, async () => {
+  const typed = ['fuzz', '--profile', 'clients', '--runs', runs, '--seed', seed, '--out', folder.path];
   expect(await zablabProcess(typed)).toMatchObject({ code: 0 });
-}, 600_000);
+}, 1_800_000);

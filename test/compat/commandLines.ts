@@ -1,0 +1,63 @@
+/** The command lines of an earlier commit, as tests. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { type Answer, binary } from '../cli/host.ts';
+import { type copyOfFiles, goldenJson } from './golden.ts';
+import { lossesIn, type Shape, shapeOf } from './shape.ts';
+
+/** One command line. Together they have every command, argument and option of the help pages. */
+interface Typed {
+  readonly argv: readonly string[];
+  readonly interrupts?: true;
+  /** Lines of standard input. The JSON lines that answer them are compared as a list. */
+  readonly input?: readonly string[];
+  readonly code: number;
+  /** Where its input is wrong: what was typed before that has been understood. */
+  readonly place?: string;
+  /** What it wrote. */
+  readonly files?: readonly string[];
+  /** Fields of its JSON document in which its options show. */
+  readonly has?: object;
+  /** Of that document. */
+  readonly shape?: Shape;
+}
+
+function withInput(argv: readonly string[], lines: readonly string[], cwd: string): Answer {
+  const options = { cwd, input: `${lines.join('\n')}\n`, encoding: 'utf8', timeout: 60_000 } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [binary, ...argv], options);
+  return { code: status ?? -1, out: stdout, err: stderr };
+}
+
+/** These take a second each: searches, and the code of users. The two oldest commits have few of them. */
+const isSlow = (commit: string, { argv }: Typed): boolean =>
+  !['6ac6e70', 'fc6fb4f3'].includes(commit) && argv.some((word) => /^fuzz$|^diagnose$|\.m[jt]s$/.test(word));
+
+export const linesOf = (commit: string, pace: 'quick' | 'slow'): readonly Typed[] =>
+  (goldenJson(commit, 'commands.json') as readonly Typed[]).filter(
+    (one) => isSlow(commit, one) === (pace === 'slow'),
+  );
+
+/** Adds a test for each line to the current suite. They run in one folder, in their order. */
+export function testLines(
+  typed: readonly Typed[],
+  { directory, type }: ReturnType<typeof copyOfFiles>,
+): void {
+  it.each(typed.map((one) => ({ ...one, line: one.argv.join(' ') })))(
+    '$line',
+    async ({ argv, interrupts = false, input, code, place = '', files = [], has = {}, shape = {} }) => {
+      const answer =
+        input === undefined ? await type(argv, { interrupts }) : withInput(argv, input, directory);
+      expect(answer.code, answer.err).toBe(code);
+      expect(answer.err).toContain(place);
+      for (const file of files) expect(existsSync(join(directory, file)), file).toBe(true);
+      if (Object.keys({ ...has, ...shape }).length === 0) return;
+      const document = JSON.parse(
+        input === undefined ? answer.out : `[${answer.out.trim().replaceAll('\n', ',')}]`,
+      ) as unknown;
+      expect(lossesIn(shapeOf(document), shape)).toEqual([]);
+      expect(document).toMatchObject(has);
+    },
+  );
+}

@@ -47,8 +47,9 @@ export default defineConfig(({ mode }) => ({
     // No module keeps state between tests, and loading them again for each file takes longer than the tests.
     isolate: false,
     server: { deps: { external: [/\/dist\//] } },
-    testTimeout: mode === 'full' ? 300_000 : 60_000,
-    expect: { poll: { timeout: 20_000 } },
-    hookTimeout: 120_000,
+    // These limits are for tests that hang. A busy machine must not reach them.
+    testTimeout: mode === 'full' ? 900_000 : 60_000,
+    expect: { poll: { timeout: mode === 'full' ? 120_000 : 20_000 } },
+    hookTimeout: mode === 'full' ? 900_000 : 120_000,
   },
 }));

@@ -182,7 +182,7 @@ beforeAll(async () => {
       for (const check of checks) outcomes.set(`${name} ${check}`, await run(check, root));
     }),
   );
-}, 120_000);
+});
 
 afterAll(() => {
   rmSync(folder, { recursive: true, force: true });

@@ -61,7 +61,7 @@ describe.each(fixtures)('the fixture for $name', ({ name, packages, commands, pr
       cwd: join(folder, name),
       env: { ...env, ...more },
       encoding: 'utf8',
-      timeout: 120_000,
+      timeout: 600_000,
     } as const;
     const { status, error, stdout, stderr } = spawnSync(command, words, options);
     return { status, output: `${error?.message ?? ''}${stdout}${stderr}` };

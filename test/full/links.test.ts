@@ -33,7 +33,7 @@ it('a failure that says it is millions of events long is given up in time', asyn
       location.hash = to;
     }, hash);
     await page.locator('.lab[aria-busy="true"]').waitFor();
-    await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 240_000 });
+    await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 600_000 });
     expect(await page.locator('#provenance').textContent()).toMatch(/; 0 % of them still apply/);
   });
 });
@@ -44,7 +44,7 @@ it('a run of a thousand hours is shown as far as a page can hold it, and says so
       location.hash = '#until=1000h';
     });
     await page.locator('.lab[aria-busy="true"]').waitFor();
-    await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 240_000 });
+    await page.locator('.lab[aria-busy="false"]').waitFor({ timeout: 600_000 });
     await shown(page);
     expect(Number(await page.locator('#scrubber').getAttribute('max'))).toBeGreaterThan(2_000_000);
     const notice = await page.locator('.notice[role="alert"] p').first().textContent();

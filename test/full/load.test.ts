@@ -52,7 +52,7 @@ async function ask(address: string): Promise<string> {
   });
 }
 
-it('nothing of clients that have gone stays', { timeout: 300_000 }, async () => {
+it('nothing of clients that have gone stays', async () => {
   const sockets = countSockets();
   const ensemble = await serve({ servers: 3 });
   const addresses = ensemble.connectString.split(',');

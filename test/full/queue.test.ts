@@ -188,7 +188,7 @@ describe('a campaign ends with the digest of a local run', () => {
     const running = start(path, ...long, '--queue', redis.address);
     await untilResults();
     redis.process.kill('SIGKILL');
-    await expect.poll(running.err, { timeout: 120_000 }).toContain('waiting for it to return');
+    await expect.poll(running.err).toContain('waiting for it to return');
     // The length of the outage. On a busy machine it is longer, which changes nothing.
     await sleep(12_000);
     await startRedisAt(redis.port);

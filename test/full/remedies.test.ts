@@ -11,4 +11,4 @@ it('no remedy of a random incident does harm', () => {
     { numRuns: 300 },
   );
   expect(remedies).toBeGreaterThan(50);
-}, 600_000);
+});

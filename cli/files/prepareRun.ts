@@ -57,16 +57,14 @@ function withClaim(
   failure?: Capsule['failure'],
   capsule?: Capsule,
 ): ResolvedScenario {
-  const { asked } = resolved;
   // A run judges its expectations and its ensemble by itself.
-  if (asked === undefined || failure?.own !== true || [EXPECTED, LEADERLESS].includes(failure.property))
-    return resolved;
+  if (failure?.own !== true || [EXPECTED, LEADERLESS].includes(failure.property)) return resolved;
   const { property, message, finding } = failure;
   const atUs = capsule !== undefined && replayCapsule(capsule).isExact ? failure.atUs : null;
   // The error of a program has no other name than its message.
   const isOfProgram = resolved.run.inputs !== undefined && finding === undefined && message !== null;
   const named = isOfProgram ? { name: message, message: null } : { name: property, message };
-  return { ...resolved, asked: { ...asked, claim: { ...named, atUs } } };
+  return { ...resolved, claim: { ...named, atUs } };
 }
 
 /** Runs a story without printing it. @throws An input error if the story or a change is wrong. */

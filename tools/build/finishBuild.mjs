@@ -34,10 +34,20 @@ function writeCommonJsEntries() {
   }
 }
 
+/** The types of the entries for tests name fast-check, which a project need not have. */
+function makeFastCheckOptional() {
+  for (const name of ['anyStory', 'anyFaultPlan']) {
+    const path = `dist/scenarios/search/arbitraries/${name}.d.ts`;
+    const text = readFileSync(path, 'utf8');
+    if (!text.includes('@ts-ignore')) writeFileSync(path, text.replace(/^import fc /m, '// @ts-ignore\n$&'));
+  }
+}
+
 export function finishBuild() {
   // For those who start the program by the name that this file had.
   writeFileSync('dist/bin/main.js', "#!/usr/bin/env node\nimport './main.cjs';\n");
   writeCommonJsEntries();
+  makeFastCheckOptional();
   // `npx zablab` in a fresh clone starts the first file directly, so it must be executable.
   for (const file of ['dist/bin/main.cjs', 'dist/bin/main.js', 'dist/cli/main.js']) chmodSync(file, 0o755);
 

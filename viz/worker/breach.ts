@@ -40,8 +40,15 @@ export function breachOf(
 }
 
 /** @param failure - Of a property that only the test of a user can check, in exactly the run that it was found in. */
-export const recordedBreach = (failure: Failure, columns: Columns): Breach =>
-  breachAt(failure, [], { columns });
+export function recordedBreach(failure: Failure, columns: Columns): Breach {
+  const breach = breachAt(failure, [], { columns });
+  // An invariant sees the servers as the whole event has left them.
+  const row = Math.max(
+    0,
+    columns.events.findLastIndex((event) => event > 0 && event <= failure.event),
+  );
+  return { ...breach, row, line: { ...breach.line, row } };
+}
 
 function breachAt(failure: Failure, expected: readonly string[], happened: Where): Breach {
   const { property: name, event, atUs, message } = failure;
@@ -61,8 +68,8 @@ function failureIn({ run, objection }: Happened, property: string): Failure | nu
 }
 
 /** The last row that shows it; where only the passing of time does, or an objection, the last one until then. */
-function rowOf({ property, atUs, finding: own }: Failure, { run, columns }: Where): number {
-  const finding = run?.verdicts().find(({ name }) => name === property)?.found?.finding ?? own;
+function rowOf({ property, atUs }: Failure, { run, columns }: Where): number {
+  const finding = run?.verdicts().find(({ name }) => name === property)?.found?.finding;
   const shown = finding?.rows.at(-1) ?? -1;
   if (shown >= 0 && shown < columns.length) return shown;
   let row = columns.length - 1;

@@ -5,6 +5,7 @@ import { type Failure, isOwn } from '../../run/failure.ts';
 import { logEntryOf } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { moment } from '../../text/format.ts';
 import type { LocalText } from '../../text/language.ts';
 import { serverValuesOf } from '../explain/serverValues.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
@@ -58,7 +59,7 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: (
   };
   return {
     harm: harmOf(property),
-    headline: sentenceOf(failure, facts),
+    headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, facts),
     focus,
     evidence: isOfInvariant(failure)
       ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
@@ -69,6 +70,12 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: (
 /** A program has a message and no finding. It sees no server, so the logs say more. */
 const isOfInvariant = (failure: Failure): boolean =>
   isOwn(failure) && (failure.finding !== undefined || failure.message === null);
+
+/** Its name says what should have been true. */
+function headlineOfInvariant({ property, message, atUs }: Failure): Damage['headline'] {
+  const claim = message === null ? property : `${property}: ${message}`;
+  return { en: `Violated at ${moment(atUs)}: ${claim}`, 'zh-CN': `在 ${moment(atUs)} 被破坏：${claim}` };
+}
 
 const listed = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 

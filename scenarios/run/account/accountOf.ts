@@ -43,9 +43,9 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
   ];
 }
 
-function claimEntries({ asked }: ResolvedScenario): readonly Entry[] {
-  if (asked?.claim === undefined) return [];
-  const { name, message, atUs } = asked.claim;
+function claimEntries({ claim }: ResolvedScenario): readonly Entry[] {
+  if (claim === undefined) return [];
+  const { name, message, atUs } = claim;
   const about = { kind: 'invariant', name } as const;
   return atUs === null
     ? [{ ...about, outcome: 'missed', text: { id: 'account.otherRun', params: { name } } }]

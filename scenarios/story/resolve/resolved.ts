@@ -27,6 +27,10 @@ export interface ResolvedScenario {
   readonly warnings: readonly ScenarioWarning[];
   /** What its author asked for. Without it, the account of a run has no steps. */
   readonly asked?: AskedSteps;
+  /**
+   * The claim of the user that a capsule is about, which no run checks. `atUs`: when it was violated; null if this is not the recorded run.
+   */
+  readonly claim?: { readonly name: string; readonly message: string | null; readonly atUs: number | null };
 }
 
 export interface AskedSteps {
@@ -35,10 +39,6 @@ export interface AskedSteps {
   readonly origins: readonly (Path | null)[];
   /** Steps that were left out, because an option ends the run before them. */
   readonly leftOut?: readonly AuthoredStep[];
-  /**
-   * The claim of the user that a capsule is about, which no run checks. `atUs`: when it was violated; null if this is not the recorded run.
-   */
-  readonly claim?: { readonly name: string; readonly message: string | null; readonly atUs: number | null };
   /** Its expectations were written for other settings, so they need not apply. */
   readonly isAdapted?: boolean;
   /**

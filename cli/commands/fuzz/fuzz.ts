@@ -54,107 +54,106 @@ export async function fuzz([word]: readonly string[], typed: FuzzCommand, contex
   return await fuzzStories(word, typed, context);
 }
 
-async function fuzzStories(word: string | undefined, typed: FuzzCommand, context: Context): Promise<number> {
+/** @throws An input error about the first wrong option or file, before anything is printed. */
+async function prepare(word: string | undefined, typed: FuzzCommand, context: Context) {
   const { io, language } = context;
   const input = word === undefined ? null : openInput(word, fuzzCommand.argument.takes, io);
   const setting = input === null ? fuzzSetting(typed) : await fileSetting(input, typed, io);
   const queue = redisAddress(typed.queue, io.env);
-  // A mistake in a file is reported before the heading.
   const subject = await subjectOf(setting.options);
   const story = input === null || input.kind === 'program' ? null : storyIn(input);
-  const warnings = story === null ? [] : warningsOf(story, language);
-  const lines = forLines(guarded(context), typed);
-  for (const { sentence } of warnings) lines.io.stderr.write(`${oneLine(sentence)}\n`);
-  const kept = {
-    folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
-    page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
-  };
   const about: About = {
     subject: input?.kind !== 'program' ? 'search' : setting.isInvariant === true ? 'invariant' : 'program',
     shown: setting.file ?? context.text(recordMessage('record.search')),
     folder: input?.kind === 'builtIn' ? null : setting.file,
   };
+  const kept = {
+    folder: new FailureFolder(typed.out ?? DEFAULT_FOLDER, io),
+    page: pageAddress(typed.page, io.env) ?? LOCAL_PAGE,
+  };
+  const warnings = story === null ? [] : warningsOf(story, language);
+  const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
+  return { setting, queue, subject, about, kept, warnings, positionOf, isDetailed: typed.detail === true };
+}
+
+type Search = Awaited<ReturnType<typeof prepare>> & Awaited<ReturnType<typeof openPool>>;
+
+async function fuzzStories(word: string | undefined, typed: FuzzCommand, context: Context): Promise<number> {
+  const prepared = await prepare(word, typed, context);
+  const { setting } = prepared;
   const reports = new Reports(typed, [], context);
-  const { pool, results } = await openPool(typed.results, queue, setting, context).catch((error: unknown) => {
+  const opened = await openPool(typed.results, prepared.queue, setting, context).catch((error: unknown) => {
     reports.abandon();
     throw error;
   });
   let interrupted = false;
-  const stopListening = io.onInterrupt(() => {
+  const stopListening = context.io.onInterrupt(() => {
     interrupted = true;
     stopThreads();
   });
   try {
-    const layout = layoutOf(lines.io.stdout, context);
-    const { columns, paint } = layout;
-    const print = (texts: readonly string[]): void => {
-      if (texts.length > 0) lines.io.stdout.write(`${texts.join('\n')}\n`);
-    };
-    const progress = new FuzzProgress(setting, lines);
-    print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
-    const swarm =
-      setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
-    const setup = swarm === undefined ? null : swarmBlock(swarm, context);
-    if (setup !== null) print(table([setup], columns, paint));
-    const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
-    const done = await run({ ...setting, ...chunks }, pool, progress, () => interrupted, context);
-    if (done.fault?.problem !== undefined) throw errorOf(done.fault);
-    const found: ShortenedFailure[] = [];
-    for await (const one of shortenFailures(
-      setting,
-      done,
-      { pool, kept, progress },
-      () => interrupted,
-      context,
-    )) {
-      found.push(one);
-      results?.addFailure(one, writeSteps(one.story));
-      const facts = (one.record.facts ?? []).filter(([label]) => label !== setup?.[0]);
-      print(failureLines(about, { ...one.record, facts }, layout, context));
-    }
-    const isInterrupted = done.isInterrupted || interrupted;
-    const whole = { ...done, cpuMs: results === null ? done.cpuMs : null, isInterrupted };
-    const account = [...done.summary.account, ...(isInterrupted || done.fault !== null ? [INTERRUPTED] : [])];
-    const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
-    const searched = { setting, summary: { ...done.summary, account }, reports: found, warnings, positionOf };
-    const checked = searchRecord(about, searched, context);
-    print(
-      summaryLines(
-        whole,
-        { isDetailed: typed.detail === true, isOfModel: input === null },
-        columns,
-        context,
-        paint,
-      ),
-    );
-    if (!isInterrupted) print(recordLines(checked, layout, context, found.length));
-    if (results !== null) {
-      const command = shellWords(['zablab', 'report', results.shown]);
-      print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
-    }
+    const lines = forLines(guarded(context), typed);
+    const { done, found, checked } = await search({ ...prepared, ...opened }, () => interrupted, lines);
     const report = { command: 'fuzz', checked: [checked] };
     reports.write(report);
-    reports.printJson(report, fuzzDocument(setting, whole, found, language));
-    const only = (index: number): readonly string[] => [
-      'fuzz',
-      ...setting.drawOptions,
-      '--only',
-      String(index),
-    ];
+    reports.printJson(report, fuzzDocument(setting, done, found, context.language));
+    const only = (index: number) => ['fuzz', ...setting.drawOptions, '--only', String(index)];
     if (done.fault !== null) throw new InternalError(errorOf(done.fault), only(done.fault.index));
     const failed = found.find(({ fault }) => fault !== null);
     if (failed !== undefined) throw new InternalError(failed.fault, only(failed.group.first.index));
-    return isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
+    return done.isInterrupted ? EXIT.interrupted : exitCodeOf(checked.account);
   } catch (error) {
     if (error instanceof Interruption) return EXIT.interrupted;
-    if (error instanceof InternalError || inputErrorLine(error, language) !== null) throw error;
+    if (error instanceof InternalError || inputErrorLine(error, context.language) !== null) throw error;
     throw new InternalError(error, ['fuzz', ...setting.drawOptions]);
   } finally {
     stopListening();
-    await pool.stop();
-    results?.close();
+    await opened.pool.stop();
+    opened.results?.close();
     reports.abandon();
   }
+}
+
+/** Does the runs, and prints each failure as soon as it is shrunk. */
+async function search(what: Search, isInterrupted: () => boolean, context: Context) {
+  const { setting, queue, subject, about, kept, warnings, positionOf, isDetailed, pool, results } = what;
+  const { stdout, stderr } = context.io;
+  const layout = layoutOf(stdout, context);
+  const { columns, paint } = layout;
+  const print = (lines: readonly string[]): void => {
+    if (lines.length > 0) stdout.write(`${lines.join('\n')}\n`);
+  };
+  for (const { sentence } of warnings) stderr.write(`${oneLine(sentence)}\n`);
+  print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
+  const swarm = setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
+  const setup = swarm === undefined ? null : swarmBlock(swarm, context);
+  if (setup !== null) print(table([setup], columns, paint));
+  const progress = new FuzzProgress(setting, context);
+  const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
+  const ran = await run({ ...setting, ...chunks }, pool, progress, isInterrupted, context);
+  if (ran.fault?.problem !== undefined) throw errorOf(ran.fault);
+  const found: ShortenedFailure[] = [];
+  for await (const one of shortenFailures(setting, ran, { pool, kept, progress }, isInterrupted, context)) {
+    found.push(one);
+    results?.addFailure(one, writeSteps(one.story));
+    const facts = (one.record.facts ?? []).filter(([label]) => label !== setup?.[0]);
+    print(failureLines(about, { ...one.record, facts }, layout, context));
+  }
+  const cpuMs = results === null ? ran.cpuMs : null;
+  const done = { ...ran, cpuMs, isInterrupted: ran.isInterrupted || isInterrupted() };
+  const account = [
+    ...ran.summary.account,
+    ...(done.isInterrupted || ran.fault !== null ? [INTERRUPTED] : []),
+  ];
+  const summary = { ...ran.summary, account };
+  const checked = searchRecord(about, { setting, summary, reports: found, warnings, positionOf }, context);
+  print(summaryLines(done, { isDetailed, isOfModel: setting.file === null }, columns, context, paint));
+  if (!done.isInterrupted) print(recordLines(checked, layout, context, found.length));
+  if (results !== null) {
+    const command = shellWords(['zablab', 'report', results.shown]);
+    print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
+  }
+  return { done, found, checked };
 }
 
 /** @returns Where else the runs come from: other machines, or a file of results. */

@@ -6,7 +6,7 @@
  */
 import { basename } from 'node:path';
 import type { Context } from '../../terminal/context.ts';
-import { attributes, element, junitDocument, testCase } from '../junit.ts';
+import { attributes, element, junitDocument, testCase } from './junitXml.ts';
 import { errorsOf, placedText, repeatText } from './problems.ts';
 import { accountOfAll, type Checked, countOf, isRoutine, judged, type Report, statusOf } from './record.ts';
 import { plainDetails } from './text.ts';

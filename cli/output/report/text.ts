@@ -103,7 +103,7 @@ export function plainDetails(failure: FailureRecord, context: Context): readonly
 }
 
 /** @returns The commands, files and links that show more. */
-export function wayLines(failure: FailureRecord, paint: Paint, context: Context): readonly string[] {
+function wayLines(failure: FailureRecord, paint: Paint, context: Context): readonly string[] {
   const { commands = {}, output = null, link = null } = failure;
   const tooLong = link === null ? null : recordMessage('record.linkTooLong', { characters: link.length });
   const all = [

@@ -1,5 +1,5 @@
 /** JUnit's format: XML 1.0 in UTF-8. */
-import { escapeMarkup } from './svg.ts';
+import { escapeMarkup } from '../svg.ts';
 
 type Values = Readonly<Record<string, string>>;
 

@@ -190,7 +190,11 @@ async function effectsOf(argv: readonly string[]): Promise<{ readonly code: numb
   folder.remove();
   const all = [code, out, err, ...contents]
     .join('\n')
-    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*|(?: in|limit of)\s[\d.]+\ss\b/g, '')
+    // A search prints its progress every ten seconds, which it reaches on a busy machine.
+    .replaceAll(/^[\d,]+(?: of [\d,]+)? runs? · .*\n/gm, '')
+    .replaceAll(/ in [\d.]+\ss\s+\([^)]*\)|per CPU minute.*|(?:\sin|limit\sof)\s[\d.]+\ss\b/g, '')
+    // Where a line is wrapped depends on the digits of those times.
+    .replaceAll(/\s+/g, ' ')
     .replaceAll(/"uptimeMs":\d+/g, '')
     .replaceAll(/(?<=127\.0\.0\.1:)\d+/g, (found) => ([4173, port].includes(Number(found)) ? found : ''));
   return { code, all };

@@ -15,5 +15,5 @@ export function invariant<Memory = Record<string, unknown>>(
 ): void {
   checkArgument('invariant', 'name', name, isText);
   const path = fileOfCaller();
-  test(name, { timeout: 0 }, () => requireInvariant(name, options, path));
+  test(`${name}`, { timeout: 0 }, () => requireInvariant(name, options, path));
 }

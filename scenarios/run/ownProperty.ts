@@ -14,10 +14,8 @@ import {
   property,
   type Unsynced,
 } from '../../sim/index.ts';
-import { TICK } from '../../sim/tick.ts';
-import { ScenarioError, type ScenarioWarning } from '../text/mistakes/scenarioError.ts';
-import { eventNamed, eventWords, type plainEventNames } from '../story/words/events.ts';
-import { suggest } from '../text/suggest.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { eventNamed, type plainEventNames } from '../story/words/events.ts';
 import {
   checkArgument,
   checkOptions,
@@ -34,6 +32,7 @@ import {
 import { FINDING_MAX, isViolation } from './ownFinding.ts';
 import type { ZabStates } from './serverFacts.ts';
 import { isMistakeOfTest, messageOf, requireNoPromise, violationOf } from './violation.ts';
+import { requireKnownEvents } from './watchedEvents.ts';
 
 type Nothing = Readonly<Record<never, never>>;
 type Ends = { readonly from: ProcessId; readonly to: ProcessId };
@@ -181,55 +180,3 @@ function copyOf(value: unknown): unknown {
   if (value instanceof Map) return new Map([...value].map(([key, one]) => [key, copyOf(one)]));
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copyOf(one)]));
 }
-
-const known: readonly string[] = [...eventWords, 'fault', 'command'];
-
-/** @throws ScenarioError about the first event that does not exist. */
-export function requireKnownEvents(properties: readonly Property<ZabProcess>[]): void {
-  for (const { name, watches } of properties) {
-    const word = watches.find(
-      (kind) => kind !== TICK && (!known.includes(kind) || eventNamed(kind) !== kind),
-    );
-    if (word === undefined) continue;
-    const suggestion = known.includes(word) ? eventNamed(word) : suggest(word, known);
-    const params = { kind: 'event', word, suggestion, known } as const;
-    throw new ScenarioError(['properties', name, 'watches'], { id: 'error.unknownWord', params });
-  }
-}
-
-/**
- * A property holds in every run that lacks its events, which proves nothing.
- *
- * @returns The same property, and the events that it watches and has not seen in any run so far.
- */
-export function withUnseen(own: Property<ZabProcess>): {
-  readonly watched: Property<ZabProcess>;
-  readonly unseen: ReadonlySet<string>;
-} {
-  const { name, mood, watches, knows, alsoKnows = null, countsCases = false } = own;
-  // A property of the mood `sometimes` reports by itself that it was not reached.
-  const unseen = new Set(mood === 'sometimes' ? [] : watches.filter((kind) => kind !== TICK));
-  // Not a spread: the property may be an instance of a class.
-  const watched: Property<ZabProcess> = {
-    name,
-    mood,
-    watches,
-    knows,
-    alsoKnows,
-    countsCases,
-    init: () => own.init(),
-    copy: (ghost) => own.copy(ghost),
-    deadlineUs: (ghost) => own.deadlineUs(ghost),
-    observe: (ghost, seen, states, shared, also) => {
-      unseen.delete(seen.kind);
-      return own.observe(ghost, seen, states, shared, also);
-    },
-  };
-  return { watched, unseen };
-}
-
-export const unseenWarning = (name: string, kind: string): ScenarioWarning => ({
-  path: ['properties', name, 'watches'],
-  problem: { id: 'error.neverSeen', params: { kind } },
-  within: null,
-});

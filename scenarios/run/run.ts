@@ -3,7 +3,7 @@ import { properties, type ZabProcess } from '../../model/index.ts';
 import type { Property, Trace } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { foundInstead } from './expectations/foundInstead.ts';
-import { requireKnownEvents, unseenWarning, withUnseen } from './ownProperty.ts';
+import { requireKnownEvents, unseenWarning, withUnseen } from './watchedEvents.ts';
 import { factsOf, type RunResult } from './runResult.ts';
 import { verdictOf } from './account/account.ts';
 import { accountOf } from './account/accountOf.ts';

@@ -61,7 +61,9 @@ function jsonOf(value: unknown): string {
   const listed = (_key: string, one: unknown): unknown =>
     one instanceof Map || one instanceof Set ? [...one] : typeof one === 'bigint' ? String(one) : one;
   try {
-    return (JSON.stringify(value, listed) as string | undefined) ?? String(value);
+    return typeof value === 'function' || typeof value === 'symbol' || value === undefined
+      ? String(value)
+      : JSON.stringify(value, listed);
   } catch {
     // It contains itself.
     return '{ … }';

@@ -1,7 +1,6 @@
 /** Runs the failure that a link holds: as it was found, by its meaning where the code has changed since, or with changes. */
 import {
   beginReplay,
-  beginRun,
   type Capsule,
   propertyName,
   propertySentence,
@@ -10,6 +9,7 @@ import {
   resolveScenario,
   type Scenario,
 } from '../../scenarios/index.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
 import type { CapsuleFacts, Fidelity, RunSummary } from '../app/protocol.ts';
 import { recordedBreach } from './breach.ts';
 import { capsuleInLink, REPLAY_EVENTS_MAX } from './imports.ts';

@@ -2,7 +2,6 @@
 import {
   applyChanges,
   positionAfterEvent,
-  beginRun,
   type ResolvedScenario,
   resolveScenario,
   type Scenario,
@@ -12,6 +11,7 @@ import {
   storyNamed,
   suggest,
 } from '../../scenarios/index.ts';
+import { beginRun } from '../../scenarios/run/run.ts';
 import type { RunRequest, RunSummary, Source } from '../app/protocol.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
 import { executingCapsule } from './capsuleRun.ts';

@@ -2,7 +2,7 @@
 import { resolveScenario, tellWarning, writeSteps } from '../../../scenarios/index.ts';
 import { type Account, type Entry, together, verdictOf } from '../../../scenarios/run/account/account.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
-import { unseenWarning } from '../../../scenarios/run/ownProperty.ts';
+import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';

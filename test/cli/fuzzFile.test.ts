@@ -52,7 +52,7 @@ const typed = (command: string) => zablab(command.replace(/^zablab /, ''));
 it('the results of an invariant are not used again after its story has changed', async () => {
   writeFileSync(
     join(folder.path, 'three.mjs'),
-    `export default { story: 'size.yaml', always: ({ servers }) => servers.length === 3 };`,
+    `export default { story: 'size.yaml', always: ({ servers }) => servers.map(({ epoch }) => epoch).length === 3 };`,
   );
   const codeWith = async (story: string) => {
     writeFileSync(join(folder.path, 'size.yaml'), story);

@@ -168,7 +168,7 @@ it.each([{ servers: 3 }, { servers: 3, localSessionsEnabled: true }, { servers: 
     const steps: Scenario['steps'] = [
       ...story.steps,
       { at: '2s', get: { path: '/' } },
-      { at: '3s', expire: '0x5' },
+      { at: '3s', expire: '0x5', optional: true },
       { at: '6s', expect: { session: { 1: 'connected' } } },
       { at: '6s', expire: 'all' },
     ];

@@ -39,7 +39,9 @@ it.each(cases)('path and data %# are stored, expected and written back', (path, 
     { at: '4s', get: { path } },
     { at: '4s', read: { path, through: 1 } },
   ];
-  const story = storyOf(steps, {
+  // The root is there already.
+  const marked = steps.map((step) => ('create' in step && path === '/' ? { ...step, optional: true } : step));
+  const story = storyOf(marked, {
     expect: [{ node: { path, data, version: 2 } }, { value: { at: 1, path, is: data } }],
   });
   expect(passes(story)).toBe(true);

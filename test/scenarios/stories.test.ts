@@ -15,6 +15,7 @@ import {
   stories,
   storyNamed,
   storyTitles,
+  verdictOf,
 } from '../../scenarios/index.ts';
 import { folder, storyList } from '../../tools/generate/source/storyList.ts';
 import { isFull } from '../support/amount.ts';
@@ -89,17 +90,27 @@ describe('a list of the stories', () => {
   });
 });
 
+/** A setting may leave an expectation with nothing to judge. Nothing else may be missed. */
+const falseAlarms = (result: RunResult): readonly string[] =>
+  complaints({
+    ...result,
+    isOk:
+      verdictOf(
+        result.account.filter(({ kind, outcome }) => kind !== 'expectation' || outcome !== 'missed'),
+      ) === 'passed',
+  });
+
 describe('fresh-five, changed', () => {
   it('with seven servers 4 leads: the quorum is one larger', () => {
     const result = run(freshFive, 'servers=7');
     expect(result.leader).toBe(4);
-    expect(complaints(result)).toEqual([]);
+    expect(falseAlarms(result)).toEqual([]);
   });
 
   it('with 4 half a second after 1, 4 leads; what was expected of 1 and 2 alone is not judged', () => {
     const result = run(freshFive, 'start.4=0.5s');
     expect(result.leader).toBe(4);
-    expect(complaints(result)).toEqual([]);
+    expect(falseAlarms(result)).toEqual([]);
     expect(result.expectations[0]?.unjudged).toEqual({
       id: 'unjudged.quorumStarted',
       params: { quorum: [1, 2, 4] },
@@ -109,18 +120,18 @@ describe('fresh-five, changed', () => {
   it('never fails falsely, whatever the start times: it is right, or it does not apply', () => {
     for (let id = 1; id <= 5; id++) {
       for (let ms = 0; ms <= 4_500; ms += 130) {
-        expect(complaints(run(freshFive, `start.${id}=${ms}ms`)), `start.${id}=${ms}ms`).toEqual([]);
+        expect(falseAlarms(run(freshFive, `start.${id}=${ms}ms`)), `start.${id}=${ms}ms`).toEqual([]);
       }
     }
   });
 
   it('nor with any number of servers, nor on any network', () => {
     for (const servers of [1, 2, 3, 4, 6, 8, 9, 12, 21]) {
-      expect(complaints(run(freshFive, `servers=${servers}`)), `servers=${servers}`).toEqual([]);
+      expect(falseAlarms(run(freshFive, `servers=${servers}`)), `servers=${servers}`).toEqual([]);
     }
     for (const latency of ['0s', '10us', '20ms', '1ms..80ms', '150ms']) {
       for (const seed of seeds.slice(0, 5))
-        expect(complaints(run(freshFive, `latency=${latency}`, seed)), latency).toEqual([]);
+        expect(falseAlarms(run(freshFive, `latency=${latency}`, seed)), latency).toEqual([]);
     }
   });
 });
@@ -135,7 +146,7 @@ describe('late-better-id, changed', () => {
     const races = [];
     for (let ms = 2_100; ms <= 2_900; ms += 7) {
       const result = run(named('late-better-id'), `start.4=${ms}ms`, `seed=${ms}`);
-      expect(complaints(result), `start.4=${ms}ms`).toEqual([]);
+      expect(falseAlarms(result), `start.4=${ms}ms`).toEqual([]);
       if (result.expectations[0]?.unjudged !== null) races.push(ms);
     }
     expect(races.length).toBeGreaterThan(0);

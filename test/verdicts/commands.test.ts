@@ -120,7 +120,7 @@ describe('--do', () => {
 
 describe('the result of an election', () => {
   it('names each server that acts as leader', async () => {
-    expect((await zablab('run half-is-a-quorum')).text).toMatch(
+    expect((await zablab('run fresh-five --do', '6s pause leader')).text).toMatch(
       /leader server \d \(epoch \d\) · \d also acts as leader/,
     );
   });

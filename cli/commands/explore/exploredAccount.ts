@@ -9,13 +9,16 @@ import { exploreMessage } from './texts.ts';
 /** @param beginning - `chosen`: `--until` has cut the story off, so its later steps are not asked for. */
 export function exploredAccount(
   story: Scenario,
-  { found, waiting, states, expected, properties }: Omit<Explored, 'account'>,
+  { found, waiting, states, expected, properties, bound }: Omit<Explored, 'account'>,
   beginning: 'chosen' | 'end',
 ): Account {
   if (found !== null)
     return found.properties.map((property) => failureEntry({ property, event: 0, atUs: 0, message: null }));
+  // A bound that asks for nothing may leave no more to judge than the story has.
+  const isEmpty = Object.values(bound).every((count) => count === 0);
+  const kinds = ['run', ...(beginning === 'end' ? ['step'] : []), ...(isEmpty ? ['property'] : [])];
   const before = judgeStory(resolveScenario(story)).account.filter(
-    (entry) => (entry.kind === 'run' || (entry.kind === 'step' && beginning === 'end')) && !isUnderWay(entry),
+    (entry) => kinds.includes(entry.kind) && !isUnderWay(entry),
   );
   return [
     ...before,

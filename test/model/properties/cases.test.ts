@@ -132,11 +132,12 @@ it("a user's property counts each event that it watches, or the cases that it na
   expect(counts(result.properties)).toMatchObject({ events: 3, cases: 1 });
 });
 
-it('`holds` is met by a property that has had no case so far, and says so', () => {
+it('`holds` is met by a property that has had no case so far, and leaves the run without a verdict', () => {
   const holds = { holds: ['leader completeness'] } as const;
   const story = storyOf(start, write, { at: '1.5s', expect: holds }, failover, { at: '5s', expect: holds });
-  const { expectations, ok } = resultDocument(runScenario(resolveScenario(story)), 'en');
-  expect(ok).toBe(true);
+  const result = runScenario(resolveScenario(story));
+  const { expectations } = resultDocument(result, 'en');
+  expect(result.verdict).toBe('noVerdict');
   expect(expectations.map(({ met, unjudged }) => [met, unjudged])).toEqual([
     [true, '"leader completeness" was not exercised'],
     [true, undefined],

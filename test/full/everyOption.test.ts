@@ -149,6 +149,8 @@ const values: Readonly<Record<string, readonly string[]>> = {
   workers: ['1', '2'],
   reads: ['stale', 'linearizable'],
   exclude: ['*'],
+  // The file of the example exists, and only new files are compared.
+  results: ['new.ndjson'],
   port: [String(port)],
   control: ['0'],
   host: ['127.0.0.2'],

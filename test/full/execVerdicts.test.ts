@@ -60,7 +60,7 @@ const BREAKS = 'breaks: [proposals are synced before their ACK]\n';
 
 it.each([
   [['--do', '600s kill leader'], missing('kill: leader } never happened')],
-  [['--do', 'loseReply', '--do', 'on delete: loseRequest'], missing('never happened')],
+  [['--do', 'loseReply', '--do', 'on delete: loseRequest'], missing('never fired')],
   [['--faults', 'loseReply,staleRead'], missing('the fault staleRead happened in no run')],
   [[...LOSE, '--under', '/a', '--under', '/b'], missing('--under /b matches no request')],
   [[...LOSE, 'late.yaml'], missing('kill: 1 } never happened')],

@@ -12,7 +12,7 @@ import type { LiveEnsemble } from './liveEnsemble.ts';
 import type { LiveOptions } from './liveTypes.ts';
 
 /** The properties need the whole history. Without them an ensemble keeps this many transactions, too. */
-export const JUDGED_TRANSACTIONS_MAX = 30_000;
+const JUDGED_TRANSACTIONS_MAX = 30_000;
 
 export type JudgeNews =
   /** A property is violated now. */

@@ -50,7 +50,7 @@ export const entryText = (entry: ListedEntry, context: Context): string =>
     ),
   );
 
-export function summaryOf({ tallies, runs, elapsedMs }: ExecReport & Cost, context: Context): string {
+function summaryOf({ tallies, runs, elapsedMs }: ExecReport & Cost, context: Context): string {
   return context.text(execMessage('exec.summary', { ...tallies, runs, seconds: elapsedMs / 1_000 }));
 }
 

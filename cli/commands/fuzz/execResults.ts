@@ -12,6 +12,17 @@ import { InputError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
 import type { Cost, ExecReport } from './execReport.ts';
 
+/** What only the runs of stories have. */
+const OF_STORIES = {
+  digests: [],
+  recoverable: 0,
+  slowestMs: 0,
+  unrecoverable: [],
+  cutShort: 0,
+  reached: {},
+  fault: null,
+};
+
 export class ExecResults {
   private readonly file: OutputFile;
   /** Each search has a name of its own, so that none is taken for the repetition of another. */
@@ -45,10 +56,15 @@ export class ExecResults {
       campaign,
       at: new Date().toISOString(),
       ms: Math.round(report.elapsedMs),
-      ...{ from: 0, runs, events, digests: [], faults, runsWithFaults, requests },
+      from: 0,
+      runs,
+      events,
+      faults,
+      runsWithFaults,
+      requests,
       // `failures` has the others.
       account: account.filter(({ outcome }) => outcome !== 'bad'),
-      ...{ recoverable: 0, slowestMs: 0, unrecoverable: [], cutShort: 0, reached: {}, fault: null },
+      ...OF_STORIES,
       failures: named.map(({ failure: { kind, atUs = 0 }, property, index }) => ({
         index,
         failure: {

@@ -8,7 +8,7 @@ import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { type CommandRun, happenedIn, kindsIn, logsLike, type Part, partOf } from './commandRun.ts';
 import { type Ending, type Judging, signatureOf, type Weight } from './endings.ts';
 
-export interface Occurrence<What> {
+interface Occurrence<What> {
   readonly what: What;
   readonly run: CommandRun;
   readonly part: Part;

@@ -73,7 +73,9 @@ it('nothing of clients that have gone stays', async () => {
   await wave();
   await wave();
   const warm = heapBytes();
-  for (let n = 2; n < WAVES; n++) await wave();
+  // With the last of these the properties end, and free what they remember.
+  for (let n = 2; n <= WAVES; n++) await wave();
+  expect(ensemble.do('verdict')).toContain('no verdict: the properties were judged only');
   const full = heapBytes();
   expect(full - warm).toBeLessThan(BYTES_MAX);
   for (let n = 0; n < WAVES; n++) await wave();

@@ -33,7 +33,12 @@ describe('without hints', () => {
   ])('kazoo: %s fails, and passes when it is corrected', async (name, expected) => {
     const { found } = laboratory();
     const command = `${PYTHON} "${file('programs.py')}" ${name}`;
-    expect(await found(command, '--workers', '5')).toMatchObject({ code: 1, failures: [expected] });
+    const { code, failures } = await found(command, '--workers', '5');
+    // A lost leader ends the same watch, and a hang has no message that would show this.
+    const own = failures.filter(
+      ({ kind, faultKinds }) => kind !== 'hang' || faultKinds.join() !== 'lostLeader',
+    );
+    expect({ code, own }).toMatchObject({ code: 1, own: [expected] });
     expect(await found(`${command} fixed`, '--workers', '5')).toMatchObject({ code: 0, failures: [] });
   });
 

@@ -68,6 +68,8 @@ export function endingsOf(
 /** A hang has no message, so its last fault tells it from others. Most faults are a lost connection to the client. */
 function placeOf(last: Happened | undefined): string {
   const kind = last === undefined ? null : kindOfStep(last.step);
+  // It disconnects all clients, whichever request it comes at.
+  if (kind === 'lostLeader') return kind;
   return `${kind === 'commitLate' || kind === 'staleRead' ? kind : ''} ${last?.fired?.request?.operation ?? ''}`;
 }
 

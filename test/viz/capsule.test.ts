@@ -148,7 +148,7 @@ describe('a link to a failure', () => {
     expect(summary.capsule?.fidelity).toEqual({ kind: 'recorded' });
     const texts = breachTexts(summary, null, english);
     expect(texts?.title).toBe('Violated: my own');
-    expect(texts?.when).toBe('It was violated at 0.2189 s in the recorded run');
+    expect(texts?.when).toBe('At 0.2189 s, event 128');
   });
 
   it('takes changes, and shows whether it still breaks', () => {

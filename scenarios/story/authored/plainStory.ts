@@ -2,7 +2,7 @@
 import type { Scenario } from './scenario.ts';
 
 /** Each word is any text, each number any number, and each pair any list. */
-export type Widened<Value> = Value extends string
+type Widened<Value> = Value extends string
   ? string
   : Value extends number
     ? number

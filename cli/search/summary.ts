@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { properties } from '../../model/index.ts';
 import { type Account, type CountedVerdict, together } from '../../scenarios/index.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
+import { ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
 import type { ChunkResult, FoundFailure, Unrecoverable } from './fuzzTask.ts';
 
 /** Failures of one property. */
@@ -145,7 +146,8 @@ export class SummaryBuilder {
   summary(): Summary {
     const { runs, events, recoverable, slowestMs, cutShort, reached } = this;
     return {
-      account: this.account,
+      // A single run is one that the user has chosen, with whatever faults it has.
+      account: runs === 1 ? this.account.filter(({ name }) => name !== ADDED_SEEN.name) : this.account,
       runs,
       events,
       recoverable,

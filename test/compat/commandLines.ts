@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { type Answer, binary } from '../cli/host.ts';
+import { correctionOf } from './corrections.ts';
 import { type copyOfFiles, goldenJson } from './golden.ts';
 import { lossesIn, type Shape, shapeOf } from './shape.ts';
 
@@ -49,14 +50,19 @@ export function testLines(
     async ({ argv, interrupts = false, input, code, place = '', files = [], has = {}, shape = {} }) => {
       const answer =
         input === undefined ? await type(argv, { interrupts }) : withInput(argv, input, directory);
-      expect(answer.code, answer.err).toBe(code);
+      const { code: corrected = code, empty = [] } = correctionOf(argv.join(' '));
+      expect(answer.code, answer.err).toBe(corrected);
       expect(answer.err).toContain(place);
       for (const file of files) expect(existsSync(join(directory, file)), file).toBe(true);
       if (Object.keys({ ...has, ...shape }).length === 0) return;
       const document = JSON.parse(
         input === undefined ? answer.out : `[${answer.out.trim().replaceAll('\n', ',')}]`,
       ) as unknown;
-      expect(lossesIn(shapeOf(document), shape)).toEqual([]);
+      const kept = Object.entries(shape).filter(
+        ([path]) => !empty.some((list) => path.startsWith(`${list}[]`)),
+      );
+      expect(lossesIn(shapeOf(document), Object.fromEntries(kept))).toEqual([]);
+      for (const list of empty) expect(document).toHaveProperty(list, []);
       expect(document).toMatchObject(has);
     },
   );

@@ -110,12 +110,15 @@ describe('a step', () => {
     ['at: 8s, set: { path: /a, data: x }', 'no reply', 'at: 7s, set: { path: /a, data: x }', SESSION],
   ];
 
-  it.each(cases)('{ %s } has not happened: %s', (missed, why, twin, before) => {
-    const after = (step: string) => said(storyOf([before ?? [], `{ ${step} }`].flat().join(', ')));
-    expect(after(missed)).toMatch(new RegExp(`^noVerdict: the step \\{ ${missed.split(',')[0]}.*${why}`));
-    expect(after(`${missed}, optional: true`)).toBe('passed');
-    expect(after(twin)).toBe('passed');
-  });
+  it.each(cases.map(([missed, why, twin, before]) => ({ missed, why, twin, before })))(
+    '{ $missed } has not happened: $why',
+    ({ missed, why, twin, before }) => {
+      const after = (step: string) => said(storyOf([before ?? [], `{ ${step} }`].flat().join(', ')));
+      expect(after(missed)).toMatch(new RegExp(`^noVerdict: the step \\{ ${missed.split(',')[0]}.*${why}`));
+      expect(after(`${missed}, optional: true`)).toBe('passed');
+      expect(after(twin)).toBe('passed');
+    },
+  );
 
   it('has happened if a leader has proposed its write, or it was lost with its connection', () => {
     const through = '{ at: 1s, create: { path: /a, through: 3 } }';

@@ -14,7 +14,8 @@ import {
 import { messageTypes } from '../../scenarios/story/words/messages.ts';
 import { symbolicTargets, verbs } from '../../scenarios/story/words/vocabulary.ts';
 
-const ofClient = (verb: string) => [`1s ${verb} 1`, { at: '1s', [verb]: 1 } as AuthoredStep] as const;
+const ofClient = (verb: string) =>
+  [`1s ${verb} 1`, { at: '1s', [verb]: 1 } as unknown as AuthoredStep] as const;
 /** Texts, and the steps that they stand for. */
 const pairs: readonly (readonly [string, AuthoredStep])[] = [
   ['1.24s kill 3', { at: '1.24s', kill: 3 }],

@@ -64,17 +64,17 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
   };
 }
 
-export const leaderlessFailure = (found: Leaderless, { world }: ZabRun): Failure => ({
-  property: LEADERLESS,
-  own: true,
-  event: world.eventCount,
-  atUs: world.nowUs,
-  message: accountInEnglish['account.leaderless'](found),
-});
-
 export function leaderlessIn(description: RunDescription, run: ZabRun): Failure | null {
   const found = staysLeaderless(description, run);
-  return found === null ? null : leaderlessFailure(found, run);
+  if (found === null) return null;
+  const { eventCount: event, nowUs: atUs } = run.world;
+  return {
+    property: LEADERLESS,
+    own: true,
+    event,
+    atUs,
+    message: accountInEnglish['account.leaderless'](found),
+  };
 }
 
 const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Readonly<Server>[] =>

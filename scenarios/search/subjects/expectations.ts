@@ -2,8 +2,6 @@
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { changed } from '../shrink/parts.ts';
 
-export { EXPECTED } from '../../run/failure.ts';
-
 export const hasExpectations = ({ expect = [], breaks = [], steps }: Scenario): boolean =>
   expect.length + breaks.length > 0 || steps.some((step) => 'expect' in step);
 

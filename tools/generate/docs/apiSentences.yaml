@@ -139,7 +139,16 @@ runScenario: runs a story to its end.
 beginRun: returns a run at time 0, which you can advance, inspect and fork.
 resultOf: returns the result of a run so far.
 RunOptions: holds the options of `runScenario` and `beginRun`.
-RunResult: holds the servers, elections, expectations and properties at the end of a run. `isOk` says whether all is as expected.
+RunResult: holds the servers, elections, expectations and properties at the end of a run, with its `account` and `verdict`. `isOk` says whether it has passed.
+Account: lists what was asked of a run, and what happened to each of it.
+Entry: is one thing in an account, which was seen, was missed or is bad.
+Remark: is an entry that was missed or is bad.
+Verdict: is `passed`, `failed` or `noVerdict`.
+verdictOf: computes the verdict of an account.
+badIn: lists what makes an account fail.
+missedIn: lists what keeps an account from a verdict.
+together: merges the accounts of the runs of a search.
+remarkText: puts such an entry into a sentence.
 ServerResult: is the state of a server at the end of a run. Fields are null while it is down.
 ExpectationResult: says whether an expectation was met, and what was found instead.
 ResultDocument: is what `zablab run --json` prints.

@@ -1,0 +1,18 @@
+/** Recorded results that were wrong. "Upgrading" in the changelog lists each kind. */
+
+export interface Correction {
+  readonly code?: number;
+  /** Lists of the JSON document that are empty now. */
+  readonly empty?: readonly string[];
+}
+
+/** By the beginning of the command line. */
+const corrections: readonly (readonly [RegExp, Correction])[] = [
+  // Its read waits for an event that never comes.
+  [/^run everything\.yaml/, { code: 3 }],
+  // `--do` drops the expectations of a built-in story.
+  [/^run fresh-five .*--do /, { empty: ['expectations'] }],
+];
+
+export const correctionOf = (line: string): Correction =>
+  corrections.find(([pattern]) => pattern.test(line))?.[1] ?? {};

@@ -213,7 +213,7 @@ const errorText = (error: unknown, language: Language): string =>
         : inspect(error);
 
 /** Such an error is never the violation that a canary expects. */
-export const isMistake = (error: unknown): error is Error =>
+const isMistake = (error: unknown): error is Error =>
   error instanceof TypeError || error instanceof ReferenceError || error instanceof SyntaxError;
 
 function endOf(end: ProgramEnd, { placeIn }: OwnProgram): OwnEnd {

@@ -13,7 +13,6 @@ export {
   beginReplay,
   type Fidelity,
   type Replay,
-  replayCapsule,
   type ReplayDifference,
   type ReplayOptions,
 } from './search/capsule/replay.ts';
@@ -31,7 +30,7 @@ export {
   type ServiceConformity,
   serviceConformityOf,
 } from './analysis/conformity/service/recordedService.ts';
-export { diagnose, type Diagnosis, type Remedy } from './analysis/diagnose/diagnose.ts';
+export type { Diagnosis, Remedy } from './analysis/diagnose/diagnose.ts';
 export type { LateServer } from './analysis/diagnose/serviceRecord.ts';
 export { findCause, findCauses } from './analysis/diagnose/findCause.ts';
 export { isDiskRepair } from './run/narration/line.ts';
@@ -61,7 +60,7 @@ export { knownBugBehind } from './run/knownBug.ts';
 export type { Played, PlayOptions } from './run/play.ts';
 export { type ProfileName, profileNames } from './search/fuzz/swarmSettings.ts';
 export { type SearchName, searchNames } from './search/fuzz/swarmSettings.ts';
-export { drawSwarm, type FuzzOptions, type Swarm } from './search/fuzz/swarm.ts';
+export type { FuzzOptions, Swarm } from './search/fuzz/swarm.ts';
 export { checkScenario } from './story/shape/checkScenario.ts';
 export { jsonSchema } from './story/shape/jsonSchema.ts';
 export { readStory, type StoryText } from './story/syntax/readStory.ts';
@@ -131,7 +130,6 @@ export {
 export type { HistoryOptions, HistoryReport } from './analysis/history/checkHistory.ts';
 export type { Finding, Guarantee, HistoryVerdict, Reason } from './analysis/history/guarantees.ts';
 export type { History, Operation as HistoryOperation } from './analysis/history/operation.ts';
-export { readHistory } from './analysis/history/readHistory.ts';
 export { HistoryRecorder } from './analysis/history/recordHistory.ts';
 export { applyChanges } from './story/intervention/applyChanges.ts';
 export { behindEvent, positionAfterEvent } from './run/positionAfterEvent.ts';
@@ -152,7 +150,7 @@ export {
   type InterventionVerb,
   interventionVerbs,
 } from './story/intervention/verbs.ts';
-export { type InterventionOptions, withInterventions } from './story/intervention/withInterventions.ts';
+export type { InterventionOptions } from './story/intervention/withInterventions.ts';
 export { writeIntervention } from './story/intervention/writeIntervention.ts';
 export { type Language, languageOf, languages, type LocalText, textIn } from './text/language.ts';
 export { loadFirstTelling, loadMistakes, loadTelling } from './text/load.ts';
@@ -275,10 +273,15 @@ export {
   beginRun,
   capsuleOf,
   checkHistory,
+  diagnose,
+  drawSwarm,
   fuzzCase,
   playStory,
+  readHistory,
+  replayCapsule,
   runScenario,
   shrinkStory,
+  withInterventions,
 } from './search/library.ts';
 export type { PlainStory } from './story/authored/plainStory.ts';
 export type { Shrunk, ShrinkOptions } from './search/shrink/shrink.ts';

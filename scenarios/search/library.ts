@@ -2,6 +2,10 @@
 import { bugModes, type ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import * as histories from '../analysis/history/checkHistory.ts';
+import * as diagnosing from '../analysis/diagnose/diagnose.ts';
+import type { DiagnoseOptions, Diagnosis } from '../analysis/diagnose/diagnose.ts';
+import type { RegisterOptions } from '../analysis/history/jepsen.ts';
+import * as reading from '../analysis/history/readHistory.ts';
 import type { History } from '../analysis/history/operation.ts';
 import { ASSERTION, EXPECTED, type Failure, LEADERLESS } from '../run/failure.ts';
 import {
@@ -26,13 +30,20 @@ import * as playing from '../run/play.ts';
 import * as running from '../run/run.ts';
 import type { RunResult } from '../run/runResult.ts';
 import type { RunParts, ZabRun } from '../run/runWith.ts';
+import type { AuthoredStep } from '../story/authored/authoredStep.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
+import * as intervening from '../story/intervention/withInterventions.ts';
+import type { InterventionOptions } from '../story/intervention/withInterventions.ts';
 import type { PlainStory } from '../story/authored/plainStory.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { checkScenario } from '../story/shape/checkScenario.ts';
 import { propertyNames } from '../story/words/propertyNames.ts';
 import * as capsules from './capsule/capsule.ts';
+import * as replays from './capsule/replay.ts';
+import type { Replay, ReplayOptions } from './capsule/replay.ts';
 import * as cases from './fuzz/fuzzCase.ts';
-import type { FuzzOptions } from './fuzz/swarm.ts';
+import * as swarms from './fuzz/swarm.ts';
+import type { FuzzOptions, Swarm } from './fuzz/swarm.ts';
 import { profileNames, searchNames } from './fuzz/swarmSettings.ts';
 import * as shrinking from './shrink/shrink.ts';
 import type { HistoryOptions, HistoryReport } from '../analysis/history/checkHistory.ts';
@@ -175,4 +186,56 @@ export function checkHistory(history: History, options: HistoryOptions = {}): Hi
   checkArgument('checkHistory', 'history', history, ['readHistory(text)', isObject[1]]);
   checkOptions('checkHistory', options, historyRules);
   return histories.checkHistory(history, options);
+}
+
+const registerRules: OptionRules<RegisterOptions> = {
+  initial: isText,
+  failedCas: isOneOf(['nothing', 'mismatch']),
+};
+
+/** @throws ScenarioError with its position at the first mistake, or if the format has no use for an option. */
+export function readHistory(content: string, options: RegisterOptions = {}): History {
+  checkArgument('readHistory', 'content', content, ["'text'", (value) => typeof value === 'string']);
+  checkOptions('readHistory', options, registerRules);
+  return reading.readHistory(content, options);
+}
+
+/** @returns The configuration of the run with this seed: the same for the same options. */
+export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
+  checkOptions('drawSwarm', options, fuzzRules, ['profile']);
+  checkArgument('drawSwarm', 'seed', seed, isText);
+  return swarms.drawSwarm(options, seed);
+}
+
+const diagnoseRules: OptionRules<DiagnoseOptions> = { isQuick: isBoolean, matters: isFunction };
+
+/** @returns Null if the run alone has too many events. */
+export function diagnose(
+  story: PlainStory,
+  eventsMax?: number,
+  options: DiagnoseOptions = {},
+): Diagnosis | null {
+  if (eventsMax !== undefined) checkArgument('diagnose', 'eventsMax', eventsMax, isLimit(0));
+  checkOptions('diagnose', options, diagnoseRules);
+  return diagnosing.diagnose(story, eventsMax, options);
+}
+
+export function replayCapsule(capsule: Capsule, options: ReplayOptions = {}): Replay {
+  checkArgument('replayCapsule', 'capsule', capsule, ['readCapsule(bytes)', isObject[1]]);
+  checkOptions('replayCapsule', options, { protocol: isFunction, eventsMax: playRules.eventsMax });
+  return replays.replayCapsule(capsule, options);
+}
+
+/**
+ * @param interventions - Texts, or steps that have a time of their own.
+ * @returns The story with them, and an end that leaves time for their effects.
+ */
+export function withInterventions(
+  story: PlainStory,
+  interventions: readonly string[] | readonly AuthoredStep[],
+  options: InterventionOptions = {},
+): Scenario {
+  checkArgument('withInterventions', 'interventions', interventions, isList);
+  checkOptions('withInterventions', options, { isEndFixed: isBoolean });
+  return intervening.withInterventions(story, interventions, options);
 }

@@ -4,7 +4,19 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
-import { fuzzCase, playStory, resolveScenario, runScenario, shrinkStory } from '../../scenarios/index.ts';
+import {
+  diagnose,
+  drawSwarm,
+  Exploration,
+  fuzzCase,
+  readHistory,
+  replayCapsule,
+  withInterventions,
+  playStory,
+  resolveScenario,
+  runScenario,
+  shrinkStory,
+} from '../../scenarios/index.ts';
 import { anyFaultPlan, anyStory, breachOf } from '../../scenarios/search/arbitraries/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
@@ -166,6 +178,12 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
     (wrong) => fuzzCase(wrong, '1'),
     { profile: 'all', servers: 0 },
   ],
+  ['isQuik', (wrong) => diagnose(story, undefined, wrong), { isQuik: true }],
+  ['drawSwarm: servers', (wrong) => drawSwarm(wrong, '1'), { profile: 'all', servers: 0 }],
+  ['readHistory: failedCas', (wrong) => readHistory('', wrong), { failedCas: 'never' }],
+  ['replayCapsule: capsule', (wrong) => replayCapsule(wrong), 'a.zsim'],
+  ['withInterventions: interventions', (wrong) => withInterventions(story, wrong), '1s kill 1'],
+  ['crash', (wrong) => new Exploration(story, wrong), { crash: 1 }],
   ['shrinkStory: property: "nothing"', (wrong) => shrinkStory(story, wrong), 'nothing'],
 ])('is refused: %s', (sentence, call, wrong) => {
   expect(() => call(wrong as never)).toThrow(sentence);

@@ -11,8 +11,15 @@ import { client } from '../fuzz/execHost.ts';
 import { isFull, oneIn } from '../support/amount.ts';
 import { type Sabotage, sabotages } from './sabotages.ts';
 
-const all = Object.entries<Sabotage>(sabotages).map(([name, sabotage], index) => ({ name, index, ...sabotage }));
-const twins = all.flatMap(({ index, spoilt, sound }) => [[`spoilt-${index}`, spoilt] as const, [`sound-${index}`, sound] as const]);
+const all = Object.entries<Sabotage>(sabotages).map(([name, sabotage], index) => ({
+  name,
+  index,
+  ...sabotage,
+}));
+const twins = all.flatMap(({ index, spoilt, sound }) => [
+  [`spoilt-${index}`, spoilt] as const,
+  [`sound-${index}`, sound] as const,
+]);
 
 /** True of any ensemble, so that only the account can turn it red. */
 const ALWAYS = '({ servers }) => servers.every(({ epoch }) => epoch < 1000)';
@@ -30,12 +37,17 @@ const folder = folderWith({
 afterAll(() => folder.remove());
 
 const zablab = async (...argv: string[]): Promise<Answer> =>
-  answerOf(await builtProgram(), argv, { directory: folder.path, env: { ...process.env, ZABLAB_LANG: 'en', GITHUB_ACTIONS: '' } });
+  answerOf(await builtProgram(), argv, {
+    directory: folder.path,
+    env: { ...process.env, ZABLAB_LANG: 'en', GITHUB_ACTIONS: '' },
+  });
 
 const searches = new Map<string, Promise<Answer>>();
 
 function search(file: string): Promise<Answer> {
-  const answer = searches.get(file) ?? zablab('fuzz', file, '--runs', '6', '--workers', '1', '--results', `${file}.ndjson`);
+  const answer =
+    searches.get(file) ??
+    zablab('fuzz', file, '--runs', '6', '--workers', '1', '--results', `${file}.ndjson`);
   searches.set(file, answer);
   return answer;
 }
@@ -63,7 +75,8 @@ describe.each(Object.entries(commands))('%s', (_way, command) => {
 });
 
 describe('fuzz --exec', () => {
-  const exec = (file: string) => zablab('fuzz', file, '--exec', client('careful'), '--faults', 'loseRequest', '--timeout', '10s');
+  const exec = (file: string) =>
+    zablab('fuzz', file, '--exec', client('careful'), '--faults', 'loseRequest', '--timeout', '10s');
   // Without servers the command waits for its time limit.
   const cases = isFull ? all : oneIn(2, all.slice(2));
 
@@ -80,7 +93,11 @@ describe('a test runner', () => {
     await builtProgram();
     mkdirSync(join(folder.path, 'node_modules'));
     symlinkSync(repository, join(folder.path, 'node_modules/zablab'), 'junction');
-    symlinkSync(join(repository, 'node_modules/vitest'), join(folder.path, 'node_modules/vitest'), 'junction');
+    symlinkSync(
+      join(repository, 'node_modules/vitest'),
+      join(folder.path, 'node_modules/vitest'),
+      'junction',
+    );
   });
 
   it.each([
@@ -89,7 +106,9 @@ describe('a test runner', () => {
   ])('%s fails each spoilt story, and passes each twin', (_runner, argv) => {
     const env = { PATH: process.env['PATH'], ZABLAB_LANG: 'en' };
     const { stdout } = spawnSync(process.execPath, argv, { cwd: folder.path, env, encoding: 'utf8' });
-    const results = [...stdout.matchAll(/^(not ok|ok) \d+ - .*?((?:spoilt|sound)-\d)/gm)].map(([, result, name]) => [name, result]);
+    const results = [...stdout.matchAll(/^(not ok|ok) \d+ - .*?((?:spoilt|sound)-\d)/gm)].map(
+      ([, result, name]) => [name, result],
+    );
     expect(results).toEqual(twins.map(([name]) => [name, name.startsWith('sound') ? 'ok' : 'not ok']));
     for (const { named } of all) expect(stdout.replaceAll(/(?:\s|\\n)+/g, ' ')).toMatch(named);
   });
@@ -120,18 +139,29 @@ describe('a generated story', () => {
       until: '42s',
     }),
   );
-  const adding = (step: Scenario['steps'][number]) => (story: Scenario) => ({ ...story, steps: [...story.steps, step] });
+  const adding = (step: Scenario['steps'][number]) => (story: Scenario) => ({
+    ...story,
+    steps: [...story.steps, step],
+  });
   const spoilers: Readonly<Record<keyof typeof sabotages, (story: Scenario) => Scenario>> = {
-    'no server starts': (story) => ({ ...story, steps: story.steps.filter((step) => 'write' in step || 'create' in step) }),
+    'no server starts': (story) => ({
+      ...story,
+      steps: story.steps.filter((step) => 'write' in step || 'create' in step),
+    }),
     'all die': adding({ at: '41s', kill: 'all' }),
     'a trigger never fires': adding({ at: '30s', on: '2nd create under /last by 2', restart: 1 }),
     'the run ends early': (story) => ({ ...story, until: '40s' }),
     'each request is refused': (story) => ({
       ...story,
-      steps: story.steps.flatMap((step) => ('write' in step ? [] : 'create' in step ? { ...step, create: { path: '/no/parent' } } : step)),
+      steps: story.steps.flatMap((step) =>
+        'write' in step ? [] : 'create' in step ? { ...step, create: { path: '/no/parent' } } : step,
+      ),
     }),
     'a bug is on': (story) =>
-      adding({ at: '41s', write: { path: '/late', value: 1 } })({ ...story, ensemble: { ...story.ensemble, variants: ['ack-before-sync'] } }),
+      adding({ at: '41s', write: { path: '/late', value: 1 } })({
+        ...story,
+        ensemble: { ...story.ensemble, variants: ['ack-before-sync'] },
+      }),
   };
 
   it('passes, and does not with any sabotage', () => {

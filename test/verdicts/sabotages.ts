@@ -19,7 +19,12 @@ export interface Sabotage {
 }
 
 export const sabotages = {
-  'no server starts': { spoilt: storyOf([]), sound: storyOf([START]), code: 3, named: /no server was started/ },
+  'no server starts': {
+    spoilt: storyOf([]),
+    sound: storyOf([START]),
+    code: 3,
+    named: /no server was started/,
+  },
   'all die': {
     spoilt: storyOf([START, { after: 'learnerActive', kill: 'all' }]),
     sound: storyOf([START, { after: 'learnerActive', kill: 'all', for: '10ms' }]),

@@ -4,11 +4,11 @@ import {
   type Capsule,
   propertyName,
   propertySentence,
-  replayCapsule,
   type ResolvedScenario,
   resolveScenario,
   type Scenario,
 } from '../../scenarios/index.ts';
+import { replayCapsule } from '../../scenarios/search/capsule/replay.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import type { CapsuleFacts, Fidelity, RunSummary } from '../app/protocol.ts';
 import { recordedBreach } from './breach.ts';

@@ -156,7 +156,12 @@ class StepReader {
     const isProposed = error === null && takesZxid(request) && this.take(keys.proposal(request));
     if (this.take(key) || isProposed) return null;
     // A story that has shown its violation often needs only the session of a write.
-    if (this.mayBeLost && error === null && (this.take(keys.loss(process, request)) || this.run.breachCount > 0)) return null;
+    if (
+      this.mayBeLost &&
+      error === null &&
+      (this.take(keys.loss(process, request)) || this.run.breachCount > 0)
+    )
+      return null;
     this.expectations ??= this.run.judgements.flatMap(({ expectation, doubt }) =>
       doubt === undefined ? [expectation] : [],
     );

@@ -26,7 +26,9 @@ interface Judged {
 export function expectationsOf(scenario: ResolvedScenario, run: Judged): readonly ExpectationResult[] {
   if (scenario.asked?.background !== undefined) return [];
   return [
-    ...scenario.run.steps.flatMap(({ action }) => (action.do === 'expect' ? resultsOf(scenario, action.expectation, run) : [])),
+    ...scenario.run.steps.flatMap(({ action }) =>
+      action.do === 'expect' ? resultsOf(scenario, action.expectation, run) : [],
+    ),
     ...breachesExpected(scenario, run.verdicts()),
   ];
 }

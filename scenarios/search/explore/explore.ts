@@ -10,7 +10,8 @@ import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { clientProcess } from '../../story/resolve/servers.ts';
 import type { CountedVerdict } from '../../run/propertyResults.ts';
 import { beginRun } from '../../run/run.ts';
-import { type Bound, budgetOf } from './bound.ts';
+import { checkOptions, isBoolean, isInteger, isLimit, type OptionRules } from '../../run/options.ts';
+import { type Bound, BOUND_MAX, boundNames, budgetOf } from './bound.ts';
 import { checked } from './checkedProperties.ts';
 import { storyOfPath } from './counterexample.ts';
 import type { ZabBranch } from './hashes.ts';
@@ -24,6 +25,12 @@ const HASHES_VERSION = 3;
 /** Sessions count pings and keep times, so no state comes again, and a search without a limit would never end. */
 const SESSIONS_WITHIN_US = 10_000_000;
 
+const optionRules: OptionRules<Omit<SearchOptions, 'cast' | 'budget'>> = {
+  waitingMax: isLimit(0),
+  withinUs: ['0, 1, 2 … | null', (value) => value === null || isLimit(0)[1](value)],
+  isUnreduced: isBoolean,
+};
+
 export class Exploration {
   /** How much virtual time may pass; null: any. */
   readonly withinUs: number | null;
@@ -36,6 +43,12 @@ export class Exploration {
   private readonly budget: number;
 
   constructor(given: PlainStory, bound: Bound, options: Omit<SearchOptions, 'cast' | 'budget'> = {}) {
+    checkOptions(
+      'Exploration: bound',
+      bound,
+      Object.fromEntries(boundNames.map((name) => [name, isInteger(0, BOUND_MAX)])),
+    );
+    checkOptions('Exploration', options, optionRules);
     const story = asScenario(given);
     const { servers, clients } = castOf(story);
     // A story without clients has none in its world; the search needs one that writes.

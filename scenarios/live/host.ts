@@ -232,7 +232,10 @@ export class Host implements Surroundings {
 
   /** Makes something happen now: `kill 3`. @throws ScenarioError where it cannot. */
   intervene(text: string): void {
-    this.atOnce(() => this.ensemble.give({ kind: 'do', text }));
+    this.atOnce(() => {
+      const faults = this.ensemble.give({ kind: 'do', text });
+      this.judge?.verbs?.addGiven(text, faults, this.ensemble);
+    });
   }
 
   /** Lets time pass until the servers that run serve clients. */

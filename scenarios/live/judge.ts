@@ -10,6 +10,7 @@ import { resolveScenario } from '../story/resolve/resolve.ts';
 import type { AuthoredInput } from '../story/authored/authoredInput.ts';
 import type { LiveEnsemble } from './liveEnsemble.ts';
 import type { LiveOptions } from './liveTypes.ts';
+import { MissedVerbs } from './missedVerbs.ts';
 
 /** The properties need the whole history. Without them an ensemble keeps this many transactions, too. */
 const JUDGED_TRANSACTIONS_MAX = 30_000;
@@ -40,6 +41,7 @@ interface Current {
   readonly reported: Set<string>;
   isUsed: boolean;
   hasTriggers: boolean;
+  readonly verbs: MissedVerbs;
   /** Null: none has succeeded or was refused. */
   requests: Entry | null;
   /** The account at the moment from which nothing was judged. */
@@ -61,6 +63,11 @@ export class Judge {
     this.options = options;
   }
 
+  /** Of the run that goes on. */
+  get verbs(): MissedVerbs | null {
+    return this.current?.verbs ?? null;
+  }
+
   /** @returns What watches the run. */
   begin(story: Scenario): LiveOptions {
     const { watchers, expectationsIn } = this.options;
@@ -74,6 +81,7 @@ export class Judge {
       reported: new Set(),
       isUsed: story.steps.some((step) => !('start' in step || 'moveClient' in step || 'expect' in step)),
       hasTriggers: false,
+      verbs: new MissedVerbs(),
       requests: null,
       frozen: null,
     };
@@ -161,6 +169,7 @@ export class Judge {
         ? { ...use, outcome: 'seen' }
         : { ...use, outcome: 'missed', text: { id: 'live.unused', params: {} } },
       ...(requests === null ? [] : [requests]),
+      ...current.verbs.accountIn(ensemble),
       ...(hasTriggers ? ensemble.armedTriggers.map(unfiredEntry) : []),
     ];
   }

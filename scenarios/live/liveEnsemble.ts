@@ -10,7 +10,6 @@ import {
   type Server,
   type Server as ServerProcess,
   servesClients,
-  type SessionMessage,
   type ZabProcess,
   type ZabStored,
   type ZabVocabulary,
@@ -29,22 +28,17 @@ import { conditionsProperty } from '../run/account/conditions.ts';
 import { effectsProperty } from '../run/account/effects.ts';
 import { breachesOf, type Failure, failureOf } from '../run/failure.ts';
 import { createWorld } from '../run/runWith.ts';
-import { InputFaults } from '../story/inputs/inputFaults.ts';
+import { InputFaults, type LiveFault } from '../story/inputs/inputFaults.ts';
 import { LaterFaults } from '../story/inputs/laterFaults.ts';
 import type { InputPlace, LiveInput, RunEnd } from '../story/inputs/liveInput.ts';
 import { serviceForTests } from '../story/inputs/serviceForTests.ts';
 import { armedTriggers } from '../run/unfired.ts';
 import type { ZabStates } from '../run/serverFacts.ts';
 import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
-import type { Heard, InputListener, LiveOptions, News } from './liveTypes.ts';
+import type { Heard, InputListener, LiveOptions, News, Received } from './liveTypes.ts';
 import { refusalIn } from './refusalNews.ts';
 import { leaderAmong, modeOf } from './roles.ts';
 import { Traffic } from './traffic.ts';
-
-interface Received {
-  readonly connection: number;
-  readonly message: SessionMessage | 'closed';
-}
 
 /** Within this time one event follows another where something is being done; a longer pause is idle time. */
 const BUSY_GAP_US = 100;
@@ -265,7 +259,7 @@ export class LiveEnsemble {
    * @throws ScenarioError if it is a text that is not valid, or the ensemble has no such server.
    * @throws MalformedFrame where the connection must end.
    */
-  give(input: LiveInput): void {
+  give(input: LiveInput): readonly LiveFault[] {
     if (input.kind !== 'do') this.onInput(input, this.place);
     const faults = this.inputs.of(input, this.nowUs);
     // Texts that are not valid are not kept.
@@ -275,12 +269,17 @@ export class LiveEnsemble {
       if (afterUs === 0) this.inject(fault);
       else this.later.add({ us: this.nowUs + afterUs, fault });
     }
+    return faults;
+  }
+
+  wasIdle(fault: Fault): boolean {
+    for (let one = this.run.world.idleFaults; one !== null; one = one.before)
+      if (one.fault === fault) return true;
+    return false;
   }
 
   /**
-   * Ends a session, or `all`, and lets time pass until they have ended.
-   *
-   * @returns How many there were.
+   * Ends a session, or `all`, and lets time pass until they have ended. @returns How many there were.
    * @throws ScenarioError if no leader can commit the end of one.
    */
   expire(wanted: string): number {

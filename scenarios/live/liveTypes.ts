@@ -1,4 +1,5 @@
 /** What a live ensemble is given, and what it reports. */
+import type { SessionMessage } from '../../model/index.ts';
 import type { ServiceOptions, ZabProcess } from '../../model/index.ts';
 import type { Property, SeenObservation } from '../../sim/index.ts';
 import type { InputPlace, LiveInput } from '../story/inputs/liveInput.ts';
@@ -31,4 +32,9 @@ export interface LiveOptions {
   /** As the listener of a recording, but the run needs no digest for it. */
   readonly onGiven?: InputListener;
   readonly onSeen?: (seen: SeenObservation) => void;
+}
+
+export interface Received {
+  readonly connection: number;
+  readonly message: SessionMessage | 'closed';
 }

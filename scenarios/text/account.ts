@@ -67,6 +67,8 @@ export const accountInEnglish = {
     ].join('; '),
   'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
   'live.unfired': (p: { trigger: string }) => `the trigger "${p.trigger}" never fired`,
+  'live.verbFailed': (p: { verb: string }) => `the verb "${p.verb}" was answered with an error`,
+  'live.verbIdle': (p: { verb: string }) => `the verb "${p.verb}" found nothing to act on`,
   'live.allRefused': (p: { first: string; error: string }) =>
     `no request of a client succeeded (${p.first}: ${p.error})`,
   'live.tooLong': (p: { transactionsMax: number }) =>

@@ -55,6 +55,12 @@ describe('serve --strict', () => {
     [3, 'no server', ['tick 1s'], { stopped: 'all' }, undefined],
     [3, '"on 1st delete: loseReply" never fired', ['create /a', 'on delete: loseReply'], {}, undefined],
     [3, 'kill: 1 } never happened', ['create /a'], {}, `${STORY}  - { at: 50s, kill: 1 }\n`],
+    [3, '"kill anObserver" found nothing', ['create /a', 'kill anObserver', 'reset'], {}, undefined],
+    [3, '"pause 1 for 1s" found nothing', ['kill 1', 'pause 1 for 1s'], {}, undefined],
+    [3, '"expire all" found nothing', ['create /a', 'expire all'], {}, undefined],
+    [3, '"kill 9" was answered with an error', ['create /a', 'kill 9'], {}, undefined],
+    [3, '"create /b/c" was answered with an error', ['create /a', 'create /b/c'], {}, undefined],
+    [0, '', ['kill 1', 'kill all', 'start all', 'start 1', 'heal', 'resume 2', 'exists /a'], {}, undefined],
     [0, '', ['tick 51s'], {}, `${STORY}  - { at: 50s, kill: 1 }\n`],
     [0, '', ['create /a'], {}, expectsData],
     [1, 'failed: ', ['kill 3', 'tick 5s'], {}, expectsData],
@@ -78,7 +84,29 @@ it('the shell reports a violation, and fails for it with --strict', async () => 
   });
 });
 
+it('the shell has no verdict after a verb that found nothing, until a reset', async () => {
+  const idle = 'no verdict: the verb "kill anObserver" found nothing to act on\n';
+  const lines = ['kill anObserver', 'verdict', 'reset', 'create /a', 'verdict'];
+  expect(await typed(lines, { strict: true })).toEqual({
+    code: 3,
+    text: expect.stringMatching(`^ok kill anObserver\n${idle}[^]*\npassed\n${idle}$`) as string,
+  });
+});
+
 describe('the library', () => {
+  it.each([
+    ['kill anObserver', 'noVerdict'],
+    ['kill 1', 'passed'],
+  ])('judges a trigger whose verb is %s: %s', async (verb, verdict) => {
+    const ensemble = await serveHere();
+    ensemble.do(`on reply to create: ${verb}`);
+    const client = new TestClient(ensemble.connectString.split(',')[2] ?? '');
+    await client.open();
+    await client.ask({ type: 'create', path: '/a', data: null, acl: anyone, flags: 0 });
+    await ensemble.close();
+    expect(ensemble.verdict).toBe(verdict);
+  });
+
   it('lets a test fail for a violation, once after a reset', async () => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());

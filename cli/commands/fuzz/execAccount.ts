@@ -2,6 +2,7 @@
 import { isUnder, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { type Account, type Entry, type Remark, together } from '../../../scenarios/index.ts';
 import { USE } from '../../../scenarios/live/judge.ts';
+import { isFailedVerb } from '../../../scenarios/live/missedVerbs.ts';
 import { INTERRUPTED } from '../../output/report/record.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
 import type { Findings } from '../../search/exec/findings.ts';
@@ -58,7 +59,7 @@ function whyUnchecked({ clean, findings }: Searched): Unchecked | null {
 
 /**
  * A run with a fault may end at any moment, so of those runs counts only what has happened, and what became of the steps of `--do`.
- * The step after the story's own chooses the servers of the clients.
+ * The step after the story's own chooses the servers of the clients. A command that passes has expected the errors of its verbs.
  */
 function serverEntries(
   { story, given }: ExecSetting,
@@ -72,7 +73,9 @@ function serverEntries(
   return together(
     ...clean.flatMap(({ parts }) => parts.map(({ account }) => account)),
     disturbed.filter(counts),
-  ).filter((entry) => placeOf(entry) !== 0 && !(entry.kind === 'run' && entry.name === USE));
+  ).filter(
+    (entry) => placeOf(entry) !== 0 && !isFailedVerb(entry) && !(entry.kind === 'run' && entry.name === USE),
+  );
 }
 
 /** A fault, a path or a client that was asked for, and that no run has had. */

@@ -48,6 +48,8 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
     ].join('；'),
   'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,
+  'live.verbFailed': (p) => `命令 “${p.verb}” 得到了错误应答`,
+  'live.verbIdle': (p) => `命令 “${p.verb}” 没有找到作用对象`,
   'live.allRefused': (p) => `客户端的请求没有一个成功（${p.first}：${p.error}）`,
   'live.tooLong': (p) => `只对启动或 reset 之后的前 ${p.transactionsMax} 个事务判定了性质`,
   'account.noClient': () => '程序从未连接',

@@ -10,7 +10,7 @@ import { StoryFileError } from '../terminal/errors.ts';
 import { withKnownBugText } from './releaseText.ts';
 import { type About, type Judged, judged } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
-import { heldSummary, resultText } from './verdicts.ts';
+import { brokenText, heldSummary, resultText } from './verdicts.ts';
 
 export interface StoryRun {
   readonly input: Input;
@@ -59,9 +59,17 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
     ...failure,
     seed,
     link,
+    ...(failure.kind === 'property' && { explanation: causeOf(failure.name, result, context) }),
     knownBug: failure.kind === 'property' ? (knownBugs[failure.name] ?? null) : null,
   }));
   return { ...record, failures };
+}
+
+/** When a property was violated, and what it says. */
+function causeOf(name: string, { properties }: RunResult, context: Context) {
+  const verdict = properties.find((one) => one.name === name);
+  if (verdict === undefined || verdict.found === null) return null;
+  return { causes: [{ atUs: verdict.found.atUs, text: brokenText(verdict, context) }] };
 }
 
 /** @returns "14 held, 22 not exercised, 1 violated". */

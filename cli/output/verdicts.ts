@@ -130,14 +130,13 @@ function violationText(
   const { found } = verdict;
   const name = fullName(verdict.name, context);
   const when = found === null ? '' : paint.dim(aside(at(found.atUs), context));
-  const sentence = sentenceOf(verdict, context);
   return isExpectedToBreak
     ? `${paint.green(YES)} ${name}${when}${because(context.text(runMessage('run.brokenAsExpected')), context)}`
-    : `${paint.red(NO)} ${name}${when}${paint.red(because(context.text(runMessage('run.broken', { sentence })), context))}`;
+    : `${paint.red(NO)} ${name}${when}${paint.red(because(brokenText(verdict, context), context))}`;
 }
 
-const sentenceOf = ({ name }: PropertyVerdict, context: Context): string =>
-  say(propertySentence(name), context.language);
+export const brokenText = ({ name }: PropertyVerdict, context: Context): string =>
+  context.text(runMessage('run.broken', { sentence: say(propertySentence(name), context.language) }));
 const doesNotApply = (why: string, context: Context): string =>
   context.text(runMessage('run.unjudged', { why }));
 const at = (us: number): string => unbroken(moment(us));

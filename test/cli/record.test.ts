@@ -71,3 +71,17 @@ describe('the record', () => {
     );
   });
 });
+
+it('a violated property has its time and its sentence', async () => {
+  const { document, junit, sarif } = await inEachFormat(
+    'run sound.yaml --set variants=ack-before-sync --do 1s\tcreate\t/a',
+  );
+  const [failure] = document.checked[0]?.failures ?? [];
+  const [{ at = '?', text = '?' } = {}] = failure?.explanation?.lines ?? [];
+  expect([failure?.name, at, text]).toEqual([
+    'acknowledged is synced',
+    '1.004 s',
+    'violated. A server acknowledges a proposal only after it is synced to its disk.',
+  ]);
+  for (const report of [junit, sarif]) for (const part of [at, text]) expect(report).toContain(part);
+});

@@ -21,6 +21,8 @@ export interface MergedResults {
   /** Each campaign is judged by itself: what one has missed, another does not make up for. */
   readonly account: Account;
   readonly campaigns: readonly CampaignLine[];
+  /** The account of each campaign, with its options. */
+  readonly searches: readonly { readonly options: readonly string[]; readonly account: Account }[];
   readonly coverage: readonly Coverage[];
   /** Lines that could not be read. */
   readonly damaged: number;
@@ -81,6 +83,9 @@ export class ResultsMerger {
       ...this.totals,
       account: ofAll(campaigns.map(({ account }) => account)),
       campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
+      searches: campaigns.flatMap(({ lines: [line], account }) =>
+        line === undefined ? [] : [{ options: line.options, account }],
+      ),
       coverage: campaigns.map(({ lines, done }) => coverageOf(lines, done)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
       reached: Object.fromEntries(this.reached),

@@ -21,7 +21,7 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
   ];
   const [file = null, ...otherFiles] = new Set(campaigns.map(({ options }) => fileIn(options)));
   const folder = otherFiles.length === 0 ? file : null;
-  return judged(
+  const record = judged(
     { subject: 'search', shown: folder ?? context.text(recordMessage('record.search')), folder },
     {
       account: [...results.account, ...gapsOf(results)],
@@ -32,6 +32,18 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
     },
     context,
   );
+  return { ...record, failures: record.failures.map((one) => withItsSearch(one, results)) };
+}
+
+/** What has failed outside the numbered runs, such as an expectation, is repeated by its whole search. */
+function withItsSearch(failure: FailureRecord, { searches }: MergedResults): FailureRecord {
+  const search = searches.find(({ account }) =>
+    badIn(account).some(({ kind, name }) => kind === failure.kind && name === failure.name),
+  );
+  if (failure.run !== undefined || search === undefined) return failure;
+  const file = fileIn(search.options);
+  const repeat = shellWords(['zablab', 'fuzz', ...search.options]);
+  return { ...failure, ...(file !== null && { file }), commands: { repeat } };
 }
 
 /** @returns The file that a campaign has searched; null: it has searched the model. */

@@ -46,6 +46,19 @@ it('the printed entries accept a failure with another seed, not a new one, and a
   });
 });
 
+it('the reports list the known failures, and count the runs of the search', async () => {
+  const { found, zablab, path } = laboratory({
+    'known.yaml':
+      'accepted: 1\nfailures: [{ result: connectionError, message: "*", faults: "*", reason: no retry }]\n',
+  });
+  const files = ['--junit', 'j.xml', '--summary', 's.md', '--results', 'r.ndjson'];
+  const { code, runs } = await found(client('plain'), ...LOSE, '--accept', 'known.yaml', ...files);
+  expect([code, runs]).toEqual([0, 2]);
+  for (const name of ['j.xml', 's.md'])
+    expect(readFileSync(join(path, name), 'utf8')).toMatch(/Known failures.*\n+.*\(\*; 2 runs\): no retry/);
+  expect(JSON.parse((await zablab('report', 'r.ndjson', '--json')).out)).toMatchObject({ runs });
+});
+
 it('a failure after an expiry counts with --strict, unless it is accepted', async () => {
   const { found, path } = laboratory();
   const options = ['--workers', '6', '--strict'];

@@ -71,6 +71,20 @@ it.each([
   expect(errorsIn(output, '').map(({ test }) => test)).toEqual(['a', 'b']);
 });
 
+const raised = (error: string): string =>
+  `Traceback (most recent call last):\n  File "a.py", line 1\n${error}\n`;
+const [KNOWN, NEW] = ['AssertionError: known', 'AssertionError: new'];
+it.each([
+  [raised(NEW) + raised(KNOWN), [KNOWN, NEW]],
+  [raised('KeyError: 1') + raised(KNOWN), [KNOWN, 'KeyError: 1']],
+  [`Exception in thread Thread-1:\n${raised(KNOWN)}${raised(NEW)}`, [KNOWN, NEW]],
+  [`${NEW}\n    at a.js:1:2\n${KNOWN}\n    at a.js:2:2\n`, [KNOWN, NEW]],
+  [`___ a ___\nE   ${NEW}\n\nE   ${KNOWN}\n`, [KNOWN, NEW]],
+  [raised('kazoo.exceptions.NoNodeError') + raised('ValueError: usual') + raised(KNOWN), [KNOWN]],
+])('a known failure cannot hide another of the same program in %j', (output, messages) => {
+  expect(errorsIn(output, raised('ValueError: usual')).map(({ message }) => message)).toEqual(messages);
+});
+
 const ENTRY = 'accepted: 1\nfailures:\n  - result: hang\n';
 it.each([
   ['', 'known.yaml:1: a list of accepted failures begins with "accepted: 1"'],
@@ -78,6 +92,15 @@ it.each([
   ['accepted: 1\nfailures: [', 'not valid YAML'],
   [ENTRY, 'known.yaml:3: the entry needs "faults"'],
   [`${ENTRY}    fault: x\n`, 'known.yaml:4: unknown key "fault": did you mean "faults"?'],
+  [
+    `${ENTRY}    faults: [loseRepy at create /a]\n`,
+    ':4: unknown fault "loseRepy": did you mean "loseReply"?',
+  ],
+  [`${ENTRY}    faults: ["* at craete *"]\n`, 'unknown operation "craete"'],
+  [
+    `${ENTRY}    faults: ["lose*", "1s kill 2", "on create: kill 2", "kill 2", "kil 2"]\n`,
+    'unknown fault "kil"',
+  ],
   [`${ENTRY}    faults: []\n`, 'expected 1 to 8 texts'],
   [`${ENTRY.replace('hang', 'wrongResult')}    faults: x\n`, 'the entry needs "message"'],
   ['zablab: 2\nensemble: { servers: 3 }\n', 'found a story'],
@@ -96,6 +119,17 @@ it('check skips the list in a folder', async () => {
   });
   const { out } = await zablab('check', '.', '--no-built-in', '--json');
   expect(JSON.parse(out)).toMatchObject({ ok: true, wrong: 0, passed: 1 });
+});
+
+it('report repeats an unmet expectation by its search', async () => {
+  const { zablab } = laboratory({
+    'story.yaml':
+      'zablab: 2\nensemble: { servers: 3 }\nuntil: 1s\nsteps: [{ at: 0s, start: all }]\nexpect: [{ leader: 1 }]\n',
+  });
+  await zablab('fuzz', 'story.yaml', '--runs', '1', '--workers', '1', '--results', 'r.ndjson');
+  expect((await zablab('report', 'r.ndjson', '--strict')).out).toMatch(
+    /repeat +zablab fuzz story.yaml --seed 1\n/,
+  );
 });
 
 it('a property that is violated without faults fails the search, and its report', async () => {

@@ -9,6 +9,7 @@ import {
   singleFaults,
 } from '../../../scenarios/search/exec/sweep.ts';
 import { guarded } from '../../output/report/github.ts';
+import { code } from '../../output/report/markdown.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { type CommandRun, logsLike, requestsIn } from '../../search/exec/commandRun.ts';
 import { CommandRunner } from '../../search/exec/commandRunner.ts';
@@ -21,7 +22,7 @@ import { Interruption } from '../../search/fuzzTask.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf } from '../../terminal/errors.ts';
 import { execAccount } from './execAccount.ts';
-import { execDocument, execRecord } from './execDocuments.ts';
+import { execDocument, execRecord, knownLines } from './execDocuments.ts';
 import { type ExecSetting, execSetting, type FuzzOptions } from './execOptions.ts';
 import { cleanFailure, ExecOutput } from './execOutput.ts';
 import { execReport } from './execReport.ts';
@@ -64,7 +65,10 @@ export async function fuzzExec(
     const found = { ...execReport({ setting, runner, folder }, searching, context), ...cost };
     const checked = execRecord(setting, found, execAccount(setting, searching), context);
     output.end(found, checked);
-    const report = { command: 'fuzz', checked: [checked] };
+    const notes = knownLines(setting, found, context).map(
+      (line, at) => `${at === 0 ? '' : '- '}${code(line)}`,
+    );
+    const report = { command: 'fuzz', checked: [checked], notes };
     results?.finish(checked, found);
     reports.write(report);
     reports.printJson(report, execDocument(setting, found, checked));

@@ -1,11 +1,14 @@
 /** Reads the file of `--accept`. */
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { operations } from '../../../model/client/faults/clientFault.ts';
 import { suggest } from '../../../scenarios/index.ts';
 import {
   ACCEPTED_VERSION,
   type AcceptedEntry,
   resultKinds,
 } from '../../../scenarios/search/exec/accepted.ts';
+import { faultKinds } from '../../../scenarios/search/exec/sweep.ts';
+import { formsIn, namesOf } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { asText, openFile, readWith } from '../../files/inputFile.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
@@ -74,6 +77,8 @@ class Reader {
     const faults = (isSeq(listed) ? listed.items : [listed]).map((one) => this.textOf(one, 'faults'));
     if (faults.length === 0 || faults.length > FAULTS_MAX || faults.includes(''))
       throw this.wrong(listed, { is: 'faults', max: FAULTS_MAX });
+    const mistake = faults.map(mistakeInFault).find((one) => one !== null);
+    if (mistake !== undefined) throw this.wrong(listed, mistake);
     return {
       result,
       test: optional('test'),
@@ -114,7 +119,23 @@ class Reader {
   }
 }
 
-const unknown = (what: 'key' | 'result', word: string, known: readonly string[]): AcceptedMistake => ({
+/** A fault is `KIND at OPERATION PATH`, or a step as `--do` has it, which may begin with its time. */
+function mistakeInFault(fault: string): AcceptedMistake | null {
+  const [kind = '', second, operation = '*'] = fault.split(' ');
+  const isAmong = (word: string, known: readonly string[]): boolean =>
+    known.some((one) => (word.includes('*') ? one.startsWith(word.split('*')[0] ?? '') : one === word));
+  const isStep = second !== 'at' && (/^\d/.test(kind) || isAmong(kind, namesOf(formsIn('do'))));
+  if (!isStep && !isAmong(kind, faultKinds)) return unknown('fault', kind, faultKinds);
+  return second !== 'at' || isAmong(operation, operations)
+    ? null
+    : unknown('operation', operation, operations);
+}
+
+const unknown = (
+  what: Extract<AcceptedMistake, { is: 'unknown' }>['what'],
+  word: string,
+  known: readonly string[],
+): AcceptedMistake => ({
   is: 'unknown',
   what,
   word: word.slice(0, 60),

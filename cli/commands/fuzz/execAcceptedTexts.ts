@@ -9,7 +9,7 @@ export type AcceptedMistake =
   | { readonly is: 'faults'; readonly max: number }
   | {
       readonly is: 'unknown';
-      readonly what: 'key' | 'result';
+      readonly what: 'key' | 'result' | 'fault' | 'operation';
       readonly word: string;
       readonly suggestion: string | null;
       readonly known: readonly string[];
@@ -57,7 +57,7 @@ function mistakeInChinese(p: AcceptedMistake): string {
     case 'faults':
       return `faults：应为 1 到 ${p.max} 段文本，例如 “loseReply at create /a”`;
     case 'unknown':
-      return `未知的${p.what === 'key' ? '键' : '结果'} “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`;
+      return `未知的${{ key: '键', result: '结果', fault: '故障', operation: '操作' }[p.what]} “${p.word}”${p.suggestion === null ? `（可用：${p.known.join(', ')}）` : `：是不是想写 “${p.suggestion}”？`}`;
   }
 }
 

@@ -54,6 +54,19 @@ function summaryOf({ tallies, runs, elapsedMs }: ExecReport & Cost, context: Con
   return context.text(execMessage('exec.summary', { ...tallies, runs, seconds: elapsedMs / 1_000 }));
 }
 
+/** @returns A heading, and each known failure that has occurred; nothing if none has. */
+export const knownLines = (
+  { accept }: ExecSetting,
+  { known }: ExecReport,
+  context: Context,
+): readonly string[] =>
+  known.length === 0
+    ? []
+    : [
+        context.text(acceptedMessage('accepted.known', { path: accept ?? '' })),
+        ...known.map((entry) => entryText(entry, context)),
+      ];
+
 export function execRecord(
   setting: ExecSetting,
   report: ExecReport & Cost,
@@ -81,6 +94,7 @@ export function execRecord(
       failures: report.failures.map((finding) => recordOf(finding, context)),
       warnings,
       summary: summaryOf(report, context),
+      details: [summaryOf(report, context), ...knownLines(setting, report, context)].join('\n'),
       command: ['fuzz', ...setting.words],
     },
     context,

@@ -42,10 +42,11 @@ export class ExecResults {
     this.add({ type: 'campaign', campaign: this.campaign, ...about, options: words, plan });
   }
 
-  /** One chunk has all runs, with those without faults. */
+  /** One chunk has the runs that the search counts. If it has ended before any of them, it has those without faults. */
   finish({ account, failures }: Judged, report: ExecReport & Cost): void {
     const { campaign } = this;
-    const { allRuns: runs, faults, runsWithFaults, requests, events } = report;
+    const { faults, runsWithFaults, requests, events } = report;
+    const runs = report.runs > 0 ? report.runs : report.allRuns;
     const named = failures.map((failure, number) => ({
       failure,
       property: failure.kind === 'property' ? failure.name : failure.sentence,

@@ -48,7 +48,7 @@ function itemLines(checked: Checked, context: Context): readonly string[] {
 }
 
 /** In a code span nothing has a meaning: no link, no HTML, no mention, no emoji. */
-function code(text: string): string {
+export function code(text: string): string {
   const line = oneLine(text);
   const longest = Math.max(0, ...[...line.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);

@@ -22,6 +22,7 @@ const ASSERTION = /^[\w.$]*Assertion\w*\b|^assert\b/;
 const OF_LIBRARY = /^kazoo\.\w+\.|^[A-Z_]+: Exception|^Exception \{/;
 /** It says only that a child process has failed. */
 const OF_CHILD = /CalledProcessError|^Error: Command failed|^exit status \d|^g?make\S*: |^npm (?:ERR!|error)/;
+const OF_SOCKET = /^(?:Connection\w*|BrokenPipe|OS|Timeout)Error\b/;
 /** What kazoo and the C client log about their connections, possibly after the program's last line. */
 const LIBRARY_LOG =
   /kazoo\.\w+:|^(?:Connection (?:dropped|closed|time-out)|Transition to CONNECTING|Session has expired|Failed connecting)|:ZOO_[A-Z]+@/;
@@ -40,13 +41,16 @@ function sections(lines: Lines, heading: RegExp): readonly Lines[] {
   return starts.map((start, at) => lines.slice(start, starts[at + 1]));
 }
 
-/** The last exception of each failed test. */
+/** The last exception of each failed test, and the assertions that failed before it. */
 const ofPytest = (lines: Lines): Errors =>
   sections(lines, /^_+ \S.* _+$/).flatMap((section) => {
     const firsts = section.filter(
       (line, index) => /^E\s/.test(line) && !/^E\b/.test(section[index - 1] ?? ''),
     );
-    return ofTest(/^_+ (.*) _+$/.exec(section[0] ?? '')?.[1], matches(firsts, /^E\s+(\S.*)/).slice(-1));
+    const errors = matches(firsts, /^E\s+(\S.*)/)
+      .toReversed()
+      .filter((error, index) => index === 0 || ASSERTION.test(error));
+    return ofTest(/^_+ (.*) _+$/.exec(section[0] ?? '')?.[1], errors);
   });
 
 /** @returns The exception of each traceback; with the line that raised it, if it has no message. */
@@ -152,6 +156,29 @@ function unlessHandled(error: string, lines: Lines, isNew: (line: string) => boo
   return lines.slice(at + 1).findLast((line) => /^[^\s⎯]/.test(line) && isNew(line)) ?? error;
 }
 
+const isOfConnection = (error: string): boolean => !ASSERTION.test(error) && OF_CONNECTION.test(error);
+
+const printedIn = (lines: Lines): Lines => {
+  const python = tracebacks(lines);
+  return python.length > 0 ? python : lines.filter((line) => /^AssertionError\b.*: /.test(line));
+};
+
+/** A program without a test runner may print several errors, and one that is known must not hide the others. @returns Those besides `found`. */
+function furtherErrors(found: Errors, lines: Lines, usual: Lines): Errors {
+  const isLost = found.some(({ message }) => isOfConnection(message));
+  if (found.some(({ test }) => test !== null) || (isLost && ofPythonParts(lines).length > 0)) return [];
+  const usualOnes = new Set(printedIn(usual).map(generalised));
+  const mayBeHandled = (error: string): boolean =>
+    isLost || [OF_CONNECTION, OF_LIBRARY, OF_CHILD, OF_SOCKET].some((kind) => kind.test(error));
+  const further = printedIn(lines).filter(
+    (error) =>
+      (ASSERTION.test(error) || !mayBeHandled(error)) &&
+      !usualOnes.has(generalised(error)) &&
+      !found.some(({ message }) => message.trim() === error.trim()),
+  );
+  return ofTest(undefined, [...new Set(further)]);
+}
+
 /** @param usual - The output of a run that passed. @returns An error for each failed test or thread, and at least one. Those of connections come last. */
 export function errorsIn(output: string, usual: string): readonly [CommandError, ...CommandError[]] {
   const linesOf = (text: string): Lines => text.replace(COLOUR, '').split(/\r\n?|\n/);
@@ -172,7 +199,7 @@ export function errorsIn(output: string, usual: string): readonly [CommandError,
         undefined,
         firstOf(...finders).map((one) => unlessHandled(one, lines, isNew)),
       );
-  const [first = { message: '', isOfConnection: false, test: null }, ...others] = firstOf(
+  const found = firstOf(
     ofPytest,
     ofPythonParts,
     ofJava,
@@ -181,12 +208,13 @@ export function errorsIn(output: string, usual: string): readonly [CommandError,
     ofTap,
     ofProgram(ofOthers, beforeStack),
     () => ofTest(undefined, lines.filter(isNew).slice(-1)),
-  )
+  );
+  const [first = { message: '', isOfConnection: false, test: null }, ...others] = [
+    ...found,
+    ...furtherErrors(found, lines, linesOf(usual)),
+  ]
     .map(({ message, test }) => ({ message: message.trim(), test }))
-    .map((one) => ({
-      ...one,
-      isOfConnection: !ASSERTION.test(one.message) && OF_CONNECTION.test(one.message),
-    }))
+    .map((one) => ({ ...one, isOfConnection: isOfConnection(one.message) }))
     .toSorted((a, b) => Number(a.isOfConnection) - Number(b.isOfConnection));
   return [first, ...others];
 }

@@ -77,7 +77,7 @@ it('a violated property has its time and its sentence', async () => {
     'run sound.yaml --set variants=ack-before-sync --do 1s\tcreate\t/a',
   );
   const [failure] = document.checked[0]?.failures ?? [];
-  const [{ at = '?', text = '?' } = {}] = failure?.explanation?.lines ?? [];
+  const { at, text } = failure?.explanation?.lines[0] ?? { at: '', text: '' };
   expect([failure?.name, at, text]).toEqual([
     'acknowledged is synced',
     '1.004 s',

@@ -269,17 +269,15 @@ export {
   write,
   zxidIs,
 } from './story/script/verbs.ts';
+export { beginRun, playStory, runScenario } from './run/library.ts';
 export {
-  beginRun,
   capsuleOf,
   checkHistory,
   diagnose,
   drawSwarm,
   fuzzCase,
-  playStory,
   readHistory,
   replayCapsule,
-  runScenario,
   shrinkStory,
   withInterventions,
 } from './search/library.ts';

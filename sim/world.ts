@@ -54,6 +54,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   namedTargets: Readonly<Record<string, ProcessId | null>> = {};
   /** The faults that found nothing to act on. Read only. */
   idleFaults: FaultList | null = null;
+  /** The processes on whose disks an operation has failed. Read only. */
+  failedDisks: readonly ProcessId[] = [];
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */
@@ -136,6 +138,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.currentRow = this.currentRow;
     fork.namedTargets = this.namedTargets;
     fork.idleFaults = this.idleFaults;
+    fork.failedDisks = this.failedDisks;
     fork.nextOrder = this.nextOrder;
     fork.outsideRow = this.outsideRow;
     this.token = {};

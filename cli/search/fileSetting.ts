@@ -47,7 +47,7 @@ export async function fileSetting(
           options: {
             story,
             ...(typed.full === true && { isFull: true }),
-            ...(wordsOf(changes).length > 0 && { isAdapted: true }),
+            ...(input.kind === 'builtIn' && wordsOf(changes).length > 0 && { isAdapted: true }),
           },
         }),
     profile: null,

@@ -1,13 +1,13 @@
-/** The functions of the package that judge, for callers without a type check: each refuses arguments that it would not use. */
-import { bugModes, type ZabProcess } from '../../model/index.ts';
-import type { Property } from '../../sim/index.ts';
+/** The functions of the package that search and analyse, for callers without a type check: each refuses arguments that it would not use. */
+import { bugModes } from '../../model/index.ts';
 import * as histories from '../analysis/history/checkHistory.ts';
 import * as diagnosing from '../analysis/diagnose/diagnose.ts';
 import type { DiagnoseOptions, Diagnosis } from '../analysis/diagnose/diagnose.ts';
 import type { RegisterOptions } from '../analysis/history/jepsen.ts';
 import * as reading from '../analysis/history/readHistory.ts';
 import type { History } from '../analysis/history/operation.ts';
-import { ASSERTION, EXPECTED, type Failure, LEADERLESS } from '../run/failure.ts';
+import type { Failure } from '../run/failure.ts';
+import { isChecked, partRules, playRules } from '../run/library.ts';
 import {
   areProperties,
   areVariants,
@@ -23,21 +23,14 @@ import {
   isOneOf,
   isRelease,
   isText,
-  type OptionRule,
   type OptionRules,
 } from '../run/options.ts';
-import * as playing from '../run/play.ts';
-import * as running from '../run/run.ts';
-import type { RunResult } from '../run/runResult.ts';
-import type { RunParts, ZabRun } from '../run/runWith.ts';
 import type { AuthoredStep } from '../story/authored/authoredStep.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import * as intervening from '../story/intervention/withInterventions.ts';
 import type { InterventionOptions } from '../story/intervention/withInterventions.ts';
 import type { PlainStory } from '../story/authored/plainStory.ts';
-import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { checkScenario } from '../story/shape/checkScenario.ts';
-import { propertyNames } from '../story/words/propertyNames.ts';
 import * as capsules from './capsule/capsule.ts';
 import * as replays from './capsule/replay.ts';
 import type { Replay, ReplayOptions } from './capsule/replay.ts';
@@ -47,70 +40,10 @@ import type { FuzzOptions, Swarm } from './fuzz/swarm.ts';
 import { profileNames, searchNames } from './fuzz/swarmSettings.ts';
 import * as shrinking from './shrink/shrink.ts';
 import type { HistoryOptions, HistoryReport } from '../analysis/history/checkHistory.ts';
-import type { Played, PlayOptions } from '../run/play.ts';
-import type { RunOptions } from '../run/run.ts';
+import type { PlayOptions } from '../run/play.ts';
 import type { Capsule } from './capsule/capsule.ts';
 import type { CaseOptions, FuzzCase } from './fuzz/fuzzCase.ts';
 import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
-
-const isResolved: OptionRule = [
-  'resolveScenario(story)',
-  (value) => isObject[1]((value as Partial<ResolvedScenario> | null | undefined)?.run),
-];
-
-/** A property that the run does not have is never violated. */
-const isChecked = (own: readonly Property<ZabProcess>[] = []): OptionRule =>
-  isOneOf([...propertyNames, ASSERTION, EXPECTED, LEADERLESS, ...own.map(({ name }) => name)]);
-
-const partRules: OptionRules<RunParts> = {
-  protocol: isFunction,
-  keepsDecisions: isBoolean,
-  isIncomparable: isBoolean,
-  given: isList,
-  anchors: isList,
-  properties: areProperties,
-  isUnchecked: isBoolean,
-  skipsOutages: isBoolean,
-};
-
-/** @returns The run at time 0: nothing has happened yet. */
-export function beginRun(scenario: Pick<ResolvedScenario, 'run'>, parts: RunParts = {}): ZabRun {
-  checkArgument('beginRun', 'scenario', scenario, isResolved);
-  checkOptions('beginRun', parts, partRules);
-  return running.beginRun(scenario, parts);
-}
-
-const runRules: OptionRules<RunOptions> = {
-  trace: isObject,
-  onProgress: isFunction,
-  properties: areProperties,
-};
-
-/** Runs a story from its beginning to its end. */
-export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}): RunResult {
-  checkArgument('runScenario', 'scenario', scenario, isResolved);
-  checkOptions('runScenario', options, runRules);
-  return running.runScenario(scenario, options);
-}
-
-const playRules: OptionRules<PlayOptions> = {
-  property: isText,
-  isOver: isFunction,
-  everyUs: isLimit(1),
-  eventsMax: isLimit(0),
-  expected: isListOf(isText),
-  parts: isObject,
-};
-
-/** Runs a story until something breaks, `isOver` returns true, or it ends. */
-export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
-  checkArgument('playStory', 'scenario', scenario, isResolved);
-  checkOptions('playStory', options, playRules);
-  const { property, parts = {} } = options;
-  checkOptions('playStory: parts', parts, partRules);
-  if (property !== undefined) checkArgument('playStory', 'property', property, isChecked(parts.properties));
-  return playing.playStory(scenario, options);
-}
 
 /**
  * Runs a story again and records the random decisions and faults.

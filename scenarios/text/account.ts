@@ -4,7 +4,7 @@ import { list, moment } from './format.ts';
 
 /** Why a step has not happened. */
 export interface Miss {
-  readonly why: 'late' | 'noEvent' | 'idle' | 'noMessage' | 'unfired' | 'noClient' | 'unanswered' | 'refused';
+  readonly why: 'late' | 'noEvent' | 'idle' | 'noMessage' | 'noFailure' | 'unfired' | 'noClient' | 'unanswered' | 'refused';
   readonly error?: string;
 }
 
@@ -13,6 +13,7 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   noEvent: 'never happened: the event that it waits for did not come, or came too late',
   idle: 'found nothing to act on',
   noMessage: 'held nothing: no such message was sent',
+  noFailure: 'had no effect: no such operation of the disk was asked for',
   unfired: 'never fired: no such request came',
   noClient: 'found no such client or session',
   unanswered: 'got no reply and had no effect',

@@ -196,6 +196,7 @@ export const expectationsInEnglish = {
   'unjudged.tooEarly': () => 'the election may still be running then',
   'unjudged.notExercised': (p: { properties: readonly string[] }) =>
     `${quoted(p.properties)} ${p.properties.length === 1 ? 'was' : 'were'} not exercised`,
+  'unjudged.outageLasts': () => 'an outage had not ended yet',
   'unjudged.noneRuns': () => 'no server was running',
   'unjudged.down': (p: { server: number }) => `${p.server} was down`,
   'unjudged.neverCame': () => 'the event it waits for did not happen',

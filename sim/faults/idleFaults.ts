@@ -2,11 +2,12 @@
 import { damageDisk } from '../disk/diskDamage.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { connectionsBetween } from '../network/forget.ts';
+import { NO_FLAP } from '../network/linkState.ts';
 import type { Fault, Target } from './fault.ts';
 import { knownProcess, hasUnresolved } from './targets.ts';
 
 /**
- * The end of a fault, such as `resume` or `heal`, is not idle where there is nothing to end: what it asks for is so.
+ * The end of a fault is idle where it names a process or a link that has no such fault, since another one may still have it.
  *
  * @param fault - With its targets resolved, before it is applied.
  */
@@ -15,10 +16,12 @@ export function isIdle(world: AnyWorld, fault: Fault): boolean {
   if ('from' in fault) return fault.from === fault.to;
   if (fault.kind === 'flap') return fault.between[0] === fault.between[1];
   if (fault.kind === 'reset' || fault.kind === 'forget') return !areConnected(world, fault.between);
+  if (fault.kind === 'heal') return fault.between !== 'all' && isWhole(world, fault.between);
   if (!('process' in fault)) return false;
   const process = world.processes[Number(fault.process)];
   if (process === undefined) return true;
   if (fault.kind === 'powerOff') return !process.isHostUp;
+  if (fault.kind === 'resume') return !process.isPaused;
   if (fault.kind !== 'disk') return NEED_A_LIFE.includes(fault.kind) && process.state === null;
   const { disk } = fault;
   if (disk.kind === 'wipe') return process.state !== null;
@@ -26,6 +29,14 @@ export function isIdle(world: AnyWorld, fault: Fault): boolean {
 }
 
 const NEED_A_LIFE: readonly Fault['kind'][] = ['kill', 'pause', 'command'];
+
+function isWhole(world: AnyWorld, pair: readonly [Target, Target]): boolean {
+  const [a = null, b = null] = pair.map((target) => knownProcess(world, target));
+  if (a === null || b === null) return true;
+  const { network } = world;
+  const isOpen = (from: number, to: number): boolean => !network.isCut(from, to) && network.flapOf(from, to) === NO_FLAP;
+  return isOpen(a, b) && isOpen(b, a) && !world.states().isHindered(a, b);
+}
 
 function areConnected(world: AnyWorld, pair: readonly [Target, Target]): boolean {
   const [a = null, b = null] = pair.map((target) => knownProcess(world, target));

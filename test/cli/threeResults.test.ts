@@ -10,6 +10,7 @@ ensemble: { servers: 3 }
 steps:
   - { at: 0s, start: 1 }
   - { at: 1s, write: { path: /x, value: '1', through: 1 } }
+expect: [{ unanswered: all }]
 until: 5s
 `;
 const laterSteps = `zablab: 1

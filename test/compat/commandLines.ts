@@ -63,7 +63,7 @@ export function testLines(
       );
       expect(lossesIn(shapeOf(document), Object.fromEntries(kept))).toEqual([]);
       for (const list of empty) expect(document).toHaveProperty(list, []);
-      expect(document).toMatchObject(has);
+      expect(document).toMatchObject(corrected === code ? has : { ...has, ok: false });
     },
   );
 }

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readCapsule, readStory, replayCapsule, resolveScenario, runScenario } from 'zablab';
 import { readAddress } from '../../viz/app/address.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
+import { correctionOf } from './corrections.ts';
 import { commits, copyOfFiles, goldenJson, goldenText } from './golden.ts';
 
 interface Opened {
@@ -28,7 +29,8 @@ describe.each(commits)('of %s', (commit) => {
   describe('a story', () => {
     it.each(Object.entries(stories))('%s is the run that it was', (file, expected) => {
       const result = runScenario(resolveScenario(readStory(textOf(file)).scenario));
-      expect(result).toMatchObject(expected);
+      const isCorrected = correctionOf(`run ${file}`).code === 3;
+      expect(result).toMatchObject(isCorrected ? { ...expected, isOk: false, verdict: 'noVerdict' } : expected);
     });
   });
 

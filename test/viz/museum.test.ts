@@ -20,9 +20,10 @@ it('has each bug of ZooKeeper that can be switched on', () => {
 });
 
 it.each(exhibits)('$name goes wrong, and goes well with its fix', ({ link, fix }) => {
+  // A shrunk story has steps that only the bug makes happen, so with the fix it may have no verdict.
   const goesWell = (settings: Readonly<Record<string, string>>): boolean => {
     const changes = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
-    return runScenario(resolveScenario(applySettings(storyFromLink(link), changes))).isOk;
+    return runScenario(resolveScenario(applySettings(storyFromLink(link), changes))).verdict !== 'failed';
   };
   expect([goesWell({}), goesWell(fix.settings)]).toEqual([false, true]);
 });

@@ -2,23 +2,24 @@
 import { type Account, type Entry, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../../scenarios/run/account/accountOf.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
+import type { Miss } from '../../../scenarios/text/account.ts';
 import { runRemark } from '../../output/report/record.ts';
 import type { Explored } from './exploreOutput.ts';
 import { exploreMessage } from './texts.ts';
 
-/** @param beginning - `chosen`: `--until` has cut the story off, so its later steps are not asked for. */
+/** @param changed - `isCutOff`: by `--until`, so what it still waits for is not missed. `isAdapted`: its expectations are about another run. */
 export function exploredAccount(
   story: Scenario,
   { found, waiting, states, expected, properties, bound }: Omit<Explored, 'account'>,
-  beginning: 'chosen' | 'end',
+  { isCutOff, isAdapted }: { readonly isCutOff: boolean; readonly isAdapted: boolean },
 ): Account {
   if (found !== null)
     return found.properties.map((property) => failureEntry({ property, event: 0, atUs: 0, message: null }));
   // A bound that asks for nothing may leave no more to judge than the story has.
   const isEmpty = Object.values(bound).every((count) => count === 0);
-  const kinds = ['run', ...(beginning === 'end' ? ['step'] : []), ...(isEmpty ? ['property'] : [])];
+  const kinds = ['run', 'step', ...(isCutOff || isAdapted ? [] : ['expectation']), ...(isEmpty ? ['property'] : [])];
   const before = judgeStory(resolveScenario(story)).account.filter(
-    (entry) => kinds.includes(entry.kind) && !isUnderWay(entry),
+    (entry) => kinds.includes(entry.kind) && entry.path?.[0] !== 'breaks' && !isUnderWay(entry, isCutOff ? WAITING : ['unanswered']),
   );
   return [
     ...before,
@@ -29,11 +30,13 @@ export function exploredAccount(
   ];
 }
 
+const WAITING: readonly Miss['why'][] = ['unanswered', 'late', 'noEvent', 'unfired', 'noMessage', 'noFailure'];
+
 /** The search may begin in the middle of the first election or of a request: it tries every way in which they can end. */
-function isUnderWay(entry: Entry): boolean {
+function isUnderWay(entry: Entry, reasons: readonly Miss['why'][]): boolean {
   if (entry.outcome !== 'missed' || !('id' in entry.text)) return false;
   const { text } = entry;
   return (
-    text.id === 'account.neverServed' || (text.id === 'account.step' && text.params.why === 'unanswered')
+    text.id === 'account.neverServed' || (text.id === 'account.step' && reasons.includes(text.params.why))
   );
 }

@@ -24,7 +24,7 @@ const english = {
   'left.label': () => 'left out',
   'left.steps': (p: { steps: number }) =>
     `${count(p.steps, 'later step')} of the story ("zablab run" takes all steps)`,
-  'left.expectations': () => 'the expectations of the story',
+  'left.expectations': () => 'the expectations of the story, in other orders than its own',
   'left.progress': (p: { names: string }) => `progress is not checked: ${p.names}`,
   'left.notExercised': (p: { count: number }) =>
     `${count(p.count, 'property', 'properties')} that no step exercised (--detail lists all)`,
@@ -64,7 +64,7 @@ const chinese: Translation<typeof english> = {
       : `${p.steps} 步之后违反，也许有更短的路径：${p.property}`,
   'left.label': () => '未涵盖',
   'left.steps': (p) => `故事中之后的 ${p.steps} 个步骤（“zablab run” 会执行全部步骤）`,
-  'left.expectations': () => '故事的预期',
+  'left.expectations': () => '故事自身的顺序以外的故事预期',
   'left.progress': (p) => `不检查活性：${p.names}`,
   'left.notExercised': (p) => `${p.count} 项性质未经任何一步检验（--detail 逐一列出）`,
   'left.faults': (p) =>

@@ -6,14 +6,14 @@ import { refusalIn } from '../../run/account/effects.ts';
 import { ADDED_MISSED, ADDED_SEEN, missedStep } from '../../run/account/steps.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Message } from '../../text/message.ts';
-import type { Asked } from './clientHistory.ts';
+import type { ProgramClient } from './programClient.ts';
 
 const nameOf = (request: ClientRequest): string =>
   [operationOf(request) ?? request.type, ...pathsOf(request).slice(0, 1)].join(' ');
 
-/** Of a program that has returned. @param clients - How many have connected. */
-export function requestEntries(all: readonly Readonly<Asked>[], clients: number): Account {
-  const asked = all.flatMap((one) => {
+/** Of a program that has returned. */
+export function requestEntries({ history, clientCount: clients, connecting }: ProgramClient): Account {
+  const asked = history.requests.flatMap((one) => {
     const request = one.request as ClientRequest;
     return ['close', null].includes(operationOf(request)) ? [] : [{ ...one, request }];
   });
@@ -25,7 +25,8 @@ export function requestEntries(all: readonly Readonly<Asked>[], clients: number)
     const why = reply === null ? error : refusalIn(request, reply);
     return why === null ? [] : [{ first: nameOf(request), error: why }];
   });
-  const [firstOpen] = open;
+  const underWay = [...open.map(({ request }) => nameOf(request)), ...Array<string>(connecting).fill('connect')];
+  const [firstOpen] = underWay;
   const [firstRefused] = refused;
   return [
     entry('clients', clients === 0 && { id: 'account.noClient', params: {} }),
@@ -33,7 +34,7 @@ export function requestEntries(all: readonly Readonly<Asked>[], clients: number)
       'awaited',
       firstOpen !== undefined && {
         id: 'account.underWay',
-        params: { count: open.length, first: nameOf(firstOpen.request) },
+        params: { count: underWay.length, first: firstOpen },
       },
     ),
     entry(

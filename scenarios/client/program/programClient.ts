@@ -45,6 +45,8 @@ export class ProgramClient {
   private readonly seed: string;
   private readonly onNews: NewsListener;
   readonly history = new ClientHistory();
+  /** How many calls of `connect` are under way. @internal */
+  connecting = 0;
   private readonly own: ClientProcess;
   private readonly waits: Waits;
   private readonly clients: { readonly owner: ClientProcess; readonly zk: ProgramZooKeeper }[] = [];
@@ -88,7 +90,10 @@ export class ProgramClient {
       },
     });
     this.clients.push({ owner, zk });
-    if (!(await zk.begin())) throw new KeeperError('SESSIONEXPIRED', null);
+    this.connecting++;
+    const hasSession = await zk.begin();
+    this.connecting--;
+    if (!hasSession) throw new KeeperError('SESSIONEXPIRED', null);
     return zk;
   }
 

@@ -142,7 +142,7 @@ export class ProgramRun {
   private account(): Account {
     const { steps, kept, client } = this;
     return together(
-      requestEntries(client.history.requests, client.clientCount),
+      requestEntries(client),
       this.host.ensemble.accountOf(
         kept && steps.slice(0, kept).filter((step) => !('pauseClient' in step)).length,
       ),

@@ -55,7 +55,7 @@ export const badIn = (account: Account): readonly Remark[] => remarksIn(account,
 export function missedIn(account: Account): readonly Remark[] {
   const missed = remarksIn(account, 'missed');
   const isJudged = account.some(
-    ({ kind, outcome }) => outcome !== 'missed' && CLAIMS.some((claim) => claim === kind),
+    ({ kind, outcome }) => outcome === 'bad' || (outcome === 'seen' && CLAIMS.some((claim) => claim === kind)),
   );
   return isJudged || missed.length > 0 ? missed : [NOTHING_JUDGED];
 }

@@ -52,6 +52,9 @@ function claimEntries({ claim }: ResolvedScenario): readonly Entry[] {
     : [{ ...about, outcome: 'bad', text: { id: 'account.recorded', params: { name, message, atUs } }, atUs }];
 }
 
+/** The name of the entry that says whether the ensemble has run and served. */
+export const ENSEMBLE = 'ensemble';
+
 const END = { kind: 'run', name: 'end' } as const;
 
 const builtInNames = new Set(builtIn.map(({ name }) => name));
@@ -141,7 +144,7 @@ function ensembleEntries(
   const known = conditionsOf(run);
   if (known === undefined) return [];
   const ids = description.ensemble.servers.map(({ id }) => id);
-  const about = { kind: 'run', name: 'ensemble' } as const;
+  const about = { kind: 'run', name: ENSEMBLE } as const;
   const missed = (id: 'account.noStart' | 'account.allDown' | 'account.neverServed'): readonly Entry[] => [
     { ...about, outcome: 'missed', text: { id, params: { atUs: run.world.nowUs } } },
   ];

@@ -87,6 +87,7 @@ export const effectsProperty: Property<ZabProcess> = property<Effects, ZabProces
     'proposed',
     'clientDisturbed',
     'messageHeld',
+    'limitExceeded',
   ],
   init: () => ({ counts: SharedMap.empty(), open: 0, opening: [] }),
   copy: ({ counts, open, opening }) => ({ counts, open, opening }),
@@ -108,7 +109,10 @@ function note(effects: Effects, { kind, process, data }: SeenObservation, view: 
   if (kind === 'command')
     noteCommand(effects, process, (data as { readonly command: Command }).command, view);
   else if (kind === 'messageHeld') count(effects, keys.hold((data as { readonly name: string }).name));
-  else if (kind === 'clientDisturbed') {
+  else if (kind === 'limitExceeded') {
+    const { what, peer } = data as Extract<ZabObservation, { readonly kind: typeof kind }>;
+    if (what === 'request' || what === 'reply') count(effects, overLimit(what === 'reply' ? process : (peer ?? 0)));
+  } else if (kind === 'clientDisturbed') {
     const { trigger, fault, client } = data as ClientDisturbed;
     if (trigger !== null) count(effects, keys.trigger(trigger, fault));
     else if (fault === 'disconnect')
@@ -160,9 +164,18 @@ function noteRequest(effects: Effects, event: RequestEvent): void {
   effects.open--;
   if (event.kind === 'lost' && connectedUs === null) return;
   noteClient(effects, client);
-  const error = event.kind === 'answered' ? refusalIn(request, event.answered.reply) : null;
+  const error = event.kind === 'answered' ? refusalIn(request, event.answered.reply) : limitOf(effects, process);
   if (error !== null) effects.counts = effects.counts.set(key, { ...known, error });
   else count(effects, event.kind === 'lost' ? keys.loss(process, request) : key);
+}
+
+const overLimit = (process: ProcessId): string => `limit ${process}`;
+
+/** A server refuses a request that is too large by closing its connection. @returns The limit, once for each such request. */
+function limitOf(effects: Effects, process: ProcessId): string | null {
+  if (effects.counts.get(overLimit(process)) === undefined) return null;
+  effects.counts = effects.counts.delete(overLimit(process));
+  return 'jute.maxbuffer';
 }
 
 function noteClient(effects: Effects, client: ProcessId): void {

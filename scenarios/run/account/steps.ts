@@ -2,10 +2,10 @@
 import { disturbanceIn } from '../../../model/client/faults/clientFault.ts';
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/outcomes/replies.ts';
-import type { Fault, FaultOf } from '../../../sim/faults/fault.ts';
+import type { Fault, FaultOf, Target } from '../../../sim/faults/fault.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
-import type { Expectation, ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
 import type { Miss } from '../../text/account.ts';
 import type { ZabRun } from '../runWith.ts';
 import type { Entry, Remark } from './account.ts';
@@ -17,7 +17,7 @@ import { type Effect, effectsOf, keys, requestIn } from './effects.ts';
  * @param kept - In a search: how many of the first steps are the user's. The others count together, as the added faults.
  */
 export function stepEntries(
-  { run: { steps: plan }, asked }: ResolvedScenario,
+  { run: description, asked }: ResolvedScenario,
   run: ZabRun,
   kept?: number,
 ): readonly Entry[] {
@@ -25,7 +25,7 @@ export function stepEntries(
   const planned = new Map<number, number[]>();
   for (const [index, path] of asked.origins.entries())
     if (path?.[0] === 'steps') planned.set(Number(path[1]), [...(planned.get(Number(path[1])) ?? []), index]);
-  const reader = new StepReader(plan, run, kept === undefined ? 'own' : 'added');
+  const reader = new StepReader(description, run, kept === undefined ? 'own' : 'added');
   const steps = asked.steps.flatMap((step, index) => ('expect' in step ? [] : [{ step, index }]));
   const own = steps.slice(0, kept).map(({ step, index }, number): Entry => {
     const miss = reader.missOf(planned.get(index) ?? []);
@@ -77,6 +77,7 @@ function inOneLine(value: unknown): string {
 /** Is asked about the steps in their order: where two ask for the same, the second needs it to have happened twice. */
 class StepReader {
   private readonly plan: ResolvedScenario['run']['steps'];
+  private readonly servers: RunDescription['ensemble']['servers'];
   private readonly run: ZabRun;
   private readonly effectOf: ((key: string) => Effect) | undefined;
   private readonly mayBeLost: boolean;
@@ -85,9 +86,10 @@ class StepReader {
   private expectations: readonly Expectation[] | undefined;
 
   /** @param faults - `added`: a search has added some. What they stop shows nothing, since it may be refused in all other runs. */
-  constructor(plan: StepReader['plan'], run: ZabRun, faults: 'own' | 'added') {
+  constructor({ steps, ensemble }: RunDescription, run: ZabRun, faults: 'own' | 'added') {
     this.mayBeLost = faults === 'own';
-    this.plan = plan;
+    this.plan = steps;
+    this.servers = ensemble.servers;
     this.run = run;
     this.effectOf = effectsOf(run);
     for (let one = run.world.idleFaults; one !== null; one = one.before)
@@ -105,9 +107,11 @@ class StepReader {
     if (taken.length === 0)
       return { why: first !== undefined && this.waitsForEvent(first) ? 'noEvent' : 'late' };
     const applied = taken.filter(({ fault, times }) => times > (this.idle.get(fault) ?? 0));
-    // All of them mean the same client, or arm the same trigger.
     const last = applied.at(-1)?.fault;
-    return last === undefined ? { why: 'idle' } : this.missedEffect(last);
+    if (last === undefined) return { why: 'idle' };
+    if (last.kind === 'disk') return applied.some(({ fault }) => this.missedEffect(fault) === null) ? null : { why: 'noFailure' };
+    // All of them mean the same client, or arm the same trigger.
+    return this.missedEffect(last);
   }
 
   private waitsForEvent(index: number): boolean {
@@ -119,6 +123,12 @@ class StepReader {
   private missedEffect(fault: Fault): Miss | null {
     if (this.effectOf === undefined) return null;
     if (fault.kind === 'hold') return this.take(keys.hold(fault.name)) ? null : { why: 'noMessage' };
+    if (fault.kind === 'disk') {
+      const isUnused = ['fail', 'fill'].includes(fault.disk.kind) && !this.hasFailedDisk(fault);
+      return isUnused ? { why: 'noFailure' } : null;
+    }
+    if ((fault.kind === 'kill' || fault.kind === 'pause') && this.isClient(fault.process))
+      return this.effectOf(keys.client(Number(fault.process))).times > 0 ? null : { why: 'noClient' };
     if (fault.kind !== 'command') return null;
     const command = fault.command as { readonly do?: string; readonly session?: string };
     if (command.do === 'expire')
@@ -167,6 +177,16 @@ class StepReader {
     );
     if (this.expectations.some((one) => expectsFailure(one, pathsOf(request), error))) return null;
     return error === null ? { why: 'unanswered' } : { why: 'refused', error };
+  }
+
+  /** For a word such as `leader`, the disk of any server counts. */
+  private hasFailedDisk({ process }: FaultOf<'disk'>): boolean {
+    const { failedDisks } = this.run.world;
+    return typeof process === 'number' ? failedDisks.includes(process) : failedDisks.length > 0;
+  }
+
+  private isClient(process: Target): boolean {
+    return typeof process === 'number' && !this.servers.some(({ id }) => id === process);
   }
 
   private take(key: string): boolean {

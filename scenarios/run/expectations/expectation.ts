@@ -219,6 +219,8 @@ export function nothingToJudge(expectation: Expectation, instant: Instant): Expe
     );
     return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
   }
+  if (expectation.kind === 'outage' && expectation.atMostUs !== null && instant.outages().at(-1)?.untilUs === null)
+    return { id: 'unjudged.outageLasts', params: {} };
   if (
     expectation.kind === 'value' &&
     expectation.at !== 'running' &&

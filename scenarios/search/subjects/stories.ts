@@ -3,6 +3,7 @@ import type { ZabProcess } from '../../../model/index.ts';
 import type { Property } from '../../../sim/index.ts';
 import { faultCount, faultsIn } from '../../run/faultCount.ts';
 import { together } from '../../run/account/account.ts';
+import { ENSEMBLE } from '../../run/account/accountOf.ts';
 import { effectsProperty } from '../../run/account/effects.ts';
 import { EXPECTED } from '../../run/failure.ts';
 import { type Judged, judgeStory } from '../../run/judge.ts';
@@ -61,14 +62,14 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
  * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
  * of each run includes that of the story as it is written.
  *
- * @param options - `isAdapted`: an option has changed the story, so its expectations are left out.
+ * @param options - `isAdapted`: an option has changed a built-in story, so its expectations are left out.
  */
 export function storySubject(own: Scenario, { isFull = false, isAdapted = false } = {}): Subject {
   const frame = frameOf(own);
   const { expected, eventsMax } = frame;
   // The runs have the violations of the story, too, and shrink them.
   const asWritten = judgeStory(resolveScenario(own), { expected, eventsMax }).account.filter(
-    ({ kind }) => kind === 'step' || (kind === 'expectation' && !isAdapted),
+    ({ kind, name }) => kind === 'step' || (kind === 'expectation' && !isAdapted) || name === ENSEMBLE,
   );
   return {
     ...ofStories(),

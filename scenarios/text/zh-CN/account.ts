@@ -9,6 +9,7 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   noEvent: '从未发生：它等待的事件没有出现，或出现得太晚',
   idle: '没有找到作用对象',
   noMessage: '没有扣留任何消息：没有发送过这样的消息',
+  noFailure: '没有生效：磁盘没有收到这类操作',
   unfired: '从未触发：没有出现这样的请求',
   noClient: '没有找到这样的客户端或会话',
   unanswered: '没有得到回复，也没有生效',

@@ -144,6 +144,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'unjudged.slowNetwork': () => '消息比选举最后的等待更慢：结果取决于种子',
   'unjudged.tooEarly': () => '此时选举可能尚未结束',
   'unjudged.notExercised': (p) => `性质${quoted(p.properties)}未经检验`,
+  'unjudged.outageLasts': () => '当时有一次中断尚未结束',
   'unjudged.noneRuns': () => '当时没有服务器在运行',
   'unjudged.down': (p) => `服务器 ${p.server} 当时已停止`,
   'unjudged.neverCame': () => '它等待的事件没有发生',

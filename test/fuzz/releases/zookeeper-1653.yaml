@@ -5,7 +5,7 @@ network: { latency: 1ms }
 disk: { sync: 1ms }
 steps:
   - { at: 0s, start: [ 1, 2 ] }
-  - { at: 1s, write: { path: /x, value: "1", through: 2 } }
+  - { at: 1s, write: { path: /x, value: "1", through: 2 }, optional: true }
   - { at: 3s, start: 3 }
   - { after: snapshotTaken by 3 with reason newLeader, kill: 3, for: 1s }
 until: 10s

@@ -19,6 +19,8 @@ import {
   type Scenario,
   type ZabRun,
 } from '../../scenarios/index.ts';
+import { EXPECTED } from '../../scenarios/run/failure.ts';
+import { judgeStory } from '../../scenarios/run/judge.ts';
 import type { FoundStory } from './storySource.ts';
 
 export interface BrokenRun {
@@ -98,9 +100,15 @@ const breaks = (story: Scenario, property: string): boolean =>
 function ofStory({ scenario: story, fallbackName, path }: FoundStory): BrokenRun | null {
   const resolved = resolveScenario(story, fallbackName);
   // The property that the story names comes first; others that break before it do not matter.
-  const failure = firstOf(resolved, breachesOf(resolved.run)) ?? playStory(resolved).failure;
+  const failure = firstOf(resolved, breachesOf(resolved.run)) ?? firstIn(resolved);
   if (failure === null) return null;
   return { story, shrinkable: () => story, resolved, failure, begin: () => beginRun(resolved), path };
+}
+
+/** An expectation that is not met has no cause to explain. */
+function firstIn(resolved: ResolvedScenario): Failure | null {
+  const { failure } = judgeStory(resolved);
+  return failure?.property === EXPECTED ? null : failure;
 }
 
 function firstOf(resolved: ResolvedScenario, properties: readonly string[]): Failure | null {

@@ -4,7 +4,16 @@ import { list, moment } from './format.ts';
 
 /** Why a step has not happened. */
 export interface Miss {
-  readonly why: 'late' | 'noEvent' | 'idle' | 'noMessage' | 'noFailure' | 'unfired' | 'noClient' | 'unanswered' | 'refused';
+  readonly why:
+    | 'late'
+    | 'noEvent'
+    | 'idle'
+    | 'noMessage'
+    | 'noFailure'
+    | 'unfired'
+    | 'noClient'
+    | 'unanswered'
+    | 'refused';
   readonly error?: string;
 }
 
@@ -50,8 +59,8 @@ export const accountInEnglish = {
   'account.otherRun': (p: { name: string }) =>
     `"${p.name}" was not checked: this is not the recorded run, and only its own test can check it`,
   'account.cutShort': () => 'the run used up its events before its end',
-  'account.noStart': (_: { atUs: number }) => 'no server was started',
-  'account.allDown': (_: { atUs: number }) => 'no server runs at the end, and no expectation says so',
+  'account.noStart': () => 'no server was started',
+  'account.allDown': () => 'no server runs at the end, and no expectation says so',
   'account.neverServed': (p: { atUs: number }) =>
     `the run ended at ${moment(p.atUs)} before its first leader, and no expectation says so`,
   'account.leaderless': (p: {

@@ -11,5 +11,6 @@ steps:
   - { at: 20s, write: { path: /c, value: '1', through: 3, session: kept } }
   - { at: 30s, restart: 1 }
 expect:
-  - { value: { at: 1, path: /b0, is: null } }
+  - { state: { 1: down } }
+breaks: [restart preserves acknowledged state, history is synced before the ACK of NEWLEADER]
 until: 50s

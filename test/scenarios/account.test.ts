@@ -41,9 +41,19 @@ describe('a step', () => {
       '{ after: 5th leaderActive, kill: 1, optional: true }',
     ],
     ['at: 2s, resume: 2', 'nothing to act on', 'at: 2s, resume: 1', '{ at: 1s, pause: 1 }'],
-    ['at: 2s, heal: [1, 2]', 'nothing to act on', 'at: 2s, heal: [1, 3]', '{ at: 1s, cut: [3, 1], ways: one }'],
-    ['at: 0s, failDisk: 1, operations: [truncate]', 'no such operation', 'at: 500ms, failDisk: 1, operations: [append]', SESSION],
-    ['at: 2s, fillDisk: [1, 2]', 'no such operation', 'at: 500ms, fillDisk: 1', SESSION],
+    [
+      'at: 2s, heal: [1, 2]',
+      'nothing to act on',
+      'at: 2s, heal: [1, 3]',
+      '{ at: 1s, cut: [3, 1], ways: one }',
+    ],
+    [
+      'at: 0s, failDisk: 1, operations: [truncate]',
+      'no such operation',
+      'at: 500ms, failDisk: 2, operations: [append]',
+      SESSION,
+    ],
+    ['at: 2s, fillDisk: [1, 2]', 'no such operation', 'at: 500ms, fillDisk: 2', SESSION],
     ['at: 2s, killClient: { by: 2 }', 'no such client', 'at: 2s, killClient: { by: 1 }', SESSION],
     ['at: 1ms, kill: leader', 'nothing to act on', 'at: 1s, kill: leader'],
     ['at: 1ms, cut: [leader, 1]', 'nothing to act on', 'at: 1s, cut: [leader, 1]'],
@@ -134,8 +144,14 @@ describe('a step', () => {
 
   it('that is too large is refused, although it only loses its connection', () => {
     const step = { at: '1s', create: { path: '/a', data: 'x'.repeat(2_000) } };
-    const story = { zablab: 2, ensemble: { servers: 3, juteMaxBuffer: 1_024 }, steps: [{ at: '0s', start: 'all' }, step] };
-    expect(said(resolveScenario(readStory(JSON.stringify(story)).scenario))).toMatch(/^noVerdict: .*refused with jute.maxbuffer/);
+    const story = {
+      zablab: 2,
+      ensemble: { servers: 3, juteMaxBuffer: 1_024 },
+      steps: [{ at: '0s', start: 'all' }, step],
+    };
+    expect(said(resolveScenario(readStory(JSON.stringify(story)).scenario))).toMatch(
+      /^noVerdict: .*refused with jute.maxbuffer/,
+    );
   });
 
   it('need not be answered if the story expects that', () => {
@@ -167,8 +183,12 @@ describe('an expectation', () => {
   });
 
   it('does not judge the length of an outage that still lasts', () => {
-    const limited = (until: string) => said(storyOf('{ at: 1s, kill: 3 }', `until: ${until}, expect: [{ outage: { atMost: 5s } }]`));
-    expect([limited('1.1s'), limited('3s')]).toEqual([expect.stringMatching(/^noVerdict: .*not ended yet/), 'passed']);
+    const limited = (until: string) =>
+      said(storyOf('{ at: 1s, kill: 3 }', `until: ${until}, expect: [{ outage: { atMost: 5s } }]`));
+    expect([limited('1.1s'), limited('3s')]).toEqual([
+      expect.stringMatching(/^noVerdict: .*not ended yet/),
+      'passed',
+    ]);
   });
 
   it('whose event never comes is not judged', () => {

@@ -4,7 +4,7 @@
  */
 import { properties } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import { type Failure, isOwn } from '../../run/failure.ts';
+import { type Failure, isOwn, LEADERLESS } from '../../run/failure.ts';
 import { propertySentence } from '../../text/property.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
 import type { Claim } from '../../text/words.ts';
@@ -87,7 +87,10 @@ export function explainFailure(
     sentence:
       failure.message === null && properties.some(({ name }) => name === property)
         ? propertySentence(property)
-        : { en: failure.message ?? property },
+        : {
+            en: failure.message ?? property,
+            ...(property === LEADERLESS && { 'zh-CN': '故障都已结束，集群却始终没有领导者' }),
+          },
     atUs: failure.atUs,
     values: valuesText(values),
     servers: serverValuesOf(scenario, failure, retraced.run),

@@ -24,7 +24,7 @@ interface Asked {
 }
 
 /** It happened; or it is a claim that had something to judge, and held. */
-export interface Seen extends Asked {
+interface Seen extends Asked {
   readonly outcome: 'seen';
 }
 
@@ -55,7 +55,8 @@ export const badIn = (account: Account): readonly Remark[] => remarksIn(account,
 export function missedIn(account: Account): readonly Remark[] {
   const missed = remarksIn(account, 'missed');
   const isJudged = account.some(
-    ({ kind, outcome }) => outcome === 'bad' || (outcome === 'seen' && CLAIMS.some((claim) => claim === kind)),
+    ({ kind, outcome }) =>
+      outcome === 'bad' || (outcome === 'seen' && CLAIMS.some((claim) => claim === kind)),
   );
   return isJudged || missed.length > 0 ? missed : [NOTHING_JUDGED];
 }

@@ -145,10 +145,8 @@ function ensembleEntries(
   if (known === undefined) return [];
   const ids = description.ensemble.servers.map(({ id }) => id);
   const about = { kind: 'run', name: ENSEMBLE } as const;
-  const missed = (id: 'account.noStart' | 'account.allDown' | 'account.neverServed'): readonly Entry[] => [
-    { ...about, outcome: 'missed', text: { id, params: { atUs: run.world.nowUs } } },
-  ];
-  if (!ids.some((id) => known.started.includes(id))) return missed('account.noStart');
+  const missed = (text: Remark['text']): readonly Entry[] => [{ ...about, outcome: 'missed', text }];
+  if (!ids.some((id) => known.started.includes(id))) return missed({ id: 'account.noStart', params: {} });
   const judgements = asked?.background === undefined ? run.judgements : [];
   const since = judgements.filter(({ atUs, doubt }) => atUs >= known.changedUs && doubt === undefined);
   const isExpected =
@@ -160,8 +158,8 @@ function ensembleEntries(
     return [{ kind: 'run', name: LEADERLESS, outcome: 'bad', text, atUs: run.world.nowUs }];
   }
   if (!isExpected && since.length === 0) {
-    if (!ids.some((id) => run.world.isUp(id))) return missed('account.allDown');
-    if (!known.hasServed) return missed('account.neverServed');
+    if (!ids.some((id) => run.world.isUp(id))) return missed({ id: 'account.allDown', params: {} });
+    if (!known.hasServed) return missed({ id: 'account.neverServed', params: { atUs: run.world.nowUs } });
   }
   return [{ ...about, outcome: 'seen' }];
 }

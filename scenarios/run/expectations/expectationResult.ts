@@ -77,11 +77,7 @@ export function toldExpectation(
 }
 
 /** The author's words, or ours. */
-export function expectationText(
-  { run, texts }: ResolvedScenario,
-  expectation: Expectation,
-  atUs: number,
-): Expected {
+function expectationText({ run, texts }: ResolvedScenario, expectation: Expectation, atUs: number): Expected {
   const index = run.steps.findIndex(
     ({ action }) => action.do === 'expect' && action.expectation === expectation,
   );

@@ -33,7 +33,7 @@ export interface ResolvedScenario {
   readonly claim?: { readonly name: string; readonly message: string | null; readonly atUs: number | null };
 }
 
-export interface AskedSteps {
+interface AskedSteps {
   readonly steps: readonly AuthoredStep[];
   /** For each step of the run: where it stands in the story. Null: it starts a client, or ends a fault that lasts `for` a while. */
   readonly origins: readonly (Path | null)[];

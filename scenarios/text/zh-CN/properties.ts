@@ -233,6 +233,7 @@ export const propertySentencesInChinese: Translation<typeof propertySentencesInE
 
 /** @returns Its title in Chinese, followed by the English one, which stories accept. */
 export function propertyInChinese(name: string): string {
-  const title = textOf(name)?.[0];
+  // It is judged at the end of a run, and is not in the catalogue.
+  const title = name === 'the ensemble has a leader' ? '集群有领导者' : textOf(name)?.[0];
   return title === undefined ? name : `${title}（${propertyTitle(name)}）`;
 }

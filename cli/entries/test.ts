@@ -1,8 +1,8 @@
 /** `zablab/test`: what a test file needs in any test runner. `zablab/vitest` and `zablab/node-test` add `invariant`. */
 export type { AnsweredWrite } from '../../scenarios/run/answeredWrites.ts';
 export type { EnsembleView, ServerView } from '../../scenarios/run/ensembleView.ts';
-export { ownProperty } from '../../scenarios/run/ownProperty.ts';
 export type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 export { anyFaultPlan, anyStory } from './invariants/arbitraries.ts';
 export { assertHolds } from './invariants/assertHolds.ts';
 export type { HoldsOptions } from './invariants/options.ts';
+export { ownProperty } from './invariants/ownProperty.ts';

@@ -6,6 +6,7 @@ import type { PartResult, ReplyBody } from '../../model/requests/reply.ts';
 import type { TransactionBody } from '../../model/tree/transaction.ts';
 import { textOf } from '../../model/wire/utf8.ts';
 import type { SeenObservation } from '../../sim/index.ts';
+import { refuseGuesses } from './misspeltFields.ts';
 
 /** A change of one znode whose client was told that it succeeded. The changes of a `multi` have the same zxid. */
 export interface AnsweredWrite {
@@ -24,13 +25,22 @@ export interface AnsweredWrite {
 
 type Change = Omit<AnsweredWrite, 'zxid' | 'atMs'>;
 
+const WRITE = {};
+refuseGuesses(
+  WRITE,
+  ['type', 'path', 'data', 'ephemeral', 'zxid', 'atMs'],
+  ['value', 'key', 'op', 'at', 'time', 'atUs', 'client', 'by', 'server', 'epoch', 'version'],
+);
+
 /** @returns The writes that are answered in a row: for each path the last one. */
 export function writesAnsweredIn(seen: SeenObservation): readonly AnsweredWrite[] {
   const answered = answeredIn(seen);
   if (answered?.reply.error !== 'OK') return [];
   const { zxid, body } = answered.reply;
   const byPath = new Map(changesOf(answered.request, body).map((change) => [change.path, change]));
-  return [...byPath.values()].map((change) => Object.freeze({ ...change, zxid, atMs: seen.atUs / 1_000 }));
+  return [...byPath.values()].map((change) =>
+    Object.freeze(Object.assign(Object.create(WRITE) as object, change, { zxid, atMs: seen.atUs / 1_000 })),
+  );
 }
 
 function changesOf(request: ClientRequest, result: ReplyBody | PartResult | null): readonly Change[] {

@@ -3,8 +3,8 @@ import { readTree, znodesOf } from '../../model/index.ts';
 import type { Tree } from '../../model/database/tree.ts';
 import { pathMistake } from '../../model/requests/path.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
-import { suggest } from '../text/suggest.ts';
 import { type AnsweredWrite, treeHas } from './answeredWrites.ts';
+import { refuseGuesses } from './misspeltFields.ts';
 import { described } from './options.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
@@ -59,6 +59,7 @@ export class ServerView {
     this.#zxid = server?.database.lastProcessedZxid ?? 0;
     this.#tree = server?.database.tree ?? null;
     this.#looks = looks;
+    for (const [name, field] of ownFields) Object.defineProperty(this, name, field);
   }
 
   /** `leader`, `follower`, `observer` or `standalone`, as `srvr` prints it; `looking` without a leader; or `down`. */
@@ -130,6 +131,24 @@ export class ServerView {
   }
 }
 
+const memberOf = (name: string): PropertyDescriptor =>
+  Object.getOwnPropertyDescriptor(ServerView.prototype, name) ?? {};
+
+/** `{ ...server }` and `JSON.stringify` see only the fields of the object itself. */
+const ownFields = ['mode', 'epoch', 'zxid'].map(
+  (name) => [name, { ...memberOf(name), enumerable: true }] as const,
+);
+
+// A method may be taken from its server, as in `({ read }) => read('/a')`.
+for (const name of ['read', 'exists', 'children', 'has']) {
+  const method = memberOf(name).value as (value: unknown) => unknown;
+  Object.defineProperty(ServerView.prototype, name, {
+    get(this: ServerView) {
+      return method.bind(this);
+    },
+  });
+}
+
 const wrongArgument = (key: string, expected: string, value: unknown): ScenarioError =>
   new ScenarioError([], { id: 'option.wrong', params: { of: '', key, expected, found: described(value) } });
 
@@ -170,20 +189,6 @@ export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
     this.#looks.hasSeenMemory = true;
     return this.#known.memory;
   }
-}
-
-/**
- * Tests run without a type check, and a comparison with `undefined` may hold in each run. Assertions and printers probe objects
- * for many fields, so only names that were probably meant for a field are refused.
- */
-function refuseGuesses(prototype: object, known: readonly string[], guesses: readonly string[]): void {
-  const get = (plain: object, word: string | symbol, receiver: unknown): unknown => {
-    if (typeof word === 'symbol' || word in plain) return Reflect.get(plain, word, receiver);
-    const suggestion = suggest(word, known);
-    if (suggestion === null && !guesses.includes(word)) return undefined;
-    throw new ScenarioError([], { id: 'option.unknownField', params: { key: word, suggestion, known } });
-  };
-  Object.setPrototypeOf(prototype, new Proxy({}, { get }));
 }
 
 refuseGuesses(

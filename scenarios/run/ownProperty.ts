@@ -16,6 +16,7 @@ import {
 } from '../../sim/index.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { eventNamed, type plainEventNames } from '../story/words/events.ts';
+import { refusingWordsOf } from './misspeltFields.ts';
 import {
   checkArgument,
   checkOptions,
@@ -120,6 +121,8 @@ export function ownProperty<Ghost = Record<string, unknown>, const Kind extends 
   const { name, mood = 'always', countsCases = false } = definition;
   if (definition.deadlineUs !== undefined) checkArgument('ownProperty', 'mood', mood, isEventually);
   const words = new Map(definition.watches.map((word) => [eventNamed(word), word]));
+  // With several kinds of events, a field of one may rightly be missing in another.
+  const guarded = refusingWordsOf(words.size === 1 ? String(Reflect.get(definition, 'observe')) : '');
   const checked = property<Ghost, ZabProcess>({
     name,
     mood,
@@ -130,7 +133,7 @@ export function ownProperty<Ghost = Record<string, unknown>, const Kind extends 
     deadlineUs: (ghost) => definition.deadlineUs?.(ghost) ?? Number.POSITIVE_INFINITY,
     observe(ghost, seen, states) {
       // Only the kinds in `watches` arrive here, with the data that the tables above give them.
-      const event = { ...seen, kind: words.get(seen.kind) } as WatchedEvent<Kind>;
+      const event = { ...seen, kind: words.get(seen.kind), data: guarded(seen.data) } as WatchedEvent<Kind>;
       try {
         return findingOf(definition.observe(ghost, event, states), mood, seen.row);
       } catch (error) {

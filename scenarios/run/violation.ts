@@ -8,11 +8,13 @@ import { shortened } from './logEntry.ts';
 import { FINDING_MAX, type Reading, type Violation } from './ownFinding.ts';
 import type { ZabStates } from './serverFacts.ts';
 
+/** Whether it has a class that JavaScript itself throws for wrong code. */
+export const isOfJavaScript = (error: unknown): boolean =>
+  error instanceof Error && /^(?:Type|Reference|Syntax|Range|URI|Eval|DataClone)Error$/.test(error.name);
+
 /** Whether an error is one of the test, and says nothing about the run. The name decides: the package has several bundles. */
 export const isMistakeOfTest = (error: unknown): error is Error =>
-  error instanceof Error &&
-  (['TypeError', 'ReferenceError', 'SyntaxError', 'ScenarioError'].includes(error.name) ||
-    'syscall' in error);
+  error instanceof Error && (isOfJavaScript(error) || error.name === 'ScenarioError' || 'syscall' in error);
 
 /** @throws ScenarioError if a function has returned a promise: its result would come after the run. */
 export function requireNoPromise(key: string, result: unknown): void {

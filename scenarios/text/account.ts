@@ -30,12 +30,13 @@ const misses: Readonly<Record<Miss['why'], string>> = {
 };
 
 /** What an invariant has looked at, if that was no evidence. */
-export type Idle = 'nothing' | 'down' | 'unanswered';
+export type Idle = 'nothing' | 'down' | 'unanswered' | 'noResult';
 
 const idles: Readonly<Record<Idle, string>> = {
   nothing: 'it never read a value of a server or an answered write',
   down: 'each server that it looked at was down',
   unanswered: 'no write had been answered when it looked at `answered`',
+  noResult: 'it only returned undefined and has no assertion; return true or false',
 };
 
 const claimText = ({ name, message }: { name: string; message: string | null }): string =>

@@ -1,9 +1,12 @@
 /** A test of a user passes only with evidence, and says why if it does not. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, assert, describe, expect, it } from 'vitest';
 import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
+import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
+import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import {
   diagnose,
   drawSwarm,
@@ -135,6 +138,89 @@ describe('assertHolds', () => {
     expect(fc.check(some, { seed: 1, numRuns: 4 })).toMatchObject({ failed: false, numRuns: 4 });
     const all = fc.check(fc.property(fc.constant(idle), (one) => assertHolds(one, { always: hasAll })));
     expect(String(all.errorInstance)).toContain('No verdict');
+  });
+});
+
+describe('slips in an invariant', () => {
+  const check = ({ epoch }: EnsembleView['servers'][number]): void => assert.isAtLeast(epoch, 0);
+  const UNDEFINED = 'only returned undefined';
+  /** As a user without a linter writes them. */
+  const written = (source: string) =>
+    (runInThisContext(`(assert, check) => ${source}`) as (...helpers: unknown[]) => () => unknown)(
+      assert,
+      check,
+    );
+
+  it.each([
+    [UNDEFINED, "({ servers }) => servers.find((s) => s.mode === 'observer')"],
+    [UNDEFINED, "({ servers }) => { servers.every((s) => s.read('/a') === null); }"],
+    [UNDEFINED, "function always({ servers }) { for (const s of servers) s.exists('/b'); }"],
+    [UNDEFINED, '(view) => view.answered.forEach(w => view.servers[0].has(w))'],
+    ['it never read a value', '() => {}'],
+    ['unknown field "value"', "({ answered }) => answered.every((w) => w.value !== 'x')"],
+    ['did you mean "path"', "({ answered }) => answered.every((w) => w.pth !== '/a')"],
+    ['passed', '({ servers }) => servers.forEach(check)'],
+    ['passed', '({ servers }) => { servers.forEach((s) => assert.exists(s.mode)); }'],
+    ['passed', '({ servers }) => { if (servers[0].epoch > 9) return false; }'],
+    ['passed', '({ servers }) => (servers[0].epoch > 9 ? false : undefined)'],
+    ['passed', "({ servers }) => servers.find((s) => s.exists('/a'))?.exists('/')"],
+    ['passed', '({ answered }) => answered.forEach((w) => assert.deepEqual(w, structuredClone(w)))'],
+    ['read("/a") "x"', "({ servers }) => servers.every(({ read }) => read('/a') === null)"],
+    ['violated at 0.', "({ servers }) => ({ ...servers[0] }).mode !== 'leader'"],
+    ['violated at 0.', "({ servers }) => !JSON.stringify(servers).includes('leader')"],
+  ])('%s: %s', (text, source) => {
+    expect(textOf(story, { always: written(source) })).toContain(text);
+  });
+
+  it('in its arguments', () => {
+    expect(textOf(story, { always: undefined as never })).toContain('always: expected');
+    expect(() => void Reflect.apply(assertHolds, null, [story, {}, { always: hasAll }])).toThrow(
+      'two arguments',
+    );
+    const holding = (one: object) => textOf(story, { always: hasAll, memory: { all: new Map([[1, one]]) } });
+    expect(
+      holding(
+        new (class Tally {
+          count = 0;
+        })(),
+      ),
+    ).toContain('an instance of Tally');
+    expect(holding([new Set([1]), new Date(0), Object.create(null)])).toBe('passed');
+    expect(textOf(withSteps(start, { at: '1s', kill: 2, optional: true }))).toContain('anyFaultPlan({ ids');
+    expect(textOf(withSteps(start, { at: '1s', kill: 2 }))).not.toContain('anyFaultPlan');
+  });
+
+  it('in the field of an event', () => {
+    const observing = (observe: (ghost: unknown, event: { data: object }) => boolean) =>
+      textOf(story, { always: ownProperty({ name: 'a', watches: ['leaderEstablished'], observe }) });
+    expect(observing((_, { data }) => Reflect.get(data, 'epok') !== 1)).toContain('unknown field "epok"');
+    expect(observing((_, { data }) => Reflect.get(data, 'epoch') === 1)).toBe('passed');
+  });
+
+  it.each<[string, InvariantOptions]>([
+    ['before any server has served', { story, always: ({ servers }) => servers[0]?.read('/a') === 'x' }],
+    ['digits', { story, always: ({ atMs }) => atMs < 2_000 || atMs.toFixed(-1) === '' }],
+    [
+      'the test itself is wrong',
+      { program: async (client) => (await (await client.connect()).create('/a')).repeat(-1) },
+    ],
+  ])('a canary fails: %s', async (text, options) => {
+    const canary = { ...options, folder, runs: 2, violated: true };
+    await expect(requireInvariant('canary', canary, import.meta.filename)).rejects.toThrow(text);
+  });
+
+  it('a module with named exports is checked, and `run` names the commands for it', async () => {
+    const module = `export const story = ${JSON.stringify(story)};
+export const always = ({ servers }) => servers[0].read('/a') === null;`;
+    const modules = folderWith({ 'named.mjs': module, 'typo.mjs': module.replace('read', 'raed') });
+    const checked = await zablab(['check', '.', '--no-built-in'], { directory: modules.path });
+    const run = await zablab(['run', 'named.mjs'], { directory: modules.path });
+    const typo = await zablab(['check', 'typo.mjs', '--no-built-in'], { directory: modules.path });
+    modules.remove();
+    expect(typo.err).toContain('did you mean "read"');
+    expect(checked.out).toMatch(/named\.mjs +always: violated in run 1/);
+    expect(run.code).toBe(2);
+    expect(run.err).toContain('"zablab check named.mjs" or "zablab fuzz named.mjs"');
   });
 });
 

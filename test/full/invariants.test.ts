@@ -71,6 +71,12 @@ test('one epoch', () => fc.assert(fc.property(anyStory({ servers: [3, 3] }), hol
   expect(status).toBe(1);
 });
 
+it('a mistake in `ownProperty` is a sentence', () => {
+  const text = `import { ownProperty } from 'zablab/test';
+ownProperty({ name: 'a', watches: ['aplied'], observe: () => true });`;
+  expect(runTests('node', 'own.test.js', text).output).toContain('did you mean "applied"');
+});
+
 const start = { at: '0s', start: 'all' };
 
 it('no answered write is lost, whatever is overwritten, deleted or cut off', () => {

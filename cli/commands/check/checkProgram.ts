@@ -174,7 +174,7 @@ async function checkInvariant(
   const digest = searches.at(-1)?.summary.digest ?? '';
   const evidence = {
     account,
-    failures: found === null ? [] : [await reported(subject, found, again, checking)],
+    failures: found === null ? [] : [withoutName(await reported(subject, found, again, checking), about)],
     summary: context.text(
       checkMessage('check.invariant', { runs, faults, hasHeld: verdictOf(account) === 'passed' }),
     ),
@@ -184,6 +184,10 @@ async function checkInvariant(
   };
   return judged({ ...about, subject: 'invariant' }, evidence, context);
 }
+
+/** The claim of a module has the name of its file, with which the line of `check` begins. */
+const withoutName = (failure: FailureRecord, { shown }: About): FailureRecord =>
+  failure.name === shown ? { ...failure, sentence: failure.sentence.replace(shown, 'always') } : failure;
 
 /** The runs without faults do not make up for a search that had no time. */
 const accountOf = ({ summary }: { readonly summary: Summary }): Account =>

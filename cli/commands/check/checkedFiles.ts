@@ -209,7 +209,7 @@ async function withoutOtherScripts(
   );
   const importers = new Map<string, string>();
   for (const [{ path, shown }, outline] of outlines)
-    for (const name of outline?.hasDefault === true ? outline.imports : [])
+    for (const name of outline?.hasSubject === true ? outline.imports : [])
       if (name.startsWith('.')) importers.set(withoutExtension(resolve(dirname(path), name)), shown);
   return files.map((file) => {
     const outline = outlines.get(file) ?? null;
@@ -223,7 +223,7 @@ async function withoutOtherScripts(
     const importer = importers.get(withoutExtension(file.path)) ?? file.shown;
     if (importer !== file.shown && !isCheckedItself(readFileSync(file.path, 'utf8')))
       return skipped(checkMessage('skip.imported', { importer }));
-    if (outline.hasDefault) return file;
+    if (outline.hasSubject) return file;
     return skipped(
       checkMessage(outline.imports.some((name) => TEST_RUNNERS.test(name)) ? 'skip.test' : 'skip.noExport'),
     );

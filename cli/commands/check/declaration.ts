@@ -64,8 +64,8 @@ export const checkCommand = {
         ],
         [
           ['*.mjs, *.ts', '*.mjs、*.ts'],
-          'modules with a default export. A client program must finish, and an invariant must hold',
-          '有默认导出的模块：客户端程序必须运行结束，不变式必须成立',
+          'modules with a default export, or with story and always. A client program must finish, and an invariant must hold',
+          '有默认导出、或导出 story 和 always 的模块：客户端程序必须运行结束，不变式必须成立',
         ],
         [
           'zoo.cfg',

@@ -1,17 +1,26 @@
 /** One story as an assertion. */
 import { basename } from 'node:path';
-import { explainFailure, playStory, resolveScenario, writeSteps } from '../../../scenarios/index.ts';
+import {
+  explainFailure,
+  playStory,
+  resolveScenario,
+  type Scenario,
+  ScenarioError,
+  writeSteps,
+} from '../../../scenarios/index.ts';
 import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
 import { checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
+import { messageOf } from '../../../scenarios/run/violation.ts';
 import {
   judgeAlone,
   type JudgedAlone,
   requireVerdict,
 } from '../../../scenarios/search/arbitraries/judgeAlone.ts';
 import { type Invariant, invariantRules, propertyOf, storyOf } from '../../search/code/invariant.ts';
+import { InputError } from '../../terminal/errors.ts';
 import { fileOfCaller, framesOfCaller, isInProperty } from './caller.ts';
 import { type HoldsOptions, reportRules } from './options.ts';
 import { forUser, testContext, TestReport } from './report.ts';
@@ -31,13 +40,12 @@ export function assertHolds<Memory = Record<string, unknown>>(
   const context = testContext();
   try {
     checkArgument('assertHolds', 'story', story, invariantRules.story);
-    checkOptions(
-      'assertHolds',
-      options,
-      rules,
-      (options as HoldsOptions | null)?.memory === undefined ? [] : ['always'],
-    );
+    if (arguments.length > 2) throw new InputError({ id: 'invariant.arguments', params: {} });
+    checkOptions('assertHolds', options, rules);
     const { always, memory, name } = options as HoldsOptions;
+    // A misspelt import is undefined.
+    if ('always' in options || memory !== undefined)
+      checkArgument('assertHolds', 'always', always, rules.always);
     const scenario = storyOf(story, { directory: context.io.directory });
     const properties =
       always === undefined ? [] : [propertyOf(name ?? 'always', { always, memory }, scenario).stated];
@@ -55,9 +63,20 @@ export function assertHolds<Memory = Record<string, unknown>>(
       report,
     );
   } catch (error) {
-    throw forUser(error, context);
+    const told = forUser(error, context);
+    if (!isOfPlan(error, story)) throw told;
+    throw new Error(context.text({ id: 'invariant.planIds', params: { sentence: messageOf(told) } }), {
+      cause: error,
+    });
   }
 }
+
+/** Whether an optional step, such as those of `anyFaultPlan`, names a server that the story does not have. */
+const isOfPlan = (error: unknown, story: Invariant['story']): boolean =>
+  error instanceof ScenarioError &&
+  error.problem.id === 'error.noSuchServer' &&
+  error.path[0] === 'steps' &&
+  (story as Partial<Scenario>).steps?.[Number(error.path[1])]?.optional === true;
 
 /** fast-check drops the errors of all stories but the simplest. So in a property, the report is made when it is read after that. */
 function errorOf({ story, account, failure }: JudgedAlone, report: TestReport): Error {

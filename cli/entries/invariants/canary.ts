@@ -1,10 +1,13 @@
 /** Which failure a test is looking for. */
+import { playStory, resolveScenario } from '../../../scenarios/index.ts';
 import { badIn } from '../../../scenarios/run/account/account.ts';
+import type { EnsembleView } from '../../../scenarios/run/ensembleView.ts';
 import { EXPECTED, type Failure } from '../../../scenarios/run/failure.ts';
 import { type Drawn, numberIn, STUCK, type Subject } from '../../../scenarios/search/subject.ts';
 import { propertyTitle } from '../../../model/properties/titles.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
 import type { ProgramResult } from '../../live/programs/programResult.ts';
+import { propertyOf } from '../../search/code/invariant.ts';
 
 /** True: the claim of the test. Otherwise the name of a built-in property, or a part of the message. */
 export type Violated = true | string | RegExp;
@@ -51,12 +54,30 @@ export function preferring(subject: Subject, property: string | null): Subject {
   };
 }
 
+const noneServes = ({ servers }: EnsembleView): boolean =>
+  servers.every(({ mode }) => mode === 'down' || mode === 'looking');
+
+/** A claim that is false before any server has served is false in a sound ensemble, too. */
+function isBeforeService({ story }: Drawn, { atUs }: Failure): boolean {
+  const { stated } = propertyOf('no server serves', { always: noneServes }, story);
+  const { failure } = playStory(resolveScenario(story), {
+    property: stated.name,
+    parts: { properties: [stated] },
+  });
+  return failure === null || atUs < failure.atUs;
+}
+
 /** Searches on after failures that are not the expected one. */
 export class Canary {
   /** Whether the failure that has ended the search is the expected one, and not a mistake. */
   isFound = false;
   /** The first failure that was not expected. */
-  other: { readonly run: number; readonly drawn: Drawn; readonly failure: Failure } | null = null;
+  other: {
+    readonly run: number;
+    readonly drawn: Drawn;
+    readonly failure: Failure;
+    readonly isEarly: boolean;
+  } | null = null;
   readonly subject: Subject;
 
   constructor(subject: Subject, claim: Claim, violated: Violated) {
@@ -82,9 +103,11 @@ export class Canary {
         const outcome = await searched.play(drawn);
         const { failure } = outcome;
         if (failure === null || claim.kindOf(failure) === 'mistake') return outcome;
-        this.isFound = isExpected(failure);
+        const isEarly =
+          violated === true && failure.property === claim.property && isBeforeService(drawn, failure);
+        this.isFound = !isEarly && isExpected(failure);
         if (this.isFound || failure.property.startsWith(STUCK)) return outcome;
-        this.other ??= { run: runs.get(drawn) ?? 1, drawn, failure };
+        this.other ??= { run: runs.get(drawn) ?? 1, drawn, failure, isEarly };
         return { ...outcome, failure: null };
       },
     };

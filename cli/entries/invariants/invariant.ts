@@ -42,7 +42,11 @@ export async function requireInvariant<Memory>(
     const search = searchOf(valid, { name, path, seed, running }, context);
     const test = new Test({ name, path, runs, seed, running, report }, search);
     const { account, text } = await (violated === false ? test.holds() : test.isViolated(violated));
-    if (verdictOf(account) === 'passed') return;
+    if (verdictOf(account) === 'passed') {
+      if (runs === 1 && valid.faults !== false && violated === false)
+        context.io.stderr.write(`${name}: ${context.text({ id: 'invariant.oneRun', params: {} })}\n`);
+      return;
+    }
     const error = new Error(text());
     // It would name only files of zablab.
     error.stack = `${error.name}: ${error.message}`;
@@ -121,7 +125,9 @@ class Test {
     const sentence = report.context.text(
       found !== null
         ? { id: 'invariant.notViolation', params: {} }
-        : { id: other === null ? 'invariant.held' : 'invariant.otherFailure', params: { runs, expected } },
+        : canary.other?.isEarly === true
+          ? { id: 'invariant.tooEarly', params: {} }
+          : { id: other === null ? 'invariant.held' : 'invariant.otherFailure', params: { runs, expected } },
     );
     const failures = other === null ? [] : [await this.recordOf(other, summary.account)];
     const rest = report.textOf(other === null ? summary.account : [SEARCHED], failures);

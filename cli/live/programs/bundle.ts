@@ -144,8 +144,8 @@ function loadError(error: unknown, shown: string): unknown {
   return new InputError({ id: 'wrong.programLoad', params: { path, why: oneLine(text) } });
 }
 
-/** Reads a script without running it. @returns Whether it has a default export, and what it imports. */
-export async function outlineOf(path: string): Promise<{ hasDefault: boolean; imports: readonly string[] }> {
+/** Reads a script without running it. @returns Whether it has a default export or those of an invariant, and what it imports. */
+export async function outlineOf(path: string): Promise<{ hasSubject: boolean; imports: readonly string[] }> {
   const { build } = await import('esbuild');
   const imports: string[] = [];
   const noted: Plugin = {
@@ -170,5 +170,11 @@ export async function outlineOf(path: string): Promise<{ hasDefault: boolean; im
       ? output?.exports.includes('default') === true
       : /^\s*(?:(?:module\.exports|exports\.default)\s*=|export\s*=)/m.test(source) ||
         (result === null && /^\s*export\s+default\b/m.test(source));
-  return { hasDefault, imports };
+  const isExported = (name: string): boolean =>
+    input?.format === 'esm'
+      ? output?.exports.includes(name) === true
+      : new RegExp(`^\\s*(?:(?:module\\.)?exports\\.|export\\s+(?:const|function)\\s+)${name}\\b`, 'm').test(
+          source,
+        );
+  return { hasSubject: hasDefault || ['story', 'always'].every(isExported), imports };
 }

@@ -19,6 +19,7 @@ import { type RecordedRun, RunRecorder, storyOfRun } from '../../../scenarios/se
 import { STUCK } from '../../../scenarios/search/subject.ts';
 import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
+import { isOfJavaScript } from '../../../scenarios/run/violation.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { OutsideWaits } from './outsideWaits.ts';
@@ -212,16 +213,12 @@ const errorText = (error: unknown, language: Language): string =>
         ? error
         : inspect(error);
 
-/** Such an error is never the violation that a canary expects. */
-const isMistake = (error: unknown): error is Error =>
-  error instanceof TypeError || error instanceof ReferenceError || error instanceof SyntaxError;
-
 function endOf(end: ProgramEnd, { placeIn }: OwnProgram): OwnEnd {
   if (end.type === 'finished') return { type: 'finished', place: null };
   if (end.type !== 'failed') return { type: end.type, place: placeOf(end.origin, placeIn) };
   const { error } = end;
   const why = inBoth((language) => errorText(error, language));
-  return { type: 'failed', why, isMistake: isMistake(error), place: placeOf(error, placeIn) };
+  return { type: 'failed', why, isMistake: isOfJavaScript(error), place: placeOf(error, placeIn) };
 }
 
 /** A program that has made this many requests when its time is over does not wait for anything. */

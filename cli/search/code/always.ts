@@ -24,6 +24,7 @@ import { ScenarioError } from '../../../scenarios/index.ts';
 import { eventKinds } from '../../../scenarios/story/words/events.ts';
 import { HELD, type Property, property } from '../../../sim/index.ts';
 import { TICK } from '../../../sim/tick.ts';
+import { mayAssert } from './assertions.ts';
 
 export type Always<Memory = Record<string, unknown>> = (ensemble: EnsembleView<Memory>) => unknown;
 
@@ -47,6 +48,7 @@ export function alwaysProperty(
   calling: Calling,
 ): Property<ZabProcess> {
   const holds = judgeOfResults();
+  const hasAssertions = mayAssert(always);
   return property<Ghost, ZabProcess>({
     name,
     mood: 'always',
@@ -68,9 +70,11 @@ export function alwaysProperty(
       // One event has several observations.
       if (writes.length === 0 && isSame(view, ghost.last)) return null;
       ghost.last = view;
+      let result: unknown;
       const failed = calling((): { readonly message: string | null } | null => {
         try {
-          return holds(always(view), looks, view) ? null : { message: null };
+          result = always(view);
+          return holds(result, looks, view) ? null : { message: null };
         } catch (error) {
           if (isMistakeOfTest(error)) throw error;
           return { message: messageOf(error) };
@@ -78,10 +82,11 @@ export function alwaysProperty(
       });
       const rows = seen.kind === TICK ? [] : [seen.row];
       if (failed !== null) return violation(rows, failed.message, looks, ghost, { states, ids });
-      // A function without a parameter claims nothing about the view: it leaves the run to the built-in properties.
-      const isConstant = always.length === 0 && looks.questions.length === 0 && !looks.hasSeenAnswered;
-      const idle =
-        isConstant && ids.some((id) => serverAt(states, id) !== null) ? null : idleOf(looks, ghost);
+      // `() => true` claims nothing about the view: it leaves the run to the built-in properties.
+      const isConstant =
+        result === true && always.length === 0 && looks.questions.length === 0 && !looks.hasSeenAnswered;
+      if (isConstant && ids.some((id) => serverAt(states, id) !== null)) return HELD;
+      const idle = idleOf(looks, ghost) ?? (result === undefined && !hasAssertions ? 'noResult' : null);
       if (idle === null) return HELD;
       if (IDLE_WEIGHTS[idle] > IDLE_WEIGHTS[ghost[IDLE]]) ghost[IDLE] = idle;
       return null;
@@ -92,7 +97,7 @@ export function alwaysProperty(
 const isSame = ({ atMs, servers }: EnsembleView<object>, last: Ghost['last']): boolean =>
   atMs === last?.atMs && servers.every((server, at) => ServerView.areSame(server, last.servers[at]));
 
-const IDLE_WEIGHTS = { nothing: 0, down: 1, unanswered: 2 } as const;
+const IDLE_WEIGHTS = { nothing: 0, down: 1, unanswered: 2, noResult: 3 } as const;
 
 /** @returns Why a call is no evidence; null if it is. */
 function idleOf({ questions, hasSeenRunning, hasSeenAnswered }: Looks, { answered }: Ghost): Idle | null {

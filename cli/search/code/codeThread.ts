@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Main } from '../../../scenarios/client/program/programRun.ts';
-import { applySettings } from '../../../scenarios/index.ts';
+import { applySettings, type Language, ScenarioError, tellError } from '../../../scenarios/index.ts';
 import { checkOptions } from '../../../scenarios/run/options.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { invariantSubject } from '../../../scenarios/search/subjects/stories.ts';
@@ -53,7 +53,7 @@ process.on('uncaughtException', (error) => fail(error));
 // A run has a listener of its own. What a finished run has left behind must not end the thread.
 process.on('unhandledRejection', () => {});
 
-interface Exports {
+interface Exports extends Partial<Record<keyof Invariant, unknown>> {
   readonly default?: unknown;
   readonly seeds?: unknown;
   readonly until?: unknown;
@@ -91,7 +91,9 @@ const program: OwnProgram = {
   placeIn,
   onTurn,
   async load() {
-    const { default: exported, until } = await freshExports();
+    const exports = await freshExports();
+    const { default: exported, until } = exports;
+    if (invariantIn(exports) !== null) throw new InputError({ id: 'invariant.notProgram', params: { path } });
     if (typeof exported !== 'function') throw new InputError({ id: 'wrong.programExport', params: { path } });
     const main: Main = async (client) => {
       const result: unknown = await (exported as Main)(client);
@@ -122,13 +124,27 @@ const isInvariant = (value: unknown): value is Invariant =>
   value !== null &&
   ('story' in value || 'always' in value || typeof Reflect.get(value, 'program') === 'function');
 
-function described({ default: exported, seeds = ['1'] }: Exports): Description {
-  if (isInvariant(exported)) {
-    checkOptions(path, exported, invariantRules, ['story', 'always']);
+/** @returns The default export, or the named ones; null if they are no invariant. */
+function invariantIn({ default: exported, story, always, memory, faults }: Exports): Invariant | null {
+  if (isInvariant(exported)) return exported;
+  if (always === undefined || (story === undefined && exported !== undefined)) return null;
+  if (typeof exported === 'function')
+    throw new InputError({
+      id: 'wrong.together',
+      params: { one: `${path}: always`, other: 'export default function' },
+    });
+  return { story, always, memory, faults } as Invariant;
+}
+
+function described(exports: Exports): Description {
+  const { default: exported, seeds = ['1'] } = exports;
+  const claim = invariantIn(exports);
+  if (claim !== null) {
+    checkOptions(path, claim, invariantRules, ['story', 'always']);
     const place: Required<Place> = { directory: dirname(bundle.path), usedFiles: [] };
-    const story = storyOf(exported.story, place);
+    const story = storyOf(claim.story, place);
     const files = place.usedFiles.map((file) => file.path);
-    return { kind: 'invariant', story, files, added: exported.faults === false ? 'delays' : 'faults' };
+    return { kind: 'invariant', story, files, added: claim.faults === false ? 'delays' : 'faults' };
   }
   const source = typeof exported === 'function' ? String(exported) : null;
   if (source === null || /^class\b/.test(source)) return { kind: 'other' };
@@ -148,7 +164,12 @@ const supervised: Calling = (code) => {
     return code();
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    const params = { place: placedIn(path, placeOf(error, placeIn)), why: oneLine(error.message) };
+    const told = (language: Language): string =>
+      oneLine(error instanceof ScenarioError ? tellError(error, language) : error.message);
+    const params = {
+      place: placedIn(path, placeOf(error, placeIn)),
+      why: { en: told('en'), 'zh-CN': told('zh-CN') },
+    };
     throw new InputError({ id: 'wrong.invariant', params });
   } finally {
     onTurn(null);
@@ -160,9 +181,11 @@ let invariant: Subject | undefined;
 async function newInvariant(changes: Changes): Promise<Subject> {
   const exports = await loadedExports();
   const about = described(exports);
-  if (about.kind !== 'invariant') throw new InputError({ id: 'wrong.otherCode', params: { path } });
+  const claim = invariantIn(exports);
+  if (about.kind !== 'invariant' || claim === null)
+    throw new InputError({ id: 'wrong.otherCode', params: { path } });
   const story = applySettings(about.story, settingsOf(changes));
-  const { stated } = propertyOf(path, exports.default as Invariant, story, supervised);
+  const { stated } = propertyOf(path, claim, story, supervised);
   return invariantSubject(story, stated, about.added);
 }
 

@@ -1,7 +1,13 @@
 /** An invariant of the user over a story, as a property. */
 import { fileURLToPath } from 'node:url';
 import type { ZabProcess } from '../../../model/index.ts';
-import { beginRun, checkScenario, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
+import {
+  beginRun,
+  checkScenario,
+  resolveScenario,
+  type Scenario,
+  ScenarioError,
+} from '../../../scenarios/index.ts';
 import { isBoolean, isObject, isProperty, isText, type OptionRules } from '../../../scenarios/run/options.ts';
 import { findingOf } from '../../../scenarios/run/ownProperty.ts';
 import { withUnseen } from '../../../scenarios/run/watchedEvents.ts';
@@ -37,6 +43,19 @@ function canBeCopied(value: unknown): boolean {
     return typeof value === 'object' && structuredClone(value) !== null;
   } catch {
     return false;
+  }
+}
+
+/** @throws ScenarioError if the memory has an instance of a class of the user: its copy would have no methods. */
+function requireNoInstance(memory: unknown): void {
+  const values = new Set([memory]);
+  for (const value of values) {
+    if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue;
+    const name = (Object.getPrototypeOf(value) as object | null)?.constructor.name ?? 'Object';
+    if (name !== structuredClone(value).constructor.name && !Object.hasOwn(value, 'constructor'))
+      throw new ScenarioError([], { id: 'option.instance', params: { name } });
+    const inner: unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
+    for (const one of inner) values.add(one);
   }
 }
 
@@ -82,6 +101,7 @@ export function propertyOf(
   calling: Calling = (code) => code(),
 ): { readonly stated: Property<ZabProcess>; readonly unseen: ReadonlySet<string> } {
   if (typeof always === 'function') {
+    requireNoInstance(memory);
     const claim = { always: always as Always<object>, memory };
     return {
       stated: alwaysProperty(freeName(name), claim, castOf(story).servers, calling),

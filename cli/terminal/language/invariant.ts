@@ -31,5 +31,14 @@ export const invariantInEnglish = {
     `expected ${violation(p)}, but the invariant held in ${count(p.runs, 'run')}`,
   'invariant.otherFailure': (p: Expected) =>
     `expected ${violation(p)}, but found only other failures in ${count(p.runs, 'run')}. \`violated\` can name the expected one. The first was:`,
+  'invariant.tooEarly': () =>
+    'expected a violation, but the invariant is false before any server has served, which shows nothing about the search:',
+  'invariant.oneRun': () =>
+    'no fault was added, because the first run has none: raise `runs`, or set `faults: false`',
+  'invariant.arguments': () => 'assertHolds: expected two arguments, as in assertHolds(story, { always })',
+  'invariant.planIds': (p: { sentence: string }) =>
+    `${p.sentence}; if anyFaultPlan has drawn this step, give it the servers of the story, as in anyFaultPlan({ ids: [1] })`,
+  'invariant.notProgram': (p: { path: string }) =>
+    `${p.path} is an invariant, not a program: use "zablab check ${p.path}" or "zablab fuzz ${p.path}"`,
   'invariant.shrinking': (p: { steps: number }) => `violated; shrinking, ${count(p.steps, 'step')} left`,
 };

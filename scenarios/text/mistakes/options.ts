@@ -26,6 +26,8 @@ export const optionsInEnglish = {
     `${begun(p.of)}kinds: ${p.kinds.join(', ')} cannot be drawn among ${p.servers === 1 ? 'one server' : `${p.servers} servers`}`,
   'option.takenName': (p: { name: string }) => `two properties have the name "${p.name}": choose another`,
   'option.async': (p: { key: string }) => `${p.key}: expected a function that is not async`,
+  'option.instance': (p: { name: string }) =>
+    `memory: each run gets a copy, and an instance of ${p.name} cannot be copied; create it in \`always\`, as in memory.mine ??= new ${p.name}()`,
   'option.result': (p: { key: string; found: string }) =>
     `${p.key}: expected true or false, found ${p.found}, which could never fail; to fail with a message, throw an error`,
 };

@@ -20,6 +20,7 @@ const idles = {
   nothing: '它从未读取服务器的值或已应答的写入',
   down: '它查看的服务器都已停机',
   unanswered: '它查看 `answered` 时还没有写入得到应答',
+  noResult: '它只返回了 undefined，且没有断言；请返回 true 或 false',
 };
 
 export const accountInChinese: Translation<typeof accountInEnglish> = {

@@ -22,5 +22,12 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.held': (p) => `${expectation(p.expected)}，但在 ${p.runs} 次运行中都成立`,
   'invariant.otherFailure': (p) =>
     `${expectation(p.expected)}，但在 ${p.runs} 次运行中只发现了别的失败。可以用 \`violated\` 指明预期的失败。第一个是：`,
+  'invariant.tooEarly': () => '应当被破坏，但不变式在任何服务器提供服务之前就不成立，这不能说明搜索有效：',
+  'invariant.oneRun': () => '没有添加任何故障，因为第一次运行不含故障：请增大 `runs`，或设置 `faults: false`',
+  'invariant.arguments': () => 'assertHolds：应有两个参数，例如 assertHolds(story, { always })',
+  'invariant.planIds': (p) =>
+    `${p.sentence}；如果这一步由 anyFaultPlan 生成，请把故事中的服务器告诉它，例如 anyFaultPlan({ ids: [1] })`,
+  'invariant.notProgram': (p) =>
+    `${p.path} 是不变式，不是程序：请使用 “zablab check ${p.path}” 或 “zablab fuzz ${p.path}”`,
   'invariant.shrinking': (p) => `被破坏；正在缩短，还剩 ${p.steps} 步`,
 };

@@ -16,6 +16,8 @@ export const optionsInChinese: Translation<typeof optionsInEnglish> = {
     `${begun(p.of)}kinds：只有 ${p.servers} 台服务器时无法生成 ${p.kinds.join('、')}`,
   'option.takenName': (p) => `有两个性质都叫“${p.name}”：请换一个名字`,
   'option.async': (p) => `${p.key}：应为非 async 函数`,
+  'option.instance': (p) =>
+    `memory：每次运行都使用一份副本，而 ${p.name} 的实例无法复制；请在 \`always\` 中创建它，例如 memory.mine ??= new ${p.name}()`,
   'option.result': (p) =>
     `${p.key}：应返回 true 或 false，实为 ${p.found}，这样永远不会失败；若要带着消息失败，请抛出错误`,
 };

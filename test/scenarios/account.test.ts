@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   badIn,
   type Entry,
+  fuzzCase,
   missedIn,
   readStory,
   remarkText,
@@ -270,6 +271,14 @@ describe('the ensemble', () => {
 });
 
 describe('a run', () => {
+  it.each(['1/2220', '1/5377'])(
+    '%s has no leader because a new member was restarted too early, which is a fault',
+    (seed) => {
+      const { played, verdict } = fuzzCase({ profile: 'all' }, seed);
+      expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.missingMembers' } }]);
+    },
+  );
+
   it('that has used up its events has not passed', () => {
     const story = storyOf('{ at: 1s, kill: 1 }');
     expect(verdictOf(judgeStory(story, { eventsMax: 200 }).account)).toBe('noVerdict');

@@ -8,6 +8,7 @@ import { hasBothQuorums } from '../../../model/membership/reconfigState.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Expectation, RunDescription } from '../../story/resolve/resolved.ts';
 import { accountInEnglish } from '../../text/account.ts';
+import { chronicleOf } from '../chronicle.ts';
 import { type Failure, LEADERLESS } from '../failure.ts';
 import type { ZabRun } from '../runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../serverFacts.ts';
@@ -39,6 +40,7 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
   )
     return null;
   const running = serversOf(started, run.world.states());
+  if (running.some(({ config }) => config.reconfigEnabled) && hasLostMember(run)) return null;
   const voters = ensemble.servers.filter(({ isSpare }) => isSpare !== true).length;
   const haveQuorum =
     running.length === 0
@@ -76,6 +78,10 @@ export function leaderlessIn(description: RunDescription, run: ZabRun): Failure 
     message: accountInEnglish['account.leaderless'](found),
   };
 }
+
+/** A server that is restarted before it has learnt that it is a member exits, until an operator gives it the configuration. */
+const hasLostMember = (run: ZabRun): boolean =>
+  chronicleOf(run).exits.some(({ server, refusal }) => refusal === 'notAMember' && !run.world.isUp(server));
 
 const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Readonly<Server>[] =>
   ids.flatMap((id) => serverAt(states, id) ?? []);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
+import { isBrief } from '../support/amount.ts';
 import { client } from '../fuzz/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
@@ -71,6 +72,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     capsule: 'ephemeral.zsim',
     recording: 'program.ndjson',
     link: 'http://127.0.0.1:4173/#story=one-write',
+    log: 'zk1.log',
   },
   serve: {
     none: '--port 0 --record r.ndjson',
@@ -165,6 +167,12 @@ const unseen: Readonly<Record<string, string>> = {
   'explain capsule --release': 'a variant breaks it in every release',
   'explain --bugs': 'these stories name their variants',
   'fuzz command --strict': 'no session expires: test/full/execVerdicts.test.ts has one',
+  ...Object.fromEntries(
+    ['view', 'diagnose', 'measure'].map((name) => [
+      `${name} --strict`,
+      'these inputs pass: test/verdicts/commands.test.ts has others',
+    ]),
+  ),
   'view --open': 'it starts a browser',
   'shell --connect': 'it needs a server: test/shell/network.test.ts has one',
 };
@@ -209,7 +217,11 @@ describe.each(commands)('$name', ({ name, argument, options }) => {
     expect(Object.keys(inputs)).toEqual(expect.arrayContaining([...(argument?.takes ?? ['none'])]));
   });
 
-  it.each(Object.entries(inputs))('%s', async (kind, all) => {
+  // Each line of these two starts threads, and all their kinds take seven minutes.
+  const isShortened = isBrief && ['check', 'fuzz'].includes(name);
+  const kinds = Object.entries(inputs).filter(([kind]) => !isShortened || kind === 'story');
+
+  it.each(kinds)('%s', async (kind, all) => {
     let ignored = Object.entries(options).filter(([key]) =>
       [name, `${name} ${kind}`].every((where) => !(`${where} ${optionName(key)}` in unseen)),
     );

@@ -170,7 +170,7 @@ const unseen: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ['view', 'diagnose', 'measure'].map((name) => [
       `${name} --strict`,
-      'these inputs pass: test/verdicts/commands.test.ts has others',
+      'these inputs pass: test/cli/verdicts.test.ts has others',
     ]),
   ),
   'view --open': 'it starts a browser',

@@ -8,7 +8,7 @@ import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
 import { resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
 import { type Answer, answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 import { client } from '../fuzz/execHost.ts';
-import { isFull, oneIn } from '../support/amount.ts';
+import { isBrief } from '../support/amount.ts';
 import { type Sabotage, sabotages } from './sabotages.ts';
 
 const all = Object.entries<Sabotage>(sabotages).map(([name, sabotage], index) => ({
@@ -77,10 +77,9 @@ describe.each(Object.entries(commands))('%s', (_way, command) => {
 describe('fuzz --exec', () => {
   const exec = (file: string) =>
     zablab('fuzz', file, '--exec', client('careful'), '--faults', 'loseRequest', '--timeout', '10s');
-  // Without servers the command waits for its time limit.
-  const cases = isFull ? all : oneIn(2, all.slice(2));
 
-  it.each(cases)('$name', async ({ index }) => {
+  // Without servers the command waits for its time limit, and is refused as one that fails without faults.
+  it.each(all)('$name', async ({ index }) => {
     const spoilt = await exec(`spoilt-${index}.json`);
     expect([1, 2, 3], textOf(spoilt)).toContain(spoilt.code);
     const sound = await exec(`sound-${index}.json`);
@@ -172,7 +171,7 @@ describe('a generated story', () => {
         for (const [name, spoil] of Object.entries(spoilers))
           expect(verdictOf(spoil(story)), name).toBe(name === 'a bug is on' ? 'failed' : 'noVerdict');
       }),
-      { numRuns: isFull ? 200 : 10 },
+      { numRuns: isBrief ? 20 : 200 },
     );
   });
 });

@@ -4,7 +4,21 @@ import type { Property } from '../../sim/index.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { propertyNames } from '../story/words/propertyNames.ts';
 import { ASSERTION, EXPECTED, LEADERLESS } from './failure.ts';
-import { areProperties, checkArgument, checkOptions, isBoolean, isFunction, isLimit, isList, isListOf, isObject, isOneOf, isText, type OptionRule, type OptionRules } from './options.ts';
+import {
+  areProperties,
+  checkArgument,
+  checkOptions,
+  isBoolean,
+  isFunction,
+  isLimit,
+  isList,
+  isListOf,
+  isObject,
+  isOneOf,
+  isText,
+  type OptionRule,
+  type OptionRules,
+} from './options.ts';
 import * as playing from './play.ts';
 import type { Played, PlayOptions } from './play.ts';
 import * as running from './run.ts';

@@ -55,7 +55,8 @@ function completeLater(
   ticket: Ticket,
   failed: boolean,
 ): void {
-  if (failed && !world.failedDisks.includes(process.id)) world.failedDisks = [...world.failedDisks, process.id];
+  if (failed && !world.failedDisks.includes(process.id))
+    world.failedDisks = [...world.failedDisks, process.id];
   const { condition } = process.disk;
   const slow = condition === HEALTHY ? undefined : condition.slow[operation];
   const latency = slow ?? usualLatency(world.setting.disk, operation);

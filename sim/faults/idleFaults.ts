@@ -34,7 +34,8 @@ function isWhole(world: AnyWorld, pair: readonly [Target, Target]): boolean {
   const [a = null, b = null] = pair.map((target) => knownProcess(world, target));
   if (a === null || b === null) return true;
   const { network } = world;
-  const isOpen = (from: number, to: number): boolean => !network.isCut(from, to) && network.flapOf(from, to) === NO_FLAP;
+  const isOpen = (from: number, to: number): boolean =>
+    !network.isCut(from, to) && network.flapOf(from, to) === NO_FLAP;
   return isOpen(a, b) && isOpen(b, a) && !world.states().isHindered(a, b);
 }
 

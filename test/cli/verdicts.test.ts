@@ -66,7 +66,7 @@ describe('a command that judges', () => {
     ['run unawaited.mjs', 3, 'under way (create /no/a)'],
     ['run sound.mjs --story late.yaml', 3, '{ at: 1m, kill: 1 } never happened'],
   ])('%s exits %i', async (line, code, text) => {
-    expect(await zablab(line)).toEqual({ code, text: expect.stringContaining(text) });
+    expect(await zablab(line)).toEqual({ code, text: expect.stringContaining(text) as unknown });
   });
 
   it('gets its 0 from an account, unless it compares, or does no more than it was asked to', () => {
@@ -123,14 +123,14 @@ describe('--do', () => {
   it('must happen itself', async () => {
     expect(await zablab('run fresh-five --do', '1s kill leader')).toEqual({
       code: 3,
-      text: expect.stringContaining('found nothing to act on'),
+      text: expect.stringContaining('found nothing to act on') as unknown,
     });
   });
 
   it('keeps the expectations of a file', async () => {
     expect(await zablab('run sound.yaml --do', '3s kill 3')).toEqual({
       code: 1,
-      text: expect.stringContaining('✗ 3 leads'),
+      text: expect.stringContaining('✗ 3 leads') as unknown,
     });
   });
 });

@@ -10,6 +10,8 @@ export interface Correction {
 const corrections: readonly (readonly [RegExp, Correction])[] = [
   // Its read waits for an event that never comes.
   [/^run everything\.yaml/, { code: 3 }],
+  // Its only run with a fault ends in a connection error, so none has passed.
+  [/^fuzz --exec node client\.cjs once .*--tolerate/, { code: 3 }],
   // `--do` drops the expectations of a built-in story.
   [/^run fresh-five .*--do /, { empty: ['expectations'] }],
 ];

@@ -30,7 +30,9 @@ describe.each(commits)('of %s', (commit) => {
     it.each(Object.entries(stories))('%s is the run that it was', (file, expected) => {
       const result = runScenario(resolveScenario(readStory(textOf(file)).scenario));
       const isCorrected = correctionOf(`run ${file}`).code === 3;
-      expect(result).toMatchObject(isCorrected ? { ...expected, isOk: false, verdict: 'noVerdict' } : expected);
+      expect(result).toMatchObject(
+        isCorrected ? { ...expected, isOk: false, verdict: 'noVerdict' } : expected,
+      );
     });
   });
 

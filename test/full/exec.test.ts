@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { isBrief } from '../support/amount.ts';
 import { binary, repository } from '../cli/host.ts';
 import { client, curatorJars, laboratory, node } from '../fuzz/execHost.ts';
 
@@ -18,7 +19,7 @@ const failure = (kind: string, sentence: RegExp) => ({
 const LATE = /create of .* was committed late.*created it again/;
 
 describe('without hints', () => {
-  it.each([
+  const programs = [
     [
       'counter',
       failure('wrongResult', /reply to the 1st set of \/visits was lost; the client wrote it again/),
@@ -30,17 +31,22 @@ describe('without hints', () => {
     ['publish', failure('wrongResult', /lagged behind the 1st create/)],
     ['watch', failure('hang', /lost its connection after the 1st exists/)],
     ['lock', failure('hang', LATE)],
-  ])('kazoo: %s fails, and passes when it is corrected', async (name, expected) => {
-    const { found } = laboratory();
-    const command = `${PYTHON} "${file('programs.py')}" ${name}`;
-    const { code, failures } = await found(command, '--workers', '5');
-    // A lost leader ends the same watch, and a hang has no message that would show this.
-    const own = failures.filter(
-      ({ kind, faultKinds }) => kind !== 'hang' || faultKinds.join() !== 'lostLeader',
-    );
-    expect({ code, own }).toMatchObject({ code: 1, own: [expected] });
-    expect(await found(`${command} fixed`, '--workers', '5')).toMatchObject({ code: 0, failures: [] });
-  });
+  ] as const;
+
+  it.each(programs.filter(([name]) => !isBrief || ['counter', 'job', 'publish', 'lock'].includes(name)))(
+    'kazoo: %s fails, and passes when it is corrected',
+    async (name, expected) => {
+      const { found } = laboratory();
+      const command = `${PYTHON} "${file('programs.py')}" ${name}`;
+      const { code, failures } = await found(command, '--workers', '5');
+      // A lost leader ends the same watch, and a hang has no message that would show this.
+      const own = failures.filter(
+        ({ kind, faultKinds }) => kind !== 'hang' || faultKinds.join() !== 'lostLeader',
+      );
+      expect({ code, own }).toMatchObject({ code: 1, own: [expected] });
+      expect(await found(`${command} fixed`, '--workers', '5')).toMatchObject({ code: 0, failures: [] });
+    },
+  );
 
   it("Curator's InterProcessMutex fails, and passes when it is corrected", async () => {
     const { found, path } = laboratory();

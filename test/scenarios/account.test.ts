@@ -287,8 +287,12 @@ describe('a run', () => {
 });
 
 describe('an account', () => {
-  const entry = (kind: Entry['kind'], name: string, outcome: Entry['outcome']): Entry =>
-    ({ kind, name, outcome, text: { en: name } }) as Entry;
+  const entry = (kind: Entry['kind'], name: string, outcome: Entry['outcome']): Entry => ({
+    kind,
+    name,
+    outcome,
+    text: { en: name },
+  });
   const judged = entry('property', 'any', 'seen');
 
   it('needs a claim that was judged', () => {

@@ -52,7 +52,12 @@ export function storyCandidate(
           : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests }))];
       const whole = {
         ...result,
-        account: [...result.account, ...differs, ...lossesOf(found, prepared, context), ...sharedPortsOf(prepared)],
+        account: [
+          ...result.account,
+          ...differs,
+          ...lossesOf(found, prepared, context),
+          ...sharedPortsOf(prepared),
+        ],
       };
       return {
         ...storyRecord(about, { input, found, prepared, changes, page, result: whole }, context),
@@ -80,7 +85,9 @@ const lossesOf = (
 /** The model lets two servers listen on one port. A real one cannot. */
 const sharedPortsOf = ({ resolved }: PreparedRun): Account =>
   resolved.warnings.flatMap(({ problem: text }, index) =>
-    text.id === 'zooCfg.addressTwice' ? [{ kind: 'finding', name: `port ${index}`, outcome: 'bad', text }] : [],
+    text.id === 'zooCfg.addressTwice'
+      ? [{ kind: 'finding', name: `port ${index}`, outcome: 'bad', text }]
+      : [],
   );
 
 /** @returns Null if it was interrupted. */

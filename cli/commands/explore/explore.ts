@@ -86,7 +86,10 @@ export async function explore([word]: Words, options: ExploreOptions, context: C
     leftOut: leftOutOf(found.scenario, story, bound, exploration),
   };
   const isCutOff = story.until !== found.scenario.until;
-  const account = exploredAccount(story, searched, { isCutOff, isAdapted: found.kind === 'builtIn' && story !== found.scenario });
+  const account = exploredAccount(story, searched, {
+    isCutOff,
+    isAdapted: found.kind === 'builtIn' && story !== found.scenario,
+  });
   const explored = { ...searched, account };
   if (options.json === true)
     printJson({ ...documentOf(explored), ...verdictFields(account, context), otherBuilds }, context);

@@ -17,9 +17,17 @@ export function exploredAccount(
     return found.properties.map((property) => failureEntry({ property, event: 0, atUs: 0, message: null }));
   // A bound that asks for nothing may leave no more to judge than the story has.
   const isEmpty = Object.values(bound).every((count) => count === 0);
-  const kinds = ['run', 'step', ...(isCutOff || isAdapted ? [] : ['expectation']), ...(isEmpty ? ['property'] : [])];
+  const kinds = [
+    'run',
+    'step',
+    ...(isCutOff || isAdapted ? [] : ['expectation']),
+    ...(isEmpty ? ['property'] : []),
+  ];
   const before = judgeStory(resolveScenario(story)).account.filter(
-    (entry) => kinds.includes(entry.kind) && entry.path?.[0] !== 'breaks' && !isUnderWay(entry, isCutOff ? WAITING : ['unanswered']),
+    (entry) =>
+      kinds.includes(entry.kind) &&
+      entry.path?.[0] !== 'breaks' &&
+      !isUnderWay(entry, isCutOff ? WAITING : ['unanswered']),
   );
   return [
     ...before,
@@ -30,7 +38,14 @@ export function exploredAccount(
   ];
 }
 
-const WAITING: readonly Miss['why'][] = ['unanswered', 'late', 'noEvent', 'unfired', 'noMessage', 'noFailure'];
+const WAITING: readonly Miss['why'][] = [
+  'unanswered',
+  'late',
+  'noEvent',
+  'unfired',
+  'noMessage',
+  'noFailure',
+];
 
 /** The search may begin in the middle of the first election or of a request: it tries every way in which they can end. */
 function isUnderWay(entry: Entry, reasons: readonly Miss['why'][]): boolean {

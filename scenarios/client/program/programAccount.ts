@@ -25,7 +25,10 @@ export function requestEntries({ history, clientCount: clients, connecting }: Pr
     const why = reply === null ? error : refusalIn(request, reply);
     return why === null ? [] : [{ first: nameOf(request), error: why }];
   });
-  const underWay = [...open.map(({ request }) => nameOf(request)), ...Array<string>(connecting).fill('connect')];
+  const underWay = [
+    ...open.map(({ request }) => nameOf(request)),
+    ...Array<string>(connecting).fill('connect'),
+  ];
   const [firstOpen] = underWay;
   const [firstRefused] = refused;
   return [

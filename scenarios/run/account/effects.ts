@@ -111,7 +111,8 @@ function note(effects: Effects, { kind, process, data }: SeenObservation, view: 
   else if (kind === 'messageHeld') count(effects, keys.hold((data as { readonly name: string }).name));
   else if (kind === 'limitExceeded') {
     const { what, peer } = data as Extract<ZabObservation, { readonly kind: typeof kind }>;
-    if (what === 'request' || what === 'reply') count(effects, overLimit(what === 'reply' ? process : (peer ?? 0)));
+    if (what === 'request' || what === 'reply')
+      count(effects, overLimit(what === 'reply' ? process : (peer ?? 0)));
   } else if (kind === 'clientDisturbed') {
     const { trigger, fault, client } = data as ClientDisturbed;
     if (trigger !== null) count(effects, keys.trigger(trigger, fault));
@@ -164,7 +165,8 @@ function noteRequest(effects: Effects, event: RequestEvent): void {
   effects.open--;
   if (event.kind === 'lost' && connectedUs === null) return;
   noteClient(effects, client);
-  const error = event.kind === 'answered' ? refusalIn(request, event.answered.reply) : limitOf(effects, process);
+  const error =
+    event.kind === 'answered' ? refusalIn(request, event.answered.reply) : limitOf(effects, process);
   if (error !== null) effects.counts = effects.counts.set(key, { ...known, error });
   else count(effects, event.kind === 'lost' ? keys.loss(process, request) : key);
 }

@@ -109,7 +109,8 @@ class StepReader {
     const applied = taken.filter(({ fault, times }) => times > (this.idle.get(fault) ?? 0));
     const last = applied.at(-1)?.fault;
     if (last === undefined) return { why: 'idle' };
-    if (last.kind === 'disk') return applied.some(({ fault }) => this.missedEffect(fault) === null) ? null : { why: 'noFailure' };
+    if (last.kind === 'disk')
+      return applied.some(({ fault }) => this.missedEffect(fault) === null) ? null : { why: 'noFailure' };
     // All of them mean the same client, or arm the same trigger.
     return this.missedEffect(last);
   }

@@ -212,14 +212,20 @@ function arePropertiesMet(
 
 /** @returns Why an expectation that is met had nothing to judge; null if it had something. */
 export function nothingToJudge(expectation: Expectation, instant: Instant): ExpectationMessage | null {
-  const { states, verdicts } = instant;
+  const { states } = instant;
   if (expectation.kind === 'holds') {
-    const properties = verdicts().flatMap(({ name, exercised }) =>
-      exercised === 0 && expectation.properties.includes(name) ? [name] : [],
-    );
+    const properties = instant
+      .verdicts()
+      .flatMap(({ name, exercised }) =>
+        exercised === 0 && expectation.properties.includes(name) ? [name] : [],
+      );
     return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
   }
-  if (expectation.kind === 'outage' && expectation.atMostUs !== null && instant.outages().at(-1)?.untilUs === null)
+  if (
+    expectation.kind === 'outage' &&
+    expectation.atMostUs !== null &&
+    instant.outages().at(-1)?.untilUs === null
+  )
     return { id: 'unjudged.outageLasts', params: {} };
   if (
     expectation.kind === 'value' &&

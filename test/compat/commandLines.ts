@@ -31,20 +31,9 @@ function withInput(argv: readonly string[], lines: readonly string[], cwd: strin
   return { code: status ?? -1, out: stdout, err: stderr };
 }
 
-/** These take a second each: searches, and the code of users. The two oldest commits have few of them. */
-const isSlow = (commit: string, { argv }: Typed): boolean =>
-  !['6ac6e70', 'fc6fb4f3'].includes(commit) && argv.some((word) => /^fuzz$|^diagnose$|\.m[jt]s$/.test(word));
-
-export const linesOf = (commit: string, pace: 'quick' | 'slow'): readonly Typed[] =>
-  (goldenJson(commit, 'commands.json') as readonly Typed[]).filter(
-    (one) => isSlow(commit, one) === (pace === 'slow'),
-  );
-
 /** Adds a test for each line to the current suite. They run in one folder, in their order. */
-export function testLines(
-  typed: readonly Typed[],
-  { directory, type }: ReturnType<typeof copyOfFiles>,
-): void {
+export function testLines(commit: string, { directory, type }: ReturnType<typeof copyOfFiles>): void {
+  const typed = goldenJson(commit, 'commands.json') as readonly Typed[];
   it.each(typed.map((one) => ({ ...one, line: one.argv.join(' ') })))(
     '$line',
     async ({ argv, interrupts = false, input, code, place = '', files = [], has = {}, shape = {} }) => {

@@ -3,16 +3,16 @@ import { buildFor } from './buildFor.ts';
 
 it.each([
   ['test/model/server.test.ts', 'modules'],
-  ['test/cli/fuzz.test.ts', 'without-page'],
+  ['test/full/cli/fuzz.test.ts', 'without-page'],
   ['test/repo/readme.test.ts', 'without-page'],
   ['test/cli/view.test.ts', 'all'],
-  ['test/compat/commands.test.ts', 'all'],
-  ['test/full/access.test.ts', 'all'],
+  ['test/full/compat/commands.test.ts', 'all'],
+  ['test/full/browser/access.test.ts', 'all'],
 ])('before %s, the build is %s', (test, build) => {
   expect(buildFor([test])).toBe(build);
 });
 
 it('several tests get what any of them needs, and unknown ones everything', () => {
-  expect(buildFor(['test/model/server.test.ts', 'test/cli/fuzz.test.ts'])).toBe('without-page');
+  expect(buildFor(['test/model/server.test.ts', 'test/full/cli/fuzz.test.ts'])).toBe('without-page');
   expect(buildFor([])).toBe('all');
 });

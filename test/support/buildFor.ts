@@ -12,7 +12,7 @@ const REACHES_BUNDLES =
   /\/cli\/|child_process|worker_threads|createRequire|\bdist\b|zablab\/(?:serve|test|vitest|node-test)/;
 /** A test that this misses cannot get an old page: `without-page` deletes one. */
 const NAMES_PAGE =
-  /playwright-core|dist\/page|['"`]view['"` ]|zablab view|commandTable|^test.compat|'pack'|npm pack/;
+  /playwright-core|dist\/page|['"`]view['"` ]|zablab view|commandTable|^test.(?:full.)?compat|'pack'|npm pack/;
 
 /** @param tests - Paths of test files. If there are none, it is not known which will run. */
 export function buildFor(tests: readonly string[]): Build {

@@ -1,0 +1,26 @@
+/** The page is accessible: axe finds nothing in any combination of layout, run, theme, language and window. */
+import { beforeAll, expect, it } from 'vitest';
+import { accessDimensions, prepare, violationsOn } from '../../browser/access.ts';
+import { Opener } from '../../browser/opener.ts';
+import { isBrief } from '../../support/amount.ts';
+import { everyCombination, pairwise } from '../../support/pairwise.ts';
+
+let opener: Opener;
+beforeAll(async () => {
+  opener = await Opener.start();
+});
+
+/** With little time, each pair of values. */
+const combinations = (isBrief ? pairwise : everyCombination)(accessDimensions);
+
+it.each(accessDimensions.place)('axe finds nothing in %s', async (place) => {
+  await opener.onPage('', async (page) => {
+    await prepare(page);
+    const found: Record<string, readonly string[]> = {};
+    for (const access of combinations.filter((one) => one.place === place)) {
+      const violations = await violationsOn(page, access);
+      if (violations.length > 0) found[Object.values(access).join(' ')] = violations;
+    }
+    expect(found).toEqual({});
+  });
+});

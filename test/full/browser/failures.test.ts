@@ -1,0 +1,67 @@
+/** A bug of the museum and a recording: each opens on its damage. */
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, it } from 'vitest';
+import { prepare, violationsHere } from '../../browser/access.ts';
+import { Opener, press, pressByKeyboard, shown } from '../../browser/opener.ts';
+
+let opener: Opener;
+beforeAll(async () => {
+  opener = await Opener.start();
+});
+
+it('a card opens on the damage, with the entry marked, and "Run with the fix" ends in a verdict', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await pressByKeyboard(page, 'Bugs');
+      await pressByKeyboard(page, 'NEWLEADER is acknowledged before the history is logged');
+      await page
+        .getByRole('heading', { name: 'Server 1 accepts leader 2 before 1.2 (x=1) is on its disk' })
+        .waitFor();
+      expect(await page.locator('.evidence .marked th').textContent()).toBe('▶ 1.2');
+      expect(
+        await page
+          .locator('.evidence .marked td')
+          .evaluateAll((all) => all.map((cell) => cell.getAttribute('class'))),
+      ).toEqual(['missing', 'applied']);
+      await page.getByRole('link', { name: 'ZOOKEEPER-3911' }).waitFor();
+      await pressByKeyboard(page, 'Run with the fix');
+      await page.getByRole('heading', { name: '✓ With the fix, the same story passes' }).waitFor();
+      await shown(page);
+      expect(
+        (await page.locator('.compared :is(p, b).outcome').allTextContents()).map((text) => text[0]),
+      ).toEqual(['✗', '✓']);
+      await prepare(page);
+      expect(await violationsHere(page)).toEqual([]);
+      await page.goBack();
+      await page.getByRole('button', { name: 'Run with the fix' }).waitFor();
+
+      await page.setViewportSize({ width: 390, height: 664 });
+      await press(page, 'Bugs');
+      await page.getByRole('listitem').filter({ hasText: 'ZOOKEEPER-1653' }).getByRole('button').click();
+      await page.locator('#breachTitle').getByText('Server 3 refuses to start again').waitFor();
+      expect(await page.evaluate(() => scrollY)).toBe(0);
+    },
+    { isMotionReduced: true },
+  );
+});
+
+it('a recording that is dropped opens at the lost session, with a track for each session; the timeline zooms', async () => {
+  const text = readFileSync(new URL('../../serve/night.ndjson', import.meta.url), 'utf8');
+  await opener.onPage('#story=one-write', async (page) => {
+    await page.evaluate((content) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], 'night.ndjson'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    }, text);
+    await page.getByRole('heading', { name: /lost its session at/ }).waitFor();
+    await shown(page);
+    expect(await page.locator('[data-track^="c"]').count()).toBeGreaterThan(0);
+    const labels = () => page.locator('.mapTime').allTextContents();
+    const whole = await labels();
+    await pressByKeyboard(page, 'Zoom the timeline in');
+    await expect.poll(labels).not.toEqual(whole);
+    await press(page, 'Zoom the timeline out');
+    await expect.poll(labels).toEqual(whole);
+  });
+});

@@ -1,0 +1,90 @@
+/** The workbench, as a teacher uses it. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, it } from 'vitest';
+import { digestOf } from '../../browser/inNode.ts';
+import {
+  addressWith,
+  digestOn,
+  leaderOn,
+  Opener,
+  press,
+  pressByKeyboard,
+  shown,
+  tabTo,
+} from '../../browser/opener.ts';
+
+let opener: Opener;
+beforeAll(async () => {
+  opener = await Opener.start();
+});
+
+const decidedOn = (page: Page) => page.locator('.electionLadder').getAttribute('data-decided');
+
+async function saved(page: Page, button: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return readFile(await download.path(), 'utf8');
+}
+
+it('"zxids 8, 8, 8, 7, 7; 3 and 5 are down; who leads?" is posed by keyboard, asked, answered and saved', async () => {
+  await opener.onPage(
+    '',
+    async (page) => {
+      await pressByKeyboard(page, 'Experiment');
+      await page.locator('.workbench').waitFor();
+      for (const [at, zxid] of [8, 8, 8, 7, 7].entries()) {
+        const server = `Server ${at + 1}`;
+        await tabTo(page, `${server}: running`);
+        if (at === 2 || at === 4) await page.keyboard.press('Space');
+        await tabTo(page, `${server}: Last zxid`);
+        await page.keyboard.type(String(zxid));
+      }
+      const hash = await addressWith(page, 'zxid.5=7');
+      await shown(page);
+      expect([await leaderOn(page), await decidedOn(page), await digestOn(page)]).toEqual([
+        '2',
+        'sid',
+        digestOf(hash),
+      ]);
+
+      await page.getByLabel('Server 1: Last zxid').fill('3.1');
+      await page.getByLabel('Server 1: Epoch').fill('1');
+      await page.getByRole('alert').getByText('server 1 cannot be in epoch 1 with zxid 3.1').waitFor();
+      await page.getByLabel('Server 1: Epoch').fill('3');
+      await expect.poll(() => decidedOn(page)).toBe('peerEpoch');
+
+      await press(page, 'Save');
+      expect(await saved(page, 'Save the picture (SVG)')).toMatch(/^<svg.*>3\.1</s);
+      expect(await saved(page, 'Save as a story (YAML)')).toContain('3.1');
+      expect(await saved(page, 'Save as one HTML file')).toMatch(
+        /name="zablab-address" content="[^"]*zxid\.1=3\.1/,
+      );
+      await page.keyboard.press('Escape');
+
+      await press(page, 'Ask the class');
+      await page.getByText('Which server leads first?').waitFor();
+      expect([await leaderOn(page), await page.locator('.electionLadder').count()]).toEqual(['', 0]);
+      await press(page, '2');
+      await page.getByText('2 has an earlier epoch than 1.').waitFor();
+      expect(await decidedOn(page)).toBe('peerEpoch');
+    },
+    { isMotionReduced: true },
+  );
+});
+
+it('draws an example for a rung, and adds and removes servers', async () => {
+  await opener.onPage('#view=election&story=all-at-once', async (page) => {
+    await press(page, 'Random example');
+    await expect.poll(() => decidedOn(page)).toBe('zxid');
+    await press(page, 'Reset');
+    await press(page, 'Add an observer');
+    await page.locator('#picture [data-process="6"]').waitFor();
+    await press(page, 'Remove server 5');
+    await expect.poll(() => leaderOn(page)).toBe('4');
+    for (const server of [1, 2]) await page.getByLabel(`Server ${server}: running`).click();
+    await page.getByText('4 has the best vote so far, but a leader needs').waitFor();
+    expect(await decidedOn(page)).toBeNull();
+    await page.getByLabel('Server 2: running').click();
+    await addressWith(page, /^(?!.*start\.2).*start\.1=never/);
+  });
+});

@@ -1,0 +1,115 @@
+/** `zablab check` uses each file of its paths, or says why not. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { filesOf } from '../../../cli/commands/check/checkedFiles.ts';
+import { sarifReport } from '../../../cli/output/report/sarif.ts';
+import { contextOf } from '../../../cli/terminal/context.ts';
+import { folderWith, smallStory, zablab } from '../../cli/terminal.ts';
+
+const folder = folderWith({
+  'a-exits.mjs': 'export default async (c) => { console.log("noise"); process.exit(0); };',
+  'common.cjs': 'module.exports = async function (client) { throw new Error("must fail"); };',
+  'lock.test.ts':
+    'import help from "./helper.js";\nasync function main(zk: unknown) { help(zk); }\nexport default main;',
+  'helper.ts': 'export default function help(_: unknown): void {\n  throw new Error("must fail");\n}',
+  'invariant.mjs': 'export default { story: "ok.yaml", always: ({ atMs }) => atMs < 3000 };',
+  'deploy.mjs': '// export default\nthrow new Error("must not run");',
+  'runner.test.mjs': 'import { test } from "node:test";\ntest("x", () => {});',
+  'ok.yaml': smallStory,
+  'unmet.yaml':
+    'zablab: 1\nensemble: { servers: 3 }\nsteps:\n  - { at: 0s, start: all }\n  - { every: 1s, from: 2s, times: 2, expect: { leader: any } }\nexpect:\n  - { leader: any }\n  - { leader: none }\n',
+  'zoo.cfg': 'tickTime=500\ndataDir=/data\nclientPort=2181\n',
+  'package.json': '{}',
+  'README.md': '# notes',
+  'clients.ndjson': '{"history": 1}\n',
+});
+mkdirSync(join(folder.path, 'drafts'));
+writeFileSync(join(folder.path, 'drafts/broken.yaml'), 'no story');
+afterAll(() => folder.remove());
+const check = (line: string) =>
+  zablab(['check', '--no-built-in', ...line.split(' ')], { directory: folder.path });
+
+it('runs every program and invariant, and lists every other file with the reason', async () => {
+  const { code, out, err } = await check('. --exclude drafts --json --junit reports/j.xml');
+  expect(code).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({
+    programs: [
+      { file: './a-exits.mjs', failures: [expect.stringContaining('process.exit(0)')] },
+      { file: './common.cjs', failures: [expect.stringContaining('must fail')] },
+      { file: './lock.test.ts', failures: [expect.stringContaining('helper.ts:2:9: Error: must fail')] },
+    ],
+    invariants: [{ file: './invariant.mjs', ok: false }],
+    stories: [
+      { story: './ok.yaml', ok: true },
+      { story: './unmet.yaml', ok: false, line: 8 },
+      { story: './zoo.cfg', ok: true },
+    ],
+    skipped: [
+      { file: './README.md', reason: 'not a file that zablab reads' },
+      { file: './clients.ndjson', reason: 'a history: use "zablab check-history ./clients.ndjson"' },
+      { file: './deploy.mjs', reason: 'a script without a default export' },
+      { file: './drafts', reason: '--exclude drafts' },
+      { file: './helper.ts', reason: './lock.test.ts imports it' },
+      { file: './package.json', reason: 'settings or types of another tool' },
+      { file: './runner.test.mjs', reason: 'a test of a test runner' },
+    ],
+  });
+  expect(err).toContain('\n  ./unmet.yaml:8:5 · zablab run ./unmet.yaml\n');
+  const junit = readFileSync(join(folder.path, 'reports/j.xml'), 'utf8');
+  expect(junit).toContain('skipped="7"');
+  expect(junit).toMatch(/line="8".*\n.*\nTo repeat it: zablab run \.\/unmet\.yaml/);
+});
+
+it('a program or an invariant is checked although another one imports it', async () => {
+  const own = folderWith({
+    'a.mjs':
+      ['b.mjs', 'c.ts', 'd.cjs', 'e.mjs', 'f.mjs'].map((name) => `import './${name}';\n`).join('') +
+      'export default (c) => {};',
+    'b.mjs': 'export default async function (c) { await c.connect(); }',
+    'c.ts': 'const main = async (lab: Client) => work(lab);\nexport default main;',
+    'd.cjs': 'async function main(c) { await c.connect(); }\nmodule.exports = main;',
+    'e.mjs': 'export default { story: "x.yaml", always: () => false };',
+    'f.mjs': 'export default async function (client, path) { await client.connect(); }',
+  });
+  const files = await filesOf(['.'], [], { directory: own.path } as never);
+  own.remove();
+  expect(files.filter((file) => 'why' in file).map(({ shown }) => shown)).toEqual(['./f.mjs']);
+});
+
+it.each([
+  ['lock.test.ts', 'helper.ts'],
+  ['invariant.mjs', 'ok.yaml'],
+])('a report does not replace what %s reads', async (module, input) => {
+  const before = readFileSync(join(folder.path, input), 'utf8');
+  expect(await check(`${module} --junit ${input}`)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('is an input') as string,
+  });
+  expect(readFileSync(join(folder.path, input), 'utf8')).toBe(before);
+});
+
+it('takes several paths, and checks a file once', async () => {
+  const { code, out } = await check('ok.yaml ./ok.yaml zoo.cfg');
+  expect(code).toBe(0);
+  expect(out).toContain('2 stories: 2 passed');
+});
+
+it('a shard that has nothing to do does not pass', async () => {
+  expect(await check('ok.yaml --shard 2/2')).toMatchObject({
+    code: 3,
+    out: expect.stringContaining('no verdict: none of your files') as string,
+  });
+});
+
+it('a failure of what is built in has a location in SARIF, too', () => {
+  const failed = {
+    subject: 'search',
+    shown: 'random runs',
+    folder: null,
+    kind: 'fault',
+    error: 'x',
+  } as const;
+  const context = contextOf({ env: {}, directory: folder.path } as never, 'en');
+  expect(sarifReport({ command: 'check', checked: [failed] }, context)).toContain('"uri": "package.json"');
+});

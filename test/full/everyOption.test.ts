@@ -1,11 +1,11 @@
 /** Goes through the table of commands: with each kind of input, each option changes what happens, or is refused. */
 import { cpSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
 import { isBrief } from '../support/amount.ts';
+import { freePort } from '../support/freePort.ts';
 import { client } from '../fuzz/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 
@@ -123,10 +123,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-const listener = createServer().listen(0, '127.0.0.1');
-await new Promise((resolve) => listener.once('listening', resolve));
-const { port } = listener.address() as { readonly port: number };
-await new Promise((resolve) => listener.close(resolve));
+const port = await freePort();
 
 /** Values to try. By default, the example of the option. */
 const values: Readonly<Record<string, readonly string[]>> = {

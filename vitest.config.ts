@@ -25,13 +25,21 @@ const seedOr = (otherwise: number) => ({
   ZABLAB_PROPERTY_SEED: process.env['ZABLAB_PROPERTY_SEED'] ?? String(otherwise),
 });
 
+const allCases = process.env['ZABLAB_BRIEF'] === undefined ? { ZABLAB_FULL: 'yes' } : {};
+
+/** V8 has renamed this setting. */
+const optimiseLater = process.versions.node.startsWith('20.')
+  ? '--interrupt-budget=1000000'
+  : '--invocation-count-for-turbofan=20000';
+
 /** `vitest run --mode full` adds `test/full`: what takes longer, or wants more than a fresh machine has. */
 export default defineConfig(({ mode }) => ({
   plugins: [compiledCode],
   test: {
     globalSetup: ['test/support/build.ts'],
     execArgv: [
-      // Most tests are over before the work of inlining much pays off.
+      // Most tests are over before the work of optimising early and inlining much pays off.
+      optimiseLater,
       '--max-inlined-bytecode-size-cumulative=200',
       // Runs make much garbage that dies young, and each core has a worker already.
       '--min-semi-space-size=64',
@@ -41,7 +49,7 @@ export default defineConfig(({ mode }) => ({
     include: ['test/**/*.test.ts'],
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
     setupFiles: ['test/support/propertySeed.ts'],
-    env: mode === 'full' ? { ZABLAB_FULL: 'yes', ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
+    env: mode === 'full' ? { ...allCases, ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
     // By default vitest leaves one core idle, which is half of a two-core machine.
     maxWorkers: '100%',
     // No module keeps state between tests, and loading them again for each file takes longer than the tests.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { optionName, type Options } from '../../cli/commands/arguments/declaration.ts';
 import { commands } from '../../cli/commands/commandTable.ts';
-import { isBrief } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { freePort } from '../support/freePort.ts';
 import { client } from '../fuzz/execHost.ts';
 import { answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
@@ -215,7 +215,7 @@ describe.each(commands)('$name', ({ name, argument, options }) => {
   });
 
   // Each line of these two starts threads, and all their kinds take seven minutes.
-  const isShortened = isBrief && ['check', 'fuzz'].includes(name);
+  const isShortened = !isFull && ['check', 'fuzz'].includes(name);
   const kinds = Object.entries(inputs).filter(([kind]) => !isShortened || kind === 'story');
 
   it.each(kinds)('%s', async (kind, all) => {

@@ -8,7 +8,7 @@ import { anyFaultPlan, anyStory, assertHolds } from '../../cli/entries/test.ts';
 import { resolveScenario, runScenario, type Scenario } from '../../scenarios/index.ts';
 import { type Answer, answerOf, builtProgram, folderWith, repository } from '../cli/host.ts';
 import { client } from '../fuzz/execHost.ts';
-import { isBrief } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { type Sabotage, sabotages } from './sabotages.ts';
 
 const all = Object.entries<Sabotage>(sabotages).map(([name, sabotage], index) => ({
@@ -171,7 +171,7 @@ describe('a generated story', () => {
         for (const [name, spoil] of Object.entries(spoilers))
           expect(verdictOf(spoil(story)), name).toBe(name === 'a bug is on' ? 'failed' : 'noVerdict');
       }),
-      { numRuns: isBrief ? 20 : 200 },
+      { numRuns: isFull ? 200 : 20 },
     );
   });
 });

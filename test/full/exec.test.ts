@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { isBrief } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { binary, repository } from '../cli/host.ts';
 import { client, curatorJars, laboratory, node } from '../fuzz/execHost.ts';
 
@@ -33,7 +33,7 @@ describe('without hints', () => {
     ['lock', failure('hang', LATE)],
   ] as const;
 
-  it.each(programs.filter(([name]) => !isBrief || ['counter', 'job', 'publish', 'lock'].includes(name)))(
+  it.each(programs.filter(([name]) => isFull || ['counter', 'job', 'publish', 'lock'].includes(name)))(
     'kazoo: %s fails, and passes when it is corrected',
     async (name, expected) => {
       const { found } = laboratory();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablabProcess } from '../cli/terminal.ts';
 import { codeOf } from '../docs/codeOf.ts';
-import { isBrief } from '../support/amount.ts';
+import { isFull } from '../support/amount.ts';
 import { seed } from '../support/propertySeed.ts';
 
 const folder = folderWith({});
@@ -22,7 +22,7 @@ it.each([
   expect(out).toContain(failure);
 });
 
-const runs = isBrief ? '300' : '3000';
+const runs = isFull ? '3000' : '300';
 
 it(`recipes, guarantees and properties hold in ${runs} runs`, async () => {
   const typed = ['fuzz', '--profile', 'clients', '--runs', runs, '--seed', seed, '--out', folder.path];

@@ -1,8 +1,5 @@
-/** `npm test` runs a part of the cases that take long. `npm run test:full` runs all of them. */
+/** `npm test` and CI run a part of the cases that take long. `npm run test:full` runs all of them, unless `ZABLAB_BRIEF` is set. */
 export const isFull = process.env['ZABLAB_FULL'] !== undefined;
-
-/** `.ci/run` has half an hour. There the longest searches of `test/full` do a part of their cases. */
-export const isBrief = process.env['ZABLAB_BRIEF'] !== undefined;
 
 /** @returns One case in `count`, beginning with the case at `first`; all of them in `npm run test:full`. */
 export const oneIn = <Case>(count: number, cases: readonly Case[], first = 0): readonly Case[] =>

@@ -8,8 +8,8 @@ export function setup(project: TestProject): void {
     const argv = ['tools/build/build.mjs', buildFor(tests)];
     execFileSync(process.execPath, argv, { cwd: project.config.root, stdio: 'inherit' });
   };
-  const { ZABLAB_FULL, ZABLAB_PROPERTY_SEED } = project.config.env;
-  if (ZABLAB_FULL !== undefined)
+  const { ZABLAB_PROPERTY_SEED } = project.config.env;
+  if (project.vite.config.mode === 'full')
     console.log(`To repeat these cases: ZABLAB_PROPERTY_SEED=${ZABLAB_PROPERTY_SEED}`);
   build(project.vitest.state.getPaths());
   project.onTestsRerun((tests) => build(tests.map(({ moduleId }) => moduleId)));

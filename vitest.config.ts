@@ -1,7 +1,9 @@
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
+import { LongestFirst } from './test/support/longestFirst.ts';
 
 const root = import.meta.dirname;
 
@@ -50,8 +52,9 @@ export default defineConfig(({ mode }) => ({
     exclude: mode === 'full' ? configDefaults.exclude : [...configDefaults.exclude, 'test/full/**'],
     setupFiles: ['test/support/propertySeed.ts'],
     env: mode === 'full' ? { ...allCases, ...seedOr(randomInt(2 ** 31)) } : seedOr(20_261_121),
-    // By default vitest leaves one core idle, which is half of a two-core machine.
-    maxWorkers: '100%',
+    // By default vitest leaves one core idle, which is half of a two-core machine. Many slow tests wait for real clients.
+    maxWorkers: availableParallelism() + (mode === 'full' ? 1 : 0),
+    sequence: { sequencer: LongestFirst },
     // No module keeps state between tests, and loading them again for each file takes longer than the tests.
     isolate: false,
     server: { deps: { external: [/\/dist\//] } },

@@ -14,7 +14,7 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
         node: [20, 22, 24]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -23,6 +23,11 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # The slow tests that need only Node and the browser.
+      - run: npx vitest run --mode full --exclude "test/full/*.test.ts" test/full
+        env:
+          ZABLAB_BRIEF: 'yes'
+          ZABLAB_PROPERTY_SEED: 20261121
       - run: npm run check
       - run: npm run check:package
       - run: npm run test:install

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { folderWith, zablab } from '../cli/terminal.ts';
+import { isFull } from '../support/amount.ts';
 
 const folder = folderWith({
   'writing.yaml': `zablab: 1
@@ -31,12 +32,15 @@ it.each([
   expect((await zablab(['explain', capsule], here)).out).toContain(property);
 });
 
-it.each([
+const searches = [
   ['4394', 'resync-diff', '2.33s', 'writes=1', 'release=3.8.5', 43, 11_750],
   ['3023', 'resync-diff', '2.33s', 'writes=1', 'variants=ZOOKEEPER-3023', 35, 11_750],
   ['4685', resolve('test/fuzz/releases/zookeeper-4685.yaml'), '1.051s', 'writes=0', 'release=3.8.0', 54, 300],
   ['4712', 'writing.yaml', '1.002s', 'crashes=1', 'variants=ZOOKEEPER-4712', 35, 599_241],
-])(
+] as const;
+
+// The last takes over a minute.
+it.each(isFull ? searches : searches.slice(0, -1))(
   'finds the shortest way to ZOOKEEPER-%s, and is complete without it',
   async (_bug, story, until, bound, setting, length, states) => {
     const explored = async (set: string) =>

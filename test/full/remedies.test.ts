@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { anyIncident, expectNoHarm } from '../diagnose/incidents.ts';
+import { isFull } from '../support/amount.ts';
 
 it('no remedy of a random incident does harm', () => {
   let remedies = 0;
@@ -8,7 +9,7 @@ it('no remedy of a random incident does harm', () => {
     fc.property(anyIncident, (story) => {
       remedies += Number(expectNoHarm(story));
     }),
-    { numRuns: 300 },
+    { numRuns: isFull ? 300 : 100 },
   );
-  expect(remedies).toBeGreaterThan(50);
+  expect(remedies).toBeGreaterThan(isFull ? 50 : 15);
 });

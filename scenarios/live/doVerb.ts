@@ -23,7 +23,7 @@ export function doVerb(line: string, host: Host): string {
     return `ok ${execute(text, verb, words, host) ?? text}`;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    if (verb !== '' && verb !== 'help') host.judge?.verbs?.add('live.verbFailed', text);
+    if (verb !== '' && verb !== 'help') host.judge?.verbs?.addFailed(text);
     const { problem } = error;
     const hasNoClients = problem.id === 'error.noSuchClient' && problem.params.clients === 0;
     throw new ScenarioError([], hasNoClients ? { id: 'intervention.noClients', params: { verb } } : problem);
@@ -81,7 +81,7 @@ function execute(text: string, verb: string, words: readonly string[], host: Hos
       return host.ensemble.hasClients ? host.intervene(text) : doReconfig(text, host);
     case 'expire': {
       const ended = expire(sessionToExpire(text, host), host);
-      if (ended === 0) host.judge?.verbs?.add('live.verbIdle', text);
+      if (ended === 0) host.judge?.verbs?.addIdle(text);
       return `${ended} expired`;
     }
     default:

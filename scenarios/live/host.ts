@@ -234,7 +234,7 @@ export class Host implements Surroundings {
   intervene(text: string): void {
     this.atOnce(() => {
       const faults = this.ensemble.give({ kind: 'do', text });
-      this.judge?.verbs?.addGiven(text, faults, this.ensemble);
+      this.judge?.verbs?.addGiven(text, faults);
     });
   }
 

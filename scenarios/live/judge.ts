@@ -63,9 +63,9 @@ export class Judge {
     this.options = options;
   }
 
-  /** Of the run that goes on. */
+  /** Of the run that goes on, while it is judged. */
   get verbs(): MissedVerbs | null {
-    return this.current?.verbs ?? null;
+    return this.current?.frozen === null ? this.current.verbs : null;
   }
 
   /** @returns What watches the run. */
@@ -164,12 +164,12 @@ export class Judge {
     const { isUsed, hasTriggers, requests, frozen } = current;
     const use = { kind: 'run', name: USE } as const;
     return [
-      ...(frozen ?? [...ensemble.account, ...this.breachEntries(ensemble)]),
+      ...(frozen ?? [...ensemble.accountOf({ verbs: current.verbs.given }), ...this.breachEntries(ensemble)]),
       isUsed
         ? { ...use, outcome: 'seen' }
         : { ...use, outcome: 'missed', text: { id: 'live.unused', params: {} } },
       ...(requests === null ? [] : [requests]),
-      ...current.verbs.accountIn(ensemble),
+      ...current.verbs.account,
       ...(hasTriggers ? ensemble.armedTriggers.map(unfiredEntry) : []),
     ];
   }

@@ -23,7 +23,7 @@ import { castOf, resolveScenario } from '../story/resolve/resolve.ts';
 import type { Expectation, ResolvedScenario } from '../story/resolve/resolved.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import type { Account } from '../run/account/account.ts';
-import { accountOf } from '../run/account/accountOf.ts';
+import { accountOf, type AccountOptions } from '../run/account/accountOf.ts';
 import { conditionsProperty } from '../run/account/conditions.ts';
 import { effectsProperty } from '../run/account/effects.ts';
 import { breachesOf, type Failure, failureOf } from '../run/failure.ts';
@@ -119,9 +119,9 @@ export class LiveEnsemble {
     return failureOf(this.run, undefined, this.expected);
   }
 
-  /** As far as the run has come, without the expectations of its story. @param kept - How many of its first steps are the user's. */
-  accountOf(kept?: number): Account {
-    return accountOf(this.resolved, this.run, { kept, skipsExpectations: true });
+  /** As far as the run has come, without the expectations of its story. */
+  accountOf(options: Pick<AccountOptions, 'kept' | 'verbs'> = {}): Account {
+    return accountOf(this.resolved, this.run, { ...options, skipsExpectations: true });
   }
 
   get account(): Account {
@@ -270,12 +270,6 @@ export class LiveEnsemble {
       else this.later.add({ us: this.nowUs + afterUs, fault });
     }
     return faults;
-  }
-
-  wasIdle(fault: Fault): boolean {
-    for (let one = this.run.world.idleFaults; one !== null; one = one.before)
-      if (one.fault === fault) return true;
-    return false;
   }
 
   /**

@@ -12,10 +12,24 @@ export interface Miss {
     | 'noFailure'
     | 'unfired'
     | 'noClient'
+    | 'notMoved'
     | 'unanswered'
     | 'refused';
   readonly error?: string;
+  /** When the program returned that ended the run while the step was waiting. */
+  readonly returnedUs?: number;
 }
+
+/** A longer run might have changed these. */
+export const WAITING: readonly Miss['why'][] = [
+  'unanswered',
+  'late',
+  'noEvent',
+  'unfired',
+  'noMessage',
+  'noFailure',
+  'notMoved',
+];
 
 const misses: Readonly<Record<Miss['why'], string>> = {
   late: 'never happened: the run ended before it',
@@ -25,9 +39,16 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   noFailure: 'had no effect: no such operation of the disk was asked for',
   unfired: 'never fired: no such request came',
   noClient: 'found no such client or session',
+  notMoved: 'had no effect: the client did not connect to that server',
   unanswered: 'got no reply and had no effect',
   refused: 'was refused with',
 };
+
+function missText({ why, error, returnedUs }: Miss): string {
+  if (returnedUs === undefined) return `${misses[why]}${error === undefined ? '' : ` ${error}`}`;
+  const returned = `the program returned at ${moment(returnedUs)}`;
+  return why === 'late' ? `never happened: ${returned}, before it` : `${misses[why]}; ${returned}`;
+}
 
 /** What an invariant has looked at, if that was no evidence. */
 export type Idle = 'nothing' | 'down' | 'unanswered' | 'noResult';
@@ -44,8 +65,7 @@ const claimText = ({ name, message }: { name: string; message: string | null }):
 
 export const accountInEnglish = {
   'account.nothingJudged': () => 'nothing was judged: no property, expectation or invariant had a case',
-  'account.step': (p: Miss & { step: string }) =>
-    `the step ${p.step} ${misses[p.why]}${p.error === undefined ? '' : ` ${p.error}`}`,
+  'account.step': (p: Miss & { step: string }) => `the step ${p.step} ${missText(p)}`,
   'account.noAddedFault': () => 'none of the random faults happened',
   'account.unmet': (p: { claim: string; because: string | null }) =>
     `not met: ${p.claim}${p.because === null ? '' : `; found: ${p.because}`}`,
@@ -79,7 +99,7 @@ export const accountInEnglish = {
   'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
   'live.unfired': (p: { trigger: string }) => `the trigger "${p.trigger}" never fired`,
   'live.verbFailed': (p: { verb: string }) => `the verb "${p.verb}" was answered with an error`,
-  'live.verbIdle': (p: { verb: string }) => `the verb "${p.verb}" found nothing to act on`,
+  'live.verb': (p: Miss & { verb: string }) => `the verb "${p.verb}" ${missText(p)}`,
   'live.allRefused': (p: { first: string; error: string }) =>
     `no request of a client succeeded (${p.first}: ${p.error})`,
   'live.tooLong': (p: { transactionsMax: number }) =>
@@ -87,6 +107,8 @@ export const accountInEnglish = {
   'account.noClient': () => 'the program never connected',
   'account.underWay': (p: { count: number; first: string }) =>
     `the program returned while ${p.count === 1 ? 'a request was' : `${p.count} requests were`} under way (${p.first}): is an await missing?`,
+  'account.asleep': (p: { request: string | null; error: string | null }) =>
+    `the program returned while a task was asleep that would then ${p.request === null ? `fail (${p.error})` : `make a request (${p.request})`}: is an await missing?`,
   'account.allRefused': (p: { first: string; error: string }) =>
     `no request of the program succeeded (${p.first}: ${p.error})`,
 };

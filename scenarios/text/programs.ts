@@ -6,5 +6,6 @@ export const programsInEnglish = {
   'program.watchArgument': () => 'watch: expected true or false; events come from nextEvent()',
   'program.reconfigArgument': () => 'reconfig: expected add, remove or members, and a number as version',
   'program.sleepArgument': () => 'sleep: expected a number of milliseconds',
+  'program.returnedFalse': () => 'the program returned false',
   'program.violation': (p: { property: string }) => `the servers violated "${propertyTitle(p.property)}"`,
 };

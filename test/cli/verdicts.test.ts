@@ -64,7 +64,7 @@ describe('a command that judges', () => {
     ['run idle.mjs', 3, 'never connected'],
     ['run refused.mjs', 3, 'no request of the program succeeded (create /no/a: NONODE)'],
     ['run unawaited.mjs', 3, 'under way (create /no/a)'],
-    ['run sound.mjs --story late.yaml', 3, '{ at: 1m, kill: 1 } never happened'],
+    ['run sound.mjs --story late.yaml', 3, 'kill: 1 } never happened: the program returned at 0.'],
   ])('%s exits %i', async (line, code, text) => {
     expect(await zablab(line)).toEqual({ code, text: expect.stringContaining(text) as unknown });
   });

@@ -29,6 +29,7 @@ function said(story: ReturnType<typeof storyOf>): string {
 }
 
 const SESSION = '{ at: 1s, create: { path: /a } }';
+const AT_3 = '{ at: 1s, create: { path: /a, through: 3 } }';
 
 describe('a step', () => {
   /** The step that does not happen, its reason, and a step like it that does. `before` comes first in both stories. */
@@ -84,6 +85,36 @@ describe('a step', () => {
     ['at: 500ms, disconnect: 1', 'no such client', 'at: 2s, disconnect: 1', SESSION],
     ['at: 500ms, expire: 1', 'no such client', 'at: 2s, expire: 1', SESSION],
     ['at: 500ms, expire: all', 'no such client', 'at: 2s, expire: all', SESSION],
+    [
+      'at: 3s, moveClient: 1, to: 1',
+      'did not connect',
+      'at: 3s, moveClient: 1, to: 2',
+      `${AT_3}, { at: 2s, kill: 1 }`,
+    ],
+    [
+      'at: 3s, moveClient: all, to: 1',
+      'did not connect',
+      'at: 3s, moveClient: all, to: leader',
+      `${AT_3}, { at: 2s, cut: [1, 2] }, { at: 2s, cut: [1, 3] }, { at: 2s, restart: 1 }`,
+    ],
+    [
+      'at: 2s, on: get, moveClient: any, to: 1',
+      'did not connect',
+      'at: 2s, on: get, moveClient: any, to: 2',
+      `${AT_3}, { at: 2s, kill: 1 }, { at: 3s, get: { path: /a } }`,
+    ],
+    [
+      'at: 0s, on: create, hold: [3, 1], message: { type: trunc }, for: 1s',
+      'held nothing',
+      'at: 0s, on: create, hold: [3, 1], for: 1s',
+      SESSION,
+    ],
+    [
+      'at: 2001ms, disconnect: 1',
+      'no such client',
+      'at: 5s, disconnect: 1',
+      `${SESSION}, { at: 2s, disconnect: 1 }`,
+    ],
     ['at: 2s, isolate: 1', 'nothing to act on', 'at: 2s, heal: all'],
     ['at: 2s, create: { path: /b/c }', 'refused with NONODE', 'at: 2s, create: { path: /a/c }', SESSION],
     [

@@ -58,6 +58,10 @@ describe('serve --strict', () => {
     [3, '"kill anObserver" found nothing', ['create /a', 'kill anObserver', 'reset'], {}, undefined],
     [3, '"pause 1 for 1s" found nothing', ['kill 1', 'pause 1 for 1s'], {}, undefined],
     [3, '"expire all" found nothing', ['create /a', 'expire all'], {}, undefined],
+    [3, '"disconnect all" found no such client', ['create /a', 'disconnect all'], {}, undefined],
+    [3, '"isolate all for 1s" found no such client', ['create /a', 'isolate all for 1s'], {}, undefined],
+    [3, 'held nothing', ['hold 3>1 trunc', 'create /a'], {}, undefined],
+    [0, '', ['hold 3>1 commit', 'create /a'], {}, undefined],
     [3, '"kill 9" was answered with an error', ['create /a', 'kill 9'], {}, undefined],
     [3, '"create /b/c" was answered with an error', ['create /a', 'create /b/c'], {}, undefined],
     [0, '', ['kill 1', 'kill all', 'start all', 'start 1', 'heal', 'resume 2', 'exists /a'], {}, undefined],
@@ -97,12 +101,24 @@ describe('the library', () => {
   it.each([
     ['kill anObserver', 'noVerdict'],
     ['kill 1', 'passed'],
+    ['hold 3>1 trunc', 'noVerdict'],
   ])('judges a trigger whose verb is %s: %s', async (verb, verdict) => {
     const ensemble = await serveHere();
     ensemble.do(`on reply to create: ${verb}`);
     const client = new TestClient(ensemble.connectString.split(',')[2] ?? '');
     await client.open();
     await client.ask({ type: 'create', path: '/a', data: null, acl: anyone, flags: 0 });
+    await ensemble.close();
+    expect(ensemble.verdict).toBe(verdict);
+  });
+
+  it.each([
+    [1, 'passed'],
+    [2, 'noVerdict'],
+  ])('judges %i times `disconnect all` with one client: %s', async (times, verdict) => {
+    const ensemble = await serveHere();
+    await new TestClient(ensemble.connectString.split(',')[0] ?? '').open();
+    for (let count = 0; count < times; count++) ensemble.do('disconnect all');
     await ensemble.close();
     expect(ensemble.verdict).toBe(verdict);
   });

@@ -2,7 +2,7 @@
 import { type Account, type Entry, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../../scenarios/run/account/accountOf.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
-import type { Miss } from '../../../scenarios/text/account.ts';
+import { type Miss, WAITING } from '../../../scenarios/text/account.ts';
 import { runRemark } from '../../output/report/record.ts';
 import type { Explored } from './exploreOutput.ts';
 import { exploreMessage } from './texts.ts';
@@ -37,15 +37,6 @@ export function exploredAccount(
     ...(properties.some(({ exercised }) => exercised > 0) ? [PROPERTIES_JUDGED] : []),
   ];
 }
-
-const WAITING: readonly Miss['why'][] = [
-  'unanswered',
-  'late',
-  'noEvent',
-  'unfired',
-  'noMessage',
-  'noFailure',
-];
 
 /** The search may begin in the middle of the first election or of a request: it tries every way in which they can end. */
 function isUnderWay(entry: Entry, reasons: readonly Miss['why'][]): boolean {

@@ -1,7 +1,7 @@
 /** Runs a program of the user in this thread: with seeded globals and virtual timers, and with a check that it uses nothing else. */
 import { inspect, types } from 'node:util';
 import type { NewsListener } from '../../../scenarios/client/program/programClient.ts';
-import { messageOf } from '../../../scenarios/client/program/programErrors.ts';
+import { messageOf, ResultError } from '../../../scenarios/client/program/programErrors.ts';
 import {
   type Main,
   type Played,
@@ -153,6 +153,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
             .catch(run.fail),
       ),
     fail: run.fail,
+    isOver: () => run.waits.sleepers.isOver,
   };
   const turn = async (): Promise<void> => {
     onTurn(run.host.nowUs);
@@ -162,7 +163,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
   const outside = new OutsideWaits(scope, placeIn, playing);
   // An error of a task that the program does not await fails the run, too.
   const onRejection = (error: unknown): void => {
-    if ((scopes.getStore() ?? scope) === scope) run.fail(error);
+    if ((scopes.getStore() ?? scope) === scope) run.reject(error);
   };
   process.on('unhandledRejection', onRejection);
   const { stackTraceLimit } = Error;
@@ -186,6 +187,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
       [beginsUs, scope.random] = [0, randomOf(seed, 'run')];
       run.untilUs = request.untilUs ?? loaded.untilUs ?? run.untilUs;
       const result: unknown = await scopes.run(scope, loaded.main, client);
+      if (result === false) throw new ResultError();
       // None of its code has run.
       if (types.isGeneratorObject(result))
         wrong = new InputError({ id: 'wrong.programExport', params: { path: shown } });

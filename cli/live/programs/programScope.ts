@@ -10,6 +10,8 @@ export interface ProgramScope {
   readonly after: (ms: number, run: () => void) => () => void;
   /** Ends the run with this error. */
   readonly fail: (error: unknown) => void;
+  /** The program has returned. Its tasks are woken only to see whether an `await` is missing. */
+  readonly isOver: () => boolean;
 }
 
 export const scopes = new AsyncLocalStorage<ProgramScope>();

@@ -30,6 +30,8 @@ class VirtualTimer {
     if (typeof callback !== 'function')
       throw new TypeError('The "callback" argument must be of type function');
     const fire = (): void => {
+      // These two kinds are meant to run beside a program.
+      if (scope.isOver() && (kind === 'repeats' || !this.isReferenced)) return;
       if (kind === 'repeats') this.refresh();
       Reflect.apply(callback, this, values);
     };
@@ -80,9 +82,15 @@ function clear(scope: ProgramScope, timer: unknown): void {
 
 interface Options {
   readonly signal?: AbortSignal;
+  readonly ref?: boolean;
 }
 
-function sleep(scope: ProgramScope, ms: number, value: unknown, { signal }: Options = {}): Promise<unknown> {
+function sleep(
+  scope: ProgramScope,
+  ms: number,
+  value: unknown,
+  { signal, ref }: Options = {},
+): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const abort = (): void => {
       cancel();
@@ -91,7 +99,7 @@ function sleep(scope: ProgramScope, ms: number, value: unknown, { signal }: Opti
     };
     const cancel = scope.after(ms, () => {
       signal?.removeEventListener('abort', abort);
-      resolve(value);
+      if (ref !== false || !scope.isOver()) resolve(value);
     });
     if (signal?.aborted === true) abort();
     else signal?.addEventListener('abort', abort, { once: true });
@@ -100,13 +108,16 @@ function sleep(scope: ProgramScope, ms: number, value: unknown, { signal }: Opti
 
 async function* ticks(scope: ProgramScope, ms: number, value: unknown, options?: Options): AsyncGenerator {
   for (let dueMs = scope.nowMs() + ms; ; dueMs += ms)
-    yield await sleep(scope, Math.max(0, Math.round(dueMs - scope.nowMs())), value, options);
+    yield await sleep(scope, Math.max(0, Math.round(dueMs - scope.nowMs())), value, {
+      ...options,
+      ref: false,
+    });
 }
 
 function timeoutSignal(scope: ProgramScope, ms: unknown): AbortSignal {
   const controller = new AbortController();
   const reason = () => new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-  scope.after(delayOf(ms), () => controller.abort(reason()));
+  new VirtualTimer(scope, delayOf(ms), 'once', () => controller.abort(reason()), []).unref();
   return controller.signal;
 }
 

@@ -39,7 +39,7 @@ const PRINTS_IN_TURN_MAX = 10_000;
 const printing = { isOn: false, turn: 0, count: 0 };
 
 function print(printed: Printed): void {
-  if (!printing.isOn) return;
+  if (!printing.isOn || scopes.getStore()?.isOver() === true) return;
   if (printing.turn !== pulse[PULSE.turns]) [printing.turn, printing.count] = [pulse[PULSE.turns] ?? 0, 0];
   if (++printing.count <= PRINTS_IN_TURN_MAX) send(printed);
   else if (printing.count === PRINTS_IN_TURN_MAX + 1) send({ type: 'stdout', text: '…\n' });

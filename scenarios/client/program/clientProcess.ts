@@ -64,7 +64,14 @@ export class ClientProcess implements Surroundings {
     this.after(ms, () => {
       isOver = true;
     });
-    await this.until(() => isOver);
+    await new Promise<void>((resolve) => {
+      const forget = this.waits.sleepers.add(this.host.nowUs + ms * 1_000, resolve);
+      const end = (): void => {
+        forget();
+        resolve();
+      };
+      this.waits.add(() => isOver && !this.isPaused, end);
+    });
   }
 
   private get isPaused(): boolean {

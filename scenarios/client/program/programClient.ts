@@ -1,4 +1,5 @@
 /** What a program gets: clients of the simulated ensemble, and virtual time. */
+import type { ClientRequest } from '../../../model/outcomes/replies.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import type { Host, HostNews } from '../../live/host.ts';
 import type { ConnectionNews } from '../../live/connectionLimit.ts';
@@ -8,6 +9,7 @@ import { KeeperError } from '../session/zooKeeper.ts';
 import { ClientHistory } from './clientHistory.ts';
 import type { ClientPause } from './clientPauses.ts';
 import { ClientProcess } from './clientProcess.ts';
+import { nameOf } from './requestName.ts';
 import { ProgramZooKeeper } from './programZooKeeper.ts';
 import type { Waits } from './waits.ts';
 
@@ -74,6 +76,8 @@ export class ProgramClient {
   /** Opens a session. @throws KeeperError if it gets none before its timeout. */
   async connect({ timeout = 4_000, root = '/', readOnly }: ConnectOptions = {}): Promise<ProgramZooKeeper> {
     const { clientRules } = this.host.ensemble.config.process;
+    const { sleepers } = this.waits;
+    sleepers.noteRequest('connect');
     const owner = new ClientProcess(this.host, this.waits);
     const client = this.clients.length + 1;
     // As ZooKeeper's own client does, so that not all of them use the same server.
@@ -84,7 +88,13 @@ export class ProgramClient {
       root,
       rules: { ...clientRules, acceptsReadOnly: readOnly ?? clientRules.acceptsReadOnly },
       onState: (state) => this.tell({ kind: 'session', client, state }),
+      onRefuse: (request) => {
+        this.noteRequest(request);
+        return this.waits.refuse();
+      },
       onAsk: (session, request) => {
+        this.noteRequest(request);
+        if (sleepers.isOver) return () => {};
         const by = { client, session, from: this.now() };
         return this.history.ask(by, request, () => this.now());
       },
@@ -126,6 +136,11 @@ export class ProgramClient {
       };
       this.host.after(Math.max(0, atUs - this.host.nowUs) / 1_000, pause);
     }
+  }
+
+  private noteRequest(request: ClientRequest): void {
+    const name = nameOf(request);
+    if (name !== null) this.waits.sleepers.noteRequest(name);
   }
 
   private tell(news: ProgramNews): void {

@@ -12,6 +12,8 @@ const textOf = (problem: Problem, language: Language): string =>
     problem,
   );
 
+const RETURNED_FALSE = { id: 'program.returnedFalse', params: {} } as const;
+
 /** A program has called its client with a wrong argument. The program can catch it. */
 export class ArgumentError extends TypeError {
   readonly problem: Problem;
@@ -34,8 +36,17 @@ export class PropertyError extends Error {
   }
 }
 
+/** A program has returned false, as an invariant does that is violated. */
+export class ResultError extends Error {
+  readonly problem: Problem = RETURNED_FALSE;
+
+  constructor() {
+    super(textOf(RETURNED_FALSE, 'en'));
+  }
+}
+
 /** @returns The message of the error that ended a program, translated if it comes from zablab. */
 export const messageOf = (error: Error, language: Language): string =>
-  error instanceof ArgumentError || error instanceof PropertyError
+  error instanceof ArgumentError || error instanceof PropertyError || error instanceof ResultError
     ? textOf(error.problem, language)
     : error.message;

@@ -10,7 +10,7 @@ import type { InputRecorder } from '../../story/inputs/liveInput.ts';
 import type { Property, PropertyVerdict } from '../../../sim/index.ts';
 import type { ClientHistory } from './clientHistory.ts';
 import { splitStory } from './clientPauses.ts';
-import { pauseEntries, requestEntries } from './programAccount.ts';
+import { pauseEntries, requestEntries, withReturn, withUndone } from './programAccount.ts';
 import { type NewsListener, ProgramClient } from './programClient.ts';
 import { PropertyError } from './programErrors.ts';
 import { type Origin, Waits } from './waits.ts';
@@ -71,7 +71,7 @@ const END_US = 120_000_000;
 interface Runtime {
   /** Resolves when the program has done all that it can do without waiting. */
   readonly idle: () => Promise<void>;
-  /** Where the program has used something other than its clients; null: that is not checked. */
+  /** Where the program has used something other than its clients; null: the program is zablab's own, and is trusted. */
   readonly outside: { readonly first: string | null; readonly lastAwait: string | null } | null;
 }
 
@@ -114,7 +114,20 @@ export class ProgramRun {
     if (this.end?.type !== 'failed') this.end = { type: 'failed', error };
   };
 
+  /** For an error of a task that the program does not await. */
+  readonly reject = (error: unknown): void => {
+    this.waits.sleepers.noteError(error);
+    this.fail(error);
+  };
+
   async play(main: Main, runtime: Runtime): Promise<Played> {
+    const played = await this.playToEnd(main, runtime);
+    if (played.end.type !== 'finished' || runtime.outside === null) return played;
+    const undone = await this.waits.sleepers.wakeAll(this.untilUs, runtime.idle);
+    return undone === null ? played : { ...played, account: withUndone(played.account, undone) };
+  }
+
+  private async playToEnd(main: Main, runtime: Runtime): Promise<Played> {
     const start = async (): Promise<void> => {
       await main(this.client);
       this.end ??= { type: 'finished' };
@@ -141,13 +154,15 @@ export class ProgramRun {
 
   private account(): Account {
     const { steps, kept, client } = this;
-    return together(
+    const { nowUs } = this.host;
+    const account = together(
       requestEntries(client),
-      this.host.ensemble.accountOf(
-        kept && steps.slice(0, kept).filter((step) => !('pauseClient' in step)).length,
-      ),
-      pauseEntries(steps, this.paused, kept ?? steps.length),
+      this.host.ensemble.accountOf({
+        kept: kept && steps.slice(0, kept).filter((step) => !('pauseClient' in step)).length,
+      }),
+      pauseEntries(steps, this.paused, kept ?? steps.length, nowUs),
     );
+    return withReturn(account, nowUs);
   }
 
   private async follow({ idle, outside }: Runtime): Promise<ProgramEnd | OutsideEnd> {

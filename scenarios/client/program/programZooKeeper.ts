@@ -24,6 +24,7 @@ interface SessionSettings {
   readonly root: string;
   readonly rules: SessionOptions['rules'];
   readonly onState: (state: AnnouncedState) => void;
+  readonly onRefuse: NonNullable<SessionOptions['onRefuse']>;
   /** @param session - Its id. */
   readonly onAsk: (session: string, ...asked: Parameters<Asking>) => ReturnType<Asking>;
 }
@@ -42,7 +43,6 @@ export class ProgramZooKeeper {
     this.inner = new ZooKeeper(owner, {
       ...settings,
       onEvent,
-      onRefuse: owner.waits.refuse,
       onAsk: (request) => onAsk(this.session, request),
     });
   }

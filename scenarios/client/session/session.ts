@@ -75,7 +75,7 @@ export interface SessionOptions {
   /** Called with each request. @returns Called with what it came to, once its client knows. */
   readonly onAsk?: (request: SentRequest) => (outcome: Reply | ClientError) => void;
   /** Called for a request after the end of the session. The request waits for a promise that it returns. */
-  readonly onRefuse?: () => Promise<never> | null;
+  readonly onRefuse?: (request: SentRequest) => Promise<never> | null;
 }
 
 export class Session {
@@ -142,7 +142,7 @@ export class Session {
 
   /** @returns The answer; the name of an error where it has no answer. */
   async ask(request: SentRequest): Promise<Reply | ClientError> {
-    if (!this.isAlive) return this.options.onRefuse?.() ?? this.error;
+    if (!this.isAlive) return this.options.onRefuse?.(request) ?? this.error;
     const onOutcome = this.options.onAsk?.(request);
     const call: { outcome: Reply | ClientError | null } = { outcome: null };
     const unique = { ...request }; // The caller may send the same object again.

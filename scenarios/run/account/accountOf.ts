@@ -8,7 +8,7 @@ import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
 import { expectsNoLeader, staysLeaderless } from './leaderless.ts';
-import { stepEntries } from './steps.ts';
+import { type GivenVerb, stepEntries } from './steps.ts';
 
 export interface AccountOptions {
   /** What has ended the run early. What would have come later is not missed. */
@@ -19,6 +19,7 @@ export interface AccountOptions {
   readonly kept?: number | undefined;
   /** Properties that may be violated, and `LEADERLESS`; by default the `breaks` of the story. */
   readonly expected?: readonly string[];
+  readonly verbs?: readonly GivenVerb[];
   /** A live ensemble does not judge expectations. */
   readonly skipsExpectations?: boolean;
 }
@@ -36,7 +37,7 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
   return [
     { ...END, outcome: 'seen' },
     ...ensembleEntries(scenario, run, expected),
-    ...stepEntries(scenario, run, kept),
+    ...stepEntries(scenario, run, kept, options.verbs),
     ...(skips ? [] : expectationEntries(scenario, run)),
     ...judged,
     ...claimEntries(scenario),

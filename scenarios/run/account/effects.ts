@@ -17,12 +17,15 @@ import {
   SharedMap,
 } from '../../../sim/index.ts';
 import { EFFECTS } from '../chronicle.ts';
+import { hasArrived, isOver, type Move, replaces } from './moves.ts';
 
 export interface Effect {
   /** How often it has happened. */
   readonly times: number;
   /** Of a request: the last error that it got. */
   readonly error: string | null;
+  /** Of a fault of clients: when it last found one. */
+  readonly hitUs?: number;
 }
 
 /** Fields are assigned; what they hold is replaced. */
@@ -33,6 +36,8 @@ interface Effects {
   open: number;
   /** The clients whose `open` step waits for its session. No row says when it comes, so the next one that is proposed counts. */
   opening: readonly ProcessId[];
+  /** Those whose clients are on their way. */
+  moves: readonly Move[];
 }
 
 type Command = ClientCommand | DisturbCommand | { readonly do: 'expire'; readonly session: string };
@@ -51,6 +56,8 @@ export const keys = {
   client: (name: DisturbCommand['client']): string => `client ${typeof name === 'number' ? name : 'any'}`,
   /** The client was connected when the fault came. */
   hit: (fault: string, name: string | number): string => `${fault} ${name}`,
+  move: (name: DisturbCommand['client'], servers: readonly ProcessId[]): string =>
+    `move ${name} to ${servers.join()}`,
 };
 
 /** What a request and its transaction have in common. A sequential znode gets its number from the leader. */
@@ -89,8 +96,8 @@ export const effectsProperty: Property<ZabProcess> = property<Effects, ZabProces
     'messageHeld',
     'limitExceeded',
   ],
-  init: () => ({ counts: SharedMap.empty(), open: 0, opening: [] }),
-  copy: ({ counts, open, opening }) => ({ counts, open, opening }),
+  init: () => ({ counts: SharedMap.empty(), open: 0, opening: [], moves: [] }),
+  copy: ({ counts, open, opening, moves }) => ({ counts, open, opening, moves }),
   knows: requests,
   observe(effects, seen, _states, view) {
     note(effects, seen, view);
@@ -105,9 +112,9 @@ export function effectsOf(run: { ghostOf(name: string): unknown }): ((key: strin
   return effects && ((key) => effects.counts.get(key) ?? NONE);
 }
 
-function note(effects: Effects, { kind, process, data }: SeenObservation, view: Readonly<Requests>): void {
-  if (kind === 'command')
-    noteCommand(effects, process, (data as { readonly command: Command }).command, view);
+function note(effects: Effects, seen: SeenObservation, view: Readonly<Requests>): void {
+  const { kind, process, data } = seen;
+  if (kind === 'command') noteCommand(effects, seen, view);
   else if (kind === 'messageHeld') count(effects, keys.hold((data as { readonly name: string }).name));
   else if (kind === 'limitExceeded') {
     const { what, peer } = data as Extract<ZabObservation, { readonly kind: typeof kind }>;
@@ -117,7 +124,7 @@ function note(effects: Effects, { kind, process, data }: SeenObservation, view: 
     const { trigger, fault, client } = data as ClientDisturbed;
     if (trigger !== null) count(effects, keys.trigger(trigger, fault));
     else if (fault === 'disconnect')
-      for (const name of [client, 'all']) count(effects, keys.hit(fault, name));
+      for (const name of [client, 'all']) countHit(effects, keys.hit(fault, name), seen.atUs);
   } else if (kind === 'proposed' && effects.open + effects.opening.length > 0) {
     const { txn } = (data as Extract<ZabObservation, { readonly kind: 'proposed' }>).record;
     const [opener, ...others] = txn.type === 'createSession' ? effects.opening : [];
@@ -132,17 +139,25 @@ function note(effects: Effects, { kind, process, data }: SeenObservation, view: 
 
 function noteCommand(
   effects: Effects,
-  process: ProcessId,
-  command: Command,
+  { process, atUs, data }: SeenObservation,
   { queues }: Readonly<Requests>,
 ): void {
+  const { command, peer } = data as { readonly command: Command; readonly peer: ProcessId };
+  if (command.do === 'disturb' && command.fault.kind === 'move') {
+    const { servers: named } = command.fault;
+    const move = { process, client: command.client, named, servers: named.length > 0 ? named : [peer] };
+    effects.moves = effects.moves.filter((one) => !replaces(move, one));
+    if (queues.some(({ caller }) => hasArrived(move, caller))) countMove(effects, move);
+    else effects.moves = [...effects.moves, move];
+    return;
+  }
   if (command.do === 'disturb' || command.do === 'expire') {
     const [fault, name] =
       command.do === 'expire' ? ['expire', command.session] : [command.fault.kind, command.client];
     const isHit = ({ client, session, connectedUs }: Caller): boolean =>
       (name === 'all' || name === client || name === session) &&
       (connectedUs !== null || (fault === 'expire' && session !== null));
-    if (queues.some(({ caller }) => isHit(caller))) count(effects, keys.hit(fault, name));
+    if (queues.some(({ caller }) => isHit(caller))) countHit(effects, keys.hit(fault, name), atUs);
     return;
   }
   if (command.do === 'open' && !effects.opening.includes(process))
@@ -157,6 +172,7 @@ function noteCommand(
 function noteRequest(effects: Effects, event: RequestEvent): void {
   const { process, client, connectedUs } = event.caller;
   if (event.kind === 'session' && event.state === 'connected') noteClient(effects, client);
+  if (effects.moves.length > 0 && hasReached(event)) noteArrival(effects, event.caller);
   if ((event.kind !== 'answered' && event.kind !== 'lost') || effects.open === 0) return;
   const { request } = event.pending;
   const key = keys.reply(process, request);
@@ -169,6 +185,27 @@ function noteRequest(effects: Effects, event: RequestEvent): void {
     event.kind === 'answered' ? refusalIn(request, event.answered.reply) : limitOf(effects, process);
   if (error !== null) effects.counts = effects.counts.set(key, { ...known, error });
   else count(effects, event.kind === 'lost' ? keys.loss(process, request) : key);
+}
+
+/** The client of `write` steps has no row for its connection. A reply in a session may still come from the server that it leaves. */
+const hasReached = (event: RequestEvent): boolean =>
+  event.kind === 'session' || (event.kind === 'answered' && event.caller.session === null);
+
+function noteArrival(effects: Effects, caller: Caller): void {
+  for (const move of effects.moves) if (hasArrived(move, caller)) countMove(effects, move);
+  effects.moves = effects.moves.filter((move) => !isOver(move, caller));
+}
+
+/** A trigger names its client `any`. */
+function countMove(effects: Effects, { client, named }: Move): void {
+  for (const name of [client, 'any'] as const) count(effects, keys.move(name, named));
+}
+
+/** One fault has a row for each process and connection, and counts once. */
+function countHit(effects: Effects, key: string, hitUs: number): void {
+  const known = effects.counts.get(key) ?? NONE;
+  if (known.hitUs !== hitUs)
+    effects.counts = effects.counts.set(key, { ...known, times: known.times + 1, hitUs });
 }
 
 const overLimit = (process: ProcessId): string => `limit ${process}`;

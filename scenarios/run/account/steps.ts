@@ -1,5 +1,5 @@
 /** What happened to each step of a story: faults, triggers and requests. */
-import { disturbanceIn } from '../../../model/client/faults/clientFault.ts';
+import { disturbanceIn, type LaterFault } from '../../../model/client/faults/clientFault.ts';
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/outcomes/replies.ts';
 import type { Fault, FaultOf, Target } from '../../../sim/faults/fault.ts';
@@ -8,18 +8,26 @@ import { isRequest, isService } from '../../story/resolve/clients.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
 import type { Miss } from '../../text/account.ts';
 import type { ZabRun } from '../runWith.ts';
-import type { Entry, Remark } from './account.ts';
+import { type Entry, type Remark, together } from './account.ts';
 import { type Effect, effectsOf, keys, requestIn } from './effects.ts';
+
+/** A line that a live ensemble was given, with the faults that it caused at once. */
+export interface GivenVerb {
+  readonly text: string;
+  readonly faults: readonly Fault[];
+}
 
 /**
  * A step that names several servers, or is repeated, has happened if any of that has.
  *
  * @param kept - In a search: how many of the first steps are the user's. The others count together, as the added faults.
+ * @param verbs - They are judged as steps are.
  */
 export function stepEntries(
   { run: description, asked }: ResolvedScenario,
   run: ZabRun,
   kept?: number,
+  verbs: readonly GivenVerb[] = [],
 ): readonly Entry[] {
   if (asked === undefined || kept === 0) return [];
   const planned = new Map<number, number[]>();
@@ -43,8 +51,37 @@ export function stepEntries(
       name: `left out ${index + 1}`,
     })),
     ...(added.length === 0 ? [] : [isAnySeen ? ADDED_SEEN : ADDED_MISSED]),
+    ...together(
+      verbs.flatMap(({ text, faults }) => {
+        const miss = reader.missOfVerb(faults);
+        return miss === null ? [] : [missedVerb(text, miss)];
+      }),
+    ).slice(0, VERBS_NAMED_MAX),
   ];
 }
+
+/** More would not change the verdict. */
+export const VERBS_NAMED_MAX = 20;
+export const VERB_CHARACTERS_MAX = 100;
+
+export function missedVerb(text: string, miss: Miss): Remark {
+  const verb = text.slice(0, VERB_CHARACTERS_MAX);
+  return {
+    kind: 'step',
+    name: `verb ${verb}`,
+    outcome: 'missed',
+    text: { id: 'live.verb', params: { verb, ...miss } },
+  };
+}
+
+/** A test sends these to clean up, whether or not there is something to end. */
+const ENDS: readonly Fault['kind'][] = ['start', 'resume', 'heal', 'release'];
+
+/** With `apart`, those of the other servers come later. A command or a fault of a disk may be the end of one. */
+const withoutEnds = (action: readonly LaterFault[]): readonly Fault[] =>
+  action.flatMap(({ fault, afterUs }) =>
+    afterUs === 0 || ['kill', 'powerOff', 'pause', 'restart'].includes(fault.kind) ? [fault] : [],
+  );
 
 export const ADDED_SEEN: Entry = { kind: 'run', name: 'added faults', outcome: 'seen' };
 export const ADDED_MISSED: Remark = {
@@ -107,10 +144,36 @@ class StepReader {
     if (taken.length === 0)
       return { why: first !== undefined && this.waitsForEvent(first) ? 'noEvent' : 'late' };
     const applied = taken.filter(({ fault, times }) => times > (this.idle.get(fault) ?? 0));
-    const last = applied.at(-1)?.fault;
+    return this.missOfApplied(applied.map(({ fault }) => fault));
+  }
+
+  /** A live ensemble reports by itself the triggers that still wait. */
+  missOfVerb(faults: readonly Fault[]): Miss | null {
+    const [first] = faults;
+    const what = first && disturbanceIn(first)?.fault;
+    const action = what?.kind === 'arm' ? what.trigger.action : [];
+    const meant = what?.kind === 'arm' && typeof action !== 'string' ? withoutEnds(action) : faults;
+    if (meant.every(({ kind }) => ENDS.includes(kind))) return null;
+    const miss = this.missOfCaused(faults);
+    return miss?.why === 'unfired' ? null : miss;
+  }
+
+  /** Of the faults of a verb or a trigger. Their requests may still be under way. */
+  private missOfCaused(all: readonly Fault[]): Miss | null {
+    const faults = all.filter(({ kind }) => !ENDS.includes(kind));
+    if (faults.length === 0) return null;
+    const applied = faults.filter((fault) => !this.idle.has(fault));
+    const asks = applied.some(
+      (fault) => fault.kind === 'command' && requestIn(fault.command as object) !== null,
+    );
+    return asks ? null : this.missOfApplied(applied);
+  }
+
+  private missOfApplied(applied: readonly Fault[]): Miss | null {
+    const last = applied.at(-1);
     if (last === undefined) return { why: 'idle' };
     if (last.kind === 'disk')
-      return applied.some(({ fault }) => this.missedEffect(fault) === null) ? null : { why: 'noFailure' };
+      return applied.some((fault) => this.missedEffect(fault) === null) ? null : { why: 'noFailure' };
     // All of them mean the same client, or arm the same trigger.
     return this.missedEffect(last);
   }
@@ -141,13 +204,16 @@ class StepReader {
       const { text, action } = what.trigger;
       if (!this.take(keys.trigger(text, typeof action === 'string' ? action : 'trigger')))
         return { why: 'unfired' };
-      const isIdle =
-        typeof action !== 'string' &&
-        action.length > 0 &&
-        action.every((later) => this.idle.has(later.fault));
-      return isIdle ? { why: 'idle' } : null;
+      if (typeof action === 'string' || action.length === 0) return null;
+      if (action.every((later) => this.idle.has(later.fault))) return { why: 'idle' };
+      return this.missOfCaused(withoutEnds(action));
     }
-    if (what.kind === 'rejoin') return null;
+    if (what.kind === 'move') {
+      if (this.take(keys.move(client, what.servers))) return null;
+      return { why: this.effectOf(keys.client(client)).times > 0 ? 'notMoved' : 'noClient' };
+    }
+    // `any` has fired a trigger, so it is there.
+    if (what.kind === 'rejoin' || client === 'any') return null;
     const isHit =
       what.kind === 'disconnect' || what.kind === 'expire'
         ? this.take(keys.hit(what.kind, client))

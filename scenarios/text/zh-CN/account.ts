@@ -12,9 +12,16 @@ const misses: Readonly<Record<Miss['why'], string>> = {
   noFailure: '没有生效：磁盘没有收到这类操作',
   unfired: '从未触发：没有出现这样的请求',
   noClient: '没有找到这样的客户端或会话',
+  notMoved: '没有生效：客户端没有连接到该服务器',
   unanswered: '没有得到回复，也没有生效',
   refused: '被拒绝：',
 };
+
+function missText({ why, error = '', returnedUs }: Miss): string {
+  if (returnedUs === undefined) return `${misses[why]}${error}`;
+  const returned = `程序已在 ${moment(returnedUs)} 返回`;
+  return why === 'late' ? `从未发生：在它之前，${returned}` : `${misses[why]}；${returned}`;
+}
 
 const idles = {
   nothing: '它从未读取服务器的值或已应答的写入',
@@ -25,7 +32,7 @@ const idles = {
 
 export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.nothingJudged': () => '没有判定任何内容：没有任何性质、预期或不变式遇到可判定的情形',
-  'account.step': (p) => `步骤 ${p.step} ${misses[p.why]}${p.error ?? ''}`,
+  'account.step': (p) => `步骤 ${p.step} ${missText(p)}`,
   'account.noAddedFault': () => '随机故障一个也没有发生',
   'account.unmet': (p) => `未满足：${p.claim}${p.because === null ? '' : `；实际：${p.because}`}`,
   'account.unjudged': (p) => `未判定：${p.claim}${p.because === null ? '' : `（${p.because}）`}`,
@@ -51,10 +58,12 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,
   'live.verbFailed': (p) => `命令 “${p.verb}” 得到了错误应答`,
-  'live.verbIdle': (p) => `命令 “${p.verb}” 没有找到作用对象`,
+  'live.verb': (p) => `命令 “${p.verb}” ${missText(p)}`,
   'live.allRefused': (p) => `客户端的请求没有一个成功（${p.first}：${p.error}）`,
   'live.tooLong': (p) => `只对启动或 reset 之后的前 ${p.transactionsMax} 个事务判定了性质`,
   'account.noClient': () => '程序从未连接',
   'account.underWay': (p) => `程序返回时还有 ${p.count} 个请求未完成（${p.first}）：是否漏写了 await？`,
+  'account.asleep': (p) =>
+    `程序返回时还有任务在休眠，它随后会${p.request === null ? `失败（${p.error}）` : `发出请求（${p.request}）`}：是否漏写了 await？`,
   'account.allRefused': (p) => `程序的请求无一成功（${p.first}：${p.error}）`,
 };

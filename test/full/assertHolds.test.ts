@@ -156,6 +156,18 @@ describe('slips in an invariant', () => {
     [UNDEFINED, "({ servers }) => { servers.every((s) => s.read('/a') === null); }"],
     [UNDEFINED, "function always({ servers }) { for (const s of servers) s.exists('/b'); }"],
     [UNDEFINED, '(view) => view.answered.forEach(w => view.servers[0].has(w))'],
+    [
+      UNDEFINED,
+      "({ servers }) => { console.assert(servers.every((s) => String(s.mode).startsWith('l')) || true); }",
+    ],
+    [
+      UNDEFINED,
+      '({ servers }) => { const all = new Set(servers.map((s) => s.epoch)); all.size === 1; /* return */ }',
+    ],
+    ['passed', '({ servers }) => (servers[0].epoch > 9 ? 0 : undefined)'],
+    ['passed', '({ servers }) => servers[0].epoch > 9 ? !1 : void 0'],
+    ['passed', "({ servers }) => servers.find((s) => s.exists('/a'))?.read('/a')"],
+    ['passed', '({ servers }) => { [assert].forEach((a) => a.exists(servers[0].mode)); }'],
     ['it never read a value', '() => {}'],
     ['unknown field "value"', "({ answered }) => answered.every((w) => w.value !== 'x')"],
     ['did you mean "path"', "({ answered }) => answered.every((w) => w.pth !== '/a')"],

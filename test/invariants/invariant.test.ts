@@ -8,6 +8,7 @@ import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { EnsembleView } from '../../scenarios/run/ensembleView.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import type { ProgramClient } from '../../scenarios/client/program/programClient.ts';
+import type { ProgramZooKeeper } from '../../scenarios/client/program/programZooKeeper.ts';
 import { acquireLock } from '../../scenarios/client/recipes/index.ts';
 import {
   capsuleFromLink,
@@ -58,6 +59,12 @@ describe('an invariant over a story', () => {
     expect(await failureOf('canary', { story, runs: 1, violated: true, always: typo })).toContain(
       'did you mean "servers"',
     );
+  });
+
+  it('has no verdict if its only run is the one without faults', async () => {
+    const once = { story, runs: 1, always: () => true };
+    expect(await failureOf('once', once)).toContain('no fault was added');
+    expect(await failureOf('once', { ...once, faults: false })).toBe('held');
   });
 
   it('passes if it holds in each run', async () => {
@@ -238,6 +245,39 @@ describe('an invariant over code with clients', () => {
     expect(await Promise.all(both)).toEqual(['held', 'held']);
   });
 
+  const later = async (zk: ProgramZooKeeper): Promise<void> => {
+    await zk.sleep(1_000);
+    await zk.setData('/a', 'x');
+  };
+  const polling = async (zk: ProgramZooKeeper): Promise<void> => {
+    for (;;) await zk.getData('/a').then(() => zk.sleep(1_000));
+  };
+  const timeUp = (): never => expect.fail('time is up');
+  it.each<[string, (zk: ProgramZooKeeper) => unknown]>([
+    ['make a request (set /a)', (zk) => void later(zk)],
+    ['make a request (set /a)', (zk) => later(zk).then(() => void later(zk))],
+    ['make a request (set /a)', (zk) => Promise.race([later(zk), zk.close()])],
+    [
+      'make a request (get /a)',
+      (zk) => void setTimeout(() => void zk.sleep(5).then(() => zk.getData('/a')), 5),
+    ],
+    ['fail (AssertionError: time is up)', (zk) => void zk.sleep(10).then(timeUp)],
+    ['the program returned false', () => false],
+    ['held', (zk) => Promise.race([later(zk), zk.sleep(5_000).then(timeUp)])],
+    ['held', (zk) => Promise.race([polling(zk), zk.sleep(500)])],
+    ['held', (zk) => Promise.race([polling(zk), zk.sleep(500).then(() => zk.close())])],
+    ['held', (zk) => [setInterval(() => void later(zk), 100), setTimeout(timeUp, 100)]],
+    ['held', (zk) => zk.exists('/b')],
+  ])('at its return: %s (%#)', async (text, work) => {
+    const program = async (client: ProgramClient): Promise<unknown> => {
+      const zk = await client.connect();
+      await zk.create('/a');
+      return await work(zk);
+    };
+    const printed = await failureOf('return', { runs: 1, faults: false, program });
+    expect(printed.includes(text) ? text : printed).toBe(text);
+  });
+
   it('a file is an error in the line that reads it', async () => {
     expect(await failureOf('file', { program: () => stat('.') })).toMatch(
       /invariant\.test\.ts:\d+:\d+: the program uses a file/,
@@ -247,7 +287,7 @@ describe('an invariant over code with clients', () => {
   it('uses `faults: false`, `story` and `until`', async () => {
     const program = async (client: ProgramClient) => (await client.connect()).sleep(130_000);
     expect(await failureOf('long', { runs: 1, program })).toContain('is still waiting');
-    expect(await failureOf('long', { runs: 1, program, until: '3m' })).toBe('held');
+    expect(await failureOf('long', { runs: 1, faults: false, program, until: '3m' })).toBe('held');
     const naive = async (client: ProgramClient): Promise<void> => {
       const zk = await client.connect();
       for (let count = 0; count < 20; count++) await zk.create(`/a${count}`);

@@ -1,16 +1,19 @@
 /** An invariant as a test: it passes if the account of its search does, and otherwise reports the shortest failing run. */
 import { resolveScenario, tellWarning, writeSteps } from '../../../scenarios/index.ts';
 import { type Account, type Entry, together, verdictOf } from '../../../scenarios/run/account/account.ts';
+import { ADDED_MISSED } from '../../../scenarios/run/account/steps.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
+import { inBoth } from '../../live/programs/programResult.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
 import { failureOf, placeIn } from '../../search/failureRecord.ts';
 import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
 import { InputError } from '../../terminal/errors.ts';
+import { tell } from '../../terminal/language/message.ts';
 import { Canary, preferring, type Violated } from './canary.ts';
 import { type InvariantOptions, requireValid, RUNS } from './options.ts';
 import { InvariantProgress } from './progress.ts';
@@ -41,12 +44,9 @@ export async function requireInvariant<Memory>(
     const report = new TestReport(name, valid, context);
     const search = searchOf(valid, { name, path, seed, running }, context);
     const test = new Test({ name, path, runs, seed, running, report }, search);
-    const { account, text } = await (violated === false ? test.holds() : test.isViolated(violated));
-    if (verdictOf(account) === 'passed') {
-      if (runs === 1 && valid.faults !== false && violated === false)
-        context.io.stderr.write(`${name}: ${context.text({ id: 'invariant.oneRun', params: {} })}\n`);
-      return;
-    }
+    const asked = valid.faults === false ? [] : [runs === 1 ? ONLY_FIRST_RUN : ADDED_MISSED];
+    const { account, text } = await (violated === false ? test.holds(asked) : test.isViolated(violated));
+    if (verdictOf(account) === 'passed') return;
     const error = new Error(text());
     // It would name only files of zablab.
     error.stack = `${error.name}: ${error.message}`;
@@ -83,12 +83,14 @@ class Test {
     this.progress = new InvariantProgress(setting.name, setting.report.context);
   }
 
-  async holds(): Promise<Result> {
+  /** @param asked - What is missed unless a run has seen it. */
+  async holds(asked: Account): Promise<Result> {
     const { name, report } = this.setting;
     const { context } = report;
     const { subject, claim, unseen } = this.search;
     const { found, summary } = await this.run(preferring(subject, claim.property));
-    const { account, cutShort } = summary;
+    const { cutShort } = summary;
+    const account = together(summary.account, asked);
     if (found !== null) {
       const failure = await this.recordOf(found, account);
       return {
@@ -188,5 +190,10 @@ class Test {
     };
   }
 }
+
+const ONLY_FIRST_RUN = {
+  ...ADDED_MISSED,
+  text: inBoth((language) => tell({ id: 'invariant.oneRun', params: {} }, language)),
+};
 
 const SEARCHED = { kind: 'finding', name: 'search', outcome: 'seen' } as const;

@@ -24,7 +24,7 @@ import { ScenarioError } from '../../../scenarios/index.ts';
 import { eventKinds } from '../../../scenarios/story/words/events.ts';
 import { HELD, type Property, property } from '../../../sim/index.ts';
 import { TICK } from '../../../sim/tick.ts';
-import { mayAssert } from './assertions.ts';
+import { cannotFail } from './cannotFail.ts';
 
 export type Always<Memory = Record<string, unknown>> = (ensemble: EnsembleView<Memory>) => unknown;
 
@@ -48,7 +48,7 @@ export function alwaysProperty(
   calling: Calling,
 ): Property<ZabProcess> {
   const holds = judgeOfResults();
-  const hasAssertions = mayAssert(always);
+  const isEmpty = cannotFail(always);
   return property<Ghost, ZabProcess>({
     name,
     mood: 'always',
@@ -86,7 +86,7 @@ export function alwaysProperty(
       const isConstant =
         result === true && always.length === 0 && looks.questions.length === 0 && !looks.hasSeenAnswered;
       if (isConstant && ids.some((id) => serverAt(states, id) !== null)) return HELD;
-      const idle = idleOf(looks, ghost) ?? (result === undefined && !hasAssertions ? 'noResult' : null);
+      const idle = idleOf(looks, ghost) ?? (result === undefined && isEmpty ? 'noResult' : null);
       if (idle === null) return HELD;
       if (IDLE_WEIGHTS[idle] > IDLE_WEIGHTS[ghost[IDLE]]) ghost[IDLE] = idle;
       return null;
@@ -129,15 +129,15 @@ function violation(
 
 /** @returns What says whether a result means that the invariant holds. It refuses results that are true whatever happens. */
 function judgeOfResults(): (result: unknown, looks: Looks, view: EnsembleView<object>) => boolean {
-  const seen = { nothing: false, data: false };
+  const seen = { nothing: false, server: false };
   return (result, looks, view) => {
     if (typeof result === 'boolean') return result;
     requireNoPromise('always', result);
     // A function of assertions returns nothing. So does `servers.find(…)`, now and then.
     seen.nothing ||= result === undefined;
-    seen.data ||= isData(result);
+    seen.server ||= result instanceof ServerView;
     const isMessage = typeof result === 'string' && result !== '' && !isRead(result, looks, view);
-    if (!isMessage && !isAlwaysTrue(result) && !(seen.nothing && seen.data))
+    if (!isMessage && !isAlwaysTrue(result) && !(seen.nothing && seen.server))
       return result === undefined || Boolean(result);
     const found = result instanceof Error ? `new Error(${described(result.message)})` : described(result);
     throw new ScenarioError([], { id: 'option.result', params: { key: 'always', found } });

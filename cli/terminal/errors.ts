@@ -1,7 +1,13 @@
 /** Errors, their exit codes, and the line that is printed for each. */
 import { type Account, verdictOf } from '../../scenarios/run/account/account.ts';
 import { type Language, ScenarioError, tellError } from '../../scenarios/index.ts';
+import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
+import { describeErrors } from '../../scenarios/text/mistakes/scenarioError.ts';
+import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { type CliMessage, tell } from './language/message.ts';
+
+// The bundles leave out `errorMessages.ts`, of which they use no export. Each of them has this file.
+describeErrors((error) => tellErrorFrom(englishMistakes, error));
 
 export const EXIT = {
   ok: 0,

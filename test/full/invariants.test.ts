@@ -77,6 +77,12 @@ ownProperty({ name: 'a', watches: ['aplied'], observe: () => true });`;
   expect(runTests('node', 'own.test.js', text).output).toContain('did you mean "applied"');
 });
 
+it('so is an error that no function of the bundle catches', () => {
+  const text = `import { invariant } from 'zablab/node-test';
+invariant({ story: 'one-write' });`;
+  expect(runTests('node', 'uncaught.test.js', text).output).toContain('invariant: name: expected');
+});
+
 const start = { at: '0s', start: 'all' };
 
 it('no answered write is lost, whatever is overwritten, deleted or cut off', () => {

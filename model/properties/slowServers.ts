@@ -47,7 +47,7 @@ export function bearableUs(server: Readonly<Server> | null): number {
 }
 
 /** @returns A delay that at most one message in ten thousand exceeds. */
-function usualUsMax(latency: Latency): number {
+export function usualUsMax(latency: Latency): number {
   switch (latency.kind) {
     case 'constant':
       return latency.us;

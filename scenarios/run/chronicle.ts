@@ -2,6 +2,7 @@
  * What a run reports when it is over, and what expectations examine: which leader was established when, how learners were synchronised,
  * which writes were answered. It watches as a property does, so it forks with the run; it claims nothing.
  */
+import { isSuccess } from '../../model/client/faults/requestPattern.ts';
 import type {
   BootRefusal,
   ClientCommand,
@@ -46,6 +47,8 @@ interface ExitEntry {
 interface WriteCount {
   readonly asked: number;
   readonly answered: number;
+  /** Of those that were answered, how many with an error. */
+  readonly refused: number;
 }
 
 interface SessionEntry {
@@ -132,6 +135,8 @@ type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 function noteRequest(chronicle: Chronicle, event: RequestEvent): void {
   if (event.kind === 'asked' || event.kind === 'answered')
     for (const path of writtenPaths(event.pending.request)) count(chronicle, path, event.kind);
+  if (event.kind === 'answered' && !isSuccess(event.answered.reply))
+    for (const path of writtenPaths(event.pending.request)) count(chronicle, path, 'refused');
   if (event.kind !== 'session') return;
   const { client, session } = event.caller;
   const before = chronicle.sessions.find((entry) => entry.client === client);
@@ -160,8 +165,9 @@ function noteCommand(chronicle: Chronicle, command: ClientCommand): void {
 }
 
 function count(chronicle: Chronicle, path: string, what: keyof WriteCount): void {
-  const { asked, answered } = chronicle.writes.get(path) ?? { asked: 0, answered: 0 };
-  const counted = what === 'asked' ? { asked: asked + 1, answered } : { asked, answered: answered + 1 };
+  const { asked, answered, refused } = chronicle.writes.get(path) ?? { asked: 0, answered: 0, refused: 0 };
+  const counted = { asked, answered, refused };
+  counted[what]++;
   chronicle.writes = chronicle.writes.replace(path, counted);
 }
 

@@ -1,6 +1,21 @@
 /** What was asked of a run and did not happen, or went wrong: English. */
 import { propertyTitle } from '../../model/properties/titles.ts';
+import type { BootRefusal } from '../../model/index.ts';
 import { list, moment } from './format.ts';
+import { refusals } from './fuzz.ts';
+
+export const NO_LEADER = '"expect: [{ leader: none }]"';
+
+export interface Leaderless {
+  /** Virtual time up to which the run was continued. */
+  readonly untilUs: number;
+  /** The servers that have ended themselves; with the reason, if they did not start. */
+  readonly exited: readonly { readonly server: number; readonly refusal: BootRefusal | null }[];
+  /** Those whose `zoo.cfg` has a wrong address or port for another. */
+  readonly misaddressing: readonly number[];
+  /** One that does not hinder the quorum, such as a dead observer. */
+  readonly isFaultLeft: boolean;
+}
 
 /** Why a step has not happened. */
 export interface Miss {
@@ -79,19 +94,22 @@ export const accountInEnglish = {
     `violated at ${moment(p.atUs)}, as recorded: ${claimText(p)}`,
   'account.otherRun': (p: { name: string }) =>
     `"${p.name}" was not checked: this is not the recorded run, and only its own test can check it`,
+  'account.asWritten': (p: { sentence: string }) => `in the story as it is written: ${p.sentence}`,
   'account.cutShort': () => 'the run used up its events before its end',
   'account.noStart': () => 'no server was started',
-  'account.allDown': () => 'no server runs at the end, and no expectation says so',
-  'account.neverServed': (p: { atUs: number }) =>
-    `the run ended at ${moment(p.atUs)} before its first leader, and no expectation says so`,
-  'account.leaderless': (p: {
-    untilUs: number;
-    exited: readonly number[];
-    misaddressing: readonly number[];
-  }) =>
+  'account.allDown': () => `no server runs at the end; if that is meant, the story needs ${NO_LEADER}`,
+  'account.neverServed': (p: { atUs: number; tooFew: readonly number[] | null }) =>
+    `${
+      p.tooFew === null
+        ? `the run ended at ${moment(p.atUs)} before its first leader`
+        : `there was never a leader, and the servers that run (${p.tooFew.join(', ')}) are not a quorum`
+    }; if that is meant, the story needs ${NO_LEADER}`,
+  'account.leaderless': (p: Leaderless) =>
     [
-      `the ensemble stays without a leader (watched until ${moment(p.untilUs, 0)}), although no fault is left`,
-      ...(p.exited.length === 0 ? [] : [`${list(p.exited, 'en')} exited`]),
+      `the ensemble stays without a leader (watched until ${moment(p.untilUs, 0)}), although ${p.isFaultLeft ? 'no fault keeps a quorum from electing one' : 'no fault is left'}`,
+      ...p.exited.map(({ server, refusal }) =>
+        refusal === null ? `${server} exited` : `${server} does not start: ${refusals[refusal]}`,
+      ),
       ...(p.misaddressing.length === 0
         ? []
         : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),

@@ -198,6 +198,7 @@ export const expectationsInEnglish = {
     `${quoted(p.properties)} ${p.properties.length === 1 ? 'was' : 'were'} not exercised`,
   'unjudged.outageLasts': () => 'an outage had not ended yet',
   'unjudged.noneRuns': () => 'no server was running',
+  'unjudged.refused': (p: { paths: readonly string[] }) => `each write to ${p.paths.join(', ')} was refused`,
   'unjudged.down': (p: { server: number }) => `${p.server} was down`,
   'unjudged.neverCame': () => 'the event it waits for did not happen',
 };

@@ -3,7 +3,7 @@ import type { BootRefusal } from '../../model/index.ts';
 import { answerInEnglish } from './answer.ts';
 import { count, list } from './format.ts';
 
-const refusals: Readonly<Record<BootRefusal, string>> = {
+export const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: 'its epoch files are older than its log',
   recordTooLarge: 'a transaction in its log is too large',
   logWithoutSnapshot: 'it has a log but no snapshot',

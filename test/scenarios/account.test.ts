@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   badIn,
   type Entry,
+  explainFailure,
   fuzzCase,
   missedIn,
   readStory,
@@ -12,6 +13,7 @@ import {
   verdictOf,
 } from '../../scenarios/index.ts';
 import { judgeStory } from '../../scenarios/run/judge.ts';
+import { storySubject } from '../../scenarios/search/subjects/stories.ts';
 
 /** @param steps - Those after the start of three servers. */
 const storyOf = (steps: string, rest = 'until: 8s') =>
@@ -236,6 +238,15 @@ describe('an expectation', () => {
   });
 });
 
+it.each([
+  ['[/no/x]', '', 'noVerdict: not judged: the write to /no/x was answered (each write to /no/x was refused)'],
+  ['all', '', expect.stringMatching(/^noVerdict.*refused/) as string],
+  ['all', SESSION, 'passed'],
+])('`answered: %s` needs a write that was not refused: %s', (paths, more, verdict) => {
+  const steps = `{ at: 2s, create: { path: /no/x }, optional: true }, ${more}`;
+  expect(said(storyOf(steps, `expect: [{ answered: ${paths} }]`))).toEqual(verdict);
+});
+
 describe('the ensemble', () => {
   const plain = (rest: string) =>
     resolveScenario(readStory(`{ zablab: 2, ensemble: { servers: 3 }, ${rest} }`).scenario);
@@ -246,7 +257,7 @@ describe('the ensemble', () => {
 
   it.each([
     ['{ at: 0s, start: all }, { at: 1s, kill: all }', '5s', 'no server runs at the end'],
-    ['{ at: 0s, start: 1 }', '5s', 'before its first leader'],
+    ['{ at: 0s, start: 1 }', '5s', 'servers that run \\(1\\) are not a quorum; .*leader: none'],
     ['{ at: 0s, start: all }', '10ms', 'before its first leader'],
   ])('with %s until %s shows nothing, unless that is expected', (steps, until, why) => {
     const story = `steps: [${steps}], until: ${until}`;
@@ -278,6 +289,58 @@ describe('the ensemble', () => {
     '{ at: 1s, kill: 1, for: 1s },',
   ])('fails if it stays without a leader after %j', (before) => {
     expect(said(restarted(before))).toMatch(/^failed: the ensemble stays without a leader.*wrong address/);
+  });
+
+  /** With this bug, servers never agree. */
+  const stubborn = (ensemble: string, steps: string, rest = '') =>
+    resolveScenario(
+      readStory(`{ zablab: 2, ensemble: { ${ensemble}, tickTime: 500, variants: [never-change-vote] }, until: 9s,
+        ${rest} steps: [{ at: 0s, start: all }, ${steps}] }`).scenario,
+    );
+
+  it.each([
+    ['servers: 3', '{ at: 1s, delay: [1, 2], latency: 2ms }'],
+    ['servers: 3', '{ at: 1s, slowDisk: 3, latency: 5ms }'],
+    ['servers: 4, observers: [4]', '{ at: 1s, kill: 4 }'],
+    ['servers: 5', '{ at: 1s, pause: 4 }'],
+    ['servers: 5', '{ at: 1s, partition: [[1, 2, 3], [4, 5]] }'],
+  ])('of %s fails without a leader beside the harmless %s', (ensemble, fault) => {
+    expect(said(stubborn(ensemble, fault))).toMatch(/^failed: .*no fault keeps a quorum from electing one/);
+  });
+
+  it.each([
+    ['{ at: 10ms, expect: { leader: none } }', '', 'failed'],
+    ['{ at: 8s, expect: { leader: none } }', '', 'passed'],
+    ['{ at: 0s, kill: 3 }', 'expect: [{ state: { 3: down } }],', 'failed'],
+    ['{ at: 1s, write: { path: /x, value: a } }', 'expect: [{ unanswered: all }],', 'failed'],
+  ])('without a leader, and with %s %s has %s', (steps, rest, verdict) => {
+    expect(runScenario(stubborn('servers: 3', steps, rest)).verdict).toBe(verdict);
+  });
+
+  const upgraded = (more: string) =>
+    readStory(`{ zablab: 2, ensemble: { servers: 3, release: 3.4.14 }, until: 20s, steps: [{ at: 0s, start: all },
+      ${SESSION}, { at: 2s, restart: 1, release: 3.5.9 }, ${more}] }`).scenario;
+  const refusing = upgraded('{ at: 4s, restart: 2, release: 3.5.9 }');
+
+  it('names why its servers do not start, also in the explanation', () => {
+    const story = resolveScenario(refusing);
+    expect(said(story)).toMatch(/^failed: .*; 1 does not start: it has a log but no snapshot; 2 does not/);
+    const { lines, sentence } = explainFailure(story, judgeStory(story).failure!);
+    expect(lines.filter(({ id }) => id === 'line.bootRefused')).toHaveLength(2);
+    expect(sentence).toMatchObject({ 'zh-CN': expect.stringContaining('有日志却没有快照') as string });
+  });
+
+  it('has not failed if it needs a server that a fault has stopped', () => {
+    expect(runScenario(resolveScenario(upgraded('{ at: 4s, kill: 2 }'))).verdict).toBe('passed');
+  });
+
+  it('fails in a search, although what is added hides the failure', () => {
+    const subject = storySubject(refusing);
+    const { failure, account } = subject.play(subject.draw('1/0'));
+    expect([failure, verdictOf(account)]).toEqual([null, 'failed']);
+    expect(remarkText(badIn(account)[0]!, 'en')).toMatch(
+      /^in the story as it is written: the ensemble stays/,
+    );
   });
 
   it('may stay without a leader if that is expected after the last one was lost', () => {

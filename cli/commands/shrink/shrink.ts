@@ -27,6 +27,7 @@ import { knownBugLines } from '../../output/releaseText.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
 import { clipped, wrap } from '../../terminal/width.ts';
+import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
 import { shrinkCommand } from './declaration.ts';
@@ -49,7 +50,8 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     return informed(options, () => accountOfStory(found, options), context);
   if (broken === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
   const { property, own } = broken.failure;
-  if (own === true) throw new InputError(shrinkMessage('wrong.ownShrunk', { path: word, property }));
+  if (own === true && property !== LEADERLESS)
+    throw new InputError(shrinkMessage('wrong.ownShrunk', { path: word, property }));
   const story = broken.shrinkable();
   if (story === null) throw new InputError(shrinkMessage('wrong.onlyByPlaces', { path: word }));
   const keep = targetOf(word, options.out, broken, context);

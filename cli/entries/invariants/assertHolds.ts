@@ -11,6 +11,7 @@ import {
 import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
+import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
 import { isOwn } from '../../../scenarios/run/failure.ts';
 import { checkArgument, checkOptions, isText } from '../../../scenarios/run/options.ts';
 import { messageOf } from '../../../scenarios/run/violation.ts';
@@ -82,20 +83,22 @@ const isOfPlan = (error: unknown, story: Invariant['story']): boolean =>
 function errorOf({ story, account, failure }: JudgedAlone, report: TestReport): Error {
   if (failure === null) throw new TypeError('what is bad in an account is a failure');
   const resolved = resolveScenario(story);
-  const sentence = report.sentenceOf(failure, resolved.run.seed);
+  const bad = account.find((entry) => failure.own === true && entry.outcome === 'bad');
+  // The message of a failure is in English.
+  const message = bad?.outcome === 'bad' ? remarkText(bad, testContext().language) : failure.message;
+  const sentence = report.sentenceOf({ ...failure, message }, resolved.run.seed);
   const whole = (): string => {
     const explanation = explainFailure(resolved, failure);
-    const { kind, name } =
-      account.find((entry) => failure.own === true && entry.outcome === 'bad') ?? failureEntry(failure);
+    const { kind, name } = bad ?? failureEntry(failure);
     const shown = { steps: writeSteps(story), explanation, values: serverLines(explanation.servers) };
     return report.textOf(account, [{ kind, name, sentence, ...shown, ...report.save({ story, failure }) }]);
   };
   const frames = framesOfCaller().slice(0, Error.stackTraceLimit);
   let text = isInProperty() ? null : whole();
-  const message = (): string => text ?? (isInProperty() ? sentence : (text = whole()));
+  const told = (): string => text ?? (isInProperty() ? sentence : (text = whole()));
   const error = new Error(sentence);
-  computed(error, 'message', message);
-  computed(error, 'stack', () => [`Error: ${message()}`, ...frames].join('\n'));
+  computed(error, 'message', told);
+  computed(error, 'stack', () => [`Error: ${told()}`, ...frames].join('\n'));
   return error;
 }
 

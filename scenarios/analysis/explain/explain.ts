@@ -5,6 +5,8 @@
 import { properties } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { type Failure, isOwn, LEADERLESS } from '../../run/failure.ts';
+import { staysLeaderless } from '../../run/account/leaderless.ts';
+import { accountInChinese } from '../../text/zh-CN/account.ts';
 import { propertySentence } from '../../text/property.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
 import type { Claim } from '../../text/words.ts';
@@ -84,16 +86,23 @@ export function explainFailure(
     lines: selectRows(choice, turn === null ? LINES_MAX : LINES_WITH_LOOP_MAX),
     loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
     property: failure.property,
-    sentence:
-      failure.message === null && properties.some(({ name }) => name === property)
-        ? propertySentence(property)
-        : {
-            en: failure.message ?? property,
-            ...(property === LEADERLESS && { 'zh-CN': '故障都已结束，集群却始终没有领导者' }),
-          },
+    sentence: sentenceOf(scenario, failure, retraced.run),
     atUs: failure.atUs,
     values: valuesText(values),
     servers: serverValuesOf(scenario, failure, retraced.run),
+  };
+}
+
+function sentenceOf(
+  { run: description }: ResolvedScenario,
+  { property, message }: Failure,
+  run: ZabRun,
+): Claim {
+  if (message === null && properties.some(({ name }) => name === property)) return propertySentence(property);
+  const leaderless = property === LEADERLESS ? staysLeaderless(description, run) : null;
+  return {
+    en: message ?? property,
+    ...(leaderless !== null && { 'zh-CN': accountInChinese['account.leaderless'](leaderless) }),
   };
 }
 
@@ -123,13 +132,25 @@ function linesByRow(scenario: ResolvedScenario, rows: readonly TraceRow[]): Read
 /** The rows to explain: those of the breach, or else the last row that has a sentence. */
 function endsOf(
   { rows, breach }: PathToBreach,
-  { event }: Failure,
+  { event, property }: Failure,
   lines: ReadonlyMap<number, Line>,
 ): readonly number[] {
   if (breach.length > 0) return breach;
+  const exits = property === LEADERLESS ? lastingExits(rows) : [];
+  if (exits.length > 0) return exits;
   const last = rows.findLast((row) => row.event <= event && lines.get(row.i)?.weight === 'key');
   const end = last?.i ?? rows.length - 1;
   return end < 0 ? [] : [end];
+}
+
+/** @returns The rows in which servers ended themselves, and were not started again. */
+function lastingExits(rows: readonly TraceRow[]): readonly number[] {
+  const ends = new Map<number, TraceRow>();
+  for (const row of rows) {
+    if (row.kind === 'start') ends.delete(row.node);
+    else if (['bootRefused', 'exit'].includes(row.kind) && !ends.has(row.node)) ends.set(row.node, row);
+  }
+  return [...ends.values()].map(({ i }) => i);
 }
 
 function valuesText(values: Readonly<Record<string, unknown>>): TellingMessage | null {

@@ -7,7 +7,7 @@ import { idleIn } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
-import { expectsNoLeader, staysLeaderless } from './leaderless.ts';
+import { expectsNoLeader, hasQuorum, staysLeaderless } from './leaderless.ts';
 import { type GivenVerb, stepEntries } from './steps.ts';
 
 export interface AccountOptions {
@@ -150,9 +150,13 @@ function ensembleEntries(
   if (!ids.some((id) => known.started.includes(id))) return missed({ id: 'account.noStart', params: {} });
   const judgements = asked?.background === undefined ? run.judgements : [];
   const since = judgements.filter(({ atUs, doubt }) => atUs >= known.changedUs && doubt === undefined);
+  // Each ensemble is without a leader at first, so an early expectation says nothing about its end.
+  const halfwayUs = (known.changedUs + run.world.nowUs) / 2;
   const isExpected =
     [LEADERLESS, 'a leader is established'].some((name) => expected.includes(name)) ||
-    since.some(({ expectation, met }) => met && expectsNoLeader(expectation));
+    since.some(
+      ({ expectation, met, atUs }) => met && atUs >= halfwayUs && expectsNoLeader(expectation, known.stopped),
+    );
   const leaderless = isExpected ? null : staysLeaderless(description, run);
   if (leaderless !== null) {
     const text = { id: 'account.leaderless', params: leaderless } as const;
@@ -160,7 +164,11 @@ function ensembleEntries(
   }
   if (!isExpected && since.length === 0) {
     if (!ids.some((id) => run.world.isUp(id))) return missed({ id: 'account.allDown', params: {} });
-    if (!known.hasServed) return missed({ id: 'account.neverServed', params: { atUs: run.world.nowUs } });
+    if (!known.hasServed) {
+      const running = ids.filter((id) => run.world.isUp(id));
+      const tooFew = hasQuorum(running, description.ensemble, run) ? null : running;
+      return missed({ id: 'account.neverServed', params: { atUs: run.world.nowUs, tooFew } });
+    }
   }
   return [{ ...about, outcome: 'seen' }];
 }

@@ -1,7 +1,21 @@
 /** What has been done to the servers of a run, and whether they have ever served. It watches as a property does, and claims nothing. */
+import { usualUsMax } from '../../../model/properties/slowServers.ts';
 import { isStandalone, type ZabProcess } from '../../../model/server.ts';
-import { type DiskFault, type Fault, type ProcessId, type Property, property } from '../../../sim/index.ts';
+import {
+  type DiskFault,
+  type Fault,
+  type Latency,
+  type ProcessId,
+  type Property,
+  property,
+} from '../../../sim/index.ts';
 import { CONDITIONS } from '../chronicle.ts';
+
+interface Slowing {
+  readonly name: string;
+  /** The longest usual delay; null if it has no bound. */
+  readonly us: number | null;
+}
 
 /** Fields are assigned; what they hold is replaced. */
 export interface Conditions {
@@ -12,8 +26,8 @@ export interface Conditions {
   /** Those whose disks have ever lost data or refused it, and those whose clocks are wrong. */
   damaged: readonly ProcessId[];
   wrongClocks: readonly ProcessId[];
-  /** A name for each fault that slows a server or a link, and has not ended. */
-  slowing: readonly string[];
+  /** Each fault that slows a server or a link, and has not ended. */
+  slowing: readonly Slowing[];
   hasServed: boolean;
   /** When a leader was last established, or a process last ended. */
   changedUs: number;
@@ -69,38 +83,41 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
   },
 });
 
-function slowingAfter(slowing: readonly string[], fault: Fault): readonly string[] {
+function slowingAfter(slowing: readonly Slowing[], fault: Fault): readonly Slowing[] {
   // Servers that it leaves out are cut off, which is a fault of its own.
   if (fault.kind === 'settle') return [];
   const change = slowingBy(fault);
   if (change === null) return slowing;
-  const [name, isOver] = change;
-  return [...slowing.filter((one) => one !== name), ...(isOver ? [] : [name])];
+  const [name, us] = change;
+  return [...slowing.filter((one) => one.name !== name), ...(us === 0 ? [] : [{ name, us }])];
 }
 
-function slowingBy(fault: Fault): readonly [name: string, isOver: boolean] | null {
+/** @returns A delay of 0 ends the fault of that name. */
+function slowingBy(fault: Fault): readonly [name: string, us: number | null] | null {
   switch (fault.kind) {
     case 'delay':
-      return [`delay ${fault.from} ${fault.to} ${fault.ways}`, fault.latency === null];
+      return [`delay ${fault.from} ${fault.to} ${fault.ways}`, delayOf(fault.latency)];
     case 'loss':
-      return [`loss ${fault.from} ${fault.to} ${fault.ways}`, fault.lossPpm === 0];
+      return [`loss ${fault.from} ${fault.to} ${fault.ways}`, fault.lossPpm === 0 ? 0 : null];
     case 'hold':
     case 'release':
-      return [`hold ${fault.name}`, fault.kind === 'release'];
+      return [`hold ${fault.name}`, fault.kind === 'release' ? 0 : null];
     case 'name':
-      return [`name ${fault.process}`, fault.hiddenFrom.length === 0];
+      return [`name ${fault.process}`, fault.hiddenFrom.length === 0 ? 0 : null];
     // Nothing ends these: servers may wait on a dead connection or address for many minutes.
     case 'forget':
     case 'move':
-      return [fault.kind, false];
+      return [fault.kind, null];
     case 'disk':
       return fault.disk.kind === 'slow'
-        ? [`disk ${fault.process} ${fault.disk.operations.join()}`, fault.disk.latency === null]
+        ? [`disk ${fault.process} ${fault.disk.operations.join()}`, delayOf(fault.disk.latency)]
         : null;
     default:
       return null;
   }
 }
+
+const delayOf = (latency: Latency | null): number => (latency === null ? 0 : usualUsMax(latency));
 
 /** @returns Undefined for a run that is not checked. */
 export const conditionsOf = (run: { ghostOf(name: string): unknown }): Readonly<Conditions> | undefined =>

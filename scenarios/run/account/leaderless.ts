@@ -1,13 +1,13 @@
 /**
- * An ensemble that stays without a leader, although its servers were started and no fault is left. The property "a leader is
+ * An ensemble that stays without a leader, although a quorum was started and no fault hinders it. The property "a leader is
  * established" does not see this: it owes nothing to servers that have wrong addresses or end themselves, and most stories end
  * before its deadline.
  */
-import { recoveryBoundMs, type Server } from '../../../model/index.ts';
+import { isVoter, recoveryBoundMs, type Server } from '../../../model/index.ts';
 import { hasBothQuorums } from '../../../model/membership/reconfigState.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Expectation, RunDescription } from '../../story/resolve/resolved.ts';
-import { accountInEnglish } from '../../text/account.ts';
+import type { Expectation, RunDescription, Whose } from '../../story/resolve/resolved.ts';
+import { accountInEnglish, type Leaderless } from '../../text/account.ts';
 import { chronicleOf } from '../chronicle.ts';
 import { type Failure, LEADERLESS } from '../failure.ts';
 import type { ZabRun } from '../runWith.ts';
@@ -17,36 +17,28 @@ import { conditionsOf } from './conditions.ts';
 /** Servers that need more events for an election are in a loop. */
 const EVENTS_MAX = 200_000;
 
-export interface Leaderless {
-  /** Virtual time up to which the run was continued. */
-  readonly untilUs: number;
-  /** The servers that have ended themselves. */
-  readonly exited: readonly ProcessId[];
-  /** Those whose `zoo.cfg` has a wrong address or port for another. */
-  readonly misaddressing: readonly ProcessId[];
-}
+/** A fault that delays a message or a disk by at most this part of the shortest timeout does not hinder an election. */
+const PART_OF_TIMEOUT = 100;
 
-/** Continues a copy of the run for as long as an election may take. @returns Null if a leader is there or comes, or a fault is left. */
+/**
+ * Continues a copy of the run for as long as an election may take.
+ *
+ * @returns Null if a leader is there or comes, or a fault is left that may be the reason.
+ */
 export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Leaderless | null {
   const ids = ensemble.servers.map(({ id }) => id);
   const known = conditionsOf(run);
   if (known === undefined || hasLeader(ids, run.world.states())) return null;
+  const harmlessUs =
+    (Math.min(ensemble.cnxTimeout, ensemble.tickTime * ensemble.syncLimit) * 1_000) / PART_OF_TIMEOUT;
+  if (known.slowing.some(({ us }) => us === null || us > harmlessUs)) return null;
   const started = ids.filter((id) => known.started.includes(id));
-  const troubled = [...known.stopped, ...known.damaged, ...known.wrongClocks];
-  if (
-    known.slowing.length > 0 ||
-    started.some((id) => troubled.includes(id)) ||
-    !areUndisturbed(started, run)
-  )
+  const awake = started.filter((id) => !known.stopped.includes(id) && !run.world.isPaused(id));
+  const group = sidesOf(awake, run.world.states()).find((side) => hasQuorum(side, ensemble, run));
+  if (group === undefined || group.some((id) => [...known.damaged, ...known.wrongClocks].includes(id)))
     return null;
-  const running = serversOf(started, run.world.states());
+  const running = serversOf(group, run.world.states());
   if (running.some(({ config }) => config.reconfigEnabled) && hasLostMember(run)) return null;
-  const voters = ensemble.servers.filter(({ isSpare }) => isSpare !== true).length;
-  const haveQuorum =
-    running.length === 0
-      ? started.length * 2 > voters
-      : running.every((server) => hasBothQuorums(server, started));
-  if (!haveQuorum) return null;
   const untilUs =
     run.world.states().underWayUntilUs() +
     Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
@@ -56,14 +48,48 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
     if (world.seen.some(({ kind }) => kind === 'linkCut' || kind === 'fault')) return null;
     if (hasLeader(ids, world.states())) return null;
   }
-  const left = serversOf(started, world.states());
+  const exited = group.filter((id) => !world.isUp(id));
+  const misaddressing = serversOf(group, world.states()).flatMap(({ id, config }) =>
+    config.misaddressed.length + config.wrongQuorumPorts.length > 0 ? [id] : [],
+  );
+  // The voters that a fault keeps away might have made up for those.
+  const isVoterAway = started.some(
+    (id) => !group.includes(id) && running.every(({ config }) => isVoter(config.quorum, id)),
+  );
+  if (isVoterAway && exited.length + misaddressing.length > 0) return null;
+  const { exits } = chronicleOf(run);
   return {
     untilUs: world.nextUs > untilUs ? untilUs : world.nowUs,
-    exited: started.filter((id) => !world.isUp(id)),
-    misaddressing: left.flatMap(({ id, config }) =>
-      config.misaddressed.length + config.wrongQuorumPorts.length > 0 ? [id] : [],
-    ),
+    exited: exited.map((server) => ({
+      server,
+      refusal: exits.findLast((exit) => exit.server === server)?.refusal ?? null,
+    })),
+    misaddressing,
+    isFaultLeft: group.length < started.length || known.slowing.length > 0,
   };
+}
+
+/** @returns The sets of servers that all reach each other, and no other. ZooKeeper promises nothing where only some do. */
+function sidesOf(ids: readonly ProcessId[], states: ZabStates): readonly (readonly ProcessId[])[] {
+  const reaches = (from: ProcessId, to: ProcessId): boolean =>
+    from === to || (states.isLinked(from, to) && !states.isHindered(from, to));
+  const isApart = (a: ProcessId, b: ProcessId): boolean => !states.isLinked(a, b) && !states.isLinked(b, a);
+  return ids
+    .map((one) => ids.filter((other) => reaches(one, other)))
+    .filter((side) =>
+      side.every((from) => ids.every((to) => (side.includes(to) ? reaches(from, to) : isApart(from, to)))),
+    );
+}
+
+export function hasQuorum(
+  side: readonly ProcessId[],
+  { servers }: RunDescription['ensemble'],
+  run: ZabRun,
+): boolean {
+  const running = serversOf(side, run.world.states());
+  return running.length === 0
+    ? side.length * 2 > servers.filter(({ isSpare }) => isSpare !== true).length
+    : running.every((server) => hasBothQuorums(server, side));
 }
 
 export function leaderlessIn(description: RunDescription, run: ZabRun): Failure | null {
@@ -89,17 +115,14 @@ const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Reado
 const hasLeader = (ids: readonly ProcessId[], states: ZabStates): boolean =>
   establishedLeader(states) !== null || ids.some((id) => serverAt(states, id)?.role.kind === 'standalone');
 
-function areUndisturbed(ids: readonly ProcessId[], { world }: ZabRun): boolean {
-  const states = world.states();
-  return ids.every(
-    (from) =>
-      !states.isPaused(from) &&
-      ids.every((to) => to === from || (states.isLinked(from, to) && !states.isHindered(from, to))),
-  );
-}
-
-/** Whether an expectation says that there is no leader, or what follows from that. */
-export function expectsNoLeader(expectation: Expectation): boolean {
+/**
+ * Whether an expectation says that there is no leader, or what follows from that.
+ *
+ * @param stopped - That a fault has stopped these says nothing about the others.
+ */
+export function expectsNoLeader(expectation: Expectation, stopped: readonly ProcessId[] = []): boolean {
+  const isAnyOther = (parts: readonly { readonly server: Whose }[]): boolean =>
+    parts.some(({ server }) => server === 'running' || !stopped.includes(server));
   switch (expectation.kind) {
     case 'leader':
     case 'established':
@@ -107,13 +130,16 @@ export function expectsNoLeader(expectation: Expectation): boolean {
     case 'state':
       return (
         expectation.states.some(({ state }) => state === 'LOOKING') ||
-        expectation.states.every(({ state }) => state === 'down')
+        (isAnyOther(expectation.states) && expectation.states.every(({ state }) => state === 'down'))
       );
     case 'mode':
-      return expectation.modes.every(({ mode }) => mode === 'looking' || mode === 'down');
+      return (
+        isAnyOther(expectation.modes) &&
+        expectation.modes.every(({ mode }) => mode === 'looking' || mode === 'down')
+      );
     case 'outage':
       return expectation.atLeastUs !== null;
     default:
-      return expectation.kind === 'unanswered';
+      return false;
   }
 }

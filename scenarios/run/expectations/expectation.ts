@@ -221,6 +221,7 @@ export function nothingToJudge(expectation: Expectation, instant: Instant): Expe
       );
     return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
   }
+  if (expectation.kind === 'answered') return onlyRefusals(expectation, instant.chronicle);
   if (
     expectation.kind === 'outage' &&
     expectation.atMostUs !== null &&
@@ -236,6 +237,17 @@ export function nothingToJudge(expectation: Expectation, instant: Instant): Expe
   return isOfRunning(expectation) && running(states).length === 0
     ? { id: 'unjudged.noneRuns', params: {} }
     : null;
+}
+
+/** A refusal is an answer, but it does not show that the ensemble can write. */
+function onlyRefusals(
+  { paths: named }: ExpectationOf<'answered' | 'unanswered'>,
+  { writes }: Chronicle,
+): ExpectationMessage | null {
+  const all = named === 'all' ? [...writes].map(([path]) => path) : named;
+  const paths = all.filter((path) => writes.get(path)?.refused === writes.get(path)?.answered);
+  const isRefused = named === 'all' ? paths.length === all.length : paths.length > 0;
+  return isRefused ? { id: 'unjudged.refused', params: { paths } } : null;
 }
 
 function isOfRunning(expectation: Expectation): boolean {

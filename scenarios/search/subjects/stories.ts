@@ -2,15 +2,18 @@
 import type { ZabProcess } from '../../../model/index.ts';
 import type { Property } from '../../../sim/index.ts';
 import { faultCount, faultsIn } from '../../run/faultCount.ts';
-import { together } from '../../run/account/account.ts';
+import { type Account, type Remark, together } from '../../run/account/account.ts';
 import { ENSEMBLE } from '../../run/account/accountOf.ts';
 import { effectsProperty } from '../../run/account/effects.ts';
+import { remarkText } from '../../run/account/remarkText.ts';
 import { EXPECTED } from '../../run/failure.ts';
 import { type Judged, judgeStory } from '../../run/judge.ts';
 import { playStory } from '../../run/play.ts';
 import type { RunParts } from '../../run/runWith.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
+import type { Language, LocalText } from '../../text/language.ts';
+import { say } from '../../text/message.ts';
 import { addTo, closingOf, frameOf } from '../added/frame.ts';
 import { Audit, type Convergence } from '../fuzz/convergence.ts';
 import { drawStory } from '../fuzz/drawStory.ts';
@@ -58,6 +61,12 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
   },
 });
 
+function inStoryAsWritten(remark: Remark): LocalText {
+  const sentenceIn = (language: Language): string =>
+    say({ id: 'account.asWritten', params: { sentence: remarkText(remark, language) } }, language);
+  return { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
+}
+
 /**
  * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
  * of each run includes that of the story as it is written.
@@ -67,10 +76,12 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
 export function storySubject(own: Scenario, { isFull = false, isAdapted = false } = {}): Subject {
   const frame = frameOf(own);
   const { expected, eventsMax } = frame;
-  // The runs have the violations of the story, too, and shrink them.
-  const asWritten = judgeStory(resolveScenario(own), { expected, eventsMax }).account.filter(
-    ({ kind, name }) => kind === 'step' || (kind === 'expectation' && !isAdapted) || name === ENSEMBLE,
-  );
+  const asWritten = judgeStory(resolveScenario(own), { eventsMax }).account.flatMap((entry): Account => {
+    if (entry.kind === 'expectation') return isAdapted ? [] : [entry];
+    // What is added may hide a failure of the story.
+    if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
+    return entry.kind === 'step' || entry.name === ENSEMBLE ? [entry] : [];
+  });
   return {
     ...ofStories(),
     draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),

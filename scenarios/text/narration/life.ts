@@ -13,7 +13,7 @@ import {
   zxid,
 } from './words.ts';
 
-const REFILL = 'empty its data directory: it will get all data from the other servers';
+const REFILL = 'empty its data directory if a quorum of other servers has the data: it will get it from them';
 
 const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = {
   epochsInconsistent: `its epoch files do not match its log. Restore the right files, or ${REFILL}`,

@@ -1,7 +1,8 @@
 /** What was asked of a run and did not happen, or went wrong: Simplified Chinese. */
-import type { accountInEnglish, Miss } from '../account.ts';
+import { type accountInEnglish, type Miss, NO_LEADER } from '../account.ts';
 import type { Translation } from '../catalogue.ts';
 import { list, moment } from '../format.ts';
+import { refusals } from './fuzz.ts';
 import { propertyInChinese } from './properties.ts';
 
 const misses: Readonly<Record<Miss['why'], string>> = {
@@ -43,14 +44,22 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.recorded': (p) =>
     `如记录所示，在 ${moment(p.atUs)} 被破坏：${p.name}${p.message === null ? '' : `：${p.message}`}`,
   'account.otherRun': (p) => `“${p.name}”没有得到检查：这不是记录的那次运行，只有它自己的测试才能检查`,
+  'account.asWritten': (p) => `在未加改动的故事中：${p.sentence}`,
   'account.cutShort': () => '运行在结束之前就用完了事件数',
   'account.noStart': () => '没有启动任何服务器',
-  'account.allDown': () => '结束时没有服务器在运行，而且没有预期说明这一点',
-  'account.neverServed': (p) => `运行在 ${moment(p.atUs)} 结束，此前从未有过领导者，而且没有预期说明这一点`,
+  'account.allDown': () => `结束时没有服务器在运行；如果本意如此，故事中需要写 ${NO_LEADER}`,
+  'account.neverServed': (p) =>
+    `${
+      p.tooFew === null
+        ? `运行在 ${moment(p.atUs)} 结束，此前从未有过领导者`
+        : `从未有过领导者，而正在运行的服务器（${p.tooFew.join('、')}）不构成法定人数`
+    }；如果本意如此，故事中需要写 ${NO_LEADER}`,
   'account.leaderless': (p) =>
     [
-      `故障都已结束，集群却始终没有领导者（观察至 ${moment(p.untilUs, 0)}）`,
-      ...(p.exited.length === 0 ? [] : [`服务器 ${list(p.exited, 'zh-CN')} 已退出`]),
+      `${p.isFaultLeft ? '达到法定人数的服务器未受故障妨碍' : '故障都已结束'}，集群却始终没有领导者（观察至 ${moment(p.untilUs, 0)}）`,
+      ...p.exited.map(({ server, refusal }) =>
+        refusal === null ? `服务器 ${server} 已退出` : `服务器 ${server} 无法启动：${refusals[refusal]}`,
+      ),
       ...(p.misaddressing.length === 0
         ? []
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),

@@ -6,7 +6,7 @@ import type { DisturbanceName } from '../fuzz.ts';
 import { list } from '../format.ts';
 import type { fuzzInEnglish } from '../fuzz.ts';
 
-const refusals: Readonly<Record<BootRefusal, string>> = {
+export const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: '纪元文件落后于日志',
   recordTooLarge: '日志中的事务太大',
   logWithoutSnapshot: '有日志却没有快照',

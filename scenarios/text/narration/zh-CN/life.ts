@@ -5,7 +5,7 @@ import { measure, names } from './phrases.ts';
 import type { lifeInEnglish } from '../life.ts';
 import { type Counted, type Limit, ms, type Observation, others, zxid } from '../words.ts';
 
-const REFILL = '清空数据目录：它会从其他服务器取得全部数据';
+const REFILL = '在持有数据的其他服务器达到法定人数时清空数据目录：它会从它们那里取得数据';
 
 const refused: Readonly<Record<Observation<'bootRefused'>['reason'], string>> = {
   epochsInconsistent: `纪元文件与日志不符。请恢复正确的文件，或${REFILL}`,

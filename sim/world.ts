@@ -56,6 +56,8 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
   idleFaults: FaultList | null = null;
   /** The processes on whose disks an operation has failed. Read only. */
   failedDisks: readonly ProcessId[] = [];
+  /** The processes of which a fault has delayed an operation of the disk. */
+  slowedDisks: readonly ProcessId[] = [];
   /** Row of the event under way: the cause of what it does. @internal */
   currentRow = -1;
   /** Set it to keep the rows from now on. */
@@ -139,6 +141,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
     fork.namedTargets = this.namedTargets;
     fork.idleFaults = this.idleFaults;
     fork.failedDisks = this.failedDisks;
+    fork.slowedDisks = this.slowedDisks;
     fork.nextOrder = this.nextOrder;
     fork.outsideRow = this.outsideRow;
     this.token = {};

@@ -199,6 +199,7 @@ export const expectationsInEnglish = {
   'unjudged.outageLasts': () => 'an outage had not ended yet',
   'unjudged.noneRuns': () => 'no server was running',
   'unjudged.refused': (p: { paths: readonly string[] }) => `each write to ${p.paths.join(', ')} was refused`,
+  'unjudged.empty': () => 'it is empty',
   'unjudged.down': (p: { server: number }) => `${p.server} was down`,
   'unjudged.neverCame': () => 'the event it waits for did not happen',
 };

@@ -59,6 +59,8 @@ function completeLater(
     world.failedDisks = [...world.failedDisks, process.id];
   const { condition } = process.disk;
   const slow = condition === HEALTHY ? undefined : condition.slow[operation];
+  if (slow !== undefined && !world.slowedDisks.includes(process.id))
+    world.slowedDisks = [...world.slowedDisks, process.id];
   const latency = slow ?? usualLatency(world.setting.disk, operation);
   let delayUs = isConstant(latency)
     ? latency.us

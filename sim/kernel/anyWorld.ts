@@ -23,6 +23,7 @@ export interface AnyWorld {
   namedTargets: Readonly<Record<string, ProcessId | null>>;
   idleFaults: FaultList | null;
   failedDisks: readonly ProcessId[];
+  slowedDisks: readonly ProcessId[];
   /** Rows of the trace so far, whether or not they are kept. */
   readonly rowCount: number;
   /** Row of the event that is being executed: the cause of everything it does. */

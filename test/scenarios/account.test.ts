@@ -57,6 +57,11 @@ describe('a step', () => {
       'at: 500ms, failDisk: 2, operations: [append]',
       SESSION,
     ],
+    ['at: 2s, slowDisk: 1, latency: 1s', 'no such operation', 'at: 500ms, slowDisk: 1, latency: 1s', SESSION],
+    ['at: 1s, lag: leader, upTo: 1s', 'nothing to act on', 'at: 1s, lag: a follower, upTo: 1s'],
+    ['at: 1s, lag: 3, upTo: 1s', 'nothing to act on', 'at: 1s, lag: 2, upTo: 1s'],
+    ['at: 1s, partition: [[1, 2, 3], [1, 2, 3]]', 'nothing to act on', 'at: 1s, partition: [[1, 2], [2, 3]]'],
+    ['at: 2s, closeSession: { by: 2 }', 'no such client', 'at: 2s, closeSession: { by: 1 }', SESSION],
     ['at: 2s, fillDisk: [1, 2]', 'no such operation', 'at: 500ms, fillDisk: 2', SESSION],
     ['at: 2s, killClient: { by: 2 }', 'no such client', 'at: 2s, killClient: { by: 1 }', SESSION],
     ['at: 1ms, kill: leader', 'nothing to act on', 'at: 1s, kill: leader'],
@@ -245,6 +250,30 @@ it.each([
 ])('`answered: %s` needs a write that was not refused: %s', (paths, more, verdict) => {
   const steps = `{ at: 2s, create: { path: /no/x }, optional: true }, ${more}`;
   expect(said(storyOf(steps, `expect: [{ answered: ${paths} }]`))).toEqual(verdict);
+});
+
+it.each(['cut: [1, 3]', 'partition: [[1, 2], [3]]', 'clock: 3, jump: 5s', 'delay: [3, 1], latency: 1s'])(
+  '%s needs server 3 to run at some time',
+  (fault) => {
+    const story = (more: string) =>
+      resolveScenario(
+        readStory(
+          `{ zablab: 2, ensemble: { servers: 3 }, steps: [{ at: 0s, start: [1, 2] }, { at: 1s, ${fault} }${more}] }`,
+        ).scenario,
+      );
+    expect(said(story(''))).toMatch(/^noVerdict: .*found nothing to act on/);
+    expect(said(story(', { at: 2s, start: 3 }'))).toBe('passed');
+  },
+);
+
+it('a cut to a server that never runs has happened if the others wait for their dials', () => {
+  const text = `{ zablab: 2, ensemble: { servers: 3, release: 3.4.14 }, until: 30s,
+    steps: [{ at: 0s, cut: [1, 3] }, { at: 0s, start: [1, 2] }] }`;
+  expect(said(resolveScenario(readStory(text).scenario))).toBe('passed');
+});
+
+it('an empty expectation has nothing to judge', () => {
+  expect(said(storyOf(SESSION, 'expect: [{ state: {} }]'))).toMatch(/^noVerdict: .*it is empty/);
 });
 
 describe('the ensemble', () => {

@@ -10,6 +10,7 @@ import type { Miss } from '../../text/account.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Entry, type Remark, together } from './account.ts';
 import { type Effect, effectsOf, keys, requestIn } from './effects.ts';
+import { affectsNoServer } from './unaffected.ts';
 
 /** A line that a live ensemble was given, with the faults that it caused at once. */
 export interface GivenVerb {
@@ -169,7 +170,8 @@ class StepReader {
     return asks ? null : this.missOfApplied(applied);
   }
 
-  private missOfApplied(applied: readonly Fault[]): Miss | null {
+  private missOfApplied(all: readonly Fault[]): Miss | null {
+    const applied = all.filter((fault) => !affectsNoServer(fault, this.servers, this.run));
     const last = applied.at(-1);
     if (last === undefined) return { why: 'idle' };
     if (last.kind === 'disk')
@@ -187,10 +189,7 @@ class StepReader {
   private missedEffect(fault: Fault): Miss | null {
     if (this.effectOf === undefined) return null;
     if (fault.kind === 'hold') return this.take(keys.hold(fault.name)) ? null : { why: 'noMessage' };
-    if (fault.kind === 'disk') {
-      const isUnused = ['fail', 'fill'].includes(fault.disk.kind) && !this.hasFailedDisk(fault);
-      return isUnused ? { why: 'noFailure' } : null;
-    }
+    if (fault.kind === 'disk') return this.isDiskUnused(fault) ? { why: 'noFailure' } : null;
     if ((fault.kind === 'kill' || fault.kind === 'pause') && this.isClient(fault.process))
       return this.effectOf(keys.client(Number(fault.process))).times > 0 ? null : { why: 'noClient' };
     if (fault.kind !== 'command') return null;
@@ -227,6 +226,9 @@ class StepReader {
     const process = Number(fault.process);
     if (command.do === 'open') return effectOf(keys.client(process)).times > 0 ? null : { why: 'unanswered' };
     const request = requestIn(command);
+    // It closes a session.
+    if (request === null && command.do === 'ask')
+      return effectOf(keys.client(process)).times > 0 ? null : { why: 'noClient' };
     if (request === null) return null;
     const key = keys.reply(process, request);
     const { error } = effectOf(key);
@@ -247,9 +249,12 @@ class StepReader {
   }
 
   /** For a word such as `leader`, the disk of any server counts. */
-  private hasFailedDisk({ process }: FaultOf<'disk'>): boolean {
-    const { failedDisks } = this.run.world;
-    return typeof process === 'number' ? failedDisks.includes(process) : failedDisks.length > 0;
+  private isDiskUnused({ process, disk }: FaultOf<'disk'>): boolean {
+    const { failedDisks, slowedDisks } = this.run.world;
+    const isSlowed = disk.kind === 'slow' && disk.latency !== null;
+    if (!isSlowed && disk.kind !== 'fail' && disk.kind !== 'fill') return false;
+    const used = isSlowed ? slowedDisks : failedDisks;
+    return typeof process === 'number' ? !used.includes(process) : used.length === 0;
   }
 
   private isClient(process: Target): boolean {

@@ -210,6 +210,22 @@ function arePropertiesMet(
   });
 }
 
+/** These claim something about each entry of one list. */
+const LISTS: readonly Expectation['kind'][] = [
+  'state',
+  'mode',
+  'zxid',
+  'epoch',
+  'log',
+  'session',
+  'followers',
+  'holds',
+  'reached',
+  'breaks',
+];
+
+const isEmptyList = (value: unknown): boolean => Array.isArray(value) && value.length === 0;
+
 /** @returns Why an expectation that is met had nothing to judge; null if it had something. */
 export function nothingToJudge(expectation: Expectation, instant: Instant): ExpectationMessage | null {
   const { states } = instant;
@@ -221,6 +237,8 @@ export function nothingToJudge(expectation: Expectation, instant: Instant): Expe
       );
     return properties.length === 0 ? null : { id: 'unjudged.notExercised', params: { properties } };
   }
+  if (Object.values(expectation).some(isEmptyList) && LISTS.includes(expectation.kind))
+    return { id: 'unjudged.empty', params: {} };
   if (expectation.kind === 'answered') return onlyRefusals(expectation, instant.chronicle);
   if (
     expectation.kind === 'outage' &&

@@ -147,6 +147,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'unjudged.outageLasts': () => '当时有一次中断尚未结束',
   'unjudged.noneRuns': () => '当时没有服务器在运行',
   'unjudged.refused': (p) => `对 ${p.paths.join('、')} 的写入都被拒绝了`,
+  'unjudged.empty': () => '它是空的',
   'unjudged.down': (p) => `服务器 ${p.server} 当时已停止`,
   'unjudged.neverCame': () => '它等待的事件没有发生',
 };

@@ -120,7 +120,7 @@ export function failureOf(examined: Examined, context: Context, why: Unshrunk = 
     facts: factsOf(examined, isStuck ? 'stuck' : why, context),
     steps: shrunk === null ? [] : writeSteps(story),
     explanation: isStuck ? null : explanation,
-    values: isStuck ? [] : serverLines(explanation.servers),
+    values: isStuck ? [] : serverLines(explanation.servers, context.language),
     knownBug,
   };
 }

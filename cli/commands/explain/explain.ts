@@ -71,7 +71,11 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const lines = [
     paint.bold(fullName(failure.property, context)),
     ...wrap(heading, columns).map((line) => paint.dim(line)),
-    ...storyLines({ explanation, values: serverLines(explanation.servers) }, { columns, paint }, context),
+    ...storyLines(
+      { explanation, values: serverLines(explanation.servers, context.language) },
+      { columns, paint },
+      context,
+    ),
   ];
   // Advice is about outages, and cannot know what a claim of the user needs.
   const advice = failure.own === true ? null : findAdvice(word, wordsOf(options), story, null, context);

@@ -90,7 +90,8 @@ function errorOf({ story, account, failure }: JudgedAlone, report: TestReport): 
   const whole = (): string => {
     const explanation = explainFailure(resolved, failure);
     const { kind, name } = bad ?? failureEntry(failure);
-    const shown = { steps: writeSteps(story), explanation, values: serverLines(explanation.servers) };
+    const values = serverLines(explanation.servers, report.context.language);
+    const shown = { steps: writeSteps(story), explanation, values };
     return report.textOf(account, [{ kind, name, sentence, ...shown, ...report.save({ story, failure }) }]);
   };
   const frames = framesOfCaller().slice(0, Error.stackTraceLimit);

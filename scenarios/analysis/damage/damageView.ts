@@ -1,6 +1,7 @@
 /** The view of damage that the page and the report of a campaign share: plain elements, made by the caller's function. */
 import { list } from '../../text/format.ts';
 import type { Language } from '../../text/language.ts';
+import { readingName, readingValue } from '../../text/readings.ts';
 import type { Evidence, EvidenceCell } from './evidence.ts';
 
 /** Makes an element. It must treat strings among the children as text. */
@@ -23,6 +24,7 @@ const english = {
   logs: 'Logs',
   trees: 'Znodes',
   values: 'At the violation',
+  epoch: (epoch: number) => `, epoch ${epoch}`,
   server: (id: number) => `Server ${id}`,
   roles: {
     down: 'down',
@@ -45,6 +47,7 @@ const chinese: typeof english = {
   logs: '日志',
   trees: 'znode',
   values: '被破坏时',
+  epoch: (epoch) => `，纪元 ${epoch}`,
   server: (id) => `服务器 ${id}`,
   roles: {
     down: '已停机',
@@ -78,7 +81,7 @@ export function evidenceView<Node>(
       'th',
       { scope: 'col' },
       servers.length > 3 ? String(id) : words.server(id),
-      make('small', {}, `${words.roles[role]}${epoch === null ? '' : `, epoch ${epoch}`}`),
+      make('small', {}, `${words.roles[role]}${epoch === null ? '' : words.epoch(epoch)}`),
     ),
   );
   const cellOf = ({ text, standing }: EvidenceCell): Node =>
@@ -96,9 +99,9 @@ export function evidenceView<Node>(
         'th',
         { scope: 'row' },
         ...(isMarked ? [make('span', { role: 'img', 'aria-label': words.marked }, '▶ ')] : []),
-        name,
+        readingName(name, language),
       ),
-      ...cells.map(cellOf),
+      ...cells.map((cell) => cellOf({ ...cell, text: readingValue(name, cell.text, language) })),
     ),
   );
   const none = make('tr', {}, make('td', { colspan: String(servers.length + 1) }, words.empty));

@@ -4,6 +4,8 @@ import type { Reading } from '../../run/ownFinding.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { readingsOf } from '../../run/violation.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import type { Language } from '../../text/language.ts';
+import { readingName, readingValue } from '../../text/readings.ts';
 
 export interface ServerValues {
   readonly ids: readonly number[];
@@ -21,8 +23,12 @@ export function serverValuesOf(
   return { ids, readings: read.length > 0 ? read : readingsOf([], run.world.states(), ids) };
 }
 
-/** @returns A line for each server, the same in each language: `2: mode leader, read("/a") null`. */
-export const serverLines = ({ ids, readings }: ServerValues): readonly string[] =>
-  ids.map(
-    (id, at) => `${id}: ${readings.map(({ name, values }) => `${name} ${values[at] ?? ''}`).join(', ')}`,
-  );
+/** @returns A line for each server: `2: mode leader, read("/a") null`. */
+export const serverLines = ({ ids, readings }: ServerValues, language: Language): readonly string[] =>
+  ids.map((id, at) => {
+    const parts = readings.map(
+      ({ name, values }) =>
+        `${readingName(name, language)} ${readingValue(name, values[at] ?? '', language)}`,
+    );
+    return language === 'en' ? `${id}: ${parts.join(', ')}` : `${id}：${parts.join('，')}`;
+  });

@@ -228,8 +228,11 @@ describe('the number of states', () => {
 });
 
 describe('zablab explore', () => {
+  /** The write of the story has been sent, and is not yet answered. */
+  const UNDER_WAY = ['--bound', 'writes=0', '--until', '2.012s'];
+
   it('prints that a search is complete only when it is', async () => {
-    const complete = await zablab(['explore', 'one-write', '--bound', 'writes=0', '--states', '1000']);
+    const complete = await zablab(['explore', 'one-write', ...UNDER_WAY, '--states', '1000']);
     expect([complete.code, complete.out]).toEqual([0, expect.stringContaining('complete for this bound')]);
     const cut = await zablab(['explore', 'one-write', '--bound', 'writes=1', '--states', '50']);
     expect([cut.code, cut.out]).toEqual([3, expect.stringContaining('not complete')]);
@@ -238,7 +241,7 @@ describe('zablab explore', () => {
   it('continues with a saved search', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'zablab-explore-'));
     const again = (states: string) =>
-      zablab(['explore', 'one-write', '--bound', 'writes=0', '--save', 'search', '--states', states], {
+      zablab(['explore', 'one-write', ...UNDER_WAY, '--save', 'search', '--states', states], {
         directory: folder,
       });
     const codes = [await again('5'), await again('10'), await again('1000')].map(({ code }) => code);
@@ -248,7 +251,17 @@ describe('zablab explore', () => {
 
   it('limits the time where sessions would never repeat a state, and says so', async () => {
     const search = (...more: string[]) =>
-      zablab(['explore', 'watch-once', '--bound', 'writes=0', '--states', '1000', ...more]);
+      zablab([
+        'explore',
+        'watch-once',
+        '--bound',
+        'writes=0',
+        '--until',
+        '3.504s',
+        '--states',
+        '1000',
+        ...more,
+      ]);
     expect((await search()).out).toMatch(/within=10s\n.*\ncomplete for this bound/);
     expect((await search('--within', '1h')).code).toBe(3);
     expect((await search('--within', 'soon')).code).toBe(2);

@@ -77,8 +77,8 @@ export const exploreCommand = {
     ],
     [
       '3',
-      'no verdict: not complete, or a step of the story never happened',
-      '没有结论：不完整，或故事的某个步骤从未发生',
+      'no verdict: not complete, no property had a case, or a step of the story never happened',
+      '没有结论：不完整，没有性质得到检验，或故事的某个步骤从未发生',
     ],
   ],
 } as const satisfies Declaration;

@@ -10,19 +10,12 @@ import { exploreMessage } from './texts.ts';
 /** @param changed - `isCutOff`: by `--until`, so what it still waits for is not missed. `isAdapted`: its expectations are about another run. */
 export function exploredAccount(
   story: Scenario,
-  { found, waiting, states, expected, properties, bound }: Omit<Explored, 'account'>,
+  { found, waiting, states, expected, properties }: Omit<Explored, 'account'>,
   { isCutOff, isAdapted }: { readonly isCutOff: boolean; readonly isAdapted: boolean },
 ): Account {
   if (found !== null)
     return found.properties.map((property) => failureEntry({ property, event: 0, atUs: 0, message: null }));
-  // A bound that asks for nothing may leave no more to judge than the story has.
-  const isEmpty = Object.values(bound).every((count) => count === 0);
-  const kinds = [
-    'run',
-    'step',
-    ...(isCutOff || isAdapted ? [] : ['expectation']),
-    ...(isEmpty ? ['property'] : []),
-  ];
+  const kinds = ['run', 'step', 'finding', ...(isCutOff || isAdapted ? [] : ['expectation'])];
   const before = judgeStory(resolveScenario(story)).account.filter(
     (entry) =>
       kinds.includes(entry.kind) &&
@@ -34,7 +27,12 @@ export function exploredAccount(
     ...(waiting === 0
       ? []
       : [runRemark('missed', 'complete', exploreMessage('explore.incomplete', { states, expected }))]),
-    ...(properties.some(({ exercised }) => exercised > 0) ? [PROPERTIES_JUDGED] : []),
+    // What the story has shown in its own order is no evidence for the others.
+    ...(properties.some(({ exercised }) => exercised > 0)
+      ? [PROPERTIES_JUDGED]
+      : waiting === 0
+        ? [runRemark('missed', 'cases', exploreMessage('explore.noCase'))]
+        : []),
   ];
 }
 

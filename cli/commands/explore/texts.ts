@@ -14,6 +14,7 @@ const english = {
   'explore.symmetry': (p: { servers: readonly number[] }) =>
     `servers ${p.servers.join(', ')} are interchangeable: states that differ only by swapping them count once`,
   'explore.complete': () => 'complete for this bound: no property is violated',
+  'explore.noCase': () => 'no property had a case in any order: raise --bound, or begin earlier with --until',
   'explore.noVerdict': (p: { why: string }) => `no verdict: ${p.why}`,
   'explore.incomplete': (p: { states: number; expected: number | null }) =>
     `not complete: by a rough estimate ${p.expected === null ? 'less than 1' : Math.min(99, Math.round((100 * p.states) / p.expected))} % is covered (--states sets the limit)`,
@@ -55,6 +56,7 @@ const chinese: Translation<typeof english> = {
       : `${grouped(p.states)} 个状态，共约 ${grouped(p.expected)} 个，深度 ${p.depth}`,
   'explore.symmetry': (p) => `服务器 ${p.servers.join('、')} 可以互换：只是它们互换了位置的状态只计一次`,
   'explore.complete': () => '在此界限内完整：没有性质被违反',
+  'explore.noCase': () => '在所有顺序中都没有性质得到检验：请提高 --bound，或用 --until 从更早的时刻开始',
   'explore.noVerdict': (p) => `没有结论：${p.why}`,
   'explore.incomplete': (p) =>
     `不完整：粗略估计已覆盖${p.expected === null ? '不到 1' : ` ${Math.min(99, Math.round((100 * p.states) / p.expected))}`}%（--states 设置上限）`,

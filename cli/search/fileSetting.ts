@@ -1,5 +1,6 @@
 /** Checks the file and the options of `zablab fuzz FILE`. */
 import { releaseMeant } from '../../model/index.ts';
+import { objectionsTo } from '../../scenarios/analysis/configuration/judgeConfiguration.ts';
 import { applySettings, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import { type Changes, forGeneratedStory, keyAndValue, settingsOf, wordsOf } from '../files/changes.ts';
 import { refuseServers } from '../files/prepareRun.ts';
@@ -53,6 +54,7 @@ export async function fileSetting(
     profile: null,
     file: input.shown,
     story,
+    ...(input.kind === 'configuration' && story !== null && { objections: objectionsTo(story) }),
     bug,
     release: releaseMeant(ensemble.release),
     bugs: ensemble.bugs ?? 'fixed',

@@ -10,6 +10,7 @@ import {
   releases,
 } from '../../model/index.ts';
 import {
+  type Account,
   drawStory,
   drawSwarm,
   type FuzzOptions,
@@ -50,6 +51,8 @@ export interface FuzzSetting {
   readonly file: string | null;
   /** The story in that file, with the changes. */
   readonly story: Scenario | null;
+  /** What is wrong with a configuration, whatever the runs show. */
+  readonly objections?: Account;
   /** The file is a module that exports an invariant. */
   readonly isInvariant?: boolean;
   readonly seed: string;

@@ -1,5 +1,5 @@
 /** The record of a campaign, and of a run of a program. */
-import { badIn, remarkText } from '../../scenarios/index.ts';
+import { badIn, remarkText, together } from '../../scenarios/index.ts';
 import { endText, type ProgramResult } from '../live/programs/programResult.ts';
 import {
   type About,
@@ -28,7 +28,8 @@ export function searchRecord(
   { setting, summary, reports, ...rest }: Searched,
   context: Context,
 ): Judged {
-  const { account, runs, events, digest, slowestMs } = summary;
+  const { runs, events, digest, slowestMs } = summary;
+  const account = together(summary.account, setting.objections ?? []);
   const unfinished = summary.unrecoverable.reduce((sum, one) => sum + one.runs, summary.cutShort);
   const parts = [
     context.text(recordMessage('record.searched', { runs, events })),

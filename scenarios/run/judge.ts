@@ -18,10 +18,12 @@ export function judgeStory(
   const { kept, expected = breachesOf(scenario.run) } = options;
   const played = playStory(scenario, { ...options, expected });
   const account = accountOf(scenario, played.run, { ...played, kept, expected });
-  return { ...played, account, failure: played.failure ?? failureIn(account, played) };
+  // A finding is about the files, so there is no run to shrink or explain.
+  const ofRun = account.filter(({ kind }) => kind !== 'finding');
+  return { ...played, account, failure: played.failure ?? failureIn(ofRun, played) };
 }
 
-function failureIn(account: Account, { run: { world } }: Played): Failure | null {
+export function failureIn(account: Account, { run: { world } }: Played): Failure | null {
   const [bad] = badIn(account);
   if (bad === undefined) return null;
   const property = bad.kind === 'expectation' ? EXPECTED : bad.name;

@@ -185,6 +185,13 @@ export const remediesInEnglish = {
     `The lists of servers differ: ${p.groups.map(({ readers, listed }) => `${list(readers, 'en')} ${readers.length === 1 ? 'lists' : 'list'} ${listed.join(', ')}`).join('; ')}`,
   'found.variants': (p: { readonly variants: readonly string[] }) =>
     `The story switches on ${list(p.variants, 'en')}`,
+  'found.noQuorum': (): string => 'all servers together are not a quorum, so none can be elected',
+  'found.noFailover': (p: { readonly untilUs: number }) =>
+    `a lost leader is not replaced (watched until ${roughly(p.untilUs)}), although a quorum is left`,
+  'found.neverServes': (p: { readonly server: number; readonly untilUs: number }) =>
+    `server ${p.server} does not serve (watched until ${roughly(p.untilUs)}), although there is no fault`,
+  'found.noWrite': (): string =>
+    'no write was answered, so it is not known whether one survives a power failure',
   'found.fault': (p: {
     readonly fault: FaultName;
     readonly isAlone: boolean;

@@ -19,6 +19,10 @@ const folder = folderWith({
   'never.yaml': storyOf('{ after: 9th leaderActive, kill: 1 }'),
   'late.yaml': storyOf('{ at: 1m, kill: 1 }'),
   'one-port.cfg': cfgOf(() => 'zk'),
+  'alone.cfg': 'tickTime=2000\ndataDir=/d\nclientPort=2181\n',
+  'alone-no-sync.cfg': 'tickTime=2000\ndataDir=/d\nclientPort=2181\nforceSync=no\n',
+  'one-machine.cfg': cfgOf(() => 'zk').replaceAll(/(\d)=zk:2888:3888/g, '$1=zk:288$1:388$1'),
+  'one-wrong.cfg': cfgOf((id) => (id === 3 ? 'localhost' : `zk${id}`)),
   'idle.yaml': storyOf('{ at: 1s, kill: an observer }, { at: 5s, kill: 1 }'),
   'stopped.yaml': storyOf(
     '{ at: 1s, create: { path: /a } }, { at: 2s, kill: all }',
@@ -57,7 +61,20 @@ describe('a command that judges', () => {
     ['fuzz stopped.yaml --runs 2 --workers 1', 0, 'held'],
     ['explore unmet.yaml --bound writes=0', 1, 'not met: 2 leads'],
     ['explore idle.yaml --until 3s --bound writes=0', 3, 'found nothing to act on'],
+    ['explore one-write --bound writes=0', 3, 'no property had a case in any order'],
     ['check one-port.cfg --no-built-in', 1, 'both use'],
+    ['measure one-port.cfg --runs 1 --strict', 1, 'both use'],
+    [
+      'check alone.cfg --no-built-in',
+      0,
+      '7 held, 46 not exercised; 5 common faults, and an answered write survives',
+    ],
+    ['measure alone.cfg --runs 1 --strict', 0, 'no other can take over'],
+    ['measure alone-no-sync.cfg --runs 1 --strict', 1, 'LOST'],
+    ['diagnose alone.cfg --strict', 0, 'Run three servers'],
+    ['diagnose one-machine.cfg --strict', 0, 'All servers are on one machine'],
+    ['diagnose one-wrong.cfg --strict', 1, 'failed: the other servers cannot connect to server 3'],
+    ['explain slow.yaml --lang zh-CN', 0, '1：角色 不提供服务，纪元 0，zxid 0.0'],
     ['run connecting.mjs', 3, 'under way (connect)'],
     ['explain slow.yaml --strict --lang zh-CN', 1, '被破坏：故障都已结束，集群却始终没有领导者'],
     ['run sound.mjs', 0, 'finished'],
@@ -100,7 +117,10 @@ describe('a command that informs', () => {
   ])('%s exits %i, and %i with --strict', async (line, plain, strict) => {
     expect((await zablab(line)).code).toBe(plain);
     const { code, text } = await zablab(line, '--strict');
-    expect([code, /--strict: |outage does not end/.test(text)]).toEqual([strict, strict !== 0]);
+    expect([code, /--strict: |stays without a leader|cannot connect/.test(text)]).toEqual([
+      strict,
+      strict !== 0,
+    ]);
   });
 
   it.each(['replay', 'explain'])('%s --strict exits 1 for a capsule that still fails', async (command) => {

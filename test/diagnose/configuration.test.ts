@@ -1,7 +1,8 @@
 /** `zablab diagnose` of configuration files as people have them. */
 import { afterAll, describe, expect, it } from 'vitest';
+import { objectionsTo } from '../../scenarios/analysis/configuration/judgeConfiguration.ts';
 import { readConfiguration } from '../../scenarios/analysis/configuration/readConfiguration.ts';
-import { resolveScenario } from '../../scenarios/index.ts';
+import { badIn, remarkText, resolveScenario } from '../../scenarios/index.ts';
 import { folderWith, zablab } from '../cli/terminal.ts';
 
 const limits =
@@ -57,6 +58,20 @@ it('one server has an outage, and is told to become three', async () => {
     outages: [{}, { lastedMs: 60_000 }],
     text: expect.stringMatching(/^Run three servers/) as unknown,
   });
+});
+
+it.each([
+  ['server 1 does not serve', [plain.replace('=c:', '=localhost:'), plain, plain]],
+  [
+    'a lost leader is not replaced',
+    [plain.replace('b:2889', 'b:2999'), plain.replace('a:2888', 'a:2999'), plain],
+  ],
+  ['all servers together are not a quorum', [`${plain}group.1=1:2:3\nweight.1=0\nweight.2=0\nweight.3=0\n`]],
+])('a configuration fails: %s', (sentence, texts) => {
+  const files = texts.map((text, at) => ({ name: `zoo${at + 1}.cfg`, text }));
+  const { ensemble } = readConfiguration(files, () => null);
+  const bad = badIn(objectionsTo({ zablab: 2, ensemble, steps: [] }));
+  expect(bad.map((remark) => remarkText(remark, 'en'))).toContainEqual(expect.stringContaining(sentence));
 });
 
 it('a dynamic file is found beside zoo.cfg', async () => {

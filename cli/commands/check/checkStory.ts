@@ -1,20 +1,22 @@
 /** Runs a story, and makes its record. */
 import {
-  type Account,
   type Remark,
-  say,
   resultOf,
   type RunResult,
+  together,
+  verdictOf,
   withKnownBugs,
   withOpenBugs,
 } from '../../../scenarios/index.ts';
-import { outcomesOfCommonFaults } from '../../../scenarios/analysis/diagnose/commonFaults.ts';
+import {
+  type JudgedConfiguration,
+  judgeConfiguration,
+} from '../../../scenarios/analysis/configuration/judgeConfiguration.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
-import { type FoundStory, type Input, storyIn } from '../../files/storySource.ts';
-import { type About, runRemark } from '../../output/report/record.ts';
+import { type Input, storyIn } from '../../files/storySource.ts';
+import { type About, isRed, runRemark } from '../../output/report/record.ts';
 import { storyRecord } from '../../output/storyRecord.ts';
-import { finding } from '../../output/strict.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
@@ -50,45 +52,33 @@ export function storyCandidate(
         again.digest === result.digest
           ? []
           : [runRemark('bad', 'repeatable', checkMessage('check.differs', { digests }))];
-      const whole = {
-        ...result,
-        account: [
-          ...result.account,
-          ...differs,
-          ...lossesOf(found, prepared, context),
-          ...sharedPortsOf(prepared),
-        ],
-      };
-      return {
-        ...storyRecord(about, { input, found, prepared, changes, page, result: whole }, context),
-        story: { result, warnedAt: prepared.warnedAt },
-      };
+      const judged = found.kind === 'configuration' ? judgeConfiguration(prepared.scenario) : null;
+      const own = judged === null ? result : withConfiguration(result, judged);
+      const whole = { ...own, account: [...own.account, ...differs] };
+      const record = storyRecord(about, { input, found, prepared, changes, page, result: whole }, context);
+      const summary =
+        judged === null || isRed(record)
+          ? record.summary
+          : context.text(
+              checkMessage('check.survives', { run: record.summary, faults: judged.outcomes.length }),
+            );
+      return { ...record, summary, story: { result: own, warnedAt: prepared.warnedAt } };
     },
   };
 }
 
-/** A `zoo.cfg` has no faults of its own, so it gets those that `diagnose` tries. */
-const lossesOf = (
-  { kind }: FoundStory,
-  { scenario, resolved }: PreparedRun,
-  { language }: Context,
-): Account =>
-  (kind === 'configuration' ? outcomesOfCommonFaults(scenario) : []).map((outcome) => {
-    const params = { ...outcome, isAlone: resolved.run.ensemble.servers.length === 1 };
-    return finding(
-      outcome.fault,
-      outcome.losesWrites ? 'bad' : 'seen',
-      say({ id: 'found.fault', params }, language),
-    );
-  });
-
-/** The model lets two servers listen on one port. A real one cannot. */
-const sharedPortsOf = ({ resolved }: PreparedRun): Account =>
-  resolved.warnings.flatMap(({ problem: text }, index) =>
-    text.id === 'zooCfg.addressTwice'
-      ? [{ kind: 'finding', name: `port ${index}`, outcome: 'bad', text }]
-      : [],
+/** A `zoo.cfg` has no requests or faults of its own. The cases of the runs that judge it count, too. */
+function withConfiguration(result: RunResult, { account, outcomes }: JudgedConfiguration): RunResult {
+  const others = outcomes.flatMap(({ properties }) => properties);
+  const properties = result.properties.map((own) =>
+    others
+      .filter(({ name, mood }) => name === own.name && mood !== 'sometimes')
+      .reduce((sum, one) => ({ ...(sum.held ? one : sum), exercised: sum.exercised + one.exercised }), own),
   );
+  const whole = together(result.account, account);
+  const verdict = verdictOf(whole);
+  return { ...result, properties, account: whole, verdict, isOk: verdict === 'passed' };
+}
 
 /** @returns Null if it was interrupted. */
 async function runOnce(

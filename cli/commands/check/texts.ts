@@ -42,6 +42,8 @@ const english = {
     `two runs with the same seed differ: digests ${p.digests.join(' and ')}`,
   'check.programDiffers': (p: { seed: string; digests: readonly string[] }) =>
     `seed ${p.seed}: two runs differ (digests ${p.digests.join(' and ')}): the program uses an unseeded source of randomness, such as crypto`,
+  'check.survives': (p: { run: string; faults: number }) =>
+    `${p.run}; ${p.faults} common faults, and an answered write survives a power failure`,
   'check.more': (p: { first: string; more: number }) => `${p.first}, and ${p.more} more`,
   'check.wrong': () => 'invalid story',
   'check.wrongAt': (p: { line: number; column: number }) =>
@@ -115,6 +117,7 @@ const chinese: Translation<typeof english> = {
   'check.differs': (p) => `种子相同的两次运行不一致：摘要为 ${p.digests.join(' 和 ')}`,
   'check.programDiffers': (p) =>
     `种子 ${p.seed}：两次运行不一致（摘要为 ${p.digests.join(' 和 ')}）：程序使用了不由种子决定的内容，例如 crypto`,
+  'check.survives': (p) => `${p.run}；${p.faults} 种常见故障，已应答的写入在断电后仍在`,
   'check.more': (p) => `${p.first}；另有 ${p.more} 项`,
   'check.wrong': () => '不是可以运行的故事',
   'check.wrongAt': (p) => `不是可以运行的故事：第 ${p.line} 行，第 ${p.column} 列`,

@@ -1,11 +1,18 @@
 /** `zablab diagnose zoo.cfg`: whether a configuration is sound, what it survives, and its risks. */
+import { judgeConfiguration } from '../../../scenarios/analysis/configuration/judgeConfiguration.ts';
+import type { ReadConfiguration } from '../../../scenarios/analysis/configuration/readConfiguration.ts';
 import { type Risk, risksOf } from '../../../scenarios/analysis/configuration/risks.ts';
-import {
-  type FaultOutcome,
-  outcomesOfCommonFaults,
-} from '../../../scenarios/analysis/diagnose/commonFaults.ts';
+import type { FaultOutcome } from '../../../scenarios/analysis/diagnose/commonFaults.ts';
 import type { Measured } from '../../../scenarios/analysis/diagnose/measure.ts';
-import { type Account, say } from '../../../scenarios/index.ts';
+import {
+  type Account,
+  badIn,
+  remarkText,
+  runScenario,
+  say,
+  together,
+  verdictOf,
+} from '../../../scenarios/index.ts';
 import { type Changes, wordsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import type { InputFile } from '../../files/inputFile.ts';
@@ -21,7 +28,6 @@ import {
   type Remedied,
 } from '../../output/diagnosis.ts';
 import { ensembleText } from '../../output/releaseText.ts';
-import { finding } from '../../output/strict.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Block } from '../../terminal/table.ts';
@@ -34,6 +40,28 @@ const isUnusual = ({ outageUs, lateServers, endedAtUs }: Measured, problem: stri
   problem === 'outage'
     ? outageUs > ORDINARY_FAILOVER_US
     : problem !== 'late' || lateServers.some(({ untilUs }) => untilUs === endedAtUs);
+
+const riskText = ({ place, ...texts }: Risk, { language }: Context): string =>
+  oneLine(`${texts[language]}${place === null ? '' : ` (${place.file}:${place.line})`}`);
+
+/** Without the losses, which the lines of the faults show. */
+const failuresIn = (
+  account: Account,
+  outcomes: readonly FaultOutcome[],
+  { language }: Context,
+): readonly string[] =>
+  badIn(account)
+    .filter(({ name }) => !outcomes.some(({ fault }) => fault === name))
+    .map((remark) => oneLine(remarkText(remark, language)));
+
+/** @param used - The release that is simulated. */
+const notesOn = ({ isListOnly, release }: ReadConfiguration, options: Changes, used: string) => [
+  ...(isListOnly ? [message('configuration.listOnly')] : []),
+  ...(release === null && options.release === undefined ? [message('configuration.noRelease')] : []),
+  ...(release !== null && options.release === undefined && release !== used
+    ? [message('configuration.nearRelease', { named: release, release: used })]
+    : []),
+];
 
 export function diagnoseConfiguration(
   files: readonly InputFile[],
@@ -53,20 +81,21 @@ export function diagnoseConfiguration(
   });
   for (const line of read.warningsIn(language)) io.stderr.write(`${oneLine(line)}\n`);
   const { ensemble } = run.resolved.run;
-  const outcomes = outcomesOfCommonFaults(found.scenario);
+  const { account: ofFaults, outcomes } = judgeConfiguration(found.scenario);
+  const account = together(runScenario(run.resolved).account, ofFaults);
   const risks = risksOf(read.configuration, [found.scenario.ensemble.zooCfg ?? []].flat());
   const hasProblem = run.diagnosis?.hasProblem !== false;
   const isSound =
     !hasProblem &&
-    outcomes.length > 0 &&
-    risks.every(({ isSlow }) => isSlow) &&
-    !outcomes.some(({ losesWrites }) => losesWrites);
-  const verdict = context.text(message('configuration.verdict', { isSound, risks: risks.length }));
+    verdictOf(hasOwnFaults ? ofFaults : account) === 'passed' &&
+    risks.every(({ isSlow }) => isSlow);
+  const failures = hasOwnFaults ? [] : failuresIn(account, outcomes, context);
+  const verdict = context.text(
+    message('configuration.verdict', { isSound, risks: failures.length > 0 ? 0 : risks.length }),
+  );
   const isAlone = ensemble.servers.length === 1;
   const outcomeText = (outcome: FaultOutcome): string =>
     say({ id: 'found.fault', params: { ...outcome, isAlone } }, language);
-  const riskText = ({ place, ...texts }: Risk): string =>
-    oneLine(`${texts[language]}${place === null ? '' : ` (${place.file}:${place.line})`}`);
   const diagnosed: Diagnosed = hasProblem
     ? run
     : { ...run, text: isSound || risks[0] === undefined ? run.text : risks[0][language] };
@@ -77,7 +106,6 @@ export function diagnoseConfiguration(
       losesWrites: one.losesWrites,
       text: outcomeText(one),
     }));
-    const riskList = risks.map((risk) => ({ id: risk.id, ...risk.place, text: risk[language] }));
     printJson(
       {
         ...diagnosisDocument(diagnosed),
@@ -85,23 +113,18 @@ export function diagnoseConfiguration(
         verdict,
         servers: ensemble.servers.length,
         release: ensemble.release,
-        risks: riskList,
+        failures,
+        risks: risks.map((risk) => ({ id: risk.id, ...risk.place, text: risk[language] })),
         faults,
       },
       context,
     );
   } else {
-    const { isListOnly, release } = read.configuration;
-    const notes = [
-      ...(isListOnly ? [message('configuration.listOnly')] : []),
-      ...(release === null && options.release === undefined ? [message('configuration.noRelease')] : []),
-      ...(release !== null && options.release === undefined && release !== ensemble.release
-        ? [message('configuration.nearRelease', { named: release, release: ensemble.release })]
-        : []),
-    ];
+    const notes = notesOn(read.configuration, options, ensemble.release);
     const limit = { limitMs: ensemble.syncLimit * ensemble.tickTime };
     const blocks: readonly Block[] = [
-      [context.text(message('configuration.risks')), risks.map(riskText)],
+      [context.text(message('configuration.failures')), failures],
+      [context.text(message('configuration.risks')), risks.map((risk) => riskText(risk, context))],
       [context.text(message('configuration.faults')), outcomes.map(outcomeText)],
       [
         context.text(message('configuration.tradeOffLabel')),
@@ -110,21 +133,11 @@ export function diagnoseConfiguration(
       ...(hasProblem ? [...problemBlocks(diagnosed, context), ...adviceBlocks(diagnosed, context)] : []),
       [context.text(message('label.note')), notes.map((note) => context.text(note))],
     ];
-    printScreen(
-      {
-        title: verdict,
-        heading: `${oneLine(names.join(', '))} · ${ensembleText(ensemble, context)}`,
-        blocks,
-        commands: diagnosed.commands,
-      },
-      context,
-    );
+    const heading = `${oneLine(names.join(', '))} · ${ensembleText(ensemble, context)}`;
+    printScreen({ title: verdict, heading, blocks, commands: diagnosed.commands }, context);
   }
-  const accountOf = (): Account => [
-    ...accountOfDiagnosis(run, context),
-    ...risks.flatMap((risk) => (risk.isSlow ? [] : [finding(risk.id, 'bad', riskText(risk))])),
-    ...outcomes.map((one) => finding(one.fault, one.losesWrites ? 'bad' : 'seen', outcomeText(one))),
-    ...(outcomes.length === 0 ? [finding('faults', 'missed', verdict)] : []),
-  ];
+  // Faults of `--do` make it a story, whose outages count.
+  const accountOf = (): Account =>
+    hasOwnFaults ? together(accountOfDiagnosis(run, context), ofFaults) : account;
   return { remedied: run.diagnosis?.remedy?.story ?? run.story, accountOf };
 }

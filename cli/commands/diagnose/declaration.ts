@@ -68,7 +68,11 @@ export const diagnoseCommand = {
       'diagnosed; with --strict: and no problem was found',
       '已作出诊断；使用 --strict 时：且没有发现问题',
     ],
-    ['1', 'with --strict: a problem was found', '使用 --strict 时：发现了问题'],
+    [
+      '1',
+      'with --strict: a problem was seen; a risk is only advice',
+      '使用 --strict 时：观察到了问题；风险只是建议',
+    ],
     ['3', 'with --strict: the input shows too little', '使用 --strict 时：输入提供的信息不足'],
   ],
 } as const satisfies Declaration;

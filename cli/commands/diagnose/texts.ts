@@ -50,6 +50,7 @@ export const diagnoseMessage = messagesOf(
         : p.risks === 0
           ? 'This configuration does not work as it should'
           : `This configuration has ${count(p.risks, 'risk')}`,
+    'configuration.failures': () => 'failed',
     'configuration.risks': () => 'risks',
     'configuration.faults': () => 'if',
     'configuration.tradeOffLabel': () => 'trade-off',
@@ -93,6 +94,7 @@ export const diagnoseMessage = messagesOf(
         : p.risks === 0
           ? '这份配置不能正常工作'
           : `这份配置有 ${p.risks} 项风险`,
+    'configuration.failures': () => '失败',
     'configuration.risks': () => '风险',
     'configuration.faults': () => '如果',
     'configuration.tradeOffLabel': () => '权衡',

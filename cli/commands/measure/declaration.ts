@@ -81,8 +81,8 @@ export const measureCommand = {
     ['0', 'measured', '测量完成'],
     [
       '1',
-      'a limit is exceeded; with --strict also: an outage does not end, or a property is violated',
-      '超过了允许的限度；使用 --strict 时还包括：中断未结束，或性质被破坏',
+      'a limit is exceeded; with --strict also: a quorum elects no leader, a property is violated, or the zoo.cfg fails',
+      '超过了允许的限度；使用 --strict 时还包括：多数派选不出领导者、性质被破坏，或 zoo.cfg 未通过',
     ],
   ],
 } as const satisfies Declaration;

@@ -23,6 +23,7 @@ import {
   verdictOf,
 } from '../../../scenarios/run/account/account.ts';
 import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
+import { objectionsTo } from '../../../scenarios/analysis/configuration/judgeConfiguration.ts';
 import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { finding } from '../../output/strict.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
@@ -31,7 +32,7 @@ import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { numberOf, settingsOf } from '../../files/changes.ts';
 import { configurationStory } from '../../files/configurationStory.ts';
 import { openOutput } from '../../files/files.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import {
   measureLines,
   type Measurement,
@@ -58,7 +59,8 @@ export async function measure(
 ): Promise<number> {
   const runs = runsOf(options.runs);
   const limits = (options.max ?? []).map(limitOf);
-  const { base, changed } = ensemblesOf(scenarioIn(words, context), options);
+  const found = storyOfWords(words, context);
+  const { base, changed } = ensemblesOf(found?.scenario ?? null, options);
   const write = options.out === undefined ? null : storyWriter(options.out, context.io);
   const ensembles = [
     { change: null, base },
@@ -78,8 +80,14 @@ export async function measure(
     situations.flatMap((situation) => {
       const limitUs = limitFor(situation, limits);
       const { longestUs } = distributionOf(timesOf(samples, situation));
+      // That one or two servers cannot replace a leader is a risk. A configuration is judged below, with more patience.
+      const isStuck =
+        found?.kind !== 'configuration' &&
+        samples.some(({ [situation]: one }) => one.lastedUs === null && one.lacksQuorum !== true);
       const isTooLong =
-        longestUs === null ? limitUs !== NO_LIMIT || options.strict === true : longestUs > limitUs;
+        longestUs === null
+          ? limitUs !== NO_LIMIT || (options.strict === true && isStuck)
+          : longestUs > limitUs;
       return isTooLong ? [{ change, situation, longestUs, limitUs }] : [];
     }),
   );
@@ -109,6 +117,9 @@ export async function measure(
     exceeded.map((text) => finding(text, 'bad', text)),
     // The measured runs are not checked, which would take half as long again.
     ...(options.strict === true ? measurements.flatMap(({ samples }) => samples.flatMap(accountsOf)) : []),
+    ...(options.strict === true && found?.kind === 'configuration'
+      ? ensembles.map((one) => objectionsTo(storyOf(one.base)))
+      : []),
   );
   const isOk = verdictOf(account) === 'passed';
   const { stdout, stderr } = context.io;
@@ -127,18 +138,21 @@ const accountsOf = (sampled: Sampled): readonly Account[] =>
   Object.values(sampled).map(({ story }) => judgeStory(resolveScenario(story), { kept: 0 }).account);
 
 /** @throws InputError if there are several files, and not all are configuration files. */
-function scenarioIn(words: readonly string[], { io }: Context): Scenario | null {
+function storyOfWords(
+  words: readonly string[],
+  { io }: Context,
+): Pick<FoundStory, 'kind' | 'scenario'> | null {
   const open = (word: string) => openInput(word, measureCommand.argument.takes, io);
   const [word, extra] = words;
   if (word === undefined) return null;
-  if (extra === undefined) return storyIn(open(word)).scenario;
+  if (extra === undefined) return storyIn(open(word));
   const files = words.map((one) => {
     const input = open(one);
     if (input.kind === 'configuration') return input;
     const params = { command: 'measure', argument: one === word ? extra : one, expected: 1 };
     throw new InputError({ id: 'wrong.tooManyArguments', params });
   });
-  return configurationStory(...files).scenario;
+  return { kind: 'configuration', scenario: configurationStory(...files).scenario };
 }
 
 /** @returns Null after an interruption. */

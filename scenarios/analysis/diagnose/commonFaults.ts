@@ -1,9 +1,10 @@
 /** Faults that every ensemble meets sooner or later. A configuration is judged by them, and a remedy is tried against them. */
+import { recoveryBoundMs } from '../../../model/index.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { duration } from '../../text/format.ts';
-import { lastedUs, measure } from './measure.ts';
+import { lastedUs, type Measured, measure } from './measure.ts';
 import { expiredIn, losesData } from './problems.ts';
 
 const commonFaults = [
@@ -25,6 +26,17 @@ export interface FaultOutcome {
   /** The longest timeout, as granted, of a session that expired; 0: none did. */
   readonly expiredMs: number;
   readonly losesWrites: boolean;
+  readonly properties: Measured['properties'];
+}
+
+export interface FaultTrial {
+  /** The run without a fault; null if it has too many events. */
+  readonly calm: Measured | null;
+  /** None if that run elects no leader. */
+  readonly outcomes: readonly FaultOutcome[];
+  readonly isAlone: boolean;
+  /** Runs it for as long as an election may take, with a leader that never comes back. Null as `calm` is, or without a leader. */
+  readonly loseLeader: () => Measured | null;
 }
 
 /** The timeouts of ordinary clients, in seconds. */
@@ -83,13 +95,13 @@ function stepsOf(
   }
 }
 
-/** @returns What each fault does to the ensemble of a story; none if that elects no leader without any fault. */
-export function outcomesOfCommonFaults({
+/** @returns What each fault does to the ensemble of a story. */
+export function tryCommonFaults({
   ensemble: { clients: _clients, ...ensemble },
   network,
   disk,
   bugs,
-}: Scenario): readonly FaultOutcome[] {
+}: Scenario): FaultTrial {
   const start = { at: '0s', start: 'all' } as const;
   const base: Scenario = {
     zablab: 2,
@@ -99,7 +111,8 @@ export function outcomesOfCommonFaults({
     ...(bugs && { bugs }),
     steps: [start],
   };
-  const { servers: members, startupMs = 0 } = resolveScenario(base).run.ensemble;
+  const settings = resolveScenario(base).run.ensemble;
+  const { servers: members, startupMs = 0 } = settings;
   // By then the operating system has written back what the start wrote.
   const faultUs = 40 * SECOND_US + startupMs * 1_000;
   const at = (seconds: number): string => duration(faultUs + seconds * SECOND_US);
@@ -107,9 +120,10 @@ export function outcomesOfCommonFaults({
   const servers = members.map(({ id }) => id);
   const voters = members.filter(({ role }) => role === 'participant').map(({ id }) => id);
   const leader = voters.length === 1 ? voters[0] : calm?.elections.at(-1)?.leader;
-  if (calm === null || leader === undefined) return [];
+  const isAlone = servers.length === 1;
+  if (calm === null || leader === undefined) return { calm, outcomes: [], isAlone, loseLeader: () => null };
   const cast = { leader, follower: voters.find((id) => id !== leader), servers, at };
-  return commonFaults.flatMap((fault) => {
+  const outcomes = commonFaults.flatMap((fault) => {
     const steps = stepsOf(fault, cast);
     const run =
       steps &&
@@ -124,6 +138,22 @@ export function outcomesOfCommonFaults({
       elects: run.elections.length > calm.elections.length,
       expiredMs: Math.max(0, ...expiredIn(run).map(({ grantedMs }) => grantedMs)),
       losesWrites: losesData(run),
+      properties: run.properties,
     };
   });
+  const loseLeader = (): Measured | null => {
+    const { connectToLearnerMasterLimit = settings.initLimit, maxNotificationInterval = 60_000 } = settings;
+    const boundMs = recoveryBoundMs({
+      ...settings,
+      startupMs,
+      connectToLearnerMasterLimit,
+      maxNotificationInterval,
+    });
+    const until = duration(faultUs + boundMs * 1_000);
+    return measure(
+      { ...base, steps: [start, { at: at(0), powerOff: leader }], until },
+      { events: EVENTS_MAX },
+    );
+  };
+  return { calm, outcomes, isAlone, loseLeader };
 }

@@ -9,7 +9,7 @@ import { type Chronicle, chronicleOf, type ElectionEntry } from '../../run/chron
 import type { ExpectationResult } from '../../run/expectations/expectationResult.ts';
 import type { Outage, RivalLeaders } from '../../run/outages/outages.ts';
 import { beginRun } from '../../run/run.ts';
-import { factsOf } from '../../run/runResult.ts';
+import { factsOf, type RunResult } from '../../run/runResult.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { type DiscardedSpan, discardedBy, type History } from '../disks/histories.ts';
 import { type LateServer, lateServersProperty, waitsOf } from './serviceRecord.ts';
@@ -35,6 +35,7 @@ export interface Measured {
   readonly elections: readonly ElectionEntry[];
   /** In the order in which they were violated. */
   readonly violations: readonly { readonly property: string; readonly atUs: number }[];
+  readonly properties: RunResult['properties'];
   readonly expectations: readonly ExpectationResult[];
   readonly sessions: readonly SessionFate[];
   readonly writes: Chronicle['writes'];
@@ -121,6 +122,7 @@ function measured(resolved: ResolvedScenario, run: ZabRun): Measured {
     avoidableUs: outageUs - withoutQuorumUs + waitedUs(lateServers),
     elections,
     violations: violations.toSorted((a, b) => a.atUs - b.atUs),
+    properties,
     expectations,
     sessions: sessionsOf(run),
     writes: chronicleOf(run).writes,

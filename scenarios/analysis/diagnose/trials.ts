@@ -5,7 +5,7 @@ import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { duration } from '../../text/format.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import { type FaultOutcome, outcomesOfCommonFaults } from './commonFaults.ts';
+import { type FaultOutcome, tryCommonFaults } from './commonFaults.ts';
 import { doesHarm, lostExpectations } from './harm.ts';
 import { type Budget, type Measured, measure } from './measure.ts';
 import { type Problem, problemsOf, solves, waitOf } from './problems.ts';
@@ -108,7 +108,7 @@ export class Trials {
   }
 
   outcomesOf(story: Scenario): readonly FaultOutcome[] {
-    const outcomes = this.outcomes.get(story.ensemble) ?? outcomesOfCommonFaults(story);
+    const outcomes = this.outcomes.get(story.ensemble) ?? tryCommonFaults(story).outcomes;
     this.outcomes.set(story.ensemble, outcomes);
     return outcomes;
   }

@@ -15,6 +15,11 @@ const ABOUT_ADDRESSES: readonly string[] = [
   'zooCfg.addressTwice',
 ];
 
+export const addressWarnings = ({
+  warnings,
+}: Pick<ResolvedScenario, 'warnings'>): readonly ScenarioWarning[] =>
+  warnings.filter(({ problem }) => ABOUT_ADDRESSES.includes(problem.id));
+
 /** @returns Where and what they are, if they explain why clients have to wait; none where clients do not. */
 export function wrongAddresses(
   { warnings }: Pick<ResolvedScenario, 'warnings'>,
@@ -29,7 +34,7 @@ export function wrongAddresses(
     outages.some(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs >= NOTICEABLE_US) ||
     servers?.some(({ up, mode }) => up && mode === 'looking') === true;
   if (!isWaiting) return [];
-  const found = warnings.filter(({ problem }) => ABOUT_ADDRESSES.includes(problem.id));
+  const found = addressWarnings({ warnings });
   return found.slice(0, SHOWN_MAX).map((warning) => textOf(warning, language));
 }
 

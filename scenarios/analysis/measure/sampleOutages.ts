@@ -14,6 +14,8 @@ import { lastStepUs, type Settled, type Situation, stepsOf } from './situations.
 export interface OutageSample {
   /** Microseconds without a leader that can commit; null if it did not end. */
   readonly lastedUs: number | null;
+  /** It did not end because too few servers were left. */
+  readonly lacksQuorum?: boolean;
   /** Rounds of election until the last of it ended. */
   readonly rounds: number;
   /** The run, to look at. */
@@ -88,6 +90,9 @@ function sample(run: ZabRun, story: Scenario, fromUs: number, roundBefore: numbe
   const lastedUs = since.reduce((sum, outage) => sum + (outage.untilUs ?? 0) - outage.fromUs, 0);
   return {
     lastedUs: isOver ? lastedUs : null,
+    lacksQuorum: since.some(
+      (one) => one.untilUs === null && 2 * one.withoutQuorumUs > run.world.nowUs - one.fromUs,
+    ),
     rounds: Math.max(0, roundOf(run) - roundBefore),
     // It has ended soon after the outage.
     story: { ...story, until: duration(run.world.nowUs) },

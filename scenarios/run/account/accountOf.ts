@@ -41,8 +41,16 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
     ...(skips ? [] : expectationEntries(scenario, run)),
     ...judged,
     ...claimEntries(scenario),
+    ...portEntries(scenario),
   ];
 }
+
+/** The model lets two servers listen on one port. Real ones cannot. */
+const portEntries = ({ warnings }: ResolvedScenario): readonly Entry[] =>
+  warnings
+    .filter(({ problem }) => problem.id === 'zooCfg.addressTwice')
+    .slice(0, 1)
+    .map(({ problem, path }) => ({ kind: 'finding', name: 'ports', outcome: 'bad', text: problem, path }));
 
 function claimEntries({ claim }: ResolvedScenario): readonly Entry[] {
   if (claim === undefined) return [];

@@ -3,7 +3,7 @@ import type { ZabProcess } from '../../../model/index.ts';
 import type { Property } from '../../../sim/index.ts';
 import { type Account, missedIn, verdictOf } from '../../run/account/account.ts';
 import type { Failure } from '../../run/failure.ts';
-import { judgeStory } from '../../run/judge.ts';
+import { failureIn, judgeStory } from '../../run/judge.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
@@ -26,10 +26,10 @@ const isOptionalFault = (step: AuthoredStep): boolean =>
  * @param properties - Checked besides the built-in ones.
  */
 export function judgeAlone(story: Scenario, properties: readonly Property<ZabProcess>[]): JudgedAlone {
-  const judge = (one: Scenario, kept?: number) => ({
-    ...judgeStory(resolveScenario(one), { parts: { properties }, kept }),
-    story: one,
-  });
+  const judge = (one: Scenario, kept?: number) => {
+    const judged = judgeStory(resolveScenario(one), { parts: { properties }, kept });
+    return { ...judged, failure: judged.failure ?? failureIn(judged.account, judged), story: one };
+  };
   const steps = story.steps.filter((step) => !isOptionalFault(step));
   if (steps.length === story.steps.length || steps.length === 0) return judge(story);
   const judged = judge(story, story.steps.length);

@@ -141,6 +141,10 @@ export const remediesInChinese: Translation<typeof remediesInEnglish> = {
   'found.lists': (p) =>
     `服务器列表不一致：${p.groups.map(({ readers, listed }) => `${all(readers)} 列出 ${listed.join('、')}`).join('；')}`,
   'found.variants': (p) => `故事开启了 ${all(p.variants)}`,
+  'found.noQuorum': () => '全部服务器加在一起也不构成多数派，无法选出领导者',
+  'found.noFailover': (p) => `仍有多数派，失去的领导者却无人接替（观察到 ${roughly(p.untilUs)}）`,
+  'found.neverServes': (p) => `没有任何故障，服务器 ${p.server} 却不提供服务（观察到 ${roughly(p.untilUs)}）`,
+  'found.noWrite': () => '没有写入得到应答，因此无法判断写入能否经受断电',
   'found.fault': (p) =>
     `${p.isAlone ? faults[p.fault].replace('领导者', '服务器').replace('所有服务器', '服务器') : faults[p.fault]}：${[
       p.outageUs === 0 ? '没有中断' : `${roughly(p.outageUs)} 无法写入`,

@@ -2,11 +2,13 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Language, suggest } from '../../scenarios/index.ts';
+import type { Command } from '../commands/arguments/declaration.ts';
 import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts';
 import { commands } from '../commands/commandTable.ts';
 import { type Context, contextOf, languageFor, ownVersion } from '../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../terminal/errors.ts';
 import { commandFor, type FileKind, fileKinds } from '../files/fileKinds.ts';
+import type { Ending } from '../output/report/unfinished.ts';
 import type { Io } from '../terminal/io.ts';
 import { tell } from '../terminal/language/message.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
@@ -51,14 +53,31 @@ async function answer(argv: readonly string[], context: Context): Promise<number
     stdout.write(pageText(command === undefined ? mainPage(commands) : commandPage(command), context));
     return EXIT.ok;
   }
-  const { words, options } = parse(argv.toSpliced(argv.indexOf(command.name), 1), command, commands);
-  // An output must not replace an argument, however the command reads it.
-  for (const word of words.filter(
-    (one) => command.argument?.takes !== undefined && existsSync(resolve(context.io.directory, one)),
-  ))
-    context.io.usedFiles?.push({ path: resolve(context.io.directory, word), shown: word, option: null });
-  const action = await command.load();
-  return await action(words, options, context);
+  return await perform(command, argv, context);
+}
+
+async function perform(command: Command, argv: readonly string[], context: Context): Promise<number> {
+  const leaveReports = async (ending: Ending): Promise<void> => {
+    if (!('junit' in command.options)) return;
+    (await import('../output/report/unfinished.ts')).reportUnfinished(command.name, argv, ending, context);
+  };
+  let how: 'refused' | 'thrown' = 'refused';
+  try {
+    const { words, options } = parse(argv.toSpliced(argv.indexOf(command.name), 1), command, commands);
+    how = 'thrown';
+    // An output must not replace an argument, however the command reads it.
+    for (const word of words.filter(
+      (one) => command.argument?.takes !== undefined && existsSync(resolve(context.io.directory, one)),
+    ))
+      context.io.usedFiles?.push({ path: resolve(context.io.directory, word), shown: word, option: null });
+    const action = await command.load();
+    const code = await action(words, options, context);
+    if (code === EXIT.interrupted) await leaveReports({ how: 'interrupted' });
+    return code;
+  } catch (error) {
+    await leaveReports({ how, error });
+    throw error;
+  }
 }
 
 const asksForPage = (word: string): boolean => word === '--help' || word === '-h';

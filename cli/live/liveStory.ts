@@ -1,5 +1,12 @@
 /** The ensemble of `zablab serve` and `zablab shell`, and its recording, as their options describe them. */
-import { applySettings, resolveScenario, type Scenario, tellWarning } from '../../scenarios/index.ts';
+import {
+  applySettings,
+  type Path,
+  type Position,
+  resolveScenario,
+  type Scenario,
+  tellWarning,
+} from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine } from '../terminal/oneLine.ts';
 import { ignoredInStory, ignoredSettings, isNotSimulated } from './ignoredSettings.ts';
@@ -16,25 +23,37 @@ interface Judged {
   readonly strict?: boolean;
 }
 
+interface Placed {
+  readonly scenario: Scenario;
+  /** Finds a step or an expectation in the file of the story. */
+  readonly positionOf: (path: Path) => Position | null;
+}
+
+const unplaced = (scenario: Scenario): Placed => ({ scenario, positionOf: () => null });
+
+export const liveStory = async (...given: Parameters<typeof placedLiveStory>): Promise<Scenario> =>
+  (await placedLiveStory(...given)).scenario;
+
 /**
  * @param word - A story or a zoo.cfg.
  * @param warn - Takes each warning. A command that may still refuse an option prints them afterwards.
  * @throws An input error about it, or about a change.
  */
-export async function liveStory(
+export async function placedLiveStory(
   word: string | undefined,
   typed: Changes & Judged,
   context: Context,
   warn = (line: string): void => printWarning(line, context),
-): Promise<Scenario> {
+): Promise<Placed> {
   const changes = forGeneratedStory(typed);
   const servers = numberOf('--servers', changes.servers, 1, SERVERS_MAX) ?? 3;
-  const story = word === undefined ? servingStory({ servers }) : await storyNamed(word, typed, context, warn);
+  const { scenario: story, positionOf } =
+    word === undefined ? unplaced(servingStory({ servers })) : await storyNamed(word, typed, context, warn);
   const { set = [] } = changes;
   const settings = settingsOf({ ...changes, set: set.filter((setting) => !isNotSimulated(setting)) });
   const changed = settings.length === 0 ? story : applySettings(story, settings);
   for (const warning of ignoredSettings(set, changed)) warn(context.text(warning));
-  return changed;
+  return { scenario: changed, positionOf };
 }
 
 export const printWarning = (line: string, { io }: Context): void => io.stderr.write(`${oneLine(line)}\n`);
@@ -44,7 +63,7 @@ async function storyNamed(
   judged: Judged,
   context: Context,
   warn: (line: string) => void,
-): Promise<Scenario> {
+): Promise<Placed> {
   const { io, language } = context;
   // Each reader is loaded when it is needed, because a test waits for this start.
   const input = looksLikePath(word)
@@ -52,16 +71,23 @@ async function storyNamed(
     : (await import('../files/storySource.ts')).openInput(word, ENSEMBLE_KINDS, io);
   if (input.kind !== 'configuration') {
     const { storyIn } = await import('../files/storySource.ts');
-    const { scenario } = storyIn(input);
+    const { scenario, positionOf } = storyIn(input);
     for (const warning of resolveScenario(scenario).warnings)
       warn(tellWarning(warning, language, word, null));
     for (const warning of ignoredInStory(scenario, judged)) warn(context.text(warning));
-    return { ...scenario, ...fastSurroundings, until: '1000h' };
+    return {
+      scenario: { ...scenario, ...fastSurroundings, until: '1000h' },
+      // Steps of `--do` come after those of the file.
+      positionOf: (path) =>
+        path[0] === 'steps' && Number(path[1]) >= scenario.steps.length
+          ? null
+          : positionOf({ path, within: null }),
+    };
   }
   const { configurationStory } = await import('../files/configurationStory.ts');
   const { scenario, warningsIn } = configurationStory(input);
   for (const line of warningsIn(language, 'all')) warn(line);
-  return { ...servingStory({}), ensemble: scenario.ensemble };
+  return unplaced({ ...servingStory({}), ensemble: scenario.ensemble });
 }
 
 /** @throws InputError if the file cannot be written. */

@@ -1,7 +1,15 @@
 /** The format of a file of results: lines of JSON that are only appended, so that files can be concatenated. */
 import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
 import { type BugBehind, bugText, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
-import { type Entry, remarkText } from '../../scenarios/index.ts';
+import {
+  type Account,
+  type Entry,
+  type Language,
+  type Path,
+  type Position,
+  remarkText,
+} from '../../scenarios/index.ts';
+import type { Note } from '../output/report/record.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Plan } from './fuzzOptions.ts';
 import type { ChunkResult } from './fuzzTask.ts';
@@ -21,6 +29,8 @@ export interface CampaignLine {
   /** The options that determine its runs. */
   readonly options: readonly string[];
   readonly plan?: Plan;
+  /** What is wrong with its configuration, whatever the runs show. */
+  readonly objections?: Account;
 }
 
 export interface ChunkLine extends ChunkResult {
@@ -29,6 +39,26 @@ export interface ChunkLine extends ChunkResult {
   /** When it was done, in UTC. */
   readonly at: string;
   readonly ms: number;
+  /** Where the entries of its account stand, by `placeKey`. The machine that makes the report may not have the file. */
+  readonly places?: Readonly<Record<string, Place>>;
+  /** Only of a command. */
+  readonly known?: readonly KnownFailure[];
+  readonly warnings?: readonly Note[];
+}
+
+export interface Place {
+  readonly file: string;
+  readonly position: Position;
+}
+
+export const placeKey = ({ kind, name }: Pick<Entry, 'kind' | 'name'>): string => `${kind} ${name}`;
+
+/** An entry of the file of `--accept` that has occurred. */
+export interface KnownFailure {
+  readonly file: string;
+  readonly line: number;
+  readonly text: Readonly<Record<Language, string>>;
+  readonly runs: number;
 }
 
 export interface FailureLine {
@@ -45,6 +75,7 @@ export interface FailureLine {
   readonly link: string | null;
   /** Results of earlier releases have none. */
   readonly damage?: StoredDamage;
+  readonly place?: Place;
 }
 
 export interface StoredDamage extends Pick<Damage, 'headline' | 'evidence'> {
@@ -53,6 +84,28 @@ export interface StoredDamage extends Pick<Damage, 'headline' | 'evidence'> {
 }
 
 export type ResultLine = CampaignLine | ChunkLine | FailureLine;
+
+/** @param shown - The file of a note that names none. @returns The field of a failure line; none if the place is not known. */
+export const placeField = (
+  { file, position }: Omit<Note, 'sentence'>,
+  shown: string | null,
+): { readonly place?: Place } => {
+  const own = file ?? shown;
+  return own === null || !position ? {} : { place: { file: own, position } };
+};
+
+/** @returns The places of what is missed or bad in an account. */
+export const placesOf = (
+  account: Account,
+  file: string | null,
+  positionOf: (path: Path) => Position | null,
+): Readonly<Record<string, Place>> =>
+  Object.fromEntries(
+    account.flatMap((entry) => {
+      const position = entry.outcome === 'seen' || entry.path === undefined ? null : positionOf(entry.path);
+      return file === null || position === null ? [] : [[placeKey(entry), { file, position }]];
+    }),
+  );
 
 const NEWLINE = 10;
 /** No line of results is this long. */
@@ -113,6 +166,15 @@ const isEntry = (entry: Entry): boolean =>
   (entry.outcome === 'seen' ||
     (['missed', 'bad'].includes(entry.outcome) && isText(remarkText(entry, 'en'))));
 
+const isPlace = ({ file, position }: Place): boolean =>
+  isText(file) && [position.line, position.column].every(isCount);
+
+const isKnown = ({ file, line, text, runs }: KnownFailure): boolean =>
+  [file, text.en, text['zh-CN']].every(isText) && [line, runs].every(isCount);
+
+const isNote = ({ sentence, file = '', position = null }: Note): boolean =>
+  isText(sentence) && isPlace({ file, position: position ?? { line: 1, column: 1 } });
+
 /** @throws TypeError for some lines that are not. */
 function isWhole(line: ResultLine): boolean {
   switch (line.type) {
@@ -123,6 +185,7 @@ function isWhole(line: ResultLine): boolean {
       return (
         [...options, zablab, build].every(isText) &&
         counts.every(isCount) &&
+        (line.objections ?? []).every(isEntry) &&
         (plan?.shard.count ?? 1) <= 1_000
       );
     }
@@ -132,6 +195,9 @@ function isWhole(line: ResultLine): boolean {
         Number.isFinite(Date.parse(line.at) - line.ms) &&
         Array.isArray(line.digests) &&
         (line.account ?? []).every(isEntry) &&
+        Object.values(line.places ?? {}).every(isPlace) &&
+        (line.known ?? []).every(isKnown) &&
+        (line.warnings ?? []).every(isNote) &&
         areCounts(line.reached) &&
         areCounts(line.exercised ?? {}) &&
         line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&
@@ -140,7 +206,8 @@ function isWhole(line: ResultLine): boolean {
     case 'failure':
       return (
         [line.property, ...line.steps, line.link ?? '', ...textsOf(line.damage)].every(isText) &&
-        isCount(line.run)
+        isCount(line.run) &&
+        (line.place === undefined || isPlace(line.place))
       );
     default:
       return false;

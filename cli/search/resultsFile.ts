@@ -4,6 +4,7 @@ import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
+import type { Path, Position } from '../../scenarios/index.ts';
 import { openOutput, type OutputFile, type Place } from '../files/files.ts';
 import { ownVersion } from '../terminal/context.ts';
 import { InputError } from '../terminal/errors.ts';
@@ -12,7 +13,7 @@ import type { FailureReport } from './failureReport.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import type { ChunkResult, ChunkTask } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
-import { readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
+import { placeField, placesOf, readResults, type ResultLine, RESULTS_VERSION } from './resultLines.ts';
 
 /** Runs in each chunk, so that a campaign that continues asks for the same ones. */
 export const CHUNK_RUNS = 100;
@@ -25,12 +26,17 @@ const BEGINNING = '{"type":"campaign"';
 /** A number takes less memory than a text, and there may be millions. */
 const keyOf = (from: number, runs: number): number => from * 1_024 + runs;
 
+type Searched = Pick<FuzzSetting, 'drawOptions' | 'options' | 'plan' | 'file' | 'objections'> & {
+  readonly positionOf: (path: Path) => Position | null;
+};
+
 export class ResultsFile {
   readonly shown: string;
   /** Runs in the file that another build has done. They are not used. */
   runsOfOtherBuilds = 0;
   /** Runs of this campaign in the file. */
   runs = 0;
+  private readonly searched: Searched;
   private readonly path: string;
   private readonly file: OutputFile;
   private readonly campaign: string;
@@ -41,12 +47,10 @@ export class ResultsFile {
   private heading: string;
 
   /** @throws InputError if the file cannot be written, or holds something else. */
-  constructor(
-    shown: string,
-    { drawOptions, options, plan }: Pick<FuzzSetting, 'drawOptions' | 'options' | 'plan'>,
-    place: Place,
-  ) {
+  constructor(shown: string, searched: Searched, place: Place) {
     const { build } = this;
+    const { drawOptions, options, plan, objections = [] } = searched;
+    this.searched = searched;
     this.shown = shown;
     this.path = resolve(place.directory, shown);
     // A file that has changed gives other runs under the same name.
@@ -64,6 +68,7 @@ export class ResultsFile {
       build,
       options: drawOptions,
       plan,
+      ...(objections.length > 0 && { objections }),
     };
     this.heading = `${JSON.stringify(line)}\n`;
     try {
@@ -103,6 +108,7 @@ export class ResultsFile {
       replay,
       link,
       damage: report.findDamage(),
+      ...placeField(report.record, this.searched.file),
     });
   }
 
@@ -146,8 +152,16 @@ export class ResultsFile {
     const chunk = await pool.runChunk(task);
     const isWhole = chunk.runs === task.count && chunk.fault === null;
     const [at, ms] = [new Date().toISOString(), Math.round(performance.now() - beganMs)];
+    const places = placesOf(chunk.account ?? [], this.searched.file, this.searched.positionOf);
     if (isWhole || chunk.failures.length > 0)
-      this.add({ type: 'chunk', campaign: this.campaign, at, ms, ...chunk });
+      this.add({
+        type: 'chunk',
+        campaign: this.campaign,
+        at,
+        ms,
+        ...chunk,
+        ...(Object.keys(places).length > 0 && { places }),
+      });
     return chunk;
   }
 

@@ -10,6 +10,8 @@ import { type Paint, paintFor } from './paint.ts';
 export interface Context {
   readonly io: Io;
   readonly language: Language;
+  /** The reports that the command has written, by format. */
+  readonly reported: Set<string>;
   /** @returns The message in the language of this command. */
   text(message: CliMessage): string;
   /** Explains the terms that a text is the first of this output to mention. */
@@ -21,6 +23,7 @@ export function contextOf(io: Io, language: Language): Context {
   return {
     io: { ...io, usedFiles: [] },
     language,
+    reported: new Set(),
     text: (message) => tell(message, language),
     explainTerms: language === 'zh-CN' ? termExplainer() : (text) => text,
     paint: (output) => paintFor(output, io.env),

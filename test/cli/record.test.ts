@@ -1,5 +1,5 @@
 /** One record: each command gives the same verdict in each format. test/full/record.test.ts has the searches. */
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { accountOfAll, type Evidence, judged, runRemark } from '../../cli/output/report/record.ts';
@@ -8,7 +8,7 @@ import { contextOf } from '../../cli/terminal/context.ts';
 import { verdictOf } from '../../scenarios/index.ts';
 import { folderForFormats } from './formats.ts';
 
-const { path, type, inEachFormat, expectUnfired } = folderForFormats();
+const { path, fileOf, type, inEachFormat, expectUnfired } = folderForFormats();
 
 it.each(['run unfired.yaml', 'check unfired.yaml --no-built-in'])(
   'a step that never happens has no verdict, and is named with its place: %s',
@@ -39,6 +39,36 @@ it.each(['run sound.yaml', 'run throws.mjs', 'fuzz sound.yaml'])(
     expect(existsSync(join(path, 'early.xml'))).toBe(false);
   },
 );
+
+describe('a command that exits with 2', () => {
+  writeFileSync(
+    join(path, 'wrong.yaml'),
+    'zablab: 2\nensemble: { servers: 3 }\nsteps: [{ at: 0s, strt: all }]\n',
+  );
+
+  it.each([
+    ['run wrong.yaml', 'wrong.yaml:3:19'],
+    ['fuzz wrong.yaml', 'wrong.yaml:3:19'],
+    ['fuzz wrong.yaml --exec true', 'wrong.yaml:3:19'],
+    ['check missing', 'missing'],
+    ['report sound.yaml', 'expected results of a campaign'],
+    ['run sound.yaml --sed 2', '--seed'],
+  ])('replaces the reports of an earlier run: %s', async (line, error) => {
+    expect((await inEachFormat('run sound.yaml')).code).toBe(0);
+    const { code, document, text, junit, sarif, markdown } = await inEachFormat(line);
+    expect([code, document.ok, document.checked[0]?.verdict]).toEqual([2, false, 'invalid']);
+    expect(text.trim().split('\n')).toHaveLength(1);
+    for (const report of [text, junit, sarif, markdown]) expect(report).toContain(error);
+    expect(junit).toContain('tests="1" failures="0" errors="1"');
+  });
+
+  it('creates a report, replaces no other file, and writes no password', async () => {
+    const story = fileOf('sound.yaml');
+    await type('fuzz --runs x --queue redis://:hush@ --junit=new.xml --sarif sound.yaml');
+    expect([fileOf('sound.yaml'), fileOf('new.xml')]).toEqual([story, expect.stringContaining('errors="1"')]);
+    expect(fileOf('new.xml')).not.toContain('hush');
+  });
+});
 
 describe('the record', () => {
   const context = contextOf({ env: {} } as never, 'en');

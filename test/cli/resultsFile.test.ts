@@ -56,6 +56,8 @@ function open(seed = '1'): ResultsFile {
       drawOptions: ['--seed', seed],
       options: { profile: 'all' },
       plan: { from: 0, runs: 400, shard: { index: 1, count: 4 } },
+      file: null,
+      positionOf: () => null,
     },
     { directory: folder.path },
   );

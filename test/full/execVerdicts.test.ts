@@ -56,7 +56,16 @@ it('the reports list the known failures, and count the runs of the search', asyn
   expect([code, runs]).toEqual([0, 2]);
   for (const name of ['j.xml', 's.md'])
     expect(readFileSync(join(path, name), 'utf8')).toMatch(/Known failures.*\n+.*\(\*; 2 runs\): no retry/);
-  expect(JSON.parse((await zablab('report', 'r.ndjson', '--json')).out)).toMatchObject({ runs });
+  expect(JSON.parse((await zablab('report', 'r.ndjson', '--json')).out)).toMatchObject({
+    runs,
+    known: [{ file: 'known.yaml', line: 2, runs: 2 }],
+  });
+  const { out } = await zablab('report', 'r.ndjson', ...files.slice(0, 4));
+  for (const report of [
+    out,
+    ...['j.xml', 's.md', 'zablab-report.html'].map((name) => readFileSync(join(path, name), 'utf8')),
+  ])
+    expect(report).toMatch(/known\.yaml:2: .*no retry · 2 runs/);
 });
 
 it('a failure after an expiry counts with --strict, unless it is accepted', async () => {

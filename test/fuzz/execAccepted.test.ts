@@ -128,8 +128,20 @@ it('report repeats an unmet expectation by its search', async () => {
   });
   await zablab('fuzz', 'story.yaml', '--runs', '1', '--workers', '1', '--results', 'r.ndjson');
   expect((await zablab('report', 'r.ndjson', '--strict')).out).toMatch(
-    /repeat +zablab fuzz story.yaml --seed 1\n/,
+    /place +story.yaml:5:10\n\nrepeat +zablab fuzz story.yaml --seed 1\n/,
   );
+});
+
+it('an unmet expectation under --exec has its place, also in the report, and nothing to explain', async () => {
+  const { zablab } = laboratory({
+    'story.yaml':
+      'zablab: 2\nensemble: { servers: 3 }\nsteps: [{ at: 0s, start: all }]\nexpect: [{ leader: 1 }]\n',
+  });
+  const search = await zablab('fuzz', 'story.yaml', '--exec', client('plain'), '--results', 'r.ndjson');
+  for (const { code, out } of [search, await zablab('report', 'r.ndjson', '--strict')]) {
+    expect([code, out]).toEqual([1, expect.stringMatching(/place +story.yaml:4:10\n/)]);
+    expect(out).not.toContain('zablab explain');
+  }
 });
 
 it('a property that is violated without faults fails the search, and its report', async () => {

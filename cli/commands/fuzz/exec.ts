@@ -9,7 +9,7 @@ import {
   singleFaults,
 } from '../../../scenarios/search/exec/sweep.ts';
 import { guarded } from '../../output/report/github.ts';
-import { code } from '../../output/report/markdown.ts';
+import { listNotes } from '../../output/report/markdown.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { type CommandRun, logsLike, requestsIn } from '../../search/exec/commandRun.ts';
 import { CommandRunner } from '../../search/exec/commandRunner.ts';
@@ -51,7 +51,7 @@ export async function fuzzExec(
   const stopListening = io.onInterrupt(() => searching.stop());
   let results: ExecResults | null = null;
   try {
-    if (typed.results !== undefined) results = new ExecResults(typed.results, setting.words, io);
+    if (typed.results !== undefined) results = new ExecResults(typed.results, setting, io);
     await searching.run().catch((error: unknown) => {
       if (!(error instanceof Interruption)) throw error;
     });
@@ -65,9 +65,7 @@ export async function fuzzExec(
     const found = { ...execReport({ setting, runner, folder }, searching, context), ...cost };
     const checked = execRecord(setting, found, execAccount(setting, searching), context);
     output.end(found, checked);
-    const notes = knownLines(setting, found, context).map(
-      (line, at) => `${at === 0 ? '' : '- '}${code(line)}`,
-    );
+    const notes = listNotes(knownLines(setting, found, context));
     const report = { command: 'fuzz', checked: [checked], notes };
     results?.finish(checked, found);
     reports.write(report);

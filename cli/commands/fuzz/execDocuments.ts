@@ -34,7 +34,7 @@ export function recordOf(finding: Finding, context: Context): FailureRecord {
     commands: {
       repeat: again,
       view: shellWords(['zablab', 'view', recording]),
-      explain: isWarning ? null : shellWords(['zablab', 'explain', recording]),
+      explain: finding.isExplained ? shellWords(['zablab', 'explain', recording]) : null,
     },
     ...(!isWarning && { output }),
   };
@@ -91,6 +91,8 @@ export function execRecord(
     { subject: 'command', shown: setting.command, folder: null },
     {
       account,
+      positionOf: setting.positionOf,
+      ...(setting.file !== null && { storyFile: setting.file }),
       failures: report.failures.map((finding) => recordOf(finding, context)),
       warnings,
       summary: summaryOf(report, context),
@@ -109,7 +111,8 @@ export function execDocument(
   const { servers, release } = resolveScenario(story).run.ensemble;
   const { tallies, isInterrupted, elapsedMs, cpuMs, failures, flaky, afterExpiry, warnings, ...found } =
     report;
-  const plain = (findings: readonly Finding[]) => findings.map(({ about: _about, ...finding }) => finding);
+  const plain = (findings: readonly Finding[]) =>
+    findings.map(({ about: _about, isExplained: _isExplained, ...finding }) => finding);
   const isUnchecked = !isInterrupted && failures.length + flaky.length === 0 && checked.missed.length > 0;
   return {
     command,

@@ -1,6 +1,8 @@
 /** Checks the options of `zablab fuzz --exec`. */
 import {
   type AuthoredStep,
+  type Path,
+  type Position,
   readIntervention,
   type Scenario,
   suggest,
@@ -12,7 +14,7 @@ import { type FaultKind, faultKinds } from '../../../scenarios/search/exec/sweep
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
 import { numberOf, wordsOf } from '../../files/changes.ts';
 import { looksLikePath } from '../../files/fileKinds.ts';
-import { liveStory } from '../../live/liveStory.ts';
+import { placedLiveStory } from '../../live/liveStory.ts';
 import type { Origin } from '../../search/exec/commandRunner.ts';
 import { limitsOf, wallTime } from '../../search/fuzzOptions.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -27,6 +29,9 @@ export type FuzzOptions = OptionsOf<typeof fuzzCommand>;
 export interface ExecSetting {
   readonly command: string;
   readonly story: Scenario;
+  /** As typed; null without one. */
+  readonly file: string | null;
+  readonly positionOf: (path: Path) => Position | null;
   readonly seed: string;
   readonly workers: number;
   /** Null: it follows from the clean runs. */
@@ -79,7 +84,7 @@ export async function execSetting(
   const { servers, release, bugs, set = [], timeout } = typed;
   const { seed, runs, forMs } = limitsOf(typed);
   const changes = { servers, release, bugs, set, seed: typed.seed };
-  const story = await liveStory(word, { ...changes, strict: true }, context);
+  const { scenario: story, positionOf } = await placedLiveStory(word, { ...changes, strict: true }, context);
   if (story.recorded !== undefined)
     throw new InputError({ id: 'wrong.fuzzRecording', params: { path: word ?? '' } });
   const timeoutMs = timeout === undefined ? null : wallTime(timeout);
@@ -96,6 +101,8 @@ export async function execSetting(
   return {
     command,
     story,
+    file: word ?? null,
+    positionOf,
     seed,
     // Most commands cannot run twice at once.
     workers: numberOf('--workers', typed.workers, 1, Number.MAX_SAFE_INTEGER) ?? 1,

@@ -1,5 +1,12 @@
 /** What `fuzz --exec` has found, in sentences, with the files that it keeps. */
-import { explainFailure, type Remark, remarkText, resolveScenario } from '../../../scenarios/index.ts';
+import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
+import {
+  explainFailure,
+  lostSessions,
+  type Remark,
+  remarkText,
+  resolveScenario,
+} from '../../../scenarios/index.ts';
 import type { LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
 import { type AcceptedEntry, entryLines, HEADING_LINES } from '../../../scenarios/search/exec/accepted.ts';
 import { isAppliedAgain, repetitionsOf, type Suspicion } from '../../../scenarios/search/exec/suspicions.ts';
@@ -7,6 +14,7 @@ import { type FaultKind, kindOfStep, msOf } from '../../../scenarios/search/exec
 import { storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
 import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { recordingText } from '../../live/serve/recorder.ts';
+import { hasProblem } from '../../output/remedy.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
 import {
   clientsIn,
@@ -21,6 +29,7 @@ import { type Ending, stepText } from '../../search/exec/endings.ts';
 import type { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
 import type { Group, Tally } from '../../search/exec/findings.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
+import { placeField } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import type { Searched } from './execAccount.ts';
@@ -47,7 +56,9 @@ export interface Finding {
   readonly recording: string;
   readonly output: string;
   /** For the record. */
-  readonly about: Pick<FailureRecord, 'kind' | 'name' | 'atUs' | 'explanation'>;
+  readonly about: Pick<FailureRecord, 'kind' | 'name' | 'atUs' | 'explanation' | 'file' | 'position'>;
+  /** `zablab explain` has something to say about its recording. */
+  readonly isExplained: boolean;
 }
 
 export interface ListedEntry extends AcceptedEntry {
@@ -177,15 +188,33 @@ function findingOf(
     output: folder.keep(kept, run.output, '.log'),
     about:
       'outcome' in what
-        ? aboutServers(what, part)
+        ? aboutServers(what, part, setting)
         : { kind: 'program', name: 'name' in what ? what.name : kind },
+    isExplained: isExplained(what, part),
   };
 }
 
-function aboutServers({ kind, name, atUs }: Remark, { failure, recorded }: Part): Finding['about'] {
+function isExplained(what: What, { failure, recorded }: Part): boolean {
+  if ('outcome' in what) return what.kind !== 'expectation' && what.kind !== 'finding';
+  if ('write' in what) return false;
+  const story = storyOfRun(recorded);
+  return (
+    failure !== null ||
+    clientFaultLines(story).length > 0 ||
+    lostSessions(story).length > 0 ||
+    hasProblem(story)
+  );
+}
+
+function aboutServers(
+  { kind, name, atUs, path }: Remark,
+  { failure, recorded }: Part,
+  { file, positionOf }: ExecSetting,
+): Finding['about'] {
   const explanation =
     failure?.property === name ? explainFailure(resolveScenario(storyOfRun(recorded)), failure) : null;
-  return { kind, name, explanation, ...(atUs !== undefined && { atUs }) };
+  const { place } = placeField({ position: path === undefined ? null : positionOf(path) }, file);
+  return { kind, name, explanation, ...(atUs !== undefined && { atUs }), ...place };
 }
 
 function messageOf(what: What, { exit, ms }: CommandRun, context: Context): string {

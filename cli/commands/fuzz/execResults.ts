@@ -2,15 +2,26 @@
 import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Language } from '../../../scenarios/index.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import { openFile } from '../../files/inputFile.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { ownBuild } from '../../search/build.ts';
-import { readResults, type ResultLine, RESULTS_VERSION } from '../../search/resultLines.ts';
-import { ownVersion } from '../../terminal/context.ts';
+import {
+  type KnownFailure,
+  placeField,
+  placesOf,
+  readResults,
+  type ResultLine,
+  RESULTS_VERSION,
+} from '../../search/resultLines.ts';
+import { contextOf, ownVersion } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
-import type { Cost, ExecReport } from './execReport.ts';
+import { shellWords } from '../../terminal/oneLine.ts';
+import { entryText } from './execDocuments.ts';
+import type { ExecSetting } from './execOptions.ts';
+import type { Cost, ExecReport, ListedEntry } from './execReport.ts';
 
 /** What only the runs of stories have. */
 const OF_STORIES = {
@@ -25,11 +36,15 @@ const OF_STORIES = {
 
 export class ExecResults {
   private readonly file: OutputFile;
+  private readonly setting: ExecSetting;
+  private readonly io: Io;
   /** Each search has a name of its own, so that none is taken for the repetition of another. */
   private readonly campaign = randomBytes(8).toString('hex');
 
   /** Writes the first line at once: a search that does not come to its end is reported as incomplete. @throws InputError about the file. */
-  constructor(shown: string, words: readonly string[], io: Io) {
+  constructor(shown: string, setting: ExecSetting, io: Io) {
+    this.setting = setting;
+    this.io = io;
     const { directory } = io;
     const stats = statOf(resolve(directory, shown));
     const isUsed = stats?.isFile() === true && stats.size > 0;
@@ -39,12 +54,12 @@ export class ExecResults {
     if (isUsed) this.file.write('\n');
     const about = { results: RESULTS_VERSION, zablab: ownVersion(), build: ownBuild() };
     const plan = { from: 0, runs: null, shard: { index: 1, count: 1 } };
-    this.add({ type: 'campaign', campaign: this.campaign, ...about, options: words, plan });
+    this.add({ type: 'campaign', campaign: this.campaign, ...about, options: setting.words, plan });
   }
 
   /** One chunk has the runs that the search counts. If it has ended before any of them, it has those without faults. */
-  finish({ account, failures }: Judged, report: ExecReport & Cost): void {
-    const { campaign } = this;
+  finish({ account, failures, warnings }: Judged, report: ExecReport & Cost): void {
+    const { campaign, setting } = this;
     const { faults, runsWithFaults, requests, events } = report;
     const runs = report.runs > 0 ? report.runs : report.allRuns;
     const named = failures.map((failure, number) => ({
@@ -65,6 +80,9 @@ export class ExecResults {
       requests,
       // `failures` has the others.
       account: account.filter(({ outcome }) => outcome !== 'bad'),
+      places: placesOf(account, setting.file, setting.positionOf),
+      known: report.known.map((entry) => this.knownOf(entry)),
+      warnings,
       ...OF_STORIES,
       failures: named.map(({ failure: { kind, atUs = 0 }, property, index }) => ({
         index,
@@ -78,10 +96,6 @@ export class ExecResults {
     });
     for (const { failure, property, index: run } of named) {
       const { steps = [], saved, commands } = failure;
-      const [again, replay] = [
-        commands?.repeat ?? '',
-        commands?.explain?.replace('zablab explain', 'zablab run') ?? '',
-      ];
       this.add({
         type: 'failure',
         campaign,
@@ -89,15 +103,28 @@ export class ExecResults {
         run,
         steps,
         capsule: saved ?? '',
-        again,
-        replay,
+        again: commands?.repeat ?? '',
+        replay: saved ? shellWords(['zablab', 'run', saved]) : '',
         link: null,
+        ...placeField(failure, null),
       });
     }
   }
 
   close(): void {
     this.file.abandon();
+  }
+
+  private knownOf(entry: ListedEntry): KnownFailure {
+    const textIn = (language: Language): string =>
+      entryText({ ...entry, runs: 0 }, contextOf(this.io, language));
+    const { line, runs } = entry;
+    return {
+      file: this.setting.accept ?? '',
+      line,
+      runs,
+      text: { en: textIn('en'), 'zh-CN': textIn('zh-CN') },
+    };
   }
 
   private add(line: ResultLine): void {

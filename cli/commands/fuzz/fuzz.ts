@@ -18,7 +18,7 @@ import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
-import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
+import { fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
 import { guarded } from '../../output/report/github.ts';
@@ -82,7 +82,7 @@ async function fuzzStories(word: string | undefined, typed: FuzzCommand, context
   const prepared = await prepare(word, typed, context);
   const { setting } = prepared;
   const reports = new Reports(typed, [], context);
-  const opened = await openPool(typed.results, prepared.queue, setting, context).catch((error: unknown) => {
+  const opened = await openPool(typed.results, prepared, context).catch((error: unknown) => {
     reports.abandon();
     throw error;
   });
@@ -174,14 +174,13 @@ function sourceLines(
 /** @throws InputError about Redis, or about the file of results. */
 async function openPool(
   typed: string | undefined,
-  queue: RedisAddress | null,
-  setting: FuzzSetting,
+  { queue, setting, positionOf }: Awaited<ReturnType<typeof prepare>>,
   context: Context,
 ): Promise<{ readonly pool: WorkerPool; readonly results: ResultsFile | null }> {
   const { directory } = context.io;
   const shown = typed ?? (queue === null ? null : DEFAULT_RESULTS);
   if (shown !== null && isFile(resolve(directory, shown))) openFile(shown, ['results'], { directory });
-  const results = shown === null ? null : new ResultsFile(shown, setting, context.io);
+  const results = shown === null ? null : new ResultsFile(shown, { ...setting, positionOf }, context.io);
   let pool: WorkerPool | undefined;
   try {
     pool =

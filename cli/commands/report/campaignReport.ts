@@ -7,10 +7,11 @@ import { rate } from '../../terminal/language/fuzz.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { element, escapeMarkup, page, label, ticks } from '../../output/svg.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
+import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { problemsOf } from '../../output/report/problems.ts';
+import { placedText, placeOf, problemsOf } from '../../output/report/problems.ts';
 import type { Judged } from '../../output/report/record.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
@@ -25,8 +26,8 @@ export function campaignReport(results: MergedResults, context: Context, checked
   const missing = probeNames.filter((name) => results.reached[name] === undefined);
   const verdicts = verdictsOf({ exercised: results.exercised, groups: found });
   // The failures of single runs have sections of their own.
-  const doubts = problemsOf(checked, context).flatMap(({ text: line, failure }) =>
-    failure?.run === undefined ? [line] : [],
+  const doubts = problemsOf(checked, context).flatMap((problem) =>
+    problem.failure?.run === undefined ? [placedText(checked, problem)] : [],
   );
   return page(text('report.title'), context.language, [
     element('style', {}, EVIDENCE_CSS),
@@ -46,6 +47,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
     ...(found.some(({ failure }) => failure?.link?.startsWith(LOCAL_PAGE) === true)
       ? [paragraph(text('report.needsPage'))]
       : []),
+    ...knownPart(results, context),
     ...(Object.keys(results.exercised).length === 0
       ? []
       : [
@@ -109,6 +111,15 @@ type TextId =
   | 'report.recovered'
   | 'check.view';
 
+function knownPart(results: MergedResults, context: Context): readonly string[] {
+  const [heading, ...items] = knownLines(results, context).map(escapeMarkup);
+  if (heading === undefined) return [];
+  return [
+    element('p', {}, heading),
+    element('ul', {}, items.map((item) => element('li', {}, item)).join('')),
+  ];
+}
+
 function foundPart(
   { property, runs, first, options, failure }: MergedResults['found'][number],
   context: Context,
@@ -116,6 +127,7 @@ function foundPart(
   const again = repeatOf({ first, options, failure });
   const link = failure?.link ?? null;
   const damage = failure?.damage;
+  const place = placeOf({ shown: '' }, failure?.place ?? {});
   const name = fullName(property, context);
   const times = context.text(reportMessage('report.runs', { runs, first }));
   const address =
@@ -129,6 +141,7 @@ function foundPart(
       element('h3', {}, escapeMarkup(damage?.headline[context.language] ?? name)),
       ...(damage === undefined ? [] : damagePart(damage, context)),
       element('p', {}, escapeMarkup(damage === undefined ? times : `${name}: ${times}`)),
+      ...(place === null ? [] : [element('p', {}, element('code', {}, escapeMarkup(place)))]),
       ...(failure === null ? [] : [element('pre', {}, escapeMarkup(failure.steps.join('\n')))]),
       element(
         'p',

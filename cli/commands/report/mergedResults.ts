@@ -1,6 +1,15 @@
 /** What the results of one or several machines say together. */
-import { type Account, type Message, missedIn, together } from '../../../scenarios/index.ts';
-import type { CampaignLine, ChunkLine, FailureLine, ResultLine } from '../../search/resultLines.ts';
+import { type Account, badIn, type Message, missedIn, together } from '../../../scenarios/index.ts';
+import type { Note } from '../../output/report/record.ts';
+import {
+  type CampaignLine,
+  type ChunkLine,
+  type FailureLine,
+  type KnownFailure,
+  type Place,
+  placeKey,
+  type ResultLine,
+} from '../../search/resultLines.ts';
 import { accountOfChunk } from '../../search/summary.ts';
 import { ChunkTimes, type Point } from './chunkTimes.ts';
 import { type Coverage, coverageOf } from './coverage.ts';
@@ -17,12 +26,21 @@ interface FoundProperty {
   readonly failure: FailureLine | null;
 }
 
+interface Search {
+  readonly options: readonly string[];
+  readonly account: Account;
+  readonly places: ReadonlyMap<string, Place>;
+}
+
 export interface MergedResults {
   /** Each campaign is judged by itself: what one has missed, another does not make up for. */
   readonly account: Account;
   readonly campaigns: readonly CampaignLine[];
   /** The account of each campaign, with its options. */
-  readonly searches: readonly { readonly options: readonly string[]; readonly account: Account }[];
+  readonly searches: readonly Search[];
+  /** Of commands: the failures that were accepted, and what else did not count. */
+  readonly known: readonly KnownFailure[];
+  readonly warnings: readonly Note[];
   readonly coverage: readonly Coverage[];
   /** Lines that could not be read. */
   readonly damaged: number;
@@ -47,7 +65,12 @@ export interface MergedResults {
 export class ResultsMerger {
   private readonly campaigns = new Map<
     string,
-    { readonly lines: CampaignLine[]; readonly done: RunRanges; account: Account }
+    {
+      readonly lines: CampaignLine[];
+      readonly done: RunRanges;
+      readonly places: Map<string, Place>;
+      account: Account;
+    }
   >();
   private readonly totals = { runs: 0, events: 0, recoverable: 0, damaged: 0 };
   private readonly reached = new Map<string, number>();
@@ -56,6 +79,8 @@ export class ResultsMerger {
   private readonly violated = new Map<string, { runs: number; first: number; campaign: string }>();
   private readonly shortest = new Map<string, FailureLine>();
   private readonly seen = new Map<string, { runs: number; firstMs: number }>();
+  private readonly accepted = new Map<string, KnownFailure>();
+  private readonly warnings = new Map<string, Note>();
   private readonly times = new ChunkTimes();
 
   /** @param line - Null: a damaged one. */
@@ -79,13 +104,22 @@ export class ResultsMerger {
       options: this.campaigns.get(campaign)?.lines[0]?.options ?? [],
       failure: this.shortest.get(property) ?? null,
     }));
+    const searches = campaigns.map(({ lines: [line], account, places }) => ({
+      options: line?.options ?? [],
+      account: together(account, line?.objections ?? []),
+      places,
+    }));
+    const known = [...this.accepted.values()];
     return {
       ...this.totals,
-      account: ofAll(campaigns.map(({ account }) => account)),
-      campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
-      searches: campaigns.flatMap(({ lines: [line], account }) =>
-        line === undefined ? [] : [{ options: line.options, account }],
+      account: ofAll(searches),
+      known,
+      // An entry that one search has not seen may have occurred in another.
+      warnings: [...this.warnings.values()].filter(
+        ({ file, position }) => !known.some((one) => one.file === file && one.line === position?.line),
       ),
+      campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
+      searches,
       coverage: campaigns.map(({ lines, done }) => coverageOf(lines, done)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
       reached: Object.fromEntries(this.reached),
@@ -98,7 +132,12 @@ export class ResultsMerger {
   }
 
   private campaignOf({ campaign }: ResultLine) {
-    const known = this.campaigns.get(campaign) ?? { lines: [], done: new RunRanges(), account: [] };
+    const known = this.campaigns.get(campaign) ?? {
+      lines: [],
+      done: new RunRanges(),
+      places: new Map<string, Place>(),
+      account: [],
+    };
     this.campaigns.set(campaign, known);
     return known;
   }
@@ -112,6 +151,8 @@ export class ResultsMerger {
     if (fresh.length === 0) return;
     done.add(range);
     campaign.account = together(campaign.account, accountOfChunk(chunk));
+    for (const [key, place] of Object.entries(chunk.places ?? {})) campaign.places.set(key, place);
+    this.addUncounted(chunk);
     const atMs = Date.parse(chunk.at);
     const see = (what: string, runs: number): void => {
       const known = this.seen.get(what) ?? { runs: 0, firstMs: atMs };
@@ -141,6 +182,14 @@ export class ResultsMerger {
     }
   }
 
+  private addUncounted({ known = [], warnings = [] }: ChunkLine): void {
+    for (const one of known) {
+      const key = JSON.stringify([one.file, one.line, one.text.en]);
+      this.accepted.set(key, { ...one, runs: one.runs + (this.accepted.get(key)?.runs ?? 0) });
+    }
+    for (const note of warnings) this.warnings.set(JSON.stringify(note), note);
+  }
+
   private saturation(): readonly Point[] {
     const firsts = [...this.seen.values()].map(({ firstMs }) => firstMs).sort((a, b) => a - b);
     const every = Math.ceil(firsts.length / POINTS_MAX);
@@ -154,10 +203,16 @@ export class ResultsMerger {
   }
 }
 
-function ofAll(accounts: readonly Account[]): Account {
-  const found = together(...accounts).filter(({ outcome }) => outcome !== 'missed');
-  const missed = accounts.flatMap((account) => missedIn(account));
-  return [...found, ...new Map(missed.map((remark) => [JSON.stringify(remark), remark])).values()];
+/** Steps and expectations have the same names in each file, so those of two files are kept apart. */
+function ofAll(searches: readonly Search[]): Account {
+  const found = together(...searches.map(({ account }) => account.filter(({ path }) => path === undefined)));
+  const remarks = searches.flatMap(({ account, places }) =>
+    [...badIn(account).filter(({ path }) => path !== undefined), ...missedIn(account)].map(
+      (remark) => [JSON.stringify([remark, places.get(placeKey(remark))]), remark] as const,
+    ),
+  );
+  const seen = searches.flatMap(({ account }) => account.filter(({ outcome }) => outcome === 'seen'));
+  return [...together(seen), ...badIn(found), ...new Map(remarks).values()];
 }
 
 /** Each point of the line takes a pass over all chunks. */

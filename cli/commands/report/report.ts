@@ -8,12 +8,15 @@ import { EXIT, exitCodeOf, InputError } from '../../terminal/errors.ts';
 import { keepOutput, openOutput, type OutputFile } from '../../files/files.ts';
 import { openFile } from '../../files/inputFile.ts';
 import { guarded } from '../../output/report/github.ts';
+import { listNotes } from '../../output/report/markdown.ts';
+import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { layoutOf, recordLines } from '../../output/report/text.ts';
 import { readResults } from '../../search/resultLines.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { campaignReport } from './campaignReport.ts';
 import { reportCommand } from './declaration.ts';
+import { knownLines } from './knownFailures.ts';
 import { type MergedResults, ResultsMerger } from './mergedResults.ts';
 import { buildsOf, resultsRecord } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
@@ -52,13 +55,17 @@ export async function report(
     const { runs, found, coverage, damaged } = results;
     const isComplete = runs > 0 && coverage.every((one) => one.isComplete !== false);
     const { stdout } = forLines(guarded(context), options).io;
+    const known = knownLines(results, context);
     const lines = [
       oneLine(context.text(reportMessage('report.written', { runs, found: found.length, path, isComplete }))),
-      ...checked.warnings.map(({ sentence }) => oneLine(sentence)),
+      ...problemsOf(checked, context).flatMap((one) =>
+        one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],
+      ),
+      ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
       ...recordLines(checked, layoutOf(stdout, context), context),
     ];
     stdout.write(`${lines.join('\n')}\n`);
-    const whole = { command: 'report', checked: [checked] };
+    const whole = { command: 'report', checked: [checked], notes: listNotes(known) };
     reports.write(whole);
     const builds = buildsOf(results);
     reports.printJson(whole, {
@@ -67,6 +74,7 @@ export async function report(
       failures: found,
       campaigns: coverage,
       builds,
+      known: results.known.map((one) => ({ ...one, text: one.text[context.language] })),
       damaged,
       complete: isComplete,
     });

@@ -4,8 +4,10 @@ import { fullName } from '../../output/propertyText.ts';
 import { type FailureRecord, type Judged, judged, runRemark } from '../../output/report/record.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { ownBuild } from '../../search/build.ts';
+import { placeKey } from '../../search/resultLines.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
+import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { reportMessage } from './texts.ts';
 
@@ -21,29 +23,35 @@ export function resultsRecord(files: readonly string[], results: MergedResults, 
   ];
   const [file = null, ...otherFiles] = new Set(campaigns.map(({ options }) => fileIn(options)));
   const folder = otherFiles.length === 0 ? file : null;
-  const record = judged(
+  const summary = context.text(reportMessage('report.size', { runs, events, found: found.length }));
+  return judged(
     { subject: 'search', shown: folder ?? context.text(recordMessage('record.search')), folder },
     {
       account: [...results.account, ...gapsOf(results)],
       failures: found.map((one) => failureOf(one, results, context)),
-      warnings: warnings.map((message) => ({ sentence: context.text(message) })),
-      summary: context.text(reportMessage('report.size', { runs, events, found: found.length })),
+      originOf: (remark) => originOf(remark, results),
+      warnings: [...warnings.map((message) => ({ sentence: context.text(message) })), ...results.warnings],
+      summary,
+      details: [summary, ...knownLines(results, context)].join('\n'),
       command: ['report', ...files, '--strict'],
     },
     context,
   );
-  return { ...record, failures: record.failures.map((one) => withItsSearch(one, results)) };
 }
 
-/** What has failed outside the numbered runs, such as an expectation, is repeated by its whole search. */
-function withItsSearch(failure: FailureRecord, { searches }: MergedResults): FailureRecord {
-  const search = searches.find(({ account }) =>
-    badIn(account).some(({ kind, name }) => kind === failure.kind && name === failure.name),
-  );
-  if (failure.run !== undefined || search === undefined) return failure;
+/** What has failed or was missed outside the numbered runs, such as an expectation, is repeated by its whole search. */
+function originOf(
+  remark: Remark,
+  { searches }: MergedResults,
+): Pick<FailureRecord, 'file' | 'position' | 'commands'> {
+  const search = searches.find(({ account, options }) => options.length > 0 && account.includes(remark));
+  if (search === undefined) return {};
   const file = fileIn(search.options);
-  const repeat = shellWords(['zablab', 'fuzz', ...search.options]);
-  return { ...failure, ...(file !== null && { file }), commands: { repeat } };
+  return {
+    ...(file !== null && { file }),
+    ...search.places.get(placeKey(remark)),
+    commands: { repeat: shellWords(['zablab', 'fuzz', ...search.options]) },
+  };
 }
 
 /** @returns The file that a campaign has searched; null: it has searched the model. */
@@ -79,6 +87,7 @@ function failureOf(
     name: property,
     sentence: context.text(reportMessage('report.failure', { name, times, isOfProgram: kind === 'program' })),
     ...(file !== null && { file }),
+    ...failure?.place,
     condition,
     run: first,
     runs,

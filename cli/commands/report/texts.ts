@@ -23,6 +23,9 @@ const english = {
   'report.otherBuild': (p: { build: string | null; own: string }) =>
     `These results come from another build of the model (${p.build ?? 'not recorded'}; this is ${p.own}), so their commands may give other runs.`,
   'report.damaged': (p: { lines: number }) => `${count(p.lines, 'damaged line')} could not be read.`,
+  'report.known': () => 'Known failures, which --accept has accepted:',
+  'report.knownEntry': (p: { file: string; line: number; text: string; runs: number }) =>
+    `${p.file}:${p.line}: ${p.text} · ${runs(p.runs)}`,
   'report.noRuns': () => 'There are no runs, so nothing was checked.',
   'report.title': () => 'Random runs of ZooKeeper',
   'report.size': (p: { runs: number; events: number; found: number }) =>
@@ -60,6 +63,8 @@ const chinese: Translation<typeof english> = {
   'report.otherBuild': (p) =>
     `这些结果来自模型的另一个构建（${p.build ?? '未记录'}；当前为 ${p.own}），其中的命令可能给出不同的运行。`,
   'report.damaged': (p) => `有 ${p.lines} 行已损坏，无法读取。`,
+  'report.known': () => '--accept 已接受的已知失败：',
+  'report.knownEntry': (p) => `${p.file}:${p.line}：${p.text} · ${grouped(p.runs)} 次运行`,
   'report.noRuns': () => '没有任何运行，因此未做检查。',
   'report.title': () => 'ZooKeeper 的随机运行',
   'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被破坏`,

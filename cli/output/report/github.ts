@@ -1,7 +1,7 @@
 /** The record as workflow commands of GitHub Actions, which shows them beside the lines of the files. */
 import type { Context } from '../../terminal/context.ts';
 import type { Output } from '../../terminal/io.ts';
-import { problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
+import { isInFile, problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
 import type { Report } from './record.ts';
 
 export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_ACTIONS'] === 'true';
@@ -9,10 +9,11 @@ export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_AC
 /** @returns A workflow command for each failure, each thing that was missed, and each warning. */
 export function annotations({ checked: done }: Report, context: Context): readonly string[] {
   return done.flatMap((checked) => {
-    const { shown, folder, subject } = checked;
+    const { shown, subject } = checked;
     const title = `${subjectText(subject, context)} ${shown}`;
-    return problemsOf(checked, context).map(({ level, text, position, file: own, failure }) => {
-      const file = folder === null ? {} : { file: repositoryPath(own, context.io) };
+    return problemsOf(checked, context).map((problem) => {
+      const { level, text, position, file: own, failure } = problem;
+      const file = isInFile(checked, problem) ? { file: repositoryPath(own, context.io) } : {};
       const place = position === null ? {} : { line: String(position.line), col: String(position.column) };
       return command(
         level,

@@ -47,8 +47,12 @@ function itemLines(checked: Checked, context: Context): readonly string[] {
   ];
 }
 
+/** @returns A heading and its items, as paragraphs of `notes`. */
+export const listNotes = (lines: readonly string[]): readonly string[] =>
+  lines.map((line, at) => `${at === 0 ? '' : '- '}${code(line)}`);
+
 /** In a code span nothing has a meaning: no link, no HTML, no mention, no emoji. */
-export function code(text: string): string {
+function code(text: string): string {
   const line = oneLine(text);
   const longest = Math.max(0, ...[...line.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);

@@ -72,6 +72,10 @@ export const repeatOf = (checked: Checked, failure: FailureRecord | null = null)
 export const repeatText = (checked: Checked, failure: FailureRecord | null, context: Context): string =>
   context.text(recordMessage('record.toRepeat', { command: repeatOf(checked, failure) }));
 
+/** A command or the model is not a file, but what failed in it may stand in one. */
+export const isInFile = ({ shown, folder }: About, { file }: Problem): boolean =>
+  folder !== null || file !== shown;
+
 /** @returns `stories/a.yaml:4:3`; null if the position is not known. */
 export const placeOf = (
   { shown }: Pick<About, 'shown'>,

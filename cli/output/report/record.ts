@@ -120,8 +120,13 @@ export interface Judged extends About {
   readonly command: readonly string[];
 }
 
+interface Stopped extends About {
+  /** The words after `zablab`, if it has stopped the whole command. */
+  readonly typed?: readonly string[];
+}
+
 /** The file cannot be read, or is not what its name says. */
-interface Wrong extends About {
+interface Wrong extends Stopped {
   readonly kind: 'wrong';
   /** One line, with file, line and column. */
   readonly error: string;
@@ -129,7 +134,7 @@ interface Wrong extends About {
 }
 
 /** An internal error. */
-interface Fault extends About {
+interface Fault extends Stopped {
   readonly kind: 'fault';
   readonly error: unknown;
 }
@@ -159,6 +164,8 @@ export interface Evidence
   readonly positionOf?: (path: Path) => Position | null;
   /** That file, if it is not the one that was checked. */
   readonly storyFile?: string;
+  /** For entries of several files and commands. */
+  readonly originOf?: (remark: Remark) => Pick<FailureRecord, 'file' | 'position' | 'commands'>;
 }
 
 /** Each failure becomes a bad entry of the account, and each bad entry that no failure describes becomes a failure. */
@@ -171,6 +178,7 @@ export function judged(about: About, evidence: Evidence, { language }: Pick<Cont
     position: remark.path === undefined ? null : (evidence.positionOf?.(remark.path) ?? null),
     ...(remark.path !== undefined && evidence.storyFile !== undefined && { file: evidence.storyFile }),
     ...(remark.atUs !== undefined && { atUs: remark.atUs }),
+    ...evidence.originOf?.(remark),
   });
   const bad = badIn(evidence.account);
   const added = failures.filter((failure) => !bad.some((entry) => describes(failure, entry))).map(entryOf);
@@ -247,6 +255,7 @@ export const isRoutine = (one: Checked): boolean =>
 export function commandOf(one: Checked): readonly string[] {
   const { subject, shown, changes = [] } = one;
   if (one.kind === 'judged') return one.command;
+  if (one.kind !== 'skipped' && one.typed !== undefined) return one.typed;
   return subject === 'search'
     ? ['fuzz', ...changes]
     : [subject === 'capsule' ? 'replay' : 'run', shown, ...changes];

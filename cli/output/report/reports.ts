@@ -8,9 +8,9 @@ import { markdownReport } from './markdown.ts';
 import type { Report } from './record.ts';
 import { sarifReport } from './sarif.ts';
 
-const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
-type Format = keyof typeof formats;
-const names = Object.keys(formats) as readonly Format[];
+export const formats = { junit: junitReport, sarif: sarifReport, summary: markdownReport } as const;
+export type Format = keyof typeof formats;
+export const formatNames = Object.keys(formats) as readonly Format[];
 
 type ReportOptions = { readonly [Name in Format]?: string } & {
   readonly json?: boolean;
@@ -34,7 +34,7 @@ export class Reports {
     this.options = options;
     try {
       for (const input of inputs) useFile(input, null, context.io);
-      for (const format of names) {
+      for (const format of formatNames) {
         const shown = options[format];
         if (shown !== undefined)
           this.open.push({ format, file: openOutput(shown, `--${format}`, context.io) });
@@ -47,32 +47,33 @@ export class Reports {
 
   /** Writes the files and, in GitHub Actions, annotations and the summary of the job. */
   write(report: Report): void {
-    for (const { format, file } of this.open)
+    for (const { format, file } of this.open) {
       file.finish(formats[format](report, this.context, this.options));
-    this.writeForGitHub(report);
+      this.context.reported.add(format);
+    }
+    writeForGitHub(report, this.context);
   }
 
   /** Prints the document if `--json` asks for it. @param own - The fields that only this command has. */
   printJson({ checked }: Report, own: object): void {
-    if (this.options.json === true)
-      printJson({ ...own, ...jsonFields(checked, this.context.language) }, this.context);
+    if (this.options.json !== true) return;
+    printJson({ ...own, ...jsonFields(checked, this.context.language) }, this.context);
+    this.context.reported.add('json');
   }
 
   /** Removes reports that have not been written. */
   abandon(): void {
     for (const { file } of this.open) file.abandon();
   }
+}
 
-  private writeForGitHub(report: Report): void {
-    const { env, stderr } = this.context.io;
-    if (!isOnGitHub(env)) return;
-    // The runner reads both outputs; standard output may be a JSON document.
-    for (const line of annotations(report, this.context)) stderr.write(`${line}\n`);
-    const path = env['GITHUB_STEP_SUMMARY'] ?? '';
-    if (path === '') return;
-    const { directory } = this.context.io;
-    openOutput(path, 'GITHUB_STEP_SUMMARY', { directory }, 'append').finish(
-      markdownReport(report, this.context),
-    );
-  }
+export function writeForGitHub(report: Report, context: Context): void {
+  const { env, stderr, directory } = context.io;
+  if (!isOnGitHub(env)) return;
+  context.reported.add('github');
+  // The runner reads both outputs; standard output may be a JSON document.
+  for (const line of annotations(report, context)) stderr.write(`${line}\n`);
+  const path = env['GITHUB_STEP_SUMMARY'] ?? '';
+  if (path === '') return;
+  openOutput(path, 'GITHUB_STEP_SUMMARY', { directory }, 'append').finish(markdownReport(report, context));
 }

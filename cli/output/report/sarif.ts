@@ -1,6 +1,6 @@
 /** The record in SARIF 2.1.0, which code hosts show beside the code. */
 import { type Context, ownVersion } from '../../terminal/context.ts';
-import { problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
+import { isInFile, problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
 import type { Report, Subject } from './record.ts';
 import { plainDetails } from './text.ts';
 
@@ -20,11 +20,12 @@ const OF_BUILT_IN = 'package.json';
 /** @returns One result for each failure, each thing that was missed, and each warning. The same results give the same bytes. */
 export function sarifReport({ checked: done }: Report, context: Context): string {
   const results = done.flatMap((checked) =>
-    problemsOf(checked, context).map(({ level, text, position, file, failure }) => {
+    problemsOf(checked, context).map((problem) => {
+      const { level, text, position, file, failure } = problem;
       const named = checked.folder === null ? `${checked.shown}: ${text}` : text;
       const details = failure === null ? [] : plainDetails(failure, context);
       const lines = level === 'error' ? [named, ...details, repeatText(checked, failure, context)] : [named];
-      const uri = uriOf(repositoryPath(checked.folder === null ? OF_BUILT_IN : file, context.io));
+      const uri = uriOf(repositoryPath(isInFile(checked, problem) ? file : OF_BUILT_IN, context.io));
       const region = { startLine: position?.line ?? 1, startColumn: position?.column ?? 1 };
       return {
         ruleId: checked.subject,

@@ -402,6 +402,11 @@ describe('a run', () => {
     },
   );
 
+  it('has no leader because most disks are empty and not trusted, which is a fault', () => {
+    const { played, verdict } = fuzzCase({ profile: 'disk' }, 'campaign/36');
+    expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.untrusted' } }]);
+  });
+
   it('that has used up its events has not passed', () => {
     const story = storyOf('{ at: 1s, kill: 1 }');
     expect(verdictOf(judgeStory(story, { eventsMax: 200 }).account)).toBe('noVerdict');

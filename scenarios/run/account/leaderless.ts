@@ -87,9 +87,11 @@ export function hasQuorum(
   run: ZabRun,
 ): boolean {
   const running = serversOf(side, run.world.states());
+  // A server that does not trust its empty disk has no vote.
+  const trusted = side.filter((id) => !running.some((server) => server.id === id && server.isUntrusted));
   return running.length === 0
     ? side.length * 2 > servers.filter(({ isSpare }) => isSpare !== true).length
-    : running.every((server) => hasBothQuorums(server, side));
+    : running.every((server) => hasBothQuorums(server, trusted));
 }
 
 export function leaderlessIn(description: RunDescription, run: ZabRun): Failure | null {

@@ -68,7 +68,8 @@ function clientIn(states: ZabStates, { id }: ClientView): unknown {
   const isPaused = states.isPaused(id);
   if (client === null) return { server: 0, isPaused, isConnected: false, waiting: [] };
   const { handle } = client;
-  if (handle !== null) {
+  // Of two connections, the page shows that of the `write` step, which is the newer one.
+  if (handle !== null && client.connection === null) {
     const { connection, isConnected, unanswered } = handle;
     const asked = unanswered.toJSON().filter(({ request }) => !ownRequests.includes(request.type));
     return {

@@ -28,6 +28,8 @@ export interface ClientView {
   readonly condition: 'running' | 'paused' | 'dead';
   /** The connection it dials or has; null: none. */
   readonly link: ClientLink | null;
+  /** One that it still has beside it: a `write` step does not use the connection of the znode steps. */
+  readonly olderLink: ClientLink | null;
   /** Null: it has never had one. */
   readonly session: ClientSession | null;
   /** Ids of all sessions it has had: one that it has lost may still be open. */
@@ -82,6 +84,7 @@ export const idleClient = (id: ProcessId, label: string | number): ClientView =>
   label,
   condition: 'running',
   link: null,
+  olderLink: null,
   session: null,
   sessionIds: [],
   ephemerals: [],
@@ -99,6 +102,7 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
       return {
         ...client,
         link: { connection: row.data.connection, server: row.peer, isOpen: false },
+        olderLink: link?.isOpen === true ? link : client.olderLink,
         waiting: [],
       };
     case 'connected':
@@ -108,7 +112,15 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
     case 'kill':
     case 'powerOff':
     case 'exit':
-      return { ...client, condition: 'dead', link: null, session: null, ephemerals: [], waiting: [] };
+      return {
+        ...client,
+        condition: 'dead',
+        link: null,
+        olderLink: null,
+        session: null,
+        ephemerals: [],
+        waiting: [],
+      };
     case 'pause':
       return { ...client, condition: 'paused' };
     case 'resume':
@@ -117,7 +129,10 @@ export function clientAfter(client: ClientView, traceRow: TraceRow): ClientView 
     case 'refused':
     case 'closed':
     case 'close':
-      return link?.connection === row.data.connection ? { ...client, link: null, waiting: [] } : client;
+      if (client.olderLink?.connection === row.data.connection) return { ...client, olderLink: null };
+      return link?.connection === row.data.connection
+        ? { ...client, link: client.olderLink, olderLink: null, waiting: [] }
+        : client;
     case 'send':
       return afterSending(client, row.peer, row.data);
     case 'deliver':

@@ -110,6 +110,10 @@ export const chronicleProperty: Property<ZabProcess> = property<Chronicle, ZabPr
 export const chronicleOf = (run: { ghostOf(name: string): unknown }): Readonly<Chronicle> =>
   (run.ghostOf(NAME) as Readonly<Chronicle> | undefined) ?? begin();
 
+/** A live ensemble keeps none. */
+export const hasChronicle = (run: { ghostOf(name: string): unknown }): boolean =>
+  run.ghostOf(NAME) !== undefined;
+
 /** The names of the other records that watch a run as properties do. */
 export const [CONDITIONS, EFFECTS] = ['conditions of servers', 'effects of steps'];
 

@@ -2,7 +2,7 @@
 import { isLag } from '../../../model/vocabulary.ts';
 import type { Fault, Target } from '../../../sim/faults/fault.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
-import { chronicleOf } from '../chronicle.ts';
+import { chronicleOf, hasChronicle } from '../chronicle.ts';
 import type { ZabRun } from '../runWith.ts';
 import { serverAt } from '../serverFacts.ts';
 import { conditionsOf } from './conditions.ts';
@@ -16,7 +16,8 @@ export function affectsNoServer(
   if (started === undefined) return false;
   const neverRuns = (target: Target): boolean =>
     servers.some(({ id }) => id === target && !started.includes(id));
-  if (isLag(fault) && 'process' in fault) return neverLearns(fault.process, run);
+  if (isLag(fault) && 'process' in fault)
+    return hasChronicle(run) ? neverLearns(fault.process, run) : servers.length === 1;
   if (fault.kind === 'cut' || fault.kind === 'partition') {
     // Servers of older releases wait for each dial that gets no answer.
     const mayWait = started.some(

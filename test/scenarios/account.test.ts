@@ -363,9 +363,9 @@ describe('the ensemble', () => {
     expect(runScenario(resolveScenario(upgraded('{ at: 4s, kill: 2 }'))).verdict).toBe('passed');
   });
 
-  it('fails in a search, although what is added hides the failure', () => {
+  it('fails in a search, although what is added hides the failure', async () => {
     const subject = storySubject(refusing);
-    const { failure, account } = subject.play(subject.draw('1/0'));
+    const { failure, account } = await subject.play(subject.draw('1/0'));
     expect([failure, verdictOf(account)]).toEqual([null, 'failed']);
     expect(remarkText(badIn(account)[0]!, 'en')).toMatch(
       /^in the story as it is written: the ensemble stays/,

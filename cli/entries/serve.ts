@@ -16,6 +16,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../scenarios/index.ts';
+import { whyUnjudged } from '../../scenarios/live/judge.ts';
 import { accountSinceReset, verdictLine } from '../../scenarios/live/verdictLine.ts';
 import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
 import { openOutput } from '../files/files.ts';
@@ -133,12 +134,13 @@ export class Ensemble {
     return verdictOf(this.server.account);
   }
 
-  /** @throws Error if a property was violated since the last reset, or before it and since the last call. */
+  /** @throws Error if a property was violated since the last reset, or before it and since the last call; or if none could be judged. */
   assertHolds(): void {
     const { server, checks } = this;
     const account = server.isClosed ? server.account : accountSinceReset(server.host);
     const bad = badIn(together(account, checks.unasserted.splice(0)));
-    if (bad.length > 0) throw new Error(verdictLine(bad));
+    const remarks = [...bad, ...whyUnjudged(server.account, account)];
+    if (remarks.length > 0) throw new Error(verdictLine(remarks));
   }
 
   /** Any verb of `zablab serve` except `quit`. @throws Error where the line is wrong. */

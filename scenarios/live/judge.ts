@@ -2,15 +2,17 @@
 import { isUnder, operationOf, pathsOf } from '../../model/client/faults/requestPattern.ts';
 import { properties as builtIn, type RelayObservation, type ZabProcess } from '../../model/index.ts';
 import type { Property, SeenObservation } from '../../sim/index.ts';
-import { type Account, badIn, type Entry, type Remark, together } from '../run/account/account.ts';
+import { type Account, badIn, type Entry, missedIn, type Remark, together } from '../run/account/account.ts';
 import { refusalIn } from '../run/account/effects.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
+import type { LiveFault } from '../story/inputs/inputFaults.ts';
 import { authoredInput, type InputPlace, type LiveInput } from '../story/inputs/liveInput.ts';
 import { resolveScenario } from '../story/resolve/resolve.ts';
 import type { AuthoredInput } from '../story/authored/authoredInput.ts';
 import type { LiveEnsemble } from './liveEnsemble.ts';
 import type { LiveOptions } from './liveTypes.ts';
 import { MissedVerbs } from './missedVerbs.ts';
+import { onlyEnds } from './onlyEnds.ts';
 
 /** The properties need the whole history. Without them an ensemble keeps this many transactions, too. */
 const JUDGED_TRANSACTIONS_MAX = 30_000;
@@ -26,7 +28,7 @@ export interface JudgeOptions {
   /** Gives what else watches the run that begins. */
   readonly watchers?: () => readonly Property<ZabProcess>[];
   /** A live ensemble does not judge the expectations of its story. This does, given the story with the inputs of a run that has ended. */
-  readonly expectationsIn?: (story: Scenario) => Account;
+  readonly expectationsIn?: (story: Scenario, ensemble: LiveEnsemble) => Account;
   readonly onRunEnd?: (account: Account, ensemble: LiveEnsemble) => void;
 }
 
@@ -40,6 +42,7 @@ interface Current {
   breaches: number;
   readonly reported: Set<string>;
   isUsed: boolean;
+  hasVerbs: boolean;
   hasTriggers: boolean;
   readonly verbs: MissedVerbs;
   /** Null: none has succeeded or was refused. */
@@ -50,8 +53,10 @@ interface Current {
 
 const claims = builtIn.filter(({ mood }) => mood !== 'sometimes');
 const REQUESTS = { kind: 'run', name: 'requests' } as const;
-/** The name of the entry that says whether a client has made a request, or a verb was given. */
+/** The name of the entry that says whether a client has made a request, or a verb has changed something. */
 export const USE = 'use';
+
+const LENGTH = 'length';
 
 export class Judge {
   private readonly options: JudgeOptions;
@@ -80,6 +85,7 @@ export class Judge {
       breaches: 0,
       reported: new Set(),
       isUsed: story.steps.some((step) => !('start' in step || 'moveClient' in step || 'expect' in step)),
+      hasVerbs: false,
       hasTriggers: false,
       verbs: new MissedVerbs(),
       requests: null,
@@ -88,15 +94,16 @@ export class Judge {
     return {
       properties: [...claims, ...(watchers?.() ?? [])],
       onSeen: (seen) => this.note(seen),
-      onGiven: (input, place) => this.noteInput(input, place),
+      onGiven: (input, place, faults) => this.noteInput(input, place, faults),
     };
   }
 
-  private noteInput(input: LiveInput, place: InputPlace): void {
+  private noteInput(input: LiveInput, place: InputPlace, faults: readonly LiveFault[]): void {
     const { current } = this;
     current?.inputs?.push(authoredInput(input, place));
     if (current === null || input.kind !== 'do') return;
-    current.isUsed = true;
+    current.hasVerbs = true;
+    current.isUsed ||= !faults.every(({ fault }) => onlyEnds(fault));
     current.hasTriggers ||= /^(?:on|loseRe\w+|commitLate)\b/.test(input.text);
   }
 
@@ -104,6 +111,7 @@ export class Judge {
     const { current } = this;
     if (current === null) return;
     if (kind === 'proposed') current.transactions++;
+    else if (kind === 'start') current.isUsed ||= current.hasVerbs;
     else if (kind === 'relayed' && current.requests?.outcome !== 'seen')
       noteReply(current, data as Extract<RelayObservation, { readonly kind: 'relayed' }>);
   }
@@ -125,7 +133,7 @@ export class Judge {
     if (!isFull) return news;
     const remark: Remark = {
       kind: 'run',
-      name: 'length',
+      name: LENGTH,
       outcome: 'missed',
       text: { id: 'live.tooLong', params: { transactionsMax } },
     };
@@ -139,9 +147,8 @@ export class Judge {
     const { current, options } = this;
     if (current === null) return;
     const { story, inputs, isUsed } = current;
-    const until = `${Math.max(1, ensemble.nowUs)}us`;
     const expected =
-      inputs === null ? [] : (options.expectationsIn?.({ ...story, recorded: inputs, until }) ?? []);
+      inputs === null ? [] : (options.expectationsIn?.({ ...story, recorded: inputs }, ensemble) ?? []);
     // A fixture resets the ensemble before its first test, too. What was expected of that test cannot have happened yet.
     const account = together(
       this.ofRun(ensemble),
@@ -189,6 +196,19 @@ export class Judge {
       };
     });
   }
+}
+
+/**
+ * A test may stop all servers or leave them unused, and the properties still hold.
+ *
+ * @returns Why they have not been judged: no server has ever run, or the run since the last reset is too long.
+ */
+export function whyUnjudged(all: Account, sinceReset: Account): readonly Remark[] {
+  const isJudged = all.some(({ kind }) => kind === 'property');
+  return [
+    ...missedIn(all).filter(({ text }) => !isJudged && 'id' in text && text.id === 'account.noStart'),
+    ...missedIn(sinceReset).filter(({ kind, name }) => kind === 'run' && name === LENGTH),
+  ];
 }
 
 const NO_NEWS: readonly JudgeNews[] = [];

@@ -63,7 +63,7 @@ export class LiveEnsemble {
   private readonly resolved: ResolvedScenario;
   private readonly expected: readonly string[];
   private readonly inputs: InputFaults;
-  private readonly onInput: InputListener;
+  private readonly onInput: NonNullable<LiveOptions['onGiven']>;
   private readonly onSeen: LiveOptions['onSeen'];
   private readonly later = new LaterFaults();
   /** Properties read the whole log, so nothing may be forgotten. */
@@ -89,9 +89,9 @@ export class LiveEnsemble {
     this.allServers = run.ensemble.servers.map(({ id }) => id);
     this.servers = run.ensemble.servers.flatMap(({ id, isSpare }) => (isSpare === true ? [] : [id]));
     this.inputs = new InputFaults(castOf(scenario), scenario);
-    this.onInput = (input, place) => {
+    this.onInput = (input, place, faults) => {
       onInput?.(input, place);
-      onGiven?.(input, place);
+      onGiven?.(input, place, faults);
     };
     this.onSeen = onSeen;
     this.isChecked = properties.length > 0;
@@ -126,6 +126,10 @@ export class LiveEnsemble {
 
   get account(): Account {
     return this.accountOf();
+  }
+
+  timesTaken(planned: number): number {
+    return this.run.timesTaken(planned);
   }
 
   get breachCount(): number {
@@ -260,10 +264,10 @@ export class LiveEnsemble {
    * @throws MalformedFrame where the connection must end.
    */
   give(input: LiveInput): readonly LiveFault[] {
-    if (input.kind !== 'do') this.onInput(input, this.place);
+    if (input.kind !== 'do') this.onInput(input, this.place, []);
     const faults = this.inputs.of(input, this.nowUs);
     // Texts that are not valid are not kept.
-    if (input.kind === 'do') this.onInput(input, this.place);
+    if (input.kind === 'do') this.onInput(input, this.place, faults);
     if (input.kind === 'closed') this.traffic.forget(input.connection);
     for (const { fault, afterUs } of faults) {
       if (afterUs === 0) this.inject(fault);

@@ -2,6 +2,7 @@
 import type { SessionMessage } from '../../model/index.ts';
 import type { ServiceOptions, ZabProcess } from '../../model/index.ts';
 import type { Property, SeenObservation } from '../../sim/index.ts';
+import type { LiveFault } from '../story/inputs/inputFaults.ts';
 import type { InputPlace, LiveInput } from '../story/inputs/liveInput.ts';
 import type { Disturbance } from '../text/narration/clientFaults.ts';
 import type { RefusalNews } from './refusalNews.ts';
@@ -29,8 +30,8 @@ export interface LiveOptions {
   readonly properties?: readonly Property<ZabProcess>[];
   /** A recording does not keep these. */
   readonly service?: Partial<ServiceOptions>;
-  /** As the listener of a recording, but the run needs no digest for it. */
-  readonly onGiven?: InputListener;
+  /** As the listener of a recording, but the run needs no digest for it. A verb comes with its faults. */
+  readonly onGiven?: (input: LiveInput, place: InputPlace, faults: readonly LiveFault[]) => void;
   readonly onSeen?: (seen: SeenObservation) => void;
 }
 

@@ -60,6 +60,8 @@ const misses: Readonly<Record<Miss['why'], string>> = {
 };
 
 function missText({ why, error, returnedUs }: Miss): string {
+  if (returnedUs === undefined && why === 'unanswered')
+    return `${misses[why]}, as when its server is down or has no quorum; if that is meant, add "optional: true", or expect a write to be "unanswered"`;
   if (returnedUs === undefined) return `${misses[why]}${error === undefined ? '' : ` ${error}`}`;
   const returned = `the program returned at ${moment(returnedUs)}`;
   return why === 'late' ? `never happened: ${returned}, before it` : `${misses[why]}; ${returned}`;
@@ -115,6 +117,8 @@ export const accountInEnglish = {
         : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),
     ].join('; '),
   'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
+  'live.unfinished': (p: { step: string; atUs: number }) =>
+    `the run ended at ${moment(p.atUs)}, before the step ${p.step} was over`,
   'live.unfired': (p: { trigger: string }) => `the trigger "${p.trigger}" never fired`,
   'live.verbFailed': (p: { verb: string }) => `the verb "${p.verb}" was answered with an error`,
   'live.verb': (p: Miss & { verb: string }) => `the verb "${p.verb}" ${missText(p)}`,

@@ -6,8 +6,9 @@ import { serve as serveHere } from '../../cli/entries/serve.ts';
 import { contextOf } from '../../cli/terminal/context.ts';
 import { doVerb } from '../../scenarios/live/doVerb.ts';
 import { Host } from '../../scenarios/live/host.ts';
-import { Judge } from '../../scenarios/live/judge.ts';
+import { Judge, whyUnjudged } from '../../scenarios/live/judge.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';
+import { accountSinceReset } from '../../scenarios/live/verdictLine.ts';
 import { folderWith } from '../cli/terminal.ts';
 import { typed } from '../shell/typed.ts';
 import { anyone, TestClient } from './testClient.ts';
@@ -47,7 +48,23 @@ it('serve reports a violation at once and at its end, also after a reset, and ke
 describe('serve --strict', () => {
   const expectsData = `${STORY}expect:\n  - { leader: 3 }\n`;
   const breaks = `${STORY}breaks: [proposals are synced before their ACK]\n`;
+  const expectsDown = (step: string, id = 1) => `${STORY}  - ${step}\nexpect: [{ state: { ${id}: down } }]\n`;
+  const back = `${STORY}  - { at: 0s, kill: 1, for: 20s }\nexpect: [{ state: { 1: FOLLOWING } }]\n`;
   it.each([
+    [3, 'before the step { at: 20s, kill: 1 } was', ['create /a'], {}, expectsDown('{ at: 20s, kill: 1 }')],
+    [3, 'before the step', ['create /a'], {}, expectsDown('{ at: 0s, on: delete, kill: 1 }')],
+    [3, 'before the step { at: 0s, kill: 1, for: 20s }', ['create /a'], {}, back],
+    [1, 'not met: 2 is down', ['tick 2s'], {}, expectsDown('{ at: 1s, kill: 1 }', 2)],
+    [
+      1,
+      'not met: 2 is down',
+      ['tick 2s'],
+      {},
+      expectsDown('{ after: 9th leaderActive, kill: 1, optional: true }', 2),
+    ],
+    [3, 'nothing happened', ['heal', 'lag 1 0s', 'slow 1 normal', 'start 1', 'resume 1'], {}, undefined],
+    [0, '', ['lag 1 1s'], {}, undefined],
+    [0, '', ['start all'], { stopped: 'all' }, undefined],
     [0, '', ['create /a'], {}, undefined],
     [0, '', ['reset', 'create /a', 'reset'], {}, undefined],
     [1, VIOLATED, ['create /a', 'reset'], { set: BUG }, undefined],
@@ -137,6 +154,16 @@ describe('the library', () => {
     await expect(ensemble.close()).rejects.toThrow(VIOLATED);
   });
 
+  it('lets a test fail if no server has run, but not if it has stopped them', async () => {
+    const ensemble = await serveHere({ stopped: 'all' });
+    onTestFinished(() => ensemble.close());
+    expect(() => ensemble.assertHolds()).toThrow('no verdict: no server');
+    for (const verb of ['start all', 'kill all', 'reset']) {
+      ensemble.do(verb);
+      ensemble.assertHolds();
+    }
+  });
+
   it.each([
     ['/a', 'passed'],
     ['/no/parent', 'noVerdict'],
@@ -171,6 +198,7 @@ it('a run that is too long for the properties says so, and forgets old transacti
   for (let n = 0; n < 100; n++) doVerb(`create /${n}`, host);
   expect(kinds).toEqual(['unjudged']);
   expect(doVerb('verdict', host)).toContain('no verdict: the properties were judged only for the first 5');
+  expect(whyUnjudged([], accountSinceReset(host))).toMatchObject([{ text: { id: 'live.tooLong' } }]);
   expect(host.ensemble.serverAt(1)?.log.at(0)).toBeUndefined();
   for (const verb of ['reset', 'create /a']) doVerb(verb, host);
   expect(doVerb('verdict', host)).toBe('ok passed');

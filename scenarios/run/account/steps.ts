@@ -101,7 +101,7 @@ export const missedStep = (step: AuthoredStep, miss: Miss): Omit<Remark, 'name'>
 const TEXT_MAX = 40;
 
 /** Nearly as a story file has it. */
-function inOneLine(value: unknown): string {
+export function inOneLine(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
   if (typeof value !== 'object' || value === null) {
     const text = String(value);

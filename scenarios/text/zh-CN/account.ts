@@ -19,6 +19,8 @@ const misses: Readonly<Record<Miss['why'], string>> = {
 };
 
 function missText({ why, error = '', returnedUs }: Miss): string {
+  if (returnedUs === undefined && why === 'unanswered')
+    return `${misses[why]}，例如它的服务器已停机或没有法定人数；如果本意如此，请加上 “optional: true”，或预期该写入为 “unanswered”`;
   if (returnedUs === undefined) return `${misses[why]}${error}`;
   const returned = `程序已在 ${moment(returnedUs)} 返回`;
   return why === 'late' ? `从未发生：在它之前，${returned}` : `${misses[why]}；${returned}`;
@@ -65,6 +67,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),
     ].join('；'),
   'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
+  'live.unfinished': (p) => `运行在 ${moment(p.atUs)} 结束，此时步骤 ${p.step} 尚未完成`,
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,
   'live.verbFailed': (p) => `命令 “${p.verb}” 得到了错误应答`,
   'live.verb': (p) => `命令 “${p.verb}” ${missText(p)}`,

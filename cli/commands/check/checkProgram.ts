@@ -63,6 +63,8 @@ export function codeCandidate(file: CheckedFile, options: CodeOptions, context: 
         }
         if (found.kind === 'program' && (found.hasParameter || isNamed))
           return await checkProgram(changes.seed === undefined ? found.seeds : [changes.seed], checking);
+        if (found.kind === 'other' && found.holds !== undefined && file.isImported !== true)
+          throw new InputError(checkMessage(`wrong.export.${found.holds}`, { path: shown }));
         if (isNamed) throw new InputError({ id: 'wrong.programExport', params: { path: shown } });
         const why = checkMessage(found.kind === 'other' ? 'skip.otherExport' : 'skip.noParameter');
         return { ...about, subject: 'other', kind: 'skipped', why: context.text(why) };

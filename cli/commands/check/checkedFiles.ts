@@ -30,6 +30,8 @@ export interface CheckedFile extends Listed {
   readonly subject: 'story' | 'program' | 'capsule';
   /** @throws InputError if it cannot be read, or is of a kind that is not checked. */
   readonly open: () => InputFile;
+  /** By a script of the folders that is not checked, such as a test. */
+  readonly isImported?: boolean;
 }
 
 export interface SkippedFile extends Listed {
@@ -208,9 +210,13 @@ async function withoutOtherScripts(
     ),
   );
   const importers = new Map<string, string>();
+  const importedByOthers = new Set<string>();
   for (const [{ path, shown }, outline] of outlines)
-    for (const name of outline?.hasSubject === true ? outline.imports : [])
-      if (name.startsWith('.')) importers.set(withoutExtension(resolve(dirname(path), name)), shown);
+    for (const name of outline?.imports.filter((one) => one.startsWith('.')) ?? []) {
+      const imported = withoutExtension(resolve(dirname(path), name));
+      if (outline?.hasSubject === true) importers.set(imported, shown);
+      else importedByOthers.add(imported);
+    }
   return files.map((file) => {
     const outline = outlines.get(file) ?? null;
     if (outline === null || file.shown === file.folder) return file;
@@ -223,7 +229,7 @@ async function withoutOtherScripts(
     const importer = importers.get(withoutExtension(file.path)) ?? file.shown;
     if (importer !== file.shown && !isCheckedItself(readFileSync(file.path, 'utf8')))
       return skipped(checkMessage('skip.imported', { importer }));
-    if (outline.hasSubject) return file;
+    if (outline.hasSubject) return { ...file, isImported: importedByOthers.has(withoutExtension(file.path)) };
     return skipped(
       checkMessage(outline.imports.some((name) => TEST_RUNNERS.test(name)) ? 'skip.test' : 'skip.noExport'),
     );

@@ -13,6 +13,10 @@ const english = {
   'wrong.workers': () => '--workers needs --fuzz: only searches use threads',
   'wrong.budgetOfShards': (p: { runs: number; shards: number }) =>
     `--fuzz: expected at least one run for each of the ${p.shards} shards, found ${p.runs}`,
+  'wrong.export.story': (p: { path: string }) =>
+    `${p.path} exports a story, which is checked only as YAML or JSON, or in an invariant: export { story, always }, or use --exclude`,
+  'wrong.export.list': (p: { path: string }) =>
+    `${p.path} exports several invariants or stories: give each a file of its own, or use --exclude`,
   'skip.excluded': (p: { pattern: string }) => `--exclude ${p.pattern}`,
   'skip.notFile': () => 'a link to a folder, a pipe or a device',
   'skip.ofTool': () => 'settings or types of another tool',
@@ -92,6 +96,9 @@ const chinese: Translation<typeof english> = {
   'wrong.noPaths': () => '使用 --no-built-in 后没有可检查的内容：请给出目录或文件',
   'wrong.workers': () => '--workers 需要 --fuzz：只有搜索使用线程',
   'wrong.budgetOfShards': (p) => `--fuzz：${p.shards} 个分片每个至少应有一次运行，实为 ${p.runs} 次`,
+  'wrong.export.story': (p) =>
+    `${p.path} 导出的是故事，而故事只能以 YAML、JSON 或不变式的形式检查：请导出 { story, always }，或使用 --exclude`,
+  'wrong.export.list': (p) => `${p.path} 导出了多个不变式或故事：请把每个放进单独的文件，或使用 --exclude`,
   'skip.excluded': (p) => `--exclude ${p.pattern}`,
   'skip.notFile': () => '指向目录的链接、管道或设备',
   'skip.ofTool': () => '其他工具的配置或类型声明',

@@ -17,7 +17,8 @@ export type Description =
       readonly added: 'faults' | 'delays';
       readonly files: readonly string[];
     }
-  | { readonly kind: 'other' };
+  /** `holds`: what is meant to be checked, in a form that cannot be. */
+  | { readonly kind: 'other'; readonly holds?: 'story' | 'list' };
 
 export type CodeTask =
   | { readonly type: 'describe' }

@@ -136,6 +136,16 @@ function invariantIn({ default: exported, story, always, memory, faults }: Expor
   return { story, always, memory, faults } as Invariant;
 }
 
+const isStory = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'ensemble' in value && 'steps' in value;
+
+function otherExport(exported: unknown): Description {
+  if (isStory(exported)) return { kind: 'other', holds: 'story' };
+  const items = typeof exported === 'object' && exported !== null ? Object.values(exported) : [];
+  const isList = items.some((one) => isStory(one) || (isInvariant(one) && 'always' in one));
+  return isList ? { kind: 'other', holds: 'list' } : { kind: 'other' };
+}
+
 function described(exports: Exports): Description {
   const { default: exported, seeds = ['1'] } = exports;
   const claim = invariantIn(exports);
@@ -147,7 +157,7 @@ function described(exports: Exports): Description {
     return { kind: 'invariant', story, files, added: claim.faults === false ? 'delays' : 'faults' };
   }
   const source = typeof exported === 'function' ? String(exported) : null;
-  if (source === null || /^class\b/.test(source)) return { kind: 'other' };
+  if (source === null || /^class\b/.test(source)) return otherExport(exported);
   if (
     !Array.isArray(seeds) ||
     seeds.length === 0 ||

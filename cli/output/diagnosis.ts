@@ -2,12 +2,16 @@
 import { mainCause } from '../../scenarios/analysis/diagnose/findCause.ts';
 import { mistakeTexts } from '../../scenarios/analysis/diagnose/remedyText.ts';
 import {
+  badIn,
   diagnose,
   type Diagnosis,
   findCauses,
   type KnownBug,
   type Line,
+  missedIn,
   moment,
+  type Remark,
+  remarkText,
   remedyText,
   type ResolvedScenario,
   resolveScenario,
@@ -78,7 +82,7 @@ const CUTS: readonly string[] = [
 export function printDiagnosis(
   words: readonly string[],
   original: FoundStory,
-  options: Changes & { readonly json?: boolean },
+  options: Changes & { readonly json?: boolean; readonly strict?: boolean },
   context: Context,
 ): Remedied {
   const found = withChanges(original, options);
@@ -87,10 +91,20 @@ export function printDiagnosis(
     context.io.stderr.write(
       `${oneLine(tellWarning(warning, context.language, words[0], found.positionOf(warning)))}\n`,
     );
+  let account: Account | undefined;
+  const accountOf = (): Account =>
+    (account ??= accountOfDiagnosis(
+      { ...diagnosed, resolved: prepareRun(original, options).resolved },
+      context,
+    ));
   if (options.json === true) printJson(diagnosisDocument(diagnosed), context);
   else {
     const { title } = diagnosed.resolved.texts;
-    const blocks = [...problemBlocks(diagnosed, context), ...adviceBlocks(diagnosed, context)];
+    const blocks = [
+      ...problemBlocks(diagnosed, context),
+      ...adviceBlocks(diagnosed, context),
+      ...(options.strict === true ? verdictBlocks(accountOf(), context) : []),
+    ];
     printScreen(
       {
         title: title && textIn(title, context.language),
@@ -103,9 +117,20 @@ export function printDiagnosis(
   }
   return {
     remedied: diagnosed.diagnosis?.remedy?.story ?? diagnosed.story,
-    accountOf: () =>
-      accountOfDiagnosis({ ...diagnosed, resolved: prepareRun(original, options).resolved }, context),
+    accountOf,
   };
+}
+
+/** What a remedy is not about, and the screen would otherwise lack: the expectations and steps of the story. */
+function verdictBlocks(account: Account, context: Context): readonly Block[] {
+  const texts = (remarks: readonly Remark[]): readonly string[] =>
+    remarks.flatMap((one) =>
+      one.kind === 'finding' || one.kind === 'property' ? [] : oneLine(remarkText(one, context.language)),
+    );
+  return [
+    [context.text({ id: 'diagnose.failed', params: {} }), texts(badIn(account))],
+    [context.text({ id: 'diagnose.missed', params: {} }), texts(missedIn(account))],
+  ];
 }
 
 /** That of the run, and its problems: a long outage violates no property. */

@@ -20,6 +20,7 @@ export function folderForFormats() {
     'sound.yaml': story(),
     'unfired.yaml': story('  - { after: 99th leaderEstablished, kill: leader }'),
     'dead.yaml': story('  - { at: 1s, kill: all }', 'expect: [{ node: { path: /a, at: running, data: b } }]'),
+    'both.yaml': story('  - { after: 99th leaderEstablished, kill: leader }', 'expect: [{ leader: 1 }]'),
     'throws.mjs':
       'export default async (client) => {\n  await client.connect();\n  throw new Error("<no>");\n};\n',
   });
@@ -50,7 +51,8 @@ export function folderForFormats() {
       expect(report).toMatch(/99th leaderEstablished.* never happened/);
     for (const report of [text, junit, markdown]) expect(report).toContain('unfired.yaml:6:5');
     expect(junit).toMatch(/failures="1"[^]*<failure [^>]*type="unchecked"/);
-    expect(sarif).toMatch(/"level": "error"[^]*"startLine": 6/);
+    expect(markdown).toMatch(/^❓ [^❌]*$/m);
+    expect(sarif).toMatch(/"ruleId": "noVerdict"[^]*"level": "error"[^]*"startLine": 6/);
   }
 
   return { path: folder.path, fileOf, type, inEachFormat, expectUnfired };

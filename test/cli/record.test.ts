@@ -15,6 +15,18 @@ it.each(['run unfired.yaml', 'check unfired.yaml --no-built-in'])(
   (line) => expectUnfired(line),
 );
 
+it('what was missed beside a failure is marked as such', async () => {
+  const { junit, sarif, markdown } = await inEachFormat('run both.yaml');
+  for (const report of [junit, sarif, markdown]) expect(report).toContain('no verdict: the step');
+  expect(sarif.match(/(?<="ruleId": ")\w+/g)).toEqual(['story', 'noVerdict']);
+  expect(markdown).toContain('- ❌ `both.yaml`');
+});
+
+it('diagnose --strict prints what has failed and what was missed', async () => {
+  const { out } = await type('diagnose both.yaml --strict');
+  expect(out).toMatch(/\nfailed +not met: [^]*\nnot checked +the step/);
+});
+
 it('a sound story is green in each format', async () => {
   const { code, document, junit, sarif, markdown } = await inEachFormat('run sound.yaml');
   expect([code, document.ok, document.verdict]).toEqual([0, true, 'passed']);

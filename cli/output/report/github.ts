@@ -11,7 +11,7 @@ export function annotations({ checked: done }: Report, context: Context): readon
   return done.flatMap((checked) => {
     const { shown, subject } = checked;
     const title = `${subjectText(subject, context)} ${shown}`;
-    return problemsOf(checked, context).map((problem) => {
+    return problemsOf(checked, context, 'each').map((problem) => {
       const { level, text, position, file: own, failure } = problem;
       const file = isInFile(checked, problem) ? { file: repositoryPath(own, context.io) } : {};
       const place = position === null ? {} : { line: String(position.line), col: String(position.column) };

@@ -86,7 +86,7 @@ function problemLines(checked: Checked, context: Context): readonly string[] {
   const status = statusOf(checked);
   if (status === 'passed' || status === 'skipped') return [];
   const [name, type] = elements[status];
-  const errors = errorsOf(checked, context);
+  const errors = errorsOf(checked, context, 'each');
   const repeats = errors.map(({ failure }) => repeatText(checked, failure, context));
   const isShared = new Set(repeats).size === 1;
   const parts = errors.map((error, index) => [

@@ -4,7 +4,7 @@ import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { summaryOf } from './json.ts';
 import { errorsOf, linkOf, placedText, repeatOf } from './problems.ts';
-import { accountOfAll, type Checked, isRed, type Report } from './record.ts';
+import { accountOfAll, type Checked, countOf, isRed, type Report } from './record.ts';
 import { recordMessage } from './texts.ts';
 
 /** @returns The summary, and an item for each failure with its steps, a command and a link. Ends with a newline. */
@@ -15,7 +15,7 @@ export function markdownReport({ command, checked, summary, notes = [] }: Report
       one.kind === 'skipped' ? [`- ➖ ${code(one.shown)}: ${code(one.why)}`] : [],
     ),
   ];
-  const mark = verdictOf(accountOfAll(checked)) === 'passed' ? '✅' : '❌';
+  const mark = markOf(checked);
   const text = summary ?? checked.map((one) => `${code(one.shown)}: ${code(summaryOf(one))}`).join('; ');
   return [
     `### zablab ${command}`,
@@ -27,8 +27,13 @@ export function markdownReport({ command, checked, summary, notes = [] }: Report
   ].join('\n');
 }
 
+const MARKS = { passed: '✅', failed: '❌', noVerdict: '❓' } as const;
+
+const markOf = (checked: readonly Checked[]): string =>
+  MARKS[countOf(checked, 'wrong', 'fault') > 0 ? 'failed' : verdictOf(accountOfAll(checked))];
+
 function itemLines(checked: Checked, context: Context): readonly string[] {
-  const errors = errorsOf(checked, context);
+  const errors = errorsOf(checked, context, 'each');
   const view = context.text(recordMessage('record.view'));
   // What was missed needs no command of its own beside a failure.
   const ways = (
@@ -38,7 +43,7 @@ function itemLines(checked: Checked, context: Context): readonly string[] {
     return [code(repeatOf(checked, failure)), ...(link === null ? [] : [`[${view}](<${link}>)`])].join(' · ');
   });
   return [
-    `- ❌ ${code(checked.shown)}`,
+    `- ${markOf([checked])} ${code(checked.shown)}`,
     ...errors.flatMap((error) => [
       `  - ${code(placedText(checked, error))}`,
       ...(error.failure?.steps ?? []).map((step) => `    - ${code(step.replace(/^- /, ''))}`),

@@ -23,10 +23,14 @@ export interface Problem {
   readonly position: Position | null;
   /** Null for what was missed, a warning, or a file that could not run. */
   readonly failure: FailureRecord | null;
+  readonly isMissed?: true;
 }
 
+/** Which of the lines about what was missed begin with "no verdict": one that is the first of its list, or each, where a line stands alone. */
+type Marks = 'first' | 'each';
+
 /** @returns Failures, then what was missed, then warnings. */
-export function problemsOf(checked: Checked, context: Context): readonly Problem[] {
+export function problemsOf(checked: Checked, context: Context, marks: Marks = 'first'): readonly Problem[] {
   const error = ({ sentence, file = checked.shown, position = null }: Note): Problem => ({
     level: 'error',
     text: sentence,
@@ -40,9 +44,9 @@ export function problemsOf(checked: Checked, context: Context): readonly Problem
       return [
         ...failures.map((failure) => ({ ...error(failure), text: lineOf(failure, context), failure })),
         ...missed
-          .map(error)
+          .map((one): Problem => ({ ...error(one), isMissed: true }))
           .map((one, index) =>
-            index + failures.length > 0
+            marks === 'first' && index + failures.length > 0
               ? one
               : { ...one, text: context.text(recordMessage('record.noVerdict', one)) },
           ),
@@ -61,8 +65,8 @@ export function problemsOf(checked: Checked, context: Context): readonly Problem
 const lineOf = ({ sentence, condition = null, knownBug = null }: FailureRecord, context: Context): string =>
   withKnownBugText(condition === null ? sentence : `${sentence} · ${condition}`, knownBug, context);
 
-export const errorsOf = (checked: Checked, context: Context): readonly Problem[] =>
-  problemsOf(checked, context).filter(({ level }) => level === 'error');
+export const errorsOf = (checked: Checked, context: Context, marks?: Marks): readonly Problem[] =>
+  problemsOf(checked, context, marks).filter(({ level }) => level === 'error');
 
 /** @returns The command that repeats it, or one of its failures, as it is typed. */
 export const repeatOf = (checked: Checked, failure: FailureRecord | null = null): string =>

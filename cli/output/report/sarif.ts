@@ -3,6 +3,7 @@ import { type Context, ownVersion } from '../../terminal/context.ts';
 import { isInFile, problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
 import type { Report, Subject } from './record.ts';
 import { plainDetails } from './text.ts';
+import { recordMessage } from './texts.ts';
 
 const subjects: readonly Subject[] = [
   'story',
@@ -14,29 +15,36 @@ const subjects: readonly Subject[] = [
   'other',
 ];
 
+/** The rule of all that was missed. Its level is that of a failure, since it fails the job, too. */
+const NO_VERDICT = 'noVerdict';
+
 /** GitHub rejects a report with a result that has no location. What is built in comes with the installed zablab. */
 const OF_BUILT_IN = 'package.json';
 
 /** @returns One result for each failure, each thing that was missed, and each warning. The same results give the same bytes. */
 export function sarifReport({ checked: done }: Report, context: Context): string {
+  const rules = [
+    ...subjects.map((id) => ({ id, shortDescription: { text: subjectText(id, context) } })),
+    { id: NO_VERDICT, shortDescription: { text: context.text(recordMessage('record.missed')) } },
+  ];
   const results = done.flatMap((checked) =>
-    problemsOf(checked, context).map((problem) => {
+    problemsOf(checked, context, 'each').map((problem) => {
       const { level, text, position, file, failure } = problem;
       const named = checked.folder === null ? `${checked.shown}: ${text}` : text;
       const details = failure === null ? [] : plainDetails(failure, context);
       const lines = level === 'error' ? [named, ...details, repeatText(checked, failure, context)] : [named];
       const uri = uriOf(repositoryPath(isInFile(checked, problem) ? file : OF_BUILT_IN, context.io));
       const region = { startLine: position?.line ?? 1, startColumn: position?.column ?? 1 };
+      const ruleId = problem.isMissed === true ? NO_VERDICT : checked.subject;
       return {
-        ruleId: checked.subject,
-        ruleIndex: subjects.indexOf(checked.subject),
+        ruleId,
+        ruleIndex: rules.findIndex(({ id }) => id === ruleId),
         level,
         message: { text: plainText(lines.join('\n')) },
         locations: [{ physicalLocation: { artifactLocation: { uri }, region } }],
       };
     }),
   );
-  const rules = subjects.map((id) => ({ id, shortDescription: { text: subjectText(id, context) } }));
   const driver = { name: 'zablab', version: ownVersion(), rules };
   const report = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',

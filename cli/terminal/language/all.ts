@@ -119,6 +119,8 @@ export const english = {
   'diagnose.price': () => 'price',
   'diagnose.sessions': () => 'sessions',
   'diagnose.data': () => 'data',
+  'diagnose.failed': () => 'failed',
+  'diagnose.missed': () => 'not checked',
   'diagnose.cause': () => 'cause',
   'diagnose.lateServer': (p: { server: number; from: string; lasted: string }) =>
     `server ${p.server} did not serve for ${p.lasted}, from ${p.from}`,

@@ -77,6 +77,32 @@ it('a failure after an expiry counts with --strict, unless it is accepted', asyn
   expect(await found(client('registers'), ...options, '--accept', 'known.yaml')).toMatchObject({ code: 0 });
 });
 
+it('warns of an error that does not reach the exit code', async () => {
+  expect(await laboratory().found(client('swallows'), ...LOSE)).toMatchObject({
+    code: 0,
+    warnings: [{ kind: 'strayError', message: 'AssertionError: 2 jobs' }, { kind: 'twice' }],
+  });
+});
+
+it('names a fault that needs more servers', async () => {
+  const { checked } = await laboratory().found(client('plain'), '--servers', '1', '--faults', 'lostLeader');
+  expect(checked[0]?.missed).toMatchObject([{ sentence: 'the fault lostLeader needs more than one server' }]);
+});
+
+it('check refuses a module with a story or with several invariants, unless a test imports it', async () => {
+  const story = "{ zablab: 2, ensemble: { servers: 1 }, steps: [{ at: '0s', start: 'all' }] }";
+  const { zablab } = laboratory({
+    'list.mjs': "export default [{ story: 'one-write', always: () => false }];",
+    'story.mjs': `export default ${story};`,
+    'used.mjs': `export default ${story};`,
+    'used.test.mjs': "import 'node:test';\nimport story from './used.mjs';\nconsole.log(story);",
+  });
+  const { checked } = JSON.parse((await zablab('check', '.', '--no-built-in', '--json')).out) as {
+    checked: { verdict: string }[];
+  };
+  expect(checked.map(({ verdict }) => verdict)).toEqual(['invalid', 'invalid', 'skipped', 'skipped']);
+});
+
 const STORY = 'zablab: 2\nensemble: { servers: 3 }\nuntil: 900s\nsteps:\n  - { at: 0s, start: all }\n';
 const BREAKS = 'breaks: [proposals are synced before their ACK]\n';
 

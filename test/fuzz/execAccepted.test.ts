@@ -7,7 +7,7 @@ import {
   pathPattern,
   type Signature,
 } from '../../scenarios/search/exec/accepted.ts';
-import { errorsIn } from '../../scenarios/search/exec/errorMessage.ts';
+import { errorsIn, strayErrorsIn } from '../../scenarios/search/exec/errorMessage.ts';
 import { client, laboratory } from './execHost.ts';
 
 const seen = (message: string, ...faults: string[]): Signature => ({
@@ -83,6 +83,24 @@ it.each([
   [raised('kazoo.exceptions.NoNodeError') + raised('ValueError: usual') + raised(KNOWN), [KNOWN]],
 ])('a known failure cannot hide another of the same program in %j', (output, messages) => {
   expect(errorsIn(output, raised('ValueError: usual')).map(({ message }) => message)).toEqual(messages);
+});
+
+const LOSS = 'kazoo.exceptions.ConnectionLoss';
+it.each([
+  [`Exception in thread Thread-1 (w):\n${raised(LOSS)}`, [LOSS]],
+  [`Exception in worker queue thread\n${raised('KeyError: 1')}`, ['KeyError: 1']],
+  [`  t.py:1: Warning: Exception in thread T\n  \n${raised(NEW).replaceAll(/^/gm, '  ')}`, [NEW]],
+  ['Exception in thread "t" a.Wrong: x\n\tat T.run(T.java:1)\n', ['a.Wrong: x']],
+  [
+    'Error while calling watcher\njava.lang.AssertionError\n\tat T.run(T.java:1)\n',
+    ['java.lang.AssertionError'],
+  ],
+  [`${NEW}\n\n1 !== 2\n\n    at a.js:1:2\n`, [NEW]],
+  [`Retrying\n${raised(LOSS)}${raised('ValueError: usual 2')}assert mode is on\n`, []],
+])('a command that passes has printed errors in %j', (output, messages) => {
+  expect(strayErrorsIn(output, [raised('ValueError: usual 1')]).map(({ message }) => message)).toEqual(
+    messages,
+  );
 });
 
 const ENTRY = 'accepted: 1\nfailures:\n  - result: hang\n';

@@ -1,12 +1,18 @@
 /** The account of `fuzz --exec`: what was asked of the command and of the servers, and what happened to it in any run. */
 import { isUnder, pathsOf } from '../../../model/client/faults/requestPattern.ts';
-import { type Account, type Entry, type Remark, together } from '../../../scenarios/index.ts';
+import {
+  type Account,
+  type Entry,
+  type Remark,
+  resolveScenario,
+  together,
+} from '../../../scenarios/index.ts';
 import { USE } from '../../../scenarios/live/judge.ts';
 import { isFailedVerb } from '../../../scenarios/live/missedVerbs.ts';
 import { INTERRUPTED } from '../../output/report/record.ts';
 import { clientsIn, type CommandRun, requestsIn } from '../../search/exec/commandRun.ts';
 import type { Findings } from '../../search/exec/findings.ts';
-import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
+import { type FaultKind, needsSeveralServers } from '../../../scenarios/search/exec/sweep.ts';
 import { type CliMessage, tell } from '../../terminal/language/message.ts';
 import type { ExecSetting } from './execOptions.ts';
 import { execMessage, type Unchecked } from './execTexts.ts';
@@ -35,17 +41,20 @@ export function execAccount(setting: ExecSetting, searched: Searched): Account {
     return [...violations, ...(isInterrupted ? [INTERRUPTED] : [])];
   const why = whyUnchecked(searched);
   const ofServers = serverEntries(setting, clean, findings.account);
-  return [
-    ...together(ofServers, violations),
+  const ofCommand: Entry =
     why === null
       ? { kind: 'program', name: 'command', outcome: 'seen' }
-      : missed('run', 'command', execMessage('exec.unchecked', { why })),
+      : missed('run', 'command', execMessage('exec.unchecked', { why }));
+  const isExplained = why === 'allSpared' && setting.namedKinds?.every((kind) => lacksServers(kind, setting));
+  return [
+    ...together(ofServers, violations),
+    ...(isExplained === true ? [] : [ofCommand]),
     ...findings
       .weighing('flaky')
       .map(({ plainest: { what } }) =>
         missed('run', `flaky ${what.name}`, execMessage('exec.isFlaky', { message: what.message })),
       ),
-    ...(findings.faults === 0 ? [] : idleOptions(setting, searched)),
+    ...(findings.faults === 0 && isExplained !== true ? [] : idleOptions(setting, searched)),
   ];
 }
 
@@ -78,8 +87,13 @@ function serverEntries(
   );
 }
 
+const lacksServers = (kind: FaultKind, { story }: ExecSetting): boolean =>
+  needsSeveralServers(kind) &&
+  resolveScenario(story).run.ensemble.servers.filter(({ isSpare }) => isSpare !== true).length === 1;
+
 /** A fault, a path or a client that was asked for, and that no run has had. */
-function idleOptions({ namedKinds, limits }: ExecSetting, { clean, findings, planned }: Searched): Account {
+function idleOptions(setting: ExecSetting, { clean, findings, planned }: Searched): Account {
+  const { namedKinds, limits } = setting;
   const requests = clean.flatMap(requestsIn).filter(({ operation }) => operation !== 'close');
   const idle = (option: string, word: string) =>
     missed('step', `${option} ${word}`, execMessage('exec.idleOption', { option, word }));
@@ -87,7 +101,13 @@ function idleOptions({ namedKinds, limits }: ExecSetting, { clean, findings, pla
     ...(namedKinds ?? planned)
       .filter((kind) => !findings.kinds.has(kind))
       .map((kind) =>
-        missed('step', kind, execMessage('exec.idleKind', { kind, isPossible: planned.includes(kind) })),
+        missed(
+          'step',
+          kind,
+          lacksServers(kind, setting)
+            ? execMessage('exec.needsServers', { kind })
+            : execMessage('exec.idleKind', { kind, isPossible: planned.includes(kind) }),
+        ),
       ),
     ...limits.under
       .filter(

@@ -25,7 +25,7 @@ import {
   requestsIn,
 } from '../../search/exec/commandRun.ts';
 import type { CommandRunner } from '../../search/exec/commandRunner.ts';
-import { type Ending, stepText } from '../../search/exec/endings.ts';
+import { type Ending, stepText, type StrayError } from '../../search/exec/endings.ts';
 import type { EntriesToAccept } from '../../search/exec/entriesToAccept.ts';
 import type { Group, Tally } from '../../search/exec/findings.ts';
 import { type FailureFolder, fileWord } from '../../search/failureFolder.ts';
@@ -36,7 +36,7 @@ import type { Searched } from './execAccount.ts';
 import type { ExecSetting } from './execOptions.ts';
 import { execMessage, type FindingKind, type Sequel } from './execTexts.ts';
 
-type What = Ending | Suspicion | Remark;
+type What = Ending | Suspicion | StrayError | Remark;
 
 export interface Finding {
   readonly kind: FindingKind;
@@ -135,7 +135,7 @@ export function execReport(
     failures: [...findings.violations.values(), ...failures].map(describe),
     flaky: findings.weighing('flaky').map(describe),
     afterExpiry: findings.weighing('afterExpiry').map(describe),
-    warnings: [...findings.suspicions.values()].map(describe),
+    warnings: [...findings.strayErrors.values(), ...findings.suspicions.values()].map(describe),
     acceptedErrors: findings.weighing('accepted').map((group) => ({
       message: group.plainest.what.message,
       runs: group.runs,

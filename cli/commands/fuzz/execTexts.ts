@@ -4,7 +4,14 @@ import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
 import { ordinal } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 
-export type FindingKind = 'wrongResult' | 'hang' | 'connectionError' | 'twice' | 'orphan' | 'violation';
+export type FindingKind =
+  | 'wrongResult'
+  | 'hang'
+  | 'connectionError'
+  | 'twice'
+  | 'orphan'
+  | 'strayError'
+  | 'violation';
 
 /** Why a search says nothing about the command. */
 export type Unchecked = 'noConnection' | 'noRequest' | 'allSpared' | 'noneFired' | 'nonePassed';
@@ -109,7 +116,7 @@ const english = {
   'exec.title': (p: { kind: FindingKind; message: string }) =>
     p.kind === 'violation'
       ? p.message
-      : `${{ wrongResult: 'Wrong result', hang: 'Hang', connectionError: 'Connection error', twice: 'Applied twice', orphan: 'Orphan' }[p.kind]}${p.message && `: ${p.message}`}`,
+      : `${{ wrongResult: 'Wrong result', hang: 'Hang', connectionError: 'Connection error', twice: 'Applied twice', orphan: 'Orphan', strayError: 'Error with exit code 0' }[p.kind]}${p.message && `: ${p.message}`}`,
   'exec.hung': (p: { seconds: number }) => `the command still ran after ${p.seconds} s`,
   'exec.exit': (p: { exit: number | string }) =>
     typeof p.exit === 'number' ? `exit code ${p.exit}` : p.exit,
@@ -141,11 +148,13 @@ const english = {
     `the command also fails without faults${p.message && `: ${p.message}`}`,
   'exec.idleKind': (p: { kind: FaultKind; isPossible: boolean }) =>
     `the fault ${p.kind} happened in no run: ${p.isPossible ? 'its requests did not come again' : 'it is not possible at any request of the command'}`,
+  'exec.needsServers': (p: { kind: FaultKind }) => `the fault ${p.kind} needs more than one server`,
   'exec.idleOption': (p: { option: string; word: string }) =>
     `${p.option} ${p.word} matches no request of the command`,
   'exec.apart': () => 'A connection error reached the caller. --tolerate accepts that.',
   'exec.flaky': () => 'The command is flaky: it also fails like this without faults.',
-  'exec.warnings': () => 'Warnings, from what the servers saw. They do not change the exit code.',
+  'exec.warnings': () =>
+    'Warnings, from what the servers saw and the command printed. They do not change the exit code.',
   'exec.afterExpiry': () =>
     'Failures after an expiry, or an outage longer than a session. A test may assume that its session lives, so they count only with --strict.',
   'exec.unfired': (p: { count: number }) =>
@@ -209,7 +218,7 @@ const chinese: Translation<typeof english> = {
   'exec.title': (p) =>
     p.kind === 'violation'
       ? p.message
-      : `${{ wrongResult: '结果错误', hang: '挂起', connectionError: '连接错误', twice: '重复执行', orphan: '孤儿节点' }[p.kind]}${p.message && `：${p.message}`}`,
+      : `${{ wrongResult: '结果错误', hang: '挂起', connectionError: '连接错误', twice: '重复执行', orphan: '孤儿节点', strayError: '退出码为 0，但出现了错误' }[p.kind]}${p.message && `：${p.message}`}`,
   'exec.hung': (p) => `命令在 ${p.seconds} 秒后仍在运行`,
   'exec.exit': (p) => (typeof p.exit === 'number' ? `退出码 ${p.exit}` : p.exit),
   'exec.twice': (p) => `${p.operation} ${p.path}`,
@@ -228,10 +237,11 @@ const chinese: Translation<typeof english> = {
   'exec.isFlaky': (p) => `命令在没有故障时也会失败${p.message && `：${p.message}`}`,
   'exec.idleKind': (p) =>
     `故障 ${p.kind} 在所有运行中都没有发生：${p.isPossible ? '相应的请求没有再出现' : '它不适用于命令的任何请求'}`,
+  'exec.needsServers': (p) => `故障 ${p.kind} 需要不止一台服务器`,
   'exec.idleOption': (p) => `${p.option} ${p.word} 不匹配命令的任何请求`,
   'exec.apart': () => '连接错误传到了调用方。--tolerate 可以接受这类失败。',
   'exec.flaky': () => '命令不稳定：没有故障时也会这样失败。',
-  'exec.warnings': () => '根据服务器所见给出的警告，不影响退出码。',
+  'exec.warnings': () => '根据服务器所见和命令的输出给出的警告，不影响退出码。',
   'exec.afterExpiry': () =>
     '会话过期或停机时间超过会话之后的失败。测试可以假定会话不会过期，所以只有配合 --strict 时才计入。',
   'exec.unfired': (p) => `有 ${p.count} 个触发器从未触发，因为相应的请求没有出现：`,

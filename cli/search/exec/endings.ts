@@ -1,7 +1,7 @@
 /** How a run of a command has failed, and whether that counts. */
 import { type AuthoredStep, writeIntervention } from '../../../scenarios/index.ts';
 import type { AcceptedEntry, ResultKind, Signature } from '../../../scenarios/search/exec/accepted.ts';
-import { errorsIn, generalised } from '../../../scenarios/search/exec/errorMessage.ts';
+import { errorsIn, generalised, strayErrorsIn } from '../../../scenarios/search/exec/errorMessage.ts';
 import { type FaultKind, kindOfStep } from '../../../scenarios/search/exec/sweep.ts';
 import { failureName } from '../../../scenarios/search/programs/programSubject.ts';
 import { type CommandRun, type Happened, happenedIn, kindsIn, partOf } from './commandRun.ts';
@@ -35,18 +35,14 @@ export interface Judging {
 const HANG = { kind: 'hang', message: '', test: null } as const;
 
 /** @returns One for each test that has failed; nothing if the command has passed. */
-export function endingsOf(
-  run: CommandRun,
-  { clean, tolerates, minds, areGiven }: Judging,
-): readonly Ending[] {
+export function endingsOf(run: CommandRun, judging: Judging): readonly Ending[] {
   if (run.exit === 0) return [];
-  const kinds = kindsIn(run);
-  const hasAny = (...some: readonly FaultKind[]): boolean => some.some((kind) => kinds.includes(kind));
+  const { clean, minds } = judging;
+  const hasAny = (kind: FaultKind): boolean => kindsIn(run).includes(kind);
   const loss = hasAny('expire') ? 'expired ' : hasAny('outage') ? 'outage ' : '';
-  const isUnreachable = hasAny('expire', 'isolate') || (!areGiven && hasAny('lostLeader', 'outage'));
   const weightOf = (kind: ResultKind): Weight => {
     if (happenedIn(run).length === 0) return 'flaky';
-    if (kind === 'connectionError' && (tolerates || isUnreachable)) return 'accepted';
+    if (kind === 'connectionError' && mayLoseConnection(run, judging)) return 'accepted';
     return loss !== '' && minds === 'noExpiry' ? 'afterExpiry' : 'failure';
   };
   const errors =
@@ -63,6 +59,27 @@ export function endingsOf(
       kind === 'hang' && loss === '' ? placeOf(partOf(run, null).happened.at(-1)) : generalised(message);
     return { ...error, weight, name: failureName(`${weight === 'accepted' ? '' : loss}${kind} ${detail}`) };
   });
+}
+
+const mayLoseConnection = (run: CommandRun, { tolerates, areGiven }: Judging): boolean =>
+  tolerates ||
+  kindsIn(run).some(
+    (kind) =>
+      kind === 'expire' || kind === 'isolate' || (!areGiven && (kind === 'lostLeader' || kind === 'outage')),
+  );
+
+/** An error that a command has printed, although it exited with 0. */
+export interface StrayError {
+  readonly kind: 'strayError';
+  readonly message: string;
+}
+
+export function strayErrorsOf(run: CommandRun, judging: Judging): readonly StrayError[] {
+  if (run.exit !== 0 || happenedIn(run).length === 0) return [];
+  const usual = judging.clean.map(({ output }) => output);
+  return strayErrorsIn(run.output, usual)
+    .filter(({ isOfConnection }) => !(isOfConnection && mayLoseConnection(run, judging)))
+    .map(({ message }) => ({ kind: 'strayError', message }));
 }
 
 /** A hang has no message, so its last fault tells it from others. Most faults are a lost connection to the client. */

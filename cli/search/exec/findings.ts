@@ -6,7 +6,14 @@ import { type Suspicion, suspicionsIn } from '../../../scenarios/search/exec/sus
 import type { FaultKind } from '../../../scenarios/search/exec/sweep.ts';
 import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { type CommandRun, happenedIn, kindsIn, logsLike, type Part, partOf } from './commandRun.ts';
-import { type Ending, type Judging, signatureOf, type Weight } from './endings.ts';
+import {
+  type Ending,
+  type Judging,
+  signatureOf,
+  type StrayError,
+  strayErrorsOf,
+  type Weight,
+} from './endings.ts';
 
 interface Occurrence<What> {
   readonly what: What;
@@ -31,6 +38,7 @@ const keyOf = ({ weight, name }: Pick<Ending, 'weight' | 'name'>): string => `${
 
 export class Findings {
   readonly suspicions = new Map<string, Group<Suspicion>>();
+  readonly strayErrors = new Map<string, Group<StrayError>>();
   /** Violated properties and unmet expectations. */
   readonly violations = new Map<string, Group<Remark>>();
   /** In how many runs each entry of `--accept` has occurred. */
@@ -89,6 +97,10 @@ export class Findings {
     if (length > 0 && (all.length === 0 || entries.size > 0)) this.survived++;
     for (const kind of kindsIn(run)) this.kinds.add(kind);
     this.addSuspicions(run);
+    for (const [key, what] of firstOfEach(strayErrorsOf(run, this.judging), (one) =>
+      generalised(one.message),
+    ))
+      count(this.strayErrors, key, { what, run, part: partOf(run, null) });
     return endings;
   }
 

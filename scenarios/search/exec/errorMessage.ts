@@ -32,6 +32,8 @@ const COLOUR = /\u001B\[[\d;]*[A-Za-z]/g;
 
 type Lines = readonly string[];
 
+const linesOf = (text: string): Lines => text.replace(COLOUR, '').split(/\r\n?|\n/);
+
 const matches = (lines: Lines, pattern: RegExp): Lines =>
   lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
 
@@ -163,16 +165,54 @@ const printedIn = (lines: Lines): Lines => {
   return python.length > 0 ? python : lines.filter((line) => /^AssertionError\b.*: /.test(line));
 };
 
+const mayBeHandled = (error: string): boolean =>
+  [OF_CONNECTION, OF_LIBRARY, OF_CHILD, OF_SOCKET].some((kind) => kind.test(error));
+
+/** pytest indents what it reports of a thread. */
+function unindented(lines: Lines): Lines {
+  let indent = '';
+  return lines.map((line) => {
+    indent = /^( *)Traceback \(most recent call last\):/.exec(line)?.[1] ?? indent;
+    if (!line.startsWith(indent) && line.trim() !== '') indent = '';
+    return line.slice(indent.length);
+  });
+}
+
+/** @returns What has ended a thread, and what was printed with a stack and is not known to be logged by libraries. */
+function strayIn(output: string): Lines {
+  const lines = unindented(linesOf(output));
+  const ofThreads = [
+    ...sections(lines, /(?:^|: )Exception in thread [^"]|^Process \S+:$/).flatMap((section) =>
+      tracebacks(section).slice(0, 1),
+    ),
+    ...matches(lines, /^Exception in thread "[^"]*" (.*)/),
+  ];
+  const assertions = lines.filter((line, index) => ASSERTION.test(line) && hasStack(lines, index));
+  const printed = [...tracebacks(lines), ...assertions];
+  return [...ofThreads, ...printed.filter((error) => ASSERTION.test(error) || !mayBeHandled(error))];
+}
+
+/** Node prints the values of an assertion between its message and its stack. */
+const STACK_LINES_MAX = 20;
+const hasStack = (lines: Lines, index: number): boolean =>
+  lines.slice(index + 1, index + STACK_LINES_MAX).some((line) => /^\s+at \S/.test(line));
+
+/** An error in a thread or a callback does not reach the exit code. @param usual - The outputs of the runs without faults. @returns Those that they lack. */
+export function strayErrorsIn(output: string, usual: readonly string[]): readonly CommandError[] {
+  const known = new Set(usual.flatMap(strayIn).map(generalised));
+  return [...new Set(strayIn(output))]
+    .filter((message) => !known.has(generalised(message)))
+    .map((message) => ({ message, test: null, isOfConnection: isOfConnection(message) }));
+}
+
 /** A program without a test runner may print several errors, and one that is known must not hide the others. @returns Those besides `found`. */
 function furtherErrors(found: Errors, lines: Lines, usual: Lines): Errors {
   const isLost = found.some(({ message }) => isOfConnection(message));
   if (found.some(({ test }) => test !== null) || (isLost && ofPythonParts(lines).length > 0)) return [];
   const usualOnes = new Set(printedIn(usual).map(generalised));
-  const mayBeHandled = (error: string): boolean =>
-    isLost || [OF_CONNECTION, OF_LIBRARY, OF_CHILD, OF_SOCKET].some((kind) => kind.test(error));
   const further = printedIn(lines).filter(
     (error) =>
-      (ASSERTION.test(error) || !mayBeHandled(error)) &&
+      (ASSERTION.test(error) || !(isLost || mayBeHandled(error))) &&
       !usualOnes.has(generalised(error)) &&
       !found.some(({ message }) => message.trim() === error.trim()),
   );
@@ -181,7 +221,6 @@ function furtherErrors(found: Errors, lines: Lines, usual: Lines): Errors {
 
 /** @param usual - The output of a run that passed. @returns An error for each failed test or thread, and at least one. Those of connections come last. */
 export function errorsIn(output: string, usual: string): readonly [CommandError, ...CommandError[]] {
-  const linesOf = (text: string): Lines => text.replace(COLOUR, '').split(/\r\n?|\n/);
   const lines = linesOf(output);
   const known = new Set(linesOf(usual).map(generalised));
   const isNew = (line: string): boolean =>

@@ -20,6 +20,9 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number];
 
+export const needsSeveralServers = (kind: FaultKind): boolean =>
+  kind === 'commitLate' || kind === 'staleRead' || kind === 'lostLeader';
+
 /** What a fault needs to know of the ensemble. */
 export interface Stage {
   readonly servers: number;
@@ -52,6 +55,7 @@ const timeText = (ms: number): string => (ms % 1_000 === 0 ? `${ms / 1_000}s` : 
 /** @returns Null where this fault cannot happen, or would look like another one to the client. */
 function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredStep[] | null {
   const { servers, leader } = stage;
+  if (servers === 1 && needsSeveralServers(kind)) return null;
   const { trigger, client, isWrite, hasCompany, isLast, isHeld } = site;
   const at = { at: '0s', on: writeTrigger(trigger) } as const;
   const after = { at: '0s', on: writeTrigger({ ...trigger, at: 'reply' }) } as const;
@@ -60,13 +64,11 @@ function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredSt
     case 'loseReply':
       return isWrite ? [{ ...at, loseReply: 'any' }] : null;
     case 'commitLate':
-      return isWrite && servers > 1 ? [{ ...at, commitLate: 'any' }] : null;
+      return isWrite ? [{ ...at, commitLate: 'any' }] : null;
     case 'staleRead': {
       // The server of the writer is up to date, so it should have no other client.
       const apart = leader === null ? [] : [{ at: '0s', moveClient: client, to: leader } as const];
-      return isWrite && hasCompany && servers > 1
-        ? [...apart, { ...at, lag: 'all', upTo: LAG, for: LAG }]
-        : null;
+      return isWrite && hasCompany ? [...apart, { ...at, lag: 'all', upTo: LAG, for: LAG }] : null;
     }
     case 'loseRequest':
       return [{ ...at, loseRequest: 'any' }];
@@ -78,7 +80,7 @@ function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredSt
     case 'expire':
       return isLast ? null : [{ ...cutOff, expires: true }];
     case 'lostLeader':
-      if (servers === 1 || !(isWrite || (isHeld && !isLast))) return null;
+      if (!(isWrite || (isHeld && !isLast))) return null;
       return [{ ...(isWrite ? at : after), kill: 'leader', for: CUT_OFF }];
     // Each takes many seconds, and a loop adds nothing.
     case 'outage':

@@ -92,6 +92,10 @@ const commands = {
     console.log('the work is not done');
     process.exitCode = 1;
   },
+  async swallows() {
+    const tries = await persist(() => create('/job-', zookeeper.CreateMode.PERSISTENT_SEQUENTIAL));
+    if (tries > 1) console.error('AssertionError: 2 jobs\n    at a.js:1:2');
+  },
   async orphan() {
     await persist(() => create('/lock-', zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL));
   },

@@ -22,6 +22,8 @@ export interface Campaign {
   readonly pollMs?: number;
   /** Distributes no more runs once one has failed. The first failure is the same with any number of threads. */
   readonly endsAtFailure?: boolean;
+  /** The user has named its run, with whatever faults it has. */
+  readonly isChosen?: boolean;
 }
 
 export interface CampaignListeners {
@@ -112,7 +114,7 @@ class CampaignRun {
     const { fault, isInterrupted, hasGaps } = this;
     const { user, system } = process.cpuUsage(this.cpuBefore);
     return {
-      summary: this.builder.summary(),
+      summary: this.builder.summary(this.setting),
       elapsedMs: this.elapsedMs(),
       cpuMs: (user + system) / 1_000,
       isInterrupted,

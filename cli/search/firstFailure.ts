@@ -36,7 +36,7 @@ export async function firstFailure(
     first = 1,
     workers = 1,
     ...limits
-  }: Pick<Campaign, 'seed' | 'runs' | 'forMs'> & { first?: number; workers?: number },
+  }: Pick<Campaign, 'seed' | 'runs' | 'forMs' | 'isChosen'> & { first?: number; workers?: number },
   { onProgress = () => {}, isInterrupted = () => false }: Listeners = {},
 ): Promise<Searched> {
   const pool = poolOfThisThread(() => subject, workers);

@@ -63,6 +63,8 @@ export interface FuzzSetting {
   readonly settings: readonly string[];
   readonly servers: number | null;
   readonly first: number;
+  /** By `--only`. */
+  readonly isChosen?: boolean;
   /** Infinity: no limit, only `forMs` counts. */
   readonly runs: number;
   /** Wall time in milliseconds; Infinity: no limit. */
@@ -191,7 +193,9 @@ function seedOf(word = '1'): string {
   throw new InputError({ id: 'wrong.campaignSeed', params: { found, max: SEED_CHARACTERS_MAX } });
 }
 
-function runLimitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'first' | 'runs' | 'forMs' | 'plan'> {
+function runLimitsOf(
+  typed: CampaignOptions,
+): Pick<FuzzSetting, 'first' | 'runs' | 'forMs' | 'plan' | 'isChosen'> {
   const given = (['runs', 'for', 'only', 'shard'] as const).filter((option) => typed[option] !== undefined);
   const [one, other] = given;
   if (one !== undefined && other !== undefined && !(other === 'shard' && one !== 'only'))
@@ -200,6 +204,7 @@ function runLimitsOf(typed: CampaignOptions): Pick<FuzzSetting, 'first' | 'runs'
   if (only !== null)
     return {
       first: only,
+      isChosen: true,
       runs: 1,
       forMs: Number.POSITIVE_INFINITY,
       plan: { from: only, runs: 1, shard: WHOLE },

@@ -143,11 +143,11 @@ export class SummaryBuilder {
     return known === undefined ? [group] : [];
   }
 
-  summary(): Summary {
+  /** `isChosen`: the user has named them, so they need no random fault. */
+  summary({ isChosen = false } = {}): Summary {
     const { runs, events, recoverable, slowestMs, cutShort, reached } = this;
     return {
-      // A single run is one that the user has chosen, with whatever faults it has.
-      account: runs === 1 ? this.account.filter(({ name }) => name !== ADDED_SEEN.name) : this.account,
+      account: isChosen ? this.account.filter(({ name }) => name !== ADDED_SEEN.name) : this.account,
       runs,
       events,
       recoverable,

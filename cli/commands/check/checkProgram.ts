@@ -134,7 +134,9 @@ async function checkProgram(seeds: readonly string[], checking: Checking): Promi
   }
   if (limits === null) return ended([]);
   const subject = await code.subject(changes, { kind: 'program', seeds, hasParameter: true });
-  const done = await firstFailure(subject, { ...limits, first: limits.first + 1 }, { isInterrupted });
+  // `check PROGRAM --fuzz 1` keeps the exit code of earlier releases.
+  const runs = { ...limits, first: limits.first + 1, isChosen: limits.runs === 1 };
+  const done = await firstFailure(subject, runs, { isInterrupted });
   if (done.isInterrupted) return null;
   totals.runs += done.runs;
   totals.faults += done.summary.faults;

@@ -82,6 +82,7 @@ it.each([
     3,
     /^1 run, none failed; no fault happened in any run\n\nNo verdict: .*\n\? .*kill: 1/,
   ],
+  ['idle.mjs --fuzz 1', 3, /none of the random faults happened/],
   ['all.ts --history helper.ts', 2, /this file is an input/],
 ])('%s', async (line, expected, text) => {
   const { code, out, err } = await run(line);

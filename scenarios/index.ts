@@ -103,7 +103,13 @@ export {
   ScenarioError,
   type ScenarioWarning,
 } from './text/mistakes/scenarioError.ts';
-export { applySettings, type Setting, type SettingKey, settingKeys } from './story/settings.ts';
+export {
+  applySettings,
+  type Setting,
+  type SettingKey,
+  settingKeys,
+  type SettingValues,
+} from './story/settings.ts';
 export { notText, STORY_BYTES_MAX, tooLarge } from './story/syntax/storyFile.ts';
 export { suggest } from './text/suggest.ts';
 export { unknownRelease } from './story/words/wordProblem.ts';

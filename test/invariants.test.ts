@@ -83,7 +83,8 @@ describe('atomicity', () => {
 
 describe('durability', () => {
   const nothingLost: Claim = ({ servers, answered }) =>
-    answered.every((one) => servers.every((server) => server.zxid < one.zxid || server.has(one)));
+    answered.every((one) => servers.every((server) => server.zxid < one.zxid || server.has(one))) &&
+    answered.every((one) => servers.some((server) => /down|looking/.test(server.mode) || server.has(one)));
 
   it('no answered write is lost', () => holds(nothingLost));
 
@@ -100,6 +101,21 @@ describe('durability', () => {
         { after: 'requestAnswered', powerOff: 'all', unsynced: 'lost', for: '1s' },
       ],
       until: '6s',
+    },
+  });
+
+  invariant('nor if a standalone server does not sync its log', {
+    ...canary,
+    always: nothingLost,
+    story: {
+      zablab: 2,
+      ensemble: { servers: 1, standalone: true, forceSync: false },
+      steps: [
+        start,
+        { at: '1s', create: { path: '/a' } },
+        { at: '1100ms', powerOff: 1, unsynced: 'lost', for: '500ms' },
+      ],
+      until: '3s',
     },
   });
 });

@@ -19,6 +19,8 @@ import {
 import { whyUnjudged } from '../../scenarios/live/judge.ts';
 import { accountSinceReset, verdictLine } from '../../scenarios/live/verdictLine.ts';
 import { type EnsembleOptions, servingStory } from '../../scenarios/live/servingStory.ts';
+import { settingsIn } from '../../scenarios/story/settings.ts';
+import { wrongArgument } from '../../scenarios/text/mistakes/wrongArgument.ts';
 import { openOutput } from '../files/files.ts';
 import { answerVerb, unfiredLine } from '../live/serve/answerVerb.ts';
 import { EnsembleServer, type ServerNews } from '../live/serve/ensembleServer.ts';
@@ -126,7 +128,10 @@ export class Ensemble {
 
   /** @returns `leader`, `follower`, `observer`, `standalone`, `looking` or `down`. */
   modeOf(id: number): string {
-    return this.server.host.modeOf(id);
+    const { host } = this.server;
+    const known = host.servers.find((one) => String(one) === String(id));
+    if (known === undefined) throw wrongArgument('modeOf', 'id', host.servers.join(' | '), id);
+    return host.modeOf(known);
   }
 
   /** Of all that has happened since the start, across resets. */
@@ -145,6 +150,7 @@ export class Ensemble {
 
   /** Any verb of `zablab serve` except `quit`. @throws Error where the line is wrong. */
   do(line: string): string {
+    if (typeof (line as unknown) !== 'string') throw wrongArgument('do', 'line', "'kill 3'", line);
     if (this.server.isClosed) throw new Error('the ensemble is closed');
     const { isOk, text } = answerVerb(line, this.server.host);
     if (!isOk) throw new Error(text);
@@ -187,9 +193,7 @@ const recorderOf = (path: string): Recorder =>
   );
 
 function storyOf({ set = {}, stopped = [], ...options }: ServeOptions): Scenario {
-  const settings: readonly string[] = Array.isArray(set)
-    ? set
-    : Object.entries(set).map(([key, value]) => `${key}=${value}`);
+  const settings = settingsIn<string>(set);
   const simulated = settings.filter((setting) => !isNotSimulated(setting));
   const story =
     simulated.length === 0 ? servingStory(options) : applySettings(servingStory(options), simulated);

@@ -12,13 +12,16 @@ export class FailureFolder {
   private readonly path: string;
   private readonly shown: string;
   private readonly place: Place;
+  private readonly option: string;
 
   /**
    * @param shown - As typed.
+   * @param option - That has named it, for messages.
    * @throws InputError if nothing can be written there, before the campaign begins.
    */
-  constructor(shown: string, io: Place) {
-    if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option: '--out' } });
+  constructor(shown: string, io: Place, option = '--out') {
+    if (shown === '') throw new InputError({ id: 'wrong.emptyPath', params: { option } });
+    this.option = option;
     this.shown = shown;
     this.place = io;
     this.path = resolve(io.directory, shown);
@@ -27,11 +30,11 @@ export class FailureFolder {
 
   /** Saves a file, and replaces none. @param name - Without extension. @returns The path, for messages. */
   keep(name: string, content: string | Uint8Array, extension = '.zsim'): string {
-    return keepOutput(joinShown(this.shown, name + extension), '--out', content, this.place);
+    return keepOutput(joinShown(this.shown, fitted(name) + extension), this.option, content, this.place);
   }
 
   private requireWritable(): void {
-    const path = { params: { path: this.shown } };
+    const path = { params: { option: this.option, path: this.shown } };
     for (let at = this.path; ; at = dirname(at)) {
       const isDirectory = this.tried(() => isDirectoryAt(at));
       if (isDirectory === false) throw new InputError({ id: 'wrong.outFile', ...path });
@@ -48,10 +51,19 @@ export class FailureFolder {
     } catch (error) {
       const code = systemCode(error);
       if (code === null) throw error;
-      throw new InputError({ id: 'wrong.outDirectory', params: { path: this.shown, code } });
+      throw new InputError({
+        id: 'wrong.outDirectory',
+        params: { option: this.option, path: this.shown, code },
+      });
     }
   }
 }
+
+/** File systems allow 255, and a number and an extension follow. */
+const NAME_BYTES_MAX = 200;
+
+const fitted = (name: string): string =>
+  name.slice(0, new TextEncoder().encodeInto(name, new Uint8Array(NAME_BYTES_MAX)).read);
 
 /** @returns Whether the path is a directory; null if it does not exist. */
 function isDirectoryAt(path: string): boolean | null {
@@ -66,7 +78,7 @@ function isDirectoryAt(path: string): boolean | null {
 
 /** @returns The text as part of a file name: other characters than letters and digits are replaced. */
 export const fileWord = (text: string): string =>
-  text.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-+|-+$/g, '') || 'x';
+  text.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-').replace(/^-+|-+$/g, '') || 'x';
 
 /** @returns What writes `--out`. @throws InputError at once if the file cannot be written. */
 export function outWriter(out: string, { directory, usedFiles = [] }: Place): (content: string) => void {

@@ -2,10 +2,10 @@
 import { readTree, znodesOf } from '../../model/index.ts';
 import type { Tree } from '../../model/database/tree.ts';
 import { pathMistake } from '../../model/requests/path.ts';
-import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
 import { type AnsweredWrite, treeHas } from './answeredWrites.ts';
 import { refuseGuesses } from './misspeltFields.ts';
-import { described } from './options.ts';
+import { refusingAsync } from './refusingAsync.ts';
 import { modeOf, serverAt, type ZabStates } from './serverFacts.ts';
 
 export interface EnsembleView<Memory = Record<string, unknown>> {
@@ -100,7 +100,7 @@ export class ServerView {
   /** @returns Whether it has applied a write of `answered`. A later one, answered or not, may have replaced the data. */
   has(write: AnsweredWrite): boolean {
     if (typeof (write as Partial<AnsweredWrite> | undefined)?.zxid !== 'number')
-      throw wrongArgument('has', 'answered[…]', write);
+      throw wrongArgument('', 'has', 'answered[…]', write);
     this.#note({ ask: 'has', write });
     return this.#tree !== null && treeHas(this.#tree, write);
   }
@@ -118,7 +118,7 @@ export class ServerView {
 
   #treeFor(ask: 'read' | 'exists' | 'children', path: string): Tree | null {
     if (typeof (path as unknown) !== 'string' || pathMistake(path) !== null)
-      throw wrongArgument(ask, "'/a' | '/a/b' | …", path);
+      throw wrongArgument('', ask, "'/a' | '/a/b' | …", path);
     this.#note({ ask, path });
     return this.#tree;
   }
@@ -149,12 +149,10 @@ for (const name of ['read', 'exists', 'children', 'has']) {
   });
 }
 
-const wrongArgument = (key: string, expected: string, value: unknown): ScenarioError =>
-  new ScenarioError([], { id: 'option.wrong', params: { of: '', key, expected, found: described(value) } });
-
 export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
   readonly atMs: number;
   readonly servers: readonly ServerView[];
+  #answered: readonly AnsweredWrite[] | undefined;
   readonly #known: Pick<EnsembleView<Memory>, 'answered' | 'memory'>;
   readonly #looks: Looks;
 
@@ -167,15 +165,15 @@ export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
     looks: Looks,
   ) {
     this.atMs = atUs / 1_000;
-    this.servers = ids.map((id) => new ServerView(id, states, looks));
+    this.servers = refusingAsync(ids.map((id) => new ServerView(id, states, looks)));
     this.#known = { answered: known.answered, memory: known.memory };
     this.#looks = looks;
   }
 
-  /** A function that only names it among its parameters has not looked at it. */
+  /** A function that only names it among its parameters has not looked at it. Each call gets its own list, which it may sort. */
   get answered(): readonly AnsweredWrite[] {
     const looks = this.#looks;
-    return new Proxy(this.#known.answered, {
+    this.#answered ??= new Proxy(refusingAsync(this.#known.answered.slice()), {
       get(writes, key) {
         looks.hasSeenAnswered = true;
         const value: unknown = Reflect.get(writes, key);
@@ -183,6 +181,7 @@ export class WatchedEnsemble<Memory> implements EnsembleView<Memory> {
         return typeof value === 'function' && key !== 'constructor' ? (value.bind(writes) as unknown) : value;
       },
     });
+    return this.#answered;
   }
 
   get memory(): Memory {

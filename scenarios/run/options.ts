@@ -3,6 +3,7 @@ import { releases, variantNames, type ZabProcess } from '../../model/index.ts';
 import type { Property } from '../../sim/index.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import { suggest } from '../text/suggest.ts';
+import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
 
 /** What an option must be, as code; the test of it; and the words that it may have. */
 export type OptionRule = readonly [
@@ -80,24 +81,7 @@ export function checkArgument(of: string, key: string, value: unknown, rule: Opt
   const [expected, isRight, known = []] = rule;
   if (isRight(value)) return;
   const word = [value].flat().find((one): one is string => typeof one === 'string' && !known.includes(one));
-  throw new ScenarioError(
-    [],
-    known.length > 0 && word !== undefined
-      ? { id: 'option.unknownWord', params: { of, key, word, suggestion: suggest(word, known), known } }
-      : { id: 'option.wrong', params: { of, key, expected, found: described(value) } },
-  );
-}
-
-const TEXT_MAX = 80;
-const ITEMS_MAX = 5;
-
-/** @returns A value as code, in one short line. */
-export function described(value: unknown): string {
-  if (typeof value === 'string')
-    return JSON.stringify(value.length > TEXT_MAX ? `${value.slice(0, TEXT_MAX)}…` : value);
-  if (typeof value === 'function') return '(…) => …';
-  if (typeof value !== 'object' || value === null) return String(value);
-  if (!Array.isArray(value)) return '{ … }';
-  const items = value.slice(0, ITEMS_MAX).map((one) => (Array.isArray(one) ? '[…]' : described(one)));
-  return `[${[...items, ...(value.length > ITEMS_MAX ? ['…'] : [])].join(', ')}]`;
+  if (known.length === 0 || word === undefined) throw wrongArgument(of, key, expected, value);
+  const params = { of, key, word, suggestion: suggest(word, known), known };
+  throw new ScenarioError([], { id: 'option.unknownWord', params });
 }

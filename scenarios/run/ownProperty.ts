@@ -20,7 +20,6 @@ import { refusingWordsOf } from './misspeltFields.ts';
 import {
   checkArgument,
   checkOptions,
-  described,
   isBoolean,
   isFunction,
   isListOf,
@@ -31,9 +30,11 @@ import {
   type OptionRules,
 } from './options.ts';
 import { FINDING_MAX, isViolation } from './ownFinding.ts';
+import { requireNoPromise } from './refusingAsync.ts';
 import type { ZabStates } from './serverFacts.ts';
-import { isMistakeOfTest, messageOf, requireNoPromise, violationOf } from './violation.ts';
+import { isMistakeOfTest, messageOf, violationOf } from './violation.ts';
 import { requireKnownEvents } from './watchedEvents.ts';
+import { described } from '../text/mistakes/wrongArgument.ts';
 
 type Nothing = Readonly<Record<never, never>>;
 type Ends = { readonly from: ProcessId; readonly to: ProcessId };

@@ -1,7 +1,6 @@
 /** Makes a violation of what the code of a user returns or throws. */
 import { zxidAsPair } from '../../model/index.ts';
 import type { Finding } from '../../sim/index.ts';
-import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import type { AnsweredWrite } from './answeredWrites.ts';
 import { type Question, ServerView } from './ensembleView.ts';
 import { shortened } from './logEntry.ts';
@@ -15,13 +14,6 @@ export const isOfJavaScript = (error: unknown): boolean =>
 /** Whether an error is one of the test, and says nothing about the run. The name decides: the package has several bundles. */
 export const isMistakeOfTest = (error: unknown): error is Error =>
   error instanceof Error && (isOfJavaScript(error) || error.name === 'ScenarioError' || 'syscall' in error);
-
-/** @throws ScenarioError if a function has returned a promise: its result would come after the run. */
-export function requireNoPromise(key: string, result: unknown): void {
-  if (!(result instanceof Promise)) return;
-  result.catch(() => {});
-  throw new ScenarioError([], { id: 'option.async', params: { key } });
-}
 
 export const messageOf = (error: unknown): string =>
   error instanceof Error ? error.message : typeof error === 'string' ? error : jsonOf(error);

@@ -16,9 +16,13 @@ import { scenarioShape } from './shape/scenarioShape.ts';
 import { serverFacts, serverKeyIn, withServerSettings } from './serverSettings.ts';
 import { suggest } from '../text/suggest.ts';
 import { clip } from './syntax/time.ts';
+import { requireField, wrongArgument } from '../text/mistakes/wrongArgument.ts';
 
 /** One change: `KEY=VALUE` as people type it, or a key and a value from an option of its own, such as `--seed`. */
 export type Setting = string | { readonly option: string; readonly key: SettingKey; readonly value: string };
+
+/** Changes by their keys: `{ tickTime: 500, 'start.4': '0.5s' }`. */
+export type SettingValues = Readonly<Record<string, string | number | boolean>>;
 
 /** Where each scalar of a story stands, and what its text means. */
 const places = {
@@ -128,9 +132,10 @@ export const settingKeys: readonly string[] = [
  * @returns The story with every change made.
  * @throws ScenarioError whose path begins with the option that is to blame.
  */
-export function applySettings(given: PlainStory, settings: readonly Setting[]): Scenario {
+export function applySettings(given: PlainStory, settings: readonly Setting[] | SettingValues): Scenario {
+  requireField('applySettings', 'story', given, 'ensemble');
   const scenario = asScenario(given);
-  const parsed = settings.map(parseSetting);
+  const parsed = settingsIn(settings).map(parseSetting);
   const changed = withAll(scenario, parsed);
   const error = contradictionOf(() => changed);
   if (error === null) return changed;
@@ -148,6 +153,17 @@ export function applySettings(given: PlainStory, settings: readonly Setting[]): 
   // Where a start was moved, indices of steps are no longer those of the story.
   const path = serverKeyIn(culprit.key) === null ? error.path : [];
   throw new ScenarioError([culprit.option, ...path], error.problem);
+}
+
+/** @throws ScenarioError if they have neither form. */
+export function settingsIn<One extends Setting>(
+  settings: readonly One[] | SettingValues,
+): readonly (One | string)[] {
+  const isSetting = (one: unknown): boolean => typeof one === 'string' || 'option' in Object(one);
+  if (Array.isArray(settings) && settings.every(isSetting)) return settings as readonly One[];
+  if (Object.prototype.toString.call(settings) === '[object Object]')
+    return Object.entries(settings as SettingValues).map(([key, value]) => `${key}=${value}`);
+  throw wrongArgument('applySettings', 'settings', "['tickTime=500'] | { tickTime: 500 }", settings);
 }
 
 interface ParsedSetting {

@@ -3,12 +3,18 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
-import { afterAll, assert, describe, expect, it } from 'vitest';
+import { afterAll, assert, describe, expect, it, vi } from 'vitest';
 import { assertHolds, type EnsembleView, type HoldsOptions, ownProperty } from '../../cli/entries/test.ts';
 import { requireInvariant } from '../../cli/entries/invariants/invariant.ts';
 import type { InvariantOptions } from '../../cli/entries/invariants/options.ts';
 import {
+  applySettings,
   diagnose,
+  possibleFaults,
+  readIntervention,
+  readStory,
+  writeIntervention,
+  writeStory,
   drawSwarm,
   Exploration,
   fuzzCase,
@@ -42,7 +48,8 @@ function textOf(one: Parameters<typeof assertHolds>[0], options: HoldsOptions = 
 }
 
 const hasAll = ({ servers, answered }: EnsembleView): boolean =>
-  answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write)));
+  answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
+  answered.every((write) => servers.some((server) => /down|looking/.test(server.mode) || server.has(write)));
 
 describe('assertHolds', () => {
   const down = withSteps(start, { at: '1s', kill: 1, for: '1500ms' });
@@ -139,6 +146,61 @@ describe('assertHolds', () => {
     const all = fc.check(fc.property(fc.constant(idle), (one) => assertHolds(one, { always: hasAll })));
     expect(String(all.errorInstance)).toContain('No verdict');
   });
+
+  it('fails a property at a request that is refused without a fault, but shrinks no violation to one', () => {
+    const child = { at: '2s', create: { path: '/a/b' } };
+    const errorOf = (stories: fc.Arbitrary<typeof story>, options: HoldsOptions = {}): string =>
+      String(
+        fc.check(
+          fc.property(stories, (one) => assertHolds(one, { folder, ...options })),
+          { seed: 1, numRuns: 8 },
+        ).errorInstance,
+      );
+    const among = (...steps: readonly object[]) => fc.constantFrom(story, withSteps(start, ...steps));
+    expect(errorOf(among(child))).toContain('was refused with NONODE');
+    expect(errorOf(among({ ...child, optional: true }))).toBe('null');
+    expect(errorOf(among({ at: '500ms', restart: 1 }, child))).toBe('null');
+    const [whole, shorter] = [withSteps(start, create, child), withSteps(start, child)];
+    const shrinking = fc.nat().map((number) => (number > 3 ? whole : shorter));
+    const always = ({ servers }: EnsembleView) => servers[0]?.exists('/a/b') === false;
+    expect(errorOf(shrinking, { always })).toContain('violated at 2.0');
+  });
+
+  it('"no answered write is lost" is violated if all servers have lost it', () => {
+    const lost = [
+      { at: '2s', kill: 'all' },
+      { at: '2100ms', loseDisk: 'all' },
+      { at: '2200ms', start: 'all' },
+    ];
+    const three = { ...withSteps(start, create, ...lost), ensemble: { servers: 3 }, until: '4s' };
+    expect(textOf(three, { always: hasAll, name: 'kept' })).toMatch(/has\(1\.2 create \/a "x"\) false/);
+    const alone = {
+      ...withSteps(start, create, { at: '2s', powerOff: 1, for: '100ms' }),
+      ensemble: { servers: 1, standalone: true },
+    };
+    expect(textOf(alone, { always: hasAll })).toBe('passed');
+  });
+
+  it('warns of a path that no server ever has and no step names', () => {
+    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const always = ({ servers }: EnsembleView) =>
+      ['/a', '/zookeeper', '/aa'].every((path) => servers[0]?.read(path) !== 'y');
+    const text = textOf(story, { always });
+    const lines = write.mock.calls.map(([line]) => line);
+    write.mockRestore();
+    expect([text, ...lines]).toEqual([
+      'passed',
+      expect.stringContaining('no server ever had the znode /aa,'),
+    ]);
+  });
+
+  it('names a capsule in any script, within the limit of file systems', () => {
+    const always = ({ atMs }: EnsembleView) => atMs < 1;
+    expect(textOf(story, { always, name: '../没有 写入' })).toContain(join(folder, '没有-写入.zsim'));
+    expect(textOf(story, { always, name: '长'.repeat(100) })).toContain(
+      join(folder, `${'长'.repeat(66)}.zsim`),
+    );
+  });
 });
 
 describe('slips in an invariant', () => {
@@ -168,6 +230,20 @@ describe('slips in an invariant', () => {
     ['passed', '({ servers }) => servers[0].epoch > 9 ? !1 : void 0'],
     ['passed', "({ servers }) => servers.find((s) => s.exists('/a'))?.read('/a')"],
     ['passed', '({ servers }) => { [assert].forEach((a) => a.exists(servers[0].mode)); }'],
+    [
+      'every: expected a function that is not async',
+      "({ servers }) => servers.every(async (s) => s.exists('/b'))",
+    ],
+    [
+      'not async',
+      "({ servers }) => servers.filter((s) => s.epoch > 0).forEach(async (s) => assert.ok(s.exists('/b')))",
+    ],
+    ['not async', '({ answered }) => answered.every((w) => Promise.resolve(w.zxid < 0))'],
+    ['passed', "({ answered }) => answered.reverse().pop()?.path !== '/b'"],
+    [
+      'passed',
+      '({ servers }) => assert.deepEqual(structuredClone(servers).map((s) => s.id), servers.map((s) => s.id))',
+    ],
     ['it never read a value', '() => {}'],
     ['unknown field "value"', "({ answered }) => answered.every((w) => w.value !== 'x')"],
     ['did you mean "path"', "({ answered }) => answered.every((w) => w.pth !== '/a')"],
@@ -200,6 +276,11 @@ describe('slips in an invariant', () => {
     expect(holding([new Set([1]), new Date(0), Object.create(null)])).toBe('passed');
     expect(textOf(withSteps(start, { at: '1s', kill: 2, optional: true }))).toContain('anyFaultPlan({ ids');
     expect(textOf(withSteps(start, { at: '1s', kill: 2 }))).not.toContain('anyFaultPlan');
+    const split = withSteps(start, { at: '1s', partition: [[1], [2, 3]], optional: true });
+    expect(textOf({ ...split, ensemble: { servers: 5 } })).toContain(
+      'anyFaultPlan({ ids: [1, 2, 3, 4, 5] })',
+    );
+    expect(textOf(story, { folder: join(import.meta.filename, 'a') })).toMatch(/: folder .*found a file/);
   });
 
   it('in the field of an event', () => {
@@ -281,8 +362,20 @@ it.each<[string, (wrong: never) => unknown, unknown]>([
   ['readHistory: failedCas', (wrong) => readHistory('', wrong), { failedCas: 'never' }],
   ['replayCapsule: capsule', (wrong) => replayCapsule(wrong), 'a.zsim'],
   ['withInterventions: interventions', (wrong) => withInterventions(story, wrong), '1s kill 1'],
+  ['expected one story, found an arbitrary', assertHolds, anyStory()],
+  ['found Promise', assertHolds, Promise.resolve(story)],
+  ['applySettings: settings: expected', (wrong) => applySettings(story, wrong), 'tickTime=5'],
+  ['readStory: text: expected', readStory, undefined],
+  ['writeStory: story: expected', writeStory, undefined],
+  ['readIntervention: text: expected', readIntervention, undefined],
+  ['writeIntervention: step: expected', writeIntervention, undefined],
+  ['possibleFaults: facts: expected', (wrong) => possibleFaults(wrong, { all: true }), undefined],
   ['crash', (wrong) => new Exploration(story, wrong), { crash: 1 }],
   ['shrinkStory: property: "nothing"', (wrong) => shrinkStory(story, wrong), 'nothing'],
 ])('is refused: %s', (sentence, call, wrong) => {
   expect(() => call(wrong as never)).toThrow(sentence);
+});
+
+it('`applySettings` takes settings by their keys', () => {
+  expect(applySettings(story, { tickTime: 500 }).ensemble).toEqual({ servers: 1, tickTime: 500 });
 });

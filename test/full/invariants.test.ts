@@ -97,7 +97,10 @@ it('no answered write is lost, whatever is overwritten, deleted or cut off', () 
     { at: '4s', write: { path: '/a', value: 'ü', client: 3 } },
   ];
   const always = ({ servers, answered }: EnsembleView): boolean =>
-    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write)));
+    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
+    answered.every((write) =>
+      servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
+    );
   const story = { zablab: 2, ensemble: { servers: 3, tickTime: 500 }, until: '8s' };
   const holds = fc.property(anyFaultPlan({ busyMs: 6_000 }), (faults) =>
     assertHolds({ ...story, steps: [...steps, ...faults] }, { always, folder: project.path }),

@@ -17,6 +17,11 @@ describe('anyStory', () => {
     );
   });
 
+  it('draws only ensembles in which one of the kinds is possible', () => {
+    const drawn = fc.sample(anyStory({ servers: [1, 1], kinds: ['partition'] }), { numRuns: 10, seed: 1 });
+    expect(new Set(drawn.map(({ ensemble }) => ensemble.servers))).toEqual(new Set([2]));
+  });
+
   it('finds the bug "half is a quorum" and shrinks it to starts only', () => {
     const four = anyStory({ servers: [4, 4], observersMax: 0, variants: ['half-is-a-quorum'] });
     const { counterexample } = fc.check(

@@ -165,6 +165,8 @@ describe('three servers', () => {
     expect(ensemble.modeOf(3)).toBe('down');
     ensemble.start(3);
     expect([1, 2, 3].map((id) => ensemble.modeOf(id)).toSorted()).toEqual(['follower', 'follower', 'leader']);
+    expect(() => ensemble.modeOf(9)).toThrow('modeOf: id: expected 1 | 2 | 3, found 9');
+    expect(() => ensemble.do(5 as never)).toThrow('do: line: expected');
     expect(() => ensemble.do('kill 9')).toThrow('there is no server 9');
     expect(() => ensemble.do('killClient by alice')).toThrow('needs a client of a story');
   });

@@ -20,6 +20,7 @@ import {
   type JudgedAlone,
   requireVerdict,
 } from '../../../scenarios/search/arbitraries/judgeAlone.ts';
+import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import { type Invariant, invariantRules, propertyOf, storyOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { fileOfCaller, framesOfCaller, isInProperty } from './caller.ts';
@@ -48,12 +49,20 @@ export function assertHolds<Memory = Record<string, unknown>>(
     if ('always' in options || memory !== undefined)
       checkArgument('assertHolds', 'always', always, rules.always);
     const scenario = storyOf(story, { directory: context.io.directory });
-    const properties =
-      always === undefined ? [] : [propertyOf(name ?? 'always', { always, memory }, scenario).stated];
+    const own = always === undefined ? null : propertyOf(name ?? 'always', { always, memory }, scenario);
+    const properties = own === null ? [] : [own.stated];
     const report = new TestReport(name ?? basename(fileOfCaller()).replace(/\..*/, ''), options, context);
     const judged = judgeAlone(scenario, properties);
-    requireVerdict(judged.account, () => report.textOf(judged.account));
-    if (verdictOf(judged.account) === 'passed') return;
+    requireVerdict(judged, () => report.textOf(judged.account));
+    if (verdictOf(judged.account) === 'passed') {
+      // Another drawn story may have the znode.
+      if (own !== null && own.absent.size > 0 && !isInProperty())
+        for (const path of own.absent)
+          context.io.stderr.write(
+            `${own.stated.name}: ${context.text({ id: 'invariant.absent', params: { path } })}\n`,
+          );
+      return;
+    }
     // The claim of the test comes first, also if a built-in property was violated before it.
     const [property] = judged.failure !== null && !isOwn(judged.failure) ? properties : [];
     const later =
@@ -66,16 +75,15 @@ export function assertHolds<Memory = Record<string, unknown>>(
   } catch (error) {
     const told = forUser(error, context);
     if (!isOfPlan(error, story)) throw told;
-    throw new Error(context.text({ id: 'invariant.planIds', params: { sentence: messageOf(told) } }), {
-      cause: error,
-    });
+    const params = { sentence: messageOf(told), ids: castOf(story as Scenario).servers };
+    throw new Error(context.text({ id: 'invariant.planIds', params }), { cause: error });
   }
 }
 
-/** Whether an optional step, such as those of `anyFaultPlan`, names a server that the story does not have. */
+/** Whether an optional step, such as those of `anyFaultPlan`, is about other servers than the story has. */
 const isOfPlan = (error: unknown, story: Invariant['story']): boolean =>
   error instanceof ScenarioError &&
-  error.problem.id === 'error.noSuchServer' &&
+  ['error.noSuchServer', 'error.sidesLeaveOut'].includes(error.problem.id) &&
   error.path[0] === 'steps' &&
   (story as Partial<Scenario>).steps?.[Number(error.path[1])]?.optional === true;
 

@@ -87,7 +87,7 @@ class Test {
   async holds(asked: Account): Promise<Result> {
     const { name, report } = this.setting;
     const { context } = report;
-    const { subject, claim, unseen } = this.search;
+    const { subject, claim, unseen, absent } = this.search;
     const { found, summary } = await this.run(preferring(subject, claim.property));
     const { cutShort } = summary;
     const account = together(summary.account, asked);
@@ -107,6 +107,7 @@ class Test {
       ...[...unseen].map((kind) =>
         tellWarning(unseenWarning(claim.property ?? name, kind), context.language),
       ),
+      ...[...absent].map((path) => context.text({ id: 'invariant.absent', params: { path } })),
     ];
     for (const doubt of doubts) context.io.stderr.write(`${name}: ${doubt}\n`);
     return { account, text: () => report.textOf(account) };

@@ -16,9 +16,6 @@ import type { Output } from '../../terminal/io.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import type { ReportOptions } from './options.ts';
 
-/** File systems allow 255 bytes. */
-const NAME_MAX = 200;
-
 export class TestReport {
   readonly context: Context;
   private readonly name: string;
@@ -29,7 +26,7 @@ export class TestReport {
   constructor(name: string, { folder = DEFAULT_FOLDER, page }: ReportOptions, context: Context) {
     this.name = name;
     this.context = context;
-    this.folder = new FailureFolder(folder, context.io);
+    this.folder = new FailureFolder(folder, context.io, 'folder');
     this.page = pageAddress(page, process.env) ?? LOCAL_PAGE;
   }
 
@@ -58,7 +55,7 @@ export class TestReport {
   /** Saves the capsule of a failure. @returns The commands and the link that open it. */
   save(exhibit: Exhibit): Pick<FailureRecord, 'saved' | 'commands' | 'link'> {
     const capsule = capsuleOfExhibit(withoutCode(exhibit));
-    const saved = this.folder.keep(fileWord(this.name).slice(0, NAME_MAX), writeCapsule(capsule));
+    const saved = this.folder.keep(fileWord(this.name), writeCapsule(capsule));
     const command = (name: string): string => shellWords(['zablab', name, saved]);
     return {
       saved,

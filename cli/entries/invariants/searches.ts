@@ -36,6 +36,8 @@ export interface Search {
   readonly story: Scenario | null;
   /** The events that an own property watches and has not seen in any run so far. */
   readonly unseen: ReadonlySet<string>;
+  /** The znodes that it has asked for in vain. */
+  readonly absent: ReadonlySet<string>;
 }
 
 const isOfProgram = (options: InvariantOptions): options is ProgramInvariant =>
@@ -56,9 +58,9 @@ function ofStory(invariant: StoryInvariant, { name, running }: Setting, { io }: 
     }
   };
   const story = storyOf(invariant.story, { directory: io.directory });
-  const { stated, unseen } = propertyOf(name, invariant, story, watched);
+  const { stated, unseen, absent } = propertyOf(name, invariant, story, watched);
   const subject = invariantSubject(story, stated, invariant.faults === false ? 'delays' : 'faults');
-  return { subject, claim: claimOfInvariant(stated.name), story, unseen };
+  return { subject, claim: claimOfInvariant(stated.name), story, unseen, absent };
 }
 
 function ofProgram(
@@ -83,5 +85,11 @@ function ofProgram(
   });
   const draw = (ofRun: string): Drawn =>
     faults && numberIn(ofRun) > 1 ? subject.draw(ofRun) : plain(numberIn(ofRun));
-  return { subject: { ...subject, draw }, claim: claimOfProgram(() => last), story: null, unseen: new Set() };
+  return {
+    subject: { ...subject, draw },
+    claim: claimOfProgram(() => last),
+    story: null,
+    unseen: new Set(),
+    absent: new Set(),
+  };
 }

@@ -8,22 +8,23 @@ import {
   ServerView,
   WatchedEnsemble,
 } from '../../../scenarios/run/ensembleView.ts';
-import { described } from '../../../scenarios/run/options.ts';
 import { IDLE, type Violation } from '../../../scenarios/run/ownFinding.ts';
+import { requireNoPromise } from '../../../scenarios/run/refusingAsync.ts';
 import type { Idle } from '../../../scenarios/text/account.ts';
 import { serverAt, type ZabStates } from '../../../scenarios/run/serverFacts.ts';
 import {
   isMistakeOfTest,
   messageOf,
   readingsOf,
-  requireNoPromise,
   violationOf,
   writeText,
 } from '../../../scenarios/run/violation.ts';
 import { ScenarioError } from '../../../scenarios/index.ts';
 import { eventKinds } from '../../../scenarios/story/words/events.ts';
+import { described } from '../../../scenarios/text/mistakes/wrongArgument.ts';
 import { HELD, type Property, property } from '../../../sim/index.ts';
 import { TICK } from '../../../sim/tick.ts';
+import type { AbsentPaths } from './absentPaths.ts';
 import { cannotFail } from './cannotFail.ts';
 
 export type Always<Memory = Record<string, unknown>> = (ensemble: EnsembleView<Memory>) => unknown;
@@ -40,10 +41,17 @@ interface Ghost {
   [IDLE]: Idle;
 }
 
-/** @param ids - Of the servers. @param memory - What each run begins with. */
+interface Claim {
+  readonly always: Always<object>;
+  /** What each run begins with. */
+  readonly memory?: object | undefined;
+  readonly paths: AbsentPaths;
+}
+
+/** @param ids - Of the servers. */
 export function alwaysProperty(
   name: string,
-  { always, memory = {} }: { readonly always: Always<object>; readonly memory?: object | undefined },
+  { always, memory = {}, paths }: Claim,
   ids: readonly number[],
   calling: Calling,
 ): Property<ZabProcess> {
@@ -56,7 +64,7 @@ export function alwaysProperty(
     // Every event may change what an invariant is about.
     watches: [...eventKinds, TICK],
     init: () => ({
-      answered: Object.freeze([]),
+      answered: [],
       memory: structuredClone(memory),
       last: null,
       [IDLE]: 'nothing',
@@ -64,7 +72,7 @@ export function alwaysProperty(
     copy: (ghost) => ({ ...ghost, memory: structuredClone(ghost.memory) }),
     observe(ghost, seen, states) {
       const writes = writesAnsweredIn(seen);
-      if (writes.length > 0) ghost.answered = Object.freeze([...ghost.answered, ...writes]);
+      if (writes.length > 0) ghost.answered = [...ghost.answered, ...writes];
       const looks = new Looks();
       const view = new WatchedEnsemble(states, ids, seen.atUs, ghost, looks);
       // One event has several observations.
@@ -87,6 +95,7 @@ export function alwaysProperty(
         result === true && always.length === 0 && looks.questions.length === 0 && !looks.hasSeenAnswered;
       if (isConstant && ids.some((id) => serverAt(states, id) !== null)) return HELD;
       const idle = idleOf(looks, ghost) ?? (result === undefined && isEmpty ? 'noResult' : null);
+      paths.note(looks.questions, view.servers);
       if (idle === null) return HELD;
       if (IDLE_WEIGHTS[idle] > IDLE_WEIGHTS[ghost[IDLE]]) ghost[IDLE] = idle;
       return null;

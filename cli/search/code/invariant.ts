@@ -21,6 +21,8 @@ import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
 import type { Property } from '../../../sim/index.ts';
 import type { Place } from '../../files/files.ts';
 import { findStory } from '../../files/storySource.ts';
+import { InputError } from '../../terminal/errors.ts';
+import { AbsentPaths } from './absentPaths.ts';
 import { type Always, alwaysProperty, type Calling } from './always.ts';
 
 /** A claim about the servers, whatever goes wrong. */
@@ -60,7 +62,10 @@ function requireNoInstance(memory: unknown): void {
 }
 
 export const invariantRules: OptionRules<Invariant> = {
-  story: ["'story.yaml' | { zablab: 2, … }", (value) => isText[1](value) || isObject[1](value)],
+  story: [
+    "'story.yaml' | { zablab: 2, … }",
+    (value) => isText[1](value) || (isObject[1](value) && !(value instanceof Promise)),
+  ],
   // A property of the mood `sometimes` cannot be violated.
   always: [
     '(ensemble) => … | ownProperty({ … })',
@@ -76,6 +81,7 @@ export const invariantRules: OptionRules<Invariant> = {
 export function storyOf(story: Invariant['story'], place: Place): Scenario {
   if (story instanceof URL) return findStory(fileURLToPath(story), place).scenario;
   if (typeof story === 'string') return findStory(story, place).scenario;
+  if ('canShrinkWithoutContext' in story) throw new InputError({ id: 'invariant.arbitrary', params: {} });
   const checked = checkScenario(story);
   resolveScenario(checked);
   return checked;
@@ -93,25 +99,35 @@ function freeName(name: string): string {
   return taken.includes(name) ? `${name} (always)` : shortened(name, FINDING_MAX.text);
 }
 
-/** @returns The claim of an invariant as a property, and the events that it watches and has not seen so far. */
+interface Claimed {
+  readonly stated: Property<ZabProcess>;
+  /** The events that it watches and has not seen so far. */
+  readonly unseen: ReadonlySet<string>;
+  /** The znodes that it has asked for in vain so far, except those that the story names. */
+  readonly absent: ReadonlySet<string>;
+}
+
+/** @returns The claim of an invariant as a property. */
 export function propertyOf(
   name: string,
   { always, memory }: { readonly always: Invariant['always']; readonly memory?: object | undefined },
   story: Scenario,
   calling: Calling = (code) => code(),
-): { readonly stated: Property<ZabProcess>; readonly unseen: ReadonlySet<string> } {
+): Claimed {
   if (typeof always === 'function') {
     requireNoInstance(memory);
-    const claim = { always: always as Always<object>, memory };
+    const paths = new AbsentPaths(story);
+    const claim = { always: always as Always<object>, memory, paths };
     return {
       stated: alwaysProperty(freeName(name), claim, castOf(story).servers, calling),
       unseen: new Set(),
+      absent: paths.absent,
     };
   }
   const { watched, unseen } = withUnseen(always);
   const observe: Property<ZabProcess>['observe'] = (ghost, seen, ...others) =>
     calling(() => findingOf(watched.observe(ghost, seen, ...others), watched.mood, seen.row));
-  return { stated: { ...watched, name: freeName(watched.name), observe }, unseen };
+  return { stated: { ...watched, name: freeName(watched.name), observe }, unseen, absent: new Set() };
 }
 
 /** @returns The same failure in a form that is explained and saved without the code of the user. */

@@ -40,9 +40,10 @@ export const fuzzInEnglish = {
     `${p.path}: this file is missing, or differs from the one with which the search began`,
   'wrong.page': (p: { option: string; word: string }) =>
     `${p.option}: expected an address such as https://…, found "${p.word}"`,
-  'wrong.outFile': (p: { path: string }) => `--out ${p.path}: expected a directory, found a file`,
-  'wrong.outDirectory': (p: { path: string; code: string }) =>
-    `--out ${p.path}: cannot write to this directory (${p.code})`,
+  'wrong.outFile': (p: { option: string; path: string }) =>
+    `${p.option} ${p.path}: expected a directory, found a file`,
+  'wrong.outDirectory': (p: { option: string; path: string; code: string }) =>
+    `${p.option} ${p.path}: cannot write to this directory (${p.code})`,
   'wrong.fileForgotten': (p: { command: string }) =>
     p.command === 'replay'
       ? 'missing capsule: give one, such as zablab-failures/….zsim'

@@ -36,8 +36,12 @@ export const invariantInEnglish = {
   'invariant.oneRun': () =>
     'no fault was added, because the first run has none: raise `runs`, or set `faults: false`',
   'invariant.arguments': () => 'assertHolds: expected two arguments, as in assertHolds(story, { always })',
-  'invariant.planIds': (p: { sentence: string }) =>
-    `${p.sentence}; if anyFaultPlan has drawn this step, give it the servers of the story, as in anyFaultPlan({ ids: [1] })`,
+  'invariant.planIds': (p: { sentence: string; ids: readonly number[] }) =>
+    `${p.sentence}; if anyFaultPlan has drawn this step, give it the servers of the story, as in anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,
+  'invariant.arbitrary': () =>
+    'story: expected one story, found an arbitrary: draw from it, as in fc.property(anyStory(), (story) => assertHolds(story))',
+  'invariant.absent': (p: { path: string }) =>
+    `warning: no server ever had the znode ${p.path}, and no step names it: is it misspelt?`,
   'invariant.notProgram': (p: { path: string }) =>
     `${p.path} is an invariant, not a program: use "zablab check ${p.path}" or "zablab fuzz ${p.path}"`,
   'invariant.shrinking': (p: { steps: number }) => `violated; shrinking, ${count(p.steps, 'step')} left`,

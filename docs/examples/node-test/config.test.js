@@ -14,7 +14,10 @@ invariant('no answered write is lost', {
   story,
   runs: 50,
   always: ({ servers, answered }) =>
-    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))),
+    answered.every((write) => servers.every((server) => server.zxid < write.zxid || server.has(write))) &&
+    answered.every((write) =>
+      servers.some((server) => /down|looking/.test(server.mode) || server.has(write)),
+    ),
 });
 
 invariant('two leaders never have the same epoch', {

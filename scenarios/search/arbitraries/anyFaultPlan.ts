@@ -59,11 +59,16 @@ export const planRules: OptionRules<FaultPlanConstraints> = {
   busyMs: isSpan,
 };
 
-/** @throws ScenarioError if each of the kinds needs more servers. */
-export function requirePossible(of: string, servers: number, asked: readonly FaultWord[] = []): void {
+/** Whether one of the kinds, by default of all, can be drawn among this many servers. */
+export function isPossible(servers: number, kinds?: readonly FaultWord[]): boolean {
+  if (kinds === undefined) return true;
   const faults = faultsAmong(Array.from({ length: servers }, (_, index) => index + 1));
-  const kinds = asked.filter((word) => faults[word] === null);
-  if (kinds.length > 0 && kinds.length === asked.length)
+  return kinds.some((word) => faults[word] !== null);
+}
+
+/** @throws ScenarioError if each of the kinds needs more servers. */
+export function requirePossible(of: string, servers: number, kinds?: readonly FaultWord[]): void {
+  if (kinds !== undefined && !isPossible(servers, kinds))
     throw new ScenarioError([], { id: 'option.tooFewServers', params: { of, kinds, servers } });
 }
 

@@ -14,6 +14,7 @@ import {
 } from '../../run/options.ts';
 import {
   type FaultPlanConstraints,
+  isPossible,
   isSpan,
   planOf,
   planRules,
@@ -88,6 +89,7 @@ export function anyStory(constraints: StoryConstraints = {}): fc.Arbitrary<Scena
       observers: fc.nat(observersMax),
       seed: fc.nat(999).map((number) => `${number + 1}`),
     })
+    .filter(({ voters, observers }) => isPossible(voters + observers, faults.kinds))
     .chain(({ voters, observers, seed }) => {
       const ids = Array.from({ length: voters + observers }, (_, index) => index + 1);
       const drawn = fc.record({

@@ -16,7 +16,8 @@ import { judgeAlone, requireVerdict } from './judgeAlone.ts';
  *
  * @param options - `properties`: checked besides the built-in ones.
  * @returns Null if the story passes.
- * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story.
+ * @throws ScenarioError if the story is wrong. Error if there is no verdict; fast-check then draws another story, unless a request
+ *   is refused without a fault.
  */
 export function breachOf(
   story: PlainStory,
@@ -29,7 +30,7 @@ export function breachOf(
     ? playStory(resolveScenario(checked), { parts: { properties } }).failure
     : null;
   if (first !== null) return first;
-  const { account, failure } = judgeAlone(checked, properties);
-  requireVerdict(account, (missed) => `no verdict: ${missed.map((one) => remarkText(one, 'en')).join('; ')}`);
-  return failure;
+  const judged = judgeAlone(checked, properties);
+  requireVerdict(judged, (missed) => `no verdict: ${missed.map((one) => remarkText(one, 'en')).join('; ')}`);
+  return judged.failure;
 }

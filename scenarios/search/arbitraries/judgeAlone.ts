@@ -16,8 +16,10 @@ export interface JudgedAlone {
   readonly failure: Failure | null;
 }
 
-const isOptionalFault = (step: AuthoredStep): boolean =>
-  step.optional === true && !isRequest(step) && !isService(step) && !('expect' in step) && !('start' in step);
+const isFault = (step: AuthoredStep): boolean =>
+  !isRequest(step) && !isService(step) && !('expect' in step) && !('start' in step);
+
+const isOptionalFault = (step: AuthoredStep): boolean => step.optional === true && isFault(step);
 
 /**
  * An optional fault may keep a request from happening, or leave an invariant nothing to judge. As in a search, it is enough that
@@ -40,27 +42,38 @@ export function judgeAlone(story: Scenario, properties: readonly Property<ZabPro
 /** After this many runs in a row without a verdict, a property will get none. */
 const SKIPS_MAX = 100;
 const skipped = { stack: '', runs: 0 };
+/** The stack of the last call that has failed. While fast-check shrinks its story, the calls have the same one. */
+let failedAt = '';
+
+/** Nothing in such a story excuses the refusal, so it is a mistake in the test. */
+const isRefusedWithoutFault = ({ story, account }: JudgedAlone): boolean =>
+  !story.steps.some(isFault) &&
+  missedIn(account).some(
+    ({ text }) => 'id' in text && text.id === 'account.step' && text.params.why === 'refused',
+  );
 
 /**
  * A run without a verdict fails a test that has only that run. To fast-check the error is a precondition that is not met: it draws
- * another story, and never shrinks a violation to one that checks nothing.
+ * another story, and never shrinks a violation to one that checks nothing. A request that is refused without a fault fails the property.
  *
  * @param textOf - Is called if there is no verdict.
  * @throws Error if there is none.
  */
 export function requireVerdict(
-  account: Account,
+  judged: JudgedAlone,
   textOf: (missed: ReturnType<typeof missedIn>) => string,
 ): void {
-  if (verdictOf(account) !== 'noVerdict') {
+  const verdict = verdictOf(judged.account);
+  const { stack = '' } = new Error('where');
+  if (verdict === 'failed') failedAt = stack;
+  if (verdict !== 'noVerdict') {
     skipped.runs = 0;
     return;
   }
-  const { stack = '' } = new Error('where');
   skipped.runs = (stack === skipped.stack ? skipped.runs % SKIPS_MAX : 0) + 1;
   skipped.stack = stack;
-  const error = new Error(textOf(missedIn(account)));
-  if (skipped.runs < SKIPS_MAX)
+  const error = new Error(textOf(missedIn(judged.account)));
+  if (skipped.runs < SKIPS_MAX && (stack === failedAt || !isRefusedWithoutFault(judged)))
     Object.defineProperty(error, 'footprint', { value: Symbol.for('fast-check/PreconditionFailure') });
   throw error;
 }

@@ -3,6 +3,7 @@ import type { MessageOf } from '../../text/catalogue.ts';
 import type { interventionReasonsInEnglish } from '../../text/mistakes/interventionReasons.ts';
 import { type InterventionName, interventionVerbs } from './verbs.ts';
 import type { FaultTaking } from '../words/faults.ts';
+import { requireField, wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 /** Why a fault is not possible, as a message. */
 type Reason = MessageOf<typeof interventionReasonsInEnglish>;
@@ -150,6 +151,14 @@ const unless = (isPossible: boolean, id: OfServer, server: number): Reason | nul
  *   now. None for a server that does not exist.
  */
 export function possibleFaults(facts: WorldFacts, subject: FaultSubject): readonly PossibleFault[] {
+  requireField('possibleFaults', 'facts', facts, 'servers');
+  if (!['server', 'link', 'all'].some((key) => key in Object(subject)))
+    throw wrongArgument(
+      'possibleFaults',
+      'subject',
+      '{ server: 1 } | { link: [1, 2] } | { all: true }',
+      subject,
+    );
   if ('link' in subject) {
     const [from, to] = subject.link;
     const isCut = (a: number, b: number): boolean => facts.cuts.some((cut) => cut[0] === a && cut[1] === b);

@@ -21,6 +21,7 @@ import { mistakeAt, type Word, wordsOf } from './words.ts';
 import { problemOf, stepOf } from './zkCli/asStep.ts';
 import { readTyped, wordsOf as zkCliWordsOf } from './zkCli/parse.ts';
 import { type CommandName, commandNamed } from './zkCli/syntax.ts';
+import { wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 /** Enough for the largest data that a server takes. */
 const LENGTH_MAX = 2_000_000;
@@ -36,7 +37,11 @@ export interface ReadIntervention {
  * @returns The step that the text describes.
  * @throws ScenarioError about the option `--do`, with the place in the text.
  */
-export const readIntervention = (text: string): AuthoredStep => readWithColumns(text).step;
+export const readIntervention = (text: string): AuthoredStep => {
+  if (typeof (text as unknown) !== 'string')
+    throw wrongArgument('readIntervention', 'text', "'1s kill 3'", text);
+  return readWithColumns(text).step;
+};
 
 /** @throws ScenarioError as `readIntervention` does. */
 export function readWithColumns(text: string): ReadIntervention {

@@ -2,6 +2,7 @@
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { Fields } from './parts.ts';
 import { interventionVerbs } from './verbs.ts';
+import { wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 /**
  * @returns The text that `readIntervention` reads as this step.
@@ -9,6 +10,8 @@ import { interventionVerbs } from './verbs.ts';
  *   skewed latency.
  */
 export function writeIntervention(step: AuthoredStep): string {
+  if (typeof step !== 'object' || (step as unknown) === null)
+    throw wrongArgument('writeIntervention', 'step', "{ at: '1s', kill: 3 }", step);
   const known = interventionVerbs.find(({ verb }) => verb in step);
   if (known === undefined || !('at' in step)) throw noText();
   const fields: Fields = Object.fromEntries(Object.entries(step));

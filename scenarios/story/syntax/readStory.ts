@@ -14,6 +14,7 @@ import { type Path, type Position, ScenarioError } from '../../text/mistakes/sce
 import { notText, STORY_BYTES_MAX, tooLarge } from './storyFile.ts';
 import { type Place, positionOf } from './storyPosition.ts';
 import { clip } from './time.ts';
+import { wrongArgument } from '../../text/mistakes/wrongArgument.ts';
 
 export interface StoryText {
   readonly scenario: Scenario;
@@ -28,6 +29,7 @@ export interface StoryText {
  * @throws ScenarioError with its position at the first mistake.
  */
 export function readStory(text: string): StoryText {
+  if (typeof (text as unknown) !== 'string') throw wrongArgument('readStory', 'text', "'zablab: 2 …'", text);
   if (text.length > STORY_BYTES_MAX) throw tooLarge(text.length);
   if (text.includes('\0') || text.includes('\uFFFD')) throw notText();
   const lines = new LineCounter();

@@ -29,8 +29,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     `${p.path}：应为故事、zoo.cfg 或程序，实为录制的运行，其中的请求取决于当时的应答`,
   'wrong.otherCode': (p) => `${p.path}：该文件不存在，或与搜索开始时的文件不同`,
   'wrong.page': (p) => `${p.option}：应为 https://… 形式的地址，实为 “${p.word}”`,
-  'wrong.outFile': (p) => `--out ${p.path}：这是一个文件，此处应为目录`,
-  'wrong.outDirectory': (p) => `--out ${p.path}：无法写入该目录（${p.code}）`,
+  'wrong.outFile': (p) => `${p.option} ${p.path}：这是一个文件，此处应为目录`,
+  'wrong.outDirectory': (p) => `${p.option} ${p.path}：无法写入该目录（${p.code}）`,
   'wrong.fileForgotten': (p) =>
     p.command === 'replay'
       ? '重放哪次失败？请给出胶囊：zablab replay zablab-failures/….zsim'

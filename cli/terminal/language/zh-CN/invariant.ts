@@ -26,7 +26,10 @@ export const invariantInChinese: Translation<typeof invariantInEnglish> = {
   'invariant.oneRun': () => '没有添加任何故障，因为第一次运行不含故障：请增大 `runs`，或设置 `faults: false`',
   'invariant.arguments': () => 'assertHolds：应有两个参数，例如 assertHolds(story, { always })',
   'invariant.planIds': (p) =>
-    `${p.sentence}；如果这一步由 anyFaultPlan 生成，请把故事中的服务器告诉它，例如 anyFaultPlan({ ids: [1] })`,
+    `${p.sentence}；如果这一步由 anyFaultPlan 生成，请把故事中的服务器告诉它，例如 anyFaultPlan({ ids: [${p.ids.join(', ')}] })`,
+  'invariant.arbitrary': () =>
+    'story：应为一个故事，实为 arbitrary：请从中生成故事，例如 fc.property(anyStory(), (story) => assertHolds(story))',
+  'invariant.absent': (p) => `警告：没有任何服务器有过 znode ${p.path}，也没有步骤提到它：是否拼写有误？`,
   'invariant.notProgram': (p) =>
     `${p.path} 是不变式，不是程序：请使用 “zablab check ${p.path}” 或 “zablab fuzz ${p.path}”`,
   'invariant.shrinking': (p) => `被破坏；正在缩短，还剩 ${p.steps} 步`,

@@ -1,0 +1,30 @@
+/** A claim about a misspelt path, such as `read('/confg') !== 'off'`, holds in each run. */
+import type { Question, ServerView } from '../../../scenarios/run/ensembleView.ts';
+import type { Scenario } from '../../../scenarios/story/authored/scenario.ts';
+
+/** An invariant may compute its paths. */
+const ABSENT_MAX = 3;
+
+export class AbsentPaths {
+  /** Those that were asked for, that no server has had when they were, and that the story does not name. */
+  readonly absent = new Set<string>();
+  private readonly known = new Set<string>();
+  private readonly story: string;
+
+  constructor(story: Scenario) {
+    this.story = JSON.stringify(story);
+  }
+
+  /** Asks the servers, so call it once their looks have been judged. */
+  note(questions: readonly Question[], servers: readonly ServerView[]): void {
+    for (const question of questions.slice()) {
+      if (!('path' in question) || this.known.has(question.path)) continue;
+      const { path } = question;
+      const isNamed = !this.absent.has(path) && this.story.includes(JSON.stringify(path));
+      if (isNamed || servers.some((server) => server.exists(path))) {
+        this.known.add(path);
+        this.absent.delete(path);
+      } else if (this.absent.size < ABSENT_MAX) this.absent.add(path);
+    }
+  }
+}

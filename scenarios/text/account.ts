@@ -131,6 +131,8 @@ export const accountInEnglish = {
     `the program returned while ${p.count === 1 ? 'a request was' : `${p.count} requests were`} under way (${p.first}): is an await missing?`,
   'account.asleep': (p: { request: string | null; error: string | null }) =>
     `the program returned while a task was asleep that would then ${p.request === null ? `fail (${p.error})` : `make a request (${p.request})`}: is an await missing?`,
+  'account.uncommitted': () =>
+    'the program added changes to a transaction and never sent one: is commit() missing?',
   'account.allRefused': (p: { first: string; error: string }) =>
     `no request of the program succeeded (${p.first}: ${p.error})`,
 };

@@ -267,6 +267,17 @@ describe('an invariant over code with clients', () => {
     ['held', (zk) => Promise.race([polling(zk), zk.sleep(500)])],
     ['held', (zk) => Promise.race([polling(zk), zk.sleep(500).then(() => zk.close())])],
     ['held', (zk) => [setInterval(() => void later(zk), 100), setTimeout(timeUp, 100)]],
+    ['Error: bad', () => new Error('bad')],
+    ['is commit() missing?', (zk) => zk.transaction().delete('/a')],
+    [
+      'held',
+      (zk) =>
+        zk
+          .transaction()
+          .check('/a')
+          .commit()
+          .then(() => zk.transaction().delete('/a')),
+    ],
     ['held', (zk) => zk.exists('/b')],
   ])('at its return: %s (%#)', async (text, work) => {
     const program = async (client: ProgramClient): Promise<unknown> => {

@@ -201,7 +201,9 @@ describe('the client of a program', () => {
   });
 
   it('refuses the arguments of other clients, and a relative path in a multi', async () => {
-    expect(await withZk((zk) => zk.create('/a', '', 'EPHEMERAL' as never))).toContain('{ ephemeral: true }');
+    expect(await withZk((zk) => zk.create('/a', '', 'EPHEMERAL' as never))).toContain(
+      'expected { ephemeral, sequential, acl }',
+    );
     expect(await withZk((zk) => zk.exists('/a', (() => {}) as never))).toContain('nextEvent()');
     expect(await withZk((zk) => zk.transaction().create('x').commit())).toContain('must start with /');
   });
@@ -262,6 +264,45 @@ describe('a program that checks nothing', () => {
       );
     },
   );
+
+  it('is told which argument its client would not use as it is meant', async () => {
+    type Loose = Record<string, (...given: unknown[]) => unknown>;
+    const calls: [string, string, ...unknown[]][] = [
+      ['connect: unknown option "timout": did you mean "timeout"?', 'connect', { timout: 100 }],
+      ['connect: timeout: expected 0 … 2147483647, found "4s"', 'connect', { timeout: '4s' }],
+      ['connect: options: expected { timeout, root, readOnly }', 'connect', 'localhost:2181'],
+      ['did you mean "ephemeral"?', 'create', '/a', 'x', { ephemral: true }],
+      ["create: data: expected 'text' | Uint8Array, found { … }", 'create', '/a', { a: 1 }],
+      ['create: acl: expected [{ perms', 'create', '/a', '', { acl: ['world:anyone'] }],
+      ['these bytes are not UTF-8', 'create', '/a', Uint8Array.of(0xff)],
+      ['setData: version: expected -1, 0, 1 …, found "0"', 'setData', '/', '', '0'],
+      ["getData: path: expected '/a', found undefined", 'getData'],
+      ['exists(path, watch) takes no callback', 'exists', '/', false, () => {}],
+      ['nextEvent() takes no further argument, found 100', 'nextEvent', 100],
+      ['addWatch: unknown option "persistent"', 'addWatch', '/', { persistent: true }],
+      ['check: version: expected', 'check', '/', null],
+    ];
+    const errorsOf = async (client: ProgramClient) => {
+      const zk = await client.connect();
+      const errors: unknown[] = [];
+      for (const [, method, ...given] of calls) {
+        const owner = [zk, client, zk.transaction()].find((one) => method in one) as unknown as Loose;
+        errors.push(await (async () => await owner[method]?.(...given))().catch(String));
+      }
+      return errors;
+    };
+    expect(await resultOf(errorsOf)).toEqual(calls.map(([text]) => expect.stringContaining(text) as string));
+  });
+
+  it('can write text as bytes, or no data', async () => {
+    const written = async (client: ProgramClient) => {
+      const zk = await client.connect();
+      await zk.create('/a', Buffer.from('锁'));
+      await zk.transaction().create('/b', null).commit();
+      return [(await zk.getData('/a')).data, (await zk.getData('/b')).data];
+    };
+    expect(await resultOf(written)).toEqual(['锁', null]);
+  });
 
   it('fails if it sleeps for something other than a number', async () => {
     expect(await resultOf((client) => client.sleep(Number('1s')))).toBe(

@@ -188,6 +188,7 @@ async function play(program: OwnProgram, request: PlayRequest, playing: Playing)
       run.untilUs = request.untilUs ?? loaded.untilUs ?? run.untilUs;
       const result: unknown = await scopes.run(scope, loaded.main, client);
       if (result === false) throw new ResultError();
+      if (result instanceof Error || types.isNativeError(result)) throw result;
       // None of its code has run.
       if (types.isGeneratorObject(result))
         wrong = new InputError({ id: 'wrong.programExport', params: { path: shown } });

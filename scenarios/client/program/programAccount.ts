@@ -14,7 +14,12 @@ import type { Undone } from './sleepers.ts';
 const AWAITED = 'awaited';
 
 /** Of a program that has returned. */
-export function requestEntries({ history, clientCount: clients, connecting }: ProgramClient): Account {
+export function requestEntries({
+  history,
+  clientCount: clients,
+  connecting,
+  transactions,
+}: ProgramClient): Account {
   const asked = history.requests.flatMap((one) => {
     const request = one.request as ClientRequest;
     const name = nameOf(request);
@@ -31,14 +36,15 @@ export function requestEntries({ history, clientCount: clients, connecting }: Pr
   const underWay = [...open.map(({ name }) => name), ...Array<string>(connecting).fill('connect')];
   const [firstOpen] = underWay;
   const [firstRefused] = refused;
+  // One that commits others may have dropped a transaction on purpose.
+  const isUncommitted = transactions.changes > 0 && transactions.commits === 0;
   return [
     entry('clients', clients === 0 && { id: 'account.noClient', params: {} }),
     entry(
       AWAITED,
-      firstOpen !== undefined && {
-        id: 'account.underWay',
-        params: { count: underWay.length, first: firstOpen },
-      },
+      firstOpen === undefined
+        ? isUncommitted && { id: 'account.uncommitted', params: {} }
+        : { id: 'account.underWay', params: { count: underWay.length, first: firstOpen } },
     ),
     entry(
       'requests',

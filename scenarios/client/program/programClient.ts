@@ -10,7 +10,8 @@ import { ClientHistory } from './clientHistory.ts';
 import type { ClientPause } from './clientPauses.ts';
 import { ClientProcess } from './clientProcess.ts';
 import { nameOf } from './requestName.ts';
-import { ProgramZooKeeper } from './programZooKeeper.ts';
+import { checkCall } from './programArguments.ts';
+import { ProgramZooKeeper, type Transactions } from './programZooKeeper.ts';
 import type { Waits } from './waits.ts';
 
 export interface ConnectOptions {
@@ -49,6 +50,8 @@ export class ProgramClient {
   readonly history = new ClientHistory();
   /** How many calls of `connect` are under way. @internal */
   connecting = 0;
+  /** @internal */
+  readonly transactions: Transactions = { changes: 0, commits: 0 };
   private readonly own: ClientProcess;
   private readonly waits: Waits;
   private readonly clients: { readonly owner: ClientProcess; readonly zk: ProgramZooKeeper }[] = [];
@@ -74,7 +77,9 @@ export class ProgramClient {
   }
 
   /** Opens a session. @throws KeeperError if it gets none before its timeout. */
-  async connect({ timeout = 4_000, root = '/', readOnly }: ConnectOptions = {}): Promise<ProgramZooKeeper> {
+  async connect(options: ConnectOptions = {}): Promise<ProgramZooKeeper> {
+    checkCall('connect', arguments);
+    const { timeout = 4_000, root = '/', readOnly } = options;
     const { clientRules } = this.host.ensemble.config.process;
     const { sleepers } = this.waits;
     sleepers.noteRequest('connect');
@@ -86,6 +91,7 @@ export class ProgramClient {
       servers: servers.map(String),
       timeoutMs: timeout,
       root,
+      transactions: this.transactions,
       rules: { ...clientRules, acceptsReadOnly: readOnly ?? clientRules.acceptsReadOnly },
       onState: (state) => this.tell({ kind: 'session', client, state }),
       onRefuse: (request) => {
@@ -118,6 +124,7 @@ export class ProgramClient {
   }
 
   async sleep(ms: number): Promise<void> {
+    checkCall('sleep', arguments);
     await this.own.sleep(ms);
   }
 

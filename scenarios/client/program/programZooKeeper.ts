@@ -1,10 +1,10 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
 import type { Acl, PartRequest, Stat } from '../../../model/index.ts';
-import { bytesOf, textOf } from '../../../model/wire/utf8.ts';
+import { textOf } from '../../../model/wire/utf8.ts';
 import type { AnnouncedState, Session, SessionEvent, SessionOptions } from '../session/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../session/zooKeeper.ts';
 import type { ClientProcess } from './clientProcess.ts';
-import { ArgumentError } from './programErrors.ts';
+import { checkCall, type Data, dataOf, rawBytesOf } from './programArguments.ts';
 
 /** Everyone may do everything, as `OPEN_ACL_UNSAFE` says. */
 const OPEN_ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }] as const;
@@ -18,6 +18,11 @@ export interface CreateOptions {
 
 type Asking = NonNullable<SessionOptions['onAsk']>;
 
+export interface Transactions {
+  changes: number;
+  commits: number;
+}
+
 interface SessionSettings {
   readonly servers: readonly string[];
   readonly timeoutMs: number;
@@ -25,6 +30,8 @@ interface SessionSettings {
   readonly rules: SessionOptions['rules'];
   readonly onState: (state: AnnouncedState) => void;
   readonly onRefuse: NonNullable<SessionOptions['onRefuse']>;
+  /** Counts, for all clients of the program. */
+  readonly transactions: Transactions;
   /** @param session - Its id. */
   readonly onAsk: (session: string, ...asked: Parameters<Asking>) => ReturnType<Asking>;
 }
@@ -33,8 +40,10 @@ export class ProgramZooKeeper {
   private readonly owner: ClientProcess;
   private readonly inner: ZooKeeper;
   private readonly events: SessionEvent[] = [];
+  private readonly transactions: Transactions;
 
-  constructor(owner: ClientProcess, { onState, onAsk, ...settings }: SessionSettings) {
+  constructor(owner: ClientProcess, { onState, onAsk, transactions, ...settings }: SessionSettings) {
+    this.transactions = transactions;
     this.owner = owner;
     const onEvent = (event: SessionEvent): void => {
       this.events.push(event);
@@ -70,47 +79,62 @@ export class ProgramZooKeeper {
   }
 
   /** @returns The path of the new znode, with its number if it is sequential. */
-  async create(path: string, data = '', options: CreateOptions = {}): Promise<string> {
-    const { acl = OPEN_ACL } = checkedOptions(options);
-    return await this.inner.create({ path, data: bytesOf(data), acl, mode: modeOf(options), ttlMs: 0 });
+  async create(path: string, data: Data = '', options: CreateOptions = {}): Promise<string> {
+    checkCall('create', arguments);
+    const { acl = OPEN_ACL } = options;
+    return await this.inner.create({
+      path,
+      data: dataOf('create', data),
+      acl,
+      mode: modeOf(options),
+      ttlMs: 0,
+    });
   }
 
   /** @param version - That the data must have; −1: any. */
   async delete(path: string, version = -1): Promise<void> {
+    checkCall('delete', arguments);
     await this.inner.delete(path, version);
   }
 
   async getData(path: string, watch = false): Promise<{ readonly data: string | null; readonly stat: Stat }> {
-    const { data, stat } = await this.inner.getData(path, checkedWatch(watch));
+    checkCall('getData', arguments);
+    const { data, stat } = await this.inner.getData(path, watch);
     return { data: data === null ? null : textOf(data), stat };
   }
 
-  async setData(path: string, data: string, version = -1): Promise<Stat> {
-    return await this.inner.setData(path, bytesOf(data), version);
+  async setData(path: string, data: Data, version = -1): Promise<Stat> {
+    checkCall('setData', arguments);
+    return await this.inner.setData(path, dataOf('setData', data), version);
   }
 
   /** @returns Null if there is no such znode. */
   async exists(path: string, watch = false): Promise<Stat | null> {
-    return await this.inner.exists(path, checkedWatch(watch));
+    checkCall('exists', arguments);
+    return await this.inner.exists(path, watch);
   }
 
   /** @returns Their names, in the order of Java's hash set: a caller that needs an order must sort them. */
   async getChildren(path: string, watch = false): Promise<readonly string[]> {
-    return (await this.inner.getUnsortedChildren(path, checkedWatch(watch))).names;
+    checkCall('getChildren', arguments);
+    return (await this.inner.getUnsortedChildren(path, watch)).names;
   }
 
   /** A watch that stays: on this znode and its children, or with `recursive` on all below it. */
-  async addWatch(path: string, { recursive = false } = {}): Promise<void> {
-    await this.inner.addWatch(path, recursive ? 'recursive' : 'persistent');
+  async addWatch(path: string, options: { readonly recursive?: boolean } = {}): Promise<void> {
+    checkCall('addWatch', arguments);
+    await this.inner.addWatch(path, options.recursive === true ? 'recursive' : 'persistent');
   }
 
   async sync(path = '/'): Promise<void> {
+    checkCall('sync', arguments);
     await this.inner.sync(path);
   }
 
   /** Several changes that happen together or not at all: `zk.transaction().check('/a', 3).create('/b').commit()`. */
   transaction(): Transaction {
-    return new Transaction((parts) => this.inner.multi(parts));
+    checkCall('transaction', arguments);
+    return new Transaction((parts) => this.inner.multi(parts), this.transactions);
   }
 
   /**
@@ -125,7 +149,7 @@ export class ProgramZooKeeper {
     readonly members?: readonly string[];
     readonly version?: number;
   }): Promise<{ readonly data: string; readonly stat: Stat }> {
-    checkChange(change);
+    checkCall('reconfig', arguments);
     const [joining = null, leaving = null, members = null] = [change.add, change.remove, change.members].map(
       (items) => (items === undefined ? null : [items].flat().join(',')),
     );
@@ -139,12 +163,14 @@ export class ProgramZooKeeper {
   }
 
   /** Who this client is, for znodes that not everyone may use. If the servers refuse it, the session ends. */
-  async addAuth(scheme: string, auth: string): Promise<void> {
-    await this.inner.addAuth(scheme, bytesOf(auth));
+  async addAuth(scheme: string, auth: Data): Promise<void> {
+    checkCall('addAuth', arguments);
+    await this.inner.addAuth(scheme, rawBytesOf(auth));
   }
 
   /** Waits for the next event: of a watch, or of the session (`state` is Disconnected, SyncConnected, Expired or AuthFailed). */
   async nextEvent(): Promise<SessionEvent> {
+    checkCall('nextEvent', arguments);
     await this.owner.until(() => this.events.length > 0 || !this.inner.session.isAlive);
     const event = this.events.shift();
     if (event === undefined) throw new KeeperError('SESSIONEXPIRED', null);
@@ -152,10 +178,12 @@ export class ProgramZooKeeper {
   }
 
   async sleep(ms: number): Promise<void> {
+    checkCall('sleep', arguments);
     await this.owner.sleep(ms);
   }
 
   async close(): Promise<void> {
+    checkCall('close', arguments);
     await this.inner.session.close();
   }
 }
@@ -164,27 +192,33 @@ export class ProgramZooKeeper {
 export class Transaction {
   private readonly send: ZooKeeper['multi'];
   private readonly parts: PartRequest[] = [];
+  private readonly counts: Transactions;
 
-  constructor(send: ZooKeeper['multi']) {
+  constructor(send: ZooKeeper['multi'], counts: Transactions) {
+    this.counts = counts;
     this.send = send;
   }
 
-  create(path: string, data = '', options: CreateOptions = {}): this {
-    const { ephemeral = false, sequential = false, acl = OPEN_ACL } = checkedOptions(options);
+  create(path: string, data: Data = '', options: CreateOptions = {}): this {
+    checkCall('create', arguments);
+    const { ephemeral = false, sequential = false, acl = OPEN_ACL } = options;
     const flags = (ephemeral ? 1 : 0) + (sequential ? 2 : 0);
-    return this.add({ type: 'create', path, data: bytesOf(data), acl, flags });
+    return this.add({ type: 'create', path, data: dataOf('create', data), acl, flags });
   }
 
   delete(path: string, version = -1): this {
+    checkCall('delete', arguments);
     return this.add({ type: 'delete', path, version });
   }
 
-  setData(path: string, data: string, version = -1): this {
-    return this.add({ type: 'setData', path, data: bytesOf(data), version });
+  setData(path: string, data: Data, version = -1): this {
+    checkCall('setData', arguments);
+    return this.add({ type: 'setData', path, data: dataOf('setData', data), version });
   }
 
   /** The znode must exist, with this version of its data. */
   check(path: string, version = -1): this {
+    checkCall('check', arguments);
     return this.add({ type: 'check', path, version });
   }
 
@@ -193,35 +227,16 @@ export class Transaction {
    * @throws KeeperError with the path of the change that failed; then nothing has been changed.
    */
   async commit(): Promise<readonly (string | Stat | null)[]> {
+    checkCall('commit', arguments);
+    this.counts.commits++;
     return await this.send(this.parts);
   }
 
   private add(part: PartRequest): this {
+    this.counts.changes++;
     this.parts.push(part);
     return this;
   }
-}
-
-/** Programs run without a type check, and other clients take a mode or a callback in these places. */
-function checkedOptions(options: CreateOptions): CreateOptions {
-  if (typeof options === 'object') return options;
-  throw new ArgumentError({ id: 'program.createOptions', params: {} });
-}
-
-/** A misspelt key would send a request that changes nothing, and succeeds. */
-function checkChange(change: unknown): void {
-  const entries = typeof change === 'object' && change !== null ? Object.entries(change) : [];
-  const isKnown = ([key, value]: readonly [string, unknown]): boolean =>
-    key === 'version'
-      ? value === undefined || Number.isSafeInteger(value)
-      : ['add', 'remove', 'members'].includes(key);
-  if (entries.length === 0 || !entries.every(isKnown))
-    throw new ArgumentError({ id: 'program.reconfigArgument', params: {} });
-}
-
-function checkedWatch(watch: boolean): boolean {
-  if (typeof watch === 'boolean') return watch;
-  throw new ArgumentError({ id: 'program.watchArgument', params: {} });
 }
 
 function modeOf({ ephemeral = false, sequential = false }: CreateOptions): Creation['mode'] {

@@ -77,5 +77,6 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.underWay': (p) => `程序返回时还有 ${p.count} 个请求未完成（${p.first}）：是否漏写了 await？`,
   'account.asleep': (p) =>
     `程序返回时还有任务在休眠，它随后会${p.request === null ? `失败（${p.error}）` : `发出请求（${p.request}）`}：是否漏写了 await？`,
+  'account.uncommitted': () => '程序向事务中添加了修改，却从未发送任何事务：是否漏写了 commit()？',
   'account.allRefused': (p) => `程序的请求无一成功（${p.first}：${p.error}）`,
 };

@@ -1,10 +1,18 @@
 /** Errors in the run of a client program: Chinese. */
 import type { Translation } from '../catalogue.ts';
+import { optionsInChinese } from '../mistakes/zh-CN/options.ts';
 import type { programsInEnglish } from '../programs.ts';
 import { propertyInChinese } from './properties.ts';
 
 export const programsInChinese: Translation<typeof programsInEnglish> = {
-  'program.createOptions': () => 'create：应为选项，例如 { ephemeral: true }',
+  'option.unknown': optionsInChinese['option.unknown'],
+  'option.wrong': optionsInChinese['option.wrong'],
+  'program.extraArgument': (p) =>
+    p.isCallback
+      ? `${p.call} 不接受回调：请 await 它的结果；事件由 nextEvent() 返回`
+      : `${p.call} 不接受更多参数，实为 ${p.found}`,
+  'program.notText': (p) =>
+    `${p.method}：data：这些字节不是 UTF-8，而 getData 返回的是文本：请先编码，例如用 base64`,
   'program.watchArgument': () => 'watch：应为 true 或 false；事件由 nextEvent() 返回',
   'program.reconfigArgument': () => 'reconfig：应为 add、remove 或 members；version 应为数字',
   'program.sleepArgument': () => 'sleep：应为毫秒数',

@@ -69,7 +69,7 @@ const change: Check = (_method, _name, given) => {
 };
 
 const connectOptions = optionsOf({
-  timeout: ['0 … 2147483647', (value) => typeof value === 'number' && value >= 0 && value < 2 ** 31],
+  timeout: ['0 … 2147483647', (value) => typeof value === 'number' && value >= 0 && value <= 0x7fff_ffff],
   root: ["'/a'", (value) => isString(value) && (value === '' || pathMistake(value) === null)],
   readOnly: isBoolean,
 });

@@ -51,7 +51,7 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     'diskFault',
     'clockChange',
     'leaderActive',
-    'recovered',
+    'phaseChanged',
   ],
   init: () => ({
     started: [],
@@ -73,7 +73,7 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     } else if (kind === 'clockChange') {
       const isRight = (data as { readonly ratePpm: number }).ratePpm === TRUE_RATE_PPM;
       known.wrongClocks = (isRight ? without : including)(known.wrongClocks, process);
-    } else if (kind === 'recovered') known.hasServed ||= isStandalone(states.stateOf(process));
+    } else if (kind === 'phaseChanged') known.hasServed ||= isStandalone(states.stateOf(process));
     else {
       known.changedUs = atUs;
       if (kind === 'leaderActive') known.hasServed = true;

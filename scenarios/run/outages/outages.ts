@@ -17,6 +17,7 @@ import {
   type ZabObservation,
   type ZabProcess,
 } from '../../../model/index.ts';
+import { isStandalone } from '../../../model/server.ts';
 import {
   type Fault,
   type ProcessId,
@@ -127,7 +128,7 @@ const begin = (): Watch => ({
 export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>({
   name: NAME,
   mood: 'sometimes',
-  watches: [...SERVICE_WATCHES, 'proposed', 'committed', 'delivered'],
+  watches: [...SERVICE_WATCHES, 'phaseChanged', 'proposed', 'committed', 'delivered'],
   init: begin,
   copy: ({ past, open, leader, isAlone, rivals, waiting }) => ({
     past,
@@ -142,7 +143,10 @@ export const outagesProperty: Property<ZabProcess> = property<Watch, ZabProcess>
       noteWrite(watch, seen, states);
       return null;
     }
-    if (!mayChangeService(seen)) return null;
+    // A standalone server that takes time to start has no other row when it begins to serve.
+    const mayChange =
+      seen.kind === 'phaseChanged' ? isStandalone(states.stateOf(seen.process)) : mayChangeService(seen);
+    if (!mayChange) return null;
     const running = states.ids.map((id) => runningAt(states, id)).filter((server) => server !== null);
     noteOutage(watch, seen, running, states);
     noteRivals(watch, seen.atUs, running);

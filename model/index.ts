@@ -139,9 +139,9 @@ export {
   type Request as ServiceRequest,
   type SentRequest,
 } from './requests/request.ts';
-export { CONFIG_PATH, znodesAt } from './membership/configZnode.ts';
+export { znodesAt } from './membership/configZnode.ts';
 export { portsOf, withMembership } from './membership/deprecated.ts';
-export { isMember, lineOf, type Membership, membershipText } from './membership/membership.ts';
+export { CONFIG_PATH, isMember, lineOf, type Membership, membershipText } from './membership/membership.ts';
 export type { MembershipObservation } from './membership/observation.ts';
 export { hasBothQuorums, pendingOf } from './membership/reconfigState.ts';
 export { type ErrorCode, errorCodes } from './requests/errorCode.ts';

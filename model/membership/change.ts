@@ -15,9 +15,16 @@ import { isOn } from '../variants.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import { noWatches } from '../watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
-import { CONFIG_PATH, writeConfigZnode, znodesAt } from './configZnode.ts';
+import { writeConfigZnode, znodesAt } from './configZnode.ts';
 import { keepsFiles, storeActive, writeFiles } from './files.ts';
-import { asRead, canGoOnLeading, hasSameMembers, isMember, type Membership } from './membership.ts';
+import {
+  asRead,
+  canGoOnLeading,
+  CONFIG_PATH,
+  hasSameMembers,
+  isMember,
+  type Membership,
+} from './membership.ts';
 import type { ActivatedBy, SeenIn } from './observation.ts';
 import { pendingOf, setReconfig, type Waiter } from './reconfigState.ts';
 

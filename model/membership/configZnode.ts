@@ -12,10 +12,8 @@ import type { Result } from '../tree/applyTransaction.ts';
 import type { DataTree } from '../tree/dataTree.ts';
 import { statOf } from '../tree/znode.ts';
 import { bytesOf } from '../wire/utf8.ts';
-import { membershipText } from './membership.ts';
+import { CONFIG_PATH, membershipText } from './membership.ts';
 import { setReconfig } from './reconfigState.ts';
-
-export const CONFIG_PATH = '/zookeeper/config';
 
 const PARENT = '/zookeeper';
 

@@ -2,8 +2,7 @@
 import type { DataTree } from '../tree/dataTree.ts';
 import type { ServerLine } from '../zooCfg/serverLine.ts';
 import { makeZxid } from '../zxid.ts';
-import { CONFIG_PATH } from './configZnode.ts';
-import { type Membership, membershipText, usualAddresses } from './membership.ts';
+import { CONFIG_PATH, type Membership, membershipText, usualAddresses } from './membership.ts';
 
 /** @deprecated Use `lineOf(server.config.membership, id)`. */
 export const portsOf = (id: number): { readonly quorum: number; readonly election: number } => ({

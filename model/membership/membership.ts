@@ -9,6 +9,8 @@ import { type Address, addressText } from '../zooCfg/address.ts';
 import type { ServerAddress, ServerLine } from '../zooCfg/serverLine.ts';
 import type { Zxid } from '../zxid.ts';
 
+export const CONFIG_PATH = '/zookeeper/config';
+
 /** A configuration: who votes, who observes, and where they listen. */
 export interface Membership {
   /** 0: written by hand. `epoch << 32`: established by the first leader. Otherwise the zxid of the `reconfig` that made it. */

@@ -1,5 +1,5 @@
 import { HELD, type ProcessStates, property } from '../../sim/index.ts';
-import { CONFIG_PATH } from '../membership/configZnode.ts';
+import { CONFIG_PATH } from '../membership/membership.ts';
 import { type Requests, requests } from '../outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';

@@ -3,8 +3,13 @@
  *
  * Source: `PrepRequestProcessor.pRequest2Txn`, `QuorumPeer.QuorumServer.checkAddressDuplicate`.
  */
-import { CONFIG_PATH } from '../membership/configZnode.ts';
-import { asRead, inBucketOrder, type Membership, membershipText } from '../membership/membership.ts';
+import {
+  asRead,
+  CONFIG_PATH,
+  inBucketOrder,
+  type Membership,
+  membershipText,
+} from '../membership/membership.ts';
 import { errorCodeOf, majorityOf, readMembership } from '../membership/readMembership.ts';
 import { containsQuorum, isVoter } from '../quorum.ts';
 import { isOn } from '../variants.ts';

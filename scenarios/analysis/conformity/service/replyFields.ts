@@ -1,5 +1,5 @@
 /** What the model answers, in the words of a recording. Times are left out: they were not recorded. */
-import { CONFIG_PATH } from '../../../../model/membership/configZnode.ts';
+import { CONFIG_PATH } from '../../../../model/membership/membership.ts';
 import type { PartResult, ReplyBody } from '../../../../model/requests/reply.ts';
 import type { Acl, Stat } from '../../../../model/tree/znode.ts';
 import type { Keyed } from '../shapes.ts';

@@ -8,15 +8,15 @@ const PARTS: readonly (readonly [RegExp, string])[] = [
   [/^sim\/kernel\/(queue|eventHeap)/, 'kernel: queue'],
   [/^sim\/trace/, 'trace'],
   [/^sim\//, 'kernel'],
-  [/^model\/(election|connections)\//, 'rules: election'],
-  [/^model\/synchronization\//, 'rules: synchronisation'],
-  [/^model\/(leading|learning|processors|database)\//, 'rules: broadcast'],
-  [/^model\/(client|sessions|tree|requests|watches)\//, 'rules: clients'],
-  [/^model\/(zab|boot|endRole)$/, 'rules: dispatch, start, end of a role'],
+  [/^model\/protocol\/(election|connections)\//, 'rules: election'],
+  [/^model\/protocol\/synchronization\//, 'rules: synchronisation'],
+  [/^model\/(protocol\/(leading|learning|processors)|server\/(database|roles))\//, 'rules: broadcast'],
+  [/^model\/(client|server\/sessions|znodes)\//, 'rules: clients'],
+  [/^model\/(zab|protocol\/(boot|endRole))$/, 'rules: dispatch, start, end of a role'],
 ];
 
 /** Their time counts for their caller, as that of Node.js does. */
-const HELPERS = /^sim\/(data\/|assert)|^model\/(quorum|zxid|vote|server|variants|withChanges)$/;
+const HELPERS = /^sim\/(data\/|assert)|^model\/(\w+\/)?(quorum|zxid|vote|server|variants|withChanges)$/;
 const COPIES = /^(fork|copy|edit)([A-Z]|$)/;
 const LEFT_OUT = '';
 

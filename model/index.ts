@@ -14,9 +14,9 @@ export {
   isConsistentDisk,
   type LearnerType,
   quorumSystemOf,
-} from './configuration.ts';
-export { FINALIZE_WAIT_MS } from './election/decide.ts';
-export { backersOf, electedLeader, serverMode, type VoteHeld, voteHeld } from './leader.ts';
+} from './configuration/configuration.ts';
+export { FINALIZE_WAIT_MS } from './protocol/election/decide.ts';
+export { backersOf, electedLeader, serverMode, type VoteHeld, voteHeld } from './server/leader.ts';
 export type {
   Envelope,
   Handshake,
@@ -25,7 +25,7 @@ export type {
   ZabItem,
   ZabMessage,
   ZabStored,
-} from './message.ts';
+} from './server/message.ts';
 export type {
   ConnectionLostReason,
   ConnectionObservation,
@@ -34,7 +34,7 @@ export type {
   StateChanged,
   VoteCompared,
   VoteSet,
-} from './electionObservation.ts';
+} from './server/electionObservation.ts';
 export type {
   BootRefusal,
   StepDownReason,
@@ -48,7 +48,7 @@ export type {
   SyncMode,
   SyncRule,
   ZabObservation,
-} from './observation.ts';
+} from './server/observation.ts';
 export {
   containsQuorum,
   countTowardsQuorum,
@@ -59,7 +59,7 @@ export {
   type QuorumMember,
   type QuorumSystem,
   weightOf,
-} from './quorum.ts';
+} from './configuration/quorum.ts';
 export {
   type AcceptedConnection,
   asServer,
@@ -75,8 +75,8 @@ export {
   serverState,
   votedZxid,
   type ZabProcess,
-} from './server.ts';
-export type { ZabOutbox, ZabVocabulary } from './vocabulary.ts';
+} from './server/server.ts';
+export type { ZabOutbox, ZabVocabulary } from './server/vocabulary.ts';
 export type {
   ClientCommand,
   CloseCommand,
@@ -85,15 +85,20 @@ export type {
   WriteCommand,
 } from './client/command.ts';
 export type { Client } from './client/clientState.ts';
-export { isQuorumOf } from './leading/acknowledgements.ts';
-export { isServing, servesClients } from './processors/serving.ts';
-export type { Database, Snapshot, StoredRecord } from './database/database.ts';
-export { forgetOld } from './database/forget.ts';
-export { type LogRecord, recordOf, type Txn } from './database/record.ts';
-export { readTree, type Tree } from './database/tree.ts';
-export { priorRecord } from './initialDisk.ts';
-export { hasHistory, type LeaderRole, type LeaderStep, type LearnerHandler } from './leading/leaderRole.ts';
-export type { LearnerRole, LearnerStage } from './learning/learnerRole.ts';
+export { isQuorumOf } from './protocol/leading/acknowledgements.ts';
+export { isServing, servesClients } from './server/serving.ts';
+export type { Database, Snapshot, StoredRecord } from './server/database/database.ts';
+export { forgetOld } from './server/database/forget.ts';
+export { type LogRecord, recordOf, type Txn } from './server/database/record.ts';
+export { readTree, type Tree } from './server/database/tree.ts';
+export { priorRecord } from './server/initialDisk.ts';
+export {
+  hasHistory,
+  type LeaderRole,
+  type LeaderStep,
+  type LearnerHandler,
+} from './server/roles/leaderRole.ts';
+export type { LearnerRole, LearnerStage } from './server/roles/learnerRole.ts';
 export {
   type NamedRelease,
   nearestRelease,
@@ -101,16 +106,16 @@ export {
   releaseMeant,
   releaseNamed,
 } from './nearestRelease.ts';
-export { type FlagName, flagNames, type Flags, flagsOf } from './flags.ts';
+export { type FlagName, flagNames, type Flags, flagsOf } from './configuration/flags.ts';
 export { DEFAULT_RELEASE, isRelease, type Release, type ReleaseRules, releases } from './release.ts';
 export { fixedIn, fixesAfter, rulesOfFixes } from './bugs/fixes.ts';
 export { properties } from './properties/all.ts';
 export { propertyCatalogue, type PropertyName, type PropertyText } from './properties/catalogue.ts';
 export { propertyTitle } from './properties/titles.ts';
 export { recoveryBoundMs } from './properties/quietTail.ts';
-export { resolveTarget, targetNames } from './targets.ts';
+export { resolveTarget, targetNames } from './server/targets.ts';
 export { type Variant, variants } from './bugs/texts.ts';
-export { openBugs, type VariantName, variantNames, type Variants } from './variants.ts';
+export { openBugs, type VariantName, variantNames, type Variants } from './bugs/variants.ts';
 export {
   type Comparison,
   compareVotes,
@@ -118,7 +123,7 @@ export {
   isSameVote,
   type ServerState,
   type Vote,
-} from './vote.ts';
+} from './server/vote.ts';
 export { zab } from './zab.ts';
 export {
   counterOf,
@@ -130,30 +135,36 @@ export {
   zxidAsHex,
   zxidAsPair,
 } from './zxid.ts';
-export { znodesOf } from './database/tree.ts';
-export type { Acl, Bytes, Stat } from './tree/znode.ts';
-export { permissions } from './requests/accessControl.ts';
+export { znodesOf } from './server/database/tree.ts';
+export type { Acl, Bytes, Stat } from './znodes/tree/znode.ts';
+export { permissions } from './znodes/requests/accessControl.ts';
 export {
   isWrite as isWriteRequest,
   type PartRequest,
   type Request as ServiceRequest,
   type SentRequest,
-} from './requests/request.ts';
-export { znodesAt } from './membership/configZnode.ts';
-export { portsOf, withMembership } from './membership/deprecated.ts';
-export { CONFIG_PATH, isMember, lineOf, type Membership, membershipText } from './membership/membership.ts';
-export type { MembershipObservation } from './membership/observation.ts';
-export { hasBothQuorums, pendingOf } from './membership/reconfigState.ts';
-export { type ErrorCode, errorCodes } from './requests/errorCode.ts';
-export { pathMistake, sequentialPathMistake } from './requests/path.ts';
-export type { PartResult, Reply, ReplyBody } from './requests/reply.ts';
-export type { SessionObservation } from './sessions/observation.ts';
-export type { TransactionBody as ServiceChange } from './tree/transaction.ts';
-export type { WatchEvent } from './watches/watches.ts';
+} from './znodes/requests/request.ts';
+export { znodesAt } from './server/configZnode.ts';
+export { portsOf, withMembership } from './protocol/membership/deprecated.ts';
+export {
+  CONFIG_PATH,
+  isMember,
+  lineOf,
+  type Membership,
+  membershipText,
+} from './configuration/membership.ts';
+export type { MembershipObservation } from './server/membershipObservation.ts';
+export { hasBothQuorums, pendingOf } from './server/roles/reconfigState.ts';
+export { type ErrorCode, errorCodes } from './znodes/requests/errorCode.ts';
+export { pathMistake, sequentialPathMistake } from './znodes/requests/path.ts';
+export type { PartResult, Reply, ReplyBody } from './znodes/requests/reply.ts';
+export type { SessionObservation } from './server/sessions/observation.ts';
+export type { TransactionBody as ServiceChange } from './znodes/tree/transaction.ts';
+export type { WatchEvent } from './znodes/watches/watches.ts';
 export type { RelayCommand, RelayObservation } from './client/relayMessages.ts';
-export type { SessionMessage } from './sessions/messages.ts';
-export { passwordOf } from './sessions/sessionId.ts';
-export { FrameSplitter } from './wire/frames.ts';
+export type { SessionMessage } from './server/sessions/messages.ts';
+export { passwordOf } from './server/sessions/sessionId.ts';
+export { FrameSplitter } from './znodes/wire/frames.ts';
 export {
   type ConnectRequest,
   connectRequestFrame,
@@ -162,8 +173,8 @@ export {
   readConnectRequest,
   readConnectResponse,
   refusedSession,
-} from './wire/handshake.ts';
-export { JuteReader, MalformedFrame } from './wire/juteReader.ts';
-export { typeOfOpcode, xids } from './wire/opcode.ts';
-export { eventFrame, readReply, replyFrame } from './wire/replyFrame.ts';
-export { readRequest, requestFrame } from './wire/requestFrame.ts';
+} from './znodes/wire/handshake.ts';
+export { JuteReader, MalformedFrame } from './znodes/wire/juteReader.ts';
+export { typeOfOpcode, xids } from './znodes/wire/opcode.ts';
+export { eventFrame, readReply, replyFrame } from './znodes/wire/replyFrame.ts';
+export { readRequest, requestFrame } from './znodes/wire/requestFrame.ts';

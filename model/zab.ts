@@ -10,20 +10,20 @@
  * - every server: `sync` (the log writer), `commit` (the commit processor).
  */
 import { type Actor, assert, assertNever, type Input, type InputOf } from '../sim/index.ts';
-import { boot, openPorts, startStandalone } from './boot.ts';
+import { boot, openPorts, startStandalone } from './protocol/boot.ts';
 import { handleAsClient } from './client/client.ts';
 import { copyClient, newClient } from './client/clientState.ts';
-import { afterFiles } from './membership/afterFiles.ts';
-import { isOfFiles, onFileDone } from './membership/files.ts';
-import { dropClient, findClient, onClientAccepted } from './sessions/connection.ts';
-import { onClientMessage } from './sessions/clientPort.ts';
+import { afterFiles } from './protocol/membership/afterFiles.ts';
+import { isOfFiles, onFileDone } from './protocol/membership/files.ts';
+import { dropClient, findClient, onClientAccepted } from './server/sessions/connection.ts';
+import { onClientMessage } from './server/sessions/clientPort.ts';
 import {
   configurationOf,
   type EnsembleConfig,
   ownConfigurationOf,
   type StartArgument,
-} from './configuration.ts';
-import { onConnected, onRefused } from './connections/dial.ts';
+} from './configuration/configuration.ts';
+import { onConnected, onRefused } from './protocol/connections/dial.ts';
 import {
   handleAccepted,
   isAccepted,
@@ -31,48 +31,48 @@ import {
   onAcceptedClosed,
   onHandshakeTimeout,
   onUnread,
-} from './connections/listener.ts';
-import { addToRecvQueue, takeFromRecvQueue } from './connections/recvQueue.ts';
-import { toSend } from './connections/sendQueue.ts';
-import { isReading, onConnectionClosed, takeFromSendQueue } from './connections/workers.ts';
-import { onFinalizeTimeout, takeDesignatedRole } from './election/decide.ts';
-import { lookForLeader } from './election/lookForLeader.ts';
-import { onPollTimeout, takeNotification } from './election/mainLoop.ts';
-import { onReceived } from './election/workerReceiver.ts';
-import { leaveRole, NEXT_ROLE } from './endRole.ts';
-import { fold } from './fold.ts';
-import { initialDiskOf } from './initialDisk.ts';
-import { QUORUM_WAIT } from './leading/acknowledgements.ts';
-import { onLeaderDisk, onQuorumTimeout } from './leading/lead.ts';
-import { onHalfTick } from './leading/leaderLoop.ts';
-import { findHandler, LEARNER_READ } from './leading/leaderState.ts';
+} from './protocol/connections/listener.ts';
+import { addToRecvQueue, takeFromRecvQueue } from './protocol/connections/recvQueue.ts';
+import { toSend } from './protocol/connections/sendQueue.ts';
+import { isReading, onConnectionClosed, takeFromSendQueue } from './protocol/connections/workers.ts';
+import { onFinalizeTimeout, takeDesignatedRole } from './protocol/election/decide.ts';
+import { lookForLeader } from './protocol/election/lookForLeader.ts';
+import { onPollTimeout, takeNotification } from './protocol/election/mainLoop.ts';
+import { onReceived } from './protocol/election/workerReceiver.ts';
+import { leaveRole, NEXT_ROLE } from './protocol/endRole.ts';
+import { fold } from './server/fold.ts';
+import { initialDiskOf } from './server/initialDisk.ts';
+import { QUORUM_WAIT } from './protocol/leading/acknowledgements.ts';
+import { onLeaderDisk, onQuorumTimeout } from './protocol/leading/lead.ts';
+import { onHalfTick } from './protocol/leading/leaderLoop.ts';
+import { findHandler, LEARNER_READ } from './server/roles/leaderState.ts';
 import {
   onLearnerAccepted,
   onLearnerClosed,
   onLearnerPacket,
   onLearnerTimeout,
-} from './leading/packetsFromLearner.ts';
-import { sendPacket } from './leading/packetsToLearner.ts';
-import { dial, onLeaderConnected, onLeaderRefused } from './learning/followLeader.ts';
-import type { LearnerRole } from './learning/learnerRole.ts';
-import { CONNECT_RETRY, LEADER_READ } from './learning/learnerState.ts';
-import { loseLeader } from './learning/loseLeader.ts';
-import { onLeaderClosed, onLeaderPacket, onLearnerDisk } from './learning/packetsFromLeader.ts';
-import type { ZabMessage } from './message.ts';
-import { CLIENT_PORT, QUORUM_PORT } from './ports.ts';
-import { onQueued, onSynced } from './processors/commitProcessor.ts';
-import { catchUp, onCommitArrived } from './processors/lag.ts';
-import { onOwnRequest, onSubmitted } from './processors/prepProcessor.ts';
-import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './processors/syncProcessor.ts';
-import { copyServer, newServer, type Server, type ZabProcess } from './server.ts';
-import { onContainerCheck, onNextContainer } from './sessions/containers.ts';
-import { onServerCommand } from './serverCommand.ts';
-import { onExpiryTick } from './sessions/leaderSessions.ts';
-import { READ_ONLY, startReadOnly } from './sessions/readOnly.ts';
-import { onLocalExpiryTick } from './sessions/localSessions.ts';
-import { CONTAINERS, EXPIRY, LAG, LOCAL_EXPIRY, NEXT_CONTAINER } from './sessions/serviceState.ts';
-import { resolveTarget } from './targets.ts';
-import { isForServer, type ZabOutbox, type ZabVocabulary } from './vocabulary.ts';
+} from './protocol/leading/packetsFromLearner.ts';
+import { sendPacket } from './protocol/leading/packetsToLearner.ts';
+import { dial, onLeaderConnected, onLeaderRefused } from './protocol/learning/followLeader.ts';
+import type { LearnerRole } from './server/roles/learnerRole.ts';
+import { CONNECT_RETRY, LEADER_READ } from './server/roles/learnerState.ts';
+import { loseLeader } from './protocol/learning/loseLeader.ts';
+import { onLeaderClosed, onLeaderPacket, onLearnerDisk } from './protocol/learning/packetsFromLeader.ts';
+import type { ZabMessage } from './server/message.ts';
+import { CLIENT_PORT, QUORUM_PORT } from './configuration/ports.ts';
+import { onQueued, onSynced } from './protocol/processors/commitProcessor.ts';
+import { catchUp, onCommitArrived } from './protocol/processors/lag.ts';
+import { onOwnRequest, onSubmitted } from './protocol/processors/prepProcessor.ts';
+import { onEndOfLog, onFlushed, onSnapshotWritten, onToLog } from './protocol/processors/syncProcessor.ts';
+import { copyServer, newServer, type Server, type ZabProcess } from './server/server.ts';
+import { onContainerCheck, onNextContainer } from './server/sessions/containers.ts';
+import { onServerCommand } from './protocol/serverCommand.ts';
+import { onExpiryTick } from './server/sessions/leaderSessions.ts';
+import { READ_ONLY, startReadOnly } from './server/sessions/readOnly.ts';
+import { onLocalExpiryTick } from './server/sessions/localSessions.ts';
+import { CONTAINERS, EXPIRY, LAG, LOCAL_EXPIRY, NEXT_CONTAINER } from './server/sessions/serviceState.ts';
+import { resolveTarget } from './server/targets.ts';
+import { isForServer, type ZabOutbox, type ZabVocabulary } from './server/vocabulary.ts';
 
 /** @throws RangeError when the configuration names an unknown variant. */
 export function zab(config: EnsembleConfig): Actor<ZabProcess, ZabVocabulary> {

@@ -18,7 +18,7 @@ export interface Mutation {
 
 /** What a server does. Properties, clients, settings and texts are not its rules. */
 const RULES =
-  /^model\/(?:election|leading|learning|synchronization|processors|sessions|watches|requests|tree|database)\//;
+  /^model\/\w+\/(?:election|leading|learning|synchronization|processors|roles|sessions|watches|requests|tree|database)\//;
 
 /** @returns The same sample for the same seed, with as many of each kind as the code has in proportion. */
 export function sampleMutations(seed: string, count: number): readonly Mutation[] {
@@ -43,7 +43,8 @@ function mutationsIn(file: ts.SourceFile, path: string, checker: ts.TypeChecker)
   const add = (kind: Mutation['kind'], node: ts.Node, after: string): void => {
     const [start, end, before] = [node.getStart(), node.getEnd(), node.getText()];
     const nth = found.filter((other) => other.kind === kind && other.before === before).length;
-    const id = hashOf([path, kind, before, nth].join()).slice(0, 8);
+    // Without the layer: reasons for survivors are kept by these ids.
+    const id = hashOf([path.replace(/\/\w+/, ''), kind, before, nth].join()).slice(0, 8);
     found.push({
       id,
       path,

@@ -3,9 +3,9 @@
  * storage.
  */
 import { asServer, type ServiceRequest } from '../../model/index.ts';
-import { applyTransaction } from '../../model/tree/applyTransaction.ts';
-import { type DataTree, emptyTree } from '../../model/tree/dataTree.ts';
-import type { TransactionBody } from '../../model/tree/transaction.ts';
+import { applyTransaction } from '../../model/znodes/tree/applyTransaction.ts';
+import { type DataTree, emptyTree } from '../../model/znodes/tree/dataTree.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { cpuSeconds, keptBytes, measureInTurns, type Subject } from '../measure.ts';
 import { atMost, type Row, row } from '../row.ts';
 import type { EnsembleRun } from '../workloads/ensemble.ts';

@@ -1,8 +1,8 @@
 /** Settings that a live ensemble accepts and does not follow. Each gets a warning: a test harness often passes a whole configuration. */
 import { releaseMeant } from '../../model/index.ts';
-import { serviceRulesOf } from '../../model/requests/serviceRules.ts';
-import { readerOf } from '../../model/zooCfg/propertyNames.ts';
-import { isSettingKey } from '../../model/zooCfg/settings.ts';
+import { serviceRulesOf } from '../../model/znodes/requests/serviceRules.ts';
+import { readerOf } from '../../model/configuration/zooCfg/propertyNames.ts';
+import { isSettingKey } from '../../model/configuration/zooCfg/settings.ts';
 import type { Scenario } from '../../scenarios/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
 import { keyAndValue } from '../files/changes.ts';

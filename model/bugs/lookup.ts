@@ -1,6 +1,6 @@
 /** Finds a bug by its name or by one of its JIRA ids, as `--bug` does. */
 import { DEFAULT_RELEASE, type Release } from '../release.ts';
-import { type VariantName, variantNames } from '../variants.ts';
+import { type VariantName, variantNames } from './variants.ts';
 import { type BugRecord, releaseBugs, variantBugs } from './catalogue.ts';
 
 /** What to switch on for a bug to show. */

@@ -1,5 +1,5 @@
 /** What each variant is called, and what a server does differently with it, for those who read about them: a run needs their names alone. */
-import { type VariantName, variantNames } from '../variants.ts';
+import { type VariantName, variantNames } from './variants.ts';
 import { reconfigTexts } from './reconfigTexts.ts';
 
 export interface Variant {

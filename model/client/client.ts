@@ -3,8 +3,8 @@
  * no other. Otherwise it finds one by itself, and another when that fails. Requests are never sent twice.
  */
 import { assert, AssertionError, assertNever, type Input } from '../../sim/index.ts';
-import type { Operation, ZabMessage } from '../message.ts';
-import { type ClientOutbox, isForServer, type ZabOutbox, type ZabVocabulary } from '../vocabulary.ts';
+import type { Operation, ZabMessage } from '../server/message.ts';
+import { type ClientOutbox, isForServer, type ZabOutbox, type ZabVocabulary } from '../server/vocabulary.ts';
 import type { Client, OwnCommand } from './clientState.ts';
 import { connect, disconnect, expectReply, nextServer, retry } from './failover.ts';
 import { Tap } from './faults/tap.ts';

@@ -1,7 +1,7 @@
 /** What a client remembers, and how it begins. */
 import { Backlog } from '../../sim/index.ts';
-import type { Operation } from '../message.ts';
-import type { ClientRules } from './clientRules.ts';
+import type { Operation } from '../server/message.ts';
+import type { ClientRules } from '../configuration/clientRules.ts';
 import type { AskCommand, ClientCommand } from './command.ts';
 import type { Failover } from './failover.ts';
 import type { FaultState } from './faults/faultState.ts';

@@ -1,5 +1,5 @@
 /** What a story asks of a client. Plain data, in a kernel command whose `about` is the server to use. */
-import type { Request } from '../requests/request.ts';
+import type { Request } from '../znodes/requests/request.ts';
 import type { RelayCommand } from './relayMessages.ts';
 
 export type ClientCommand =

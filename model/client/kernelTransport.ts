@@ -1,6 +1,6 @@
 /** The transport of a story's client: the outbox of the kernel, for one input. */
-import { CLIENT_PORT } from '../ports.ts';
-import type { ClientOutbox } from '../vocabulary.ts';
+import { CLIENT_PORT } from '../configuration/ports.ts';
+import type { ClientOutbox } from '../server/vocabulary.ts';
 import type { Client } from './clientState.ts';
 import type { Transport } from './failover.ts';
 import type { ClientTimer, StoryPolicy } from './policy.ts';

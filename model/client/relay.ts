@@ -3,9 +3,9 @@
  * command, and what it hears is an observation.
  */
 import { assert, Backlog, type ConnectionId, type InputOf, SharedMap } from '../../sim/index.ts';
-import { CLIENT_PORT } from '../ports.ts';
-import type { SessionMessage } from '../sessions/messages.ts';
-import type { ClientOutbox, ZabVocabulary } from '../vocabulary.ts';
+import { CLIENT_PORT } from '../configuration/ports.ts';
+import type { SessionMessage } from '../server/sessions/messages.ts';
+import type { ClientOutbox, ZabVocabulary } from '../server/vocabulary.ts';
 import type { RelayCommand } from './relayMessages.ts';
 
 type Asked = Extract<SessionMessage, { readonly type: 'ask' }>;

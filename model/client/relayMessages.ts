@@ -1,6 +1,6 @@
 /** What programs outside the simulation send through `relay.ts`, and what they receive. */
-import type { Request } from '../requests/request.ts';
-import type { SessionMessage } from '../sessions/messages.ts';
+import type { Request } from '../znodes/requests/request.ts';
+import type { SessionMessage } from '../server/sessions/messages.ts';
 
 export interface RelayCommand {
   readonly do: 'relay';

@@ -5,13 +5,13 @@
  * Source: `ClientCnxn.SendThread.primeConnection`, `onConnected`, `readResponse`.
  */
 import { assert, Backlog } from '../../sim/index.ts';
-import type { ClientRules } from './clientRules.ts';
-import type { Reply } from '../requests/reply.ts';
-import type { Request, RequestType } from '../requests/request.ts';
-import type { ConnectRequest } from '../sessions/connecting.ts';
-import type { SessionMessage } from '../sessions/messages.ts';
-import type { WatchEvent } from '../watches/watches.ts';
-import { xids } from '../wire/opcode.ts';
+import type { ClientRules } from '../configuration/clientRules.ts';
+import type { Reply } from '../znodes/requests/reply.ts';
+import type { Request, RequestType } from '../znodes/requests/request.ts';
+import type { ConnectRequest } from '../server/sessions/connecting.ts';
+import type { SessionMessage } from '../server/sessions/messages.ts';
+import type { WatchEvent } from '../znodes/watches/watches.ts';
+import { xids } from '../znodes/wire/opcode.ts';
 import {
   connect,
   connectTimeoutUs,

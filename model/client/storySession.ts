@@ -1,11 +1,11 @@
 /** Drives the session client for the znode steps of a story. Inputs come from the kernel, and results become rows of the trace. */
 import type { Input } from '../../sim/index.ts';
-import { replyBytes } from '../requests/frameBytes.ts';
-import type { Reply } from '../requests/reply.ts';
-import type { Request } from '../requests/request.ts';
-import type { SessionMessage } from '../sessions/messages.ts';
-import type { ClientOutbox, ZabVocabulary } from '../vocabulary.ts';
-import type { WatchEvent } from '../watches/watches.ts';
+import { replyBytes } from '../znodes/requests/frameBytes.ts';
+import type { Reply } from '../znodes/requests/reply.ts';
+import type { Request } from '../znodes/requests/request.ts';
+import type { SessionMessage } from '../server/sessions/messages.ts';
+import type { ClientOutbox, ZabVocabulary } from '../server/vocabulary.ts';
+import type { WatchEvent } from '../znodes/watches/watches.ts';
 import type { Client } from './clientState.ts';
 import type { AskCommand } from './command.ts';
 import type { Pending } from './failover.ts';
@@ -123,7 +123,7 @@ class StoryDriver implements SessionDriver {
   }
 }
 
-/** One literal for all copies: see `leading/leaderState.ts`. */
+/** One literal for all copies: see `roles/leaderState.ts`. */
 const copyOf = (handle: Readonly<Handle>): Handle => ({
   rules: handle.rules,
   isReadOnly: handle.isReadOnly,

@@ -4,9 +4,9 @@
  * Source: `ZKWatchManager.materialize`, `ZooKeeper.WatchRegistration`, `ClientCnxn.SendThread.primeConnection`.
  */
 import { SharedMap } from '../../sim/index.ts';
-import type { ErrorCode } from '../requests/errorCode.ts';
-import type { ReadRequest, Request } from '../requests/request.ts';
-import type { WatchEvent } from '../watches/watches.ts';
+import type { ErrorCode } from '../znodes/requests/errorCode.ts';
+import type { ReadRequest, Request } from '../znodes/requests/request.ts';
+import type { WatchEvent } from '../znodes/watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
 import type { Pending } from './failover.ts';
 

@@ -1,12 +1,12 @@
 /** What a server acknowledges is on its disk, whatever happens to its power; and in its memory before it serves. */
 import { type Disk, type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
-import type { Snapshot, StoredRecord } from '../database/database.ts';
-import type { ZabObservation } from '../observation.ts';
+import type { Snapshot, StoredRecord } from '../server/database/database.ts';
+import type { ZabObservation } from '../server/observation.ts';
 import type { ReleaseRules } from '../release.ts';
-import { asServer, lastLoggedZxid, type ZabProcess } from '../server.ts';
+import { asServer, lastLoggedZxid, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { treeOf } from './sequences.ts';
-import { stepsOf } from '../synchronization/newLeader.ts';
+import { stepsOf } from '../protocol/synchronization/newLeader.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 
 /** Source: `SyncRequestProcessor.flush` passes on what it has synced; on a leader to `AckRequestProcessor`, on a follower to `SendAckRequestProcessor`. */

@@ -1,6 +1,6 @@
 /** The checks of the properties in `catalogue.ts`, in its order. Written by `npm run properties`. */
 import type { Property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader, historyBeforeServing } from './acknowledgements.ts';
 import { agreement } from './agreement.ts';
 import { eventsAsPredicted, repliesAsPredicted, writesInClientOrder } from './asPredicted.ts';

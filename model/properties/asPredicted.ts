@@ -1,6 +1,6 @@
 /** Clients receive what one sequential server would send: see `reference/`. */
 import { type Property, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { type Predictions, predictions } from './predictions.ts';
 
 const comparing = (

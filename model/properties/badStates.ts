@@ -1,7 +1,7 @@
 import { type DiskContents, HELD, property } from '../../sim/index.ts';
-import type { Snapshot } from '../database/database.ts';
-import type { ZabObservation } from '../observation.ts';
-import type { ZabProcess } from '../server.ts';
+import type { Snapshot } from '../server/database/database.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import type { ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 
 /** Index: sid; 0 without one. */

@@ -3,8 +3,8 @@
  * knows in chains; a server's tree has the hash of its own history, so that whether the two agree is one comparison, however long they are.
  */
 import { SharedLog } from '../../sim/index.ts';
-import type { HashWords, LogRecord } from '../database/record.ts';
-import { extended, isSameHash, type Tree } from '../database/tree.ts';
+import type { HashWords, LogRecord } from '../server/database/record.ts';
+import { extended, isSameHash, type Tree } from '../server/database/tree.ts';
 import type { Zxid } from '../zxid.ts';
 
 /** One transaction. Versions of a chain share storage. */

@@ -1,7 +1,7 @@
 /** In which order a client sees what happens. */
 import { HELD, property } from '../../sim/index.ts';
-import { OF_SESSIONS, type Requests, requests } from '../outcomes/requests.ts';
-import type { ZabProcess } from '../server.ts';
+import { OF_SESSIONS, type Requests, requests } from '../client/outcomes/requests.ts';
+import type { ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 

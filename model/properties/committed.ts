@@ -6,8 +6,8 @@
  * losses, for a restart forgets it.
  */
 import type { ProcessStates, SeenObservation } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import {
   areComparable,

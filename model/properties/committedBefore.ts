@@ -3,14 +3,14 @@
  * that ran alone writes. Clients have their answers to them, so no leader may lack them.
  */
 import type { ProcessId, ProcessStates } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { Tree } from '../database/tree.ts';
-import { priorRecord } from '../initialDisk.ts';
-import { containsQuorum } from '../quorum.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { Tree } from '../server/database/tree.ts';
+import { priorRecord } from '../server/initialDisk.ts';
+import { containsQuorum } from '../configuration/quorum.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { isSameRecord } from './chain.ts';
-import type { StoredRecord } from '../database/database.ts';
+import type { StoredRecord } from '../server/database/database.ts';
 
 /** The last zxid of each kind, in rising order. */
 export type CommittedBefore = readonly Zxid[];

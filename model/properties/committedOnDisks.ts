@@ -6,10 +6,10 @@ import {
   type ProcessStates,
   property,
 } from '../../sim/index.ts';
-import type { Snapshot, StoredRecord } from '../database/database.ts';
-import type { ZabObservation } from '../observation.ts';
-import { containsQuorum } from '../quorum.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { Snapshot, StoredRecord } from '../server/database/database.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { containsQuorum } from '../configuration/quorum.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 
 interface Ghost {

@@ -3,15 +3,15 @@
  * disagree about the order, or a committed write is lost, there is no such order. Other properties report that, and nothing more is predicted.
  */
 import { Backlog, type ProcessId, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabObservation } from '../observation.ts';
-import type { Requests } from '../outcomes/requests.ts';
-import { type Sent, sentAs } from '../outcomes/sent.ts';
-import { isServing } from '../processors/serving.ts';
-import { isWrite, type Request } from '../requests/request.ts';
-import { serviceRulesOf } from '../requests/serviceRules.ts';
-import { asServer, type Server, type ZabProcess } from '../server.ts';
-import { bytesOf } from '../wire/utf8.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import type { Requests } from '../client/outcomes/requests.ts';
+import { type Sent, sentAs } from '../client/outcomes/sent.ts';
+import { isServing } from '../server/serving.ts';
+import { isWrite, type Request } from '../znodes/requests/request.ts';
+import { serviceRulesOf } from '../znodes/requests/serviceRules.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { bytesOf } from '../znodes/wire/utf8.ts';
 import type { Zxid } from '../zxid.ts';
 import {
   type Asked,

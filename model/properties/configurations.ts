@@ -4,12 +4,12 @@
  * Source: Shraer, Reed, Malkhi and Junqueira, "Dynamic Reconfiguration of Primary/Backup Clusters"; `QuorumPeer.processReconfig`.
  */
 import { type DiskFault, HELD, type Knowledge, property } from '../../sim/index.ts';
-import { keepsFiles } from '../membership/files.ts';
-import { hasSameMembers, type Membership } from '../membership/membership.ts';
-import { pendingOf } from '../membership/reconfigState.ts';
-import type { ZabObservation } from '../observation.ts';
-import { containsQuorum } from '../quorum.ts';
-import { asServer, type Server, type ZabProcess } from '../server.ts';
+import { keepsFiles } from '../protocol/membership/files.ts';
+import { hasSameMembers, type Membership } from '../configuration/membership.ts';
+import { pendingOf } from '../server/roles/reconfigState.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { containsQuorum } from '../configuration/quorum.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail, recoveryBoundMs } from './quietTail.ts';

@@ -1,6 +1,6 @@
 import { HELD, type ProcessStates, property } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { counterOf, epochOf } from '../zxid.ts';
 import { linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';

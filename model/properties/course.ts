@@ -1,6 +1,6 @@
 /** What most properties know of a run: what leaders have proposed, what is committed, and what each server has delivered. */
 import type { Knowledge, SeenObservation } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { type Committed, COMMITTING, type Lost, nothingCommitted, noteCommitted } from './committed.ts';
 import { noProposals, noteProposals, PROPOSING, type Proposals } from './proposals.ts';
 import { copySequences, type Delivered, follow, noSequences, SERVING, type Sequences } from './sequences.ts';

@@ -1,7 +1,7 @@
 import { HELD, type ProcessStates, property } from '../../sim/index.ts';
-import { CONFIG_PATH } from '../membership/membership.ts';
-import { type Requests, requests } from '../outcomes/requests.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { CONFIG_PATH } from '../configuration/membership.ts';
+import { type Requests, requests } from '../client/outcomes/requests.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 
 interface Ghost {

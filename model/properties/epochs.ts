@@ -1,6 +1,6 @@
 import { type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import type { ZabProcess } from '../server/server.ts';
 
 interface Epochs {
   readonly accepted: number;

@@ -1,6 +1,6 @@
 import { HELD, property, SharedLog } from '../../sim/index.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
-import type { ZabProcess } from '../server.ts';
+import type { SessionObservation } from '../server/sessions/observation.ts';
+import type { ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 
 /** What the first server to apply a transaction came to, with the row that says so. */

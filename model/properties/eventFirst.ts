@@ -1,10 +1,10 @@
 /** The event of a watch comes before any answer that shows the change. */
 import { type Finding, HELD, property, SharedMap } from '../../sim/index.ts';
-import type { Answered, ClientRequest } from '../outcomes/replies.ts';
-import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
-import { permissions } from '../requests/accessControl.ts';
-import type { ZabProcess } from '../server.ts';
-import type { WatchEvent } from '../watches/watches.ts';
+import type { Answered, ClientRequest } from '../client/outcomes/replies.ts';
+import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../client/outcomes/requests.ts';
+import { permissions } from '../znodes/requests/accessControl.ts';
+import type { ZabProcess } from '../server/server.ts';
+import type { WatchEvent } from '../znodes/watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { allowsAll } from './reference/writes.ts';

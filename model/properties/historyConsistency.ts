@@ -1,8 +1,8 @@
 import { type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
-import { firstBeyond, newestSnapshot, type StoredRecord } from '../database/database.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type Server, type ZabProcess } from '../server.ts';
+import { firstBeyond, newestSnapshot, type StoredRecord } from '../server/database/database.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import {
   areComparable,
   type Chain,

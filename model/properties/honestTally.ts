@@ -1,10 +1,10 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { StateChanged } from '../electionObservation.ts';
-import { hasSameMembers } from '../membership/membership.ts';
-import type { ZabObservation } from '../observation.ts';
-import { isVoter, type QuorumSystem } from '../quorum.ts';
-import { asServer, type ZabProcess } from '../server.ts';
-import { isSameVote, type Vote } from '../vote.ts';
+import type { StateChanged } from '../server/electionObservation.ts';
+import { hasSameMembers } from '../configuration/membership.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { isVoter, type QuorumSystem } from '../configuration/quorum.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
+import { isSameVote, type Vote } from '../server/vote.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 
 /** One vote that a server really proposed or decided, linked to the one before. It survives the server's crashes. */

@@ -1,6 +1,6 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
 import { indexOfRecord } from './chain.ts';
 import { type Course, course } from './course.ts';

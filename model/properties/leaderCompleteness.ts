@@ -1,5 +1,5 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
 

@@ -1,5 +1,5 @@
 import { HELD, property } from '../../sim/index.ts';
-import { isStandalone, type ZabProcess } from '../server.ts';
+import { isStandalone, type ZabProcess } from '../server/server.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 
 interface Ghost {

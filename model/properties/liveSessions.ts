@@ -14,9 +14,9 @@ import {
   SharedMap,
 } from '../../sim/index.ts';
 import { disturbanceIn } from '../client/faults/clientFault.ts';
-import { type Caller, type RequestEvent, type Requests, requests } from '../outcomes/requests.ts';
-import { asServer, type Server, type ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
+import { type Caller, type RequestEvent, type Requests, requests } from '../client/outcomes/requests.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import type { SessionObservation } from '../server/sessions/observation.ts';
 import { isNear } from './nearClients.ts';
 import { type QuietTail, quietTail } from './quietTail.ts';
 

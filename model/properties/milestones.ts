@@ -1,6 +1,6 @@
 /** Places of an election and of a leader's life that a search must reach. */
-import type { StepDownReason } from '../observation.ts';
-import { asServer } from '../server.ts';
+import type { StepDownReason } from '../server/observation.ts';
+import { asServer } from '../server/server.ts';
 import { reached } from './reached.ts';
 
 export const voteChanged = reached('vote changed', 'voteChanged');

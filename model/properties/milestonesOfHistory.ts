@@ -1,8 +1,8 @@
 /** Places of synchronisation, broadcast and recovery that a search must reach. */
 import { type Property, property } from '../../sim/index.ts';
-import type { StoredRecord } from '../database/database.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { StoredRecord } from '../server/database/database.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { counterOf } from '../zxid.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';

@@ -1,7 +1,7 @@
 /** Clients to which something is owed once faults have ended. */
 import type { ProcessStates } from '../../sim/index.ts';
-import type { Caller } from '../outcomes/requests.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { Caller } from '../client/outcomes/requests.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import type { QuietTail } from './quietTail.ts';
 import { bearableUs } from './slowServers.ts';
 

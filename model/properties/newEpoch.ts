@@ -1,6 +1,6 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import type { ZabProcess } from '../server/server.ts';
 
 /** The highest epoch that a leader has received while it looks for its own. */
 interface Promised {

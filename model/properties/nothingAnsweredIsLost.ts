@@ -1,11 +1,11 @@
 import { HELD, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { beginsWith, firstDifference, linksUpTo } from './chain.ts';
 import { type CommittedBefore, committedBefore, lackedOf } from './committedBefore.ts';
 import { type Course, course } from './course.ts';
 import { type Sequences, treeOf } from './sequences.ts';
-import { type Answered, answeredIn, REPLYING } from '../outcomes/replies.ts';
+import { type Answered, answeredIn, REPLYING } from '../client/outcomes/replies.ts';
 
 interface Ghost {
   /** What was answered before the run; null until a server starts. */

@@ -1,8 +1,8 @@
 import { HELD, property, type ProcessStates } from '../../sim/index.ts';
-import { isQuorum } from '../election/tally.ts';
-import { backersOf } from '../leader.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { isQuorum } from '../protocol/election/tally.ts';
+import { backersOf } from '../server/leader.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 
 interface Leadership {
   readonly id: number;

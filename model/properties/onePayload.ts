@@ -1,8 +1,8 @@
 /** A zxid stands for one transaction, wherever and whenever. Only a standalone server reuses the zxid of one that it lost in a crash. */
 import { HELD, property, SharedLog } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabObservation } from '../observation.ts';
-import { isStandalone, type ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { isStandalone, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { countUpTo, isSameRecord } from './chain.ts';
 

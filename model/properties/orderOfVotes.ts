@@ -1,7 +1,7 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { VoteCompared } from '../electionObservation.ts';
-import type { ZabProcess } from '../server.ts';
-import { isSameVote, type Vote } from '../vote.ts';
+import type { VoteCompared } from '../server/electionObservation.ts';
+import type { ZabProcess } from '../server/server.ts';
+import { isSameVote, type Vote } from '../server/vote.ts';
 
 /** Two votes that a server compared, linked to the pair before. */
 interface Preference {

@@ -7,7 +7,7 @@ import {
   type ProcessStates,
   type SeenObservation,
 } from '../../sim/index.ts';
-import { type Answered, answeredIn, isReadOnlyIn, takesZxid } from '../outcomes/replies.ts';
+import { type Answered, answeredIn, isReadOnlyIn, takesZxid } from '../client/outcomes/replies.ts';
 import {
   type Caller,
   noteRequests,
@@ -15,12 +15,12 @@ import {
   type RequestEvent,
   type Requests,
   requests,
-} from '../outcomes/requests.ts';
-import { withLost } from '../outcomes/sent.ts';
-import type { Request } from '../requests/request.ts';
-import type { ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
-import { textOf } from '../wire/utf8.ts';
+} from '../client/outcomes/requests.ts';
+import { withLost } from '../client/outcomes/sent.ts';
+import type { Request } from '../znodes/requests/request.ts';
+import type { ZabProcess } from '../server/server.ts';
+import type { SessionObservation } from '../server/sessions/observation.ts';
+import { textOf } from '../znodes/wire/utf8.ts';
 import { type CommittedOrder, noteOrder, ORDERING } from './committedOrder.ts';
 import { indexAfter, type Step, stepAt } from './reference/order.ts';
 import { type Judgement, judgeRead, judgeWrite } from './reference/replies.ts';

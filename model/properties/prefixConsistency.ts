@@ -1,5 +1,5 @@
 import { HELD, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { firstDifference } from './chain.ts';
 import { comparedLength, type Course, course } from './course.ts';
 import { SERVING, treeOf } from './sequences.ts';

@@ -1,7 +1,7 @@
 import { HELD, type ProcessStates, property, type SharedLog } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabObservation } from '../observation.ts';
-import type { ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { epochOf, makeZxid } from '../zxid.ts';
 import { beginsWith, type Chain, firstDifference, indexOfRecord, isSameRecord, linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';

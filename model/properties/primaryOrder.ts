@@ -1,7 +1,7 @@
 /** In which order a server delivers what leaders proposed. */
 import { HELD, property } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
 import { indexOfRecord, isSameRecord } from './chain.ts';
 import { type Course, course } from './course.ts';

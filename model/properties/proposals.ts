@@ -1,8 +1,8 @@
 /** What leaders have proposed, and what was on disks before the run. */
 import { type ProcessStates, type SeenObservation, SharedLog } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
 import { countUpTo, indexOfRecord } from './chain.ts';
 import { treeOf } from './sequences.ts';

@@ -6,12 +6,12 @@
  */
 import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Target } from '../../sim/index.ts';
 import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
-import type { Configuration } from '../configuration.ts';
-import { hasBothQuorums } from '../membership/reconfigState.ts';
-import { containsQuorum, isVoter } from '../quorum.ts';
-import { asServer, type Server, type ZabProcess } from '../server.ts';
+import type { Configuration } from '../configuration/configuration.ts';
+import { hasBothQuorums } from '../server/roles/reconfigState.ts';
+import { containsQuorum, isVoter } from '../configuration/quorum.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { bearableUs, slowedBy } from './slowServers.ts';
-import { isLag } from '../vocabulary.ts';
+import { isLag } from '../server/vocabulary.ts';
 import { mapped } from '../../sim/data/mapped.ts';
 
 /** What disturbs: faults, links that flap, processes that end themselves; and starts, for whom to count on is known once they have read their disks; and other quorums. */

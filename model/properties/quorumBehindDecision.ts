@@ -1,7 +1,7 @@
 import { HELD, property } from '../../sim/index.ts';
-import { hasBothQuorums } from '../membership/reconfigState.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { hasBothQuorums } from '../server/roles/reconfigState.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 
 interface Ghost {
   /** The round in which each server is; index: sid. */

@@ -1,7 +1,7 @@
 /** Properties of mood `sometimes`: places that a search must reach, or its silence about everything else proves nothing. */
 import { type ProcessStates, type Property, property } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import type { ZabProcess } from '../server/server.ts';
 
 type Kind = ZabObservation['kind'];
 type ObservationOf<K extends Kind> = Extract<ZabObservation, { readonly kind: K }>;

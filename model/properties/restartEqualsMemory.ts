@@ -1,8 +1,8 @@
 import { type DiskFault, type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
-import { newestSnapshot, type StoredRecord } from '../database/database.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { newestSnapshot, type StoredRecord } from '../server/database/database.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
 import { type Chain, commonLength, indexInChain, isSameRecord } from './chain.ts';
 import { COMMITTING } from './committed.ts';

@@ -5,9 +5,9 @@
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
 import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
-import { isServing } from '../processors/serving.ts';
-import { asServer, type ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
+import { isServing } from '../server/serving.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
+import type { SessionObservation } from '../server/sessions/observation.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { stepAt } from './reference/order.ts';

@@ -1,8 +1,8 @@
 /** A server may refuse or disconnect a client now and then. While nothing is wrong, it must not do so each time. */
 import type { Finding, ProcessStates, SeenObservation } from '../../sim/index.ts';
 import type { ClientCommand } from '../client/command.ts';
-import { servesClients } from '../processors/serving.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { servesClients } from '../server/serving.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { establishedLeader, type QuietTail } from './quietTail.ts';
 
 /** The writes that a client was given since its last reply, the last fault and the last change of a role. */

@@ -8,10 +8,10 @@
  * Source: the delivered sequence of the Zab paper's properties, for a server that keeps its tree over restarts.
  */
 import type { ProcessStates, SeenObservation } from '../../sim/index.ts';
-import type { LogRecord } from '../database/record.ts';
-import type { Tree } from '../database/tree.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { Tree } from '../server/database/tree.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { areComparable, type Chain, emptyChain, isSameRecord, linked } from './chain.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 

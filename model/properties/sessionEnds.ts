@@ -1,10 +1,10 @@
 /** How sessions end: by a transaction that the leader proposes, and with all that they own. */
 import { HELD, property } from '../../sim/index.ts';
-import { znodesOf } from '../database/tree.ts';
-import { isServing } from '../processors/serving.ts';
-import { asServer, type ZabProcess } from '../server.ts';
-import type { SessionObservation } from '../sessions/observation.ts';
-import { elapsedMs } from '../sessions/serviceState.ts';
+import { znodesOf } from '../server/database/tree.ts';
+import { isServing } from '../server/serving.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
+import type { SessionObservation } from '../server/sessions/observation.ts';
+import { elapsedMs } from '../server/sessions/serviceState.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { stepAt } from './reference/order.ts';
 

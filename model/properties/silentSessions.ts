@@ -5,7 +5,7 @@
  */
 import { HELD, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
 import type { ClientCommand } from '../client/command.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { stepAt } from './reference/order.ts';

@@ -8,9 +8,9 @@ import {
   type ProcessStates,
   type Target,
 } from '../../sim/index.ts';
-import { asServer, type Server, type ZabProcess } from '../server.ts';
-import { resolveTarget } from '../targets.ts';
-import { isLag } from '../vocabulary.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { resolveTarget } from '../server/targets.ts';
+import { isLag } from '../server/vocabulary.ts';
 
 /** The clocks of the kernel count millionths of the true rate. */
 const TRUE_RATE_PPM = 1_000_000;

@@ -1,6 +1,6 @@
 import { type Finding, HELD, type ProcessStates, property, SharedLog } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { type Chain, commonLength, countUpTo, linksUpTo } from './chain.ts';
 import { COMMITTING } from './committed.ts';

@@ -1,6 +1,6 @@
 import { HELD, type ProcessStates, property } from '../../sim/index.ts';
-import { type Caller, OF_SESSIONS } from '../outcomes/requests.ts';
-import type { ZabProcess } from '../server.ts';
+import { type Caller, OF_SESSIONS } from '../client/outcomes/requests.ts';
+import type { ZabProcess } from '../server/server.ts';
 import { isNear } from './nearClients.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { DISTURBING, type QuietTail, quietTail } from './quietTail.ts';

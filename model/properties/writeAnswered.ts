@@ -1,5 +1,5 @@
 import { HELD, type ProcessStates, property } from '../../sim/index.ts';
-import { type ClientRequest, takesZxid } from '../outcomes/replies.ts';
+import { type ClientRequest, takesZxid } from '../client/outcomes/replies.ts';
 import {
   type Caller,
   type Pending,
@@ -7,8 +7,8 @@ import {
   type RequestEvent,
   type Requests,
   requests,
-} from '../outcomes/requests.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+} from '../client/outcomes/requests.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { type Retries, withRetry } from './retriedWrites.ts';
 

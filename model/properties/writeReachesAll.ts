@@ -1,6 +1,6 @@
 import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
-import type { ZabObservation } from '../observation.ts';
-import { asServer, type ZabProcess } from '../server.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 

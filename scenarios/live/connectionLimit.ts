@@ -1,5 +1,5 @@
 /** `maxClientCnxns` for connections from outside. Without that setting each is accepted, as tests with many clients in one process need. */
-import { CONNECTIONS_BY_DEFAULT, isOneTooMany } from '../../model/sessions/limits.ts';
+import { CONNECTIONS_BY_DEFAULT, isOneTooMany } from '../../model/server/sessions/limits.ts';
 
 export type ConnectionNews =
   | {

@@ -5,8 +5,8 @@
  * With a clock, virtual time follows it. Without one, time passes only while a caller waits, so the same calls give the same run.
  * A transport calls `connect` for each connection, which can be a socket or a client in this process.
  */
-import { OversizeFrame } from '../../model/wire/frames.ts';
-import { MalformedFrame } from '../../model/wire/juteReader.ts';
+import { OversizeFrame } from '../../model/znodes/wire/frames.ts';
+import { MalformedFrame } from '../../model/znodes/wire/juteReader.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import type { Judge, JudgeNews } from './judge.ts';
 import { LiveEnsemble } from './liveEnsemble.ts';

@@ -15,8 +15,8 @@ import {
   type ZabVocabulary,
   znodesOf,
 } from '../../model/index.ts';
-import { type Configuration, configurationOf } from '../../model/configuration.ts';
-import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
+import { type Configuration, configurationOf } from '../../model/configuration/configuration.ts';
+import { expiriesAfter, noExpiries } from '../../model/client/outcomes/expiries.ts';
 import { type DiskContents, type Fault, type PropertyVerdict, Run } from '../../sim/index.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../story/resolve/resolve.ts';

@@ -2,7 +2,7 @@
 import { counterOf, isServing, releaseMeant } from '../../model/index.ts';
 import { rulesOf } from '../../model/release.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
-import { textOf } from '../../model/wire/utf8.ts';
+import { textOf } from '../../model/znodes/wire/utf8.ts';
 import { listServers } from '../story/resolve/listServers.ts';
 import { SERVER_ID_MAX } from '../story/words/vocabulary.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';

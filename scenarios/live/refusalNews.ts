@@ -1,8 +1,8 @@
 /** Why a client outside loses its connection or gets no session, where it cannot tell by itself. */
-import type { Configuration } from '../../model/configuration.ts';
+import type { Configuration } from '../../model/configuration/configuration.ts';
 import type { ZabObservation } from '../../model/index.ts';
-import { replyBytes } from '../../model/requests/frameBytes.ts';
-import type { Excess, ReadOnlyRefusal } from '../../model/sessions/observation.ts';
+import { replyBytes } from '../../model/znodes/requests/frameBytes.ts';
+import type { Excess, ReadOnlyRefusal } from '../../model/server/sessions/observation.ts';
 import type { SeenObservation } from '../../sim/index.ts';
 
 export type RefusalNews =

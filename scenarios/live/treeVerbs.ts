@@ -3,11 +3,11 @@
  * a transaction of the leader itself, and a read looks into the memory of a server.
  */
 import { type Server, znodesAt, znodesOf } from '../../model/index.ts';
-import { NO_SESSION } from '../../model/sessions/sessionId.ts';
-import { pathsDownTo } from '../../model/tree/dataTree.ts';
-import type { TransactionBody } from '../../model/tree/transaction.ts';
-import { statOf } from '../../model/tree/znode.ts';
-import { textOf } from '../../model/wire/utf8.ts';
+import { NO_SESSION } from '../../model/server/sessions/sessionId.ts';
+import { pathsDownTo } from '../../model/znodes/tree/dataTree.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
+import { statOf } from '../../model/znodes/tree/znode.ts';
+import { textOf } from '../../model/znodes/wire/utf8.ts';
 import type { AuthoredStep } from '../story/authored/authoredStep.ts';
 import { readIntervention } from '../story/intervention/readIntervention.ts';
 import { requireServer } from '../story/resolve/servers.ts';

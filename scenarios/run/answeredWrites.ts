@@ -1,10 +1,10 @@
 /** The writes whose clients were told that they succeeded, and whether a tree has one. */
 import { type LogRecord, znodesOf } from '../../model/index.ts';
-import type { Tree } from '../../model/database/tree.ts';
-import { answeredIn, type ClientRequest } from '../../model/outcomes/replies.ts';
-import type { PartResult, ReplyBody } from '../../model/requests/reply.ts';
-import type { TransactionBody } from '../../model/tree/transaction.ts';
-import { textOf } from '../../model/wire/utf8.ts';
+import type { Tree } from '../../model/server/database/tree.ts';
+import { answeredIn, type ClientRequest } from '../../model/client/outcomes/replies.ts';
+import type { PartResult, ReplyBody } from '../../model/znodes/requests/reply.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
+import { textOf } from '../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../sim/index.ts';
 import { refuseGuesses } from './misspeltFields.ts';
 

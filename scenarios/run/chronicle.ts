@@ -14,9 +14,9 @@ import type {
 } from '../../model/index.ts';
 import { type ProcessId, type Property, property, type SeenObservation, SharedMap } from '../../sim/index.ts';
 import type { AuthoredSessionState } from '../story/authored/authoredService.ts';
-import { EXPIRING, type Expiries, expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
-import { REPLYING, writtenPaths } from '../../model/outcomes/replies.ts';
-import { type RequestEvent, type Requests, requests } from '../../model/outcomes/requests.ts';
+import { EXPIRING, type Expiries, expiriesAfter, noExpiries } from '../../model/client/outcomes/expiries.ts';
+import { REPLYING, writtenPaths } from '../../model/client/outcomes/replies.ts';
+import { type RequestEvent, type Requests, requests } from '../../model/client/outcomes/requests.ts';
 
 /** A leader that a quorum has accepted. */
 export interface ElectionEntry {

@@ -1,7 +1,7 @@
 /** What an invariant sees of an ensemble at one moment, and what it has looked at. */
 import { readTree, znodesOf } from '../../model/index.ts';
-import type { Tree } from '../../model/database/tree.ts';
-import { pathMistake } from '../../model/requests/path.ts';
+import type { Tree } from '../../model/server/database/tree.ts';
+import { pathMistake } from '../../model/znodes/requests/path.ts';
 import { wrongArgument } from '../text/mistakes/wrongArgument.ts';
 import { type AnsweredWrite, treeHas } from './answeredWrites.ts';
 import { refuseGuesses } from './misspeltFields.ts';

@@ -1,7 +1,7 @@
 /** A transaction in a few characters, for pictures of logs. The same in each language. */
 import type { LogRecord } from '../../model/index.ts';
-import type { TransactionBody } from '../../model/tree/transaction.ts';
-import { textOf } from '../../model/wire/utf8.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
+import { textOf } from '../../model/znodes/wire/utf8.ts';
 
 export interface LogEntry {
   /** `red`, `x=1`, `+lock`, `−lock`. Empty if it changes no znode, as when a session is opened. */

@@ -2,9 +2,14 @@
 import type { ClientDisturbed, OperationName } from '../../model/client/faults/clientFault.ts';
 import { operationOf, pathsOf } from '../../model/client/faults/requestPattern.ts';
 import type { Reply, ZabObservation, ZabProcess } from '../../model/index.ts';
-import { type ClientRequest, takesZxid } from '../../model/outcomes/replies.ts';
-import { type Pending, type RequestEvent, type Requests, requests } from '../../model/outcomes/requests.ts';
-import type { TransactionBody } from '../../model/tree/transaction.ts';
+import { type ClientRequest, takesZxid } from '../../model/client/outcomes/replies.ts';
+import {
+  type Pending,
+  type RequestEvent,
+  type Requests,
+  requests,
+} from '../../model/client/outcomes/requests.ts';
+import type { TransactionBody } from '../../model/znodes/tree/transaction.ts';
 import { type Property, property, type SeenObservation } from '../../sim/index.ts';
 
 export interface LoggedRequest {

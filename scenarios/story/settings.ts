@@ -2,8 +2,8 @@
  * Changes to a story for one run: `tickTime=500`, `latency=2ms`, `start.4=0.5s`. The result is a story like any other. "What if 4 had been
  * earlier?" is one of these.
  */
-import { flagNames } from '../../model/flags.ts';
-import { fileKeyOf, fileValueOf, settingOfFileKey } from '../../model/zooCfg/index.ts';
+import { flagNames } from '../../model/configuration/flags.ts';
+import { fileKeyOf, fileValueOf, settingOfFileKey } from '../../model/configuration/zooCfg/index.ts';
 import { checkShape } from './shape/checkShape.ts';
 import { endEarly } from './resolve/endEarly.ts';
 import { resolveScenario } from './resolve/resolve.ts';

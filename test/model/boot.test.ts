@@ -11,8 +11,8 @@ import {
   type ZabStored,
   zxidAsPair,
 } from '../../model/index.ts';
-import { snapshotFile } from '../../model/database/database.ts';
-import { applyToTree, emptyTree } from '../../model/database/tree.ts';
+import { snapshotFile } from '../../model/server/database/database.ts';
+import { applyToTree, emptyTree } from '../../model/server/database/tree.ts';
 import { type DiskContents, SharedLog } from '../../sim/index.ts';
 import { ensemble, participants, Talk } from './ensemble.ts';
 import { txns } from './packets.ts';

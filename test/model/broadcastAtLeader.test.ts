@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { type EnsembleConfig, makeZxid, zxidAsPair } from '../../model/index.ts';
-import type { Operation } from '../../model/message.ts';
+import type { Operation } from '../../model/server/message.ts';
 import { ensemble, participants, type Talk } from './ensemble.ts';
 import {
   acks,

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { type LogRecord, makeZxid, recordOf, type Release, zxidAsPair } from '../../model/index.ts';
-import type { Operation } from '../../model/message.ts';
+import type { Operation } from '../../model/server/message.ts';
 import { ensemble, participants, type Talk } from './ensemble.ts';
 import { txn, txns } from './packets.ts';
 import {

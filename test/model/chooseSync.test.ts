@@ -10,11 +10,11 @@ import {
   type Zxid,
   zxidAsPair,
 } from '../../model/index.ts';
-import { addCommitted, type CommittedLog, committedLogOf } from '../../model/database/committedLog.ts';
-import { emptyDatabase, type StoredRecord } from '../../model/database/database.ts';
-import { applyToTree } from '../../model/database/tree.ts';
+import { addCommitted, type CommittedLog, committedLogOf } from '../../model/server/database/committedLog.ts';
+import { emptyDatabase, type StoredRecord } from '../../model/server/database/database.ts';
+import { applyToTree } from '../../model/server/database/tree.ts';
 import { rulesOf } from '../../model/release.ts';
-import { chooseSync, type SyncContext } from '../../model/synchronization/chooseSync.ts';
+import { chooseSync, type SyncContext } from '../../model/protocol/synchronization/chooseSync.ts';
 import { SharedLog } from '../../sim/index.ts';
 import { txn, txns } from './packets.ts';
 

@@ -1,7 +1,7 @@
 /** In which order a server executes what its clients ask and what is committed (`CommitProcessor`, `FinalRequestProcessor`). */
 import { describe, expect, it } from 'vitest';
 import { type LogRecord, makeZxid, recordOf, zxidAsPair } from '../../model/index.ts';
-import type { Operation } from '../../model/message.ts';
+import type { Operation } from '../../model/server/message.ts';
 import { ensemble, type Talk } from './ensemble.ts';
 import { txn } from './packets.ts';
 import {

@@ -1,7 +1,7 @@
 /** The loop of a leader that serves: pings, the quorum that still answers, and a proposal that is not acknowledged (`Leader.lead`). */
 import { describe, expect, it } from 'vitest';
 import { type LearnerHandler, makeZxid } from '../../model/index.ts';
-import { answersUntilTick } from '../../model/leading/contacts.ts';
+import { answersUntilTick } from '../../model/server/roles/contacts.ts';
 import { ensemble, participants, type Talk } from './ensemble.ts';
 import {
   acks,

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { makeZxid, type Release, votedZxid, zxidAsPair } from '../../model/index.ts';
-import { applyToTree, emptyTree } from '../../model/database/tree.ts';
-import type { QuorumPacket } from '../../model/message.ts';
+import { applyToTree, emptyTree } from '../../model/server/database/tree.ts';
+import type { QuorumPacket } from '../../model/server/message.ts';
 import { ensemble, participants, type Talk } from './ensemble.ts';
 import { txn, txns } from './packets.ts';
 import {

@@ -8,8 +8,8 @@ import {
   type ZabMessage,
 } from '../../model/index.ts';
 import { AssertionError } from '../../sim/index.ts';
-import type { LeaderRole, LearnerHandler } from '../../model/leading/leaderRole.ts';
-import type { Operation, QuorumPacket, Request } from '../../model/message.ts';
+import type { LeaderRole, LearnerHandler } from '../../model/server/roles/leaderRole.ts';
+import type { Operation, QuorumPacket, Request } from '../../model/server/message.ts';
 import { Talk, voteFor } from './ensemble.ts';
 import { packetText } from './packets.ts';
 

@@ -15,9 +15,9 @@ import {
   zab,
 } from '../../model/index.ts';
 import { copyClient, newClient } from '../../model/client/clientState.ts';
-import type { Operation, Request } from '../../model/message.ts';
-import type { Request as ServiceRequest } from '../../model/requests/request.ts';
-import { applyToTree, emptyTree } from '../../model/database/tree.ts';
+import type { Operation, Request } from '../../model/server/message.ts';
+import type { Request as ServiceRequest } from '../../model/znodes/requests/request.ts';
+import { applyToTree, emptyTree } from '../../model/server/database/tree.ts';
 import { Backlog, Digest, SharedLog, SharedMap } from '../../sim/index.ts';
 import { ensemble, Talk, voteFor } from './ensemble.ts';
 import { establishedLeader, servingFollower, submits } from './roles.ts';

@@ -1,7 +1,7 @@
 /** A server alone: no election, no quorum; what it has on disk is committed. */
 import { describe, expect, it } from 'vitest';
 import { makeZxid, readTree, serverState, zxidAsPair } from '../../model/index.ts';
-import type { Operation } from '../../model/message.ts';
+import type { Operation } from '../../model/server/message.ts';
 import { ensemble, Talk } from './ensemble.ts';
 import { clientConnects, clientSays, repliesTo } from './roles.ts';
 import { asks, at, startsClient, start, Story, writes } from './worlds.ts';

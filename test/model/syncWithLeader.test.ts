@@ -9,9 +9,9 @@ import {
   type Zxid,
   zxidAsPair,
 } from '../../model/index.ts';
-import { applyToTree, emptyTree } from '../../model/database/tree.ts';
-import { type Snapshot, snapshotFile } from '../../model/database/database.ts';
-import type { QuorumPacket } from '../../model/message.ts';
+import { applyToTree, emptyTree } from '../../model/server/database/tree.ts';
+import { type Snapshot, snapshotFile } from '../../model/server/database/database.ts';
+import type { QuorumPacket } from '../../model/server/message.ts';
 import { ensemble, participants, type Talk } from './ensemble.ts';
 import { txn, txns } from './packets.ts';
 import {

@@ -20,7 +20,7 @@ it('a profile counts helpers for their callers, and leaves out the bare loop', (
     node(3, 'model/properties/integrity', 'observe', [4]),
     node(4, 'model/properties/chain', 'countUpTo'),
     node(5, 'sim/data/backlog', 'push'),
-    node(6, 'model/server', 'copyServer'),
+    node(6, 'model/server/server', 'copyServer'),
     node(7, 'bench/yardstick', 'pop'),
     node(8, '', '(garbage collector)'),
   ];

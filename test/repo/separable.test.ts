@@ -79,7 +79,7 @@ describe('what a bundler takes from scenarios', () => {
       // The shapes against which built-in stories are checked.
       /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
       // A reconfig brings lines of a zoo.cfg, but no settings.
-      /^model\/zooCfg\/(?!(address|javaText|members|problem|properties|serverLine)\.ts$)/,
+      /^model\/configuration\/zooCfg\/(?!(address|javaText|members|problem|properties|serverLine)\.ts$)/,
       /^node_modules\/(fflate|yaml)\//,
     );
     expect(others).toEqual([]);

@@ -1,6 +1,6 @@
 /** Observations of every kind, with every reason there is: a new one must be added here, or this file does not compile. */
-import { usualAddresses } from '../../model/membership/membership.ts';
-import { majorityOf } from '../../model/membership/readMembership.ts';
+import { usualAddresses } from '../../model/configuration/membership.ts';
+import { majorityOf } from '../../model/znodes/requests/readMembership.ts';
 import { sessionObservations } from './sessionSamples.ts';
 import { makeZxid, recordOf, type Vote, type ZabObservation } from '../../model/index.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readEnsemble } from '../../model/zooCfg/index.ts';
+import { readEnsemble } from '../../model/configuration/zooCfg/index.ts';
 import { zooCfgInEnglish } from '../../scenarios/text/mistakes/zooCfg.ts';
 import { zooCfgInChinese } from '../../scenarios/text/mistakes/zh-CN/zooCfg.ts';
 import { ensembleExamples } from '../model/zooCfg/ensembleExamples.ts';

@@ -9,7 +9,7 @@ import {
   readConnectResponse,
   type SentRequest,
 } from '../../model/index.ts';
-import { JuteWriter } from '../../model/wire/juteWriter.ts';
+import { JuteWriter } from '../../model/znodes/wire/juteWriter.ts';
 import { anyone, TestClient } from './testClient.ts';
 
 describe('three servers', () => {

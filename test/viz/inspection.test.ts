@@ -1,6 +1,6 @@
 /** The panel Data shows what the servers have: trees side by side, sessions, watches. */
 import { describe, expect, it } from 'vitest';
-import { applyToTree, emptyTree, type Tree } from '../../model/database/tree.ts';
+import { applyToTree, emptyTree, type Tree } from '../../model/server/database/tree.ts';
 import { asServer, makeZxid, recordOf, znodesOf, zxidAsPair } from '../../model/index.ts';
 import { dataText } from '../../viz/tables/data/dataText.ts';
 import type { Inspection, InspectionAsked, NodeLine } from '../../viz/tables/data/inspection.ts';

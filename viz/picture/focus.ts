@@ -2,7 +2,7 @@
 import type { ProcessId, TraceRow } from '../../sim/index.ts';
 import type { InFlight } from '../trace/networkState.ts';
 import { type KnownRow, known } from '../trace/rows.ts';
-import { answeredIn } from '../../model/outcomes/replies.ts';
+import { answeredIn } from '../../model/client/outcomes/replies.ts';
 
 export interface Focus {
   /** 0: the outside world. */

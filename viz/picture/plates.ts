@@ -1,5 +1,5 @@
 /** What is drawn beside a server, running or not: its epoch and zxid, its last log entries, and what can be done to it. */
-import { weightOf } from '../../model/quorum.ts';
+import { weightOf } from '../../model/configuration/quorum.ts';
 import { zxidAsPair } from '../../model/zxid.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import type { ProcessId } from '../../sim/index.ts';

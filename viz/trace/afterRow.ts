@@ -19,7 +19,7 @@ import {
 } from './serverView.ts';
 import { timersAfter, timersByRate } from './timerView.ts';
 import { type ZxidRanges, withZxid } from './zxidRanges.ts';
-import { answeredIn, takesZxid } from '../../model/outcomes/replies.ts';
+import { answeredIn, takesZxid } from '../../model/client/outcomes/replies.ts';
 
 /** @returns The state after `row`; the very same one if the row changes nothing that can be seen. */
 export function afterRow(before: ClusterState, traceRow: TraceRow): ClusterState {

@@ -1,5 +1,5 @@
 /** Who leads at a moment, who follows, and whether a write would be committed. */
-import { counts, isQuorumOf } from '../../model/leading/acknowledgements.ts';
+import { counts, isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from './clusterState.ts';
 import { isCut, type NetworkState } from './networkState.ts';

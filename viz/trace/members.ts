@@ -1,6 +1,6 @@
 /** Who votes. Each server has its own configuration, and they differ while the members change. */
-import { isQuorumOf, type QuorumCounter } from '../../model/leading/acknowledgements.ts';
-import { containsQuorum } from '../../model/quorum.ts';
+import { isQuorumOf, type QuorumCounter } from '../../model/protocol/leading/acknowledgements.ts';
+import { containsQuorum } from '../../model/configuration/quorum.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ServerView } from './serverView.ts';
 

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { Look } from '../app/style/palette.ts';
 import { noZxids, type ZxidRanges } from './zxidRanges.ts';
 import type { TimerView } from './timerView.ts';
-import type { Membership } from '../../model/membership/membership.ts';
+import type { Membership } from '../../model/configuration/membership.ts';
 
 export interface ServerView {
   readonly id: ProcessId;

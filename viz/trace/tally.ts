@@ -1,8 +1,8 @@
 /** How many votes a server has counted, and how many make a quorum, by the rules of the model. */
 import { countTowardsQuorum, isSameVote, neededForQuorum } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { isQuorumOf } from '../../model/leading/acknowledgements.ts';
-import { isOn } from '../../model/variants.ts';
+import { isQuorumOf } from '../../model/protocol/leading/acknowledgements.ts';
+import { isOn } from '../../model/bugs/variants.ts';
 import type { ServerView } from './serverView.ts';
 import { configOf, type QuorumConfig } from './members.ts';
 

@@ -1,6 +1,6 @@
 /** Watches a whole run for the tracks of its clients, and for the transactions and members that are proposed. */
 import type { Zxid } from '../../model/index.ts';
-import { expiriesAfter, noExpiries } from '../../model/outcomes/expiries.ts';
+import { expiriesAfter, noExpiries } from '../../model/client/outcomes/expiries.ts';
 import { logEntryOf } from '../../scenarios/run/logEntry.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { seenIn } from '../../sim/trace.ts';

@@ -1,6 +1,6 @@
 /** Executes a run and keeps what the page shows of it. The caller begins it, with the properties that it checks. */
 import { quorumSystemOf } from '../../model/index.ts';
-import { variantsNamed } from '../../model/variants.ts';
+import { variantsNamed } from '../../model/bugs/variants.ts';
 import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../scenarios/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { factsOf, type RunFacts } from '../../scenarios/run/runResult.ts';

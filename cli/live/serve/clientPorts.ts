@@ -1,6 +1,6 @@
 /** One port for each server. As with real servers it is open while its server runs, and refuses clients while the server is down. */
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { addressText } from '../../../model/zooCfg/address.ts';
+import { addressText } from '../../../model/configuration/zooCfg/address.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 
 /** One for each server, or that of the first: the others then get the next ones. 0: any that is free. */

@@ -1,6 +1,6 @@
 /** Runs a command against a fresh ensemble, with the faults of a story. */
 import { performance } from 'node:perf_hooks';
-import { negotiatedTimeout } from '../../../model/sessions/connecting.ts';
+import { negotiatedTimeout } from '../../../model/server/sessions/connecting.ts';
 import { withSpare } from '../../../scenarios/live/members.ts';
 import type { AuthoredStep, Scenario } from '../../../scenarios/index.ts';
 import { Host } from '../../../scenarios/live/host.ts';

@@ -1,6 +1,6 @@
 /** The connections of a client process in one form: those of `write` steps, of znode steps, and of the relay. */
 import type { ConnectionId, ProcessId } from '../../../sim/index.ts';
-import { type ClientRequest, requestOf } from '../../outcomes/replies.ts';
+import { type ClientRequest, requestOf } from '../outcomes/replies.ts';
 import type { Client } from '../clientState.ts';
 import { askedFor } from '../relay.ts';
 import { pendingWith } from '../session.ts';

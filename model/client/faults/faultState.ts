@@ -1,6 +1,6 @@
 /** The faults that are in effect for the clients of one process. Replaced, never edited. */
 import type { ConnectionId, ProcessId } from '../../../sim/index.ts';
-import type { ZabMessage } from '../../message.ts';
+import type { ZabMessage } from '../../server/message.ts';
 import type { ClientFault, ClientName, Trigger } from './clientFault.ts';
 
 interface Armed {

@@ -1,6 +1,6 @@
 /** Whether a request is one that a trigger counts. */
-import { type ClientRequest, isHousekeeping, takesZxid } from '../../outcomes/replies.ts';
-import type { Reply } from '../../requests/reply.ts';
+import { type ClientRequest, isHousekeeping, takesZxid } from '../outcomes/replies.ts';
+import type { Reply } from '../../znodes/requests/reply.ts';
 import type { OperationName, RequestPattern } from './clientFault.ts';
 
 const names: Partial<Record<ClientRequest['type'], OperationName>> = {

@@ -3,9 +3,9 @@
  * connections that close and replies that do not come (docs/decisions/0034-faults-of-clients.md).
  */
 import type { ConnectionId, Input, ProcessId } from '../../../sim/index.ts';
-import type { ZabMessage } from '../../message.ts';
-import { type ClientRequest, requestOf, takesZxid } from '../../outcomes/replies.ts';
-import type { ClientOutbox, ZabOutbox, ZabVocabulary } from '../../vocabulary.ts';
+import type { ZabMessage } from '../../server/message.ts';
+import { type ClientRequest, requestOf, takesZxid } from '../outcomes/replies.ts';
+import type { ClientOutbox, ZabOutbox, ZabVocabulary } from '../../server/vocabulary.ts';
 import type { Client } from '../clientState.ts';
 import {
   type ClientDisturbed,

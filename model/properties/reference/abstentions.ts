@@ -2,9 +2,9 @@
  * Which writes the reference server decides, and which it leaves to the leader. For the others it predicts no reply, and repeats what the
  * leader's transaction does, so that it can predict the requests after them.
  */
-import type { ErrorCode } from '../../requests/errorCode.ts';
-import type { PartRequest } from '../../requests/request.ts';
-import type { TransactionBody } from '../../tree/transaction.ts';
+import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
+import type { PartRequest } from '../../znodes/requests/request.ts';
+import type { TransactionBody } from '../../znodes/tree/transaction.ts';
 import { isOrdinary, parentOf, SEQUENCE_MAX, type State } from './state.ts';
 import { allowsAll, type Write } from './writes.ts';
 

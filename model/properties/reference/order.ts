@@ -3,7 +3,7 @@
  * leader takes back what is not in its history. Replaced, never edited.
  */
 import { Backlog } from '../../../sim/data/backlog.ts';
-import type { LogRecord } from '../../database/record.ts';
+import type { LogRecord } from '../../server/database/record.ts';
 import { isPredictable, mayBeRefused, mayOverflow, refusalIn, writeOf } from './abstentions.ts';
 import { initialState, type State } from './state.ts';
 import { type Change, type Expected, execute, refusal, type Write } from './writes.ts';

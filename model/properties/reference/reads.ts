@@ -1,6 +1,6 @@
 /** The reference server answers a read. */
-import type { PartResult } from '../../requests/reply.ts';
-import type { PartRead, Request } from '../../requests/request.ts';
+import type { PartResult } from '../../znodes/requests/reply.ts';
+import type { PartRead, Request } from '../../znodes/requests/request.ts';
 import { isOrdinary, type State, statOf } from './state.ts';
 import { type Expected, refusal, success } from './writes.ts';
 

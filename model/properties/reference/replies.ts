@@ -1,8 +1,8 @@
 /** Compares a reply with that of the reference server at the same zxid. */
 import { equalValues } from '../../../sim/data/equalValues.ts';
-import type { ErrorCode } from '../../requests/errorCode.ts';
-import type { PartResult, Reply, ReplyBody } from '../../requests/reply.ts';
-import type { Request } from '../../requests/request.ts';
+import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
+import type { PartResult, Reply, ReplyBody } from '../../znodes/requests/reply.ts';
+import type { Request } from '../../znodes/requests/request.ts';
 import type { Step } from './order.ts';
 import { read } from './reads.ts';
 import type { Expected } from './writes.ts';

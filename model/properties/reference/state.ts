@@ -5,7 +5,7 @@
  * Source: "Data Model" of ZooKeeper's Programmer's Guide.
  */
 import { SharedMap } from '../../../sim/data/sharedMap.ts';
-import type { Counters, Stat } from '../../tree/znode.ts';
+import type { Counters, Stat } from '../../znodes/tree/znode.ts';
 
 /** The place of a write in the order, and the leader's clock at that moment. */
 export interface Stamp {

@@ -4,9 +4,9 @@
  * next reply must not show a change that a one-time watch has not reported.
  */
 import { SharedMap } from '../../../sim/data/sharedMap.ts';
-import type { Reply } from '../../requests/reply.ts';
-import type { Request, SetWatchesRequest } from '../../requests/request.ts';
-import type { WatchEvent } from '../../watches/watches.ts';
+import type { Reply } from '../../znodes/requests/reply.ts';
+import type { Request, SetWatchesRequest } from '../../znodes/requests/request.ts';
+import type { WatchEvent } from '../../znodes/watches/watches.ts';
 import { indexAfter, type Step, type Steps, stepAt } from './order.ts';
 import type { Judgement } from './replies.ts';
 import { isOrdinary } from './state.ts';

@@ -1,7 +1,7 @@
 /** The watches of one client, and which changes they report. Source: "Watches" of ZooKeeper's Programmer's Guide. */
 import type { SharedMap } from '../../../sim/data/sharedMap.ts';
-import type { ErrorCode } from '../../requests/errorCode.ts';
-import type { Request } from '../../requests/request.ts';
+import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
+import type { Request } from '../../znodes/requests/request.ts';
 import { isOrdinary, parentOf, type State } from './state.ts';
 import type { Change } from './writes.ts';
 

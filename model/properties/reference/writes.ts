@@ -1,9 +1,14 @@
 /** The reference server executes a write: its reply, the next state, and the events that watches can report. */
 import { SharedMap } from '../../../sim/data/sharedMap.ts';
-import type { ErrorCode } from '../../requests/errorCode.ts';
-import type { PartResult, Reply, ReplyBody } from '../../requests/reply.ts';
-import type { CreateRequest, PartRequest, RequestedAcl, WriteRequest } from '../../requests/request.ts';
-import type { WatchEvent } from '../../watches/watches.ts';
+import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
+import type { PartResult, Reply, ReplyBody } from '../../znodes/requests/reply.ts';
+import type {
+  CreateRequest,
+  PartRequest,
+  RequestedAcl,
+  WriteRequest,
+} from '../../znodes/requests/request.ts';
+import type { WatchEvent } from '../../znodes/watches/watches.ts';
 import {
   type Node,
   newNode,

@@ -1,7 +1,7 @@
 /** From the configuration files that an operator has to the `zoo.cfg` of each server. */
 import { nearestRelease } from '../../../model/nearestRelease.ts';
 import { isRelease } from '../../../model/release.ts';
-import { isSameHost } from '../../../model/zooCfg/address.ts';
+import { isSameHost } from '../../../model/configuration/zooCfg/address.ts';
 import type { AuthoredZooCfg } from '../../story/authored/authoredEnsemble.ts';
 import { isManifest, readManifest } from './manifests.ts';
 import {

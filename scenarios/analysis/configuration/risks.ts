@@ -1,6 +1,6 @@
 /** What is dangerous about a configuration, whatever happens to it. */
-import { isLoopback, isSameHost } from '../../../model/zooCfg/address.ts';
-import { readZooCfg } from '../../../model/zooCfg/index.ts';
+import { isLoopback, isSameHost } from '../../../model/configuration/zooCfg/address.ts';
+import { readZooCfg } from '../../../model/configuration/zooCfg/index.ts';
 import { duration } from '../../text/format.ts';
 import type { ReadConfiguration } from './readConfiguration.ts';
 import { lineWith, type Place, type SourcedLine, type Texts } from './sourced.ts';

@@ -1,5 +1,5 @@
 /** The system properties of a recorded JVM that affect ZooKeeper's protocol. The others make no difference here. */
-import { propertyRows } from '../../../model/zooCfg/systemProperties.ts';
+import { propertyRows } from '../../../model/configuration/zooCfg/systemProperties.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 
 const rows = {

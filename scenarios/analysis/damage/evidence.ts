@@ -7,8 +7,8 @@ import {
   zxidAsPair,
   znodesOf,
 } from '../../../model/index.ts';
-import { statOf, type Znode } from '../../../model/tree/znode.ts';
-import { textOf } from '../../../model/wire/utf8.ts';
+import { statOf, type Znode } from '../../../model/znodes/tree/znode.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { ProcessId, SharedLog } from '../../../sim/index.ts';
 import { logEntryOf, shortened } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';

@@ -1,6 +1,6 @@
 /** The result of a diagnosis as messages. */
 import { type EnsembleConfig, zxidAsPair } from '../../../model/index.ts';
-import { fileKeyOf, fileValueOf } from '../../../model/zooCfg/index.ts';
+import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { clientLabel } from '../../run/narration/processes.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { Message } from '../../text/message.ts';

@@ -1,6 +1,6 @@
 /** The setting that keeps a run from losing data, alone. `diagnose` finds it, too. */
 import type { FlagName } from '../../../model/index.ts';
-import { fileKeyOf, fileValueOf } from '../../../model/zooCfg/index.ts';
+import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { MessageOf } from '../../text/catalogue.ts';
 import type { remediesInEnglish } from '../../text/remedies.ts';

@@ -1,6 +1,11 @@
 /** The sessions of a story's clients: which timeout each asked for and was granted, and which expired although their clients lived. */
 import type { ClientCommand, ZabObservation, ZabProcess } from '../../../model/index.ts';
-import { EXPIRING, type Expiries, expiriesAfter, noExpiries } from '../../../model/outcomes/expiries.ts';
+import {
+  EXPIRING,
+  type Expiries,
+  expiriesAfter,
+  noExpiries,
+} from '../../../model/client/outcomes/expiries.ts';
 import { type ProcessId, type Property, property, type SeenObservation } from '../../../sim/index.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 

@@ -1,5 +1,5 @@
 /** Histories on disks, as ranges of zxids, and what the others lose when one of them is elected. */
-import { containsQuorum, type QuorumSystem } from '../../../model/quorum.ts';
+import { containsQuorum, type QuorumSystem } from '../../../model/configuration/quorum.ts';
 import type { Zxid } from '../../../model/index.ts';
 
 /** Transactions of one epoch, both ends included. */

@@ -7,7 +7,7 @@ import {
   quorumSystemOf,
   zxidAsPair,
 } from '../../../model/index.ts';
-import { containsQuorum } from '../../../model/quorum.ts';
+import { containsQuorum } from '../../../model/configuration/quorum.ts';
 import { chronicleOf } from '../../run/chronicle.ts';
 import { beginRun } from '../../run/run.ts';
 import type { AuthoredServer } from '../../story/authored/authoredEnsemble.ts';

@@ -1,6 +1,6 @@
 /** Why clients of a recorded run lost their sessions. */
-import { expiriesAfter, noExpiries } from '../../../model/outcomes/expiries.ts';
-import { noteRequests, type RequestEvent, requests } from '../../../model/outcomes/requests.ts';
+import { expiriesAfter, noExpiries } from '../../../model/client/outcomes/expiries.ts';
+import { noteRequests, type RequestEvent, requests } from '../../../model/client/outcomes/requests.ts';
 import { seenIn } from '../../../sim/trace.ts';
 import { Trace, type TraceRow } from '../../../sim/index.ts';
 import { isDisturbance } from './disturbances.ts';

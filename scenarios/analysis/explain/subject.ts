@@ -5,7 +5,7 @@
  */
 import type { ZabObservation } from '../../../model/index.ts';
 import type { TraceRow } from '../../../sim/index.ts';
-import { answeredIn, isHousekeeping } from '../../../model/outcomes/replies.ts';
+import { answeredIn, isHousekeeping } from '../../../model/client/outcomes/replies.ts';
 import { isOwn } from '../../run/failure.ts';
 
 export interface About {

@@ -3,7 +3,7 @@
  * describes the rest.
  */
 import { type ErrorCode, errorCodes } from '../../../model/index.ts';
-import { parentOf } from '../../../model/tree/dataTree.ts';
+import { parentOf } from '../../../model/znodes/tree/dataTree.ts';
 import { parsed } from '../../story/syntax/json.ts';
 import { checkShape } from '../../story/shape/checkShape.ts';
 import {

@@ -11,9 +11,14 @@ import {
   type WrittenOperation,
   type WrittenPart,
 } from './historyFile.ts';
-import type { Answered as Replied, ClientRequest } from '../../../model/outcomes/replies.ts';
-import { type Caller, noteRequests, type Pending, requests } from '../../../model/outcomes/requests.ts';
-import { textOf, bytesOf } from '../../../model/wire/utf8.ts';
+import type { Answered as Replied, ClientRequest } from '../../../model/client/outcomes/replies.ts';
+import {
+  type Caller,
+  noteRequests,
+  type Pending,
+  requests,
+} from '../../../model/client/outcomes/requests.ts';
+import { textOf, bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import { seenIn } from '../../../sim/trace.ts';
 
 export class HistoryRecorder {

@@ -2,7 +2,7 @@
  * What an operation shows of the parent and the children of its znode. Each such fact is an operation on that other key, so keys
  * are still searched one by one.
  */
-import { parentOf as pathAbove } from '../../../model/tree/dataTree.ts';
+import { parentOf as pathAbove } from '../../../model/znodes/tree/dataTree.ts';
 import { changes, type Operation } from './operation.ts';
 import { type Contradiction, groupBy } from './views.ts';
 

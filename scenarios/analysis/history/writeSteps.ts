@@ -1,5 +1,5 @@
 /** What the operations `write` and `read` mean for the keys of a history. */
-import { parentOf, pathsDownTo } from '../../../model/tree/dataTree.ts';
+import { parentOf, pathsDownTo } from '../../../model/znodes/tree/dataTree.ts';
 import { changes, emptyOperation, type Operation } from './operation.ts';
 
 /** The verb of a parent that a `write` may have created. It belongs to no session. */

@@ -1,5 +1,5 @@
 /** What a program and the pauses of its clients add to the account of its ensemble. */
-import type { ClientRequest } from '../../../model/outcomes/replies.ts';
+import type { ClientRequest } from '../../../model/client/outcomes/replies.ts';
 import type { Account, Entry } from '../../run/account/account.ts';
 import { refusalIn } from '../../run/account/effects.ts';
 import { ADDED_MISSED, ADDED_SEEN, missedStep } from '../../run/account/steps.ts';

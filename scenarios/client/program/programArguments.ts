@@ -1,6 +1,6 @@
 /** Programs run without a type check, and other clients take modes, watchers and callbacks where this one has none. */
 import { type Acl, type Bytes, pathMistake } from '../../../model/index.ts';
-import { bytesOf, textOf } from '../../../model/wire/utf8.ts';
+import { bytesOf, textOf } from '../../../model/znodes/wire/utf8.ts';
 import {
   checkArgument,
   checkOptions,

@@ -1,5 +1,5 @@
 /** What a program gets: clients of the simulated ensemble, and virtual time. */
-import type { ClientRequest } from '../../../model/outcomes/replies.ts';
+import type { ClientRequest } from '../../../model/client/outcomes/replies.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import type { Host, HostNews } from '../../live/host.ts';
 import type { ConnectionNews } from '../../live/connectionLimit.ts';

@@ -1,6 +1,6 @@
 /** One session of a program. Its methods are those of ZooKeeper's own client; each fails with a `KeeperError`, whose `code` says why. */
 import type { Acl, PartRequest, Stat } from '../../../model/index.ts';
-import { textOf } from '../../../model/wire/utf8.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { AnnouncedState, Session, SessionEvent, SessionOptions } from '../session/session.ts';
 import { type Creation, KeeperError, ZooKeeper } from '../session/zooKeeper.ts';
 import type { ClientProcess } from './clientProcess.ts';

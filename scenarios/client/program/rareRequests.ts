@@ -1,5 +1,5 @@
 /** Clients that make the requests that no story can: access lists, identities, quotas, the removal of watches, and rare reads. */
-import { bytesOf } from '../../../model/wire/utf8.ts';
+import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import type { RandomChoices } from '../../run/randomChoices.ts';
 import type { Session } from '../session/session.ts';
 import type { ProgramClient } from './programClient.ts';

@@ -34,7 +34,7 @@ import {
   type SessionMessage,
   type WatchEvent,
 } from '../../../model/index.ts';
-import type { ClientRules } from '../../../model/client/clientRules.ts';
+import type { ClientRules } from '../../../model/configuration/clientRules.ts';
 import type { Connection, Surroundings } from '../../live/surroundings.ts';
 
 export type SessionState = 'CONNECTING' | 'CONNECTED' | 'CLOSED' | 'AUTH_FAILED';

@@ -1,7 +1,7 @@
 /** Commands about access lists, identities and members. Source: `GetAclCommand`, `SetAclCommand`, `GetConfigCommand`, `ReconfigCommand`. */
-import { asRead, membershipText } from '../../../model/membership/membership.ts';
-import { readMembership } from '../../../model/membership/readMembership.ts';
-import { bytesOf } from '../../../model/wire/utf8.ts';
+import { asRead, membershipText } from '../../../model/configuration/membership.ts';
+import { readMembership } from '../../../model/znodes/requests/readMembership.ts';
+import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import { aclLines, readAcl } from '../../story/syntax/aclText.ts';
 import { numberOf } from '../../story/intervention/zkCli/arguments.ts';
 import type { Commands } from './command.ts';

@@ -1,6 +1,6 @@
 /** Znodes as zkCli prints them. Source: `StatPrinter`, `HexDumpOutputFormatter`. */
 import { type Bytes, type Stat, zxidAsHex } from '../../../model/index.ts';
-import { textOf as decoded } from '../../../model/wire/utf8.ts';
+import { textOf as decoded } from '../../../model/znodes/wire/utf8.ts';
 import { dateText } from '../../live/dateText.ts';
 import type { SessionEvent } from '../session/session.ts';
 

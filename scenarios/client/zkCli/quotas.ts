@@ -3,7 +3,7 @@ import type { Bytes } from '../../../model/index.ts';
 import { KeeperError, type ZooKeeper } from '../session/zooKeeper.ts';
 import type { Commands, Shell } from './command.ts';
 import { CommandError, type Typed } from '../../story/intervention/zkCli/parse.ts';
-import { bytesOf } from '../../../model/wire/utf8.ts';
+import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import { textOf } from './format.ts';
 import { visit } from './znodes.ts';
 

@@ -1,12 +1,12 @@
 /** Commands that read and write znodes. Source: `LsCommand`, `CreateCommand`, `GetCommand`, `SetCommand`, `DeleteAllCommand` and their like. */
 import type { Acl, Stat } from '../../../model/index.ts';
 import { KeeperError, type ZooKeeper } from '../session/zooKeeper.ts';
-import { bytesOf } from '../../../model/wire/utf8.ts';
+import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import { readAcl } from '../../story/syntax/aclText.ts';
 import { dataOf, kindOf, numberOf, versionOf } from '../../story/intervention/zkCli/arguments.ts';
 import type { Commands, Shell } from './command.ts';
 import { CommandError, type Typed } from '../../story/intervention/zkCli/parse.ts';
-import { base64 } from '../../../model/requests/sha1.ts';
+import { base64 } from '../../../model/znodes/requests/sha1.ts';
 import { hexDump, statLines, textOf } from './format.ts';
 
 const OPEN: readonly Acl[] = [{ scheme: 'world', id: 'anyone', perms: 31 }];

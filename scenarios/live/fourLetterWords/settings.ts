@@ -1,6 +1,6 @@
 /** `conf`, `envi` and `dirs`. Source: `ConfCommand`, `QuorumZooKeeperServer.dumpConf`, `EnviCommand`, `DirsCommand`. */
 import { lineOf, membershipText, type Server } from '../../../model/index.ts';
-import { usualAddresses } from '../../../model/membership/membership.ts';
+import { usualAddresses } from '../../../model/configuration/membership.ts';
 import type { ServerInfo } from './serverInfo.ts';
 import { versionOf } from './version.ts';
 import { minorOf } from './words.ts';

@@ -1,6 +1,6 @@
 /** What has been done to the servers of a run, and whether they have ever served. It watches as a property does, and claims nothing. */
 import { usualUsMax } from '../../../model/properties/slowServers.ts';
-import { isStandalone, type ZabProcess } from '../../../model/server.ts';
+import { isStandalone, type ZabProcess } from '../../../model/server/server.ts';
 import {
   type DiskFault,
   type Fault,

@@ -5,10 +5,15 @@
 import type { ClientDisturbed, DisturbCommand } from '../../../model/client/faults/clientFault.ts';
 import { isSuccess, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import type { ClientCommand, Reply, Txn, ZabObservation, ZabProcess } from '../../../model/index.ts';
-import { type ClientRequest, takesZxid } from '../../../model/outcomes/replies.ts';
-import { type Caller, type RequestEvent, type Requests, requests } from '../../../model/outcomes/requests.ts';
-import type { PartRead } from '../../../model/requests/request.ts';
-import type { TransactionBody } from '../../../model/tree/transaction.ts';
+import { type ClientRequest, takesZxid } from '../../../model/client/outcomes/replies.ts';
+import {
+  type Caller,
+  type RequestEvent,
+  type Requests,
+  requests,
+} from '../../../model/client/outcomes/requests.ts';
+import type { PartRead } from '../../../model/znodes/requests/request.ts';
+import type { TransactionBody } from '../../../model/znodes/tree/transaction.ts';
 import {
   type ProcessId,
   type Property,

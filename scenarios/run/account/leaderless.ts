@@ -4,7 +4,7 @@
  * before its deadline.
  */
 import { isVoter, recoveryBoundMs, type Server } from '../../../model/index.ts';
-import { hasBothQuorums } from '../../../model/membership/reconfigState.ts';
+import { hasBothQuorums } from '../../../model/server/roles/reconfigState.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Expectation, RunDescription, Whose } from '../../story/resolve/resolved.ts';
 import { accountInEnglish, type Leaderless } from '../../text/account.ts';

@@ -1,7 +1,7 @@
 /** Clients that `moveClient` has sent to other servers. A move has happened once its client is connected to one of them. */
 import type { ClientName } from '../../../model/client/faults/clientFault.ts';
 import { isNamed } from '../../../model/client/faults/clientLinks.ts';
-import type { Caller } from '../../../model/outcomes/requests.ts';
+import type { Caller } from '../../../model/client/outcomes/requests.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 
 export interface Move {

@@ -1,7 +1,7 @@
 /** What happened to each step of a story: faults, triggers and requests. */
 import { disturbanceIn, type LaterFault } from '../../../model/client/faults/clientFault.ts';
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
-import { takesZxid } from '../../../model/outcomes/replies.ts';
+import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import type { Fault, FaultOf, Target } from '../../../sim/faults/fault.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';

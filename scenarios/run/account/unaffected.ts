@@ -1,5 +1,5 @@
 /** Faults that the kernel has applied, but that could affect no server in the whole run. */
-import { isLag } from '../../../model/vocabulary.ts';
+import { isLag } from '../../../model/server/vocabulary.ts';
 import type { Fault, Target } from '../../../sim/faults/fault.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
 import { chronicleOf, hasChronicle } from '../chronicle.ts';

@@ -24,7 +24,7 @@ import {
   type ZabStates,
 } from '../serverFacts.ts';
 import { JOIN_US, startTimes } from './startTimes.ts';
-import { textOf } from '../../../model/wire/utf8.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { ExpectationMessage } from '../../text/words.ts';
 
 /** What can be looked at when an expectation is judged. */

@@ -1,6 +1,6 @@
 /** Lines about changes of membership. The version that a first leader gives to an unchanged list is a detail. */
 import { counterOf, epochOf, type MembershipObservation } from '../../../model/index.ts';
-import { hasSameMembers } from '../../../model/membership/membership.ts';
+import { hasSameMembers } from '../../../model/configuration/membership.ts';
 import { assertNever, type ProcessId } from '../../../sim/index.ts';
 import type { Weight } from './line.ts';
 import { type Narrated, type Narration, notesOf } from './narration.ts';

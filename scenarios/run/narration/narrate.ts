@@ -14,8 +14,8 @@ import { noteOutcomes, noteRow } from './noteRow.ts';
 import { isOpening, openingOf } from './opening.ts';
 import { narrateObservation } from './observationRow.ts';
 import { narrateOutcome } from './sessionRow.ts';
-import { noExpiries } from '../../../model/outcomes/expiries.ts';
-import { requests } from '../../../model/outcomes/requests.ts';
+import { noExpiries } from '../../../model/client/outcomes/expiries.ts';
+import { requests } from '../../../model/client/outcomes/requests.ts';
 
 /** @returns A narration that has read no row yet. */
 export function beginNarration(scenario: ResolvedScenario): Narration {

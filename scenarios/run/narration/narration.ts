@@ -8,8 +8,8 @@ import type { Weight } from './line.ts';
 import type { Asking } from './asking.ts';
 import type { Awaited } from './awaited.ts';
 import type { Opening } from './opening.ts';
-import type { Expiries } from '../../../model/outcomes/expiries.ts';
-import type { Requests } from '../../../model/outcomes/requests.ts';
+import type { Expiries } from '../../../model/client/outcomes/expiries.ts';
+import type { Requests } from '../../../model/client/outcomes/requests.ts';
 
 /** The line for a row, without its time and place; null: none. */
 export type Narrated = readonly [Weight, TellingMessage] | null;

@@ -14,8 +14,8 @@ import { isObservation, measureOf, type Narration, noNotes, type ServerNotes, no
 import { afterOpening } from './opening.ts';
 import { startsSoon } from './opening.ts';
 import { startingWith } from './starting.ts';
-import { expiriesAfter } from '../../../model/outcomes/expiries.ts';
-import { noteRequests } from '../../../model/outcomes/requests.ts';
+import { expiriesAfter } from '../../../model/client/outcomes/expiries.ts';
+import { noteRequests } from '../../../model/client/outcomes/requests.ts';
 import { seenIn } from '../../../sim/trace.ts';
 
 /** Before a row is narrated. */

@@ -1,7 +1,7 @@
 /** Lines about znodes, sessions and watches. */
 import type { Reply, ServiceRequest, SessionObservation } from '../../../model/index.ts';
-import type { RequestEvent } from '../../../model/outcomes/requests.ts';
-import { isReadOnlyIn, takesZxid } from '../../../model/outcomes/replies.ts';
+import type { RequestEvent } from '../../../model/client/outcomes/requests.ts';
+import { isReadOnlyIn, takesZxid } from '../../../model/client/outcomes/replies.ts';
 import type { ProcessId, TraceRow } from '../../../sim/index.ts';
 import type { Narrated, Narration } from './narration.ts';
 import { clientLabel } from './processes.ts';

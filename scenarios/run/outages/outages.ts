@@ -17,7 +17,7 @@ import {
   type ZabObservation,
   type ZabProcess,
 } from '../../../model/index.ts';
-import { isStandalone } from '../../../model/server.ts';
+import { isStandalone } from '../../../model/server/server.ts';
 import {
   type Fault,
   type ProcessId,

@@ -3,7 +3,7 @@
  * without faults are compared: a pattern says only what is the same in both.
  */
 import { fitsPattern, isUnder, parentOf, pathsOf } from '../../../model/client/faults/requestPattern.ts';
-import { takesZxid } from '../../../model/outcomes/replies.ts';
+import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import { type TriggerText, writeTrigger } from '../../story/syntax/triggerText.ts';
 import type { LoggedRequest } from '../../run/requestLog.ts';
 

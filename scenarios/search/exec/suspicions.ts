@@ -1,6 +1,6 @@
 /** What a client did after a write without a reply. Two outcomes are suspicious, whatever the command asserts. */
 import { parentOf, pathsOf } from '../../../model/client/faults/requestPattern.ts';
-import { takesZxid } from '../../../model/outcomes/replies.ts';
+import { takesZxid } from '../../../model/client/outcomes/replies.ts';
 import type { LoggedRequest, RequestLog } from '../../run/requestLog.ts';
 
 export interface Suspicion {

@@ -4,8 +4,8 @@
  * Tuned: this runs for each transition. What has not changed since the parent keeps its hash, at every depth: what a branch holds is
  * replaced, never edited, once it has been forked.
  */
-import type { LogRecord } from '../../../model/database/record.ts';
-import type { Tree } from '../../../model/database/tree.ts';
+import type { LogRecord } from '../../../model/server/database/record.ts';
+import type { Tree } from '../../../model/server/database/tree.ts';
 import { Backlog, SharedLog, SharedMap } from '../../../sim/index.ts';
 
 /** Names a connection, whatever number it has in this branch. */
@@ -34,7 +34,7 @@ const LEFT_OUT: readonly string[] = [
   'tickSkip',
   'tickOfNextAckDeadline',
   'timeMs',
-  // When a leader heard from its learners (`model/leading/contacts.ts`).
+  // When a leader heard from its learners (`model/server/roles/contacts.ts`).
   'contacts',
   'place',
   'row',

@@ -3,9 +3,9 @@
  * states that differ only in which learner has come how far are one state (docs/decisions/0017).
  */
 import type { Server } from '../../../model/index.ts';
-import type { LeaderRole } from '../../../model/leading/leaderRole.ts';
-import { LEARNER_READ } from '../../../model/leading/leaderState.ts';
-import { LEADER_READ } from '../../../model/learning/learnerState.ts';
+import type { LeaderRole } from '../../../model/server/roles/leaderRole.ts';
+import { LEARNER_READ } from '../../../model/server/roles/leaderState.ts';
+import { LEADER_READ } from '../../../model/server/roles/learnerState.ts';
 import { channelPlace } from '../../../sim/choices/choices.ts';
 import { HEALTHY } from '../../../sim/disk/diskCondition.ts';
 import type { ConnectionId, ProcessId } from '../../../sim/index.ts';

@@ -1,6 +1,6 @@
 /** Turns what comes from outside into faults of the kernel. While an ensemble serves and when its recording is replayed, this code is the same. */
 import { passwordOf, type RelayCommand } from '../../../model/index.ts';
-import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
+import { FRAME_BYTES_MAX } from '../../../model/configuration/processSettings.ts';
 import type { Fault, ProcessId } from '../../../sim/index.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { Scenario } from '../authored/scenario.ts';

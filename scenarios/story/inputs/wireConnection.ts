@@ -21,7 +21,7 @@ import {
   typeOfOpcode,
   isWriteRequest,
 } from '../../../model/index.ts';
-import { MissingPath } from '../../../model/wire/requestFrame.ts';
+import { MissingPath } from '../../../model/znodes/wire/requestFrame.ts';
 
 type Sent = Exclude<RelayCommand['message'], 'close'>;
 

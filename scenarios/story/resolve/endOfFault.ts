@@ -1,5 +1,5 @@
 /** What ends a fault that lasts `for` a while. */
-import { isLag } from '../../../model/vocabulary.ts';
+import { isLag } from '../../../model/server/vocabulary.ts';
 import type { Fault, FaultKind, Target } from '../../../sim/index.ts';
 import type { PassingKind } from '../words/faults.ts';
 

@@ -1,8 +1,8 @@
 /** What a story says about changes of membership: spare servers, addresses, and the step `reconfig`. */
 import type { EnsembleConfig, EnsembleServer } from '../../../model/index.ts';
-import { lineText, usualAddresses } from '../../../model/membership/membership.ts';
-import type { ReconfigRequest } from '../../../model/requests/request.ts';
-import { type Address, isPort } from '../../../model/zooCfg/address.ts';
+import { lineText, usualAddresses } from '../../../model/configuration/membership.ts';
+import type { ReconfigRequest } from '../../../model/znodes/requests/request.ts';
+import { type Address, isPort } from '../../../model/configuration/zooCfg/address.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { AuthoredReconfig } from '../authored/authoredService.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';

@@ -1,7 +1,7 @@
 /** The settings of a story that no `zoo.cfg` can have. What a story leaves out stays out, so older digests do not change. */
 import type { Release } from '../../../model/index.ts';
-import type { ProcessSettings } from '../../../model/processSettings.ts';
-import { clientRulesOf } from '../../../model/client/clientRules.ts';
+import type { ProcessSettings } from '../../../model/configuration/processSettings.ts';
+import { clientRulesOf } from '../../../model/configuration/clientRules.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { clientIn, isService, numberOf } from './clients.ts';

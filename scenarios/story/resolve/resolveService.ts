@@ -1,7 +1,7 @@
 /** What a client does with znodes, watches and sessions, as a command to its process. */
 import { type NamedRelease, pathMistake, releaseMeant, type ServiceRequest } from '../../../model/index.ts';
-import { serviceRulesOf } from '../../../model/requests/serviceRules.ts';
-import { bytesOf } from '../../../model/wire/utf8.ts';
+import { serviceRulesOf } from '../../../model/znodes/requests/serviceRules.ts';
+import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../authored/authoredService.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';

@@ -1,6 +1,6 @@
 /** The ensemble that the text of a `zoo.cfg` describes, with what is wrong or doubtful about it at its line and column. */
 import { type EnsembleConfig, type EnsembleServer, releaseMeant } from '../../../model/index.ts';
-import { isWildcard } from '../../../model/zooCfg/address.ts';
+import { isWildcard } from '../../../model/configuration/zooCfg/address.ts';
 import {
   type FoundIn,
   type Place,
@@ -12,7 +12,7 @@ import {
   type ZooCfgEnsemble,
   type ZooCfgError,
   type ZooCfgWarning,
-} from '../../../model/zooCfg/index.ts';
+} from '../../../model/configuration/zooCfg/index.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import type { AuthoredEnsemble, AuthoredZooCfg } from '../authored/authoredEnsemble.ts';
 import { surroundingsOf } from './resolveEnsemble.ts';

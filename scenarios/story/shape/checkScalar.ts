@@ -1,5 +1,5 @@
 /** What is wrong with a single value: a text, a word, a number, a time. */
-import { pathMistake, sequentialPathMistake } from '../../../model/requests/path.ts';
+import { pathMistake, sequentialPathMistake } from '../../../model/znodes/requests/path.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import { readDecision } from '../syntax/decisionText.ts';
 import { readLatencyText } from '../syntax/latencyText.ts';

@@ -1,5 +1,5 @@
 /** The shapes of what clients do with znodes, watches and sessions. */
-import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
+import { FRAME_BYTES_MAX } from '../../../model/configuration/processSettings.ts';
 import { CLIENTS_MAX, SERVER_ID_MAX, symbolicTargets } from '../words/vocabulary.ts';
 import { data, either, integer, listOf, record, text, timeAboveZero, word, znode } from './shape.ts';
 

@@ -4,7 +4,7 @@
  *     [the] [reply to] [the] [Nth] [successful] OPERATION [under PATH] [by CLIENT]
  */
 import { operations, type RequestPattern } from '../../../model/client/faults/clientFault.ts';
-import { sequentialPathMistake } from '../../../model/requests/path.ts';
+import { sequentialPathMistake } from '../../../model/znodes/requests/path.ts';
 import { ordinal } from '../../text/format.ts';
 import { readQuoted } from './quoted.ts';
 

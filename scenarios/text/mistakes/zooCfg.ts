@@ -1,5 +1,5 @@
 /** Errors and warnings about the files of a server: English. Each says what was found and what ZooKeeper does with it. */
-import type { ErrorParams, WarningParams } from '../../../model/zooCfg/index.ts';
+import type { ErrorParams, WarningParams } from '../../../model/configuration/zooCfg/index.ts';
 import { count, grouped, list } from '../format.ts';
 import { nearestKey, shown } from './zooCfgWords.ts';
 

@@ -1,5 +1,5 @@
 /** What the sentences about `zoo.cfg` share, whatever the language. */
-import { propertyNames, settingRows } from '../../../model/zooCfg/index.ts';
+import { propertyNames, settingRows } from '../../../model/configuration/zooCfg/index.ts';
 import { suggest } from '../suggest.ts';
 
 /** A piece of a file as a sentence shows it: cut where it is long, with nothing in it that a terminal would obey. */

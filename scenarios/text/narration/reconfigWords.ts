@@ -1,5 +1,5 @@
 /** A `reconfig` in the flags of zkCli, which are the same in each language. */
-import type { ReconfigRequest } from '../../../model/requests/request.ts';
+import type { ReconfigRequest } from '../../../model/znodes/requests/request.ts';
 
 /** @returns `reconfig -add 4,5:observer -remove 1`. */
 export function reconfigText({ joining, leaving, members, from }: ReconfigRequest): string {

@@ -1,5 +1,5 @@
 /** Limits and read-only mode, in the same words for stories, programs and `serve`. English. */
-import type { Excess, ReadOnlyRefusal } from '../../../model/sessions/observation.ts';
+import type { Excess, ReadOnlyRefusal } from '../../../model/server/sessions/observation.ts';
 
 export const refusalsInEnglish = {
   'told.limitExceeded': ({ server, what, size, max }: { server: number } & Omit<Excess, 'peer'>) =>

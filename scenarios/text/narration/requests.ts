@@ -4,7 +4,7 @@ import { clientText } from '../expectations.ts';
 import { count, duration } from '../format.ts';
 import { reconfigText } from './reconfigWords.ts';
 import { zxid } from './words.ts';
-import { textOf } from '../../../model/wire/utf8.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
 
 /** What a client asks for, as its user would say it. */
 export function requestText(request: ServiceRequest): string {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { recordOf } from '../../../model/database/record.ts';
-import { applyToTree, emptyTree, withZnodes, znodesOf } from '../../../model/database/tree.ts';
+import { recordOf } from '../../../model/server/database/record.ts';
+import { applyToTree, emptyTree, withZnodes, znodesOf } from '../../../model/server/database/tree.ts';
 import { firstSteps, stepAt, takenOver, withProposal } from '../../../model/properties/reference/order.ts';
 import { judgeRead, judgeWrite } from '../../../model/properties/reference/replies.ts';
 import { initialState } from '../../../model/properties/reference/state.ts';
 import { newWatcher, onEvent, onReply } from '../../../model/properties/reference/watcher.ts';
 import { execute, type Write } from '../../../model/properties/reference/writes.ts';
-import type { TransactionBody } from '../../../model/tree/transaction.ts';
+import type { TransactionBody } from '../../../model/znodes/tree/transaction.ts';
 import { SharedMap } from '../../../sim/index.ts';
 import { runOf } from './playedStory.ts';
 import { randomRequests } from './randomRequests.ts';

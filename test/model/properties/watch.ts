@@ -13,11 +13,11 @@ import {
   type ZabObservation,
   type ZabProcess,
 } from '../../../model/index.ts';
-import { configurationOf } from '../../../model/configuration.ts';
-import { emptyDatabase } from '../../../model/database/database.ts';
-import { applyToTree, emptyTree, type Tree } from '../../../model/database/tree.ts';
-import { noProposals } from '../../../model/leading/leaderRole.ts';
-import { newServer } from '../../../model/server.ts';
+import { configurationOf } from '../../../model/configuration/configuration.ts';
+import { emptyDatabase } from '../../../model/server/database/database.ts';
+import { applyToTree, emptyTree, type Tree } from '../../../model/server/database/tree.ts';
+import { noProposals } from '../../../model/server/roles/leaderRole.ts';
+import { newServer } from '../../../model/server/server.ts';
 import {
   Backlog,
   type Disk,

@@ -1,7 +1,7 @@
 /** The parts of a multi, and how release by release their mistakes are answered. */
 import { describe, expect, it } from 'vitest';
-import { answerToWrite } from '../../../model/requests/reply.ts';
-import type { PartRequest, WriteRequest } from '../../../model/requests/request.ts';
+import { answerToWrite } from '../../../model/znodes/requests/reply.ts';
+import type { PartRequest, WriteRequest } from '../../../model/znodes/requests/request.ts';
 import { defaultSettings, create, remove, setData, TestLeader } from './server.ts';
 
 const resultsOf = (leader: TestLeader, parts: readonly PartRequest[]): unknown => {

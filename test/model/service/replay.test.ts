@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { PartRequest, WriteRequest } from '../../../model/requests/request.ts';
-import { applyTransaction } from '../../../model/tree/applyTransaction.ts';
-import { type DataTree, emptyTree } from '../../../model/tree/dataTree.ts';
-import { loadTree } from '../../../model/tree/loadTree.ts';
-import type { Transaction } from '../../../model/tree/transaction.ts';
-import type { Znode } from '../../../model/tree/znode.ts';
+import type { PartRequest, WriteRequest } from '../../../model/znodes/requests/request.ts';
+import { applyTransaction } from '../../../model/znodes/tree/applyTransaction.ts';
+import { type DataTree, emptyTree } from '../../../model/znodes/tree/dataTree.ts';
+import { loadTree } from '../../../model/znodes/tree/loadTree.ts';
+import type { Transaction } from '../../../model/znodes/tree/transaction.ts';
+import type { Znode } from '../../../model/znodes/tree/znode.ts';
 import { create, everyone, TestLeader } from './server.ts';
 
 const path = fc.constantFrom('/a', '/b', '/a/a', '/a/b', '/a/a/a', '/b/a', '/b/a/b');

@@ -1,15 +1,15 @@
 /** Requests through preparation and application, as one server without a quorum takes them. */
-import type { Identity } from '../../../model/requests/identity.ts';
-import { FRAME_BYTES_MAX } from '../../../model/processSettings.ts';
-import { nothingOutstanding, type Outstanding } from '../../../model/requests/outstanding.ts';
-import { prepare } from '../../../model/requests/prepare.ts';
-import type { CreateRequest, PartRequest, WriteRequest } from '../../../model/requests/request.ts';
+import type { Identity } from '../../../model/znodes/requests/identity.ts';
+import { FRAME_BYTES_MAX } from '../../../model/configuration/processSettings.ts';
+import { nothingOutstanding, type Outstanding } from '../../../model/znodes/requests/outstanding.ts';
+import { prepare } from '../../../model/znodes/requests/prepare.ts';
+import type { CreateRequest, PartRequest, WriteRequest } from '../../../model/znodes/requests/request.ts';
 import type { Release } from '../../../model/release.ts';
-import { serviceRulesOf, type ServiceSettings } from '../../../model/requests/serviceRules.ts';
-import { type Application, applyTransaction } from '../../../model/tree/applyTransaction.ts';
-import { type DataTree, emptyTree } from '../../../model/tree/dataTree.ts';
-import type { Transaction } from '../../../model/tree/transaction.ts';
-import type { Acl } from '../../../model/tree/znode.ts';
+import { serviceRulesOf, type ServiceSettings } from '../../../model/znodes/requests/serviceRules.ts';
+import { type Application, applyTransaction } from '../../../model/znodes/tree/applyTransaction.ts';
+import { type DataTree, emptyTree } from '../../../model/znodes/tree/dataTree.ts';
+import type { Transaction } from '../../../model/znodes/tree/transaction.ts';
+import type { Acl } from '../../../model/znodes/tree/znode.ts';
 
 export const everyone: readonly Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { WriteRequest } from '../../../model/requests/request.ts';
-import { type DataTree, emptyTree, znodeAt } from '../../../model/tree/dataTree.ts';
-import { countBelow } from '../../../model/tree/subtree.ts';
-import { type Stat, statOf } from '../../../model/tree/znode.ts';
+import type { WriteRequest } from '../../../model/znodes/requests/request.ts';
+import { type DataTree, emptyTree, znodeAt } from '../../../model/znodes/tree/dataTree.ts';
+import { countBelow } from '../../../model/znodes/tree/subtree.ts';
+import { type Stat, statOf } from '../../../model/znodes/tree/znode.ts';
 import { SharedMap } from '../../../sim/index.ts';
 import { create, everyone, TestLeader } from './server.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { answerRead, type Reader } from '../../../model/requests/answerRead.ts';
-import { identityOfAddress } from '../../../model/requests/identity.ts';
-import type { ReadRequest, WriteRequest } from '../../../model/requests/request.ts';
+import { answerRead, type Reader } from '../../../model/znodes/requests/answerRead.ts';
+import { identityOfAddress } from '../../../model/znodes/requests/identity.ts';
+import type { ReadRequest, WriteRequest } from '../../../model/znodes/requests/request.ts';
 import type { Release } from '../../../model/release.ts';
 import {
   type Delivery,
@@ -9,7 +9,7 @@ import {
   noWatches,
   type Watches,
   withoutWatcher,
-} from '../../../model/watches/watches.ts';
+} from '../../../model/znodes/watches/watches.ts';
 import { defaultSettings, create, TestLeader } from './server.ts';
 
 /** A server with connections `x` and `y` that watch it. */

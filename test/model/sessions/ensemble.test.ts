@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { EnsembleConfig, ServiceRequest, SessionObservation } from '../../../model/index.ts';
 import { counterOf } from '../../../model/index.ts';
-import { emptyTree, znodesOf } from '../../../model/database/tree.ts';
+import { emptyTree, znodesOf } from '../../../model/server/database/tree.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { everyone } from '../service/server.ts';
 import { ensemble } from '../ensemble.ts';

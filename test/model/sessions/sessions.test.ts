@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { type ConnectRequest, decideConnect, negotiatedTimeout } from '../../../model/sessions/connecting.ts';
-import { passwordOf } from '../../../model/sessions/sessionId.ts';
+import {
+  type ConnectRequest,
+  decideConnect,
+  negotiatedTimeout,
+} from '../../../model/server/sessions/connecting.ts';
+import { passwordOf } from '../../../model/server/sessions/sessionId.ts';
 import {
   claim,
   expireSessions,
@@ -10,7 +14,7 @@ import {
   touch,
   track,
   withOwner,
-} from '../../../model/sessions/sessionTracker.ts';
+} from '../../../model/server/sessions/sessionTracker.ts';
 import { SharedMap } from '../../../sim/index.ts';
 
 const TICK_MS = 2000;

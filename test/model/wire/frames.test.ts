@@ -1,19 +1,19 @@
 /** Requests and replies as ZooKeeper's clients and servers write them. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../../model/requests/reply.ts';
-import type { Request, SentRequest } from '../../../model/requests/request.ts';
-import { FrameSplitter } from '../../../model/wire/frames.ts';
+import type { Reply } from '../../../model/znodes/requests/reply.ts';
+import type { Request, SentRequest } from '../../../model/znodes/requests/request.ts';
+import { FrameSplitter } from '../../../model/znodes/wire/frames.ts';
 import {
   connectRequestFrame,
   connectResponseFrame,
   readConnectRequest,
-} from '../../../model/wire/handshake.ts';
-import { passwordOf } from '../../../model/sessions/sessionId.ts';
-import { JuteReader, MalformedFrame } from '../../../model/wire/juteReader.ts';
-import { opcodes, typeOfOpcode } from '../../../model/wire/opcode.ts';
-import { eventFrame, readReply, replyFrame } from '../../../model/wire/replyFrame.ts';
-import { readRequest, requestFrame } from '../../../model/wire/requestFrame.ts';
+} from '../../../model/znodes/wire/handshake.ts';
+import { passwordOf } from '../../../model/server/sessions/sessionId.ts';
+import { JuteReader, MalformedFrame } from '../../../model/znodes/wire/juteReader.ts';
+import { opcodes, typeOfOpcode } from '../../../model/znodes/wire/opcode.ts';
+import { eventFrame, readReply, replyFrame } from '../../../model/znodes/wire/replyFrame.ts';
+import { readRequest, requestFrame } from '../../../model/znodes/wire/requestFrame.ts';
 import { makeZxid } from '../../../model/zxid.ts';
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');

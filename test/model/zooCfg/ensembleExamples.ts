@@ -1,5 +1,5 @@
 /** What can be wrong with one server among the others, and what ZooKeeper runs and the model cannot. */
-import type { ServerFiles } from '../../../model/zooCfg/index.ts';
+import type { ServerFiles } from '../../../model/configuration/zooCfg/index.ts';
 import { type Example, example } from './example.ts';
 import { oneOf, oneOfThree, settings, textOf, threeServers, without } from './texts.ts';
 

@@ -5,7 +5,7 @@ import type {
   ServerFiles,
   WarningId,
   WarningParams,
-} from '../../../model/zooCfg/index.ts';
+} from '../../../model/configuration/zooCfg/index.ts';
 
 export interface Example {
   readonly title: string;

@@ -6,7 +6,7 @@ import {
   parseDouble,
   split,
   trim,
-} from '../../../model/zooCfg/javaText.ts';
+} from '../../../model/configuration/zooCfg/javaText.ts';
 
 /** Texts and what Java 17 makes of them; null for a `NumberFormatException`. */
 describe('numbers as Java reads them', () => {

@@ -1,6 +1,6 @@
 /** Every setting that the administrator's guide of 3.9.5 lists has an effect here, or a warning says why it has none. */
 import { expect, it } from 'vitest';
-import { readZooCfg } from '../../../model/zooCfg/index.ts';
+import { readZooCfg } from '../../../model/configuration/zooCfg/index.ts';
 import { oneOfThree } from './texts.ts';
 
 const KEYS = `

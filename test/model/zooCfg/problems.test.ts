@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { type ErrorId, readEnsemble, type Surface, surfaceOf } from '../../../model/zooCfg/index.ts';
+import {
+  type ErrorId,
+  readEnsemble,
+  type Surface,
+  surfaceOf,
+} from '../../../model/configuration/zooCfg/index.ts';
 import { zooCfgInEnglish } from '../../../scenarios/text/mistakes/zooCfg.ts';
 import { ensembleExamples } from './ensembleExamples.ts';
 import type { Example } from './example.ts';

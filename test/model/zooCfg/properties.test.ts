@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Property, readProperties } from '../../../model/zooCfg/properties.ts';
+import { type Property, readProperties } from '../../../model/configuration/zooCfg/properties.ts';
 
 const pairs = (text: string): readonly (readonly [string, string])[] =>
   readProperties(text).list.map(({ key, value }) => [key, value]);

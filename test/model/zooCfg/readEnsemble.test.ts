@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { configurationOf } from '../../../model/index.ts';
-import { readEnsemble, sharedFiles, type ZooCfgReading } from '../../../model/zooCfg/index.ts';
+import { readEnsemble, sharedFiles, type ZooCfgReading } from '../../../model/configuration/zooCfg/index.ts';
 import { oneOf, oneOfThree, settings, textOf, threeServers } from './texts.ts';
 
 const three = ['1', '2', '3'];

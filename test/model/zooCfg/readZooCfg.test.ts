@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { readZooCfg, type ServerFiles, settingRows, type ZooCfg } from '../../../model/zooCfg/index.ts';
+import {
+  readZooCfg,
+  type ServerFiles,
+  settingRows,
+  type ZooCfg,
+} from '../../../model/configuration/zooCfg/index.ts';
 import { oneOf, oneOfThree, settings, textOf, threeServers } from './texts.ts';
 
 const settingOf = (files: ServerFiles): ZooCfg['settings'] => readZooCfg(files).settings;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { containsQuorum, quorumSystemOf } from '../../../model/index.ts';
-import { readEnsemble, readZooCfg, type ServerFiles } from '../../../model/zooCfg/index.ts';
+import { readEnsemble, readZooCfg, type ServerFiles } from '../../../model/configuration/zooCfg/index.ts';
 
 /**
  * Random files, and what the classes of release 3.9.5 made of them on Java 17: `QuorumPeerConfig`, `QuorumPeer.QuorumServer`, `QuorumMaj`,

@@ -1,5 +1,5 @@
 /** What can be wrong with single values, and with keys that need each other. */
-import type { ServerFiles } from '../../../model/zooCfg/index.ts';
+import type { ServerFiles } from '../../../model/configuration/zooCfg/index.ts';
 import { type Example, example } from './example.ts';
 import { oneOfThree, settings, textOf, threeServers, without } from './texts.ts';
 

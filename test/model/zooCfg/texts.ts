@@ -1,5 +1,5 @@
 /** Texts of `zoo.cfg`, line by line. */
-import type { ServerFiles } from '../../../model/zooCfg/index.ts';
+import type { ServerFiles } from '../../../model/configuration/zooCfg/index.ts';
 
 export const textOf = (...lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 

@@ -1,5 +1,5 @@
 /** A line of the console, in the words of `zablab shell`: what it does to the run, or to the console. */
-import { pathMistake } from '../../../model/requests/path.ts';
+import { pathMistake } from '../../../model/znodes/requests/path.ts';
 import type { AuthoredStep } from '../../../scenarios/story/authored/authoredStep.ts';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
 import { isService } from '../../../scenarios/story/resolve/clients.ts';

@@ -1,5 +1,5 @@
 /** Requests that a click sends, as `--do` takes them, and which client sends them. */
-import { pathMistake } from '../../../model/requests/path.ts';
+import { pathMistake } from '../../../model/znodes/requests/path.ts';
 import { writeIntervention } from '../../../scenarios/story/intervention/writeIntervention.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { ClientView } from '../../trace/clientView.ts';

@@ -1,6 +1,6 @@
 /** The data of a znode as text: bytes that are not text are shown as hexadecimal digits. */
-import type { Bytes } from '../../../model/tree/znode.ts';
-import { textOf } from '../../../model/wire/utf8.ts';
+import type { Bytes } from '../../../model/znodes/tree/znode.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
 
 /** Control characters, except those that lay out a text. */
 const CONTROL = /[^\P{Cc}\t\n\r]/u;

@@ -1,5 +1,5 @@
 /** What the panel Data asks of the worker, and what it gets: the part of the servers' trees that is open and seen, sessions, and watches. */
-import type { Acl, Bytes, Lifetime, Stat } from '../../../model/tree/znode.ts';
+import type { Acl, Bytes, Lifetime, Stat } from '../../../model/znodes/tree/znode.ts';
 import type { Zxid } from '../../../model/zxid.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 

@@ -1,7 +1,7 @@
 /** The fields of a node as texts, and where servers have different ones. */
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { duration, moment } from '../../../scenarios/text/format.ts';
-import type { Acl } from '../../../model/tree/znode.ts';
+import type { Acl } from '../../../model/znodes/tree/znode.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { dataText } from './dataText.ts';
 import type { Inspection, NodeFields } from './inspection.ts';

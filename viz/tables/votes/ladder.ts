@@ -1,5 +1,5 @@
 /** The comparison of two votes, step by step: which value decided, and which were not compared. */
-import type { Vote } from '../../../model/vote.ts';
+import type { Vote } from '../../../model/server/vote.ts';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Compared } from '../../trace/serverView.ts';

@@ -1,6 +1,6 @@
 /** The state of the election: votes, received votes, quorum, timers. */
-import { totalOfQuorum } from '../../../model/quorum.ts';
-import { isSameVote, type Vote } from '../../../model/vote.ts';
+import { totalOfQuorum } from '../../../model/configuration/quorum.ts';
+import { isSameVote, type Vote } from '../../../model/server/vote.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Look } from '../../app/style/palette.ts';
 import type { ClusterState, Election } from '../../trace/clusterState.ts';

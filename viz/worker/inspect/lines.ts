@@ -3,8 +3,8 @@ import type { Tree } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { InspectionAsked, NodeCell, NodeLine } from '../../tables/data/inspection.ts';
 import { childKeys, childrenOnlyIn, parentKey, placeOf, withKeys } from './children.ts';
-import { nameOf } from '../../../model/tree/dataTree.ts';
-import type { Znode } from '../../../model/tree/znode.ts';
+import { nameOf } from '../../../model/znodes/tree/dataTree.ts';
+import type { Znode } from '../../../model/znodes/tree/znode.ts';
 import { isSameNode, nodeAt } from './nodes.ts';
 
 /** The tree of one server; null: it is down. */

@@ -1,8 +1,8 @@
 /** The znodes of a server's tree, by path. */
 import { type Tree, znodesOf } from '../../../model/index.ts';
-import { isSameHash } from '../../../model/database/tree.ts';
-import { znodeHash } from '../../../model/tree/stateHash.ts';
-import { statOf, type Znode } from '../../../model/tree/znode.ts';
+import { isSameHash } from '../../../model/server/database/tree.ts';
+import { znodeHash } from '../../../model/znodes/tree/stateHash.ts';
+import { statOf, type Znode } from '../../../model/znodes/tree/znode.ts';
 import type { NodeFields } from '../../tables/data/inspection.ts';
 
 export const nodeAt = (tree: Tree, path: string): Znode | null => znodesOf(tree).nodes.get(path) ?? null;

@@ -1,6 +1,6 @@
 /** Sessions and watches: what the newest tree, the leader, and the server of each client know of them. */
 import { type Server, type Tree, znodesOf } from '../../../model/index.ts';
-import { type Mode, modes } from '../../../model/watches/watchTable.ts';
+import { type Mode, modes } from '../../../model/znodes/watches/watchTable.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Listed, SessionFacts, WatchFacts } from '../../tables/data/inspection.ts';
 

@@ -1,6 +1,6 @@
 /** Does to a simulated ensemble what the recorder did to a real one. */
-import type { OwnZooCfg } from '../../../../model/configuration.ts';
-import { bytesOf } from '../../../../model/wire/utf8.ts';
+import type { OwnZooCfg } from '../../../../model/configuration/configuration.ts';
+import { bytesOf } from '../../../../model/znodes/wire/utf8.ts';
 import type { SeenObservation } from '../../../../sim/index.ts';
 import { answerWord } from '../../../live/fourLetterWords/answer.ts';
 import type { FourLetterWord } from '../../../live/fourLetterWords/words.ts';

@@ -1,6 +1,6 @@
 /** From the recorded lines of a `zoo.cfg` to what a simulated server finds in its own. */
-import type { OwnZooCfg } from '../../../../model/configuration.ts';
-import { readMembership } from '../../../../model/membership/readMembership.ts';
+import type { OwnZooCfg } from '../../../../model/configuration/configuration.ts';
+import { readMembership } from '../../../../model/znodes/requests/readMembership.ts';
 import { type Path, ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 
 export type OwnList = Required<Pick<OwnZooCfg, 'servers' | 'addresses'>>;

@@ -1,7 +1,7 @@
 /** The requests of a recording of operations, and replies in its words. */
 import { type Reply, type SentRequest, type Zxid, zxidAsHex } from '../../../../model/index.ts';
-import { OPEN_ACL } from '../../../../model/tree/dataTree.ts';
-import { bytesOf, textOf } from '../../../../model/wire/utf8.ts';
+import { OPEN_ACL } from '../../../../model/znodes/tree/dataTree.ts';
+import { bytesOf, textOf } from '../../../../model/znodes/wire/utf8.ts';
 import type { Path } from '../../../text/mistakes/scenarioError.ts';
 import { zxidAt } from '../readRecording.ts';
 import { replyFieldsOf } from '../service/replyFields.ts';

@@ -6,8 +6,8 @@ import {
   type Zxid,
   zxidAsHex,
 } from '../../../../model/index.ts';
-import type { OwnZooCfg } from '../../../../model/configuration.ts';
-import { configFilesOn, dynamicFileName } from '../../../../model/membership/files.ts';
+import type { OwnZooCfg } from '../../../../model/configuration/configuration.ts';
+import { configFilesOn, dynamicFileName } from '../../../../model/protocol/membership/files.ts';
 import { type DiskContents, equalValues } from '../../../../sim/index.ts';
 import type { Keyed } from '../shapes.ts';
 

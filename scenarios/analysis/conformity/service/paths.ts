@@ -1,5 +1,5 @@
 /** Which paths a real client accepts, and its message for the others. A server must create exactly those that are accepted. */
-import { pathMistake, sequentialPathMistake } from '../../../../model/requests/path.ts';
+import { pathMistake, sequentialPathMistake } from '../../../../model/znodes/requests/path.ts';
 import { checked, object, text, type ValueOf } from '../shapes.ts';
 import { parsed, type RecordedLine } from '../../../story/syntax/json.ts';
 import { RawConnection } from './rawConnection.ts';

@@ -1,5 +1,5 @@
 /** Reads what a real standalone server replied to sequences of requests: a line with `theme` opens one, and each line after it is a step. */
-import type { PartRequest, RequestedAcl, SentRequest } from '../../../../model/requests/request.ts';
+import type { PartRequest, RequestedAcl, SentRequest } from '../../../../model/znodes/requests/request.ts';
 import type { Path } from '../../../text/mistakes/scenarioError.ts';
 import {
   anything,

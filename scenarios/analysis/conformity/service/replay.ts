@@ -1,5 +1,5 @@
 /** Replays a recorded sequence on simulated servers, and compares each field of each reply, every event, and the tree and watches at the end. */
-import { isWrite, type SentRequest } from '../../../../model/requests/request.ts';
+import { isWrite, type SentRequest } from '../../../../model/znodes/requests/request.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../../../model/zxid.ts';
 import { fieldDifferences } from '../../../../sim/index.ts';
 import { watchesOf } from '../../../live/fourLetterWords/watches.ts';

@@ -1,7 +1,7 @@
 /** What the model answers, in the words of a recording. Times are left out: they were not recorded. */
-import { CONFIG_PATH } from '../../../../model/membership/membership.ts';
-import type { PartResult, ReplyBody } from '../../../../model/requests/reply.ts';
-import type { Acl, Stat } from '../../../../model/tree/znode.ts';
+import { CONFIG_PATH } from '../../../../model/configuration/membership.ts';
+import type { PartResult, ReplyBody } from '../../../../model/znodes/requests/reply.ts';
+import type { Acl, Stat } from '../../../../model/znodes/tree/znode.ts';
 import type { Keyed } from '../shapes.ts';
 import type { Step } from './readSequence.ts';
 import type { ServerMode } from './recordedServers.ts';

@@ -1,6 +1,6 @@
 /** What the arguments of zkCli's commands mean, for the shell and for steps. Each function throws as `readTyped` does. */
 import type { Bytes } from '../../../../model/index.ts';
-import { bytesOf } from '../../../../model/wire/utf8.ts';
+import { bytesOf } from '../../../../model/znodes/wire/utf8.ts';
 import { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { clip } from '../../syntax/time.ts';
 import { fromBase64Url } from '../../link/base64Url.ts';

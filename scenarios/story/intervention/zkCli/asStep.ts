@@ -1,5 +1,5 @@
 /** Commands of zkCli as steps of a story: for `--do`, the page's console and `serve`. */
-import { bytesOf, textOf } from '../../../../model/wire/utf8.ts';
+import { bytesOf, textOf } from '../../../../model/znodes/wire/utf8.ts';
 import { ScenarioError } from '../../../text/mistakes/scenarioError.ts';
 import { onlyIn } from '../frontEnds.ts';
 import { type Fields, readMemberList } from '../parts.ts';

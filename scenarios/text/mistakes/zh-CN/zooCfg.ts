@@ -1,5 +1,5 @@
 /** Errors and warnings about the files of a server: Chinese. */
-import type { ErrorParams } from '../../../../model/zooCfg/index.ts';
+import type { ErrorParams } from '../../../../model/configuration/zooCfg/index.ts';
 import type { Translation } from '../../catalogue.ts';
 import { grouped, list } from '../../format.ts';
 import type { zooCfgInEnglish } from '../zooCfg.ts';

@@ -6,7 +6,7 @@ import { duration } from '../../format.ts';
 import { reconfigText } from '../reconfigWords.ts';
 import type { requestsInEnglish } from '../requests.ts';
 import { zxid } from '../words.ts';
-import { textOf } from '../../../../model/wire/utf8.ts';
+import { textOf } from '../../../../model/znodes/wire/utf8.ts';
 
 export function requestText(request: ServiceRequest): string {
   switch (request.type) {

@@ -1,0 +1,161 @@
+/**
+ * A role ends: its request processors stop, what is logged enters the tree, and the server looks for a leader.
+ *
+ * Source: `ZooKeeperServer.shutdown(boolean)`, `LearnerZooKeeperServer.shutdown`, `ProposalRequestProcessor.shutdown`,
+ * `ZKDatabase.fastForwardDataBase`; `QuorumPeer.updateServerState`.
+ */
+import { assert } from '../../sim/index.ts';
+import { fromSnapshot, refusedInReplay, replayed, restored } from '../server/database/database.ts';
+import { lookForLeader } from './election/lookForLeader.ts';
+import { editSyncProcessor } from '../server/roles/syncProcessorState.ts';
+import { takeRandom } from '../server/random.ts';
+import {
+  emptyPipeline,
+  type Ending,
+  isParticipant,
+  processTimeUs,
+  type Server,
+  serverState,
+} from '../server/server.ts';
+import { cannotReadLog } from '../server/sessions/limits.ts';
+import { endService } from '../server/sessions/serviceState.ts';
+import { isOn } from '../bugs/variants.ts';
+import type { Zxid } from '../zxid.ts';
+import type { ZabOutbox } from '../server/vocabulary.ts';
+
+/** The role ends for all others at once; the main thread takes a moment to leave it. */
+export function endRole(self: Server, ending: Ending, when: 'now' | 'atTheNextLoop', out: ZabOutbox): void {
+  for (const { connection } of self.clients) out.close(connection);
+  self.clients = [];
+  self.pipeline = emptyPipeline;
+  endService(self, out);
+  out.clear('prep');
+  if (isOn(self.config, 'commit-queue-survives')) out.block('commit');
+  else out.clear('commit');
+  self.ending = ending;
+  if (when === 'atTheNextLoop') return;
+  const [minMs, maxMs] = self.config.leavingMs;
+  if (maxMs === 0) return leaveRole(self, out);
+  out.setTimer('leaving', (minMs + takeRandom(self, maxMs - minMs + 1, out)) * 1_000);
+}
+
+/** The main thread stops the log writer, as its release does, and looks at what is logged. */
+export function leaveRole(self: Server, out: ZabOutbox): void {
+  const ending = endingOf(self);
+  const { databaseAtEnd } = self.release;
+  if (ending.discardsDatabase && !reload(self)) return stopLooking(self, out);
+  if (!ending.wasRunning) {
+    if (self.release.reloadsUnlessRunning) reload(self);
+    return lookAgain(self, out);
+  }
+  const outlives = databaseAtEnd === 'notDrained' || isOn(self.config, 'ZOOKEEPER-4712');
+  if (outlives && !ending.isLeader) return readLog(self, out);
+  if (!ending.isLeader && databaseAtEnd === 'replayedFirst') fastForward(self, out);
+  const { waitingCount, batch, flushing, isBroken } = self.syncProcessor;
+  const isIdle = waitingCount === 0 && batch.length === 0 && flushing === null;
+  if (isIdle || isBroken) return onDrained(self, out);
+  editSyncProcessor(self).isEnding = true;
+  out.post('sync', { type: 'endOfLog' });
+}
+
+function endingOf({ ending }: Server): Ending {
+  assert(ending !== null, 'only a role that ends is left');
+  return ending;
+}
+
+/** The sync processor has written all that was handed to it, or has died. */
+export function onDrained(self: Server, out: ZabOutbox): void {
+  // Each election then fails before it begins, as in `stopLooking`.
+  if (cannotReadLog(self, self.database.lastProcessedZxid, out)) return leaveForElection(self, out);
+  const { databaseAtEnd } = self.release;
+  const isFastForwarded = databaseAtEnd === 'replayedFirst' && !endingOf(self).isLeader;
+  if (databaseAtEnd !== 'reloaded' && (!isFastForwarded || lacksLog(self))) return readLog(self, out);
+  if (databaseAtEnd === 'reloaded') reload(self);
+  lookAgain(self, out);
+}
+
+/** Memory follows the log: beyond it, and, where it could not be written, back to it. Then the server looks for a leader. */
+function readLog(self: Server, out: ZabOutbox): void {
+  if (lacksLog(self)) {
+    if (!reload(self)) return stopLooking(self, out);
+  } else if (!fastForward(self, out)) return out.exit(0);
+  lookAgain(self, out);
+}
+
+/** @returns Whether memory could be read from the disk again: some releases refuse a log with a gap. */
+function reload(self: Server): boolean {
+  if (refusedInReplay(fromSnapshot(self.snapshots), self.log, self.release) !== null) return false;
+  self.database = restored(self.snapshots, self.log, self);
+  return true;
+}
+
+/**
+ * Whether memory may hold what the log could not be given. Whatever the role has ended for: the log may fail while it is drained, or just before
+ * the leader is lost for another reason.
+ */
+const lacksLog = ({ syncProcessor, config }: Server): boolean =>
+  syncProcessor.isBroken && !isOn(config, 'ZOOKEEPER-4882');
+
+/**
+ * Replays what the log has beyond memory, committed or not: the next vote speaks for all that is logged (ZOOKEEPER-2845).
+ *
+ * @returns False at a gap that the release refuses: the exception ends the main thread, and with it the process ("Exiting normally").
+ */
+function fastForward(self: Server, out: ZabOutbox): boolean {
+  if (isOn(self.config, 'ZOOKEEPER-2845')) return true;
+  const refused = refusedInReplay(self.database, self.log, self.release);
+  if (refused !== null) {
+    observeGap(self, refused, out);
+    return false;
+  }
+  const from = self.database.lastProcessedZxid;
+  const before = self.database.tree.history.length;
+  self.database = replayed(self.database, self.log, self);
+  const to = self.database.lastProcessedZxid;
+  const count = self.database.tree.history.length - before;
+  if (count > 0) out.observe({ kind: 'fastForwarded', from, to, count });
+  return true;
+}
+
+function observeGap(self: Server, zxid: Zxid, out: ZabOutbox): void {
+  out.observe({
+    kind: 'badState',
+    class: 'state',
+    what: 'committedLogGap',
+    peer: self.id,
+    zxid,
+    expected: null,
+  });
+}
+
+/** The database cannot be loaded: each election fails before it begins, and the server never votes again. Source: `QuorumPeer.run`. */
+function stopLooking(self: Server, out: ZabOutbox): void {
+  observeGap(self, self.log.last()?.record.zxid ?? 0, out);
+  leaveForElection(self, out);
+}
+
+/** An observer waits a moment before it looks, so that the voters need not answer it while they elect. */
+function lookAgain(self: Server, out: ZabOutbox): void {
+  if (self.reconfig.skipsElection) return out.setTimer(NEXT_ROLE, 0);
+  leaveForElection(self, out);
+  if (isParticipant(self) || !self.release.observersWait) return lookForLeader(self, out);
+  out.setTimer('startup', takeRandom(self, OBSERVER_DELAY_MS, out) * 1_000);
+}
+
+function leaveForElection(self: Server, out: ZabOutbox): void {
+  const { reason } = endingOf(self);
+  self.ending = null;
+  const from = serverState(self);
+  assert(from !== 'LOOKING', 'only a role that was taken ends');
+  self.role = { kind: 'looking', election: null };
+  self.lookingSinceUs = processTimeUs(self);
+  const { vote, round } = self.currentVote;
+  out.observe({ kind: 'stateChanged', from, to: 'LOOKING', reason, leader: null, round, vote, voters: [] });
+  out.observe({ kind: 'phaseChanged', phase: 'election' });
+}
+
+/** After a change of configuration the main thread takes its next role without an election. */
+export const NEXT_ROLE = 'nextRole';
+
+/** `zookeeper.observer.election.DelayMs`. */
+const OBSERVER_DELAY_MS = 200;

@@ -1,0 +1,160 @@
+/**
+ * A leader from its election to its establishment: load, propose an epoch, have it acknowledged, have its history acknowledged, serve.
+ *
+ * Paper: phases 1 and 2, leader. Source: `Leader.lead`, `ZooKeeperServer.loadData`, `startZkServer`.
+ */
+import { assert } from '../../../sim/index.ts';
+import { withLastProcessed } from '../../server/database/database.ts';
+import { saveSnapshot } from '../../server/database/snapshots.ts';
+import { see } from '../membership/change.ts';
+import { keepsFiles } from '../membership/files.ts';
+import { QUORUM_PORT } from '../../configuration/ports.ts';
+import { processTimeUs, type Server } from '../../server/server.ts';
+import { isOn } from '../../bugs/variants.ts';
+import type { ZabOutbox } from '../../server/vocabulary.ts';
+import { makeZxid, type Zxid } from '../../zxid.ts';
+import {
+  armQuorumWait,
+  finishElection,
+  historyWaitUs,
+  joinEpoch,
+  joinEpochAck,
+  joinNewLeader,
+  QUORUM_WAIT,
+  quorumWaitUs,
+} from './acknowledgements.ts';
+import { type LeaderRole, noProposals } from '../../server/roles/leaderRole.ts';
+import { leaderRole, setLeader, editProposals } from '../../server/roles/leaderState.ts';
+import { acceptLearners, establish, resumeAt } from './packetsFromLearner.ts';
+import { stepDown } from './stepDown.ts';
+
+/** Its port is open from now on; who connects waits until the database is loaded and written to a snapshot. */
+export function lead(self: Server, leadingVoteSet: readonly number[], out: ZabOutbox): void {
+  const { currentEpoch, acceptedEpoch, database } = self;
+  const zxid = database.lastProcessedZxid;
+  out.listen(QUORUM_PORT);
+  self.contacts.length = 0;
+  self.role = {
+    kind: 'leading',
+    leadingVoteSet,
+    step: 'loading',
+    ticket: self.release.snapshotAsItLeads ? saveSnapshot(self, 'leading', out) : null,
+    epoch: -1,
+    connecting: [],
+    electing: [],
+    newLeaderAcks: [],
+    isElectionFinished: false,
+    isQuorumFormed: false,
+    hasHandedOver: false,
+    quorumWaitEndsUs: 0,
+    servesFromUs: 0,
+    stateSummary: { currentEpoch, zxid },
+    tick: 0,
+    tickSkip: true,
+    handlers: [],
+    proposals: noProposals,
+  };
+  out.observe({ kind: 'phaseChanged', phase: 'discovery' });
+  out.observe({ kind: 'leaderStarts', currentEpoch, acceptedEpoch, zxid });
+  if (!self.release.snapshotAsItLeads) onLoaded(self, out);
+}
+
+/** The disk has done what the main thread waited for. */
+export function onLeaderDisk(self: Server, role: LeaderRole, failed: boolean, out: ZabOutbox): void {
+  setLeader(self, { ticket: null });
+  switch (role.step) {
+    case 'loading':
+      if (failed) return out.exit(10);
+      return onLoaded(self, out);
+    case 'storingAcceptedEpoch':
+      if (failed) return stepDown(self, 'internalError', out);
+      return onEpochPromised(self, out);
+    case 'storingCurrentEpoch':
+      if (failed) return stepDown(self, 'internalError', out);
+      return onEpochStored(self, out);
+    default:
+      return assert(false, 'a leader waits for its disk in three places');
+  }
+}
+
+function onLoaded(self: Server, out: ZabOutbox): void {
+  setLeader(self, { step: 'epoch' });
+  armQuorumWait(self, out);
+  if (isOn(self.config, 'ZOOKEEPER-1270')) acceptLearners(self, out); // Their threads win the race.
+  joinEpoch(self, self.id, self.acceptedEpoch, out);
+  acceptLearners(self, out);
+}
+
+/** The epoch is on disk: the learners that wait are sent it, and the leader is the first to acknowledge it. */
+function onEpochPromised(self: Server, out: ZabOutbox): void {
+  const { epoch } = leaderRole(self);
+  self.acceptedEpoch = epoch;
+  const { stateSummary } = leaderRole(self);
+  const hzxid = isOn(self.config, 'epoch-not-in-zxid') ? stateSummary.zxid : makeZxid(epoch, 0);
+  setLeader(self, { step: 'epochAck' });
+  const proposals = editProposals(self);
+  proposals.hzxid = hzxid;
+  proposals.lastProposed = hzxid;
+  if (isOn(self.config, 'bump-zxid-before-quorum')) self.database = withLastProcessed(self.database, hzxid);
+  giveFirstVersion(self, makeZxid(epoch, 0), out);
+  armQuorumWait(self, out);
+  const isFormed = joinEpochAck(self, self.id, stateSummary, out);
+  if (isFormed) resumeAt(self, 'epochAck', out);
+  resumeAt(self, 'epoch', out);
+}
+
+/** A list that was written by hand gets a version, so that it replaces the lists of joiners (ZOOKEEPER-1783). */
+function giveFirstVersion(self: Server, version: Zxid, out: ZabOutbox): void {
+  if (!keepsFiles(self) || isOn(self.config, 'ZOOKEEPER-1783')) return;
+  const { membership } = self.config;
+  if (membership.version === 0 && self.reconfig.seen.version === 0)
+    see(self, { ...membership, version }, 'firstLeader', null, out);
+}
+
+/** Before its own acknowledgement of NEWLEADER the leader has the epoch on disk. The threads of its learners have not waited for that. */
+function onEpochStored(self: Server, out: ZabOutbox): void {
+  const role = leaderRole(self);
+  self.currentEpoch = role.epoch;
+  setLeader(self, { step: 'newLeaderAck' });
+  out.observe({ kind: 'phaseChanged', phase: 'synchronization' });
+  out.observe({
+    kind: 'epochEstablished',
+    epoch: role.epoch,
+    voters: role.electing,
+    zxid: role.stateSummary.zxid,
+  });
+  armQuorumWait(self, out, historyWaitUs(self));
+  if (joinNewLeader(self, self.id, makeZxid(role.epoch, 0), out)) establish(self, out);
+}
+
+/**
+ * A server that is looking for a leader has sent its vote. If it is one of those that elected this leader, it may never connect: then the
+ * leader gives up, if it has waited long enough. By default it waits until initLimit ends.
+ *
+ * Source: `Leader.reportLookingSid` (ZOOKEEPER-3109).
+ */
+export function onLookingVoter(self: Server, sid: number, out: ZabOutbox): void {
+  const { role, release, config } = self;
+  if (role.kind !== 'leading' || role.step !== 'epoch' || !release.heedsLookingVoters) return;
+  if (config.maxTimeToWaitForEpoch < 0 || !role.leadingVoteSet.includes(sid)) return;
+  const waitedUs = quorumWaitUs(self) - (role.quorumWaitEndsUs - processTimeUs(self));
+  if (waitedUs > config.maxTimeToWaitForEpoch * 1_000) stepDown(self, 'voterLooking', out);
+}
+
+/** The main thread has waited initLimit ticks for a quorum. If the clock that it reads was set back meanwhile, it waits again. */
+export function onQuorumTimeout(self: Server, out: ZabOutbox): void {
+  const leftUs = leaderRole(self).quorumWaitEndsUs - processTimeUs(self);
+  if (self.release.waitsByWallClock && leftUs > 0) return out.setTimer(QUORUM_WAIT, leftUs);
+  switch (leaderRole(self).step) {
+    case 'epoch':
+      return stepDown(self, 'noEpochQuorum', out);
+    case 'epochAck':
+      if (!isOn(self.config, 'ZOOKEEPER-1192')) return stepDown(self, 'noEpochAckQuorum', out);
+      finishElection(self, out);
+      return resumeAt(self, 'epochAck', out);
+    case 'newLeaderAck':
+      return stepDown(self, 'noNewLeaderQuorum', out);
+    default:
+      return assert(false, 'a leader waits for its quorum in three places');
+  }
+}

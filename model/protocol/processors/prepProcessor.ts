@@ -1,0 +1,144 @@
+/**
+ * The leader gives each write its zxid and proposes it.
+ *
+ * Paper: step l.3.1. Source: `PrepRequestProcessor.pRequest`, `ProposalRequestProcessor.processRequest`, `Leader.propose`, `processSync`;
+ * roll-over: ZOOKEEPER-1277.
+ */
+import { assert, AssertionError, type ConnectionId } from '../../../sim/index.ts';
+import { type LogRecord, recordOf, type Txn } from '../../server/database/record.ts';
+import { findHandler, leaderRole, editProposals } from '../../server/roles/leaderState.ts';
+import { queueItem } from '../leading/packetsToLearner.ts';
+import { stepDown } from '../leading/stepDown.ts';
+import { see } from '../membership/change.ts';
+import { isReconfig, membershipIn } from '../../znodes/requests/readMembership.ts';
+import { pendingOf } from '../../server/roles/reconfigState.ts';
+import type { Request, ZabItem } from '../../server/message.ts';
+import { isWrite, type WriteRequest } from '../../znodes/requests/request.ts';
+import type { Server } from '../../server/server.ts';
+import { checkedRead, preparedTxn, preparedWrite } from '../../server/sessions/leaderSessions.ts';
+import { isOn } from '../../bugs/variants.ts';
+import type { ZabOutbox } from '../../server/vocabulary.ts';
+import { counterOf, epochOf, makeZxid, type Zxid } from '../../zxid.ts';
+import { operationClass } from '../../server/sessions/operationClass.ts';
+import { passToSyncProcessor } from './syncProcessor.ts';
+
+/** @param connection - The learner that passed the request on; 0: a client of this server. */
+export function onSubmitted(self: Server, request: Request, connection: ConnectionId, out: ZabOutbox): void {
+  if (self.role.kind === 'standalone') return prepareAlone(self, request, out);
+  if (operationClass(request.operation) !== 'write') return onRead(self, request, connection, out);
+  const server = connection === 0 ? self.id : findHandler(self, connection)?.sid;
+  if (server === undefined) return; // Its learner is gone, and the client with it.
+  const zxid = nextZxid(self, out);
+  if (zxid === null) return; // The request is lost without an answer.
+  const txn = txnOf(self, request, server, zxid, out);
+  if (connection === 0) out.post('commit', { type: 'queued', request });
+  seeAndPropose(self, recordOf(zxid, request.cxid, txn), out);
+}
+
+/** A new configuration is on disk before it is proposed. */
+function seeAndPropose(self: Server, record: LogRecord, out: ZabOutbox): void {
+  if (isReconfig(record) && see(self, membershipIn(record), 'proposal', { kind: 'propose', record }, out))
+    out.block('prep');
+  else propose(self, record, out);
+}
+
+/** No client waits for it. */
+export function onOwnRequest(self: Server, session: string, request: WriteRequest, out: ZabOutbox): void {
+  const { role } = self;
+  // Only a variant lets a learner expire a session.
+  if ('connection' in role && role.connection !== null) {
+    const operation = { type: 'service', request, ids: [], refused: null, connection: 0 } as const;
+    return out.send(role.connection, { type: 'request', request: { session, cxid: 0, operation } });
+  }
+  const isAlone = self.role.kind === 'standalone';
+  const zxid = isAlone ? nextZxidAlone(self) : nextZxid(self, out);
+  if (zxid === null) return;
+  const txn = preparedTxn(self, { session, cxid: 0, request, ids: [], server: self.id }, zxid, out);
+  const record = recordOf(zxid, 0, txn);
+  if (isAlone) logAlone(self, record, out);
+  else seeAndPropose(self, record, out);
+}
+
+/** @returns Null where the leader has given out all zxids of its epoch, and steps down. */
+function nextZxid(self: Server, out: ZabOutbox): Zxid | null {
+  const next = leaderRole(self).proposals.hzxid + 1;
+  if (counterOf(next) <= self.config.counterMax) return next;
+  if (isOn(self.config, 'no-rollover')) return makeZxid(epochOf(next) + 1, 1);
+  stepDown(self, 'zxidRolledOver', out);
+  return null;
+}
+
+/** Reads of clients here go through the same processors; a sync of a learner is answered after all that is proposed. */
+function onRead(self: Server, request: Request, connection: ConnectionId, out: ZabOutbox): void {
+  if (connection === 0)
+    return out.post('commit', { type: 'queued', request: checkedRead(self, request, out) });
+  const { proposals } = leaderRole(self);
+  if (proposals.outstanding.length === 0)
+    return out.post('toLearner', { type: 'packet', packet: { type: 'sync' } }, connection);
+  const waiting = { zxid: proposals.lastProposed, connection };
+  editProposals(self).pendingSyncs = [...proposals.pendingSyncs, waiting];
+}
+
+/** @returns What a write changes. */
+function txnOf(
+  self: Server,
+  { session, cxid, operation }: Request,
+  server: number,
+  zxid: Zxid,
+  out: ZabOutbox,
+): Txn {
+  switch (operation.type) {
+    case 'createSession':
+    case 'closeSession':
+      return { type: operation.type, session };
+    case 'set':
+      return preparedWrite(self, session, operation.path, operation.value, zxid);
+    case 'service': {
+      const { request, ids, refused } = operation;
+      assert(isWrite(request), 'reads make no transaction');
+      return preparedTxn(self, { session, cxid, request, ids, server, refused }, zxid, out);
+    }
+    case 'get':
+    case 'sync':
+      throw new AssertionError('reads make no transaction');
+  }
+}
+
+export function propose(self: Server, record: LogRecord, out: ZabOutbox): void {
+  const role = leaderRole(self);
+  const proposals = editProposals(self);
+  const { outstanding } = proposals;
+  proposals.hzxid = record.zxid;
+  proposals.lastProposed = record.zxid;
+  const acks = isOn(self.config, 'own-ack-at-proposal') ? [self.id] : NONE;
+  const pending = pendingOf(self);
+  const joint = pending === null ? null : [self.config.quorum, pending.quorum];
+  proposals.outstanding = outstanding.toSpliced(outstanding.length, 0, { record, acks, joint });
+  out.observe({ kind: 'proposed', record, epoch: role.epoch });
+  const item: ZabItem = { type: 'packet', packet: { type: 'proposal', record } };
+  for (const handler of role.handlers)
+    if (handler.isForwarding && handler.learnerType === 'participant') queueItem(handler, item, out);
+  passToSyncProcessor(self, record, out);
+}
+
+const NONE: readonly number[] = [];
+
+function prepareAlone(self: Server, request: Request, out: ZabOutbox): void {
+  const isRead = operationClass(request.operation) !== 'write';
+  if (isRead) return out.post('commit', { type: 'queued', request: checkedRead(self, request, out) });
+  out.post('commit', { type: 'queued', request });
+  const zxid = nextZxidAlone(self);
+  logAlone(self, recordOf(zxid, request.cxid, txnOf(self, request, self.id, zxid, out)), out);
+}
+
+function nextZxidAlone(self: Server): Zxid {
+  assert(self.role.kind === 'standalone', 'only a server alone counts its own zxids');
+  const zxid: Zxid = self.role.hzxid + 1;
+  self.role = { kind: 'standalone', hzxid: zxid };
+  return zxid;
+}
+
+function logAlone(self: Server, record: LogRecord, out: ZabOutbox): void {
+  out.observe({ kind: 'proposed', record, epoch: 0 });
+  passToSyncProcessor(self, record, out);
+}

@@ -1,0 +1,76 @@
+/** The connections of a server's clients, and how their requests enter the processors. Source: `NIOServerCnxn`, `ZooKeeperServer.submitRequestNow`. */
+import type { ConnectionId } from '../../../sim/index.ts';
+import type { Request } from '../message.ts';
+import { operationClass } from './operationClass.ts';
+import type { ClientConnection, Server } from '../server.ts';
+import { isOn } from '../../bugs/variants.ts';
+import type { ZabOutbox } from '../vocabulary.ts';
+import { withoutWatcher } from '../../znodes/watches/watches.ts';
+import { refusesConnection } from './limits.ts';
+import { setService } from './serviceState.ts';
+import { mapped } from '../../../sim/data/mapped.ts';
+
+export function onClientAccepted(
+  self: Server,
+  connection: ConnectionId,
+  client: number,
+  out: ZabOutbox,
+): void {
+  if (refusesConnection(self, client, out)) return out.close(connection);
+  self.clients = [...self.clients, { connection, client, session: null, holder: null }];
+}
+
+export function findClient(self: Readonly<Server>, connection: ConnectionId): ClientConnection | undefined {
+  const { clients } = self;
+  for (let index = 0; index < clients.length; index++)
+    if (clients[index]?.connection === connection) return clients[index];
+  return undefined;
+}
+
+export function changeClient(
+  self: Server,
+  { connection }: ClientConnection,
+  changes: Partial<Pick<ClientConnection, 'session' | 'holder'>>,
+): void {
+  self.clients = mapped(self.clients, (other) =>
+    other.connection === connection ? { ...other, ...changes } : other,
+  );
+}
+
+/** Its watches end with the connection; its session does not. */
+export function dropClient(self: Server, { connection, holder }: ClientConnection, out: ZabOutbox): void {
+  out.close(connection);
+  self.clients = self.clients.filter((other) => other.connection !== connection);
+  if (holder === null) return;
+  const { service } = self;
+  setService(self, { watches: withoutWatcher(service.watches, String(connection)) });
+}
+
+/** @returns The id of a new session: the server's id, its clock when it started, and a count. */
+export function takeSessionId(self: Server): string {
+  const { base, count } = self.nextSession;
+  self.nextSession = { base, count: count + 1 };
+  if (count > 0xffff) return `0x${(BigInt(`0x${base}0000`) + BigInt(count)).toString(16)}`;
+  // Joined, which gives one flat string: it is compared and hashed with each request.
+  return ['0x', base, count.toString(16).padStart(4, '0')].join('');
+}
+
+/**
+ * The first processor: on a leader, Prep. On a learner a request goes to the commit processor first, and then, if it is more than a read, to
+ * the leader: so the answer always finds it.
+ */
+export function submit(self: Server, request: Request, out: ZabOutbox): void {
+  const { role } = self;
+  if (role.kind === 'leading' || role.kind === 'standalone')
+    return out.post('prep', { type: 'submitted', request, connection: 0 });
+  if (role.kind === 'looking' || role.connection === null) return;
+  out.post('commit', { type: 'queued', request });
+  const kind = operationClass(request.operation);
+  if (kind === 'read') return;
+  if (kind === 'sync') {
+    if (isOn(self.config, 'local-sync')) return;
+    const { waiting, pendingSyncs } = self.pipeline;
+    self.pipeline = { waiting, pendingSyncs: [...pendingSyncs, request] };
+  }
+  out.send(role.connection, { type: 'request', request });
+}

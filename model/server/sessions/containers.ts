@@ -1,0 +1,54 @@
+/**
+ * The leader deletes containers that have lost their last child, and znodes whose time to live is over.
+ *
+ * Source: `ContainerManager.checkContainers`, `getCandidates`.
+ */
+import { Backlog } from '../../../sim/index.ts';
+import { znodesOf } from '../database/tree.ts';
+import { isServing } from '../serving.ts';
+import { pathsInOrder } from '../../znodes/requests/hashOrder.ts';
+import type { Server } from '../server.ts';
+import type { DataTree } from '../../znodes/tree/dataTree.ts';
+import type { ZabOutbox } from '../vocabulary.ts';
+import { armContainerCheck, NEXT_CONTAINER, setService } from './serviceState.ts';
+import { NO_SESSION } from './sessionId.ts';
+
+/** `znode.container.maxPerMinute` is 10,000. */
+const BETWEEN_DELETIONS_US = 6_000;
+
+export function onContainerCheck(self: Server, out: ZabOutbox): void {
+  if (self.service.tracker === null) return;
+  armContainerCheck(self, out);
+  if (!isServing(self) || self.service.abandoned.length > 0) return;
+  const paths = abandoned(znodesOf(self.database.tree), Math.floor(self.clockUs / 1_000));
+  if (self.config.process.isOldRecording) for (const path of paths) deleteContainer(path, out);
+  else if (paths.length > 0) {
+    setService(self, { abandoned: Backlog.from(pathsInOrder(paths)) });
+    onNextContainer(self, out);
+  }
+}
+
+export function onNextContainer(self: Server, out: ZabOutbox): void {
+  const path = self.service.abandoned.first();
+  if (path === undefined || !isServing(self)) return;
+  deleteContainer(path, out);
+  setService(self, { abandoned: self.service.abandoned.rest() });
+  if (self.service.abandoned.length > 0) out.setTimer(NEXT_CONTAINER, BETWEEN_DELETIONS_US);
+}
+
+const deleteContainer = (path: string, out: ZabOutbox): void =>
+  out.post('prep', { type: 'ownRequest', session: NO_SESSION, request: { type: 'deleteContainer', path } });
+
+/** A container that never had a child stays. The time to live counts from the last change of the data, whatever happened to children. */
+function abandoned(tree: DataTree, nowMs: number): readonly string[] {
+  const containers = tree.containers.keys().filter((path) => {
+    const node = tree.nodes.get(path);
+    return node !== undefined && node.children.size === 0 && node.creations > 0;
+  });
+  const outlived = tree.ttls.keys().filter((path) => {
+    const node = tree.nodes.get(path);
+    if (node?.lifetime.type !== 'ttl' || node.children.size > 0) return false;
+    return nowMs - node.mtimeMs > node.lifetime.ttlMs;
+  });
+  return [...containers, ...outlived];
+}

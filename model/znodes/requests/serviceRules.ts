@@ -1,0 +1,185 @@
+/**
+ * What a client sees differ between releases. A check asks a rule by its name and never for a version.
+ *
+ * Source: the tagged sources of `PrepRequestProcessor`, `FinalRequestProcessor`, `MultiOperationRecord`, `WatchManager`, `Request`.
+ */
+import type { Membership } from '../../configuration/membership.ts';
+import type { Release } from '../../release.ts';
+import type { Variants } from '../../bugs/variants.ts';
+import type { RequestType } from './request.ts';
+
+export interface ServiceRules {
+  /** Requests that are answered with UNIMPLEMENTED and a closed connection: this release does not know them. */
+  readonly unknown: readonly RequestType[];
+  /** Whether a check outside a multi passes as a write, which succeeds without an answer (until 3.8.5 and 3.9.3). */
+  readonly takesLoneCheck: boolean;
+  /** Whether a delete looks for the znode before it asks whether it may delete (until 3.6.0). */
+  readonly deleteLooksFirst: boolean;
+  /** Whether the identities of a connection are in a hash set, and used in its order (3.6.0). */
+  readonly identitySet: boolean;
+  /** Whether `exists` needs READ (3.8.4, 3.9.2). */
+  readonly existsNeedsRead: boolean;
+  /** Whether an event is sent only to connections that may read its znode (3.8.4, 3.9.2; CVE-2024-23944). */
+  readonly eventsNeedRead: boolean;
+  /** Whether events carry the zxid of their transaction (3.9.0); −1 otherwise. */
+  readonly eventsHaveZxid: boolean;
+  /**
+   * Whether a connection may watch one path in several modes (3.9.0). Otherwise the last registration replaces the mode, and recursive
+   * watches are in the table of children too.
+   */
+  readonly watchModesCoexist: boolean;
+  /** Whether `checkWatches` finds the watches of any connection (3.6.0 until 3.9.0). */
+  readonly findsWatchesOfAll: boolean;
+  /** Whether `getACL` needs a permission, and hides digests (3.4.14, 3.5.5; CVE-2019-0201). */
+  readonly listsAreProtected: boolean;
+  /** Whether the parts of a multi keep the type they were sent with, and wrong flags spoil the whole request (3.7.2, 3.8.2). */
+  readonly multiKeepsTypes: boolean;
+  /** Whether any write that cannot be decoded takes a zxid, and not only a multi (until 3.9.0). */
+  readonly malformedTakesZxid: boolean;
+  /** Whether hard limits of quotas can be enforced (3.7.0). */
+  readonly hardQuotas: boolean;
+  /** Whether lists may name IPv6 addresses (3.9.4). */
+  readonly ipv6: boolean;
+  /** Whether sessions can stay on one server (3.5.0). */
+  readonly localSessions: boolean;
+  /** Whether the transaction that ends a session lists its ephemerals (ZOOKEEPER-3145; 3.6.0). */
+  readonly closeListsPaths: boolean;
+  /** By how much a transaction may exceed `jute.maxbuffer`: not at all, by 1,024 bytes (3.4.7), or by as much again (3.5.7). */
+  readonly transactionPadding: 'none' | 'fixed' | 'double';
+  /** Whether a read-only server has only local sessions (ZOOKEEPER-3863; 3.7.0). */
+  readonly readOnlyIsLocal: boolean;
+}
+
+const of395: ServiceRules = {
+  unknown: [],
+  takesLoneCheck: false,
+  deleteLooksFirst: false,
+  identitySet: true,
+  existsNeedsRead: true,
+  eventsNeedRead: true,
+  eventsHaveZxid: true,
+  watchModesCoexist: true,
+  findsWatchesOfAll: false,
+  listsAreProtected: true,
+  multiKeepsTypes: true,
+  malformedTakesZxid: false,
+  hardQuotas: true,
+  ipv6: true,
+  localSessions: true,
+  closeListsPaths: true,
+  transactionPadding: 'double',
+  readOnlyIsLocal: true,
+};
+
+const of393: ServiceRules = { ...of395, ipv6: false };
+
+const of385: ServiceRules = {
+  ...of393,
+  eventsHaveZxid: false,
+  watchModesCoexist: false,
+  findsWatchesOfAll: true,
+  malformedTakesZxid: true,
+};
+
+const of380: ServiceRules = {
+  ...of385,
+  takesLoneCheck: true,
+  existsNeedsRead: false,
+  eventsNeedRead: false,
+  multiKeepsTypes: false,
+};
+
+const since36: readonly RequestType[] = [
+  'addWatch',
+  'setWatches2',
+  'multiRead',
+  'getEphemerals',
+  'getAllChildrenNumber',
+  'whoAmI',
+];
+
+const of359: ServiceRules = {
+  ...of380,
+  unknown: since36,
+  deleteLooksFirst: true,
+  identitySet: false,
+  findsWatchesOfAll: false,
+  hardQuotas: false,
+  closeListsPaths: false,
+  readOnlyIsLocal: false,
+};
+
+const of356: ServiceRules = { ...of359, transactionPadding: 'fixed' };
+
+const of34: ServiceRules = {
+  ...of356,
+  localSessions: false,
+  listsAreProtected: false,
+  unknown: [
+    ...since36,
+    'reconfig',
+    'create2',
+    'createContainer',
+    'createTTL',
+    'deleteContainer',
+    'checkWatches',
+    'removeWatches',
+  ],
+};
+
+const of384: ServiceRules = { ...of385, takesLoneCheck: true };
+const of37: ServiceRules = { ...of380, multiKeepsTypes: true };
+const of36: ServiceRules = { ...of380, unknown: ['whoAmI'], hardQuotas: false, readOnlyIsLocal: false };
+const of3414: ServiceRules = { ...of34, listsAreProtected: true };
+
+const rules: Readonly<Record<Release, ServiceRules>> = {
+  '3.4.5': { ...of34, transactionPadding: 'none' },
+  '3.4.9': of34,
+  '3.4.14': of3414,
+  '3.5.5': of356,
+  '3.5.6': of356,
+  '3.5.7': of359,
+  '3.5.8': of359,
+  '3.5.9': of359,
+  '3.6.4': of36,
+  '3.7.2': of37,
+  '3.8.0': of380,
+  '3.8.4': of384,
+  '3.8.5': of385,
+  '3.9.3': of393,
+  '3.9.4': of395,
+  '3.9.5': of395,
+};
+
+export const serviceRulesOf = (release: Release): ServiceRules => rules[release];
+
+/** What a server is configured to do, in `zoo.cfg` or by a system property. */
+export interface ServiceSettings {
+  readonly rules: ServiceRules;
+  /** `zookeeper.extendedTypesEnabled`: whether TTL nodes can be made. */
+  readonly extendedTypes: boolean;
+  /** `zookeeper.enforceQuota`. */
+  readonly enforceQuota: boolean;
+  /** `zookeeper.skipACL`. */
+  readonly skipAcl: boolean;
+  /** `zookeeper.DigestAuthenticationProvider.superDigest`; null: there is no superuser. */
+  readonly superDigest: string | null;
+  /** `reconfigEnabled`. */
+  readonly reconfigEnabled: boolean;
+  /** Only for the checks of a `reconfig`, and not of a server that runs alone. */
+  readonly leader?: LeaderMembers;
+  /** `jute.maxbuffer`: no frame may be longer. */
+  readonly frameBytesMax: number;
+  /** Only with the variant `version-of-applied-znode`. */
+  readonly ignoresPendingVersion?: boolean;
+}
+
+/** What the checks of a reconfig need to know of the leader. */
+export interface LeaderMembers {
+  readonly active: Membership;
+  readonly seen: Membership;
+  /** The leader, and the followers that get its proposals and have answered in time. */
+  readonly synced: readonly number[];
+  readonly standaloneEnabled: boolean;
+  readonly variants: Variants;
+}

@@ -116,9 +116,8 @@ export { recoveryBoundMs } from './properties/quietTail.ts';
 export { resolveTarget, targetNames } from './server/targets.ts';
 export { type Variant, variants } from './bugs/texts.ts';
 export { openBugs, type VariantName, variantNames, type Variants } from './bugs/variants.ts';
+export { type Comparison, compareVotes } from './protocol/election/voteOrder.ts';
 export {
-  type Comparison,
-  compareVotes,
   type DecidingRung,
   isSameVote,
   type ServerState,

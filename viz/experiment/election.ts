@@ -1,5 +1,6 @@
 /** An election as a ladder: round, epoch, zxid, id. On each rung some candidates drop out; the one on which the last drops out decides. */
-import { compareVotes, type Vote } from '../../model/server/vote.ts';
+import { compareVotes } from '../../model/protocol/election/voteOrder.ts';
+import type { Vote } from '../../model/server/vote.ts';
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';

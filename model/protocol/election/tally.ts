@@ -9,8 +9,9 @@ import { containsQuorum, countTowardsQuorum, neededForQuorum } from '../../confi
 import { isParticipant, type RecordedVote, type Server, votedZxid } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
-import { compareVotes, type ServerState, type Vote } from '../../server/vote.ts';
+import type { ServerState, Vote } from '../../server/vote.ts';
 import { initialVote } from './lookForLeader.ts';
+import { compareVotes } from './voteOrder.ts';
 
 /** A vote that has come from another server, or from this one through its own queues. */
 export interface ReceivedVote {

@@ -14,7 +14,8 @@ import type { Envelope } from '../../server/message.ts';
 import { isValidVoter, type Server, serverState } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
-import { compareVotes, type Vote } from '../../server/vote.ts';
+import type { Vote } from '../../server/vote.ts';
+import { compareVotes } from './voteOrder.ts';
 import { ignoreNotification, inFormatOf } from './lookForLeader.ts';
 
 export function onReceived(self: Server, envelope: Envelope, out: ZabOutbox): void {

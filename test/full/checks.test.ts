@@ -85,6 +85,15 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
   ['imports', 'cli/commands/a/planted.ts', "export * from '../b/planted.ts';\n", 'no other command'],
   ['imports', 'cli/commands/b/planted.ts', "export * from '../../misc/planted.ts';\n", 'lower layers'],
   ['imports', 'cli/misc/planted.ts', "export * from '../../model/index.ts';\n", 'is a layer'],
+  [
+    'imports',
+    'model/znodes/planted.ts',
+    "export * from '../misc/planted.ts';\nexport * from '../protocol/planted.ts';\n",
+    'lower layers',
+  ],
+  ['imports', 'model/protocol/planted.ts', "export * from '../index.ts';\n", 'lower layers'],
+  ['imports', 'model/misc/planted.ts', "export * from '../index.ts';\n", 'is a layer'],
+  ['imports', 'model/plantedShared.ts', "export * from './znodes/planted.ts';\n", 'import no layer'],
   ['imports', 'sim/plantedCycle.ts', "import './plantedCycleBack.ts';\n", 'no cycles'],
   ['imports', 'sim/plantedCycleBack.ts', "import './plantedCycle.ts';\n", 'no cycles'],
   [

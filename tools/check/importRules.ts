@@ -50,9 +50,38 @@ const layered: IForbiddenRuleType[] = Object.entries(layers).flatMap(([top, name
   },
 ]);
 
+/** The folders of `model`, lowest first. A type may come from any of them: the state of a run names servers and clients. */
+const modelLayers = ['bugs', 'configuration', 'znodes', 'server', 'protocol', 'client', 'properties'];
+const modelEntries = '(zab|index)\\.ts';
+
+const layeredModel: IForbiddenRuleType[] = [
+  ...modelLayers.map((name, index) => ({
+    name: `model/${name} imports only lower layers`,
+    severity: 'error' as const,
+    from: { path: `^model/${name}/` },
+    to: {
+      path: `^model/(${[...modelLayers.slice(index + 1).map((above) => `${above}/`), modelEntries].join('|')})`,
+      dependencyTypesNot: ['type-only' as const],
+    },
+  })),
+  {
+    name: 'the files that all of model shares import no layer',
+    severity: 'error',
+    from: { path: `^model/(?!${modelEntries})[^/]+$` },
+    to: { path: '^model/[^/]+/' },
+  },
+  {
+    name: 'each folder of model is a layer',
+    severity: 'error',
+    from: { path: `^model/(?!(${modelLayers.join('|')})/)[^/]+/` },
+    to: {},
+  },
+];
+
 const forbidden: IForbiddenRuleType[] = [
   ...oneWay,
   ...layered,
+  ...layeredModel,
   {
     name: 'a command imports no other command',
     severity: 'error',

@@ -23,6 +23,7 @@ import {
   suggest,
   unknownRelease,
 } from '../../scenarios/index.ts';
+import { readTime } from '../../scenarios/story/syntax/time.ts';
 import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
 import { InputError } from '../terminal/errors.ts';
 import { defaultWorkers } from './pool.ts';
@@ -230,15 +231,14 @@ function requireForEveryRun(settings: readonly string[], bug: Bug | null): void 
   drawStory(drawSwarm({ profile: 'writes', settings }, '1'), '1');
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
 /** A month: Node's timers overflow with longer times. */
 const WALL_MS_MAX = 30 * 24 * 3_600_000;
 
-/** @returns Milliseconds of a time such as `60s`, `5m` or `2h`; null if it is not such a time. */
+/** @returns Milliseconds of a time such as `500ms`, `5m` or `2h`; null if it is not such a time. */
 export function wallTime(word: string): number | null {
-  const [, amount = '', unit = ''] = /^(\d{1,9}(?:\.\d{1,3})?)(s|m|h)$/.exec(word) ?? [];
-  const ms = Math.round(Number(amount) * (UNIT_MS[unit] ?? Number.NaN));
-  return amount !== '' && ms > 0 && ms <= WALL_MS_MAX ? ms : null;
+  const us = readTime(word);
+  const ms = typeof us === 'number' ? Math.round(us / 1_000) : 0;
+  return ms > 0 && ms <= WALL_MS_MAX ? ms : null;
 }
 
 function drawOptions(

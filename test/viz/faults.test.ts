@@ -160,6 +160,7 @@ describe('what is typed', () => {
     ['100', '', 'clock 3 rate 1'],
     ['50', '-3s', 'clock 3 rate 0.5 jump -3s'],
     ['', '500ms', 'clock 3 jump 500ms'],
+    ['', '1h', 'clock 3 jump 1h'],
     ['0', '', null],
     ['-5', '', null],
     ['1e999', 'soon', null],
@@ -170,11 +171,11 @@ describe('what is typed', () => {
   });
 
   it('accepts latencies and nothing else', () => {
-    for (const text of ['200ms', ' 1.5s ', '1ms..3ms', '0us']) {
+    for (const text of ['200ms', ' 1.5s ', '1ms..3ms', '0us', '1min']) {
       expect(isLatency(text)).toBe(true);
       expect(readIntervention(`1s delay 1-2 ${text.trim()}`)).toBeDefined();
     }
-    for (const text of ['', '200', 'fast', '1ms..', '-1ms', '1ms; kill 3', '1ms kill'])
+    for (const text of ['', '200', 'fast', '1ms..', '-1ms', '3ms..1ms', '1 ms', '1ms; kill 3', '1ms kill'])
       expect(isLatency(text)).toBe(false);
   });
 });

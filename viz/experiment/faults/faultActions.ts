@@ -5,6 +5,8 @@ import {
   type WorldFacts,
 } from '../../../scenarios/story/intervention/possibleFaults.ts';
 import type { InterventionName } from '../../../scenarios/story/intervention/verbs.ts';
+import { readLatencyText } from '../../../scenarios/story/syntax/latencyText.ts';
+import { readTime } from '../../../scenarios/story/syntax/time.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { ClusterState } from '../../trace/clusterState.ts';
 import type { FaultIn, FaultTaking } from '../../../scenarios/story/words/faults.ts';
@@ -164,16 +166,16 @@ export const healAll = (facts: WorldFacts): FaultAction<'healAll'> => ({
 export function clockWords(server: ProcessId, ratePercent: string, jump: string): string | null {
   const percent = Number(ratePercent);
   const isRate = ratePercent.trim() !== '' && Number.isFinite(percent) && percent > 0;
-  const isJump = /^-?\d+(\.\d+)?(us|ms|s|m)$/.test(jump.trim());
+  const isJump = isOneWord(jump) && typeof readTime(jump) === 'number';
   if (!isRate && !isJump) return null;
   const rate = isRate ? ` rate ${Number((percent / 100).toFixed(6))}` : '';
   return `clock ${server}${rate}${isJump ? ` jump ${jump.trim()}` : ''}`;
 }
 
-const LATENCY = /^\d+(\.\d+)?(us|ms|s)(\.\.\d+(\.\d+)?(us|ms|s))?$/;
+const isOneWord = (text: string): boolean => !/\s/.test(text.trim());
 
 /** Whether it can be a latency: `200ms`, `1ms..3ms`. */
-export const isLatency = (text: string): boolean => LATENCY.test(text.trim());
+export const isLatency = (text: string): boolean => isOneWord(text) && 'kind' in readLatencyText(text);
 
 /** Single keys for the server that is selected. */
 export const actionKeys = [

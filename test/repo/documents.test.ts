@@ -69,6 +69,20 @@ it.each(['sim', 'model', 'scenarios', 'cli'])('ARCHITECTURE.md lists every folde
   expect(names.filter((name) => name !== 'node_modules' && !section.includes(`\`${name}/\``))).toEqual([]);
 });
 
+it('the index lists every decision with its title', () => {
+  const index = readFileSync('docs/decisions/README.md', 'utf8');
+  for (const name of readdirSync('docs/decisions').filter((one) => one !== 'README.md')) {
+    const [, number, title] = /^# (\d+)\. (.*)/.exec(readFileSync(`docs/decisions/${name}`, 'utf8')) ?? [];
+    expect(index).toContain(`- [${number}](${name}) ${title}\n`);
+  }
+});
+
+it('the README lists every page of the manual', () => {
+  const readme = readFileSync('README.md', 'utf8');
+  const pages = readdirSync('docs').filter((name) => name.endsWith('.md'));
+  expect(pages.filter((name) => !readme.includes(`(docs/${name})`))).toEqual([]);
+});
+
 describe('docs/stories.md', () => {
   const text = readFileSync('docs/stories.md', 'utf8');
   const block = (language: string): string => text.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';

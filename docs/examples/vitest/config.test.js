@@ -1,7 +1,7 @@
 import { invariant } from 'zablab/vitest';
 
 const story = {
-  zablab: 1,
+  zablab: 2,
   ensemble: { servers: 3 },
   steps: [
     { at: '0s', start: 'all' },

@@ -1,6 +1,6 @@
 /**
  * Whether a story runs with the bugs that are open in every release of ZooKeeper. A story that names a release gets that release as it is; another one
- * gets the newest rules with these bugs fixed, so that a violated property is news. `docs/decisions/0010-releases-as-they-are.md` says why.
+ * gets the newest rules with these bugs fixed, so that a violated property is news. `docs/decisions/0005` says why.
  */
 import type { BugMode } from '../../../model/index.ts';
 import type { Scenario } from '../authored/scenario.ts';

@@ -1,4 +1,4 @@
-zablab: 1
+zablab: 2
 title: The leader crashes, and clients wait for less than a second
 ensemble: { servers: 3 }
 steps:

@@ -75,7 +75,7 @@ describe('what a bundler takes from scenarios', () => {
     const others = within(
       files,
       /^scenarios\/(search|analysis|story\/link|story\/builtIn\/(?!load|contents))/,
-      /^scenarios\/text\/(?!(format|property|suggest|mistakes\/scenarioError)\.ts$)/,
+      /^scenarios\/text\/(?!(format|property|suggest|mistakes\/(scenarioError|wrongArgument))\.ts$)/,
       // The shapes against which built-in stories are checked.
       /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
       // A reconfig brings lines of a zoo.cfg, but no settings.

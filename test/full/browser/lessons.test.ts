@@ -1,4 +1,4 @@
-/** Lessons in the browser, by keyboard and by remote control. `test/viz/lessons.test.ts` checks each stop without one. */
+/** Lessons in the browser, by keyboard and by remote control. `test/full/viz/lessons.test.ts` checks each stop without one. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { lessons, placesOf } from '../../../viz/learn/lessons.ts';

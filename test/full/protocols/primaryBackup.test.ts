@@ -1,8 +1,8 @@
 /** The example protocol keeps its promises, its properties see it when it does not, and its runs read like stories. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Fault, type Moment, Trace, type TraceRow, type Unsynced } from '../../sim/index.ts';
-import type { Entry, Flaw } from '../../tools/generate/pins/primaryBackup.ts';
+import { type Fault, type Moment, Trace, type TraceRow, type Unsynced } from '../../../sim/index.ts';
+import type { Entry, Flaw } from '../../../tools/generate/pins/primaryBackup.ts';
 import {
   beginRegister,
   type RegisterRun,
@@ -10,7 +10,7 @@ import {
   type RegisterStory,
   registerUntilUs,
   type Timed,
-} from '../../tools/generate/pins/registerRun.ts';
+} from '../../../tools/generate/pins/registerRun.ts';
 
 const S = 1_000_000;
 const seeds = Array.from({ length: 8 }, (_, k) => `register/${k}`);

@@ -2,17 +2,17 @@
 import { least } from 'd3';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, stories } from '../../scenarios/index.ts';
-import { laneBetween, pointOn } from '../../viz/picture/lane.ts';
-import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../viz/picture/ring.ts';
-import { plain, type Scene, type SceneOptions, sceneAt } from '../../viz/picture/scene.ts';
-import { cursorAtRow, type Replay, replayOf } from '../../viz/trace/replay.ts';
-import { execute } from '../../viz/worker/execute.ts';
-import { oneIn } from '../support/amount.ts';
-import { busyRun } from './busyRun.ts';
-import { manyTroubles } from './manyTroubles.ts';
-import { fullStage } from './stage.ts';
-import { ranOf, replayOfStory } from '../../tools/generate/gallery/replays.ts';
+import { resolveScenario, stories } from '../../../scenarios/index.ts';
+import { laneBetween, pointOn } from '../../../viz/picture/lane.ts';
+import { CENTRE, directionFrom, distanceBetween, seatIn } from '../../../viz/picture/ring.ts';
+import { plain, type Scene, type SceneOptions, sceneAt } from '../../../viz/picture/scene.ts';
+import { cursorAtRow, type Replay, replayOf } from '../../../viz/trace/replay.ts';
+import { execute } from '../../../viz/worker/execute.ts';
+import { oneIn } from '../../support/amount.ts';
+import { busyRun } from '../../viz/busyRun.ts';
+import { manyTroubles } from '../../viz/manyTroubles.ts';
+import { fullStage } from '../../viz/stage.ts';
+import { ranOf, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
 
 const scenarios = [
   ...oneIn(8, stories).map((story) => resolveScenario(story)),

@@ -2,7 +2,7 @@
 import { deflateSync, strToU8 } from 'fflate';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyStory } from '../../scenarios/search/arbitraries/index.ts';
+import { anyStory } from '../../../scenarios/search/arbitraries/index.ts';
 import {
   resolveScenario,
   type Scenario,
@@ -11,9 +11,9 @@ import {
   storyFromLink,
   storyToLink,
   tellError,
-} from '../../scenarios/index.ts';
-import { everyFault } from './everyFault.ts';
-import { everyKey } from './everyKey.ts';
+} from '../../../scenarios/index.ts';
+import { everyFault } from '../../scenarios/everyFault.ts';
+import { everyKey } from '../../scenarios/everyKey.ts';
 
 const builtIn: readonly Scenario[] = [...stories, everyFault, ...everyKey];
 

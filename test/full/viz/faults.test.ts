@@ -1,10 +1,15 @@
 /** What can be pressed at a moment: each is an intervention, and what makes no sense says why. */
 import { describe, expect, it } from 'vitest';
-import { resolveScenario, readIntervention, storyNamed, withInterventions } from '../../scenarios/index.ts';
-import type { Scenario } from '../../scenarios/index.ts';
-import { sayFrom } from '../../scenarios/text/catalogue.ts';
-import { chineseTelling } from '../../scenarios/text/zh-CN/telling.ts';
-import { englishTelling } from '../../scenarios/text/telling.ts';
+import {
+  resolveScenario,
+  readIntervention,
+  storyNamed,
+  withInterventions,
+} from '../../../scenarios/index.ts';
+import type { Scenario } from '../../../scenarios/index.ts';
+import { sayFrom } from '../../../scenarios/text/catalogue.ts';
+import { chineseTelling } from '../../../scenarios/text/zh-CN/telling.ts';
+import { englishTelling } from '../../../scenarios/text/telling.ts';
 import {
   clockWords,
   type FaultAction,
@@ -18,14 +23,20 @@ import {
   newAddress,
   partition,
   processActions,
-} from '../../viz/experiment/faults/faultActions.ts';
-import { messageName } from '../../viz/picture/messageLook.ts';
-import { firstSides, membersOf, namesIn, type Sides, sideText } from '../../viz/experiment/faults/sides.ts';
-import type { ClusterState } from '../../viz/trace/clusterState.ts';
-import { lastRowOfEvent } from '../../viz/trace/instants.ts';
-import { manyTroubles } from './manyTroubles.ts';
-import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { execute } from '../../viz/worker/execute.ts';
+} from '../../../viz/experiment/faults/faultActions.ts';
+import { messageName } from '../../../viz/picture/messageLook.ts';
+import {
+  firstSides,
+  membersOf,
+  namesIn,
+  type Sides,
+  sideText,
+} from '../../../viz/experiment/faults/sides.ts';
+import type { ClusterState } from '../../../viz/trace/clusterState.ts';
+import { lastRowOfEvent } from '../../../viz/trace/instants.ts';
+import { manyTroubles } from '../../viz/manyTroubles.ts';
+import { replayOfRun, replayOfStory } from '../../../tools/generate/gallery/replays.ts';
+import { execute } from '../../../viz/worker/execute.ts';
 
 const story: Scenario = storyNamed('fresh-five') as Scenario;
 const quiet = replayOfStory('fresh-five');

@@ -1,16 +1,16 @@
 /** Lessons: each stop comes, and its picture shows what its text says. */
 import { describe, expect, it } from 'vitest';
-import { given } from '../support/given.ts';
-import { replayOfRun } from '../../tools/generate/gallery/replays.ts';
-import { legsTo, type Part, rowOf, stopsOf } from '../../viz/learn/lesson.ts';
-import { lessons, placeIn, placesOf, textOf } from '../../viz/learn/lessons.ts';
-import { requestOf } from '../../viz/learn/taking.ts';
-import type { Size } from '../../viz/picture/ring.ts';
-import { sceneAt, stageOf } from '../../viz/picture/scene.ts';
-import { clusterInEnglish } from '../../viz/picture/words.ts';
-import { cursorAtRow } from '../../viz/trace/replay.ts';
-import { runStory } from '../../viz/worker/runStory.ts';
-import { notDrawn, untrueOf } from './sceneFacts.ts';
+import { given } from '../../support/given.ts';
+import { replayOfRun } from '../../../tools/generate/gallery/replays.ts';
+import { legsTo, type Part, rowOf, stopsOf } from '../../../viz/learn/lesson.ts';
+import { lessons, placeIn, placesOf, textOf } from '../../../viz/learn/lessons.ts';
+import { requestOf } from '../../../viz/learn/taking.ts';
+import type { Size } from '../../../viz/picture/ring.ts';
+import { sceneAt, stageOf } from '../../../viz/picture/scene.ts';
+import { clusterInEnglish } from '../../../viz/picture/words.ts';
+import { cursorAtRow } from '../../../viz/trace/replay.ts';
+import { runStory } from '../../../viz/worker/runStory.ts';
+import { notDrawn, untrueOf } from '../../viz/sceneFacts.ts';
 
 /** The room of the picture in a lesson, in its own units. */
 const ROOMS: Record<string, Size> = {

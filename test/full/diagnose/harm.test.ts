@@ -12,8 +12,8 @@ import {
   say,
   type Scenario,
   tell,
-} from '../../scenarios/index.ts';
-import { anyIncident, expectNoHarm } from './incidents.ts';
+} from '../../../scenarios/index.ts';
+import { anyIncident, expectNoHarm } from '../../diagnose/incidents.ts';
 
 it('holds for random incidents', () => {
   const remedies = fc.sample(anyIncident, { numRuns: 12, seed: 1 }).filter(expectNoHarm);

@@ -1,14 +1,14 @@
 /** What the page gets of a run is the trace of the run: whole, in windows, and however often a window is read. */
 import { describe, expect, it } from 'vitest';
-import { beginRun, narrateAll, resolveScenario, stories, storyNamed } from '../../scenarios/index.ts';
-import { Trace } from '../../sim/index.ts';
-import { buffersOf, ColumnsBuilder, rowFrom } from '../../viz/trace/columns.ts';
-import { replayOf } from '../../viz/trace/replay.ts';
-import { firstWindows } from '../../viz/worker/executeWith.ts';
-import type { ExecutedRun } from '../../viz/worker/executeWith.ts';
-import { WINDOW_ROWS } from '../../viz/worker/reader.ts';
-import { runStory } from '../../viz/worker/runStory.ts';
-import { oneIn } from '../support/amount.ts';
+import { beginRun, narrateAll, resolveScenario, stories, storyNamed } from '../../../scenarios/index.ts';
+import { Trace } from '../../../sim/index.ts';
+import { buffersOf, ColumnsBuilder, rowFrom } from '../../../viz/trace/columns.ts';
+import { replayOf } from '../../../viz/trace/replay.ts';
+import { firstWindows } from '../../../viz/worker/executeWith.ts';
+import type { ExecutedRun } from '../../../viz/worker/executeWith.ts';
+import { WINDOW_ROWS } from '../../../viz/worker/reader.ts';
+import { runStory } from '../../../viz/worker/runStory.ts';
+import { oneIn } from '../../support/amount.ts';
 
 const played = (name: string, settings: Readonly<Record<string, string>> = {}): ExecutedRun =>
   runStory({ source: { kind: 'story', name }, seed: null, settings, interventions: [] });

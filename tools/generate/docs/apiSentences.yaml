@@ -329,7 +329,7 @@ bugNamed: returns a bug by its name or JIRA id, or null.
 bugNames: lists the names that `bugNamed` knows, variants first.
 BugMode: says whether the open bugs are fixed.
 bugModes: lists the values of `--bugs`.
-configurationOf in model/configuration/configuration.ts: returns the settings of an ensemble, with their defaults.
+configurationOf in configuration/configuration.ts: returns the settings of an ensemble, with their defaults.
 ListedMember: is a server as a `zoo.cfg` lists it.
 EnsembleConfig: describes an ensemble as plain data.
 EnsembleServer: describes one server of an ensemble.

@@ -60,7 +60,8 @@ const rowsOf = (chosen: typeof rows): string =>
 export const bugsPage = `# Bugs
 
 \`zablab fuzz --bug NAME\` searches for one bug. \`zablab fuzz --release 3.8.0\` searches for those that later releases have
-fixed; add \`--bugs as-released\` for the [open bugs](open-bugs.md), too. A run ends at its first violation, so a frequent bug hides rarer ones. [The README](../README.md#figures) says how many
+fixed; add \`--bugs as-released\` for the [open bugs](open-bugs.md), too. A run ends at its first violation,
+so a frequent bug hides rarer ones. [The README](../README.md#figures) says how many
 the search finds. *Fixed by* is the first modelled release with the fix; one between them may have it, too.
 
 ## Variants

@@ -37,7 +37,7 @@ writeFileSync(
   new URL('all.ts', folder),
   `/** The checks of the properties in \`catalogue.ts\`, in its order. Written by \`npm run properties\`. */
 import type { Property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server.ts';
+import type { ZabProcess } from '../server/server.ts';
 ${imports.join('\n')}
 
 export const properties: readonly Property<ZabProcess>[] = [${checks.join(', ')}];

@@ -6,7 +6,7 @@ import { eventFields, eventKinds, isObservationKind } from '../../scenarios/stor
 import type { FieldTable, FieldType, ValueType } from '../../scenarios/story/shape/fields.ts';
 import { messageFields, messageTypes } from '../../scenarios/story/words/messages.ts';
 
-const model = resolve(import.meta.dirname, '../../model');
+const model = resolve(import.meta.dirname, '../../model/server');
 const program = ts.createProgram([resolve(model, 'observation.ts'), resolve(model, 'message.ts')], {
   strict: true,
   noEmit: true,

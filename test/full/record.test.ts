@@ -62,5 +62,5 @@ it('fuzz fails servers that share a port, as check does', async () => {
     `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\n${servers}`,
   );
   const { code, out } = await type('fuzz port.cfg --runs 1 --workers 1');
-  expect([code, out]).toEqual([1, expect.stringContaining('✗ servers 1 and 2 both use zk:2888')]);
+  expect([code, out]).toEqual([1, expect.stringMatching(/^✗ .*servers 1 and 2 both use zk:2888/m)]);
 });

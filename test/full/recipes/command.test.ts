@@ -53,7 +53,7 @@ describe('zablab run PROGRAM', () => {
   });
 
   it('translates the error for a wrong argument', async () => {
-    expect((await run('mode.mjs', '--lang', 'zh-CN')).out).toContain('TypeError: create：应为选项');
+    expect((await run('mode.mjs', '--lang', 'zh-CN')).out).toContain('TypeError: create：options：应为');
   });
 
   it('searches for faults with which it fails', async () => {

@@ -155,7 +155,8 @@ const arbitraries: Arbitraries = {
   connectRequest: fc.record({ lastZxidSeen: zxid }),
   connectResponse: fc.record({ session }),
   clientRequest: fc.record({ cxid: word, operation }),
-  clientReply: fc.record({ cxid: word, zxid, value: fc.option(text) }),
+  // An empty value is folded as none, and stored digests depend on that. The write that made it is in the digest.
+  clientReply: fc.record({ cxid: word, zxid, value: fc.option(text.filter((one) => one !== '')) }),
   openSession: fc.record({
     asked: fc.record({
       lastZxidSeen: zxid,

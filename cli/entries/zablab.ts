@@ -50,7 +50,9 @@ async function answer(argv: readonly string[], context: Context): Promise<number
     throw await unknownCommand(name, context);
   if (command === undefined || first === 'help' || typed.some(asksForPage)) {
     const { commandPage, mainPage, pageText } = await import('../commands/arguments/helpPages.ts');
-    stdout.write(pageText(command === undefined ? mainPage(commands) : commandPage(command), context));
+    const { language } = context;
+    const page = command === undefined ? mainPage(commands, language) : commandPage(command, language);
+    stdout.write(pageText(page, context));
     return EXIT.ok;
   }
   return await perform(command, argv, context);

@@ -18,6 +18,8 @@ import {
   tellWarning,
   tooLarge,
 } from '../../scenarios/index.ts';
+import { inEachLanguage } from '../../scenarios/text/language.ts';
+import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../scenarios/analysis/logs/timeline.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';
 import { asText, type InputFile, readWith } from './inputFile.ts';
@@ -39,7 +41,7 @@ export function configurationStory(...files: readonly InputFile[]): Configuratio
   const scenario: Scenario = {
     zablab: 2,
     name: 'zoo-cfg',
-    title: { en: 'The machine of the leader is lost for a minute', 'zh-CN': '领导者所在的机器停机一分钟' },
+    title: inEachLanguage((language) => tell({ id: 'zooCfg.title', params: {} }, language)),
     ensemble: configuration.ensemble,
     steps: [
       { at: '0s', start: 'all' },
@@ -74,9 +76,7 @@ export function configurationStory(...files: readonly InputFile[]): Configuratio
     const warningsIn = (language: Language, wanted?: 'all'): readonly string[] => {
       const others = warnings.filter(({ problem }) => problem.id !== 'zooCfg.keyIgnored');
       const keys = ignored.filter((key) => wanted === 'all' || !JUDGED.test(key)).join(', ');
-      const together = { en: `${shown}: not simulated: ${keys}`, 'zh-CN': `${shown}：未模拟：${keys}` }[
-        language
-      ];
+      const together = tell({ id: 'zooCfg.notSimulated', params: { path: shown, keys } }, language);
       const lines = others.map((warning) =>
         tellWarning({ path: [], problem: warning.problem, within: null }, language, ...placeOf(warning)),
       );
@@ -126,7 +126,9 @@ function read(files: readonly InputFile[]): ReadConfiguration {
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
     const { place, texts } = error;
-    const at = `${place.file}:${place.line}`;
-    throw new InputError({ en: `${at}: ${texts.en}`, 'zh-CN': `${at}：${texts['zh-CN']}` });
+    throw new InputError({
+      id: 'wrong.configuration',
+      params: { place: `${place.file}:${place.line}`, texts },
+    });
   }
 }

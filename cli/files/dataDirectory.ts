@@ -66,10 +66,7 @@ export function dataDirectoriesIn(shown: string, root: string): readonly DataDir
     );
     // A copy must not count as another voter.
     if (count > 1 && myids.length === 1)
-      throw new InputError({
-        en: `${shown}: there are several databases here, and one myid: move copies elsewhere, or pass the folder of each server`,
-        'zh-CN': `${shown}：这里有多个数据库，却只有一个 myid：请把副本移到别处，或分别传入各服务器的目录`,
-      });
+      throw new InputError({ id: 'wrong.severalDatabases', params: { path: shown } });
     if (count > 1)
       return foldersIn(root).flatMap((name) => dataDirectoriesIn(joinShown(shown, name), join(root, name)));
     const myid = myids[0] ?? (databases[0] === root ? smallFile(join(root, '..', 'myid')) : null);

@@ -1,54 +1,25 @@
 /** The kinds of files that zablab reads. */
+import type { FileKind } from '../../scenarios/text/mistakes/files.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 
 /** `command` takes such a file. `extension` decides only for a file whose content is not recognised. */
 export const fileKinds = {
-  story: { en: 'a story', 'zh-CN': '故事', command: 'run FILE', extension: /\.(?:ya?ml|json)$/i },
-  configuration: {
-    en: 'a zoo.cfg',
-    'zh-CN': '配置文件（zoo.cfg）',
-    command: 'diagnose FILE',
-    extension: /\.cfg(?:\.[\w-]+)?$/i,
-  },
-  log: { en: 'a log of a server', 'zh-CN': '服务器日志', command: 'diagnose FILE', extension: null },
-  capsule: { en: 'a capsule', 'zh-CN': '胶囊', command: 'replay FILE', extension: /\.zsim$/i },
-  trace: { en: 'a trace', 'zh-CN': '轨迹', command: 'diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
-  program: {
-    en: 'a client program',
-    'zh-CN': '客户端程序',
-    command: 'run FILE',
-    extension: /\.[cm]?[jt]s$/i,
-  },
-  recording: {
-    en: 'a recording of --record',
-    'zh-CN': '录制文件（--record）',
-    command: 'run FILE',
-    extension: null,
-  },
-  realRecording: {
-    en: 'a recording of a real ZooKeeper',
-    'zh-CN': '真实 ZooKeeper 的录制数据',
-    command: 'conform FILE',
-    extension: null,
-  },
-  history: { en: 'a history', 'zh-CN': '客户端历史', command: 'check-history FILE', extension: null },
-  results: { en: 'results of a campaign', 'zh-CN': '搜索结果', command: 'report FILE', extension: null },
-  search: {
-    en: 'a saved search',
-    'zh-CN': '保存的搜索',
-    command: 'explore STORY --save FILE',
-    extension: null,
-  },
-  accepted: {
-    en: 'a list of accepted failures',
-    'zh-CN': '已接受失败的列表',
-    command: 'fuzz --exec COMMAND --accept FILE',
-    extension: null,
-  },
-  link: { en: 'a link', 'zh-CN': '链接', command: 'view FILE', extension: null },
-} as const;
+  story: { command: 'run FILE', extension: /\.(?:ya?ml|json)$/i },
+  configuration: { command: 'diagnose FILE', extension: /\.cfg(?:\.[\w-]+)?$/i },
+  log: { command: 'diagnose FILE', extension: null },
+  capsule: { command: 'replay FILE', extension: /\.zsim$/i },
+  trace: { command: 'diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
+  program: { command: 'run FILE', extension: /\.[cm]?[jt]s$/i },
+  recording: { command: 'run FILE', extension: null },
+  realRecording: { command: 'conform FILE', extension: null },
+  history: { command: 'check-history FILE', extension: null },
+  results: { command: 'report FILE', extension: null },
+  search: { command: 'explore STORY --save FILE', extension: null },
+  accepted: { command: 'fuzz --exec COMMAND --accept FILE', extension: null },
+  link: { command: 'view FILE', extension: null },
+} as const satisfies Record<FileKind, object>;
 
-export type FileKind = keyof typeof fileKinds;
+export type { FileKind };
 
 /** What a command takes. A file of no known kind is read as the first, whose reader reports the mistake. */
 export type FileKinds = readonly [FileKind, ...FileKind[]];

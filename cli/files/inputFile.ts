@@ -2,7 +2,7 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { alternatives, ScenarioError } from '../../scenarios/index.ts';
+import { ScenarioError } from '../../scenarios/index.ts';
 import { InputError, StoryFileError, systemCode } from '../terminal/errors.ts';
 import { type Place, useFile } from './files.ts';
 import {
@@ -56,19 +56,8 @@ export function openFile(word: string, takes: FileKinds, place: Place): InputFil
   return { kind, shown, path, part: part === undefined ? undefined : Number(part), chunks };
 }
 
-export function wrongKind(word: string, kind: FileKind, takes: FileKinds): InputError {
-  const found = fileKinds[kind];
-  const command = commandFor(kind, word);
-  const expected = (language: 'en' | 'zh-CN') =>
-    alternatives(
-      takes.map((one) => fileKinds[one][language]),
-      language,
-    );
-  return new InputError({
-    en: `${word}: expected ${expected('en')}, found ${found.en}: use "${command}"`,
-    'zh-CN': `${word}：应为${expected('zh-CN')}，实为${found['zh-CN']}：请使用 “${command}”`,
-  });
-}
+export const wrongKind = (word: string, kind: FileKind, takes: FileKinds): InputError =>
+  new InputError({ id: 'wrong.kind', params: { word, kind, takes, command: commandFor(kind, word) } });
 
 /**
  * @param bytesMax - The limit of a reader that reports a larger file itself. It then gets only the beginning.

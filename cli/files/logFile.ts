@@ -101,14 +101,7 @@ export async function readLog({ shown, chunks }: OpenStream): Promise<ReadLog> {
       reader.read(decode(chunk.subarray(at, at + PIECE_BYTES)));
   }
   const log = reader.end();
-  if (log.isMixed)
-    throw new InputError({
-      en: `${shown}: the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes`,
-      'zh-CN': `${shown}：这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志`,
-    });
+  if (log.isMixed) throw new InputError({ id: 'wrong.mixedLog', params: { path: shown } });
   if (log.isZooKeeper) return log;
-  throw new InputError({
-    en: `${shown}: this log has no message of a ZooKeeper server: pass the log of a server, at level INFO`,
-    'zh-CN': `${shown}：这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志`,
-  });
+  throw new InputError({ id: 'wrong.foreignLog', params: { path: shown } });
 }

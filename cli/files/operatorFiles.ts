@@ -57,10 +57,7 @@ export async function openAll(
 
 function isLog({ kind, shown, beginning }: OpenStream): boolean {
   if (/^zk_\w+\s|^Zookeeper version: /.test(beginning))
-    throw new InputError({
-      en: `${shown}: this is the output of mntr or srvr, which shows one instant: pass the logs of the servers`,
-      'zh-CN': `${shown}：这是 mntr 或 srvr 的输出，只反映一个瞬间：请传入各服务器的日志`,
-    });
+    throw new InputError({ id: 'wrong.oneInstant', params: { path: shown } });
   return kind === 'log' || (kind === undefined && /\.(?:log|out)\b/.test(shown));
 }
 

@@ -7,6 +7,7 @@ import type { Scenario } from '../../scenarios/index.ts';
 import { settingNamed } from '../../scenarios/story/settings.ts';
 import { keyAndValue } from '../files/changes.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
+import { type Ignored, liveMessage } from './texts.ts';
 
 /** @returns Whether ZooKeeper has the key of `KEY=VALUE`, and the model does not. */
 export function isNotSimulated(setting: string): boolean {
@@ -34,9 +35,9 @@ export function ignoredSettings(settings: readonly string[], story: Scenario): r
     (key) => isAlone && /^(?:localSessions|followerLag|readOnlyMode)/.test(key),
   );
   return [
-    ...ignored(keys, 'not simulated', '未模拟'),
-    ...ignored(tooNew, `unknown to ZooKeeper ${release}`, `ZooKeeper ${release} 没有该设置`),
-    ...ignored(ofEnsembles, 'a standalone server has no leader', '单机服务器没有领导者'),
+    ...ignored(keys, 'notSimulated'),
+    ...ignored(tooNew, { release }),
+    ...ignored(ofEnsembles, 'standalone'),
   ];
 }
 
@@ -46,19 +47,11 @@ export function ignoredInStory(story: Scenario, { strict = false }): readonly Cl
   return [
     ...ignored(
       (['network', 'disk'] as const).filter((key) => story[key] !== undefined),
-      'a live ensemble takes its latencies from --set only',
-      '运行中的集群只从 --set 获取延迟',
+      'latencies',
     ),
-    ...ignored(judges && !strict ? ['expect'] : [], 'only --strict judges it', '只有 --strict 会判定它'),
+    ...ignored(judges && !strict ? ['expect'] : [], 'notStrict'),
   ];
 }
 
-const ignored = (keys: readonly string[], en: string, zh: string): readonly CliMessage[] =>
-  keys.length === 0
-    ? []
-    : [
-        {
-          en: `warning: ignored: ${keys.join(', ')} (${en})`,
-          'zh-CN': `警告：已忽略：${keys.join('、')}（${zh}）`,
-        },
-      ];
+const ignored = (keys: readonly string[], why: Ignored): readonly CliMessage[] =>
+  keys.length === 0 ? [] : [liveMessage('live.ignored', { keys, why })];

@@ -1,28 +1,15 @@
 /** What `serve` and the shell say about the properties. */
-import {
-  type Account,
-  badIn,
-  missedIn,
-  type Remark,
-  remarkText,
-  type Translation,
-} from '../../scenarios/index.ts';
+import { type Account, badIn, missedIn, type Remark, remarkText } from '../../scenarios/index.ts';
 import type { JudgeNews } from '../../scenarios/live/judge.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { oneLine } from '../terminal/oneLine.ts';
+import { chinese } from './zh-CN/verdictTexts.ts';
 
-const english = {
+export const english = {
   'verdict.violated': (p: { text: string }) => `✗ ${p.text}`,
   'verdict.unjudged': (p: { text: string }) => `warning: ${p.text}`,
   'verdict.failed': (p: { text: string }) => `failed: ${p.text}`,
   'verdict.noVerdict': (p: { text: string }) => `no verdict: ${p.text}`,
-};
-
-const chinese: Translation<typeof english> = {
-  'verdict.violated': (p) => `✗ ${p.text}`,
-  'verdict.unjudged': (p) => `警告：${p.text}`,
-  'verdict.failed': (p) => `失败：${p.text}`,
-  'verdict.noVerdict': (p) => `没有结论：${p.text}`,
 };
 
 function messageOf(id: keyof typeof english, remark: Remark): CliMessage {

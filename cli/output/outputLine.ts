@@ -60,7 +60,7 @@ function accentOf(line: Line, paint: Paint): (text: string) => string {
   }
 }
 
-/** Colours the server that a sentence begins with: `3 is LEADING`, `服务器 3 进入 LEADING`. */
+/** Colours the server that a sentence begins with: `3 is LEADING`. In Chinese a word comes before the number. */
 function withServer(line: Line, text: string, accent: (text: string) => string, paint: Paint): string {
   const [, own = '', rest = ''] = /^(\D{0,4}\d+)(.*)$/su.exec(text) ?? [];
   if (line.node === 0 || !own.endsWith(String(line.node))) return accent(text);

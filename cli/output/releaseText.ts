@@ -1,13 +1,14 @@
 /** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
-import { type KnownBug, list, type Translation } from '../../scenarios/index.ts';
+import { type KnownBug, list } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
+import { chinese } from './zh-CN/releaseText.ts';
 
 const isIssue = (name: string): boolean => name.startsWith('ZOOKEEPER-');
 
-const english = {
+export const english = {
   'release.fixed': () => 'open bugs fixed',
   'release.othersFixed': () => 'other open bugs fixed',
   'release.knownBug': ({ names, fixedIn }: KnownBug) => {
@@ -18,19 +19,6 @@ const english = {
   },
   'release.label': () => 'known bug',
   'release.labelled': (p: { bug: string }) => `known bug: ${p.bug}`,
-};
-
-const chinese: Translation<typeof english> = {
-  'release.fixed': () => '遗留缺陷已在模型中修复',
-  'release.othersFixed': () => '其余遗留缺陷已在模型中修复',
-  'release.knownBug': ({ names, fixedIn }) => {
-    const named = names.map((name) =>
-      isIssue(name) || fixedIn === null ? name : `docs/releases.md 中的规则 ${name}`,
-    );
-    return `${list(named, 'zh-CN')}，${fixedIn === null ? '所有版本均未修复' : `已在 ${fixedIn} 中修复`}`;
-  },
-  'release.label': () => '已知缺陷',
-  'release.labelled': (p) => `已知缺陷：${p.bug}`,
 };
 
 const releaseMessage = messagesOf(english, chinese);

@@ -1,8 +1,9 @@
 /** Texts that only `zablab run` prints. */
-import { grouped, list, type Translation } from '../../scenarios/index.ts';
+import { grouped, list } from '../../scenarios/index.ts';
 import { messagesOf } from '../terminal/language/message.ts';
+import { chinese } from './zh-CN/runTexts.ts';
 
-const english = {
+export const english = {
   'wrong.programOption': (p: { option: string }) =>
     `${p.option} is for stories: it does not apply to a program`,
   'run.variant': (p: { name: string; title: string }) => `Bug switched on: ${p.title} (${p.name})`,
@@ -73,70 +74,6 @@ const english = {
   'serve.otherRun': (p: { zablab: string; own: string; digest: string }) =>
     `warning: this is not exactly the recorded run, which has the digest ${p.digest}: zablab ${p.zablab} recorded it, and this is ${
       p.zablab === p.own ? 'another build of it' : p.own
-    }`,
-};
-
-const chinese: Translation<typeof english> = {
-  'wrong.programOption': (p) => `${p.option} 用于故事，不适用于程序`,
-  'run.variant': (p) => `已打开的缺陷：${p.title}（${p.name}）`,
-  'run.changed': (p) => `本次运行改动了故事：${p.settings}`,
-  'run.dropped': () => '自带故事的标题和预期已去掉：它们说的是另一次运行。',
-  'run.otherLeaders': (p) => `服务器 ${list(p.servers.map(String), 'zh-CN')} 也在充当领导者`,
-  'run.repeats': (p) => `以上 ${p.lines} 行又重复了 ${grouped(p.times)} 次`,
-  'explained.loop': (p) => `从 ${p.from} 起的步骤再次开始：这是循环中的一轮，共 ${grouped(p.times)} 轮`,
-  'run.quiet': (p) => `略去 ${grouped(p.lines)} 行：--detail 全部讲述`,
-  'run.answer': () => '答案',
-  'run.leader': () => '领导者',
-  'run.leaderIs': (p) => `服务器 ${p.server}`,
-  'run.epoch': (p) => `纪元 ${p.epoch}`,
-  'run.notEstablished': () => '已当选，尚未获法定人数认可',
-  'run.standalone': (p) => `无：服务器 ${p.server} 单独运行`,
-  'run.zxid': () => 'zxid',
-  'run.zxids': (p) =>
-    p.groups.map(({ zxid, servers }) => `服务器 ${list(servers, 'zh-CN')} 到 ${zxid}`).join('；'),
-  'run.noLeader': (p) =>
-    p.alone.length === 0
-      ? '无'
-      : `无（服务器 ${list(p.alone, 'zh-CN')} 处于 LEADING，但未得到法定人数的选票）`,
-  'run.servers': () => '服务器',
-  'run.down': () => '停机',
-  'run.notServing': () => '尚未提供服务',
-  'run.paused': () => '暂停',
-  'next.remedy': () => '同一个故事，采用该对策',
-  'next.remedyFile': () => '写出采用该对策的故事，以便运行',
-  'run.expectations': () => '预期',
-  'run.bugs': () => '未修复的缺陷',
-  'run.openBugs': (p) =>
-    p.mode === 'fixed'
-      ? `真正的 ZooKeeper ${p.release} 结局不同，原因是 ${list(p.names, 'zh-CN')}。加上 --bugs as-released 即可看到`
-      : `结局取决于 ${list(p.names, 'zh-CN')}，ZooKeeper ${p.release} 尚未修复。加上 --bugs fixed 即可排除`,
-  'run.digest': () => '摘要',
-  'run.size': (p) => `${grouped(p.events)} 个，虚拟时间 ${p.ended}`,
-  'run.events': () => '事件',
-  'run.broken': (p) => `被破坏。${p.sentence}`,
-  'run.brokenAsExpected': () => '被破坏，正如本故事所预期',
-  'run.held': (p) => `${p.held} 项成立${p.notExercised === 0 ? '' : `，${p.notExercised} 项未经检验`}`,
-  'result.violated': () => '被破坏',
-  'result.held': (p) => `检验 ${grouped(p.cases)} 次，均成立`,
-  'result.notExercised': () => '未经检验',
-  'run.reached': (p) => `出现过：${p.names}`,
-  'run.othersNotReached': (p) => `另有 ${p.count} 项未出现：--detail 逐一列出`,
-  'run.notReached': (p) => `本次运行未出现：${p.names}`,
-  'run.unjudged': (p) => `不适用（${p.why}）`,
-  'run.notJudged': (p) => `未判定（${p.why}）`,
-  'run.unmet': (p) => (p.found === null ? '未满足' : `未满足；实际：${p.found}`),
-  'run.interrupted': (p) => `在 ${p.at} 被中断。到此为止：`,
-  'run.progress': (p) => `${p.at}，共 ${p.until} · ${grouped(p.events)} 个事件`,
-  'next.earlier': (p) => `如果 ${p.server} 早一点启动呢？`,
-  'next.servers': (p) => `换成 ${p.servers} 台服务器`,
-  'next.seed': () => '同一个故事，不同的延迟',
-  'next.story': () => '另一个故事',
-  'next.detail': () => '每条消息和每个决定',
-  'text.because': (p) => `：${p.why}`,
-  'serve.cutOff': () => '警告：录制没有结尾（例如崩溃之后）；已读取到最后一个完整的行',
-  'serve.otherRun': (p) =>
-    `警告：这与录制的运行并不完全相同，后者的摘要为 ${p.digest}：录制它的是 zablab ${p.zablab}，而当前是${
-      p.zablab === p.own ? '它的另一个构建' : ` ${p.own}`
     }`,
 };
 

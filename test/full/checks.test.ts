@@ -96,6 +96,8 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
   ['imports', 'model/misc/planted.ts', "export * from '../index.ts';\n", 'is a layer'],
   ['imports', 'model/plantedShared.ts', "export * from './znodes/planted.ts';\n", 'import no layer'],
   ['imports', 'sim/plantedCycle.ts', "import './plantedCycleBack.ts';\n", 'no cycles'],
+  ['imports', 'sim/plantedOriginal.ts', "import './zh-CN/plantedOriginal.ts';\n", 'no cycles of code'],
+  ['imports', 'sim/zh-CN/plantedOriginal.ts', "import '../plantedOriginal.ts';\n", 'no cycles of code'],
   ['imports', 'sim/plantedCycleBack.ts', "import './plantedCycle.ts';\n", 'no cycles'],
   [
     'imports',

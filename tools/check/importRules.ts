@@ -96,7 +96,14 @@ const forbidden: IForbiddenRuleType[] = [
     to: { pathNot: '^(model/properties/reference|sim/data)/', dependencyTypesNot: ['type-only'] },
   },
   // Types too: files that import each other's types load one by one, but no reader can understand one without the other.
-  { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
+  { name: 'no cycles', severity: 'error', from: {}, to: { circular: true, viaOnly: { pathNot: '/zh-CN/' } } },
+  // But a translation has the type of its original, which may import it.
+  {
+    name: 'no cycles of code',
+    severity: 'error',
+    from: {},
+    to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+  },
   { name: 'imports resolve', severity: 'error', from: {}, to: { couldNotResolve: true } },
   {
     name: 'sim, model and scenarios know no node module',

@@ -1,26 +1,31 @@
 /** The declaration of a command. Its parser, its help, its reference page and the types of its action follow from it. */
+import { type TextsOf, translated } from '../../../scenarios/text/catalogue.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { FileKinds } from '../../files/fileKinds.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 
-export type Text = readonly [english: string, chinese: string];
-
-/** A term or something to type, and what it means. */
-export type Row = readonly [term: string | Text, ...meaning: Text];
+/** What is typed, and what it means. A list of pairs, if the first column is translated too. */
+export type Rows = Readonly<Record<string, string>> | readonly (readonly [term: string, meaning: string])[];
 
 export interface Section {
-  readonly heading: Text;
-  readonly rows: readonly Row[];
+  readonly heading: string;
+  readonly rows: Rows;
 }
 
-export const flag = (text: Text) => ({ kind: 'flag', text }) as const;
+/** The type of the translation of a declaration, or of a part of one. */
+export type Help<Declared> = TextsOf<
+  Declared,
+  'title' | 'usage' | 'text' | 'examples' | 'notes' | 'exitCodes'
+>;
+
+export const flag = (text: string) => ({ kind: 'flag', text }) as const;
 
 /** @param value - Its placeholder in the help. @param example - Printed when the value is missing. */
-export const valued = (value: string, example: string, text: Text) =>
+export const valued = (value: string, example: string, text: string) =>
   ({ kind: 'valued', value, example, text }) as const;
 
 /** An option whose values are collected. Any other option is refused if it has two values. */
-export const repeated = (value: string, example: string, text: Text) =>
+export const repeated = (value: string, example: string, text: string) =>
   ({ kind: 'repeated', value, example, text }) as const;
 
 /** An option that works for saved commands, and is not in the help. */
@@ -37,11 +42,11 @@ export const optionName = (key: string): string => `--${key.replaceAll(/[A-Z]/g,
 
 export interface Declaration {
   readonly name: string;
-  readonly title: Text;
+  readonly title: string;
   /** The part of the manual that describes it. */
   readonly group: 'start' | 'learn' | 'test' | 'operate' | 'find';
   readonly argument?: {
-    readonly usage: Text;
+    readonly usage: string;
     readonly max: number;
     /** The error if none is given. Without it the argument is optional. */
     readonly missing?: CliMessage;
@@ -50,10 +55,10 @@ export interface Declaration {
     readonly isCommandLine?: true;
   };
   readonly options: Options;
-  readonly examples: readonly Row[];
+  readonly examples: Rows;
   readonly notes?: readonly Section[];
   /** Those that mean more here than the main help page says. */
-  readonly exitCodes?: readonly Row[];
+  readonly exitCodes?: Rows;
 }
 
 interface ValueByKind {
@@ -86,11 +91,17 @@ type Action<Declared extends Declaration> = (
 ) => number | Promise<number>;
 
 export interface Command extends Declaration {
+  readonly inChinese: () => Declaration;
   readonly load: () => Promise<Action<Declaration>>;
 }
 
 export const commandOf = <Declared extends Declaration>(
   declaration: Declared,
+  chinese: NoInfer<Help<Declared>>,
   load: () => Promise<Action<NoInfer<Declared>>>,
+): Command => ({
+  ...declaration,
+  inChinese: () => translated(declaration, chinese),
   // The parser passes only what the declaration allows.
-): Command => ({ ...declaration, load: load as unknown as Command['load'] });
+  load: load as unknown as Command['load'],
+});

@@ -1,129 +1,106 @@
 /** Help pages and `docs/commands.md`, both made from the declarations of the commands. */
 import { alternatives, type Language } from '../../../scenarios/index.ts';
-import {
-  type Declaration,
-  optionName,
-  type Options,
-  type Row,
-  type Section,
-  type Text,
-} from './declaration.ts';
+import { translated } from '../../../scenarios/text/catalogue.ts';
+import { fileKindsInEnglish } from '../../../scenarios/text/mistakes/files.ts';
+import { fileKindsInChinese } from '../../../scenarios/text/mistakes/zh-CN/files.ts';
+import { type Command, optionName, type Options, type Rows, type Section } from './declaration.ts';
 import { globalOptions } from './sharedOptions.ts';
 import type { Context } from '../../terminal/context.ts';
-import { fileKinds } from '../../files/fileKinds.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
+import { chinese } from './zh-CN/helpPages.ts';
+
+type Row = readonly [term: string, meaning: string];
 
 interface Page {
   readonly command: string;
-  readonly title: Text;
+  readonly title: string;
   readonly sections: readonly Section[];
 }
 
-const USAGE: Text = ['Usage', '用法'];
-const EXAMPLES: Text = ['Examples', '示例'];
-const EXIT_CODES: Text = ['Exit codes', '退出码'];
+export const english = {
+  title: 'a laboratory for Apache ZooKeeper',
+  headings: {
+    usage: 'Usage',
+    examples: 'Examples',
+    files: 'Files',
+    options: 'Options',
+    globalOptions: 'Options of every command',
+    environment: 'Environment',
+    exitCodes: 'Exit codes',
+  },
+  /** The parts of the manual that have commands, in its order. */
+  groups: { start: 'Start', learn: 'Learn', test: 'Test your code', operate: 'Operate', find: 'Find bugs' },
+  usage: '[options]',
+  helpCommand: ['zablab help [command]', 'print the page of a command'],
+  examples: {
+    'zablab run fresh-five': 'five servers elect a leader',
+    'zablab run fresh-five --set start.4=0.5s': 'what if server 4 had started earlier?',
+    'zablab check stories --junit report.xml': 'your stories, with a report for CI',
+    'zablab fuzz --profile split-brain --for 60s': 'one minute of partitions',
+  },
+  globalOptions,
+  flags: { '--help, -h': 'print the help page of the command', '--version, -V': 'print the version' },
+  environment: {
+    ZABLAB_LANG: 'en or zh-CN; by default the locale decides',
+    ZABLAB_PAGE: 'the address of a page that you host, for links',
+    ZABLAB_QUEUE: 'the address of Redis, as in --queue',
+    ZABLAB_DEBUG: 'if set, an internal error prints its stack',
+  },
+  exitCodes: {
+    0: 'success: everything is as expected',
+    1: 'an expectation or a property failed',
+    2: 'invalid input; one line says what is wrong and where',
+    3: 'no verdict: nothing was checked, or a search was cut short',
+    70: 'internal error; prints a command that reproduces it',
+    130: 'interrupted',
+  },
+} as const;
 
-/** The parts of the manual that have commands, in its order. */
-const groups: Readonly<Record<Declaration['group'], Text>> = {
-  start: ['Start', '入门'],
-  learn: ['Learn', '学习'],
-  test: ['Test your code', '测试你的代码'],
-  operate: ['Operate', '运维'],
-  find: ['Find bugs', '查找缺陷'],
-};
+const wordsIn = (language: Language) => (language === 'en' ? english : translated(english, chinese));
+const declaredIn = (language: Language, command: Command) =>
+  language === 'en' ? command : command.inChinese();
+const listed = (rows: Rows): readonly Row[] => (Array.isArray(rows) ? rows : Object.entries(rows));
 
-const helpRow: Row = [
-  ['zablab help [command]', 'zablab help [命令]'],
-  'print the page of a command',
-  '某个命令的说明',
-];
-
-const environment: readonly Row[] = [
-  ['ZABLAB_LANG', 'en or zh-CN; by default the locale decides', 'en 或 zh-CN；默认由区域设置决定'],
-  ['ZABLAB_PAGE', 'the address of a page that you host, for links', '自行托管的网页地址，用于链接'],
-  ['ZABLAB_QUEUE', 'the address of Redis, as in --queue', 'Redis 的地址，同 --queue'],
-  ['ZABLAB_DEBUG', 'if set, an internal error prints its stack', '设置后，内部错误会打印调用栈'],
-];
-
-const exitCodes: readonly Row[] = [
-  ['0', 'success: everything is as expected', '一切符合预期'],
-  ['1', 'an expectation or a property failed', '有预期未满足，或有性质被破坏'],
-  ['2', 'invalid input; one line says what is wrong and where', '输入有误：用一行说明错在哪里'],
-  [
-    '3',
-    'no verdict: nothing was checked, or a search was cut short',
-    '没有结论：未检查任何内容，或搜索未完成',
-  ],
-  ['70', 'internal error; prints a command that reproduces it', 'zablab 自身的错误：用一行说明如何重现'],
-  ['130', 'interrupted', '被中断'],
-];
-
-export const mainPage = (commands: readonly Declaration[]): Page => ({
-  command: 'zablab',
-  title: ['a laboratory for Apache ZooKeeper', 'Apache ZooKeeper 的实验室'],
-  sections: [
-    ...Object.entries(groups).map(([group, heading]) => ({
-      heading,
-      rows: [
-        ...commands.flatMap((one): Row[] =>
-          one.group === group ? [[`zablab ${one.name}`, ...one.title]] : [],
-        ),
-        ...(group === 'start' ? [helpRow] : []),
-      ],
-    })),
-    {
-      heading: EXAMPLES,
-      rows: [
-        ['zablab run fresh-five', 'five servers elect a leader', '五台服务器选出领导者'],
-        [
-          'zablab run fresh-five --set start.4=0.5s',
-          'what if server 4 had started earlier?',
-          '如果 4 早一点启动呢？',
-        ],
-        [
-          'zablab check stories --junit report.xml',
-          'your stories, with a report for CI',
-          '检查自己的全部故事，供构建使用',
-        ],
-        ['zablab fuzz --profile split-brain --for 60s', 'one minute of partitions', '一分钟的网络分区'],
-      ],
-    },
-    {
-      heading: ['Options of every command', '通用选项'],
-      rows: [
-        ...optionRows(globalOptions),
-        ['--help, -h', 'print the help page of the command', '该命令的说明'],
-        ['--version, -V', 'print the version', '版本号'],
-      ],
-    },
-    { heading: ['Environment', '环境变量'], rows: environment },
-    { heading: EXIT_CODES, rows: exitCodes },
-  ],
-});
-
-export function commandPage(declared: Declaration): Page {
-  const { name, title, argument, options, examples, notes = [], exitCodes: own } = declared;
-  const command = `zablab ${name}`;
-  const usage = (language: Language): string =>
-    [command, argument?.usage ?? '', ['[options]', '[选项]'] as const]
-      .map((text) => textIn(text, language))
-      .filter(Boolean)
-      .join(' ');
-  const kinds = (language: Language): string =>
-    alternatives(argument?.takes?.map((kind) => fileKinds[kind][language]) ?? [], language);
-  const invalid = exitCodes.filter(([code]) => code === '2' && own?.every(([other]) => other !== code));
-  const sections: readonly Section[] = [
-    { heading: USAGE, rows: [[[usage('en'), usage('zh-CN')], '', '']] },
-    { heading: EXAMPLES, rows: examples },
-    {
-      heading: ['Files', '文件'],
-      rows: argument?.takes === undefined ? [] : [['', kinds('en'), kinds('zh-CN')]],
-    },
-    { heading: ['Options', '选项'], rows: optionRows({ ...options, ...globalOptions }) },
-    ...notes,
-    { heading: EXIT_CODES, rows: [...(own ?? []), ...invalid].sort(([a], [b]) => Number(a) - Number(b)) },
+export function mainPage(commands: readonly Command[], language: Language): Page {
+  const { headings, ...words } = wordsIn(language);
+  const groups = Object.entries(words.groups).map(([group, heading]) => ({
+    heading,
+    rows: [
+      ...commands
+        .filter((one) => one.group === group)
+        .map((one): Row => [`zablab ${one.name}`, declaredIn(language, one).title]),
+      ...(group === 'start' ? [words.helpCommand] : []),
+    ],
+  }));
+  const sections = [
+    ...groups,
+    { heading: headings.examples, rows: words.examples },
+    { heading: headings.globalOptions, rows: [...optionRows(words.globalOptions), ...listed(words.flags)] },
+    { heading: headings.environment, rows: words.environment },
+    { heading: headings.exitCodes, rows: words.exitCodes },
   ];
-  return { command, title, sections: sections.filter(({ rows }) => rows.length > 0) };
+  return { command: 'zablab', title: words.title, sections };
+}
+
+export function commandPage(declared: Command, language: Language): Page {
+  const { name, title, argument, options, examples, notes = [], exitCodes } = declaredIn(language, declared);
+  const { headings, ...words } = wordsIn(language);
+  const command = `zablab ${name}`;
+  const usage = [command, argument?.usage, words.usage].filter(Boolean).join(' ');
+  const names = language === 'en' ? fileKindsInEnglish : fileKindsInChinese;
+  const kinds = alternatives(argument?.takes?.map((kind) => names[kind]) ?? [], language);
+  const codes = listed(exitCodes ?? []);
+  const invalid: readonly Row[] =
+    codes.length === 0 || codes.some(([code]) => code === '2') ? [] : [['2', words.exitCodes[2]]];
+  const sections: readonly Section[] = [
+    { heading: headings.usage, rows: [[usage, '']] },
+    { heading: headings.examples, rows: examples },
+    { heading: headings.files, rows: kinds === '' ? [] : [['', kinds]] },
+    { heading: headings.options, rows: optionRows({ ...options, ...words.globalOptions }) },
+    ...notes,
+    { heading: headings.exitCodes, rows: [...codes, ...invalid].sort(([a], [b]) => Number(a) - Number(b)) },
+  ];
+  return { command, title, sections: sections.filter(({ rows }) => listed(rows).length > 0) };
 }
 
 const optionRows = (options: Options): readonly Row[] =>
@@ -131,11 +108,8 @@ const optionRows = (options: Options): readonly Row[] =>
     .filter(([, option]) => option.isUnlisted !== true)
     .map(([key, option]) => [
       optionName(key) + (option.kind === 'flag' ? '' : ` ${option.value}`),
-      ...option.text,
+      option.text,
     ]);
-
-const textIn = (text: string | Text, language: Language): string =>
-  typeof text === 'string' ? text : text[language === 'en' ? 0 : 1];
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -144,16 +118,15 @@ const MEANING_COLUMNS_MIN = 24;
 
 /** @returns The page in columns that fit the terminal, ending with a newline. */
 export function pageText({ command, title, sections }: Page, context: Context): string {
-  const { io, language } = context;
+  const { io } = context;
   const paint = context.paint(io.stdout);
   const width = Math.min(io.stdout.columns, COLUMNS_MAX);
-  const lines = [...wrap(`${paint.bold(command)} – ${textIn(title, language)}`, width)];
+  const lines = [...wrap(`${paint.bold(command)} – ${title}`, width)];
   for (const { heading, rows } of sections) {
-    const typedWidth = Math.max(...rows.map(([term]) => widthOf(textIn(term, language))));
+    const typedWidth = Math.max(...listed(rows).map(([term]) => widthOf(term)));
     const meaningWidth = width - typedWidth - 4;
-    lines.push('', ...wrap(textIn(heading, language), width).map(paint.bold));
-    for (const [term, ...text] of rows) {
-      const [typed, meaning] = [textIn(term, language), textIn(text, language)];
+    lines.push('', ...wrap(heading, width).map(paint.bold));
+    for (const [typed, meaning] of listed(rows)) {
       if (meaning === '' || meaningWidth < MEANING_COLUMNS_MIN) {
         lines.push(`  ${paint.cyan(typed)}`);
         if (meaning !== '') lines.push(...wrap(meaning, width - 4).map((line) => `    ${line}`));
@@ -168,10 +141,11 @@ export function pageText({ command, title, sections }: Page, context: Context): 
 }
 
 /** @returns The text of `docs/commands.md`. */
-export function referencePage(commands: readonly Declaration[]): string {
-  const pages = [mainPage(commands), ...commands.map(commandPage)].flatMap(({ command, title, sections }) => [
+export function referencePage(commands: readonly Command[]): string {
+  const inEnglish = [mainPage(commands, 'en'), ...commands.map((one) => commandPage(one, 'en'))];
+  const pages = inEnglish.flatMap(({ command, title, sections }) => [
     `## ${command}`,
-    `${title[0].replace(/^./, (letter) => letter.toUpperCase())}.`,
+    `${title.replace(/^./, (letter) => letter.toUpperCase())}.`,
     ...sections.map(markdownOf),
   ]);
   return `${[
@@ -181,8 +155,8 @@ export function referencePage(commands: readonly Declaration[]): string {
   ].join('\n\n')}\n`;
 }
 
-function markdownOf({ heading: [heading], rows }: Section): string {
-  const cells = rows.map(([term, meaning]) => [term === '' ? '' : `\`${textIn(term, 'en')}\``, meaning]);
+function markdownOf({ heading, rows }: Section): string {
+  const cells = listed(rows).map(([term, meaning]) => [term === '' ? '' : `\`${term}\``, meaning]);
   if (cells.length === 1 && cells.flat().includes('')) return `${heading}: ${cells.flat().join('')}`;
   const lines = cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
   return [`| ${heading} | |`, '|---|---|', ...lines].join('\n');

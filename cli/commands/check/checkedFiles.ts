@@ -162,7 +162,7 @@ function fileInFolder(file: Listed, io: Io): CheckedFile | SkippedFile {
     const content = contentKindOf(file, io);
     if (content === undefined) return { ...file, why: checkMessage('skip.unknown') };
     if (content !== kind) {
-      const params = { ...fileKinds[content], command: commandFor(content, file.shown) };
+      const params = { kind: content, command: commandFor(content, file.shown) };
       return { ...file, why: checkMessage('skip.otherKind', params) };
     }
   }

@@ -1,110 +1,68 @@
 /** What only `zablab diagnose` says. */
-import { count, duration, grouped, list } from '../../../scenarios/text/format.ts';
+import { count, duration, grouped } from '../../../scenarios/text/format.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
+import { chinese } from './zh-CN/texts.ts';
 
 const topics = {
-  leaders: ['leaders', '领导者'],
-  elections: ['elections', '选举'],
-  outages: ['outages', '中断'],
-  troubles: ['problems', '问题'],
-  knownBugs: ['known bugs', '已知缺陷'],
-  notes: ['notes', '说明'],
-} as const;
+  leaders: 'leaders',
+  elections: 'elections',
+  outages: 'outages',
+  troubles: 'problems',
+  knownBugs: 'known bugs',
+  notes: 'notes',
+};
 
-export const diagnoseMessage = messagesOf(
-  {
-    'label.note': () => 'note',
-    'label.advice': () => 'to do',
-    'label.story': () => 'story',
-    'logs.label': (p: { topic: keyof typeof topics }): string => topics[p.topic][0],
-    'logs.heading': (p: {
-      files: number;
-      lines: number;
-      servers: readonly number[];
-      release: string | null;
-      day: string | null;
-    }) =>
-      [
-        `${count(p.files, 'log')}, ${grouped(p.lines)} lines`,
-        p.servers.length > 0 && `servers ${p.servers.join(', ')}`,
-        p.release && `ZooKeeper ${p.release}`,
-        p.day,
-      ]
-        .filter(Boolean)
-        .join(' · '),
-    'logs.cited': (p: { basis: 'shown' | 'inferred'; places: string }) => `[${p.basis}: ${p.places}]`,
-    'logs.noLeader': () => 'these lines do not show who leads',
-    'logs.more': (p: { more: number }) => `${p.more} more before these (--json has all)`,
-    'logs.written': (p: { path: string; agrees: boolean }) =>
-      p.agrees
-        ? `${p.path} is a reconstruction: its run gives the leaders and outages of the logs`
-        : `${p.path} is written, but its run does not give the leaders and outages of the logs, so no what-if is offered. Correct its steps by hand`,
-    'logs.whatIf': (p: { change: string; price: string }) => `What if: ${p.change}. ${p.price}`,
-    'logs.noStory': (p: { path: string }) =>
-      `--out ${p.path}: these logs are too little for a story: pass the logs of all servers, with an election in them`,
-    'wrong.optionFor': (p: { option: string; input: string }) =>
-      `${p.option} changes a story or a configuration, and does not apply to ${p.input}`,
-    'configuration.verdict': (p: { isSound: boolean; risks: number }) =>
-      p.isSound
-        ? `This configuration is sound${p.risks === 0 ? '' : ', but its disks will fill'}`
-        : p.risks === 0
-          ? 'This configuration does not work as it should'
-          : `This configuration has ${count(p.risks, 'risk')}`,
-    'configuration.failures': () => 'failed',
-    'configuration.risks': () => 'risks',
-    'configuration.faults': () => 'if',
-    'configuration.tradeOffLabel': () => 'trade-off',
-    'configuration.tradeOff': (p: { limitMs: number }) =>
-      `syncLimit × tickTime is ${duration(p.limitMs * 1_000)}. With less, a lost leader is replaced sooner, but shorter pauses cause elections; with more, the reverse`,
-    'configuration.listOnly': () =>
-      "This file lists only servers, so the limits of ZooKeeper's sample file were used. Pass zoo.cfg, too",
-    'configuration.noRelease': () => 'The file names no release: choose yours with --release',
-    'configuration.nearRelease': (p: { named: string; release: string }) =>
-      `Release ${p.named} is judged as ${p.release}`,
-    'wrong.mixed': (p: { one: string; other: string }) =>
-      `${p.one} and ${p.other} cannot be diagnosed together: pass one story, or configuration files, or logs, or data directories`,
-  },
-  {
-    'label.note': () => '说明',
-    'label.advice': () => '建议',
-    'label.story': () => '故事',
-    'logs.label': (p) => topics[p.topic][1],
-    'logs.heading': (p) =>
-      [
-        `${p.files} 份日志，${grouped(p.lines)} 行`,
-        p.servers.length > 0 && `服务器 ${list(p.servers, 'zh-CN')}`,
-        p.release && `ZooKeeper ${p.release}`,
-        p.day,
-      ]
-        .filter(Boolean)
-        .join(' · '),
-    'logs.cited': (p) => `[${p.basis === 'shown' ? '日志所示' : '推断'}：${p.places}]`,
-    'logs.noLeader': () => '这些日志没有显示谁是领导者',
-    'logs.more': (p) => `此前还有 ${p.more} 条（--json 给出全部）`,
-    'logs.written': (p) =>
-      p.agrees
-        ? `${p.path} 是重建的故事：它的运行得出了日志中的领导者和中断`
-        : `已写出 ${p.path}，但它的运行得不出日志中的领导者和中断，因此不提供假设分析。请手工改正其步骤`,
-    'logs.whatIf': (p) => `假设：${p.change}。${p.price}`,
-    'logs.noStory': (p) => `--out ${p.path}：这些日志不足以得出故事：请传入所有服务器的日志，且其中要有选举`,
-    'wrong.optionFor': (p) => `${p.option} 用于修改故事或配置，不适用于 ${p.input}`,
-    'configuration.verdict': (p) =>
-      p.isSound
-        ? `这份配置是稳妥的${p.risks === 0 ? '' : '，但磁盘终将写满'}`
-        : p.risks === 0
-          ? '这份配置不能正常工作'
-          : `这份配置有 ${p.risks} 项风险`,
-    'configuration.failures': () => '失败',
-    'configuration.risks': () => '风险',
-    'configuration.faults': () => '如果',
-    'configuration.tradeOffLabel': () => '权衡',
-    'configuration.tradeOff': (p) =>
-      `syncLimit × tickTime 为 ${duration(p.limitMs * 1_000)}。调小后，失去的领导者更快被替换，但较短的暂停也会引发选举；调大则相反`,
-    'configuration.listOnly': () =>
-      '这个文件只列出了服务器，因此采用了 ZooKeeper 示例文件的时限。请把 zoo.cfg 一并传入',
-    'configuration.noRelease': () => '文件没有指明版本：请用 --release 选择',
-    'configuration.nearRelease': (p) => `版本 ${p.named} 按 ${p.release} 判断`,
-    'wrong.mixed': (p) =>
-      `${p.one} 和 ${p.other} 不能一起诊断：请传入一个故事，或配置文件，或日志，或数据目录`,
-  },
-);
+export const english = {
+  'label.note': () => 'note',
+  'label.advice': () => 'to do',
+  'label.story': () => 'story',
+  'logs.label': (p: { topic: keyof typeof topics }): string => topics[p.topic],
+  'logs.heading': (p: {
+    files: number;
+    lines: number;
+    servers: readonly number[];
+    release: string | null;
+    day: string | null;
+  }) =>
+    [
+      `${count(p.files, 'log')}, ${grouped(p.lines)} lines`,
+      p.servers.length > 0 && `servers ${p.servers.join(', ')}`,
+      p.release && `ZooKeeper ${p.release}`,
+      p.day,
+    ]
+      .filter(Boolean)
+      .join(' · '),
+  'logs.cited': (p: { basis: 'shown' | 'inferred'; places: string }) => `[${p.basis}: ${p.places}]`,
+  'logs.noLeader': () => 'these lines do not show who leads',
+  'logs.more': (p: { more: number }) => `${p.more} more before these (--json has all)`,
+  'logs.written': (p: { path: string; agrees: boolean }) =>
+    p.agrees
+      ? `${p.path} is a reconstruction: its run gives the leaders and outages of the logs`
+      : `${p.path} is written, but its run does not give the leaders and outages of the logs, so no what-if is offered. Correct its steps by hand`,
+  'logs.whatIf': (p: { change: string; price: string }) => `What if: ${p.change}. ${p.price}`,
+  'logs.noStory': (p: { path: string }) =>
+    `--out ${p.path}: these logs are too little for a story: pass the logs of all servers, with an election in them`,
+  'wrong.optionFor': (p: { option: string; input: string }) =>
+    `${p.option} changes a story or a configuration, and does not apply to ${p.input}`,
+  'configuration.verdict': (p: { isSound: boolean; risks: number }) =>
+    p.isSound
+      ? `This configuration is sound${p.risks === 0 ? '' : ', but its disks will fill'}`
+      : p.risks === 0
+        ? 'This configuration does not work as it should'
+        : `This configuration has ${count(p.risks, 'risk')}`,
+  'configuration.failures': () => 'failed',
+  'configuration.risks': () => 'risks',
+  'configuration.faults': () => 'if',
+  'configuration.tradeOffLabel': () => 'trade-off',
+  'configuration.tradeOff': (p: { limitMs: number }) =>
+    `syncLimit × tickTime is ${duration(p.limitMs * 1_000)}. With less, a lost leader is replaced sooner, but shorter pauses cause elections; with more, the reverse`,
+  'configuration.listOnly': () =>
+    "This file lists only servers, so the limits of ZooKeeper's sample file were used. Pass zoo.cfg, too",
+  'configuration.noRelease': () => 'The file names no release: choose yours with --release',
+  'configuration.nearRelease': (p: { named: string; release: string }) =>
+    `Release ${p.named} is judged as ${p.release}`,
+  'wrong.mixed': (p: { one: string; other: string }) =>
+    `${p.one} and ${p.other} cannot be diagnosed together: pass one story, or configuration files, or logs, or data directories`,
+};
+
+export const diagnoseMessage = messagesOf(english, chinese);

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Language } from '../../../scenarios/index.ts';
+import { inEachLanguage } from '../../../scenarios/text/language.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
 import { openFile } from '../../files/inputFile.ts';
 import type { Judged } from '../../output/report/record.ts';
@@ -123,7 +124,7 @@ export class ExecResults {
       file: this.setting.accept ?? '',
       line,
       runs,
-      text: { en: textIn('en'), 'zh-CN': textIn('zh-CN') },
+      text: inEachLanguage(textIn),
     };
   }
 

@@ -1,8 +1,9 @@
 /** Texts that only `zablab replay` prints. */
-import { grouped, type Translation } from '../../../scenarios/index.ts';
+import { grouped } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
+import { chinese } from './zh-CN/texts.ts';
 
-const english = {
+export const english = {
   'capsule.heading': (p: { name: string; seed: string; version: string }) =>
     `${p.name} · seed ${p.seed} · written by zablab ${p.version}`,
   'capsule.breaks': (p: { property: string; at: string; event: number }) =>
@@ -18,20 +19,6 @@ const english = {
     `first difference: recorded ${p.recorded ?? 'the end'}, found ${p.came ?? 'the end'}`,
   'capsule.parting': (p: { first: number; last: number }) =>
     `the digests diverge between events ${grouped(p.first)} and ${grouped(p.last)}`,
-};
-
-const chinese: Translation<typeof english> = {
-  'capsule.heading': (p) => `${p.name} · 种子 ${p.seed} · 由 zablab ${p.version} 写出`,
-  'capsule.breaks': (p) => `与记录一致，被破坏：${p.property}，时间 ${p.at}，第 ${grouped(p.event)} 个事件`,
-  'capsule.fidelity': () => '吻合度',
-  'capsule.exact': () => '完全一致：事件相同，摘要相同',
-  'capsule.matched': (p) =>
-    `${p.percent} %：${grouped(p.recorded)} 个决定和故障中有 ${grouped(p.matched)} 个找到了位置`,
-  'capsule.difference': () => '差异',
-  'capsule.otherStory': () => '故事的解读与当时不同：默认值或格式的规则已改变',
-  'capsule.firstDifference': (p) =>
-    `第一处：记录为 ${p.recorded ?? '（到此为止）'}，实为 ${p.came ?? '（到此为止）'}`,
-  'capsule.parting': (p) => `摘要在第 ${grouped(p.first)} 到第 ${grouped(p.last)} 个事件之间开始不同`,
 };
 
 export const replayMessage = messagesOf(english, chinese);

@@ -1,11 +1,12 @@
 /** Texts that only `zablab report` prints. */
-import { count, grouped, list, type Translation } from '../../../scenarios/index.ts';
+import { count, grouped, list } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import type { Coverage } from './coverage.ts';
+import { chinese } from './zh-CN/texts.ts';
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
 
-const english = {
+export const english = {
   'report.written': (p: { runs: number; found: number; path: string; isComplete: boolean }) =>
     p.runs === 0
       ? `no runs, so nothing was checked: ${p.path}`
@@ -46,43 +47,6 @@ const english = {
   'report.speed': () => 'Runs per second',
   'report.outcomes': () => 'How the runs ended',
   'report.recovered': () => 'a quorum agreed again',
-};
-
-const chinese: Translation<typeof english> = {
-  'report.written': (p) =>
-    p.runs === 0
-      ? `没有任何运行，因此未做检查：${p.path}`
-      : `${p.isComplete ? '' : '不完整：'}${grouped(p.runs)} 次运行，${p.found} 条性质被破坏：${p.path}`,
-  'report.incomplete': (p) =>
-    `“${p.command}” 缺少${p.planned === null ? '部分运行' : ` ${grouped(p.planned)} 次运行中的 ${grouped(p.missing)} 次`}${
-      p.missingShards.length === 0 ? '' : `，位于分片 ${p.missingShards.join('、')}`
-    }。`,
-  'report.unplanned': (p) => `“${p.command}” 的结果没有记录计划的运行次数，可能有缺失。`,
-  'report.builds': (p) =>
-    `这些结果来自模型的不同构建：${p.builds.map((one) => `${one.build ?? '未记录的构建'} ${grouped(one.runs)} 次运行`).join('，')}。`,
-  'report.otherBuild': (p) =>
-    `这些结果来自模型的另一个构建（${p.build ?? '未记录'}；当前为 ${p.own}），其中的命令可能给出不同的运行。`,
-  'report.damaged': (p) => `有 ${p.lines} 行已损坏，无法读取。`,
-  'report.known': () => '--accept 已接受的已知失败：',
-  'report.knownEntry': (p) => `${p.file}:${p.line}：${p.text} · ${grouped(p.runs)} 次运行`,
-  'report.noRuns': () => '没有任何运行，因此未做检查。',
-  'report.title': () => 'ZooKeeper 的随机运行',
-  'report.size': (p) => `${grouped(p.runs)} 次运行，${grouped(p.events)} 个事件，${p.found} 条性质被破坏`,
-  'report.found': () => '被破坏的性质',
-  'report.nothing': () => '没有性质被破坏。',
-  'report.needsPage': () => '在本机运行 “zablab view” 时，这些链接才能打开。',
-  'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被破坏'}，${p.times}`,
-  'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
-  'report.saturation': () => '随运行次数增加而见到的不同情形',
-  'report.unseen': (p) =>
-    p.seenOnce === 0
-      ? '每种情形都在多次运行中出现过。这不能排除罕见的破坏。'
-      : `有 ${p.seenOnce} 种情形只在一次运行中出现：此后大约每 ${grouped(Math.round(p.runs / p.seenOnce))} 次运行会出现新的情形。`,
-  'report.missing': (p) => `未出现：${list(p.names, 'zh-CN')}`,
-  'report.properties': () => '性质',
-  'report.speed': () => '每秒运行次数',
-  'report.outcomes': () => '各次运行的结局',
-  'report.recovered': () => '多数派再次达成一致',
 };
 
 export const reportMessage = messagesOf(english, chinese);

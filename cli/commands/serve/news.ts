@@ -1,13 +1,6 @@
 /** What `serve` reports on standard error. A test often leaves that unread, which must neither fill the memory nor keep the process alive. */
-import {
-  type Account,
-  badIn,
-  type Language,
-  missedIn,
-  remarkText,
-  say,
-  verdictOf,
-} from '../../../scenarios/index.ts';
+import { type Account, badIn, missedIn, remarkText, say, verdictOf } from '../../../scenarios/index.ts';
+import { inEachLanguage } from '../../../scenarios/text/language.ts';
 import { unfiredLine } from '../../live/serve/answerVerb.ts';
 import type { ServerNews } from '../../live/serve/ensembleServer.ts';
 import { refusalMessage } from '../../live/refusalText.ts';
@@ -70,9 +63,9 @@ function messageOf(news: ServerNews): CliMessage {
     case 'badPacket':
       return serveMessage('serve.badPacket', news);
     case 'disturbed':
-      return inBoth((language) => say({ id: 'line.clientDisturbed', params: news }, language));
+      return inEachLanguage((language) => say({ id: 'line.clientDisturbed', params: news }, language));
     case 'unfired':
-      return inBoth((language) => unfiredLine(news.trigger, language));
+      return inEachLanguage((language) => unfiredLine(news.trigger, language));
     case 'violated':
     case 'unjudged':
       return judgeMessage(news);
@@ -83,8 +76,3 @@ function messageOf(news: ServerNews): CliMessage {
       return refusalMessage(news);
   }
 }
-
-const inBoth = (text: (language: Language) => string): CliMessage => ({
-  en: text('en'),
-  'zh-CN': text('zh-CN'),
-});

@@ -1,8 +1,9 @@
 /** Texts that only `zablab shrink` prints. */
-import { count, grouped, type Translation } from '../../../scenarios/index.ts';
+import { count, grouped } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
+import { chinese } from './zh-CN/texts.ts';
 
-const english = {
+export const english = {
   'wrong.outKind': (p: { path: string }) =>
     `--out ${p.path}: expected the name of a capsule (….zsim) or a story (….yaml, ….json)`,
   'wrong.ownShrunk': (p: { path: string; property: string }) =>
@@ -19,17 +20,6 @@ const english = {
     `From ${count(p.before, 'step')} to ${p.after}, from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}, in ${count(p.attempts, 'attempt')}.`,
   'shrink.interrupted': () => 'Interrupted. The shortest story so far:',
   'shrink.written': () => 'written',
-};
-
-const chinese: Translation<typeof english> = {
-  'wrong.outKind': (p) => `--out ${p.path}：应为胶囊（….zsim）或故事（….yaml、….json）`,
-  'wrong.ownShrunk': (p) => `${p.path}：只有提出 “${p.property}” 的测试才能检查该性质，而它已缩短了这次运行`,
-  'wrong.onlyByPlaces': (p) =>
-    `${p.path}：其中的故事本身已不再破坏性质，加上记录的决定也不会，只有各故障落在记录的位置时才会：没有可缩短的故事（“zablab explain” 仍可解释）`,
-  'shrink.done': (p) =>
-    `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次。`,
-  'shrink.interrupted': () => '被中断：这是目前最短的结果。',
-  'shrink.written': () => '写入',
 };
 
 export const shrinkMessage = messagesOf(english, chinese);

@@ -1,8 +1,8 @@
 /** Texts that only `zablab view` prints. */
-import type { Translation } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
+import { chinese } from './zh-CN/texts.ts';
 
-const english = {
+export const english = {
   'wrong.noPage': (p: { folder: string }) =>
     `${p.folder}: the page has not been built: run "npm run build" in the folder of zablab`,
   'wrong.port': (p: { port: number; code: string }) =>
@@ -17,20 +17,6 @@ const english = {
   'view.exported': (p: { file: string; kilobytes: number }) =>
     `${p.file} (${p.kilobytes} kB) opens in any browser, without a server or a network.`,
   'view.notOpened': () => 'could not open a browser: open the address above yourself',
-};
-
-const chinese: Translation<typeof english> = {
-  'wrong.noPage': (p) => `${p.folder}：此处没有网页：请在 zablab 的目录中用 “npm run build” 构建`,
-  'wrong.port': (p) =>
-    p.code === 'EADDRINUSE'
-      ? `--port ${p.port}：该端口已被占用：请换一个，或不写而取任一空闲端口`
-      : `--port ${p.port}：无法在该端口提供网页（${p.code}）：请换一个，或不写而取任一空闲端口`,
-  'wrong.notLogs': (p) => `${p.one} 和 ${p.other} 不能一起查看：请传入一个故事、胶囊或链接，或同一集群的日志`,
-  'wrong.optionWithLogs': (p) =>
-    `${p.option} 用于修改故事：请先用 “zablab diagnose LOG… --out story.yaml” 由日志写出故事，再查看它`,
-  'view.serving': () => '请在浏览器中打开此地址。按 Ctrl-C 停止。',
-  'view.exported': (p) => `${p.file}（${p.kilobytes} kB）可在任何浏览器中打开，不需要服务器或网络。`,
-  'view.notOpened': () => '无法打开浏览器：请自行打开上面的地址',
 };
 
 export const viewMessage = messagesOf(english, chinese);

@@ -1,22 +1,15 @@
 /** Texts that only `zablab worker` prints. */
-import { count, type Translation } from '../../../scenarios/index.ts';
+import { count } from '../../../scenarios/index.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
+import { chinese } from './zh-CN/texts.ts';
 
-const english = {
+export const english = {
   'wrong.queueForgotten': () =>
     'missing queue: give the address of a Redis server, such as --queue redis://localhost:6379, or set ZABLAB_QUEUE',
   'worker.waits': (p: { queue: string; build: string; workers: number }) =>
     `Waiting for runs from ${p.queue} with ${count(p.workers, 'thread')}, as build ${p.build}. Stop with Ctrl-C.`,
   'worker.ended': (p: { chunks: number }) =>
     `Stopped after ${count(p.chunks, 'chunk')} of runs. Other workers take over the remaining runs.`,
-};
-
-const chinese: Translation<typeof english> = {
-  'wrong.queueForgotten': () =>
-    '缺少队列：请给出 Redis 服务器的地址，例如 --queue redis://localhost:6379，或设置 ZABLAB_QUEUE',
-  'worker.waits': (p) =>
-    `用 ${p.workers} 个线程等待来自 ${p.queue} 的运行，构建为 ${p.build}。按 Ctrl-C 停止。`,
-  'worker.ended': (p) => `完成 ${p.chunks} 批运行后停止。未完成的由其他工作进程继续。`,
 };
 
 export const workerMessage = messagesOf(english, chinese);

@@ -6,7 +6,7 @@ import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
-import { inBoth } from '../../live/programs/programResult.ts';
+import { inEachLanguage } from '../../../scenarios/text/language.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
@@ -194,7 +194,7 @@ class Test {
 
 const ONLY_FIRST_RUN = {
   ...ADDED_MISSED,
-  text: inBoth((language) => tell({ id: 'invariant.oneRun', params: {} }, language)),
+  text: inEachLanguage((language) => tell({ id: 'invariant.oneRun', params: {} }, language)),
 };
 
 const SEARCHED = { kind: 'finding', name: 'search', outcome: 'seen' } as const;

@@ -20,12 +20,13 @@ import { STUCK } from '../../../scenarios/search/subject.ts';
 import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { isOfJavaScript } from '../../../scenarios/run/violation.ts';
+import { inEachLanguage } from '../../../scenarios/text/language.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { OutsideWaits } from './outsideWaits.ts';
 import { placedIn, type PlaceIn } from './places.ts';
 import { idle } from './playProgram.ts';
-import { endEntry, inBoth, type OwnEnd, type ProgramResult } from './programResult.ts';
+import { endEntry, type OwnEnd, type ProgramResult } from './programResult.ts';
 import { type ProgramScope, scopes } from './programScope.ts';
 import { randomOf, replaceGlobals } from './seededGlobals.ts';
 
@@ -78,7 +79,7 @@ export async function playOwn(
       ? endOf(end, program)
       : {
           type: 'failed',
-          why: inBoth((language) => remarkText(bad, language)),
+          why: inEachLanguage((language) => remarkText(bad, language)),
           isMistake: false,
           place: null,
         };
@@ -220,7 +221,7 @@ function endOf(end: ProgramEnd, { placeIn }: OwnProgram): OwnEnd {
   if (end.type === 'finished') return { type: 'finished', place: null };
   if (end.type !== 'failed') return { type: end.type, place: placeOf(end.origin, placeIn) };
   const { error } = end;
-  const why = inBoth((language) => errorText(error, language));
+  const why = inEachLanguage((language) => errorText(error, language));
   return { type: 'failed', why, isMistake: isOfJavaScript(error), place: placeOf(error, placeIn) };
 }
 

@@ -1,6 +1,7 @@
 /** How a run of a user's program ended, as plain data and as text. */
 import { type Language, moment, type Remark } from '../../../scenarios/index.ts';
 import type { JudgedRun } from '../../../scenarios/search/programs/programSubject.ts';
+import { inEachLanguage } from '../../../scenarios/text/language.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 
@@ -20,17 +21,12 @@ export interface ProgramResult extends JudgedRun {
   readonly history: string | null;
 }
 
-export const inBoth = (textIn: (language: Language) => string): Texts => ({
-  en: textIn('en'),
-  'zh-CN': textIn('zh-CN'),
-});
-
 /** @returns The entry of a program that did not finish. */
 export const endEntry = (result: Pick<ProgramResult, 'end' | 'atUs'>, name: string): Remark => ({
   kind: 'program',
   name,
   outcome: 'bad',
-  text: inBoth((language) => endText(result, language)),
+  text: inEachLanguage((language) => endText(result, language)),
   atUs: result.atUs,
 });
 

@@ -1,5 +1,7 @@
 /** Texts of the command line alone: English, the original that every translation is typed by. */
-import { alternatives, count, grouped, list } from '../../../scenarios/index.ts';
+import { alternatives, count, grouped, list, type LocalText } from '../../../scenarios/index.ts';
+import type { ParamsOf } from '../../../scenarios/text/catalogue.ts';
+import { filesInEnglish } from '../../../scenarios/text/mistakes/files.ts';
 import { fuzzInEnglish } from './fuzz.ts';
 import { invariantInEnglish } from './invariant.ts';
 import { programInEnglish } from './program.ts';
@@ -11,6 +13,8 @@ export type WriteProblem = 'directory' | 'device' | 'noDirectory' | 'permission'
 
 const meant = (suggestion: string | null, otherwise: string): string =>
   suggestion === null ? otherwise : `: did you mean "${suggestion}"?`;
+
+const otherKind = filesInEnglish['file.otherKind'];
 
 export const english = {
   ...fuzzInEnglish,
@@ -32,6 +36,18 @@ export const english = {
     `${p.option} does not apply to "zablab ${p.command}": it is an option of ${list(p.others, 'en')}`,
   'wrong.programFile': (p: { path: string }) =>
     `${p.path}: a client program must be a plain UTF-8 file whose name ends in .ts, .mjs or .js`,
+  'wrong.kind': (p: { word: string } & ParamsOf<typeof otherKind>) => `${p.word}: ${otherKind(p)}`,
+  'wrong.severalDatabases': (p: { path: string }) =>
+    `${p.path}: there are several databases here, and one myid: move copies elsewhere, or pass the folder of each server`,
+  'wrong.mixedLog': (p: { path: string }) =>
+    `${p.path}: the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes`,
+  'wrong.foreignLog': (p: { path: string }) =>
+    `${p.path}: this log has no message of a ZooKeeper server: pass the log of a server, at level INFO`,
+  'wrong.oneInstant': (p: { path: string }) =>
+    `${p.path}: this is the output of mntr or srvr, which shows one instant: pass the logs of the servers`,
+  'wrong.configuration': (p: { place: string; texts: Required<LocalText> }) => `${p.place}: ${p.texts.en}`,
+  'zooCfg.title': () => 'The machine of the leader is lost for a minute',
+  'zooCfg.notSimulated': (p: { path: string; keys: string }) => `${p.path}: not simulated: ${p.keys}`,
   'wrong.storySetting': (p: { key: string }) =>
     `--set ${p.key} does not apply here: it is for a single story, as in "zablab run STORY"`,
   'wrong.changedRecord': (p: { option: string; path: string }) =>

@@ -1,5 +1,6 @@
 /** What only the command line says, in Simplified Chinese. */
 import { alternatives, grouped, list, type Translation } from '../../../../scenarios/index.ts';
+import { filesInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
 import type { english } from '../all.ts';
 import { fuzzInChinese } from './fuzz.ts';
 import { invariantInChinese } from './invariant.ts';
@@ -24,6 +25,16 @@ export const chinese: Translation<typeof english> = {
   'wrong.optionOfOthers': (p) =>
     `${p.option} 不适用于 “zablab ${p.command}”：它是 ${list(p.others, 'zh-CN')} 的选项`,
   'wrong.programFile': (p) => `${p.path}：客户端程序必须是未压缩的 UTF-8 文件，名称以 .ts、.mjs 或 .js 结尾`,
+  'wrong.kind': (p) => `${p.word}：${filesInChinese['file.otherKind'](p)}`,
+  'wrong.severalDatabases': (p) =>
+    `${p.path}：这里有多个数据库，却只有一个 myid：请把副本移到别处，或分别传入各服务器的目录`,
+  'wrong.mixedLog': (p) =>
+    `${p.path}：这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志`,
+  'wrong.foreignLog': (p) => `${p.path}：这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志`,
+  'wrong.oneInstant': (p) => `${p.path}：这是 mntr 或 srvr 的输出，只反映一个瞬间：请传入各服务器的日志`,
+  'wrong.configuration': (p) => `${p.place}：${p.texts['zh-CN']}`,
+  'zooCfg.title': () => '领导者所在的机器停机一分钟',
+  'zooCfg.notSimulated': (p) => `${p.path}：未模拟：${p.keys}`,
   'wrong.storySetting': (p) => `--set ${p.key} 在此不适用：它用于单个故事，如 “zablab run 故事”`,
   'wrong.changedRecord': (p) => `${p.option}：${p.path} 是已记录的运行，不能改动：请给出它的故事`,
   'wrong.tooLarge': (p) => `${p.path}:1:1：文件太大：最多读取 ${p.bytesMax} 字节`,

@@ -1,0 +1,43 @@
+import type { TextsOf } from '../../../../scenarios/text/catalogue.ts';
+import type { english } from '../helpPages.ts';
+import { globalOptions } from './sharedOptions.ts';
+
+type Key = Exclude<keyof typeof english, 'globalOptions'> | 'text';
+
+export const chinese: TextsOf<typeof english, Key> = {
+  title: 'Apache ZooKeeper 的实验室',
+  headings: {
+    usage: '用法',
+    examples: '示例',
+    files: '文件',
+    options: '选项',
+    globalOptions: '通用选项',
+    environment: '环境变量',
+    exitCodes: '退出码',
+  },
+  groups: { start: '入门', learn: '学习', test: '测试你的代码', operate: '运维', find: '查找缺陷' },
+  usage: '[选项]',
+  helpCommand: ['zablab help [命令]', '某个命令的说明'],
+  examples: {
+    'zablab run fresh-five': '五台服务器选出领导者',
+    'zablab run fresh-five --set start.4=0.5s': '如果 4 早一点启动呢？',
+    'zablab check stories --junit report.xml': '检查自己的全部故事，供构建使用',
+    'zablab fuzz --profile split-brain --for 60s': '一分钟的网络分区',
+  },
+  globalOptions,
+  flags: { '--help, -h': '该命令的说明', '--version, -V': '版本号' },
+  environment: {
+    ZABLAB_LANG: 'en 或 zh-CN；默认由区域设置决定',
+    ZABLAB_PAGE: '自行托管的网页地址，用于链接',
+    ZABLAB_QUEUE: 'Redis 的地址，同 --queue',
+    ZABLAB_DEBUG: '设置后，内部错误会打印调用栈',
+  },
+  exitCodes: {
+    0: '一切符合预期',
+    1: '有预期未满足，或有性质被破坏',
+    2: '输入有误：用一行说明错在哪里',
+    3: '没有结论：未检查任何内容，或搜索未完成',
+    70: 'zablab 自身的错误：用一行说明如何重现',
+    130: '被中断',
+  },
+};

@@ -1,0 +1,44 @@
+import type { Help } from '../declaration.ts';
+import type * as english from '../sharedOptions.ts';
+
+export const globalOptions: Help<typeof english.globalOptions> = {
+  lang: '语言（默认取 ZABLAB_LANG，再取终端的语言）',
+};
+
+export const ensembleOptions: Help<typeof english.ensembleOptions> = {
+  servers: '服务器的数量（默认与故事相同，或 3）',
+  release: 'ZooKeeper 的版本（默认与故事相同，或最新版本）',
+  bugs: 'as-released：包含所有版本都未修复的缺陷；fixed：不包含',
+  seed: '所有随机决定的种子（1 到 64 个字符）',
+  set: '改动设置项，可重复给出：tickTime=500、syncLimit=2、latency=1ms..20ms、variants=NAME 等',
+};
+
+export const storyOptions: Help<typeof english.storyOptions> = {
+  ...ensembleOptions,
+  until: '何时结束，按虚拟时间：90s、2m',
+  do: '在该时刻增加一个故障或请求，可重复给出；TIME/N：在该瞬间的 N 个事件之后',
+};
+
+export const liveOptions: Help<typeof english.liveOptions> = {
+  ...ensembleOptions,
+  story: '同时运行这个故事，或使用这个 zoo.cfg',
+  record: '写出录制文件，供 zablab run、view 和 explain 使用',
+};
+
+export const json: Help<typeof english.json> = '在标准输出上只给出一个 JSON 文档';
+
+export const strict: Help<typeof english.strict> = '用于 CI：发现问题时退出码为 1，没有结论时为 3';
+
+export const reportOptions: Help<typeof english.reportOptions> = {
+  junit: '按 JUnit 的格式写出报告，其中的时间都是虚拟时间',
+  sarif: '写出 SARIF 报告，供代码托管平台使用',
+  summary: '写出 Markdown 格式的摘要',
+  json,
+};
+
+export const page: Help<typeof english.page> = '链接所用页面的地址（默认取 ZABLAB_PAGE）';
+
+export const programLimit: Help<typeof english.programLimit> =
+  '仅用于程序：到这一虚拟时间仍在等待即为失败（默认：2m）';
+
+export const workers: Help<typeof english.workers> = '工作线程数（默认每个核心一个）；结果与此无关';

@@ -1,0 +1,66 @@
+import { grouped, type Translation } from '../../../../scenarios/index.ts';
+import { fileKindsInChinese } from '../../../../scenarios/text/mistakes/zh-CN/files.ts';
+import type { english } from '../texts.ts';
+
+export const chinese: Translation<typeof english> = {
+  'wrong.nothingToCheck': (p) =>
+    `${p.folder}：该目录中没有故事（*.yaml、*.yml、*.json）、胶囊（*.zsim）或客户端程序（*.mjs、*.ts）`,
+  'wrong.exclude': (p) => `--exclude ${p.pattern}：给出的路径中没有与此模式匹配的文件或目录`,
+  'wrong.noPaths': () => '使用 --no-built-in 后没有可检查的内容：请给出目录或文件',
+  'wrong.workers': () => '--workers 需要 --fuzz：只有搜索使用线程',
+  'wrong.budgetOfShards': (p) => `--fuzz：${p.shards} 个分片每个至少应有一次运行，实为 ${p.runs} 次`,
+  'wrong.export.story': (p) =>
+    `${p.path} 导出的是故事，而故事只能以 YAML、JSON 或不变式的形式检查：请导出 { story, always }，或使用 --exclude`,
+  'wrong.export.list': (p) => `${p.path} 导出了多个不变式或故事：请把每个放进单独的文件，或使用 --exclude`,
+  'skip.excluded': (p) => `--exclude ${p.pattern}`,
+  'skip.notFile': () => '指向目录的链接、管道或设备',
+  'skip.ofTool': () => '其他工具的配置或类型声明',
+  'skip.unknown': () => '不是 zablab 读取的文件',
+  'skip.otherKind': (p) => `${fileKindsInChinese[p.kind]}：请使用 “${p.command}”`,
+  'skip.imported': (p) => `被 ${p.importer} 导入`,
+  'skip.test': () => '测试运行器的测试',
+  'skip.noExport': () => '没有默认导出的脚本',
+  'skip.otherExport': () => '默认导出既不是函数，也不是不变式',
+  'skip.noParameter': () => '其函数没有用于客户端的参数',
+  'check.skipped': (p) => `已跳过：${p.why}`,
+  'check.nothing': () => '你的文件都没有被检查',
+  'check.invariant': (p) =>
+    `${p.hasHeld ? `在 ${grouped(p.runs)} 次运行中成立` : `${grouped(p.runs)} 次运行`}；发生了 ${p.faults} 个故障`,
+  'wrong.budget': (p) => `--fuzz：应为运行次数（例如 500）或实际时间（例如 60s），实为 “${p.word}”`,
+  'check.properties': (p) => `${p.isOwn ? '你的' : '自带的'}故事中的性质：${p.results}`,
+  'check.notExercised': (p) => `这些故事都未检验：${p.names}`,
+  'check.capsule': (p) => `在 ${p.at} 再次被破坏：${p.property}`,
+  'check.capsuleMatched': (p) => `再次被破坏，与记录相符 ${p.percent} %：${p.property}`,
+  'check.breaksAnyway': () => '未搜索：该故事有意破坏某条性质',
+  'check.isRecorded': () => '未搜索：这是录制的运行',
+  'check.seed': (p) => `种子 ${p.seed}：${p.text}`,
+  'check.differs': (p) => `种子相同的两次运行不一致：摘要为 ${p.digests.join(' 和 ')}`,
+  'check.programDiffers': (p) =>
+    `种子 ${p.seed}：两次运行不一致（摘要为 ${p.digests.join(' 和 ')}）：程序使用了不由种子决定的内容，例如 crypto`,
+  'check.survives': (p) => `${p.run}；${p.faults} 种常见故障，已应答的写入在断电后仍在`,
+  'check.more': (p) => `${p.first}；另有 ${p.more} 项`,
+  'check.wrong': () => '不是可以运行的故事',
+  'check.wrongAt': (p) => `不是可以运行的故事：第 ${p.line} 行，第 ${p.column} 列`,
+  'check.wrongFile': () => '文件有误',
+  'check.fault': () => 'zablab 自身在此出错',
+  'check.summary': (p) => {
+    const what = [
+      `${p.stories} 个故事`,
+      ...(p.programs === 0 ? [] : [`${p.programs} 个程序`]),
+      ...(p.invariants === 0 ? [] : [`${p.invariants} 个不变式`]),
+      ...(p.capsules === 0 ? [] : [`${p.capsules} 个胶囊`]),
+      ...(p.isSearched ? ['随机运行'] : []),
+    ].join('、');
+    return [
+      `${what}：${p.passed} 个符合预期`,
+      ...(p.failed === 0 ? [] : [`${p.failed} 个不符合`]),
+      ...(p.wrong === 0 ? [] : [`${p.wrong} 个文件有误`]),
+      ...(p.unchecked === 0 ? [] : [`${p.unchecked} 个没有结论`]),
+      ...(p.skipped === 0 ? [] : [`${p.skipped} 个已跳过`]),
+      `虚拟时间共 ${p.ended}`,
+    ].join('，');
+  },
+  'check.interrupted': (p) => `完成 ${p.done} 个故事后被中断，共 ${p.all} 个。到此为止：`,
+  'check.programOutput': (p) =>
+    p.digests.map((digest, index) => `种子 ${p.seeds[index] ?? ''}，摘要 ${digest}`).join('；'),
+};

@@ -1,0 +1,41 @@
+import { hex } from '../../../../scenarios/analysis/disks/serverDisk.ts';
+import { list } from '../../../../scenarios/text/format.ts';
+import type { Translation } from '../../../../scenarios/index.ts';
+import type { english } from '../diskTexts.ts';
+
+const labels = { servers: '服务器', damage: '损坏', histories: '历史', starts: '先启动', notes: '说明' };
+const zh = (ids: readonly number[]): string => list(ids, 'zh-CN');
+
+export const chinese: Translation<typeof english> = {
+  'disks.label': (p) => labels[p.of],
+  'disks.heading': (p) =>
+    `${p.directories} 个数据目录 · 在模型中运行了 ${p.starts} 个最小法定人数${p.shown < p.starts ? `，列出最差的 ${p.shown} 个` : ''}`,
+  'disks.server': (p) =>
+    `${p.id}（${p.name}）：${p.isEmpty ? '空' : `currentEpoch ${p.currentEpoch ?? '缺失'}，acceptedEpoch ${p.acceptedEpoch ?? '缺失'}，最后的 zxid ${hex(p.lastZxid)}`}；${p.wouldStart ? `可以启动${p.isEmpty ? '，并参加投票' : ''}` : '无法启动'}`,
+  'disks.diverges': (p) =>
+    `${zh(p.holders)} 与 ${p.leader} 在 ${hex(p.from)} 处分叉：${p.count} 个事务只在 ${zh(p.holders)} 上，${p.mayBeAnswered ? '可能已经应答' : '不可能已经应答'}`,
+  'disks.behind': (p) => `${p.id} 只是落后于 ${p.leader}：止于 ${hex(p.lastZxid)}`,
+  'disks.start': (p) =>
+    `${zh(p.first)}：${p.leader === null ? '没有领导者' : `${p.leader} 领导纪元 ${p.epoch}；${p.discarded === 0 ? '不丢弃任何事务' : `丢弃 ${p.discarded} 个事务，${p.lost === 0 ? '均未应答' : `其中 ${p.lost} 个可能已经应答`}`}`}`,
+  'disks.startFirst': (p) => `先启动 ${zh(p.first)}，否则会丢失 ${p.lost} 个事务`,
+  'disks.noLogs': (p) =>
+    `无法给出启动顺序：没有 ${p.ids.join('、')} 的事务日志。如有 dataLogDir，请一并传入；如果没有，下面的启动结果成立`,
+  'disks.anyOrder': (p) =>
+    `任何顺序都安全：不会丢失已应答的事务${p.refusing.length === 0 ? '' : `，但 ${zh(p.refusing)} 无法启动`}`,
+  'disks.noneSafe': (p) =>
+    `先不要启动：任何顺序都至少丢失 ${p.lost} 个事务。请备份所有目录，并先修复 ${zh(p.holders)}`,
+  'disks.noQuorum': (p) => `无法形成法定人数：${zh(p.refusing)} 无法启动`,
+  'disks.tooFew': (p) =>
+    `${p.refusing.length === 0 ? '这些数据可以加载' : `${zh(p.refusing)} 无法启动`}。要得到启动顺序，请传入所有服务器的目录`,
+  'disks.noList': (p) =>
+    `这些目录被当作全部投票者${p.isEven ? '（缺一台）' : ''}。如果还有其他服务器或观察者，请把 zoo.cfg 一并传入`,
+  'disks.notGiven': (p) => `没有给出 ${zh(p.missing)} 的目录，其中可能有更新的事务`,
+  'disks.noMyid': (p) => `${p.name} 没有 myid 文件，被当作服务器 ${p.id}`,
+  'disks.nothing': (p) => `${p.name}：该目录中既没有数据目录（myid、version-2），也没有服务器日志`,
+  'disks.badMyid': (p) => `${p.name}：myid 文件中应为小于 255 的数字`,
+  'disks.sameMyid': (p) => `${p.other} 和 ${p.name} 的 myid 都是 ${p.id}`,
+  'disks.notListed': (p) => `${p.name}：它的 myid（${p.id}）不在服务器列表中`,
+  'disks.tooMany': (p) => `最多只能比较 ${p.most} 台服务器`,
+  'disks.hugeEpoch': (p) => `${p.name}：它的纪元超过两百万，模型无法运行`,
+  'disks.noStory': (p) => `--out ${p.path}：这些目录的任何法定人数都选不出领导者，因此没有故事`,
+};

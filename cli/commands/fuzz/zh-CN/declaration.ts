@@ -1,0 +1,84 @@
+import type { Help } from '../../arguments/declaration.ts';
+import {
+  ensembleOptions,
+  page,
+  programLimit,
+  reportOptions,
+  workers,
+} from '../../arguments/zh-CN/sharedOptions.ts';
+import { bugsOfZooKeeper, inventedBugs, type fuzzCommand } from '../declaration.ts';
+
+export const fuzzHelp: Help<typeof fuzzCommand> = {
+  title: '带随机故障的大量运行：是否有一次破坏某条性质？',
+  argument: { usage: '[故事、zoo.cfg 或程序]' },
+  options: {
+    ...ensembleOptions,
+    profile:
+      '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients、reconfig 或 writes（默认：all）',
+    search: '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
+    servers: '有投票权的服务器台数，1 到 9；不写则每次运行各自抽取',
+    bug: '打开一个缺陷：模型的变体名，或 JIRA 编号，例如 4643',
+    release: '版本，如 3.5.9；不写则为缺陷所属的版本，或最新版本',
+    bugs: '包含 ZooKeeper 所有版本都未修复的缺陷；默认已修复',
+    runs: '运行的次数；不写则为 1000',
+    for: '或在这段时间内尽量多地运行：60s、5m、2h',
+    only: '或只运行这个序号的一次',
+    full: '每个故事都运行到底，而不是在故障全部结束且所有服务器一致时停止；不用于程序',
+    until: programLimit,
+    shard: '只运行 N 份中的第 I 份；各份合起来就是同样的运行',
+    seed: '整批运行的种子，不写则为 1；第 K 次运行的种子为 S/K',
+    queue: '由其他机器上的 “zablab worker” 执行运行；URL 为 Redis 的地址（默认取 ZABLAB_QUEUE）',
+    out: '存放胶囊的目录：不写则为 zablab-failures。不覆盖已有文件',
+    results: '把全部结果追加到该文件；若其中已有结果，则继续',
+    detail: '列出每条性质及其判定过的次数',
+    exec: '测试任何语言的命令，它从环境变量 ZOOKEEPER 得到服务器：先在每个请求处尝试每种单一故障，再按 --runs 或 --for 尝试组合；不给 --workers 时逐个运行',
+    faults:
+      '配合 --exec：只用这些故障，可选 loseReply、commitLate、staleRead、loseRequest、disconnect、isolate、lostLeader、expire 和 outage',
+    under: '配合 --exec：只在针对该 znode 或其下节点的请求处注入故障，可重复给出',
+    client: '配合 --exec：只对第 N 个连接的客户端注入故障，可重复给出',
+    tolerate: '配合 --exec：传到调用方的连接错误不算失败',
+    accept: '配合 --exec：该文件列出的失败是已知的，不计入',
+    strict: '配合 --exec：会话过期之后的失败也计入',
+    timeout: '配合 --exec：每次运行的时限（默认：无故障运行时长的三倍再加 10 秒）',
+    do: '配合 --exec：不做搜索，只用这些故障运行，可重复给出',
+    workers,
+    page,
+    ...reportOptions,
+  },
+  examples: {
+    'zablab fuzz': '一千次运行，包含各种故障',
+    'zablab fuzz zoo.cfg': '你的集群安全吗？',
+    'zablab fuzz upgrade.yaml': '你的步骤，其间加入故障',
+    'zablab fuzz lock.ts': '你的客户端程序或不变式',
+    'zablab fuzz --exec "pytest test_lock.py"': '你的客户端代码，任何语言均可',
+    'zablab fuzz --profile split-brain --for 60s': '一分钟的网络分区',
+    'zablab fuzz --bug ZOOKEEPER-4643': 'ZooKeeper 的一个缺陷，在它自己的版本中',
+    'zablab fuzz --release 3.5.9': '旧版本中尚未修复的问题',
+    'zablab fuzz --seed nightly --only 17': '再现其中的一次运行',
+  },
+  notes: [
+    {
+      heading: '一次运行的过程',
+      rows: [
+        ['第一幕', '为本次运行抽取的几种故障，加上写入：不得有任何自相矛盾'],
+        ['第二幕', '让一个法定人数不再受扰：应按时恢复，否则要有原因'],
+        ['失败', '每条性质的第一次失败会被缩短、解释并存为胶囊'],
+        ['路标', '搜索应当到过的地方：没有到过，说明不了什么'],
+      ],
+    },
+    {
+      heading: '--bug 认得的缺陷',
+      rows: [
+        ['ZOOKEEPER-', bugsOfZooKeeper],
+        ['变体', inventedBugs],
+      ],
+    },
+  ],
+  exitCodes: {
+    0: '做了检查，且没有失败',
+    1: '有性质被破坏，或 --exec 的命令在故障下失败',
+    2: '输入有误，或 --exec 的命令在没有故障时失败',
+    3: '没有结论：要求的某件事在所有运行中都没有发生，或没有可判定的内容',
+    130: '被中断：讲述已完成的部分，保留其胶囊；再次中断则立即结束',
+  },
+};

@@ -1,0 +1,11 @@
+import type { Translation } from '../../../../scenarios/index.ts';
+import type { english } from '../texts.ts';
+
+export const chinese: Translation<typeof english> = {
+  'fuzz.results': (p) => `全部结果在 ${p.path} 中，“${p.command}” 把它们显示为网页。`,
+  'fuzz.continued': (p) => `${p.path} 中已有 ${p.runs} 次运行的结果。`,
+  'fuzz.queue': (p) => `请在每台参与的机器上运行 “${p.command}”。各机器需要同一构建的 zablab：${p.build}。`,
+  'fuzz.otherBuild': (p) => `${p.path} 中有模型另一个构建的 ${p.runs} 次运行结果：保留，但不使用。`,
+  'fuzz.needsExec': (p) => `${p.option} 需要 --exec 命令`,
+  'fuzz.brokenNow': (p) => `运行 ${p.run} 破坏：${p.property}`,
+};

@@ -1,0 +1,35 @@
+import type { Help } from '../../arguments/declaration.ts';
+import { reportOptions, storyOptions } from '../../arguments/zh-CN/sharedOptions.ts';
+import { interventionRows, type runCommand } from '../declaration.ts';
+
+export const runHelp: Help<typeof runCommand> = {
+  title: '运行一个故事，讲述发生了什么以及为什么',
+  argument: { usage: '<故事或程序>' },
+  options: {
+    ...storyOptions,
+    until: '何时结束，按虚拟时间：90s、2m。程序届时仍在等待即为失败（默认：2m）',
+    story: '仅用于程序：使用这些故障',
+    record: '仅用于程序：写出这次运行，供 zablab view、run 和 explain 使用',
+    detail: '完整讲述：每条消息和每个决定',
+    trace: '写出每一行，每行一个 JSON 对象；第一行说明运行了什么',
+    history: '写出客户端的请求和应答，供 zablab check-history 使用',
+    fuzz: '仅用于程序：带随机故障运行至多 N 次',
+    ...reportOptions,
+  },
+  examples: {
+    'zablab run fresh-five': 'zablab 自带的故事',
+    'zablab run fresh-five --seed 2': '同一个故事，不同的延迟',
+    'zablab run fresh-five --set start.4=0.5s': '同一个故事，服务器 4 提早启动',
+    'zablab run fresh-five --do "6s kill leader"': '同一个故事，领导者中途死亡',
+    'zablab run my-story.yaml --json': '自己的故事（YAML 或 JSON）',
+    'zablab run fresh-five --trace five.ndjson': '保存运行的每一行',
+    'zablab run lock.ts': '在虚拟时间中运行：docs/programs.md',
+    'zablab run lock.ts --fuzz 1000': '每次使用不同的故障，直到程序失败',
+  },
+  notes: [{ heading: '--do 的写法', rows: interventionRows }],
+  exitCodes: {
+    0: '要求的都已发生，且没有失败',
+    1: '预期未满足、性质被破坏，或程序失败',
+    3: '没有结论：某一步从未发生，或某项断言没有可判定的内容',
+  },
+};

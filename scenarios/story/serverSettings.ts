@@ -6,7 +6,7 @@ import { suggest } from '../text/suggest.ts';
 import type { AuthoredServer, AuthoredServerList } from './authored/authoredEnsemble.ts';
 import type { AuthoredStep } from './authored/authoredStep.ts';
 import type { Scenario } from './authored/scenario.ts';
-import { contents } from './builtIn/contents.ts';
+import { contents } from './builtIn/generated/contents.ts';
 import { listServers } from './resolve/listServers.ts';
 import { resolveInitialDisk } from './resolve/resolveInitialDisk.ts';
 import { requireServer } from './resolve/servers.ts';

@@ -39,6 +39,7 @@ const configuration = [
   'tools/check/lintRules.mjs',
   'tools/build/build.mjs',
   'tools/build/finishBuild.mjs',
+  'tools/build/stories.mjs',
 ];
 
 /** A tree that breaks no rule: something in each folder, used by the next. */

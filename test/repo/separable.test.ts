@@ -74,7 +74,7 @@ describe('what a bundler takes from scenarios', () => {
     expect(files).toContain('model/zab.ts');
     const others = within(
       files,
-      /^scenarios\/(search|analysis|story\/link|story\/builtIn\/(?!load|contents))/,
+      /^scenarios\/(search|analysis|story\/link|story\/builtIn\/(?!load|generated\/contents))/,
       /^scenarios\/text\/(?!(format|property|suggest|mistakes\/(scenarioError|wrongArgument))\.ts$)/,
       // The shapes against which built-in stories are checked.
       /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
@@ -99,7 +99,7 @@ describe('what a bundler takes from scenarios', () => {
       'storyTitles',
     ]);
     expect(files.toSorted()).toEqual([
-      'scenarios/story/builtIn/contents.ts',
+      'scenarios/story/builtIn/generated/contents.ts',
       'scenarios/story/builtIn/load.ts',
       'scenarios/text/catalogue.ts',
       'scenarios/text/format.ts',

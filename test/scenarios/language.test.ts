@@ -26,7 +26,7 @@ import {
 import { chinese } from '../../scenarios/text/zh-CN/all.ts';
 import { english } from '../../scenarios/text/all.ts';
 import { laterInEnglish } from '../../scenarios/text/telling.ts';
-import { freshFive } from '../../scenarios/story/builtIn/freshFive.ts';
+import { story as freshFive } from '../../scenarios/story/builtIn/generated/lessons/fresh-five.ts';
 import { Trace } from '../../sim/index.ts';
 import { everyFault } from './everyFault.ts';
 

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { makeZxid } from '../../model/index.ts';
 import {
@@ -19,7 +18,6 @@ import {
   storyTitles,
   verdictOf,
 } from '../../scenarios/index.ts';
-import { folder, storyList } from '../../tools/generate/source/storyList.ts';
 import { isFull } from '../support/amount.ts';
 
 const run = (story: Scenario, ...settings: readonly string[]): RunResult =>
@@ -87,11 +85,6 @@ describe('every story', () => {
 describe('a list of the stories', () => {
   it('has their names, groups and titles, in their order', () => {
     expect(storyTitles).toEqual(stories.map(({ name, group, title }) => ({ name, group, title })));
-  });
-
-  it('is what `npm run pin` makes of the files', () => {
-    for (const [name, text] of Object.entries(storyList))
-      expect(readFileSync(new URL(name, folder), 'utf8'), name).toBe(text);
   });
 
   it('loads each by its name, and nothing by another', async () => {

@@ -6,6 +6,8 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { finishBuild } from './finishBuild.mjs';
+// Writes the modules of the stories, which all parts need.
+import './stories.mjs';
 
 const SHARED = ['sim', 'model', 'scenarios'];
 const SETTINGS = [

@@ -1,8 +1,8 @@
 /** The built-in stories in their groups. */
-import type { StoryGroup, StoryTitle } from '../../scenarios/index.ts';
+import type { StoryTitle } from '../../scenarios/index.ts';
 
 interface Group {
-  readonly group: StoryGroup;
+  readonly group: StoryTitle['group'];
   readonly stories: readonly StoryTitle[];
 }
 

@@ -5,7 +5,7 @@
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';
 import { runScenario } from '../../scenarios/run/run.ts';
-import { freshFive } from '../../scenarios/story/builtIn/freshFive.ts';
+import { story as freshFive } from '../../scenarios/story/builtIn/generated/lessons/fresh-five.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
 
 interface FirstRun {

@@ -1,8 +1,8 @@
 /** The stories that come with zablab, by name and title; each is loaded when it is asked for: a bundler makes a file of each. */
-import { contents } from './contents.ts';
+import { contents } from './generated/contents.ts';
 import type { Story, StoryTitle } from './story.ts';
 
-/** In the order in which to read them. */
+/** Of the stories that teach, in the order in which to read them. */
 export const storyTitles: readonly StoryTitle[] = contents.map(({ name, group, title }) => ({
   name,
   group,
@@ -10,5 +10,7 @@ export const storyTitles: readonly StoryTitle[] = contents.map(({ name, group, t
 }));
 
 /** @returns Null if no story has this name. */
-export const loadStory = (name: string): Promise<Story | null> =>
-  contents.find((story) => story.name === name)?.load() ?? Promise.resolve(null);
+export function loadStory(name: string): Promise<Story | null> {
+  const listed = contents.find((story) => story.name === name);
+  return listed?.load() ?? import('./bugStoryNamed.ts').then((file) => file.bugStoryNamed(name) ?? null);
+}

@@ -2,29 +2,32 @@
 import type { ListedScenario } from '../resolve/resolveListed.ts';
 import type { LocalText } from '../../text/language.ts';
 
-/** What stories are about, in the order in which to read them. */
-export const storyGroups = [
-  'elections',
-  'recovery',
-  'writes',
-  'catchingUp',
-  'sessions',
-  'quorums',
-  'trouble',
-  'operation',
-  'corners',
-] as const;
+/** A folder of `scenarios/stories` whose stories teach how ZooKeeper works. */
+export type LessonGroup =
+  | 'elections'
+  | 'recovery'
+  | 'writes'
+  | 'catchingUp'
+  | 'sessions'
+  | 'quorums'
+  | 'trouble'
+  | 'operation'
+  | 'corners';
 
-export type StoryGroup = (typeof storyGroups)[number];
+/** A folder of `scenarios/stories` whose stories each show one bug. */
+type BugGroup = 'openBugs' | 'fixedBugs' | 'inventedBugs';
 
-export type Story = ListedScenario & {
-  readonly name: string;
-  readonly group: StoryGroup;
+/** What the file of a story contains. Its path gives the name and the group. */
+export type StoryFile = Omit<ListedScenario, 'name' | 'group'> & {
   readonly title: Required<LocalText>;
   readonly asks: Required<LocalText>;
   readonly answer?: Required<LocalText>;
   readonly source: string;
 };
 
-/** What a list shows of a story. */
-export type StoryTitle = Pick<Story, 'name' | 'group' | 'title'>;
+export type StoryGroup = LessonGroup | BugGroup;
+
+export type Story = StoryFile & { readonly name: string; readonly group: StoryGroup };
+
+/** What a list shows of a story that teaches. */
+export type StoryTitle = Pick<Story, 'name' | 'title'> & { readonly group: LessonGroup };

@@ -1,0 +1,31 @@
+# A leader that sleeps does not know it. Its followers wait, leave, and elect another; it wakes up and still believes.
+zablab: 1
+title:
+  en: The leader falls asleep
+  zh-CN: 领导者睡着了
+asks:
+  en: >-
+    3 stops for five seconds, as in a long garbage collection. For a while there are two leaders. Which one can do
+    harm?
+  zh-CN: 3 停顿了五秒，就像一次漫长的垃圾回收。有一阵子出现了两个领导者。哪一个会造成危害？
+answer:
+  en: >-
+    Neither can: 3 still believes that it leads, but no quorum follows it, so it cannot commit a write. When it finds
+    out, it follows 2.
+  zh-CN: 都不能：3 仍以为自己在领导，但没有法定人数跟随它，所以它无法提交写入。发现之后，它就跟随 2。
+source: 'Learner, read time-out syncLimit; Leader.lead; zab: a stale leader commits nothing'
+ensemble: { servers: 3, tickTime: 500 }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { path: /a, value: '1', through: 1 } }
+  - { at: 2s, pause: 3, for: 5s }
+  - { at: 6s, expect: { established: 2 } }
+  - { at: 6s, write: { path: /b, value: '2', through: 1 } }
+  - { at: 6.5s, expect: { answered: [/b] } }
+expect:
+  - { established: 2 }
+  - { followers: [1, 3] }
+  - { epoch: { running: 2 } }
+  - { value: { at: running, path: /b, is: '2' } }
+  - { reached: [two are LEADING, two are established, stepped down] }
+until: 16s

@@ -18,7 +18,7 @@ import {
   tellWarning,
   tooLarge,
 } from '../../scenarios/index.ts';
-import { inEachLanguage } from '../../scenarios/text/language.ts';
+import { inEachLanguage } from '../../scenarios/text/translated.ts';
 import { tell } from '../terminal/language/message.ts';
 import type { KnownSettings } from '../../scenarios/analysis/logs/timeline.ts';
 import { InputError, StoryFileError } from '../terminal/errors.ts';

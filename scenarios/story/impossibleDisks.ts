@@ -2,6 +2,7 @@
 import { epochOf, type Zxid, zxidAsPair } from '../../model/zxid.ts';
 import type { LocalText } from '../text/language.ts';
 import type { ResolvedScenario } from './resolve/resolved.ts';
+import { posedText } from './posedTexts.ts';
 
 export interface Posed {
   readonly id: number;
@@ -30,10 +31,7 @@ export function impossibleIn(servers: readonly Posed[]): Required<LocalText> | n
     const older = voters.filter((voter) => voter.epoch < epoch).map((voter) => voter.zxid);
     const ofMajority = older.toSorted((a, b) => b - a)[half] ?? 0;
     if (ofMajority > Math.max(0, zxid))
-      return {
-        en: `No real ensemble has these disks. A quorum logged ${zxidAsPair(ofMajority)} before epoch ${epoch}, so server ${id} would have got it when it entered that epoch.`,
-        'zh-CN': `真实的集群不会有这样的磁盘：过半的服务器在 epoch ${epoch} 之前就记录了 ${zxidAsPair(ofMajority)}，所以服务器 ${id} 进入该 epoch 时一定会得到它。`,
-      };
+      return posedText('lacksLogged', { id, epoch, zxid: zxidAsPair(ofMajority) });
   }
   // Empty disks may have been replaced.
   const isPossible = (epoch: number): boolean =>
@@ -41,8 +39,5 @@ export function impossibleIn(servers: readonly Posed[]): Required<LocalText> | n
   const ahead = servers.find(({ zxid }) => zxid > 0 && !isPossible(epochOf(zxid)));
   if (ahead === undefined) return null;
   const [zxid, epoch] = [zxidAsPair(ahead.zxid), epochOf(ahead.zxid)];
-  return {
-    en: `No real ensemble has these disks. Server ${ahead.id} has ${zxid}, but a leader proposes it only after a quorum has entered epoch ${epoch}.`,
-    'zh-CN': `真实的集群不会有这样的磁盘：服务器 ${ahead.id} 有 ${zxid}，但只有过半的服务器进入 epoch ${epoch} 之后，Leader 才会提议它。`,
-  };
+  return posedText('ahead', { id: ahead.id, epoch, zxid });
 }

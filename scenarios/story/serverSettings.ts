@@ -13,6 +13,7 @@ import { requireServer } from './resolve/servers.ts';
 import { startAlone, startedBy } from './resolve/startSteps.ts';
 import { clip, readTimeFrom } from './syntax/time.ts';
 import { readZxid } from './syntax/zxidText.ts';
+import { posedText } from './posedTexts.ts';
 
 /** In the order in which they are applied: a server is added before it gets a disk. */
 export const serverFacts = ['role', 'zxid', 'epoch', 'round', 'start'] as const;
@@ -174,8 +175,8 @@ function posed(scenario: Scenario): Scenario {
   const { answer: _, expect: _expect, breaks: _breaks, group: _group, ...story } = scenario;
   return {
     ...story,
-    title: { en: 'An election with your servers', 'zh-CN': '你设定的选举' },
-    asks: { en: 'Which server leads, and why?', 'zh-CN': '哪台服务器成为 Leader？为什么？' },
+    title: posedText('title'),
+    asks: posedText('asks'),
     steps: story.steps.filter((step) => !('expect' in step)),
   };
 }

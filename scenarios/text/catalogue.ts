@@ -18,7 +18,7 @@ export type Translation<Original extends Sentences> = {
 /**
  * The type of a translation of nested data, such as a lesson: the same shape, with only the texts. A text is a string at or below
  * a key of `Key`. An object whose only text is `text` is translated by a string. Declare the data `as const`, so that the length
- * of each list is checked.
+ * of each list is checked. `translated` puts the two together.
  */
 export type TextsOf<Data, Key extends string, IsText = false> = Data extends string
   ? IsText extends true
@@ -41,18 +41,6 @@ type FieldsOf<Fields> = [WithTexts<Fields>] extends [never]
   : [WithTexts<Fields>] extends ['text']
     ? string
     : Pick<Fields, WithTexts<Fields>>;
-
-/** @param texts - Of the type `TextsOf<Data>`. @returns `original` with these texts in place of its own. */
-export function translated<Data>(original: Data, texts: unknown): Data {
-  if (texts === undefined) return original;
-  if (typeof original === 'string') return texts as Data;
-  if (typeof texts === 'string') return { ...original, text: texts };
-  const below = (value: unknown, key: string | number) =>
-    translated(value, (texts as Readonly<Record<string, unknown>>)[key]);
-  if (Array.isArray(original)) return original.map(below) as Data;
-  const fields = Object.entries(original as object).map(([key, value]) => [key, below(value, key)]);
-  return Object.fromEntries(fields) as Data;
-}
 
 /** Messages without parameters take none. */
 export type ParamsOf<Entry> = Entry extends () => string

@@ -11,12 +11,6 @@ export interface LocalText {
 
 export const textIn = (text: LocalText, language: Language): string => text[language] ?? text.en;
 
-/** For a text that is made before its language is known, or that a file keeps in all languages. */
-export const inEachLanguage = (text: (language: Language) => string): Required<LocalText> => ({
-  en: text('en'),
-  'zh-CN': text('zh-CN'),
-});
-
 /** @returns The language that a tag such as `zh`, `zh_CN.UTF-8` or `en-GB` asks for; English for any other. */
 export function languageOf(tag: string): Language {
   return /^zh([-_.]|$)/i.test(tag) ? 'zh-CN' : 'en';

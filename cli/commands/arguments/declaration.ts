@@ -1,5 +1,6 @@
 /** The declaration of a command. Its parser, its help, its reference page and the types of its action follow from it. */
-import { type TextsOf, translated } from '../../../scenarios/text/catalogue.ts';
+import type { TextsOf } from '../../../scenarios/text/catalogue.ts';
+import { translated } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
 import type { FileKinds } from '../../files/fileKinds.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';

@@ -6,7 +6,7 @@ import { judgeStory } from '../../../scenarios/run/judge.ts';
 import { unseenWarning } from '../../../scenarios/run/watchedEvents.ts';
 import type { Subject } from '../../../scenarios/search/subject.ts';
 import { propertyNames } from '../../../scenarios/story/words/propertyNames.ts';
-import { inEachLanguage } from '../../../scenarios/text/language.ts';
+import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
 import type { FailureRecord } from '../../output/report/record.ts';

@@ -20,7 +20,7 @@ import { STUCK } from '../../../scenarios/search/subject.ts';
 import { hasExpectations } from '../../../scenarios/search/subjects/expectations.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
 import { isOfJavaScript } from '../../../scenarios/run/violation.ts';
-import { inEachLanguage } from '../../../scenarios/text/language.ts';
+import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { OutsideWaits } from './outsideWaits.ts';

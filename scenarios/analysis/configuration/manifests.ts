@@ -20,6 +20,7 @@ import {
   templateError,
   type TextFile,
 } from './sourced.ts';
+import { configurationText } from './texts.ts';
 
 export interface Deployment {
   /** One for each server, or one for all. */
@@ -60,16 +61,7 @@ export function readManifest(file: TextFile, beside: (path: string) => TextFile 
   const isValues = !isKubernetes && dig(documents[0], 'services') === undefined;
   throw new ConfigurationError(
     { file: name, line: 1 },
-    isValues
-      ? {
-          en: 'these are the values of a Helm chart: pass the output of "helm template", or the zoo.cfg of a running server',
-          'zh-CN': '这是 Helm chart 的 values：请改为传入 “helm template” 的输出，或运行中服务器的 zoo.cfg',
-        }
-      : {
-          en: 'no settings of ZooKeeper were found here: pass the zoo.cfg of a running server ("kubectl exec POD -- cat /conf/zoo.cfg")',
-          'zh-CN':
-            '这里没有找到 ZooKeeper 的设置：请传入运行中服务器的 zoo.cfg（“kubectl exec POD -- cat /conf/zoo.cfg”）',
-        },
+    isValues ? configurationText('helmValues') : configurationText('noSettings'),
   );
 }
 
@@ -77,10 +69,7 @@ function documentsOf({ name, text }: TextFile): readonly unknown[] {
   return parseAllDocuments(text, { merge: true, uniqueKeys: false, logLevel: 'silent' }).map((document) => {
     const [error] = document.errors;
     const notYaml = (why: string, line: number): ConfigurationError =>
-      new ConfigurationError(
-        { file: name, line },
-        { en: `this is not YAML: ${why}`, 'zh-CN': `这不是 YAML：${why}` },
-      );
+      new ConfigurationError({ file: name, line }, configurationText('notYaml', { why }));
     if (error !== undefined)
       throw notYaml(error.message.replace(/ at line.*/s, ''), error.linePos?.[0].line ?? 1);
     try {
@@ -184,10 +173,7 @@ function ofCompose(file: TextFile, root: unknown, beside: (path: string) => Text
     const mounted = mount === null ? null : beside(substituted(mount.path, variables));
     if (mounted !== null) return { lines: linesOf(mounted), id: own.id };
     if (mount !== null && !(mount.isFolder && hasServers(env)))
-      throw new ConfigurationError(place, {
-        en: `this service reads ${mount.path}, which is not here: pass that file`,
-        'zh-CN': `该服务读取 ${mount.path}，但这里没有这个文件：请传入该文件`,
-      });
+      throw new ConfigurationError(place, configurationText('notMounted', mount));
     if (missing !== undefined && !hasServers(env)) throw templateError(place, `env_file: ${missing}`);
     return own;
   });

@@ -18,6 +18,7 @@ import {
   type TextFile,
   valueOf,
 } from './sourced.ts';
+import { configurationText } from './texts.ts';
 
 export interface ReadConfiguration {
   readonly ensemble: AuthoredZooCfg;
@@ -122,10 +123,7 @@ function withMembers(
       id,
     };
   if (named === undefined) return { lines, id };
-  throw new ConfigurationError(named, {
-    en: `the servers are listed in "${path}", which is not here: pass that file, too`,
-    'zh-CN': `服务器列在 “${path}” 中，但这里没有这个文件：请把它一并传入`,
-  });
+  throw new ConfigurationError(named, configurationText('noDynamicFile', { path }));
 }
 
 /** Paths, hosts and keys that are not simulated may have placeholders. */

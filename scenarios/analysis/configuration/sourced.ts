@@ -1,5 +1,6 @@
 /** A `zoo.cfg` that is put together from other texts: each line knows where it came from. */
 import type { LocalText } from '../../text/language.ts';
+import { configurationText } from './texts.ts';
 
 export interface TextFile {
   readonly name: string;
@@ -71,10 +72,7 @@ export function lineAt(text: string, part: string, from = 0): number {
 }
 
 export const templateError = (place: Place, found: string): ConfigurationError =>
-  new ConfigurationError(place, {
-    en: `this is a template, and "${found.slice(0, 40)}" has no value here: pass the output of "helm template" or "docker compose config", or the zoo.cfg of a running server`,
-    'zh-CN': `这是模板，“${found.slice(0, 40)}” 在这里没有值：请改为传入 “helm template” 或 “docker compose config” 的输出，或运行中服务器的 zoo.cfg`,
-  });
+  new ConfigurationError(place, configurationText('template', { found: found.slice(0, 40) }));
 
 /** Of Helm, Jinja, ERB and shells. */
 export const PLACEHOLDER =

@@ -5,8 +5,9 @@
  */
 import { counterOf, epochOf, type Zxid } from '../../../model/index.ts';
 import type { LocalText } from '../../text/language.ts';
-import type { LogDamage, SnapshotDamage, TransactionLog } from './formats.ts';
+import type { SnapshotDamage, TransactionLog } from './formats.ts';
 import type { History, Span } from './histories.ts';
+import { damageText } from './texts.ts';
 
 type Texts = Required<LocalText>;
 
@@ -47,33 +48,11 @@ export interface ServerDisk {
 
 export const hex = (zxid: Zxid): string => `0x${zxid.toString(16)}`;
 
-const ofLogs: Readonly<Record<LogDamage, (offset: number) => readonly [string, string]>> = {
-  torn: (offset) => [
-    `the record at byte ${offset} is incomplete, and is dropped`,
-    `第 ${offset} 字节处的记录不完整，将被丢弃`,
-  ],
-  checksum: (offset) => [
-    `the record at byte ${offset} has a wrong checksum`,
-    `第 ${offset} 字节处的记录校验和错误`,
-  ],
-  length: (offset) => [
-    `the record at byte ${offset} has an impossible length`,
-    `第 ${offset} 字节处的记录长度不可能成立`,
-  ],
-  header: () => ['it does not begin like a transaction log', '它的开头不是事务日志的文件头'],
-};
-
-const ofSnapshots: Readonly<Record<SnapshotDamage, readonly [string, string]>> = {
-  cutShort: ['it is cut short, and is skipped', '它不完整，将被跳过'],
-  checksum: ['its checksum is wrong, and it is skipped', '它的校验和错误，将被跳过'],
-  header: ['it does not begin like a snapshot, and is skipped', '它的开头不是快照的文件头，将被跳过'],
-};
-
-const damageOf = (
-  file: string,
-  effect: 'fatal' | 'survived',
-  [en, zh]: readonly [string, string],
-): Damage => ({ file, isFatal: effect === 'fatal', en, 'zh-CN': zh });
+const damageOf = (file: string, effect: 'fatal' | 'survived', texts: Texts): Damage => ({
+  file,
+  isFatal: effect === 'fatal',
+  ...texts,
+});
 
 const epochIn = (text: string | null): number | null =>
   text !== null && /^\d{1,10}\r?\n?$/.test(text) ? Number(text) : null;
@@ -99,7 +78,7 @@ export function serverDiskOf(
     (spans.length > 0 ? needsSnapshot : snapshots.some(({ damage }) => damage !== 'cutShort'));
   const damage = [
     ...snapshots.flatMap(({ file, damage: kind }) =>
-      kind === null ? [] : damageOf(file, 'survived', ofSnapshots[kind]),
+      kind === null ? [] : damageOf(file, 'survived', damageText(`snapshot.${kind}`)),
     ),
     ...logs.flatMap(({ file, damage: found }, index) =>
       found === null
@@ -107,30 +86,15 @@ export function serverDiskOf(
         : damageOf(
             file,
             found.kind !== 'torn' && index >= firstRead ? 'fatal' : 'survived',
-            ofLogs[found.kind](found.offset),
+            found.kind === 'header' ? damageText('log.header') : damageText(`log.${found.kind}`, found),
           ),
     ),
-    ...(lacksSnapshot
-      ? [
-          damageOf(name, 'fatal', [
-            'it has no sound snapshot. After an upgrade from 3.4, set snapshot.trust.empty',
-            '没有完好的快照。如果是从 3.4 升级，请设置 snapshot.trust.empty',
-          ]),
-        ]
-      : []),
+    ...(lacksSnapshot ? [damageOf(name, 'fatal', damageText('noSnapshot'))] : []),
     ...gapsIn(spans, snapshotZxid).map(({ from, to }) =>
-      damageOf(name, 'survived', [
-        `its logs lack ${hex(from)} to ${hex(to)}; since 3.9.4 it refuses to start`,
-        `日志中缺少 ${hex(from)} 至 ${hex(to)}；3.9.4 起会拒绝启动`,
-      ]),
+      damageOf(name, 'survived', damageText('gap', { from: hex(from), to: hex(to) })),
     ),
     ...(logs.length === 0 && counterOf(snapshotZxid) > 0
-      ? [
-          damageOf(name, 'survived', [
-            'it has no transaction log. If dataLogDir is elsewhere, put that folder into this one, or the last zxid is too low',
-            '没有事务日志。如果 dataLogDir 在别处，请把它放进这个目录，否则最后的 zxid 会偏低',
-          ]),
-        ]
+      ? [damageOf(name, 'survived', damageText('noLog'))]
       : []),
     ...epochDamage(files, epochOf(lastZxid)),
   ];
@@ -188,24 +152,12 @@ function epochDamage(files: DiskFiles, zxidEpoch: number): readonly Damage[] {
     (file) => files[file] !== null && epochIn(files[file]) === null,
   );
   if (unreadable.length > 0)
-    return unreadable.map((file) =>
-      damageOf(files.name, 'fatal', [`its file ${file} holds no number`, `文件 ${file} 中没有数字`]),
-    );
+    return unreadable.map((file) => damageOf(files.name, 'fatal', damageText('noNumber', { file })));
   const current = epochIn(files.currentEpoch) ?? zxidEpoch;
   const accepted = epochIn(files.acceptedEpoch) ?? zxidEpoch;
   if (current < zxidEpoch)
-    return [
-      damageOf(files.name, 'fatal', [
-        `currentEpoch is ${current}, below the epoch of its last zxid, ${zxidEpoch}`,
-        `currentEpoch 为 ${current}，低于最后一个 zxid 的纪元 ${zxidEpoch}`,
-      ]),
-    ];
+    return [damageOf(files.name, 'fatal', damageText('currentTooLow', { current, zxidEpoch }))];
   return accepted < current
-    ? [
-        damageOf(files.name, 'fatal', [
-          `acceptedEpoch is ${accepted}, below currentEpoch, ${current}`,
-          `acceptedEpoch 为 ${accepted}，低于 currentEpoch（${current}）`,
-        ]),
-      ]
+    ? [damageOf(files.name, 'fatal', damageText('acceptedTooLow', { accepted, current }))]
     : [];
 }

@@ -13,6 +13,7 @@ import { inferredFaults, type TimedAction } from './inferredFaults.ts';
 import { epochOfZxid } from './roles.ts';
 import { isoTime } from './time.ts';
 import type { Timeline } from './timeline.ts';
+import { logText } from './texts.ts';
 
 export interface DerivedStory {
   readonly story: Scenario;
@@ -72,10 +73,7 @@ export function deriveStory(timeline: Timeline): DerivedStory | null {
         if (run !== null && agrees(run, part)) return { story, agrees: true };
         if (run !== null) first ??= story;
       }
-  const title = {
-    en: 'Reconstruction from logs that does not agree with them',
-    'zh-CN': '根据日志重建，但与日志不符',
-  };
+  const title = logText('disagreeingTitle');
   return first && { story: { ...first, title }, agrees: false };
 }
 
@@ -112,10 +110,7 @@ function storyOf(timeline: Timeline, repairMs: number): Scenario {
   return {
     zablab: 2,
     name: 'reconstruction',
-    title: {
-      en: 'Reconstruction from logs: faults are inferred, messages are simulated',
-      'zh-CN': '根据日志重建：故障为推断所得，消息为模拟所得',
-    },
+    title: logText('title'),
     source: `Logs; 0s is ${isoTime(zeroAt).slice(0, -1)} by their clock`,
     ensemble,
     steps: [

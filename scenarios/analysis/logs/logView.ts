@@ -4,8 +4,9 @@ import { deriveStory } from './deriveStory.ts';
 import { reportOf } from './report.ts';
 import { CHART_ITEMS_MAX, chartToLink, type RoleBar, type RoleChart } from './roleChart.ts';
 import type { Stint } from './roles.ts';
-import { type Statement, text, type Texts } from './statement.ts';
+import type { Statement, Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
+import { logText } from './texts.ts';
 
 /** A parameter of the page's address. */
 export type LogView = readonly [key: 'file' | 'logs', link: string];
@@ -63,8 +64,5 @@ function barOf({ role, events, end, server }: Stint): RoleBar {
 
 function cited({ text: said, basis, sources }: Statement): Texts {
   const places = sources.map(({ file, line }) => `${file}:${line}`).join(', ');
-  return text(
-    `${said.en} (${basis}: ${places})`,
-    `${said['zh-CN']}（${basis === 'shown' ? '日志所示' : '推断'}：${places}）`,
-  );
+  return logText('cited', { said, basis, places });
 }

@@ -1,13 +1,10 @@
 /** What is said of logs. Each statement cites its lines, and says whether they show it or it is inferred from them. */
 import type { LocalText } from '../../text/language.ts';
 import type { LogEvent } from './logReader.ts';
-import type { LogServer } from './servers.ts';
 import { DAY_MS, isoTime } from './time.ts';
 import type { LogEnsemble } from './logEnsemble.ts';
 
 export type Texts = Required<LocalText>;
-
-export const text = (en: string, zh: string): Texts => ({ en, 'zh-CN': zh });
 
 export interface Statement {
   readonly text: Texts;
@@ -38,6 +35,3 @@ export function clockOf({ fromAt, endAt }: LogEnsemble): (at: number) => string 
 }
 
 export const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
-
-export const serverName = ({ id, name }: LogServer): Texts =>
-  id === null ? text(`the server of ${name}`, `${name} 的服务器`) : text(`server ${id}`, `服务器 ${id} `);

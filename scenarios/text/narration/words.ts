@@ -122,9 +122,9 @@ export const NAMES_MAX = 5;
 const ZXIDS_MAX = 3;
 
 /** `1.4`; `1.4 and 1.5`; `1.4 to 1.9`. */
-export function zxidsText(zxids: readonly number[], language: Language): string {
+export function zxidsText(zxids: readonly number[], language: Language, to = 'to'): string {
   if (zxids.length <= ZXIDS_MAX) return list(zxids.map(zxid), language);
   const [first = 0] = zxids;
   const last = zxids.at(-1) ?? first;
-  return `${zxid(first)}${language === 'en' ? ' to ' : ' 至 '}${zxid(last)}`;
+  return `${zxid(first)} ${to} ${zxid(last)}`;
 }

@@ -28,7 +28,7 @@ function badState({ server, what, peer, zxid: seen, expected }: Seen<'badState'>
 }
 
 function proposal({ zxid: it, txn, sessions }: Proposed): string {
-  const before = sessions.length === 0 ? '' : `（${zxidsText(sessions, 'zh-CN')} 用于会话）`;
+  const before = sessions.length === 0 ? '' : `（${zxidsText(sessions, 'zh-CN', '至')} 用于会话）`;
   return `${zxid(it)}：${txnText(txn)}${before}`;
 }
 

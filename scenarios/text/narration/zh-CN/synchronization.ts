@@ -53,9 +53,9 @@ export const synchronizationInChinese: Translation<typeof synchronizationInEngli
   'line.syncReceived': (p) => `服务器 ${p.server} 开始与 ${p.leader} 同步：${p.mode} ${zxid(p.zxid)}`,
   'line.truncated': (p) => {
     if (p.removed.length === 0) return `服务器 ${p.server} 的日志在 ${zxid(p.zxid)} 之后没有可截断的内容`;
-    const cuts = `服务器 ${p.server} 从日志中截断 ${zxidsText(p.removed, 'zh-CN')}`;
+    const cuts = `服务器 ${p.server} 从日志中截断 ${zxidsText(p.removed, 'zh-CN', '至')}`;
     const it = p.removed.length === 1 ? '它' : '它们';
-    if (p.committed.length > 0) return `${cuts}，尽管 ${zxidsText(p.committed, 'zh-CN')} 已经提交`;
+    if (p.committed.length > 0) return `${cuts}，尽管 ${zxidsText(p.committed, 'zh-CN', '至')} 已经提交`;
     if (!p.isProposedHere) return `${cuts}：它的领导者 ${p.leader} 没有${it}`;
     return `${cuts}：从未提交过，所以没有客户端依赖${it}`;
   },

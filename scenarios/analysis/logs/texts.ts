@@ -1,0 +1,151 @@
+/** Sentences about logs. */
+import { sayInEach } from '../../text/translated.ts';
+import { count, list } from '../../text/format.ts';
+import type { LogOutage } from './outages.ts';
+import type { Reign } from './reigns.ts';
+import type { LogServer } from './servers.ts';
+import { seconds, type Texts } from './statement.ts';
+import type { Wait } from './waits.ts';
+import { chinese } from './zh-CN/texts.ts';
+
+type Timed = { readonly clock: (at: number) => string };
+
+const nameOf = ({ id, name }: LogServer): string => (id === null ? `the server of ${name}` : `server ${id}`);
+
+/** What happened to a leader. */
+const causes = {
+  stopped: 'stopped: it closed its connections, and its process was gone',
+  closed: 'closed its connections: it stopped, or stepped down',
+  silent: 'fell silent: a pause, a partition or a dead machine',
+  paused: 'was paused: its followers timed out, and it noticed only later',
+  cutOff: 'was cut off by a partition: it kept running, and timed out on its followers',
+  lostFollowers: 'lost its quorum: too few followers were left',
+  rollover: 'had used up the zxids of its epoch, which is no fault',
+  restarted: 'and its followers were stopped or restarted at about the same time',
+  unknown: 'stopped leading, and its log does not say why',
+};
+
+const bugs = {
+  'ZOOKEEPER-4394': 'a server failed to join while clients wrote, and had to try again',
+  'ZOOKEEPER-4685': 'a new leader refused the acknowledgement of a follower, which can cost an election',
+};
+
+function whyItWaits({ lost }: Wait): string {
+  if (!lost?.end) return 'looks for a leader';
+  const { end, role } = lost;
+  if (role === 'leading')
+    return `stopped leading${end.kind === 'lostQuorum' ? ': too few followers were left' : ''}`;
+  const leader = lost.leader === null ? 'its leader' : `leader ${lost.leader}`;
+  return end.reason === 'silence'
+    ? `lost ${leader}: nothing arrived for syncLimit (a partition, a pause or a dead machine)`
+    : `lost ${leader}${end.reason === 'closed' ? ', which closed the connection: it stopped, stepped down, or dropped this server' : ''}`;
+}
+
+export const english = {
+  fetchLogs: (p: { ids: readonly number[] }) =>
+    `Fetch the log of server ${list(p.ids, 'en')} for the same time, and pass all logs together`,
+  fetchOtherLogs: () =>
+    "Fetch the logs of the other servers for the same time, the leader's first, and pass all logs together",
+  noElection: () => 'Healthy: these lines show no election and no fault',
+  healthy: () => 'Healthy: no outage, and no server lost its leader',
+  endsWithoutLeader: () => 'There is no leader when the logs end',
+  outages: (p: { outages: number; lasted: string }) =>
+    `${count(p.outages, 'outage')}: no write could succeed for ${p.lasted}`,
+  endsWaiting: (p: { server: LogServer }) => `When its log ends, ${nameOf(p.server)} does not serve`,
+  needsAttention: () => 'These logs show no outage, but something needs attention',
+  electionOnly: () => 'These logs show an election, but no outage of all servers',
+  reign: (p: Reign & Timed) => {
+    const who = p.id === null ? 'a server that no line names' : `server ${p.id}`;
+    return `${who} led${p.epoch === null ? '' : ` epoch ${p.epoch}`} from ${p.from === null ? `before ${p.clock(p.knownAt)}` : p.clock(p.from)}${p.to === null ? ' on' : ` to ${p.clock(p.to)}`}`;
+  },
+  election: (p: { at: string; id: number | null; cause: keyof typeof causes }) =>
+    `${p.at} ${p.id === null ? 'the leader' : `leader ${p.id}`} ${causes[p.cause]}`,
+  checkPauses: () => 'Look for a long garbage collection, swapping or a frozen machine at the leader',
+  checkNetwork: () => 'Check the network between the leader and the others at that time',
+  checkJournal: () =>
+    'A process logs nothing when it is killed: look at the journal of its machine (OOM killer, liveness probe, deployment)',
+  wait: (p: Wait & Timed) => {
+    const outcome = !p.lost?.end
+      ? 'it is not seen to serve'
+      : p.to === null
+        ? 'it is not seen to serve again'
+        : `it served again after ${seconds(p.to - p.from)}`;
+    return `${p.clock(p.from)} ${nameOf(p.server)} ${whyItWaits(p)}; ${outcome}`;
+  },
+  outage: (p: LogOutage & Timed & { lasted: string }) =>
+    `${p.to === null ? `at least ${p.lasted}, from ${p.clock(p.from)} on` : `${p.cause === 'restarted' ? 'about ' : ''}${p.lasted}, ${p.clock(p.from)} to ${p.clock(p.to)}`}${p.cause === 'firstElection' ? ', before the first leader' : ''}`,
+  clockOff: (p: { server: LogServer; by: string }) =>
+    `the clock of ${nameOf(p.server)} is ${p.by} ${p.server.aheadMs > 0 ? 'ahead' : 'behind'}; its times were corrected`,
+  restarted: (p: { server: LogServer; at: string }) => `${nameOf(p.server)} was restarted at ${p.at}`,
+  standalone: (p: { server: LogServer }) =>
+    `${nameOf(p.server)} runs standalone: it has no elections, and no substitute`,
+  truncated: (p: { server: LogServer }) =>
+    `${nameOf(p.server)} discarded transactions that its leader lacks (TRUNC)`,
+  expired: (p: { sessions: number; at: string; ms: number }) =>
+    `${count(p.sessions, 'session')} expired, from ${p.at}: a client was silent for its timeout of ${seconds(p.ms)}`,
+  limitAssumed: () =>
+    'no line gives syncLimit, so 5 was assumed for the beginning of an outage: pass zoo.cfg, too',
+  logCut: () => 'this log has too many events: those before this line were left out',
+  ofServer: (p: { server: LogServer; what: Texts }) => `${nameOf(p.server)} ${p.what.en}`,
+  timed: (p: { what: Texts; at: string }) => `${p.what.en} (${p.at})`,
+  cannotLoad: () => 'refuses to start: it cannot load its data directory',
+  'cannotLoad.advice': () =>
+    'Pass the data directories of all servers to "zablab diagnose" before you delete anything',
+  notListed: () => 'exits: its myid is not in its list of servers',
+  'notListed.advice': () => 'Correct the file myid, or the list',
+  cannotBind: () => 'cannot bind its election address, so it takes no part in elections',
+  'cannotBind.advice': () =>
+    'Check that myid is the id of this machine, that its own name resolves to it, and that the port is free',
+  ownId: () => 'is dialled with its own id: another server has the same myid, or it dials itself',
+  'ownId.advice': () => 'Compare the files myid, and look for 0.0.0.0 in the line of another server',
+  epochTooLow: () => 'cannot join: it has accepted a later epoch than its leader has',
+  'epochTooLow.advice': () => 'Restart the leader: the next one takes a higher epoch',
+  slowSync: (p: { ms: number }) => `has a slow disk: a sync of its log took ${seconds(p.ms)}`,
+  'slowSync.advice': () => 'Give the transaction log a disk of its own (dataLogDir)',
+  jvmPause: (p: { ms: number }) => `was paused for ${seconds(p.ms)}`,
+  'jvmPause.advice': () => 'Look at its garbage collection, swapping and CPU limits',
+  slowLearner: () => 'dropped a follower that did not acknowledge a proposal within syncLimit',
+  'slowLearner.advice': () => "Look for a slow disk or a pause in that follower's log",
+  clientAhead: () => 'refuses a client that has seen a later zxid: it lags, or data were lost',
+  'clientAhead.advice': () => 'If all servers refuse it, their data were replaced: restart the client',
+  sameId: (p: { server: LogServer; other: LogServer | undefined; exits: boolean }) =>
+    `${p.server.name} has the same myid, ${p.server.id}, as ${p.other?.name}${p.exits ? ', and cannot bind that address' : ''}`,
+  'sameId.advice': (p: { name: string }) =>
+    `Correct the file myid of ${p.name}: until then the ensemble has one server less`,
+  unresolved: (p: { ids: readonly number[] }) => `cannot resolve the name of ${list(p.ids, 'en')}`,
+  'unresolved.advice': () =>
+    'Make the names of all servers resolve before they start; in Kubernetes, set publishNotReadyAddresses on the headless service',
+  noAnswer: (p: { ids: readonly number[] }) =>
+    `gets no answer from the election port of ${list(p.ids, 'en')}`,
+  'noAnswer.advice': () => 'Check those machines, the network, and firewalls on the election port (3888)',
+  unreached: (p: { leader: number | null }) =>
+    `elects ${p.leader ?? '?'}, and cannot connect to its quorum port`,
+  checkQuorumPort: () =>
+    'Check the quorum port (2888) of the elected server: firewalls, and the address that it binds',
+  neverEstablished: () => 'is elected, and never established: too few followers join it within initLimit',
+  down: (p: { ids: readonly number[] }) =>
+    `cannot connect to ${list(p.ids, 'en')}: nothing listens at the election port`,
+  'down.advice': () => 'Find out why those servers were not running; a majority must run',
+  noDialBack: (p: { ids: readonly number[] }) =>
+    `reaches ${list(p.ids, 'en')}, which must dial back and does not`,
+  'noDialBack.advice': () =>
+    'Check that the others reach its election port (3888) at the address in their zoo.cfg; 0.0.0.0 there does not work',
+  noVote: (p: { id: number | null }) =>
+    `gets no vote from ${p.id}, which looks for a leader at the same time`,
+  'noVote.advice': () =>
+    'Check firewalls on the election port (3888), in both directions: a blocked one shows only when a leader is lost',
+  fewVotes: (p: { ms: number; wasCut: boolean }) =>
+    `looks for a leader, and too few votes arrive for ${seconds(p.ms)}${p.wasCut ? ': a partition, and after its repair TCP retransmits only at long intervals' : ''}`,
+  'fewVotes.advice': () =>
+    'Check the network between the servers. If a server still waits after the repair, restart it: new connections work at once',
+  knownBug: (p: { name: keyof typeof bugs; fixedIn: string }) =>
+    `${p.name}, fixed in ${p.fixedIn}: ${bugs[p.name]}`,
+  'knownBug.advice': (p: { name: string; fixedIn: string }) =>
+    `Upgrade to ${p.fixedIn} or later for ${p.name}`,
+  cited: (p: { said: Texts; basis: 'shown' | 'inferred'; places: string }) =>
+    `${p.said.en} (${p.basis}: ${p.places})`,
+  disagreeingTitle: () => 'Reconstruction from logs that does not agree with them',
+  title: () => 'Reconstruction from logs: faults are inferred, messages are simulated',
+};
+
+export const logText = sayInEach(english, chinese);

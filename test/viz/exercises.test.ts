@@ -2,14 +2,15 @@
 import { expect, it } from 'vitest';
 import type { RunRequest } from '../../viz/app/protocol.ts';
 import { exerciseNamed, exercises, marksOf } from '../../viz/learn/exercises/exercises.ts';
+import { exercisesInEnglish } from '../../viz/learn/exercises/words.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 function markOfRun(name: string, changes: Partial<RunRequest>): string {
-  const exercise = exerciseNamed(name);
+  const exercise = exerciseNamed(name, 'en');
   if (exercise === null) throw new Error(`there is no exercise ${name}`);
   const source = { kind: 'story', name: exercise.story } as const;
   const request: RunRequest = { source, seed: null, settings: {}, interventions: [], ...changes };
-  return marksOf(exercise, runStory(request).summary, request)
+  return marksOf(exercise, runStory(request).summary, request, exercisesInEnglish)
     .map(({ isMet }) => (isMet ? '✓' : '✗'))
     .join('');
 }

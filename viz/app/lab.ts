@@ -95,7 +95,7 @@ export interface Lab {
 
 export interface Staging {
   readonly layers: readonly LayerName[];
-  readonly headline: LocalText;
+  readonly headline: string;
 }
 
 export interface Linked {

@@ -1,9 +1,8 @@
 /** All lessons, with those that were finished marked, and the exercises. */
 import type { JSX } from 'preact';
-import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab } from '../app/lab.ts';
 import { attempt } from './exercises/ExerciseCard.tsx';
-import { exercises } from './exercises/exercises.ts';
+import { exercisesIn } from './exercises/exercises.ts';
 import { lessons, startOf } from './lessons.ts';
 import { isFinished } from './progress.ts';
 import { take } from './taking.ts';
@@ -16,12 +15,12 @@ export function Course({ lab }: { readonly lab: Lab }): JSX.Element {
       <h2>{own.title}</h2>
       <p>{own.intro}</p>
       <ol class="cards">
-        {lessons.map((lesson, index) => (
+        {lessons[language].map((lesson, index) => (
           <li key={lesson.name}>
             <button type="button" onClick={() => take(lab, startOf(lesson))}>
-              {index + 1}. {textIn(lesson.title, language)}
+              {index + 1}. {lesson.title}
             </button>
-            <p>{textIn(lesson.about, language)}</p>
+            <p>{lesson.about}</p>
             <p class="quiet">
               {isFinished(lesson.name) ? own.done : own.minutes({ minutes: lesson.minutes })}
             </p>
@@ -31,12 +30,12 @@ export function Course({ lab }: { readonly lab: Lab }): JSX.Element {
       <h3>{exercising.title}</h3>
       <p>{exercising.intro}</p>
       <ul class="cards">
-        {exercises.map((exercise) => (
+        {exercisesIn[language].map((exercise) => (
           <li key={exercise.name}>
             <button type="button" onClick={() => attempt(lab, exercise)}>
-              {textIn(exercise.title, language)}
+              {exercise.title}
             </button>
-            <p>{textIn(exercise.task, language)}</p>
+            <p>{exercise.task}</p>
           </li>
         ))}
       </ul>

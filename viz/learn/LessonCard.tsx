@@ -1,7 +1,6 @@
 /** The lesson that is taken: what has happened, and a question or a button that leads on. */
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
-import { textIn } from '../../scenarios/text/language.ts';
 import type { Lab } from '../app/lab.ts';
 import { CurrentLadder } from '../experiment/Ladder.tsx';
 import { ExerciseCard } from './exercises/ExerciseCard.tsx';
@@ -17,8 +16,9 @@ import { type Steps, useSteps } from './useSteps.ts';
 export function LessonCard({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const summary = lab.replay.value?.summary ?? null;
   const text = lab.lesson.value;
-  const place = useMemo(() => placeIn(text, summary), [text, summary]);
-  const exercise = exerciseNamed(text);
+  const language = lab.language.value;
+  const place = useMemo(() => placeIn(text, language, summary), [text, language, summary]);
+  const exercise = exerciseNamed(text, language);
   if (exercise !== null) return <ExerciseCard lab={lab} exercise={exercise} />;
   return place === null ? null : <Card lab={lab} place={place} key={place.lesson.name} />;
 }
@@ -42,7 +42,7 @@ function Card({ lab, place }: CardProps): JSX.Element {
   return (
     <section class="lesson" aria-labelledby="lessonTitle" tabIndex={-1} ref={card}>
       <header>
-        <h2 id="lessonTitle">{textIn(lesson.title, lab.language.value)}</h2>
+        <h2 id="lessonTitle">{lesson.title}</h2>
         <span class="quiet">{own.step({ step: indexOf(place) + 1, steps: placesOf(lesson).length })}</span>
         <button type="button" class="leave" onClick={() => leave(lab)}>
           {own.leave}
@@ -54,7 +54,7 @@ function Card({ lab, place }: CardProps): JSX.Element {
       {standing === 'atStop' ? <Next lab={lab} place={place} goOn={goOn} /> : null}
       {standing === 'going' ? (
         <>
-          <p class="currentLine">{caption === null ? '' : textIn(caption, lab.language.value)}</p>
+          <p class="currentLine">{caption}</p>
           <p class="choices">
             <button type="button" onClick={() => goOn(null)}>
               {own.skip}
@@ -77,17 +77,16 @@ function Said({
   chosen,
 }: CardProps & { readonly chosen: Choice | null }): JSX.Element {
   const own = lab.words.value.rooms.lessons;
-  const language = lab.language.value;
   const { says, hasLadder } = part.steps[step] as Step;
   return (
     <>
       {chosen === null ? null : (
         <p class={chosen.isRight ? 'reply right' : 'reply wrong'}>
-          <strong>{chosen.isRight ? own.right : own.wrong}</strong> {textIn(chosen.reply, language)}
+          <strong>{chosen.isRight ? own.right : own.wrong}</strong> {chosen.reply}
         </p>
       )}
       <p class="says">
-        <Terms text={textIn(says, language)} />
+        <Terms text={says} />
       </p>
       {hasLadder === true ? <CurrentLadder lab={lab} /> : null}
     </>
@@ -96,31 +95,26 @@ function Said({
 
 function Next({ lab, place, goOn }: CardProps & Pick<Steps, 'goOn'>): JSX.Element {
   const own = lab.words.value.rooms.lessons;
-  const language = lab.language.value;
   const { lesson, part, step } = place;
-  const { next } = part.steps[step] as Step;
-  if (next === undefined && part === lesson.parts.at(-1)) return <End lab={lab} place={place} />;
-  if (next === undefined || 'press' in next)
+  const { press, asks, choices } = part.steps[step] as Step;
+  if ((press ?? asks) === undefined && part === lesson.parts.at(-1)) return <End lab={lab} place={place} />;
+  if (choices === undefined)
     return (
       <p class="choices">
         <button type="button" class="strong" onClick={() => goOn(null)}>
-          {next === undefined ? own.goOn : textIn(next.press, language)}
+          {press ?? own.goOn}
         </button>
       </p>
     );
-  const question = textIn(next.asks, language);
   return (
     <>
-      <p class="question">{question}</p>
-      <p class="choices" role="group" aria-label={question}>
-        {next.choices.map((choice) => {
-          const text = typeof choice.text === 'number' ? String(choice.text) : textIn(choice.text, language);
-          return (
-            <button type="button" key={text} onClick={() => goOn(choice)}>
-              {text}
-            </button>
-          );
-        })}
+      <p class="question">{asks}</p>
+      <p class="choices" role="group" aria-label={asks}>
+        {choices.map(({ text }, choice) => (
+          <button type="button" key={text} onClick={() => goOn(choice)}>
+            {text}
+          </button>
+        ))}
       </p>
     </>
   );
@@ -128,12 +122,13 @@ function Next({ lab, place, goOn }: CardProps & Pick<Steps, 'goOn'>): JSX.Elemen
 
 function End({ lab, place: { lesson } }: CardProps): JSX.Element {
   const own = lab.words.value.rooms.lessons;
-  const following = lesson.name === GUESS ? undefined : lessons[lessons.indexOf(lesson) + 1];
+  const all = lessons[lab.language.value];
+  const following = lesson.name === GUESS ? undefined : all[all.indexOf(lesson) + 1];
   return (
     <p class="choices">
       {following === undefined ? null : (
         <button type="button" class="strong" onClick={() => take(lab, startOf(following))}>
-          {own.nextLesson({ title: textIn(following.title, lab.language.value) })}
+          {own.nextLesson({ title: following.title })}
         </button>
       )}
       <button type="button" onClick={() => leave(lab)}>

@@ -1,24 +1,27 @@
 /** A lesson: one or more runs, and the events at which it stops to explain and ask something. Plain data. */
 import type { Line } from '../../scenarios/index.ts';
 import type { LayerName } from '../../scenarios/story/words/show.ts';
-import type { LocalText } from '../../scenarios/text/language.ts';
+import type { TextsOf } from '../../scenarios/text/catalogue.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { RunRequest } from '../app/protocol.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { Leg } from '../trace/timedPace.ts';
 
-export type Both = Required<LocalText>;
 type NameOf<Id> = Id extends `${string}.${infer Name}` ? Name : never;
 
-export const both = (en: string, chinese: string): Both => ({ en, 'zh-CN': chinese });
+/** The type of the translation of a lesson, or of the exercises. */
+export type CourseTexts<Data> = TextsOf<
+  Data,
+  'title' | 'about' | 'task' | 'headline' | 'says' | 'press' | 'asks' | 'text' | 'reply'
+>;
 
 export interface Lesson {
   /** In the address, as `lesson=NAME`. */
   readonly name: string;
-  readonly title: Both;
+  readonly title: string;
   /** One sentence, for the list of lessons. */
-  readonly about: Both;
+  readonly about: string;
   readonly minutes: number;
   readonly parts: readonly Part[];
 }
@@ -48,46 +51,38 @@ export type Moment =
 
 export interface Step {
   /** At most three captions on the way from the step before. Each is shown until the run reaches its moment; the last needs none. */
-  readonly way?: readonly (readonly [caption: Both, until?: Moment])[];
+  readonly way?: readonly { readonly text: string; readonly until?: Moment }[];
   readonly at: Moment;
-  readonly headline: Both;
-  readonly says: Both;
+  readonly headline: string;
+  readonly says: string;
   readonly layers?: readonly LayerName[];
   /** Shows the ladder of the election. */
   readonly hasLadder?: true;
   /** What the picture shows here, in the words of `test/viz/sceneFacts.ts`. A test checks it, and that the picture has what the text names. */
   readonly scene: readonly string[];
-  /** What leads to the next step of this part. */
-  readonly next?: Guess | { readonly press: Both };
-}
-
-/** The learner says what will happen, then sees it. */
-interface Guess {
-  readonly asks: Both;
-  readonly choices: readonly Choice[];
+  /** A button leads to the next step of this part, or a question: the learner says what will happen, then sees it. */
+  readonly press?: string;
+  readonly asks?: string;
+  readonly choices?: readonly Choice[];
 }
 
 export interface Choice {
-  readonly text: Both | ProcessId;
+  readonly text: string | ProcessId;
   readonly isRight: boolean;
   /** Shown after the run has answered. */
-  readonly reply: Both;
+  readonly reply: string;
 }
 
-export const right = (text: Choice['text'], en: string, chinese: string): Choice => ({
+export const right = <Text extends Choice['text']>(text: Text, reply: string) => ({
   text,
   isRight: true,
-  reply: both(en, chinese),
+  reply,
 });
-export const wrong = (text: Choice['text'], en: string, chinese: string): Choice => ({
+export const wrong = <Text extends Choice['text']>(text: Text, reply: string) => ({
   text,
   isRight: false,
-  reply: both(en, chinese),
+  reply,
 });
-
-export const YES = both('Yes', '是');
-export const NO = both('No', '否');
-export const NO_SERVER = both('no server', '没有服务器');
 
 /** By then the followers of a new leader serve, too. */
 const FOLLOWERS_US = 4_000;
@@ -125,7 +120,7 @@ const CAPTION_MS_MAX = 2_500;
 export function legsTo({ way = [] }: Step, from: number, to: number, run: Run): readonly Leg[] {
   const ms = Math.min(CAPTION_MS_MAX, WAY_MS / Math.max(1, way.length));
   let before = from;
-  const legs = way.slice(0, -1).map(([, until = 'end']) => {
+  const legs = way.slice(0, -1).map(({ until = 'end' }) => {
     before = Math.min(to, rowOf(until, before, run) ?? to);
     return { row: before, ms };
   });

@@ -1,26 +1,43 @@
 /** All lessons, in the order in which to take them. */
+import type { Language } from '../../scenarios/text/language.ts';
+import { translated } from '../../scenarios/text/translated.ts';
 import type { RunSummary } from '../app/protocol.ts';
 import { basics } from './course/basics.ts';
+import { basicsInChinese } from './course/zh-CN/basics.ts';
 import { catchingUp } from './course/catchingUp.ts';
+import { catchingUpInChinese } from './course/zh-CN/catchingUp.ts';
 import { elections } from './course/elections.ts';
+import { electionsInChinese } from './course/zh-CN/elections.ts';
 import { faults } from './course/faults.ts';
+import { faultsInChinese } from './course/zh-CN/faults.ts';
 import { sessions } from './course/sessions.ts';
+import { sessionsInChinese } from './course/zh-CN/sessions.ts';
 import { sizes } from './course/sizes.ts';
+import { sizesInChinese } from './course/zh-CN/sizes.ts';
 import { watches } from './course/watches.ts';
+import { watchesInChinese } from './course/zh-CN/watches.ts';
 import { writes } from './course/writes.ts';
+import { writesInChinese } from './course/zh-CN/writes.ts';
 import { GUESS, guessLesson } from './guess.ts';
-import type { Lesson, Part } from './lesson.ts';
+import type { CourseTexts, Lesson, Part } from './lesson.ts';
 
-export const lessons: readonly Lesson[] = [
-  basics,
-  elections,
-  writes,
-  sizes,
-  catchingUp,
-  faults,
-  sessions,
-  watches,
-];
+const course = { basics, elections, writes, sizes, catchingUp, faults, sessions, watches };
+
+const chinese: CourseTexts<typeof course> = {
+  basics: basicsInChinese,
+  elections: electionsInChinese,
+  writes: writesInChinese,
+  sizes: sizesInChinese,
+  catchingUp: catchingUpInChinese,
+  faults: faultsInChinese,
+  sessions: sessionsInChinese,
+  watches: watchesInChinese,
+};
+
+export const lessons: Readonly<Record<Language, readonly Lesson[]>> = {
+  en: Object.values(course),
+  'zh-CN': Object.values(translated(course, chinese)),
+};
 
 /** A lesson, and how far the learner is. */
 export interface Place {
@@ -35,9 +52,13 @@ export const startOf = (lesson: Lesson): Place => ({ lesson, part: lesson.parts[
  * @param text - Of the address: a lesson, a part, or `snap.1` for the second step of a part; `guess` is about the run that is shown.
  * @param shown - That run.
  */
-export function placeIn(text: string | null, shown: RunSummary | null = null): Place | null {
+export function placeIn(
+  text: string | null,
+  language: Language,
+  shown: RunSummary | null = null,
+): Place | null {
   const [name, digits = ''] = text?.split('.') ?? [];
-  const all = name === GUESS && shown !== null ? [guessLesson(shown)] : lessons;
+  const all = name === GUESS && shown !== null ? [guessLesson(shown, language)] : lessons[language];
   const step = /^\d{1,3}$/.test(digits) ? Number(digits) : null;
   const whole = all.find((lesson) => lesson.name === name);
   const [found] = all.flatMap((lesson) =>

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
 import type { Lab } from '../app/lab.ts';
-import { type Both, type Choice, legsTo, type Step, stopsOf } from './lesson.ts';
+import { type Choice, legsTo, type Step, stopsOf } from './lesson.ts';
 import { indexOf, lessons, type Place, placesOf, textOf } from './lessons.ts';
 import { finish } from './progress.ts';
 import { isRunOf, take } from './taking.ts';
@@ -12,11 +12,11 @@ export interface Steps {
   /** `away`: the learner has gone elsewhere. */
   readonly standing: 'loading' | 'atStop' | 'going' | 'away';
   /** On the way to the next stop. */
-  readonly caption: Both | null;
+  readonly caption: string;
   /** What was answered in the step before. */
   readonly chosen: Choice | null;
-  /** To the next stop, which may be in the next part. While the run is on its way, to the end of that way. */
-  goOn(choice: Choice | null): void;
+  /** To the next stop, which may be in the next part. While the run is on its way, to the end of that way. A choice is given by its position. */
+  goOn(choice: number | null): void;
   comeBack(): void;
 }
 
@@ -28,7 +28,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
   const isLoading = lab.progress.value !== null;
   const isItsRun = !isLoading && isRunOf(place, lab.request.value);
   const isGoing = useSignal(false);
-  const answered = useSignal<{ readonly to: string; readonly choice: Choice } | null>(null);
+  const answered = useSignal<{ readonly to: string; readonly choice: number } | null>(null);
   const stops = useMemo(
     () => (replay === null || !isItsRun ? [] : stopsOf(part, replay)),
     [replay, isItsRun, part.name],
@@ -41,6 +41,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
       : legsTo(coming, here, next, replay);
   const places = placesOf(lesson);
   const [before, after] = [places[indexOf(place) - 1], places[indexOf(place) + 1]];
+  const choices = part.steps[step - 1]?.choices ?? [];
 
   useEffect(() => {
     // Opened by a link that names the lesson alone.
@@ -59,7 +60,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
     if (isGoing.value && next !== null && i >= next) act.setLesson(textOf({ ...place, step: step + 1 }));
   }, [i, next, isGoing.value]);
   useEffect(() => {
-    if (after === undefined && lessons.includes(lesson)) finish(lesson.name);
+    if (after === undefined && lessons[lab.language.peek()].includes(lesson)) finish(lesson.name);
   }, [after === undefined, lesson]);
 
   const isOnItsWay = here !== null && i >= here && i <= (next ?? here) && lab.screen.value === 'present';
@@ -71,14 +72,14 @@ export function useSteps(lab: Lab, place: Place): Steps {
     return () => {
       lab.staging.value = null;
     };
-  }, [isStaged, layers.join(), now.headline.en]);
+  }, [isStaged, layers.join(), now.headline]);
   const isPlayed = isOnItsWay && next !== null && lab.playing.value === 'forwards';
   useLayoutEffect(() => {
     // Play leads on as the buttons of the lesson do.
     if (isPlayed && !isGoing.value) goOn(null);
   }, [isPlayed]);
 
-  function goOn(choice: Choice | null): void {
+  function goOn(choice: number | null): void {
     if (next === null) return after === undefined ? undefined : take(lab, after);
     if (isGoing.value) return act.goTo(next);
     answered.value = choice === null ? null : { to: textOf({ ...place, step: step + 1 }), choice };
@@ -110,8 +111,8 @@ export function useSteps(lab: Lab, place: Place): Steps {
           0,
           legs.findIndex(({ row }) => i < row),
         )
-      ]?.[0] ?? null,
-    chosen: answered.value?.to === textOf(place) ? answered.value.choice : null,
+      ]?.text ?? '',
+    chosen: answered.value?.to === textOf(place) ? (choices[answered.value.choice] ?? null) : null,
     goOn,
     comeBack() {
       isGoing.value = false;

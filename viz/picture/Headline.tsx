@@ -1,6 +1,5 @@
 /** The headline: who leads and why, or what else the story or the lesson is about. */
 import type { JSX } from 'preact';
-import { textIn } from '../../scenarios/text/language.ts';
 import { countDrawing } from '../app/counters.ts';
 import type { Lab, Shown } from '../app/lab.ts';
 import { Terms } from '../learn/terms/Terms.tsx';
@@ -24,8 +23,7 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const ofLesson = lab.staging.value?.headline;
   const [subject, more] =
     lab.screen.value === 'election' ? [] : subjectOf(show.headline, shown, own.rooms.cluster);
-  const headline =
-    ofLesson === undefined ? (subject ?? verdict.headline) : textIn(ofLesson, lab.language.value);
+  const headline = ofLesson ?? subject ?? verdict.headline;
   const because =
     subject === undefined
       ? ((isStart ? lastWriteText(lab, shown) : null) ?? verdict.because)

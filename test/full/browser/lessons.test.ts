@@ -32,14 +32,14 @@ it('the first lesson is taken by keyboard alone, and each answer has its reply',
     '',
     async (page) => {
       await pressByKeyboard(page, 'Learn');
-      await pressByKeyboard(page, `1. ${lessons[0]?.title.en}`);
+      await pressByKeyboard(page, `1. ${lessons.en[0]?.title}`);
       await says(page, 'Can the client read its value?');
       expect([await headline(page), await entriesAt(page, 1)]).toEqual([
         'One server, one value',
         ['green committed'],
       ]);
       await page.goBack();
-      await pressByKeyboard(page, `1. ${lessons[0]?.title.en}`);
+      await pressByKeyboard(page, `1. ${lessons.en[0]?.title}`);
       await pressByKeyboard(page, 'Yes');
       await says(page, `${own.wrong} The value is on disk`);
       await pressByKeyboard(page, own.goOn);
@@ -63,14 +63,14 @@ it('a remote control leads through a lesson to its end, with no text below 20 px
   await opener.onPage(
     '#view=learn',
     async (page) => {
-      const played = oneIn(8, lessons, 6);
+      const played = oneIn(8, lessons.en, 6);
       for (const lesson of played) {
-        await page.getByRole('button', { name: lesson.title.en }).click();
+        await page.getByRole('button', { name: lesson.title }).click();
         for (const [at, { part, step }] of placesOf(lesson).entries()) {
           if (at > 0) await page.keyboard.press('PageDown');
-          await says(page, part.steps[step]?.says.en ?? '');
+          await says(page, part.steps[step]?.says ?? '');
           expect([await headline(page), await textsBelow(page, 20)]).toEqual([
-            part.steps[step]?.headline.en,
+            part.steps[step]?.headline,
             [],
           ]);
         }

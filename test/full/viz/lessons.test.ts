@@ -28,7 +28,8 @@ function scenesOf(part: Part, room: Size, layers?: Part['layers']) {
   return { replay, stops, scenes };
 }
 
-const parts = lessons.flatMap((lesson) => lesson.parts);
+const parts = lessons.en.flatMap((lesson) => lesson.parts);
+const inChinese = ({ name }: Part, step: number) => given(placeIn(`${name}.0`, 'zh-CN')?.part.steps[step]);
 
 describe.each(parts)('the part $name', (part) => {
   it.each(Object.entries(ROOMS))('shows at each stop what the text says, on a %s', (_, room) => {
@@ -36,7 +37,7 @@ describe.each(parts)('the part $name', (part) => {
     expect(stops).not.toContain(null);
     const wrong = part.steps.flatMap(({ scene: claims, headline, says }, step) => {
       const scene = given(scenes[step]);
-      const named = [headline, says].flatMap((text) => Object.values(text)).join(' ');
+      const named = [headline, says, inChinese(part, step).headline, inChinese(part, step).says].join(' ');
       return [...untrueOf(claims, scene), ...notDrawn(named, scene)].map((what) => `${step}: ${what}`);
     });
     expect(wrong).toEqual([]);
@@ -50,19 +51,19 @@ describe.each(parts)('the part $name', (part) => {
       expect([1, 2, 3]).toContain(step.way?.length);
       expect(legs.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(4_500);
       const rows = [from, ...legs.map(({ row }) => row)];
-      expect(rows, step.headline.en).toEqual([...new Set(rows)].toSorted((a, b) => a - b));
-      for (const [, until = 'end'] of step.way ?? []) expect(rowOf(until, from, replay)).not.toBeNull();
+      expect(rows, step.headline).toEqual([...new Set(rows)].toSorted((a, b) => a - b));
+      for (const { until = 'end' } of step.way ?? []) expect(rowOf(until, from, replay)).not.toBeNull();
     });
   });
 
   it('leads on from each step, with one right choice and a reply of its own for each', () => {
-    part.steps.forEach(({ next, says, scene }, step) => {
-      expect(next === undefined).toBe(step === part.steps.length - 1);
-      expect(says['zh-CN']).toMatch(/[\u4e00-\u9fff]/);
-      expect([says.en.length < 180, scene.length > 0]).toEqual([true, true]);
-      const choices = next !== undefined && 'asks' in next ? next.choices : null;
+    part.steps.forEach(({ press, asks, choices, says, scene }, step) => {
+      expect([press, asks].filter(Boolean)).toHaveLength(step === part.steps.length - 1 ? 0 : 1);
+      expect(choices === undefined).toBe(asks === undefined);
+      expect(inChinese(part, step).says).toMatch(/[\u4e00-\u9fff]/);
+      expect([says.length < 180, scene.length > 0]).toEqual([true, true]);
       expect(choices?.filter(({ isRight }) => isRight).length ?? 1).toBe(1);
-      expect(new Set(choices?.map(({ reply }) => reply.en)).size).toBe(choices?.length ?? 0);
+      expect(new Set(choices?.map(({ reply }) => reply)).size).toBe(choices?.length ?? 0);
     });
   });
 });
@@ -88,9 +89,13 @@ it('the first lesson begins with one server', () => {
 });
 
 it('each stop has an address; a step too far is the last one', () => {
-  for (const place of lessons.flatMap(placesOf)) expect(placeIn(textOf(place))).toEqual(place);
-  expect([placeIn('quorum')?.part.name, placeIn('snap.99')?.step]).toEqual(['one-server', 1]);
-  expect([placeIn(null), placeIn('no-lesson'), placeIn('snap.x')?.step]).toEqual([null, null, 0]);
+  for (const place of lessons.en.flatMap(placesOf)) expect(placeIn(textOf(place), 'en')).toEqual(place);
+  expect([placeIn('quorum', 'en')?.part.name, placeIn('snap.99', 'en')?.step]).toEqual(['one-server', 1]);
+  expect([placeIn(null, 'en'), placeIn('no-lesson', 'en'), placeIn('snap.x', 'en')?.step]).toEqual([
+    null,
+    null,
+    0,
+  ]);
 });
 
 const EARLIER = {
@@ -122,6 +127,6 @@ const EARLIER = {
 it.each(Object.entries(EARLIER))(
   'the link to the earlier lesson %s opens a part about the same story',
   (name, story) => {
-    expect(placeIn(`${name}.0`)?.part.story).toBe(story);
+    expect(placeIn(`${name}.0`, 'en')?.part.story).toBe(story);
   },
 );

@@ -1,7 +1,6 @@
 /** The task, and which of its conditions the run meets. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { textIn } from '../../../scenarios/text/language.ts';
 import type { Lab } from '../../app/lab.ts';
 import { DEFAULT_STORY, isPlain } from '../../app/requests.ts';
 import { Copying } from '../../experiment/files/Copying.tsx';
@@ -30,31 +29,30 @@ interface ExerciseCardProps {
 
 export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element {
   const own = lab.words.value.rooms.exercises;
-  const language = lab.language.value;
   const summary = lab.replay.value?.summary ?? null;
-  const marks = summary === null ? [] : marksOf(exercise, summary, lab.request.value);
+  const marks = summary === null ? [] : marksOf(exercise, summary, lab.request.value, own);
   const isSolved = lab.progress.value === null && marks.every(({ isMet }) => isMet);
   useEffect(() => {
     // Opened by a link that names the exercise alone.
     if (isPlain(lab.request.peek()) && (exercise.story !== DEFAULT_STORY || exercise.view === 'election'))
       attempt(lab, exercise, 'replace');
-  }, [lab, exercise]);
+  }, [lab, exercise.name]);
   return (
     <section class="lesson exercise" aria-labelledby="exerciseTitle">
       <header>
-        <h2 id="exerciseTitle">{textIn(exercise.title, language)}</h2>
+        <h2 id="exerciseTitle">{exercise.title}</h2>
         <button type="button" class="leave" onClick={() => lab.act.setLesson(null)}>
           {lab.words.value.rooms.lessons.leave}
         </button>
       </header>
-      <p>{textIn(exercise.task, language)}</p>
+      <p>{exercise.task}</p>
       <ul>
         {marks.map(({ text, isMet }, place) => (
           <li key={place} class={isMet ? 'met' : ''}>
             <b role="img" aria-label={isMet ? own.met : own.notMet}>
               {isMet ? '✓' : '✗'}
             </b>
-            {textIn(text, language)}
+            {text}
           </li>
         ))}
       </ul>

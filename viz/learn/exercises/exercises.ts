@@ -1,12 +1,15 @@
 /** Tasks that the page marks itself. Each condition is judged by the run, not by the text of a command. */
+import type { Language } from '../../../scenarios/text/language.ts';
+import { translated } from '../../../scenarios/text/translated.ts';
 import type { RunRequest, RunSummary } from '../../app/protocol.ts';
 import { sidesOf } from '../../picture/sideMarks.ts';
 import { lastEntries } from '../../trace/entries.ts';
 import { committingLeaders } from '../../trace/leaders.ts';
-import { type Both, both } from '../lesson.ts';
+import type { exercisesInEnglish } from './words.ts';
+import { chinese } from './zh-CN/exercises.ts';
 
 interface Condition {
-  readonly text: Both;
+  readonly text: string;
   readonly isMet: (summary: RunSummary) => boolean;
 }
 
@@ -16,8 +19,8 @@ export interface Exercise {
   /** The built-in story to change, and the screen on which to begin. */
   readonly story: string;
   readonly view: 'run' | 'election';
-  readonly title: Both;
-  readonly task: Both;
+  readonly title: string;
+  readonly task: string;
   /** How many changes are allowed: settings, the seed, and what was done to the run. */
   readonly changesMax: number;
   readonly conditions: readonly Condition[];
@@ -47,51 +50,39 @@ function leaderHasX(summary: RunSummary): boolean {
 const savedAt = ({ keys }: RunSummary): number =>
   keys.find(({ id }) => id === 'line.clientAnswered')?.row ?? Number.POSITIVE_INFINITY;
 
-export const exercises: readonly Exercise[] = [
+export const exercises = [
   {
     name: 'try-four',
     story: 'fresh-five',
     view: 'election',
-    title: both('Make 4 lead', '让 4 成为 Leader'),
-    task: both(
-      'Five servers start one after another, and 3 leads. Make 4 lead, with one change.',
-      '五台服务器依次启动，3 成为 Leader。只做一处改动，让 4 成为 Leader。',
-    ),
+    title: 'Make 4 lead',
+    task: 'Five servers start one after another, and 3 leads. Make 4 lead, with one change.',
     changesMax: 1,
     conditions: [
-      {
-        text: both('4 leads at the end', '结束时 4 是 Leader'),
-        isMet: (run) => leadersAtEnd(run).join() === '4',
-      },
-      { text: both('There are five voters', '仍有五个投票者'), isMet: (run) => hasVoters(run, 5) },
+      { text: '4 leads at the end', isMet: (run) => leadersAtEnd(run).join() === '4' },
+      { text: 'There are five voters', isMet: (run) => hasVoters(run, 5) },
     ],
   },
   {
     name: 'try-stop',
     story: 'fresh-five',
     view: 'run',
-    title: both('Stop all writes with a partition', '把网络分成三份，使写入停止'),
-    task: both(
-      'Split the network into at most three parts, so that no write can succeed although all five servers run. Use "Inject a fault", then "Partition".',
-      '把网络最多分成三份，使得五台服务器都在运行，却没有写入能成功。请用“注入故障”里的“分区”。',
-    ),
+    title: 'Stop all writes with a partition',
+    task: 'Split the network into at most three parts, so that no write can succeed although all five servers run. Use "Inject a fault", then "Partition".',
     changesMax: 2,
     conditions: [
       {
-        text: both('All five servers run at the end, with sound disks', '结束时五台服务器都在运行，磁盘正常'),
+        text: 'All five servers run at the end, with sound disks',
         isMet: (run) =>
           hasVoters(run, 5) &&
           run.last.servers.every(({ isUp, isPaused, facts }) => isUp && !isPaused && facts.disk.length === 0),
       },
       {
-        text: both('The network has two or three parts', '网络被分成两份或三份'),
+        text: 'The network has two or three parts',
         isMet: ({ last }) => [2, 3].includes(sidesOf(last).length),
       },
       {
-        text: both(
-          'No part has a quorum, so no write can succeed',
-          '没有一份达到法定人数，所以没有写入能成功',
-        ),
+        text: 'No part has a quorum, so no write can succeed',
         isMet: (run) =>
           leadersAtEnd(run).length === 0 &&
           sidesOf(run.last).every((side) => 2 * side.length <= run.cast.servers.length),
@@ -102,19 +93,13 @@ export const exercises: readonly Exercise[] = [
     name: 'try-three',
     story: 'one-write',
     view: 'run',
-    title: both('Survive three crashes without losing data', '三台崩溃，什么也不丢'),
-    task: both(
-      'A client saves /x = 1 on three servers. After that, crash each of them at least once. At the end, a leader must still have /x.',
-      '一个客户端在三台服务器上保存 /x = 1。此后让每台至少崩溃一次。最后必须有一个 Leader 仍保存着 /x。',
-    ),
+    title: 'Survive three crashes without losing data',
+    task: 'A client saves /x = 1 on three servers. After that, crash each of them at least once. At the end, a leader must still have /x.',
     changesMax: 6,
     conditions: [
+      { text: 'The client gets its reply', isMet: (run) => Number.isFinite(savedAt(run)) },
       {
-        text: both('The client gets its reply', '客户端得到了应答'),
-        isMet: (run) => Number.isFinite(savedAt(run)),
-      },
-      {
-        text: both('Each of the three servers crashes after that', '此后三台服务器都崩溃过'),
+        text: 'Each of the three servers crashes after that',
         isMet: (run) =>
           hasVoters(run, 3) &&
           run.cast.servers.every(({ id }) =>
@@ -123,19 +108,21 @@ export const exercises: readonly Exercise[] = [
             ),
           ),
       },
-      {
-        text: both('At the end a leader has /x = 1', '结束时有一个 Leader 仍保存着 /x = 1'),
-        isMet: leaderHasX,
-      },
+      { text: 'At the end a leader has /x = 1', isMet: leaderHasX },
     ],
   },
-];
+] as const satisfies readonly Exercise[];
 
-export const exerciseNamed = (name: string | null): Exercise | null =>
-  exercises.find((exercise) => exercise.name === name) ?? null;
+export const exercisesIn: Readonly<Record<Language, readonly Exercise[]>> = {
+  en: exercises,
+  'zh-CN': translated(exercises, chinese),
+};
+
+export const exerciseNamed = (name: string | null, language: Language): Exercise | null =>
+  exercisesIn[language].find((exercise) => exercise.name === name) ?? null;
 
 export interface Mark {
-  readonly text: Both;
+  readonly text: string;
   readonly isMet: boolean;
 }
 
@@ -144,6 +131,7 @@ export function marksOf(
   { story, changesMax, conditions }: Exercise,
   summary: RunSummary,
   request: RunRequest,
+  words: typeof exercisesInEnglish,
 ): readonly Mark[] {
   const { source, seed, settings, interventions } = request;
   // A later end only shows more of the same run.
@@ -155,10 +143,7 @@ export function marksOf(
   return [
     ...conditions.map(({ text, isMet }) => ({ text, isMet: isMet(summary) })),
     {
-      text: both(
-        `The story of the exercise, with at most ${changesMax} ${changesMax === 1 ? 'change' : 'changes'}: ${changes} so far`,
-        `使用本练习的故事，最多 ${changesMax} 处改动：现有 ${changes} 处`,
-      ),
+      text: words.changes({ changes, changesMax }),
       isMet: isItsStory && changes <= changesMax,
     },
   ];

@@ -8,4 +8,6 @@ export const exercisesInEnglish = {
   notYet: 'Not solved yet.',
   handIn: 'Link to hand in',
   handInFile: 'Save a file to hand in',
+  changes: (p: { changes: number; changesMax: number }) =>
+    `The story of the exercise, with at most ${p.changesMax} ${p.changesMax === 1 ? 'change' : 'changes'}: ${p.changes} so far`,
 };

@@ -6,19 +6,18 @@ import type { Tab } from '../../app/address.ts';
 import type { Lab, Shown } from '../../app/lab.ts';
 import { measureOf } from '../../trace/tally.ts';
 import { askedTerm } from './Terms.tsx';
-import type { termsInEnglish } from './words.ts';
+import type { Term, termsInEnglish } from './words.ts';
+import { chineseTerms } from './zh-CN/Terms.ts';
 import { configIn } from '../../trace/members.ts';
 import '../../app/sheet.css';
 
-type Term = keyof (typeof termsInEnglish)['sentences'];
-
-const terms: readonly { readonly term: Term; readonly chinese: string; readonly tab: Tab }[] = [
-  { term: 'quorum', chinese: '法定人数', tab: 'votes' },
-  { term: 'epoch', chinese: '纪元', tab: 'servers' },
-  { term: 'zxid', chinese: 'zxid', tab: 'log' },
-  { term: 'round', chinese: '轮次', tab: 'votes' },
-  { term: 'session', chinese: '会话', tab: 'data' },
-  { term: 'watch', chinese: '监视', tab: 'data' },
+const terms: readonly { readonly term: Term; readonly tab: Tab }[] = [
+  { term: 'quorum', tab: 'votes' },
+  { term: 'epoch', tab: 'servers' },
+  { term: 'zxid', tab: 'log' },
+  { term: 'round', tab: 'votes' },
+  { term: 'session', tab: 'data' },
+  { term: 'watch', tab: 'data' },
 ];
 
 export function TermSheet({ lab }: { readonly lab: Lab }): JSX.Element | null {
@@ -35,7 +34,9 @@ export function TermSheet({ lab }: { readonly lab: Lab }): JSX.Element | null {
     sheet.current.focus();
   }, [asked]);
   const found = terms.find(
-    ({ term, chinese }) => asked !== null && [term, chinese].some((word) => asked.word.startsWith(word)),
+    ({ term }) =>
+      asked !== null &&
+      [term, term === 'zxid' ? term : chineseTerms[term]].some((word) => asked.word.startsWith(word)),
   );
   if (asked === null || found === undefined) return null;
   const { term, tab } = found;

@@ -1,10 +1,12 @@
 /** A text in which the words of the protocol can be pressed: each is explained, with where to see it now. */
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
+import { chineseTerms } from './zh-CN/Terms.ts';
 
 /** In Chinese texts the English word may follow. A line could break after a button, so a number or a full stop after it is kept with it. */
-const TERMS =
-  /(\b(?:quorum|epoch|zxid|round|session|watch)\b|(?:法定人数|纪元|轮次|会话|监视)(?:（[a-z]+）)?)((?: ?\d+(?:\.\d+)?)?[.,:;?。，：；？]?)/;
+const TERMS = new RegExp(
+  `(\\b(?:quorum|epoch|zxid|round|session|watch)\\b|(?:${Object.values(chineseTerms).join('|')})(?:（[a-z]+）)?)((?: ?\\d+(?:\\.\\d+)?)?[.,:;?。，：；？]?)`,
+);
 
 /** The word that was pressed last, and where; null: its explanation is closed. */
 export const askedTerm = signal<{ readonly word: string; readonly button: HTMLElement } | null>(null);

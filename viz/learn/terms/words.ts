@@ -18,3 +18,5 @@ export const termsInEnglish = {
   },
   show: (p: { tab: string }) => `Show in: ${p.tab}`,
 };
+
+export type Term = keyof (typeof termsInEnglish)['sentences'];

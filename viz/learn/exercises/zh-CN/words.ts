@@ -10,4 +10,5 @@ export const exercisesInChinese: typeof exercisesInEnglish = {
   notYet: '还没有完成。',
   handIn: '用于提交的链接',
   handInFile: '保存用于提交的文件',
+  changes: (p) => `使用本练习的故事，最多 ${p.changesMax} 处改动：现有 ${p.changes} 处`,
 };

@@ -1,0 +1,101 @@
+import type { CourseTexts } from '../../lesson.ts';
+import type { elections } from '../elections.ts';
+
+type Texts = CourseTexts<typeof elections>;
+
+const newest: Texts['parts'][0] = {
+  steps: [
+    {
+      headline: '断电之后',
+      says: '每次写入都有一个编号：zxid（数据 id）。1 最后的 zxid 是 3.9，2 和 3 的是 3.8。4 和 5 不启动。',
+      asks: '1、2、3 同时启动。谁会成为 Leader？',
+      choices: [
+        { reply: '它的数据最新。' },
+        { reply: '2 缺少最后一次写入。' },
+        { reply: '3 的编号最大，但由它领导就会丢失最后一次写入。' },
+      ],
+    },
+    {
+      way: ['每台都带着自己的 zxid 投给自己。', '2 和 3 看到更新的 zxid，改投 1。'],
+      headline: '数据最新者当选',
+      says: '只有数据相同时才比较编号（myid）。',
+      press: '2 和 3 会得到什么？',
+    },
+    {
+      way: ['1 把 2 和 3 缺少的内容发给它们。'],
+      headline: 'Leader 补齐缺口',
+      says: '现在 2 和 3 也有了 3.9。此后 Leader 才接受新的写入。',
+    },
+  ],
+};
+
+const late: Texts['parts'][1] = {
+  steps: [
+    {
+      headline: '法定人数会稍等片刻',
+      says: '1、2、3 都投给 3。但它们还不决定，而是再等 200 毫秒，看有没有更优的选票。',
+      asks: '180 毫秒后 4 启动。谁会成为 Leader？',
+      choices: [{ reply: '如果 4 晚于这 200 毫秒，才会是 3。' }, { reply: '它的选票来得及时。' }],
+    },
+    {
+      way: ['4 启动，刚好赶上。', '大家都改投 4。'],
+      headline: '服务器 4 是 Leader',
+      says: '数据相同时，编号最大者当选。这段等待让同时启动的服务器都有机会。',
+    },
+  ],
+};
+
+const rounds: Texts['parts'][2] = {
+  steps: [
+    {
+      headline: '选举分轮次',
+      says: '每台服务器都给自己的选举计数，这就是轮次（逻辑时钟）。2 在第 6 轮，1 从第 5 轮开始。',
+      asks: '1 怎样处理 2 的选票？',
+      choices: [
+        { text: '和自己的一起计票', reply: '不同轮次的选票从不放在一起计算。' },
+        { text: '进入第 6 轮', reply: '它忘掉已计的票，重新投票。' },
+      ],
+    },
+    {
+      way: ['1 进入第 6 轮。', '3 和 4 也一样。'],
+      headline: '大家在同一轮中投票',
+      says: '现在大家都在第 6 轮。轮次更高并不能让 2 当选。',
+    },
+  ],
+};
+
+const established: Texts['parts'][3] = {
+  steps: [
+    {
+      headline: '当选了，却被隔离',
+      says: '3 得到了法定人数的选票，但王冠还是空心的。就在这时，网络把它与 1 和 2 隔开。',
+      asks: '3 在保存写入之前还需要别的条件吗？',
+      choices: [
+        { text: '是', reply: '要先有法定人数确认已经有了 3 的数据。' },
+        { text: '否', reply: '光有选票不够：还要有法定人数确认已经有了 3 的数据。' },
+      ],
+    },
+    {
+      way: ['3 等待确认。'],
+      headline: '服务器 3 放弃了',
+      says: '10 秒内没有收到任何确认，所以 3 不再领导。',
+      asks: '谁会成为 Leader？',
+      choices: [
+        { reply: '1 和 2 是法定人数。' },
+        { reply: '3 只有自己的一票。' },
+        { text: '没有服务器', reply: '三台中有两台就够了。' },
+      ],
+    },
+    {
+      way: ['1 和 2 投给 2。', '1 确认已经有了 2 的数据。'],
+      headline: '服务器 2 是 Leader',
+      says: '它的王冠是实心的：法定人数已经有了它的数据，所以它可以为客户端服务。',
+    },
+  ],
+};
+
+export const electionsInChinese: Texts = {
+  title: '谁会赢得选举',
+  about: '最新的数据、来迟的选票、轮次，以及为什么光有选票还不够。',
+  parts: [newest, late, rounds, established],
+};

@@ -1,0 +1,22 @@
+/** Words of "Guess first": English. */
+export const english = {
+  noServer: 'no server',
+  noQuorum: 'No quorum comes together.',
+  enoughVoters: 'Enough voters run to make a quorum.',
+  title: 'Guess first',
+  headline: 'Who will lead?',
+  says: 'Beside each server are the epoch and the last zxid on its disk, and when it starts.',
+  asks: 'Which server leads first?',
+  way: 'The servers start, and vote.',
+  noLeader: 'No server leads',
+  leads: (id: number) => `Server ${id} leads`,
+  needsQuorum: 'A leader needs the votes of more than half of all voters.',
+  best: (id: number) => `${id} has the best vote of the first quorum.`,
+  observer: (id: number) => `${id} is an observer, and cannot be elected.`,
+  staysDown: (id: number) => `${id} stays down.`,
+  tooFewVotes: (id: number) => `${id} gets too few votes.`,
+  earlierEpoch: (id: number, winner: number) => `${id} has an earlier epoch than ${winner}.`,
+  olderZxid: (id: number, winner: number) => `${id} has an older zxid than ${winner}.`,
+  smallerId: (id: number, winner: number) => `${id} has the same data as ${winner}, and a smaller id.`,
+  tooLate: (id: number) => `${id} has the better vote, but it did not count in this election.`,
+};

@@ -7,7 +7,7 @@ import { isOption, misplacedOption, parse } from '../commands/arguments/parse.ts
 import { commands } from '../commands/commandTable.ts';
 import { type Context, contextOf, languageFor, ownVersion } from '../terminal/context.ts';
 import { EXIT, InputError, inputErrorLine, InternalError } from '../terminal/errors.ts';
-import { commandFor, type FileKind, fileKinds } from '../files/fileKinds.ts';
+import { commandFor, type FileKind, fileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { Ending } from '../output/report/unfinished.ts';
 import type { Io } from '../terminal/io.ts';
 import { tell } from '../terminal/language/message.ts';

@@ -13,7 +13,7 @@ import {
   isLink,
   kindByContent,
   kindByName,
-} from './fileKinds.ts';
+} from '../../scenarios/story/syntax/fileKinds.ts';
 
 export interface InputFile {
   readonly kind: FileKind;

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { InputError } from '../terminal/errors.ts';
-import { type FileKind, kindByContent } from './fileKinds.ts';
+import { type FileKind, kindByContent } from '../../scenarios/story/syntax/fileKinds.ts';
 import { type Place, useFile } from './files.ts';
 import { readError } from './inputFile.ts';
 

@@ -5,7 +5,7 @@ import type { ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { STORY_BYTES_MAX } from '../../scenarios/index.ts';
 import { InputError } from '../terminal/errors.ts';
 import { dataDirectoriesIn, type DataDirectory, withLogDirectories } from './dataDirectory.ts';
-import type { FileKinds } from './fileKinds.ts';
+import type { FileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { Place } from './files.ts';
 import { readError, wrongKind } from './inputFile.ts';
 import { type OpenStream, openStream, readLog, STANDARD_INPUT } from './logFile.ts';

@@ -22,7 +22,12 @@ import {
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { type Configuration, configurationStory } from './configurationStory.ts';
-import { type FileKind, type FileKinds, looksLikePath, STORY_KINDS } from './fileKinds.ts';
+import {
+  type FileKind,
+  type FileKinds,
+  looksLikePath,
+  STORY_KINDS,
+} from '../../scenarios/story/syntax/fileKinds.ts';
 import { asText, type InputFile, openFile, readWith, wrongKind } from './inputFile.ts';
 
 export type Input =

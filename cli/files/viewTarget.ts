@@ -16,7 +16,7 @@ import { StoryFileError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import type { PageParameters } from './link.ts';
 import { keyAndValue } from './changes.ts';
-import { STORY_KINDS } from './fileKinds.ts';
+import { STORY_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { asText, readWith } from './inputFile.ts';
 import { type FoundStory, type Input, openInput, storyIn } from './storySource.ts';
 

@@ -13,7 +13,7 @@ import { ignoredInStory, ignoredSettings, isNotSimulated } from './ignoredSettin
 import { Recorder } from './serve/recorder.ts';
 import { fastSurroundings, servingStory } from '../../scenarios/live/servingStory.ts';
 import { type Changes, forGeneratedStory, numberOf, settingsOf } from '../files/changes.ts';
-import { ENSEMBLE_KINDS, looksLikePath } from '../files/fileKinds.ts';
+import { ENSEMBLE_KINDS, looksLikePath } from '../../scenarios/story/syntax/fileKinds.ts';
 import { openOutput } from '../files/files.ts';
 
 const SERVERS_MAX = 51;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { commands } from '../../cli/commands/commandTable.ts';
-import type { FileKind } from '../../cli/files/fileKinds.ts';
+import type { FileKind } from '../../scenarios/story/syntax/fileKinds.ts';
 import { folderWith, repository, zablab } from './terminal.ts';
 
 const folder = folderWith({});

@@ -2,7 +2,7 @@
 import type { TextsOf } from '../../../scenarios/text/catalogue.ts';
 import { translated } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
-import type { FileKinds } from '../../files/fileKinds.ts';
+import type { FileKinds } from '../../../scenarios/story/syntax/fileKinds.ts';
 import type { CliMessage } from '../../terminal/language/message.ts';
 
 /** What is typed, and what it means. A list of pairs, if the first column is translated too. */

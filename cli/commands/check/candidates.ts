@@ -12,7 +12,7 @@ import {
   settingsOf,
 } from '../../files/changes.ts';
 import { type CheckedFile, filesOf } from './checkedFiles.ts';
-import { STORY_KINDS } from '../../files/fileKinds.ts';
+import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { untilOf } from '../../live/programs/programStory.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
 import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOptions.ts';

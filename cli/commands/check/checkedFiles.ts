@@ -8,7 +8,7 @@ import {
   fileKinds,
   kindByContent,
   kindByName,
-} from '../../files/fileKinds.ts';
+} from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type InputFile, openFile, readError } from '../../files/inputFile.ts';
 import { outlineOf } from '../../live/programs/bundle.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';

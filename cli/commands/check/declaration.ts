@@ -1,6 +1,6 @@
 import { type Declaration, flag, repeated, valued } from '../arguments/declaration.ts';
 import { ensembleOptions, page, programLimit, reportOptions, workers } from '../arguments/sharedOptions.ts';
-import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const checkCommand = {
   name: 'check',

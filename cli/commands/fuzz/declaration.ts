@@ -1,6 +1,6 @@
 import { type Declaration, flag, repeated, unlisted, valued } from '../arguments/declaration.ts';
 import { ensembleOptions, page, programLimit, reportOptions, workers } from '../arguments/sharedOptions.ts';
-import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { bugNames } from '../../../model/index.ts';
 
 const JIRA = 'ZOOKEEPER-';

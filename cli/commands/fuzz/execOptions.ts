@@ -13,7 +13,7 @@ import type { SiteLimits } from '../../../scenarios/search/exec/sites.ts';
 import { type FaultKind, faultKinds } from '../../../scenarios/search/exec/sweep.ts';
 import { readUnder } from '../../../scenarios/story/syntax/triggerText.ts';
 import { numberOf, wordsOf } from '../../files/changes.ts';
-import { looksLikePath } from '../../files/fileKinds.ts';
+import { looksLikePath } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { placedLiveStory } from '../../live/liveStory.ts';
 import type { Origin } from '../../search/exec/commandRunner.ts';
 import { limitsOf, wallTime } from '../../search/fuzzOptions.ts';

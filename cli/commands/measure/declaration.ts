@@ -1,6 +1,6 @@
 import { type Declaration, repeated, valued } from '../arguments/declaration.ts';
 import { ensembleOptions, json, strict } from '../arguments/sharedOptions.ts';
-import { ENSEMBLE_KINDS } from '../../files/fileKinds.ts';
+import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const measureCommand = {
   name: 'measure',

@@ -1,6 +1,6 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { reportOptions, storyOptions } from '../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../files/fileKinds.ts';
+import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { formsIn } from '../../../scenarios/story/intervention/frontEnds.ts';
 import { targetWords } from '../../../scenarios/story/intervention/targets.ts';
 

@@ -1,6 +1,6 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { json, page, storyOptions, strict } from '../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../files/fileKinds.ts';
+import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const viewCommand = {
   name: 'view',

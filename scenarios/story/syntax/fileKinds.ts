@@ -1,6 +1,6 @@
 /** The kinds of files that zablab reads. */
-import type { FileKind } from '../../scenarios/text/mistakes/files.ts';
-import { shellWords } from '../terminal/oneLine.ts';
+import type { FileKind } from '../../text/mistakes/files.ts';
+import { shellWords } from '../../text/shellWords.ts';
 
 /** `command` takes such a file. `extension` decides only for a file whose content is not recognised. */
 export const fileKinds = {

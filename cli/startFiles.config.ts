@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type UserConfig } from 'vite';
+import { asData } from '../tools/build/asData.ts';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -34,7 +35,7 @@ const build = { ssr: true, outDir, emptyOutDir: false, target: 'node20', minify:
 const PART = '[name].[hash].part.js';
 
 const parts = (): UserConfig => ({
-  plugins: [asciiOnly, asFunction],
+  plugins: [asData(), asciiOnly, asFunction],
   // Called only when zablab runs from its sources.
   define: { 'import.meta.resolve': 'undefined' },
   // In the bundle, their compiled code is cached too.

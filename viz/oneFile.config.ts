@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
-import { firstRunAsData } from './vite.config.ts';
+import { asData } from '../tools/build/asData.ts';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -62,7 +62,7 @@ export default defineConfig({
   base: './',
   publicDir: false,
   resolve: { alias: [{ find: './startWorker.ts', replacement: here('app/oneFile/startWorker.ts') }] },
-  plugins: [firstRunAsData(), intoOneFile()],
+  plugins: [asData(), intoOneFile()],
   build: {
     outDir: here('../dist/page'),
     emptyOutDir: false,

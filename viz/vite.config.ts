@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
+import { defineConfig, type Plugin, type Rolldown } from 'vite';
+import { asData } from '../tools/build/asData.ts';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -7,9 +8,12 @@ const ROOT = here('.');
 const MAIN = here('app/main.tsx');
 const HTML = here('index.html');
 const WORKER = here('worker/worker.ts');
-const FIRST_RUN = here('worker/firstRun.ts');
 /** Both languages need them. */
-const WORDS = [here('../model/properties/titles.ts'), here('../scenarios/text/narration/words.ts')];
+const WORDS = [
+  here('../model/properties/ownTitles.ts'),
+  here('../model/properties/titles.ts'),
+  here('../scenarios/text/narration/words.ts'),
+];
 /** They are loaded together, and have many words in common: as one file they weigh less. */
 const ENGLISH = [here('app/words/coreWords.ts'), here('../scenarios/text/first.ts')];
 const CHINESE = [here('app/words/zh-CN/coreWords.ts'), here('../scenarios/text/zh-CN/first.ts')];
@@ -38,27 +42,6 @@ function isFirstOfWorker(id: string, context: Rolldown.ChunkingContext, known: S
   );
 }
 
-/** Writes the values of `worker/firstRun.ts` in its place. */
-export const firstRunAsData = (): Plugin => ({
-  name: 'first-run-as-data',
-  load: {
-    filter: { id: /\/firstRun\.ts$/ },
-    handler: async () => `export const firstRun = ${JSON.stringify(await firstRunValues())};`,
-  },
-});
-
-/** Not imported: Vite takes a second to read a configuration that imports the simulator. */
-async function firstRunValues(): Promise<unknown> {
-  const { output } = (await build({
-    configFile: false,
-    logLevel: 'warn',
-    ssr: { noExternal: true },
-    build: { ssr: FIRST_RUN, write: false, rolldownOptions: { platform: 'neutral' } },
-  })) as Rolldown.RolldownOutput;
-  const code = Buffer.from(output[0].code).toString('base64');
-  return ((await import(`data:text/javascript;base64,${code}`)) as { readonly firstRun: unknown }).firstRun;
-}
-
 /** Some sites show a preview picture only if its address is whole: `ZABLAB_PAGE` is where the page will be. */
 const withItsAddress = (): Plugin => ({
   name: 'with-its-address',
@@ -70,10 +53,10 @@ export default defineConfig({
   root: ROOT,
   base: './',
   publicDir: here('app/public'),
-  plugins: [withItsAddress()],
+  plugins: [withItsAddress(), asData()],
   worker: {
     format: 'es',
-    plugins: () => [firstRunAsData()],
+    plugins: () => [asData()],
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {

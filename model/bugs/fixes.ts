@@ -1,6 +1,6 @@
 /** A run of an old release can be repeated with one later fix alone, which shows whether that bug is the cause. */
 import { DEFAULT_RELEASE, type Release, releases, rulesOf } from '../release.ts';
-import type { Fix, Rules } from './catalogue.ts';
+import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
 
 interface NamedFix extends Omit<Fix, 'order'> {

@@ -1,17 +1,18 @@
 /** Finds a bug by its name or by one of its JIRA ids, as `--bug` does. */
 import { DEFAULT_RELEASE, type Release } from '../release.ts';
 import { type VariantName, variantNames } from './variants.ts';
-import { type BugRecord, releaseBugs, variantBugs } from './catalogue.ts';
+import { releaseBugs, variantBugs } from './catalogue.ts';
+import type { BugRecord } from './record.ts';
 
 /** What to switch on for a bug to show. */
-export interface Bug extends Pick<BugRecord, 'profile' | 'needs' | 'needsRelease'> {
+export interface Bug extends Pick<BugRecord<VariantName>, 'profile' | 'needs' | 'needsRelease'> {
   /** Its variant, or its JIRA id where the release alone has it. */
   readonly name: string;
   readonly release: Release;
   readonly variants: readonly VariantName[];
 }
 
-interface KnownRecord extends BugRecord, Pick<Bug, 'name' | 'variants'> {
+interface KnownRecord extends BugRecord<VariantName>, Pick<Bug, 'name' | 'variants'> {
   /** Empty for an invented bug. */
   readonly jiraIds: readonly string[];
 }

@@ -4,7 +4,8 @@
  * They show what each rule is for, and that the properties notice when it is missing. The rule that a variant breaks
  * asks `isOn`, so a search for the name finds both.
  */
-import { type VariantName, variantBugs } from './catalogue.ts';
+import type { VariantName } from './all.ts';
+import { variantBugs } from './catalogue.ts';
 
 export type { VariantName };
 

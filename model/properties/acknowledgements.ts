@@ -1,5 +1,5 @@
 /** What a server acknowledges is on its disk, whatever happens to its power; and in its memory before it serves. */
-import { type Disk, type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { type Disk, type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ReleaseRules } from '../release.ts';
@@ -8,25 +8,30 @@ import type { Zxid } from '../zxid.ts';
 import { treeOf } from './sequences.ts';
 import { stepsOf } from '../protocol/synchronization/newLeader.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { check, type PropertyRecord, statelessCheck } from './record.ts';
 
 /** Source: `SyncRequestProcessor.flush` passes on what it has synced; on a leader to `AckRequestProcessor`, on a follower to `SendAckRequestProcessor`. */
-export const acknowledgedIsSynced = property<null, ZabProcess>({
+export const acknowledgedIsSynced = {
   name: 'acknowledged is synced',
   mood: 'always',
-  watches: ['acked', 'ackCounted'],
-  countsCases: true,
-  init: () => null,
-  copy: () => null,
-  observe(_ghost, { process, row, data }, states) {
-    const observation = data as Extract<ZabObservation, { readonly kind: 'acked' | 'ackCounted' }>;
-    const { zxid } = observation;
-    if (asServer(states.stateOf(process))?.config.forceSync === false) return null; // As its `zoo.cfg` has it.
-    if (observation.kind === 'ackCounted' && observation.learner !== process) return null; // Judged where it was sent.
-    const disk = states.diskOf(process);
-    if (lastLogged(disk) >= zxid) return HELD;
-    return { rows: [row], values: { server: process, zxid, synced: lastLogged(disk) } };
-  },
-});
+  title: 'proposals are synced before their ACK',
+  sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
+  harm: 'lost',
+  damage: (p) => `Server ${p.server} acknowledges ${p.entry} before it is on its disk`,
+  violatedBy: ['ack-before-sync'],
+  check: statelessCheck({
+    watches: ['acked', 'ackCounted'],
+    observe(_ghost, { process, row, data }, states) {
+      const observation = data as Extract<ZabObservation, { readonly kind: 'acked' | 'ackCounted' }>;
+      const { zxid } = observation;
+      if (asServer(states.stateOf(process))?.config.forceSync === false) return null; // As its `zoo.cfg` has it.
+      if (observation.kind === 'ackCounted' && observation.learner !== process) return null; // Judged where it was sent.
+      const disk = states.diskOf(process);
+      if (lastLogged(disk) >= zxid) return HELD;
+      return { rows: [row], values: { server: process, zxid, synced: lastLogged(disk) } };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 interface Ghost {
   /** The last transaction that each learner must have before it answers NEWLEADER, and who asks it to. */
@@ -45,24 +50,38 @@ interface Owed {
  *
  * Source: step f.2.1 of the Zab paper; `Learner.syncWithLeader`, case NEWLEADER.
  */
-export const historyBeforeNewLeader = property<Ghost, ZabProcess>({
+export const historyBeforeNewLeader = {
   name: 'history before NEWLEADER',
   mood: 'always',
-  watches: ['syncDecided', 'newLeaderAccepted'],
-  countsCases: true,
-  init: () => ({ owed: [] }),
-  copy: ({ owed }) => ({ owed: owed.slice() }),
-  observe(ghost, { process, row, data }, states) {
-    const observation = data as Extract<
-      ZabObservation,
-      { readonly kind: 'syncDecided' | 'newLeaderAccepted' }
-    >;
-    if (observation.kind === 'newLeaderAccepted')
-      return lacking(ghost.owed[process], process, row, observation, states);
-    noteOwed(ghost, process, observation.learner, row, states);
-    return null;
-  },
-});
+  title: 'history is synced before the ACK of NEWLEADER',
+  sentence:
+    "A follower acknowledges NEWLEADER only after the epoch and the leader's whole history are synced to its disk.",
+  harm: 'lost',
+  damage: (p) =>
+    `Server ${p.server} accepts leader ${p.leader} before ${p.entry === '' ? 'the new epoch' : p.entry} is on its disk`,
+  violatedBy: [
+    'forget-current-epoch',
+    'ZOOKEEPER-3911',
+    'ZOOKEEPER-4646',
+    'ZOOKEEPER-1282',
+    'ZOOKEEPER-3642',
+  ],
+  check: check<Ghost>({
+    watches: ['syncDecided', 'newLeaderAccepted'],
+    init: () => ({ owed: [] }),
+    copy: ({ owed }) => ({ owed: owed.slice() }),
+    observe(ghost, { process, row, data }, states) {
+      const observation = data as Extract<
+        ZabObservation,
+        { readonly kind: 'syncDecided' | 'newLeaderAccepted' }
+      >;
+      if (observation.kind === 'newLeaderAccepted')
+        return lacking(ghost.owed[process], process, row, observation, states);
+      noteOwed(ghost, process, observation.learner, row, states);
+      return null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /**
  * Followers that log a DIFF without applying it promise nothing: those of 3.4.14 to 3.8.5, and of the variants that take the steps of these
@@ -70,29 +89,34 @@ export const historyBeforeNewLeader = property<Ghost, ZabProcess>({
  *
  * Source: ZOOKEEPER-3023; `Learner.syncWithLeader` since 3.9.3.
  */
-export const historyBeforeServing = property<Ghost, ZabProcess>({
+export const historyBeforeServing = {
   name: 'history is applied before serving',
   mood: 'always',
-  watches: ['syncDecided', 'learnerActive'],
-  countsCases: true,
-  init: () => ({ owed: [] }),
-  copy: ({ owed }) => ({ owed: owed.slice() }),
-  observe(ghost, { process, row, data }, states) {
-    const observation = data as Extract<ZabObservation, { readonly kind: 'syncDecided' | 'learnerActive' }>;
-    if (observation.kind === 'syncDecided') {
-      noteOwed(ghost, process, observation.learner, row, states);
-      return null;
-    }
-    const server = asServer(states.stateOf(process));
-    const owed = ghost.owed[process];
-    if (server?.role.kind !== 'following' || owed?.leader !== observation.leader) return null;
-    const applied = server.database.lastProcessedZxid;
-    if (applied >= owed.zxid) return HELD;
-    if (lastLoggedZxid(server) < owed.zxid) return null;
-    if (!stepsOf(server).includes('logCommitted')) return null;
-    return { rows: [owed.row, row], values: { server: process, zxid: owed.zxid, applied } };
-  },
-});
+  sentence: 'A follower begins to serve only after it has applied the history that it has logged.',
+  harm: 'clients',
+  damage: (p) => `Server ${p.server} serves clients without ${p.entry}`,
+  violatedBy: ['ZOOKEEPER-3023'],
+  check: check<Ghost>({
+    watches: ['syncDecided', 'learnerActive'],
+    init: () => ({ owed: [] }),
+    copy: ({ owed }) => ({ owed: owed.slice() }),
+    observe(ghost, { process, row, data }, states) {
+      const observation = data as Extract<ZabObservation, { readonly kind: 'syncDecided' | 'learnerActive' }>;
+      if (observation.kind === 'syncDecided') {
+        noteOwed(ghost, process, observation.learner, row, states);
+        return null;
+      }
+      const server = asServer(states.stateOf(process));
+      const owed = ghost.owed[process];
+      if (server?.role.kind !== 'following' || owed?.leader !== observation.leader) return null;
+      const applied = server.database.lastProcessedZxid;
+      if (applied >= owed.zxid) return HELD;
+      if (lastLoggedZxid(server) < owed.zxid) return null;
+      if (!stepsOf(server).includes('logCommitted')) return null;
+      return { rows: [owed.row, row], values: { server: process, zxid: owed.zxid, applied } };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function noteOwed(
   ghost: Ghost,

@@ -1,8 +1,9 @@
-import { HELD, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server/server.ts';
+import { HELD } from '../../sim/index.ts';
 import { indexInChain } from './chain.ts';
 import { comparedLength, type Course, course } from './course.ts';
 import { SERVING } from './sequences.ts';
+import { appliesOther } from './harm.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
  * The longest sequence holds what others have delivered. A server whose own departs from it lacks what stands there at that point; so it must
@@ -10,20 +11,24 @@ import { SERVING } from './sequences.ts';
  *
  * Source: Agreement of the Zab paper: if one server delivers a and another b, then one of the two delivers both.
  */
-export const agreement = property<null, ZabProcess, Course>({
+export const agreement = {
   name: 'agreement',
   mood: 'always',
-  countsCases: true,
-  watches: SERVING,
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, _states, known) {
-    const { delivered, sequences } = known;
-    if (delivered === null || delivered.agrees || delivered.isLate)
-      return comparedLength(known, seen) > 0 ? HELD : null;
-    const alone = delivered.records.find((record) => indexInChain(sequences.longest, record) < 0);
-    if (alone === undefined) return HELD;
-    return { rows: [seen.row], values: { server: delivered.server, zxid: alone.zxid } };
-  },
-});
+  sentence: 'Of any two servers that serve, one has applied everything that the other has applied.',
+  harm: 'disagree',
+  damage: appliesOther,
+  consequence: 'Servers disagree',
+  violatedBy: ['ZOOKEEPER-1154', 'snap-keeps-log', 'no-trunc', 'deliver-at-proposal'],
+  check: statelessCheck<Course>({
+    watches: SERVING,
+    knows: course,
+    observe(_ghost, seen, _states, known) {
+      const { delivered, sequences } = known;
+      if (delivered === null || delivered.agrees || delivered.isLate)
+        return comparedLength(known, seen) > 0 ? HELD : null;
+      const alone = delivered.records.find((record) => indexInChain(sequences.longest, record) < 0);
+      if (alone === undefined) return HELD;
+      return { rows: [seen.row], values: { server: delivered.server, zxid: alone.zxid } };
+    },
+  }),
+} as const satisfies PropertyRecord;

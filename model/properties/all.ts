@@ -1,4 +1,4 @@
-/** The checks of the properties in `catalogue.ts`, in its order. Written by `npm run properties`. */
+/** The records of all properties, in the order in which they are checked and shown. */
 import type { Property } from '../../sim/index.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader, historyBeforeServing } from './acknowledgements.ts';
@@ -30,36 +30,8 @@ import { leaderCountsItself } from './leaderCountsItself.ts';
 import { leaderEstablished } from './leaderEstablished.ts';
 import { leadershipUniqueness } from './leadershipUniqueness.ts';
 import { liveSessionsStay } from './liveSessions.ts';
-import {
-  challengeLost,
-  counterRolledOver,
-  electedInVain,
-  finalizeWaitBroken,
-  finalizeWaitRenewed,
-  joinedRunningEnsemble,
-  roundAdopted,
-  steppedDown,
-  twoEstablished,
-  twoLeading,
-  voteChanged,
-} from './milestones.ts';
-import {
-  deliveredBeforeSynced,
-  epochRefused,
-  fastForwarded,
-  joinedUnderLoad,
-  learnerAhead,
-  newLeaderAckMistaken,
-  observerSynced,
-  proposalLost,
-  proposalSurvives,
-  slowFollowerDropped,
-  snapshotByCount,
-  syncedByDiff,
-  syncedBySnap,
-  syncedFromDisk,
-  truncated,
-} from './milestonesOfHistory.ts';
+import { situationsOfElection } from './milestones.ts';
+import { situationsOfHistory } from './milestonesOfHistory.ts';
 import { newEpochIsLater } from './newEpoch.ts';
 import { nothingAnsweredIsLost } from './nothingAnsweredIsLost.ts';
 import { oneBackedLeader } from './oneBackedLeader.ts';
@@ -69,6 +41,7 @@ import { prefixConsistency } from './prefixConsistency.ts';
 import { primaryIntegrity } from './primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from './primaryOrder.ts';
 import { quorumBehindDecision } from './quorumBehindDecision.ts';
+import { type Claim, type PropertyRecord, propertyOf, type Topic } from './record.ts';
 import { restartEqualsMemory } from './restartEqualsMemory.ts';
 import { onlyOpenSessionsResume } from './resumedSessions.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
@@ -79,7 +52,8 @@ import { watchFires } from './watchFires.ts';
 import { writeAnswered } from './writeAnswered.ts';
 import { writeReachesAll } from './writeReachesAll.ts';
 
-export const properties: readonly Property<ZabProcess>[] = [
+const records = [
+  // The Zab paper
   leadershipUniqueness,
   integrity,
   agreement,
@@ -88,6 +62,7 @@ export const properties: readonly Property<ZabProcess>[] = [
   localPrimaryOrder,
   globalPrimaryOrder,
   primaryIntegrity,
+  // Recovery
   nothingAnsweredIsLost,
   leaderCompleteness,
   truncationDurability,
@@ -103,11 +78,13 @@ export const properties: readonly Property<ZabProcess>[] = [
   historyBeforeNewLeader,
   historyBeforeServing,
   noBadState,
+  // Election
   oneBackedLeader,
   honestTally,
   quorumBehindDecision,
   orderOfVotes,
   leaderCountsItself,
+  // Znodes, sessions and watches
   equalTrees,
   noOrphans,
   liveSessionsStay,
@@ -120,6 +97,7 @@ export const properties: readonly Property<ZabProcess>[] = [
   repliesAsPredicted,
   eventsAsPredicted,
   writesInClientOrder,
+  // Reconfiguration
   oneConfigurationAVersion,
   configurationNeverGoesBack,
   configurationsFormAChain,
@@ -128,35 +106,26 @@ export const properties: readonly Property<ZabProcess>[] = [
   oneChangeAtATime,
   noCommitAfterHandOver,
   changeEnds,
+  // Liveness
   leaderEstablished,
   writeAnswered,
   writeReachesAll,
   watchFires,
   silentSessionsEnd,
-  voteChanged,
-  roundAdopted,
-  finalizeWaitRenewed,
-  finalizeWaitBroken,
-  joinedRunningEnsemble,
-  challengeLost,
-  electedInVain,
-  steppedDown,
-  counterRolledOver,
-  twoLeading,
-  twoEstablished,
-  epochRefused,
-  learnerAhead,
-  syncedByDiff,
-  syncedFromDisk,
-  syncedBySnap,
-  truncated,
-  joinedUnderLoad,
-  observerSynced,
-  newLeaderAckMistaken,
-  fastForwarded,
-  deliveredBeforeSynced,
-  snapshotByCount,
-  slowFollowerDropped,
-  proposalSurvives,
-  proposalLost,
-];
+  ...situationsOfElection,
+  ...situationsOfHistory,
+] as const;
+
+/** The type of each record as it is written: its translation is typed by it. */
+export type WrittenRecord = (typeof records)[number];
+
+export const propertyRecords: readonly PropertyRecord[] = records;
+
+export const properties: readonly Property<ZabProcess>[] = propertyRecords.map(propertyOf);
+
+/** @returns Undefined for a user's own property, or an assertion of the model. */
+export const claimNamed = (name: string): Claim | undefined =>
+  propertyRecords.find((record): record is Claim => record.name === name && record.mood !== 'sometimes');
+
+export const isAbout = (name: string, topic: Topic): boolean =>
+  claimNamed(name)?.about?.includes(topic) ?? false;

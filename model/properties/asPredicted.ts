@@ -1,39 +1,44 @@
 /** Clients receive what one sequential server would send: see `reference/`. */
-import { type Property, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server/server.ts';
 import { type Predictions, predictions } from './predictions.ts';
+import { type Check, type PropertyRecord, statelessCheck } from './record.ts';
 
-const comparing = (
-  name: string,
-  watches: readonly string[],
-  result: keyof Predictions['latest'],
-): Property<ZabProcess> =>
-  property<null, ZabProcess, Predictions>({
-    name,
-    mood: 'always',
+const comparing = (watches: readonly string[], result: keyof Predictions['latest']): Check =>
+  statelessCheck<Predictions>({
     watches,
-    countsCases: true,
-    init: () => null,
-    copy: () => null,
     knows: predictions,
     observe: (_ghost, _seen, _states, { latest }) => latest[result],
   });
 
-export const repliesAsPredicted = comparing(
-  'replies match the reference',
-  ['clientAnswered', 'requestAnswered', 'relayed'],
-  'reply',
-);
+export const repliesAsPredicted = {
+  name: 'replies match the reference',
+  mood: 'always',
+  sentence:
+    'Each reply is that of one server that executes the committed requests in their order, up to the zxid of the reply.',
+  harm: 'clients',
+  damage: 'A client gets a reply that a single server would not give',
+  violatedBy: ['version-of-applied-znode'],
+  check: comparing(['clientAnswered', 'requestAnswered', 'relayed'], 'reply'),
+} as const satisfies PropertyRecord;
 
-export const eventsAsPredicted = comparing(
-  'events match the reference',
-  ['watchFired', 'requestAnswered', 'relayed'],
-  'event',
-);
+export const eventsAsPredicted = {
+  name: 'events match the reference',
+  mood: 'always',
+  sentence:
+    'A client gets exactly the events that its watches and the committed requests call for, in order, and before any reply from a later state.',
+  harm: 'clients',
+  damage: 'A client gets wrong events for its watches',
+  violatedBy: ['watch-fires-again'],
+  check: comparing(['watchFired', 'requestAnswered', 'relayed'], 'event'),
+} as const satisfies PropertyRecord;
 
 /** Source: `SessionTracker.checkSession`, which refuses what a server forwards after its client has moved. */
-export const writesInClientOrder = comparing(
-  'writes keep their client order',
-  ['delivered', 'phaseChanged'],
-  'order',
-);
+export const writesInClientOrder = {
+  name: 'writes keep their client order',
+  mood: 'always',
+  sentence:
+    'The writes of a session take effect in the order in which its client sent them, even across connections.',
+  harm: 'clients',
+  damage: 'The writes of a client take effect in the wrong order',
+  violatedBy: ['moved-session-writes'],
+  check: comparing(['delivered', 'phaseChanged'], 'order'),
+} as const satisfies PropertyRecord;

@@ -1,8 +1,8 @@
-import { type DiskContents, HELD, property } from '../../sim/index.ts';
+import { type DiskContents, HELD } from '../../sim/index.ts';
 import type { Snapshot } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import type { ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** Index: sid; 0 without one. */
 interface Ghost {
@@ -24,39 +24,52 @@ interface Ghost {
  * Source: `ShouldNotBeTriggered` and `CheckDuringAction` of the TLA+ specifications, with their five classes. Of the one:
  * `Learner.syncWithLeader` (takeSnapshot, then setCurrentEpoch), `StateSummary.isMoreRecentThan`, `FileTxnLog.truncate` ("No log files found to truncate").
  */
-export const noBadState = property<Ghost, ZabProcess>({
+export const noBadState = {
   name: 'no bad state',
   mood: 'always',
-  countsCases: true,
-  watches: ['epochAccepted', 'snapshotTaken', 'badState', 'newLeaderAccepted', 'committed'],
-  init: () => ({ epochs: [], foreign: [] }),
-  copy: ({ epochs, foreign }) => ({ epochs, foreign }),
-  observe(ghost, { process, row, data }, states) {
-    const observation = data as ZabObservation;
-    switch (observation.kind) {
-      case 'epochAccepted':
-        ghost.epochs = withEpoch(ghost.epochs, process, observation.epoch);
-        return null;
-      case 'snapshotTaken':
-        if (observation.reason === 'newLeader')
-          ghost.foreign = withEpoch(ghost.foreign, process, ghost.epochs[process] ?? 0);
-        return null;
-      case 'badState': {
-        const { what, peer, zxid, expected } = observation;
-        const epoch = ghost.foreign[process] ?? 0;
-        if (what === 'truncToUnknown' && isForeign(states.diskOf(process).contents, zxid, epoch)) return null;
-        return { rows: [row], values: { server: process, what, peer, zxid, expected } };
+  title: 'no protocol violation',
+  sentence: 'No server receives a message that is impossible if all servers follow the protocol.',
+  harm: 'stuck',
+  damage: (p) => `Server ${p.server} gets a message from ${p.other} that it cannot handle`,
+  violatedBy: [
+    'log-writer-first',
+    'ZOOKEEPER-4394',
+    'ZOOKEEPER-962',
+    'ZOOKEEPER-1136',
+    'commit-out-of-order',
+  ],
+  check: check<Ghost>({
+    watches: ['epochAccepted', 'snapshotTaken', 'badState', 'newLeaderAccepted', 'committed'],
+    init: () => ({ epochs: [], foreign: [] }),
+    copy: ({ epochs, foreign }) => ({ epochs, foreign }),
+    observe(ghost, { process, row, data }, states) {
+      const observation = data as ZabObservation;
+      switch (observation.kind) {
+        case 'epochAccepted':
+          ghost.epochs = withEpoch(ghost.epochs, process, observation.epoch);
+          return null;
+        case 'snapshotTaken':
+          if (observation.reason === 'newLeader')
+            ghost.foreign = withEpoch(ghost.foreign, process, ghost.epochs[process] ?? 0);
+          return null;
+        case 'badState': {
+          const { what, peer, zxid, expected } = observation;
+          const epoch = ghost.foreign[process] ?? 0;
+          if (what === 'truncToUnknown' && isForeign(states.diskOf(process).contents, zxid, epoch))
+            return null;
+          return { rows: [row], values: { server: process, what, peer, zxid, expected } };
+        }
+        // The servers check each message themselves. A case is an exchange that they have completed.
+        case 'newLeaderAccepted':
+          return HELD;
+        case 'committed':
+          return observation.voters.length > 1 ? HELD : null;
+        default:
+          return null;
       }
-      // The servers check each message themselves. A case is an exchange that they have completed.
-      case 'newLeaderAccepted':
-        return HELD;
-      case 'committed':
-        return observation.voters.length > 1 ? HELD : null;
-      default:
-        return null;
-    }
-  },
-});
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** @returns Whether there is a snapshot beyond `zxid`, and the leader of `epoch`, to whose snapshot that goes back, was not accepted. */
 function isForeign({ files, cells }: DiskContents<unknown>, zxid: Zxid, epoch: number): boolean {

@@ -1,16 +1,10 @@
-import {
-  type Disk,
-  type DiskFault,
-  HELD,
-  type ProcessId,
-  type ProcessStates,
-  property,
-} from '../../sim/index.ts';
+import { type Disk, type DiskFault, HELD, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { containsQuorum } from '../configuration/quorum.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   /** Servers that count as having every proposal: they do not sync, or their disk has lost what they may have acknowledged. */
@@ -31,34 +25,39 @@ function areInLogs(servers: readonly ProcessId[], zxid: Zxid, states: ProcessSta
 }
 
 /** Reads the disks, and does not trust the acknowledgements that the leader has counted. Source: step l.3.2 of the Zab paper. */
-export const committedOnDisks = property<Ghost, ZabProcess>({
+export const committedOnDisks = {
   name: 'committed is on a quorum of disks',
   mood: 'always',
-  watches: ['committed', 'recovered', 'diskFault'],
-  countsCases: true,
-  init: () => ({ exempt: [] }),
-  copy: ({ exempt }) => ({ exempt }),
-  observe(ghost, { kind, process, row, data }, states) {
-    const config = asServer(states.stateOf(process))?.config;
-    const { exempt } = ghost;
-    if (kind !== 'committed') {
-      const isExempt =
-        kind === 'recovered'
-          ? config?.forceSync === false
-          : ['wipe', 'flip'].includes((data as DiskFault).kind);
-      if (isExempt && !exempt.includes(process)) ghost.exempt = [...exempt, process];
-      return null;
-    }
-    if (config === undefined) return null;
-    const { zxid, voters } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
-    const { quorum } = config;
-    // Nearly always the logs of those that the leader has counted are enough.
-    if (areInLogs(voters, zxid, states) && containsQuorum(quorum, voters)) return HELD;
-    const synced = states.ids.filter(
-      (id) => isInLog(states.diskOf(id), zxid) || isInSnapshot(states.diskOf(id), zxid),
-    );
-    if (containsQuorum(quorum, synced)) return HELD;
-    if (containsQuorum(quorum, [...new Set([...synced, ...exempt])])) return null;
-    return { rows: [row], values: { server: process, zxid, voters: synced } };
-  },
-});
+  sentence: 'When a leader commits a proposal, the disks of a quorum have it, synced.',
+  harm: 'lost',
+  damage: (p) => `Server ${p.server} commits ${p.entry}, which too few disks have`,
+  violatedBy: ['own-ack-at-proposal'],
+  check: check<Ghost>({
+    watches: ['committed', 'recovered', 'diskFault'],
+    init: () => ({ exempt: [] }),
+    copy: ({ exempt }) => ({ exempt }),
+    observe(ghost, { kind, process, row, data }, states) {
+      const config = asServer(states.stateOf(process))?.config;
+      const { exempt } = ghost;
+      if (kind !== 'committed') {
+        const isExempt =
+          kind === 'recovered'
+            ? config?.forceSync === false
+            : ['wipe', 'flip'].includes((data as DiskFault).kind);
+        if (isExempt && !exempt.includes(process)) ghost.exempt = [...exempt, process];
+        return null;
+      }
+      if (config === undefined) return null;
+      const { zxid, voters } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
+      const { quorum } = config;
+      // Nearly always the logs of those that the leader has counted are enough.
+      if (areInLogs(voters, zxid, states) && containsQuorum(quorum, voters)) return HELD;
+      const synced = states.ids.filter(
+        (id) => isInLog(states.diskOf(id), zxid) || isInSnapshot(states.diskOf(id), zxid),
+      );
+      if (containsQuorum(quorum, synced)) return HELD;
+      if (containsQuorum(quorum, [...new Set([...synced, ...exempt])])) return null;
+      return { rows: [row], values: { server: process, zxid, voters: synced } };
+    },
+  }),
+} as const satisfies PropertyRecord;

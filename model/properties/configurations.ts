@@ -3,7 +3,7 @@
  *
  * Source: Shraer, Reed, Malkhi and Junqueira, "Dynamic Reconfiguration of Primary/Backup Clusters"; `QuorumPeer.processReconfig`.
  */
-import { type DiskFault, HELD, type Knowledge, property } from '../../sim/index.ts';
+import { type DiskFault, HELD, type Knowledge } from '../../sim/index.ts';
 import { keepsFiles } from '../protocol/membership/files.ts';
 import { hasSameMembers, type Membership } from '../configuration/membership.ts';
 import { pendingOf } from '../server/roles/reconfigState.ts';
@@ -13,6 +13,7 @@ import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail, recoveryBoundMs } from './quietTail.ts';
+import { check, type PropertyRecord, statelessCheck } from './record.ts';
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 
@@ -65,28 +66,33 @@ interface Versions {
   known: readonly { readonly membership: Membership; readonly row: number }[];
 }
 
-export const oneConfigurationAVersion = property<Versions, ZabProcess>({
+export const oneConfigurationAVersion = {
   name: 'one configuration per version',
   mood: 'always',
-  countsCases: true,
-  watches: ['configurationSeen', 'configurationActivated'],
-  init: () => ({ known: [] }),
-  copy: ({ known }) => ({ known }),
-  observe(ghost, { process, row, data }) {
-    const seen = data as Of<'configurationSeen' | 'configurationActivated'>;
-    const membership = seen.kind === 'configurationSeen' ? seen.pending : seen.active;
-    // Two servers with different lists may both propose the first epoch; only one is established.
-    if (membership === null || (seen.kind === 'configurationSeen' && counterOf(seen.version) === 0))
-      return null;
-    const first = ghost.known.find((one) => one.membership.version === membership.version);
-    if (first === undefined) {
-      ghost.known = [...ghost.known, { membership, row }];
-      return null;
-    }
-    if (hasSameMembers(first.membership, membership)) return HELD;
-    return { rows: [first.row, row], values: { server: process, zxid: membership.version } };
-  },
-});
+  sentence: 'A version stands for the same members on all servers.',
+  harm: 'disagree',
+  damage: 'Two different configurations have the same version',
+  violatedBy: ['version-counts-up'],
+  check: check<Versions>({
+    watches: ['configurationSeen', 'configurationActivated'],
+    init: () => ({ known: [] }),
+    copy: ({ known }) => ({ known }),
+    observe(ghost, { process, row, data }) {
+      const seen = data as Of<'configurationSeen' | 'configurationActivated'>;
+      const membership = seen.kind === 'configurationSeen' ? seen.pending : seen.active;
+      // Two servers with different lists may both propose the first epoch; only one is established.
+      if (membership === null || (seen.kind === 'configurationSeen' && counterOf(seen.version) === 0))
+        return null;
+      const first = ghost.known.find((one) => one.membership.version === membership.version);
+      if (first === undefined) {
+        ghost.known = [...ghost.known, { membership, row }];
+        return null;
+      }
+      if (hasSameMembers(first.membership, membership)) return HELD;
+      return { rows: [first.row, row], values: { server: process, zxid: membership.version } };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 interface Stored {
   /** The last version whose files each server has written. */
@@ -94,115 +100,141 @@ interface Stored {
 }
 
 /** A `zoo.cfg` that is written again has version 0, and a new disk has no dynamic file. */
-export const configurationNeverGoesBack = property<Stored, ZabProcess>({
+export const configurationNeverGoesBack = {
   name: 'configuration never goes back',
   mood: 'always',
-  countsCases: true,
-  watches: ['configurationLoaded', 'configurationActivated', 'diskFault'],
-  init: () => ({ versions: [] }),
-  copy: ({ versions }) => ({ versions: versions.slice() }),
-  observe({ versions }, { kind, process, row, data }, states) {
-    const before = versions[process];
-    if (kind === 'diskFault') {
-      if (before !== undefined && (data as DiskFault).kind === 'wipe') setFor(versions, process, undefined);
-      return null;
-    }
-    const seen = data as Of<'configurationLoaded' | 'configurationActivated'>;
-    const { version } = seen;
-    const values = { server: process, zxid: version };
-    if (seen.kind === 'configurationLoaded') {
-      if (before === undefined) return null;
-      if (version === 0) setFor(versions, process, undefined);
-      return version === 0 || version >= before.version ? HELD : { rows: [before.row, row], values };
-    }
-    if (version <= seen.previous.version) return { rows: [row], values };
-    if (asServer(states.stateOf(process))?.reconfig.underWay.length === 0)
-      setFor(versions, process, { version, row });
-    return HELD;
-  },
-});
+  sentence:
+    "The version of a server's active configuration only rises, also across restarts, unless its zoo.cfg is written again.",
+  harm: 'disagree',
+  damage: (p) => `Server ${p.server} goes back to an older configuration`,
+  violatedBy: ['config-write-may-fail', 'activate-older'],
+  check: check<Stored>({
+    watches: ['configurationLoaded', 'configurationActivated', 'diskFault'],
+    init: () => ({ versions: [] }),
+    copy: ({ versions }) => ({ versions: versions.slice() }),
+    observe({ versions }, { kind, process, row, data }, states) {
+      const before = versions[process];
+      if (kind === 'diskFault') {
+        if (before !== undefined && (data as DiskFault).kind === 'wipe') setFor(versions, process, undefined);
+        return null;
+      }
+      const seen = data as Of<'configurationLoaded' | 'configurationActivated'>;
+      const { version } = seen;
+      const values = { server: process, zxid: version };
+      if (seen.kind === 'configurationLoaded') {
+        if (before === undefined) return null;
+        if (version === 0) setFor(versions, process, undefined);
+        return version === 0 || version >= before.version ? HELD : { rows: [before.row, row], values };
+      }
+      if (version <= seen.previous.version) return { rows: [row], values };
+      if (asServer(states.stateOf(process))?.reconfig.underWay.length === 0)
+        setFor(versions, process, { version, row });
+      return HELD;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
-export const configurationsFormAChain = property<null, ZabProcess, Activations>({
+export const configurationsFormAChain = {
   name: 'configurations form a chain',
   mood: 'always',
-  countsCases: true,
-  watches: ACTIVATING,
-  init: () => null,
-  copy: () => null,
-  knows: activations,
-  observe(_ghost, { process, row, data }, states, { all }) {
-    const seen = data as Of<(typeof ACTIVATING)[number]>;
-    const finding = { rows: [row], values: { server: process, zxid: seen.version } };
-    const isEnabled = asServer(states.stateOf(process))?.config.reconfigEnabled ?? true;
-    if (!isEnabled && seen.kind === 'configurationActivated' && !hasSameMembers(seen.previous, seen.active))
-      return finding;
-    const [newest, before] = [all.at(-1), all.at(-2)];
-    if (newest?.row !== row) return null;
-    const { membership, previous, acks } = newest;
-    if (before !== undefined && !hasSameMembers(before.membership, previous))
-      return { ...finding, rows: [before.row, row] };
-    return containsQuorum(previous.quorum, acks) && containsQuorum(membership.quorum, acks) ? HELD : finding;
-  },
-});
+  sentence:
+    'A configuration is first activated by a leader, as the successor of the newest one, after a quorum of each of the two has acknowledged it. With reconfiguration off, no server changes its members.',
+  harm: 'disagree',
+  damage: (p) => `Server ${p.server} activates a configuration that was not committed`,
+  violatedBy: [
+    'activated-before-commit',
+    'ZOOKEEPER-2819',
+    'commit-with-old-quorum',
+    'commit-with-new-quorum',
+    'establish-with-old-quorum',
+  ],
+  check: statelessCheck<Activations>({
+    watches: ACTIVATING,
+    knows: activations,
+    observe(_ghost, { process, row, data }, states, { all }) {
+      const seen = data as Of<(typeof ACTIVATING)[number]>;
+      const finding = { rows: [row], values: { server: process, zxid: seen.version } };
+      const isEnabled = asServer(states.stateOf(process))?.config.reconfigEnabled ?? true;
+      if (!isEnabled && seen.kind === 'configurationActivated' && !hasSameMembers(seen.previous, seen.active))
+        return finding;
+      const [newest, before] = [all.at(-1), all.at(-2)];
+      if (newest?.row !== row) return null;
+      const { membership, previous, acks } = newest;
+      if (before !== undefined && !hasSameMembers(before.membership, previous))
+        return { ...finding, rows: [before.row, row] };
+      return containsQuorum(previous.quorum, acks) && containsQuorum(membership.quorum, acks)
+        ? HELD
+        : finding;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** A leader of an earlier epoch may still read the acknowledgements that establish it. It commits nothing. */
-export const noLeaderOfOldMembers = property<null, ZabProcess, Activations>({
+export const noLeaderOfOldMembers = {
   name: 'no leader under an older configuration',
   mood: 'always',
-  countsCases: true,
-  watches: [...ACTIVATING, 'leaderActive'],
-  init: () => null,
-  copy: () => null,
-  knows: activations,
-  observe(_ghost, { kind, process, row, data }, states, { all }) {
-    if (kind !== 'leaderActive' || all.length === 0) return null;
-    const { epoch } = data as Of<'leaderActive'>;
-    const own = asServer(states.stateOf(process))?.config.membership;
-    const newest = all.findLast((one) => one.epoch <= epoch);
-    if (own === undefined || newest === undefined) return null;
-    const { membership } = newest;
-    if (own.version >= membership.version || hasSameMembers(own, membership)) return HELD;
-    return { rows: [newest.row, row], values: { leader: process, epoch, zxid: membership.version } };
-  },
-});
+  sentence:
+    'Once a configuration is active on any server, no leader of that epoch or a later one is established under an older configuration.',
+  harm: 'election',
+  damage: (p) => `Server ${p.server} leads members that have been replaced`,
+  violatedBy: ['restart-forgets-pending', 'pending-not-stored'],
+  check: statelessCheck<Activations>({
+    watches: [...ACTIVATING, 'leaderActive'],
+    knows: activations,
+    observe(_ghost, { kind, process, row, data }, states, { all }) {
+      if (kind !== 'leaderActive' || all.length === 0) return null;
+      const { epoch } = data as Of<'leaderActive'>;
+      const own = asServer(states.stateOf(process))?.config.membership;
+      const newest = all.findLast((one) => one.epoch <= epoch);
+      if (own === undefined || newest === undefined) return null;
+      const { membership } = newest;
+      if (own.version >= membership.version || hasSameMembers(own, membership)) return HELD;
+      return { rows: [newest.row, row], values: { leader: process, epoch, zxid: membership.version } };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** Source: ZOOKEEPER-1783, 2172, 2212. */
-export const learnerHasConfiguration = property<null, ZabProcess, Activations>({
+export const learnerHasConfiguration = {
   name: 'a learner follows its configuration',
   mood: 'always',
-  countsCases: true,
-  watches: [...ACTIVATING, 'learnerActive'],
-  init: () => null,
-  copy: () => null,
-  knows: activations,
-  observe(_ghost, { kind, process, row }, states, { all }) {
-    const server = asServer(states.stateOf(process));
-    if (server === null || !keepsFiles(server) || kind === 'configurationWritten') return null;
-    const { role, config } = server;
-    if (!('stage' in role) || role.stage.kind !== 'broadcasting') return null;
-    const { membership } = config;
-    const finding = {
-      rows: [row],
-      values: { server: process, leader: role.leader, zxid: membership.version },
-    };
-    if ((role.kind === 'observing') !== config.observers.includes(process)) return finding;
-    if (kind !== 'learnerActive') return null;
-    const leader = asServer(states.stateOf(role.leader));
-    if (
-      membership.version === 0 &&
-      leader !== null &&
-      keepsFiles(leader) &&
-      !hasSameMembers(membership, leader.config.membership)
-    )
-      return finding;
-    const { pendingTxns, lastQueued } = role.stage;
-    const committed = (pendingTxns.first()?.zxid ?? lastQueued + 1) - 1;
-    const missed = all.find(
-      (one) => one.membership.version <= committed && one.membership.version > membership.version,
-    );
-    return missed === undefined ? HELD : { ...finding, rows: [missed.row, row] };
-  },
-});
+  sentence:
+    "A learner that serves has activated its leader's configuration and each change that was committed during its synchronisation, and has the role that its configuration gives it.",
+  harm: 'disagree',
+  damage: (p) => `Server ${p.server} has another role than its configuration gives it`,
+  violatedBy: ['ZOOKEEPER-1783', 'ZOOKEEPER-2172', 'ZOOKEEPER-2212'],
+  check: statelessCheck<Activations>({
+    watches: [...ACTIVATING, 'learnerActive'],
+    knows: activations,
+    observe(_ghost, { kind, process, row }, states, { all }) {
+      const server = asServer(states.stateOf(process));
+      if (server === null || !keepsFiles(server) || kind === 'configurationWritten') return null;
+      const { role, config } = server;
+      if (!('stage' in role) || role.stage.kind !== 'broadcasting') return null;
+      const { membership } = config;
+      const finding = {
+        rows: [row],
+        values: { server: process, leader: role.leader, zxid: membership.version },
+      };
+      if ((role.kind === 'observing') !== config.observers.includes(process)) return finding;
+      if (kind !== 'learnerActive') return null;
+      const leader = asServer(states.stateOf(role.leader));
+      if (
+        membership.version === 0 &&
+        leader !== null &&
+        keepsFiles(leader) &&
+        !hasSameMembers(membership, leader.config.membership)
+      )
+        return finding;
+      const { pendingTxns, lastQueued } = role.stage;
+      const committed = (pendingTxns.first()?.zxid ?? lastQueued + 1) - 1;
+      const missed = all.find(
+        (one) => one.membership.version <= committed && one.membership.version > membership.version,
+      );
+      return missed === undefined ? HELD : { ...finding, rows: [missed.row, row] };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 interface Leaders {
   /** The row in which each leader has done what the property is about, in its present role. */
@@ -214,69 +246,86 @@ const leaders = {
   copy: ({ rows }: Leaders): Leaders => ({ rows: rows.slice() }),
 };
 
-export const oneChangeAtATime = property<Leaders, ZabProcess>({
+export const oneChangeAtATime = {
   name: 'one change at a time',
   mood: 'always',
-  countsCases: true,
-  watches: ['configurationSeen', 'configurationActivated', 'leaderStarts'],
-  ...leaders,
-  observe({ rows }, { process, row, data }, states) {
-    const seen = data as ZabObservation;
-    const before = rows[process];
-    if (seen.kind !== 'configurationSeen') {
-      if (before !== undefined) setFor(rows, process, undefined);
-      return null;
-    }
-    if (seen.source !== 'proposal' || asServer(states.stateOf(process))?.role.kind !== 'leading') return null;
-    setFor(rows, process, row);
-    return before === undefined
-      ? HELD
-      : { rows: [before, row], values: { leader: process, zxid: seen.version } };
-  },
-});
+  sentence: 'A leader proposes a configuration only while no other is pending.',
+  harm: 'disagree',
+  damage: 'Two reconfigurations are pending at once',
+  violatedBy: ['two-changes-at-once'],
+  check: check<Leaders>({
+    watches: ['configurationSeen', 'configurationActivated', 'leaderStarts'],
+    ...leaders,
+    observe({ rows }, { process, row, data }, states) {
+      const seen = data as ZabObservation;
+      const before = rows[process];
+      if (seen.kind !== 'configurationSeen') {
+        if (before !== undefined) setFor(rows, process, undefined);
+        return null;
+      }
+      if (seen.source !== 'proposal' || asServer(states.stateOf(process))?.role.kind !== 'leading')
+        return null;
+      setFor(rows, process, row);
+      return before === undefined
+        ? HELD
+        : { rows: [before, row], values: { leader: process, zxid: seen.version } };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
-export const noCommitAfterHandOver = property<Leaders, ZabProcess>({
+export const noCommitAfterHandOver = {
   name: 'no commit after a hand-over',
   mood: 'always',
-  countsCases: true,
-  watches: ['handedOver', 'committed', 'steppedDown', 'leaderStarts'],
-  ...leaders,
-  observe({ rows }, { kind, process, row, data }) {
-    const before = rows[process];
-    if (kind === 'handedOver') setFor(rows, process, row);
-    if (before === undefined || kind === 'handedOver') return null;
-    if (kind === 'committed')
-      return { rows: [before, row], values: { leader: process, zxid: (data as Of<'committed'>).zxid } };
-    setFor(rows, process, undefined);
-    return kind === 'steppedDown' ? HELD : null;
-  },
-});
+  sentence: 'A leader that has designated its successor commits nothing more.',
+  harm: 'election',
+  damage: (p) => `Server ${p.server} commits after it has handed over`,
+  violatedBy: ['commit-after-hand-over'],
+  check: check<Leaders>({
+    watches: ['handedOver', 'committed', 'steppedDown', 'leaderStarts'],
+    ...leaders,
+    observe({ rows }, { kind, process, row, data }) {
+      const before = rows[process];
+      if (kind === 'handedOver') setFor(rows, process, row);
+      if (before === undefined || kind === 'handedOver') return null;
+      if (kind === 'committed')
+        return { rows: [before, row], values: { leader: process, zxid: (data as Of<'committed'>).zxid } };
+      setFor(rows, process, undefined);
+      return kind === 'steppedDown' ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 interface Deadline {
   deadlineUs: number;
 }
 
 /** Unlike the other properties of liveness, it does not need a quorum: a leader without one must step down (ZOOKEEPER-1699). */
-export const changeEnds = property<Deadline, ZabProcess, QuietTail>({
+export const changeEnds = {
   name: 'a change ends',
   mood: 'eventually',
-  countsCases: true,
-  watches: [...DISTURBING, 'steppedDown'],
-  init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
-  copy: ({ deadlineUs }) => ({ deadlineUs }),
-  knows: quietTail,
-  observe(ghost, seen, states, { slow, held, sinceUs }) {
-    const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
-    if (seen.kind === 'fault' && !isDisturbance(seen)) return null;
-    ghost.deadlineUs = Number.POSITIVE_INFINITY;
-    for (const id of states.ids) {
-      const server = asServer(states.stateOf(id));
-      if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingOf(server) === null)
-        continue;
-      if (!keepsFiles(server) || states.isPaused(id) || slow.length + held.length > 0) continue;
-      ghost.deadlineUs = Math.max(sinceUs, seen.atUs) + recoveryBoundMs(server.config) * 1_000;
-    }
-    return wasOwed && (seen.kind === 'configurationActivated' || seen.kind === 'steppedDown') ? HELD : null;
-  },
-  deadlineUs: ({ deadlineUs }) => deadlineUs,
-});
+  sentence:
+    'Once faults have ended, a leader with a pending configuration activates it or steps down in time.',
+  harm: 'stuck',
+  damage: 'A leader neither commits a reconfiguration nor steps down',
+  violatedBy: ['observer-keeps-leader', 'ZOOKEEPER-1699'],
+  check: check<Deadline, QuietTail>({
+    watches: [...DISTURBING, 'steppedDown'],
+    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    knows: quietTail,
+    observe(ghost, seen, states, { slow, held, sinceUs }) {
+      const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+      if (seen.kind === 'fault' && !isDisturbance(seen)) return null;
+      ghost.deadlineUs = Number.POSITIVE_INFINITY;
+      for (const id of states.ids) {
+        const server = asServer(states.stateOf(id));
+        if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingOf(server) === null)
+          continue;
+        if (!keepsFiles(server) || states.isPaused(id) || slow.length + held.length > 0) continue;
+        ghost.deadlineUs = Math.max(sinceUs, seen.atUs) + recoveryBoundMs(server.config) * 1_000;
+      }
+      return wasOwed && (seen.kind === 'configurationActivated' || seen.kind === 'steppedDown') ? HELD : null;
+    },
+    deadlineUs: ({ deadlineUs }) => deadlineUs,
+  }),
+} as const satisfies PropertyRecord;

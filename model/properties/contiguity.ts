@@ -1,4 +1,4 @@
-import { HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { counterOf, epochOf } from '../zxid.ts';
@@ -6,6 +6,7 @@ import { linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { wasBefore } from './proposals.ts';
 import { type Delivered, SERVING } from './sequences.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
  * Leaders count densely and from 1, so a gap in what is delivered is a transaction that was skipped. Where a story's own disks have gaps, that
@@ -13,22 +14,26 @@ import { type Delivered, SERVING } from './sequences.ts';
  *
  * Source: the delivered counters of an epoch are dense; of ZooKeeper's bugs 962, 1319, 2099, 2355 and 3642 leave a gap.
  */
-export const contiguity = property<null, ZabProcess, Course>({
+export const contiguity = {
   name: 'contiguity',
   mood: 'always',
-  countsCases: true,
-  watches: [...SERVING, 'recovered'],
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, states, known) {
-    const { delivered } = known;
-    if (delivered === null) return null;
-    const values = gap(known, delivered) ?? (delivered.begins ? hole(known, delivered, states) : null);
-    if (values !== null) return { rows: [seen.row], values };
-    return delivered.at + delivered.records.length > 0 ? HELD : null;
-  },
-});
+  sentence:
+    'A server applies transactions without gaps: each is the next of its epoch, or the first of a newer one.',
+  harm: 'disagree',
+  damage: (p) => `Server ${p.server} has skipped a transaction`,
+  violatedBy: ['ZOOKEEPER-596', 'bump-zxid-before-quorum', 'ZOOKEEPER-2355', 'ZOOKEEPER-1551'],
+  check: statelessCheck<Course>({
+    watches: [...SERVING, 'recovered'],
+    knows: course,
+    observe(_ghost, seen, states, known) {
+      const { delivered } = known;
+      if (delivered === null) return null;
+      const values = gap(known, delivered) ?? (delivered.begins ? hole(known, delivered, states) : null);
+      if (values !== null) return { rows: [seen.row], values };
+      return delivered.at + delivered.records.length > 0 ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 type Values = Readonly<Record<string, unknown>>;
 

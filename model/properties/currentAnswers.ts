@@ -1,8 +1,9 @@
-import { HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates } from '../../sim/index.ts';
 import { CONFIG_PATH } from '../configuration/membership.ts';
 import { type Requests, requests } from '../client/outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   /** Syncs without an answer, oldest first, with what was committed when each was asked for. */
@@ -24,36 +25,42 @@ function lastCommitted(states: ProcessStates<ZabProcess>): Zxid {
  *
  * Source: `FinalRequestProcessor.processRequest`, `Leader.processSync`.
  */
-export const currentAnswers = property<Ghost, ZabProcess, Requests>({
+export const currentAnswers = {
   name: 'answers are current',
   mood: 'always',
-  watches: requests.watches,
-  countsCases: true,
-  init: () => ({ syncs: [] }),
-  copy: ({ syncs }) => ({ syncs }),
-  knows: requests,
-  observe(ghost, { row }, states, { latest }) {
-    let isJudged = false;
-    for (const event of latest) {
-      if (event.kind === 'session' || event.kind === 'notified') continue;
-      const { id, client } = event.caller;
-      const isSync = event.pending.request.type === 'sync';
-      if (event.kind === 'asked') {
-        if (isSync) ghost.syncs = [...ghost.syncs, { caller: id, zxid: lastCommitted(states) }];
-        continue;
+  sentence:
+    'The zxid of an answer covers the znode that it shows; that of a sync covers what the leader of its epoch had committed when the client asked.',
+  harm: 'clients',
+  damage: 'A reply has an older zxid than its data',
+  violatedBy: ['ZOOKEEPER-1412', 'local-sync'],
+  check: check<Ghost, Requests>({
+    watches: requests.watches,
+    init: () => ({ syncs: [] }),
+    copy: ({ syncs }) => ({ syncs }),
+    knows: requests,
+    observe(ghost, { row }, states, { latest }) {
+      let isJudged = false;
+      for (const event of latest) {
+        if (event.kind === 'session' || event.kind === 'notified') continue;
+        const { id, client } = event.caller;
+        const isSync = event.pending.request.type === 'sync';
+        if (event.kind === 'asked') {
+          if (isSync) ghost.syncs = [...ghost.syncs, { caller: id, zxid: lastCommitted(states) }];
+          continue;
+        }
+        const sync = isSync ? ghost.syncs.find(({ caller }) => caller === id) : undefined;
+        if (sync !== undefined) ghost.syncs = ghost.syncs.filter((one) => one !== sync);
+        if (event.kind !== 'answered' || event.answered.reply.error !== 'OK') continue;
+        const { zxid, body } = event.answered.reply;
+        const shown = body?.type === 'data' || body?.type === 'stat' ? body.stat.mzxid : zxid;
+        const expected = sync !== undefined && epochOf(sync.zxid) === epochOf(zxid) ? sync.zxid : shown;
+        // A server writes `/zookeeper/config` itself, before it has applied the transaction of that version.
+        const { request } = event.pending;
+        if (zxid < expected && !('path' in request && request.path === CONFIG_PATH && !isSync))
+          return { rows: [row], values: { client, zxid, expected } };
+        isJudged ||= sync !== undefined || body?.type === 'data' || body?.type === 'stat';
       }
-      const sync = isSync ? ghost.syncs.find(({ caller }) => caller === id) : undefined;
-      if (sync !== undefined) ghost.syncs = ghost.syncs.filter((one) => one !== sync);
-      if (event.kind !== 'answered' || event.answered.reply.error !== 'OK') continue;
-      const { zxid, body } = event.answered.reply;
-      const shown = body?.type === 'data' || body?.type === 'stat' ? body.stat.mzxid : zxid;
-      const expected = sync !== undefined && epochOf(sync.zxid) === epochOf(zxid) ? sync.zxid : shown;
-      // A server writes `/zookeeper/config` itself, before it has applied the transaction of that version.
-      const { request } = event.pending;
-      if (zxid < expected && !('path' in request && request.path === CONFIG_PATH && !isSync))
-        return { rows: [row], values: { client, zxid, expected } };
-      isJudged ||= sync !== undefined || body?.type === 'data' || body?.type === 'stat';
-    }
-    return isJudged ? HELD : null;
-  },
-});
+      return isJudged ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;

@@ -1,6 +1,7 @@
-import { type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ZabProcess } from '../server/server.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Epochs {
   readonly accepted: number;
@@ -27,45 +28,50 @@ const NONE: Epochs = { accepted: 0, current: 0, acceptedRow: -1, currentRow: -1 
  *
  * Source: f.p and f.a of the Zab paper, which only grow.
  */
-export const epochsNeverDecrease = property<Ghost, ZabProcess>({
+export const epochsNeverDecrease = {
   name: 'epochs never decrease',
   mood: 'always',
-  countsCases: true,
-  watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],
-  init: () => ({ epochs: [] }),
-  copy: ({ epochs }) => ({ epochs }),
-  observe(ghost, { kind, process, row, data }, states) {
-    if (kind === 'diskFault') {
-      const { kind: fault } = data as { readonly kind: string };
-      if (fault === 'wipe') setEpochs(ghost, process, undefined);
-      return null;
-    }
-    const observation = data as ZabObservation;
-    switch (observation.kind) {
-      case 'recovered': {
-        const finding = fall(ghost, process, row, observation.acceptedEpoch, observation.currentEpoch);
-        if (finding !== null) return finding;
-        const held = heldIfKnown(ghost, process);
-        raiseToDurable(ghost, process, row, states);
-        return held;
-      }
-      case 'epochAccepted':
-        // Who finds the same promise on its disk says that it cannot give it again (-1, `Learner.registerWithLeader`); the leader does not count
-        // that (`Leader.waitForEpochAck`).
-        if (observation.currentEpoch === null) {
-          raiseToDurable(ghost, process, row, states);
-          return null;
-        }
-        return rise(ghost, process, row, observation.epoch, null);
-      case 'newLeaderAccepted':
-        return rise(ghost, process, row, null, observation.epoch);
-      case 'epochEstablished':
-        return rise(ghost, process, row, observation.epoch, observation.epoch);
-      default:
+  sentence: 'The accepted epoch and the current epoch of a server never decrease, even after a crash.',
+  harm: 'election',
+  damage: (p) => `Server ${p.server} goes back from epoch ${p.value('before')} to ${p.value('after')}`,
+  violatedBy: ['forget-accepted-epoch', 'forget-current-epoch', 'ZOOKEEPER-1282'],
+  check: check<Ghost>({
+    watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],
+    init: () => ({ epochs: [] }),
+    copy: ({ epochs }) => ({ epochs }),
+    observe(ghost, { kind, process, row, data }, states) {
+      if (kind === 'diskFault') {
+        const { kind: fault } = data as { readonly kind: string };
+        if (fault === 'wipe') setEpochs(ghost, process, undefined);
         return null;
-    }
-  },
-});
+      }
+      const observation = data as ZabObservation;
+      switch (observation.kind) {
+        case 'recovered': {
+          const finding = fall(ghost, process, row, observation.acceptedEpoch, observation.currentEpoch);
+          if (finding !== null) return finding;
+          const held = heldIfKnown(ghost, process);
+          raiseToDurable(ghost, process, row, states);
+          return held;
+        }
+        case 'epochAccepted':
+          // Who finds the same promise on its disk says that it cannot give it again (-1, `Learner.registerWithLeader`); the leader does not count
+          // that (`Leader.waitForEpochAck`).
+          if (observation.currentEpoch === null) {
+            raiseToDurable(ghost, process, row, states);
+            return null;
+          }
+          return rise(ghost, process, row, observation.epoch, null);
+        case 'newLeaderAccepted':
+          return rise(ghost, process, row, null, observation.epoch);
+        case 'epochEstablished':
+          return rise(ghost, process, row, observation.epoch, observation.epoch);
+        default:
+          return null;
+      }
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** What a kill left behind may be gone with the power. */
 function raiseToDurable(ghost: Ghost, server: number, row: number, states: ProcessStates<ZabProcess>): void {

@@ -1,7 +1,7 @@
-import { HELD, property, SharedLog } from '../../sim/index.ts';
+import { HELD, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
-import type { ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** What the first server to apply a transaction came to, with the row that says so. */
 interface FirstTree {
@@ -18,26 +18,38 @@ interface Ghost {
 type Changed = Extract<SessionObservation, { readonly kind: 'treeChanged' }>;
 
 /** Source: ZooKeeper compares digests of its data trees in the same way (ZOOKEEPER-3114). */
-export const equalTrees = property<Ghost, ZabProcess>({
+export const equalTrees = {
   name: 'equal trees',
   mood: 'always',
-  watches: ['treeChanged'],
-  countsCases: true,
-  init: () => ({ trees: SharedLog.empty() }),
-  copy: ({ trees }) => ({ trees }),
-  observe(ghost, { data, process, row }) {
-    const { zxid, hash } = data as Changed;
-    const { trees } = ghost;
-    const place = placeOf(zxid, trees);
-    const first = trees.at(place);
-    if (first?.zxid === zxid)
-      return first.hash === hash ? HELD : { rows: [first.row, row], values: { server: process, zxid } };
-    const tree = { zxid, hash, row };
-    ghost.trees =
-      first === undefined ? trees.append(tree) : SharedLog.from(trees.toJSON().toSpliced(place, 0, tree));
-    return null;
-  },
-});
+  sentence: 'Two servers that have applied the same transactions hold the same znodes and sessions.',
+  harm: 'disagree',
+  damage: (p) => `Servers ${p.server} and ${p.other} hold different data after the same transactions`,
+  about: ['trees'],
+  violatedBy: [
+    'ZOOKEEPER-1367',
+    'ZOOKEEPER-3125',
+    'ZOOKEEPER-3145',
+    'clock-of-each-server',
+    'child-lost-in-replay',
+  ],
+  check: check<Ghost>({
+    watches: ['treeChanged'],
+    init: () => ({ trees: SharedLog.empty() }),
+    copy: ({ trees }) => ({ trees }),
+    observe(ghost, { data, process, row }) {
+      const { zxid, hash } = data as Changed;
+      const { trees } = ghost;
+      const place = placeOf(zxid, trees);
+      const first = trees.at(place);
+      if (first?.zxid === zxid)
+        return first.hash === hash ? HELD : { rows: [first.row, row], values: { server: process, zxid } };
+      const tree = { zxid, hash, row };
+      ghost.trees =
+        first === undefined ? trees.append(tree) : SharedLog.from(trees.toJSON().toSpliced(place, 0, tree));
+      return null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** @returns How many trees have a lower zxid. */
 function placeOf(zxid: Zxid, trees: Ghost['trees']): number {

@@ -1,13 +1,13 @@
 /** The event of a watch comes before any answer that shows the change. */
-import { type Finding, HELD, property, SharedMap } from '../../sim/index.ts';
+import { type Finding, HELD, SharedMap } from '../../sim/index.ts';
 import type { Answered, ClientRequest } from '../client/outcomes/replies.ts';
 import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../client/outcomes/requests.ts';
 import { permissions } from '../znodes/requests/accessControl.ts';
-import type { ZabProcess } from '../server/server.ts';
 import type { WatchEvent } from '../znodes/watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { allowsAll } from './reference/writes.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** What an answer says of the data or the children at a path. */
 interface Found {
@@ -159,21 +159,26 @@ function onEvent(ghost: Ghost, event: RequestEvent, row: number): Finding | null
  * A client sets its watches again when it connects again, and then gets the events that it missed, so they are remembered until the session ends.
  * Events of releases before 3.9.0, and those that were missed, name no transaction.
  */
-export const eventFirst = property<Ghost, ZabProcess, Requests>({
+export const eventFirst = {
   name: 'an event comes before the data',
   mood: 'always',
-  watches: [...OF_SESSIONS, 'command'],
-  countsCases: true,
-  init: () => ({ clients: [], hidesZnodes: false }),
-  copy: ({ clients, hidesZnodes }) => ({ clients: clients.slice(), hidesZnodes }),
-  knows: requests,
-  observe(ghost, { row }, _states, { latest }) {
-    let result: Finding | null = null;
-    for (const event of latest) {
-      const finding = onEvent(ghost, event, row);
-      if (finding !== null && finding !== HELD) return finding;
-      result ??= finding;
-    }
-    return result;
-  },
-});
+  sentence: 'A client gets the event of a watch before any answer that can show the change.',
+  harm: 'clients',
+  damage: 'A client sees a change before the event of its watch',
+  violatedBy: ['answer-before-event', 'watch-gap'],
+  check: check<Ghost, Requests>({
+    watches: [...OF_SESSIONS, 'command'],
+    init: () => ({ clients: [], hidesZnodes: false }),
+    copy: ({ clients, hidesZnodes }) => ({ clients: clients.slice(), hidesZnodes }),
+    knows: requests,
+    observe(ghost, { row }, _states, { latest }) {
+      let result: Finding | null = null;
+      for (const event of latest) {
+        const finding = onEvent(ghost, event, row);
+        if (finding !== null && finding !== HELD) return finding;
+        result ??= finding;
+      }
+      return result;
+    },
+  }),
+} as const satisfies PropertyRecord;

@@ -1,4 +1,4 @@
-import { type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
 import { firstBeyond, newestSnapshot, type StoredRecord } from '../server/database/database.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
@@ -14,6 +14,7 @@ import {
   rebased,
 } from './chain.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** The history of one leader's epoch: what it had when it proposed the epoch, then what it proposed. A list, the newest first. */
 interface EpochHistory {
@@ -41,43 +42,55 @@ interface Ghost {
  *
  * Source: `processConsistency` of the specifications of ZooKeeper's recovery (invariant I-10); ZOOKEEPER-2845 and 4712 break it.
  */
-export const historyConsistency = property<Ghost, ZabProcess>({
+export const historyConsistency = {
   name: 'history consistency',
   mood: 'always',
-  countsCases: true,
-  watches: [
-    'epochProposed',
-    'proposed',
-    'newLeaderAccepted',
-    'appended',
-    'stateChanged',
-    'start',
-    'exit',
-    'kill',
-    'powerOff',
-  ],
-  init: () => ({ newest: undefined, places: [] }),
-  copy: ({ newest, places }) => ({ newest, places: places.slice() }),
-  observe(ghost, { kind, process, row, data }, states) {
-    const observation = data as ZabObservation;
-    switch (observation.kind) {
-      case 'epochProposed':
-        beginEpoch(ghost, process, observation.epoch, row, states);
-        return accept(ghost, process, process, observation.epoch, row, states);
-      case 'newLeaderAccepted':
-        return accept(ghost, process, observation.leader, observation.epoch, row, states);
-      case 'proposed':
-        extend(ghost, process, observation, row);
-        return null;
-      case 'appended':
-        return append(ghost, process, observation.record, row);
-      default:
-        if (kind !== 'appended' && ghost.places[process] !== undefined)
-          setFor(ghost.places, process, undefined);
-        return null;
-    }
+  sentence:
+    'Of any two servers that have accepted the leader of an epoch, one has logged a prefix of the other.',
+  harm: 'disagree',
+  damage: (p) => {
+    const isLog = p.value('where') === 'log';
+    if (p.entry === '') return `Server ${p.server} has another history than its leader, ${p.leader}`;
+    if (p.server === p.leader)
+      return `Leader ${p.server} has ${p.entry} in its log, but not in the history that it sends`;
+    return `Server ${p.server} has ${p.entry} in its ${isLog ? 'log' : 'tree'}, where the history of its leader, ${p.leader}, does not have it`;
   },
-});
+  violatedBy: ['ZOOKEEPER-2845', 'ZOOKEEPER-4712', 'ZOOKEEPER-1549', 'trunc-keeps-next'],
+  check: check<Ghost>({
+    watches: [
+      'epochProposed',
+      'proposed',
+      'newLeaderAccepted',
+      'appended',
+      'stateChanged',
+      'start',
+      'exit',
+      'kill',
+      'powerOff',
+    ],
+    init: () => ({ newest: undefined, places: [] }),
+    copy: ({ newest, places }) => ({ newest, places: places.slice() }),
+    observe(ghost, { kind, process, row, data }, states) {
+      const observation = data as ZabObservation;
+      switch (observation.kind) {
+        case 'epochProposed':
+          beginEpoch(ghost, process, observation.epoch, row, states);
+          return accept(ghost, process, process, observation.epoch, row, states);
+        case 'newLeaderAccepted':
+          return accept(ghost, process, observation.leader, observation.epoch, row, states);
+        case 'proposed':
+          extend(ghost, process, observation, row);
+          return null;
+        case 'appended':
+          return append(ghost, process, observation.record, row);
+        default:
+          if (kind !== 'appended' && ghost.places[process] !== undefined)
+            setFor(ghost.places, process, undefined);
+          return null;
+      }
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function beginEpoch(
   ghost: Ghost,

@@ -1,11 +1,12 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { StateChanged } from '../server/electionObservation.ts';
 import { hasSameMembers } from '../configuration/membership.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { isVoter, type QuorumSystem } from '../configuration/quorum.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer } from '../server/server.ts';
 import { isSameVote, type Vote } from '../server/vote.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** One vote that a server really proposed or decided, linked to the one before. It survives the server's crashes. */
 interface Cast {
@@ -24,64 +25,71 @@ interface Ghost {
  * Observers are exempt, and so are servers that a voter's configuration lacks: a looking voter answers them with its last decision and
  * its present round, and they may well count that.
  */
-export const honestTally = property<Ghost, ZabProcess>({
+export const honestTally = {
   name: 'honest tally',
   mood: 'always',
-  countsCases: true,
-  watches: [
-    'configurationActivated',
-    'roundStart',
-    'voteCompared',
-    'voteChanged',
-    'stateChanged',
-    'leaderActive',
-    'learnerActive',
-  ],
-  init: () => ({ casts: [], quorums: [] }),
-  copy: ({ casts, quorums }) => ({ casts: casts.slice(), quorums: quorums.slice() }),
-  observe(ghost, { process, row, data }, states) {
-    const observation = data as ZabObservation;
-    switch (observation.kind) {
-      case 'roundStart': {
-        const quorum = ghost.quorums[process] ?? asServer(states.stateOf(process))?.config.quorum;
-        if (quorum !== undefined) setFor(ghost.quorums, process, quorum);
-        noteCast(ghost, process, observation.vote, observation.round);
-        return null;
+  title: 'counted votes were cast',
+  sentence:
+    'Each vote that decides an election was really cast by its voter; a voter that was looking too cast it in the same round.',
+  harm: 'election',
+  damage: (p) => `A vote is counted that server ${p.value('voter')} did not cast`,
+  violatedBy: ['count-any-round'],
+  check: check<Ghost>({
+    watches: [
+      'configurationActivated',
+      'roundStart',
+      'voteCompared',
+      'voteChanged',
+      'stateChanged',
+      'leaderActive',
+      'learnerActive',
+    ],
+    init: () => ({ casts: [], quorums: [] }),
+    copy: ({ casts, quorums }) => ({ casts: casts.slice(), quorums: quorums.slice() }),
+    observe(ghost, { process, row, data }, states) {
+      const observation = data as ZabObservation;
+      switch (observation.kind) {
+        case 'roundStart': {
+          const quorum = ghost.quorums[process] ?? asServer(states.stateOf(process))?.config.quorum;
+          if (quorum !== undefined) setFor(ghost.quorums, process, quorum);
+          noteCast(ghost, process, observation.vote, observation.round);
+          return null;
+        }
+        case 'configurationActivated':
+          // Its voters were not always the same, so it may have answered any server as a stranger.
+          if (!hasSameMembers(observation.previous, observation.active))
+            setFor(ghost.quorums, process, NO_VOTERS);
+          return null;
+        case 'voteCompared': {
+          if (observation.against === 'proposal') return null;
+          const { accepted, mine, theirs, logicalClock } = observation; // The first proposal in an adopted round.
+          noteCast(ghost, process, accepted ? theirs : mine, logicalClock);
+          return null;
+        }
+        case 'voteChanged':
+          noteCast(ghost, process, observation.after, observation.round);
+          return null;
+        case 'leaderActive':
+        case 'learnerActive': {
+          const current = asServer(states.stateOf(process))?.currentVote; // It names the new epoch from now on.
+          if (current !== undefined) noteCast(ghost, process, current.vote, current.round);
+          return null;
+        }
+        case 'stateChanged': {
+          if (observation.to === 'LOOKING' || observation.to === 'OBSERVING') return null;
+          noteCast(ghost, process, observation.vote, observation.round);
+          const liar = observation.voters.find(
+            (voter) => !hasCast(ghost.casts[voter], observation) && isKnown(process, ghost.quorums[voter]),
+          );
+          if (liar === undefined) return observation.voters.length > 0 ? HELD : null;
+          return { rows: [row], values: { voter: liar, vote: observation.vote, round: observation.round } };
+        }
+        default:
+          return null;
       }
-      case 'configurationActivated':
-        // Its voters were not always the same, so it may have answered any server as a stranger.
-        if (!hasSameMembers(observation.previous, observation.active))
-          setFor(ghost.quorums, process, NO_VOTERS);
-        return null;
-      case 'voteCompared': {
-        if (observation.against === 'proposal') return null;
-        const { accepted, mine, theirs, logicalClock } = observation; // The first proposal in an adopted round.
-        noteCast(ghost, process, accepted ? theirs : mine, logicalClock);
-        return null;
-      }
-      case 'voteChanged':
-        noteCast(ghost, process, observation.after, observation.round);
-        return null;
-      case 'leaderActive':
-      case 'learnerActive': {
-        const current = asServer(states.stateOf(process))?.currentVote; // It names the new epoch from now on.
-        if (current !== undefined) noteCast(ghost, process, current.vote, current.round);
-        return null;
-      }
-      case 'stateChanged': {
-        if (observation.to === 'LOOKING' || observation.to === 'OBSERVING') return null;
-        noteCast(ghost, process, observation.vote, observation.round);
-        const liar = observation.voters.find(
-          (voter) => !hasCast(ghost.casts[voter], observation) && isKnown(process, ghost.quorums[voter]),
-        );
-        if (liar === undefined) return observation.voters.length > 0 ? HELD : null;
-        return { rows: [row], values: { voter: liar, vote: observation.vote, round: observation.round } };
-      }
-      default:
-        return null;
-    }
-  },
-});
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 const NO_VOTERS: QuorumSystem = { kind: 'majority', voters: [] };
 

@@ -1,34 +1,41 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
-import type { ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
 import { indexOfRecord } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { PROPOSING, type Proposals, proposerOf, wasBefore } from './proposals.ts';
 import { SERVING, treeOf } from './sequences.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /** Source: Integrity of the Zab paper. A zxid names the epoch of its leader; what was on a disk before the run was proposed before it. */
-export const integrity = property<null, ZabProcess, Course>({
+export const integrity = {
   name: 'integrity',
   mood: 'always',
-  countsCases: true,
-  watches: [...SERVING, ...PROPOSING],
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, states, { delivered, proposals }) {
-    if (delivered === null) return null;
-    const { server, records, isLate } = delivered;
-    const history = treeOf(server, states)?.history;
-    const isAgain = (record: LogRecord): boolean =>
-      isLate && history !== undefined && indexOfRecord(history, record) >= 0;
-    for (const record of records) {
-      const why = isAgain(record) ? 'again' : wrongOrigin(proposals, record);
-      if (why !== null) return { rows: [seen.row], values: { server, zxid: record.zxid, why } };
-    }
-    return records.length > 0 ? HELD : null;
-  },
-});
+  sentence:
+    'A server applies a transaction once, and only if the leader of its epoch proposed it or it was on a disk before the run.',
+  harm: 'disagree',
+  damage: (p) =>
+    p.value('why') === 'again'
+      ? `Server ${p.server} applies ${p.entry} twice`
+      : `Server ${p.server} applies ${p.entry}, which no leader of that epoch proposed`,
+  violatedBy: ['no-rollover', 'epoch-not-in-zxid', 'commit-queue-survives', 'apply-twice'],
+  check: statelessCheck<Course>({
+    watches: [...SERVING, ...PROPOSING],
+    knows: course,
+    observe(_ghost, seen, states, { delivered, proposals }) {
+      if (delivered === null) return null;
+      const { server, records, isLate } = delivered;
+      const history = treeOf(server, states)?.history;
+      const isAgain = (record: LogRecord): boolean =>
+        isLate && history !== undefined && indexOfRecord(history, record) >= 0;
+      for (const record of records) {
+        const why = isAgain(record) ? 'again' : wrongOrigin(proposals, record);
+        if (why !== null) return { rows: [seen.row], values: { server, zxid: record.zxid, why } };
+      }
+      return records.length > 0 ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function wrongOrigin(proposals: Proposals, record: LogRecord): 'never proposed' | 'of another epoch' | null {
   const proposer = proposerOf(proposals, record);

@@ -1,20 +1,26 @@
-import { HELD, property } from '../../sim/index.ts';
-import type { ZabProcess } from '../server/server.ts';
+import { HELD } from '../../sim/index.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
+import { lacksCommitted } from './harm.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /** Source: `leaderLogCompleteness` of the specifications of ZooKeeper's recovery; the Leader Completeness of Raft. */
-export const leaderCompleteness = property<null, ZabProcess, Course>({
+export const leaderCompleteness = {
   name: 'leader completeness',
   mood: 'always',
-  countsCases: true,
-  watches: COMMITTING,
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, { kind }, _states, { lost, committedBefore }) {
-    if (lost === null) return kind === 'leaderActive' && committedBefore > 0 ? HELD : null;
-    const { leader, epoch, zxid, rows } = lost;
-    return { rows, values: { leader, epoch, zxid } };
-  },
-});
+  sentence: 'An established leader has every transaction that leaders of older epochs committed.',
+  harm: 'lost',
+  damage: lacksCommitted,
+  consequence: 'A committed write is lost',
+  about: ['loss'],
+  violatedBy: ['vote-ignores-zxid', 'ZOOKEEPER-4643', 'ack-outlives-log', 'observer-acks-without-log'],
+  check: statelessCheck<Course>({
+    watches: COMMITTING,
+    knows: course,
+    observe(_ghost, { kind }, _states, { lost, committedBefore }) {
+      if (lost === null) return kind === 'leaderActive' && committedBefore > 0 ? HELD : null;
+      const { leader, epoch, zxid, rows } = lost;
+      return { rows, values: { leader, epoch, zxid } };
+    },
+  }),
+} as const satisfies PropertyRecord;

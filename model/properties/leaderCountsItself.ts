@@ -1,7 +1,8 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import { hasBothQuorums } from '../server/roles/reconfigState.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer } from '../server/server.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
  * A server that overlooks its quorum waits until a timeout, and the next election mostly succeeds. `a leader is established` allows for that.
@@ -9,30 +10,34 @@ import { asServer, type ZabProcess } from '../server/server.ts';
  *
  * Source: ZOOKEEPER-480, 1144, 1270.
  */
-export const leaderCountsItself = property<null, ZabProcess>({
+export const leaderCountsItself = {
   name: 'a leader counts itself',
   mood: 'always',
-  countsCases: true,
-  watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],
-  init: () => null,
-  copy: () => null,
-  observe(_ghost, { data, process, row }, states) {
-    const server = asServer(states.stateOf(process));
-    if (server === null) return null;
-    const { role } = server;
-    const seen = data as ZabObservation;
-    if (seen.kind === 'epochProposed' && seen.voters.includes(process)) return HELD;
-    const waits =
-      seen.kind === 'quorumSeen'
-        ? role.kind === 'looking' &&
-          seen.set === 'outofelection' &&
-          seen.vote.leader === process &&
-          seen.round === server.logicalClock
-        : role.kind === 'leading' &&
-          role.step === 'newLeaderAck' &&
-          !role.isQuorumFormed &&
-          hasBothQuorums(server, role.newLeaderAcks);
-    if (waits || seen.kind === 'epochProposed') return { rows: [row], values: { server: process } };
-    return seen.kind === 'newLeaderAcked' ? HELD : null;
-  },
-});
+  sentence:
+    'A server leads once it sees that a quorum follows it in its round, takes part in choosing its epoch, and serves once a quorum, itself included, has acknowledged NEWLEADER.',
+  harm: 'stuck',
+  damage: (p) => `Server ${p.server} has a quorum and still waits`,
+  violatedBy: ['ZOOKEEPER-480', 'ZOOKEEPER-1144', 'ZOOKEEPER-1270'],
+  check: statelessCheck({
+    watches: ['quorumSeen', 'epochProposed', 'epochEstablished', 'newLeaderAcked'],
+    observe(_ghost, { data, process, row }, states) {
+      const server = asServer(states.stateOf(process));
+      if (server === null) return null;
+      const { role } = server;
+      const seen = data as ZabObservation;
+      if (seen.kind === 'epochProposed' && seen.voters.includes(process)) return HELD;
+      const waits =
+        seen.kind === 'quorumSeen'
+          ? role.kind === 'looking' &&
+            seen.set === 'outofelection' &&
+            seen.vote.leader === process &&
+            seen.round === server.logicalClock
+          : role.kind === 'leading' &&
+            role.step === 'newLeaderAck' &&
+            !role.isQuorumFormed &&
+            hasBothQuorums(server, role.newLeaderAcks);
+      if (waits || seen.kind === 'epochProposed') return { rows: [row], values: { server: process } };
+      return seen.kind === 'newLeaderAcked' ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;

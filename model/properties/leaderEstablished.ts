@@ -1,6 +1,7 @@
-import { HELD, property } from '../../sim/index.ts';
-import { isStandalone, type ZabProcess } from '../server/server.ts';
+import { HELD } from '../../sim/index.ts';
+import { isStandalone } from '../server/server.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   deadlineUs: number;
@@ -12,27 +13,43 @@ interface Ghost {
  *
  * Source: liveness of ZooKeeper under a quiet tail; of the specifications none checks it.
  */
-export const leaderEstablished = property<Ghost, ZabProcess, QuietTail>({
+export const leaderEstablished = {
   name: 'a leader is established',
   mood: 'eventually',
-  countsCases: true,
-  watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
-  init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
-  copy: ({ deadlineUs }) => ({ deadlineUs }),
-  knows: quietTail,
-  observe(ghost, seen, states, quiet) {
-    const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
-    if (quiet.calm === null || isStandalone(states.stateOf(quiet.calm[0] ?? 0))) {
-      ghost.deadlineUs = Number.POSITIVE_INFINITY;
+  sentence:
+    'Once faults have ended, a quorum of connected servers establishes a leader in time, and keeps one.',
+  harm: 'stuck',
+  damage: 'The faults have ended, and there is still no leader',
+  consequence: 'No leader',
+  violatedBy: [
+    'never-change-vote',
+    'ignore-higher-rounds',
+    'vote-by-id',
+    'no-step-down',
+    'stale-vote-for-joiner',
+    'joiner-round-ignored',
+    'joiner-ahead-blocks',
+    'late-voter-unanswered',
+  ],
+  check: check<Ghost, QuietTail>({
+    watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],
+    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    knows: quietTail,
+    observe(ghost, seen, states, quiet) {
+      const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+      if (quiet.calm === null || isStandalone(states.stateOf(quiet.calm[0] ?? 0))) {
+        ghost.deadlineUs = Number.POSITIVE_INFINITY;
+        return null;
+      }
+      if (establishedLeader(quiet, states) !== null) {
+        ghost.deadlineUs = Number.POSITIVE_INFINITY;
+        return wasOwed ? HELD : null;
+      }
+      if (!wasOwed || isDisturbance(seen))
+        ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
       return null;
-    }
-    if (establishedLeader(quiet, states) !== null) {
-      ghost.deadlineUs = Number.POSITIVE_INFINITY;
-      return wasOwed ? HELD : null;
-    }
-    if (!wasOwed || isDisturbance(seen))
-      ghost.deadlineUs = Math.max(seen.atUs, quiet.sinceUs) + quiet.boundUs;
-    return null;
-  },
-  deadlineUs: ({ deadlineUs }) => deadlineUs,
-});
+    },
+    deadlineUs: ({ deadlineUs }) => deadlineUs,
+  }),
+} as const satisfies PropertyRecord;

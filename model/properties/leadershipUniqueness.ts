@@ -1,6 +1,6 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import type { ZabProcess } from '../server/server.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** Who leads an epoch. A list, the newest first. */
 interface Leadership {
@@ -21,23 +21,38 @@ interface Ghost {
  *
  * Source: Leadership 1 and 2 of the Zab TLA+ specifications.
  */
-export const leadershipUniqueness = property<Ghost, ZabProcess>({
+export const leadershipUniqueness = {
   name: 'leadership uniqueness',
   mood: 'always',
-  countsCases: true,
-  watches: ['epochEstablished', 'leaderActive'],
-  init: () => ({ newest: undefined }),
-  copy: ({ newest }) => ({ newest }),
-  observe(ghost, { kind, process: leader, row, data }) {
-    const held = kind === 'leaderActive' ? HELD : null;
-    const { epoch } = data as Extract<ZabObservation, { readonly kind: 'epochEstablished' | 'leaderActive' }>;
-    let known = ghost.newest;
-    while (known !== undefined && known.epoch !== epoch) known = known.before;
-    if (known === undefined) {
-      ghost.newest = { epoch, leader, row, before: ghost.newest };
-      return held;
-    }
-    if (known.leader === leader) return held;
-    return { rows: [known.row, row], values: { epoch, leaders: [known.leader, leader] } };
-  },
-});
+  sentence: 'Only one server is ever established as leader of an epoch.',
+  harm: 'election',
+  damage: (p) => `Servers ${p.server} and ${p.other} both lead epoch ${p.value('epoch')}`,
+  consequence: 'Two leaders',
+  violatedBy: [
+    'ZOOKEEPER-1192',
+    'ZOOKEEPER-2959',
+    'epoch-is-round',
+    'observers-count',
+    'epoch-by-old-quorum',
+  ],
+  check: check<Ghost>({
+    watches: ['epochEstablished', 'leaderActive'],
+    init: () => ({ newest: undefined }),
+    copy: ({ newest }) => ({ newest }),
+    observe(ghost, { kind, process: leader, row, data }) {
+      const held = kind === 'leaderActive' ? HELD : null;
+      const { epoch } = data as Extract<
+        ZabObservation,
+        { readonly kind: 'epochEstablished' | 'leaderActive' }
+      >;
+      let known = ghost.newest;
+      while (known !== undefined && known.epoch !== epoch) known = known.before;
+      if (known === undefined) {
+        ghost.newest = { epoch, leader, row, before: ghost.newest };
+        return held;
+      }
+      if (known.leader === leader) return held;
+      return { rows: [known.row, row], values: { epoch, leaders: [known.leader, leader] } };
+    },
+  }),
+} as const satisfies PropertyRecord;

@@ -9,7 +9,6 @@ import {
   HELD,
   type ProcessId,
   type ProcessStates,
-  property,
   type SeenObservation,
   SharedMap,
 } from '../../sim/index.ts';
@@ -19,6 +18,7 @@ import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { isNear } from './nearClients.ts';
 import { type QuietTail, quietTail } from './quietTail.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** Since when a client has sent something at least every half timeout, and when it last did. The pings of stories are no rows. */
 interface Activity {
@@ -42,42 +42,48 @@ const TRUE_RATE_PPM = 1_000_000;
 /** A ping and its report cross two links, each within this part of the timeout. */
 const PART_OF_TIMEOUT = 20;
 
-export const liveSessionsStay = property<Ghost, ZabProcess, Requests, QuietTail>({
+export const liveSessionsStay = {
   name: 'a live session does not expire',
   mood: 'always',
-  watches: [
-    'sessionChanged',
-    'relayed',
-    'relayClosed',
-    'command',
-    'sessionExpired',
-    'clockChange',
-    'fault',
-    'linkCut',
-  ],
-  countsCases: true,
-  init: () => ({ clients: SharedMap.empty(), wrongClocks: [], stalledUs: -1, isHeld: false }),
-  copy: (ghost) => ({ ...ghost }),
-  knows: requests,
-  alsoKnows: quietTail,
-  observe(ghost, seen, states, view, quiet) {
-    const { kind, process, atUs, row, data } = seen;
-    if (kind === 'clockChange' || kind === 'fault' || kind === 'linkCut')
-      noteFault(ghost, seen, quiet, states);
-    else if (kind !== 'sessionExpired') for (const event of view.latest) noteActivity(ghost, event, atUs);
-    else {
-      const expiry = data as Extract<SessionObservation, { readonly kind: 'sessionExpired' }>;
-      if ('isForced' in expiry) return null;
-      const live = view.queues.find(
-        ({ caller }) => caller.session === expiry.session && isHeard(ghost, caller, seen, quiet, states),
-      );
-      return live === undefined
-        ? HELD
-        : { rows: [row], values: { server: process, client: live.caller.client } };
-    }
-    return null;
-  },
-});
+  sentence:
+    'A session does not expire while its client is connected and pings, and its server reaches the leader.',
+  harm: 'clients',
+  damage: 'The session of a connected client expires',
+  violatedBy: ['first-touch-only'],
+  check: check<Ghost, Requests, QuietTail>({
+    watches: [
+      'sessionChanged',
+      'relayed',
+      'relayClosed',
+      'command',
+      'sessionExpired',
+      'clockChange',
+      'fault',
+      'linkCut',
+    ],
+    init: () => ({ clients: SharedMap.empty(), wrongClocks: [], stalledUs: -1, isHeld: false }),
+    copy: (ghost) => ({ ...ghost }),
+    knows: requests,
+    alsoKnows: quietTail,
+    observe(ghost, seen, states, view, quiet) {
+      const { kind, process, atUs, row, data } = seen;
+      if (kind === 'clockChange' || kind === 'fault' || kind === 'linkCut')
+        noteFault(ghost, seen, quiet, states);
+      else if (kind !== 'sessionExpired') for (const event of view.latest) noteActivity(ghost, event, atUs);
+      else {
+        const expiry = data as Extract<SessionObservation, { readonly kind: 'sessionExpired' }>;
+        if ('isForced' in expiry) return null;
+        const live = view.queues.find(
+          ({ caller }) => caller.session === expiry.session && isHeard(ghost, caller, seen, quiet, states),
+        );
+        return live === undefined
+          ? HELD
+          : { rows: [row], values: { server: process, client: live.caller.client } };
+      }
+      return null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function noteActivity(ghost: Ghost, event: RequestEvent, atUs: number): void {
   const { clients } = ghost;

@@ -1,23 +1,8 @@
 /** Places of an election and of a leader's life that a search must reach. */
 import type { StepDownReason } from '../server/observation.ts';
 import { asServer } from '../server/server.ts';
-import { reached } from './reached.ts';
-
-export const voteChanged = reached('vote changed', 'voteChanged');
-
-export const roundAdopted = reached('round adopted', 'roundAdopted');
-
-export const finalizeWaitRenewed = reached('finalize wait renewed', 'finalizeWaitRenewed');
-
-export const finalizeWaitBroken = reached('finalize wait broken', 'finalizeWaitBroken');
-
-export const joinedRunningEnsemble = reached(
-  'joined a running ensemble',
-  'stateChanged',
-  ({ reason }) => reason === 'joinedLeader',
-);
-
-export const challengeLost = reached('challenge lost', 'challengeLost');
+import { ONLY_REACHED, reached } from './reached.ts';
+import type { PropertyRecord } from './record.ts';
 
 const IN_VAIN: readonly StepDownReason[] = [
   'noEpochQuorum',
@@ -26,36 +11,101 @@ const IN_VAIN: readonly StepDownReason[] = [
   'noNewLeaderQuorum',
 ];
 
-export const electedInVain = reached('elected in vain', 'steppedDown', ({ reason }) =>
-  IN_VAIN.includes(reason),
-);
-
-export const steppedDown = reached(
-  'stepped down',
-  'steppedDown',
-  ({ reason }) => reason === 'notSufficientFollowers',
-);
-
-export const counterRolledOver = reached(
-  'counter rolled over',
-  'steppedDown',
-  ({ reason }) => reason === 'zxidRolledOver',
-);
-
-export const twoLeading = reached(
-  'two are LEADING',
-  'stateChanged',
-  ({ to }, process, states) =>
-    to === 'LEADING' &&
-    states.ids.some((id) => id !== process && asServer(states.stateOf(id))?.role.kind === 'leading'),
-);
-
-export const twoEstablished = reached(
-  'two are established',
-  'leaderActive',
-  (_observation, process, states) =>
-    states.ids.some((id) => {
-      const role = asServer(states.stateOf(id))?.role;
-      return id !== process && role?.kind === 'leading' && role.step === 'broadcast';
-    }),
-);
+export const situationsOfElection = [
+  {
+    name: 'vote changed',
+    mood: 'sometimes',
+    sentence: 'A server changes its vote for a better one.',
+    violatedBy: ONLY_REACHED,
+    check: reached('voteChanged'),
+  },
+  {
+    name: 'round adopted',
+    mood: 'sometimes',
+    sentence: 'A server learns of a higher round and starts again in that round.',
+    violatedBy: ONLY_REACHED,
+    check: reached('roundAdopted'),
+  },
+  {
+    name: 'finalize wait renewed',
+    mood: 'sometimes',
+    title: 'last wait restarted',
+    sentence: 'A message that changes nothing makes a server wait again before it decides.',
+    violatedBy: ONLY_REACHED,
+    check: reached('finalizeWaitRenewed'),
+  },
+  {
+    name: 'finalize wait broken',
+    mood: 'sometimes',
+    title: 'last wait interrupted',
+    sentence: 'A better vote arrives just before a server decides.',
+    violatedBy: ONLY_REACHED,
+    check: reached('finalizeWaitBroken'),
+  },
+  {
+    name: 'joined a running ensemble',
+    mood: 'sometimes',
+    sentence: 'A server finds an active leader and joins it, whatever its own vote was.',
+    violatedBy: ONLY_REACHED,
+    check: reached('stateChanged', ({ reason }) => reason === 'joinedLeader'),
+  },
+  {
+    name: 'challenge lost',
+    mood: 'sometimes',
+    title: 'connection left to the higher id',
+    sentence:
+      'A server drops a connection that it opened, because the server with the higher id connects instead.',
+    violatedBy: ONLY_REACHED,
+    check: reached('challengeLost'),
+  },
+  {
+    name: 'elected in vain',
+    mood: 'sometimes',
+    title: 'elected but not established',
+    sentence: 'A server is elected, and gives up before it is established as leader.',
+    violatedBy: ONLY_REACHED,
+    check: reached('steppedDown', ({ reason }) => IN_VAIN.includes(reason)),
+  },
+  {
+    name: 'stepped down',
+    mood: 'sometimes',
+    sentence: 'An established leader has lost its quorum and steps down.',
+    violatedBy: ONLY_REACHED,
+    check: reached('steppedDown', ({ reason }) => reason === 'notSufficientFollowers'),
+  },
+  {
+    name: 'counter rolled over',
+    mood: 'sometimes',
+    title: 'zxid counter used up',
+    sentence: 'A leader has used every zxid of its epoch and steps down, so that a new epoch begins.',
+    violatedBy: ONLY_REACHED,
+    check: reached('steppedDown', ({ reason }) => reason === 'zxidRolledOver'),
+  },
+  {
+    name: 'two are LEADING',
+    mood: 'sometimes',
+    title: 'two servers are LEADING',
+    sentence: 'A server becomes LEADING while another still is.',
+    violatedBy: ONLY_REACHED,
+    check: reached(
+      'stateChanged',
+      ({ to }, process, states) =>
+        to === 'LEADING' &&
+        states.ids.some((id) => id !== process && asServer(states.stateOf(id))?.role.kind === 'leading'),
+    ),
+  },
+  {
+    name: 'two are established',
+    mood: 'sometimes',
+    title: 'two leaders are established',
+    sentence:
+      'A leader is established while the leader of an older epoch does not know yet that it was replaced.',
+    violatedBy: ONLY_REACHED,
+    check: reached('leaderActive', (_observation, process, states) =>
+      states.ids.some((id) => {
+        const role = asServer(states.stateOf(id))?.role;
+        return id !== process && role?.kind === 'leading' && role.step === 'broadcast';
+      }),
+    ),
+  },
+] as const satisfies readonly PropertyRecord[];

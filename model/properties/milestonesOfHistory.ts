@@ -1,106 +1,154 @@
 /** Places of synchronisation, broadcast and recovery that a search must reach. */
-import { type Property, property } from '../../sim/index.ts';
+import type { Finding } from '../../sim/index.ts';
 import type { StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer } from '../server/server.ts';
 import { counterOf } from '../zxid.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
 import { linksUpTo } from './chain.ts';
-import { reached } from './reached.ts';
+import { ONLY_REACHED, reached } from './reached.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
-export const epochRefused = reached('epoch refused', 'epochRefused');
-
-export const learnerAhead = reached('learner ahead', 'learnerAhead');
-
-export const syncedByDiff = reached(
-  'synchronised by DIFF',
-  'syncDecided',
-  ({ mode, committed }) => mode === 'DIFF' && committed > 0,
-);
-
-export const syncedFromDisk = reached(
-  'synchronised from disk',
-  'syncDecided',
-  ({ rule }) => rule === 'onDisk',
-);
-
-export const syncedBySnap = reached('synchronised by SNAP', 'syncReceived', ({ mode }) => mode === 'SNAP');
-
-export const truncated = reached('history truncated', 'truncated', ({ removed }) => removed.length > 0);
-
-export const joinedUnderLoad = reached(
-  'joined under load',
-  'syncDecided',
-  ({ outstanding }) => outstanding > 0,
-);
-
-export const observerSynced = reached(
-  'observer up to date',
-  'learnerActive',
-  (_observation, process, states) => asServer(states.stateOf(process))?.role.kind === 'observing',
-);
-
-export const newLeaderAckMistaken = reached(
-  'ACK of NEWLEADER mistaken',
-  'newLeaderAcked',
-  ({ counted, zxid }) => !counted && counterOf(zxid) > 0,
-);
-
-export const fastForwarded = reached('logged transactions applied', 'fastForwarded');
-
-export const deliveredBeforeSynced = reached(
-  'delivered before synced',
-  'delivered',
-  ({ zxid }, process, states) => {
-    const stored = states.diskOf(process).durable.log.last() as StoredRecord | undefined;
-    return asServer(states.stateOf(process))?.role.kind !== 'looking' && (stored?.record.zxid ?? 0) < zxid;
+export const situationsOfHistory = [
+  {
+    name: 'epoch refused',
+    mood: 'sometimes',
+    sentence: 'A server has accepted a newer epoch than the leader that it connects to.',
+    violatedBy: ONLY_REACHED,
+    check: reached('epochRefused'),
   },
-);
-
-export const snapshotByCount = reached(
-  'snapshot by count',
-  'snapshotTaken',
-  ({ reason }) => reason === 'snapCount',
-);
-
-export const slowFollowerDropped = reached(
-  'slow follower dropped',
-  'learnerDropped',
-  ({ reason }) => reason === 'proposalTimeout',
-);
-
-/** Source: Zab's initial history: whatever the new leader has logged, a quorum takes over. */
-export const proposalSurvives = property<null, ZabProcess, Course>({
-  name: 'a proposal survives its leader',
-  mood: 'sometimes',
-  watches: COMMITTING,
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, _states, { committed: { committed }, committedBefore }) {
-    const isFirst = committedBefore === 0;
-    if (seen.kind !== 'leaderActive' || isFirst || committed.length === committedBefore) return null;
-    return { rows: [seen.row], values: { server: seen.process, zxid: committed.last()?.record.zxid } };
+  {
+    name: 'learner ahead',
+    mood: 'sometimes',
+    title: 'server ahead of its leader',
+    sentence: 'A leader drops a server whose history is newer than its own.',
+    violatedBy: ONLY_REACHED,
+    check: reached('learnerAhead'),
   },
-});
-
-/** Source: it was on fewer disks than a quorum, so no client can have an answer to it. */
-export const proposalLost = property<null, ZabProcess, Course>({
-  name: 'a proposal is lost',
-  mood: 'sometimes',
-  watches: [...COMMITTING, 'truncated', 'databaseReplaced'],
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, _states, { committed: { committed } }): ReturnType<Property<ZabProcess>['observe']> {
-    const observation = seen.data as ZabObservation;
-    const found = { rows: [seen.row], values: { server: seen.process } };
-    if (observation.kind === 'databaseReplaced')
-      return observation.mode === 'SNAP' && observation.common < observation.before ? found : null;
-    if (observation.kind !== 'truncated') return null;
-    const isCommitted = (zxid: number): boolean =>
-      committed.at(linksUpTo(committed, zxid) - 1)?.record.zxid === zxid;
-    return observation.removed.some((zxid) => !isCommitted(zxid)) ? found : null;
+  {
+    name: 'synchronised by DIFF',
+    mood: 'sometimes',
+    sentence: 'A learner gets the transactions that it lacks.',
+    violatedBy: ONLY_REACHED,
+    check: reached('syncDecided', ({ mode, committed }) => mode === 'DIFF' && committed > 0),
   },
-});
+  {
+    name: 'synchronised from disk',
+    mood: 'sometimes',
+    sentence: "A learner gets transactions that only the leader's log on disk still has.",
+    violatedBy: ONLY_REACHED,
+    check: reached('syncDecided', ({ rule }) => rule === 'onDisk'),
+  },
+  {
+    name: 'synchronised by SNAP',
+    mood: 'sometimes',
+    sentence: 'A learner gets the whole database.',
+    violatedBy: ONLY_REACHED,
+    check: reached('syncReceived', ({ mode }) => mode === 'SNAP'),
+  },
+  {
+    name: 'history truncated',
+    mood: 'sometimes',
+    sentence: 'A learner removes uncommitted transactions from its log.',
+    violatedBy: ONLY_REACHED,
+    check: reached('truncated', ({ removed }) => removed.length > 0),
+  },
+  {
+    name: 'joined under load',
+    mood: 'sometimes',
+    sentence: 'A learner joins during writes, and gets the open proposals before NEWLEADER.',
+    violatedBy: ONLY_REACHED,
+    check: reached('syncDecided', ({ outstanding }) => outstanding > 0),
+  },
+  {
+    name: 'observer up to date',
+    mood: 'sometimes',
+    sentence: 'An observer is synchronised and serves clients.',
+    violatedBy: ONLY_REACHED,
+    check: reached(
+      'learnerActive',
+      (_observation, process, states) => asServer(states.stateOf(process))?.role.kind === 'observing',
+    ),
+  },
+  {
+    name: 'ACK of NEWLEADER mistaken',
+    mood: 'sometimes',
+    title: 'late NEWLEADER ACK not counted',
+    sentence:
+      'A leader takes the ACK of a proposal for the ACK of NEWLEADER, and does not count it (ZOOKEEPER-4685).',
+    violatedBy: ONLY_REACHED,
+    check: reached('newLeaderAcked', ({ counted, zxid }) => !counted && counterOf(zxid) > 0),
+  },
+  {
+    name: 'logged transactions applied',
+    mood: 'sometimes',
+    sentence: 'At the end of a role, a server applies everything in its log, committed or not.',
+    violatedBy: ONLY_REACHED,
+    check: reached('fastForwarded'),
+  },
+  {
+    name: 'delivered before synced',
+    mood: 'sometimes',
+    title: 'applied before synced',
+    sentence: 'A server applies a transaction that is on the disks of others but not yet on its own.',
+    violatedBy: ONLY_REACHED,
+    check: reached('delivered', ({ zxid }, process, states) => {
+      const stored = states.diskOf(process).durable.log.last() as StoredRecord | undefined;
+      return asServer(states.stateOf(process))?.role.kind !== 'looking' && (stored?.record.zxid ?? 0) < zxid;
+    }),
+  },
+  {
+    name: 'snapshot by count',
+    mood: 'sometimes',
+    title: 'snapshot after snapCount transactions',
+    sentence: 'A server has logged enough transactions to take a snapshot and start a new log file.',
+    violatedBy: ONLY_REACHED,
+    check: reached('snapshotTaken', ({ reason }) => reason === 'snapCount'),
+  },
+  {
+    name: 'slow follower dropped',
+    mood: 'sometimes',
+    sentence: 'A leader drops a follower that answers pings but acknowledges a proposal too late.',
+    violatedBy: ONLY_REACHED,
+    check: reached('learnerDropped', ({ reason }) => reason === 'proposalTimeout'),
+  },
+  /** Source: Zab's initial history: whatever the new leader has logged, a quorum takes over. */
+  {
+    name: 'a proposal survives its leader',
+    mood: 'sometimes',
+    sentence: 'A transaction that an old leader proposed but did not commit is committed by a new leader.',
+    violatedBy: ONLY_REACHED,
+    check: statelessCheck<Course>({
+      watches: COMMITTING,
+      knows: course,
+      observe(_ghost, seen, _states, { committed: { committed }, committedBefore }) {
+        const isFirst = committedBefore === 0;
+        if (seen.kind !== 'leaderActive' || isFirst || committed.length === committedBefore) return null;
+        return { rows: [seen.row], values: { server: seen.process, zxid: committed.last()?.record.zxid } };
+      },
+    }),
+  },
+  /** Source: it was on fewer disks than a quorum, so no client can have an answer to it. */
+  {
+    name: 'a proposal is lost',
+    mood: 'sometimes',
+    sentence:
+      'A transaction that an old leader proposed but did not commit is removed from the log or the memory of a server.',
+    violatedBy: ONLY_REACHED,
+    check: statelessCheck<Course>({
+      watches: [...COMMITTING, 'truncated', 'databaseReplaced'],
+      knows: course,
+      observe(_ghost, seen, _states, { committed: { committed } }): Finding | null {
+        const observation = seen.data as ZabObservation;
+        const found = { rows: [seen.row], values: { server: seen.process } };
+        if (observation.kind === 'databaseReplaced')
+          return observation.mode === 'SNAP' && observation.common < observation.before ? found : null;
+        if (observation.kind !== 'truncated') return null;
+        const isCommitted = (zxid: number): boolean =>
+          committed.at(linksUpTo(committed, zxid) - 1)?.record.zxid === zxid;
+        return observation.removed.some((zxid) => !isCommitted(zxid)) ? found : null;
+      },
+    }),
+  },
+] as const satisfies readonly PropertyRecord[];

@@ -1,6 +1,6 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import type { ZabProcess } from '../server/server.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** The highest epoch that a leader has received while it looks for its own. */
 interface Promised {
@@ -22,38 +22,48 @@ interface Ghost {
  *
  * Source: Zab paper, Phase 1, step l.1.1: e' is later than every epoch received in CEPOCH. `Leader.getEpochToPropose`; ZOOKEEPER-1343.
  */
-export const newEpochIsLater = property<Ghost, ZabProcess>({
+export const newEpochIsLater = {
   name: 'new epoch is later',
   mood: 'always',
-  countsCases: true,
-  watches: ['leaderStarts', 'learnerRegistered', 'epochProposed'],
-  init: () => ({ promised: [] }),
-  copy: ({ promised }) => ({ promised }),
-  observe(ghost, { process: leader, row, data }) {
-    const observation = data as ZabObservation;
-    switch (observation.kind) {
-      case 'leaderStarts':
-        setPromised(ghost, leader, { epoch: observation.acceptedEpoch, by: leader, row });
-        return null;
-      case 'learnerRegistered': {
-        const { learner: by, acceptedEpoch: epoch } = observation;
-        const before = ghost.promised[leader];
-        if (before !== undefined && epoch > before.epoch) setPromised(ghost, leader, { epoch, by, row });
-        return null;
+  title: 'a new epoch is higher',
+  sentence:
+    'A leader proposes an epoch above every epoch that it, or a server that had connected to it, has accepted.',
+  harm: 'election',
+  damage: (p) => `Server ${p.leader} proposes epoch ${p.value('epoch')}, which was already promised`,
+  violatedBy: ['ZOOKEEPER-1343'],
+  check: check<Ghost>({
+    watches: ['leaderStarts', 'learnerRegistered', 'epochProposed'],
+    init: () => ({ promised: [] }),
+    copy: ({ promised }) => ({ promised }),
+    observe(ghost, { process: leader, row, data }) {
+      const observation = data as ZabObservation;
+      switch (observation.kind) {
+        case 'leaderStarts':
+          setPromised(ghost, leader, { epoch: observation.acceptedEpoch, by: leader, row });
+          return null;
+        case 'learnerRegistered': {
+          const { learner: by, acceptedEpoch: epoch } = observation;
+          const before = ghost.promised[leader];
+          if (before !== undefined && epoch > before.epoch) setPromised(ghost, leader, { epoch, by, row });
+          return null;
+        }
+        case 'epochProposed': {
+          const { epoch } = observation;
+          const before = ghost.promised[leader];
+          setPromised(ghost, leader, undefined);
+          if (before === undefined) return null;
+          if (epoch > before.epoch) return HELD;
+          return {
+            rows: [before.row, row],
+            values: { leader, epoch, promised: before.epoch, by: before.by },
+          };
+        }
+        default:
+          return null;
       }
-      case 'epochProposed': {
-        const { epoch } = observation;
-        const before = ghost.promised[leader];
-        setPromised(ghost, leader, undefined);
-        if (before === undefined) return null;
-        if (epoch > before.epoch) return HELD;
-        return { rows: [before.row, row], values: { leader, epoch, promised: before.epoch, by: before.by } };
-      }
-      default:
-        return null;
-    }
-  },
-});
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function setPromised(ghost: Ghost, leader: number, promised: Promised | undefined): void {
   const all = ghost.promised.slice();

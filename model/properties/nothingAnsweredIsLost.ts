@@ -1,4 +1,4 @@
-import { HELD, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { beginsWith, firstDifference, linksUpTo } from './chain.ts';
@@ -6,6 +6,7 @@ import { type CommittedBefore, committedBefore, lackedOf } from './committedBefo
 import { type Course, course } from './course.ts';
 import { type Sequences, treeOf } from './sequences.ts';
 import { type Answered, answeredIn, REPLYING } from '../client/outcomes/replies.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   /** What was answered before the run; null until a server starts. */
@@ -28,46 +29,53 @@ interface Ghost {
  *
  * Source: `Leader.tryToCommit` commits before anybody answers; what a client has seen, no crash may undo.
  */
-export const nothingAnsweredIsLost = property<Ghost, ZabProcess, Course>({
+export const nothingAnsweredIsLost = {
   name: 'nothing answered is lost',
   mood: 'always',
-  countsCases: true,
-  watches: ['start', 'leaderActive', 'phaseChanged', ...REPLYING],
-  init: () => ({
-    before: null,
-    perhapsBefore: [],
-    promised: 0,
-    row: -1,
-    epoch: -1,
-    leader: 0,
-    leaderRow: -1,
+  sentence: 'Every write that a client got an answer to is in the history of each later leader.',
+  harm: 'lost',
+  damage: (p) => `The answered write ${p.entry} is lost`,
+  consequence: 'An answered write is lost',
+  about: ['loss', 'answers'],
+  violatedBy: ['vote-ignores-zxid', 'ZOOKEEPER-2845', 'ack-outlives-log'],
+  check: check<Ghost, Course>({
+    watches: ['start', 'leaderActive', 'phaseChanged', ...REPLYING],
+    init: () => ({
+      before: null,
+      perhapsBefore: [],
+      promised: 0,
+      row: -1,
+      epoch: -1,
+      leader: 0,
+      leaderRow: -1,
+    }),
+    copy: ({ before, perhapsBefore, promised, row, epoch, leader, leaderRow }) => ({
+      before,
+      perhapsBefore,
+      promised,
+      row,
+      epoch,
+      leader,
+      leaderRow,
+    }),
+    knows: course,
+    observe(ghost, seen, states, { sequences }) {
+      if (seen.kind === 'start' && ghost.before === null && asServer(states.stateOf(seen.process)) !== null) {
+        ghost.before = committedBefore(seen.process, states);
+        ghost.perhapsBefore = committedBefore(seen.process, states, 'held');
+      }
+      const reply = answeredIn(seen);
+      if (reply !== null) return answered(ghost, sequences, seen.row, reply);
+      const epoch = epochBegunIn(seen, states);
+      if (epoch === null) return null;
+      if (epoch < ghost.epoch) return null; // Established late, with a history that its successor has.
+      ghost.epoch = epoch;
+      ghost.leader = seen.process;
+      ghost.leaderRow = seen.row;
+      return lost(ghost, sequences, states);
+    },
   }),
-  copy: ({ before, perhapsBefore, promised, row, epoch, leader, leaderRow }) => ({
-    before,
-    perhapsBefore,
-    promised,
-    row,
-    epoch,
-    leader,
-    leaderRow,
-  }),
-  knows: course,
-  observe(ghost, seen, states, { sequences }) {
-    if (seen.kind === 'start' && ghost.before === null && asServer(states.stateOf(seen.process)) !== null) {
-      ghost.before = committedBefore(seen.process, states);
-      ghost.perhapsBefore = committedBefore(seen.process, states, 'held');
-    }
-    const reply = answeredIn(seen);
-    if (reply !== null) return answered(ghost, sequences, seen.row, reply);
-    const epoch = epochBegunIn(seen, states);
-    if (epoch === null) return null;
-    if (epoch < ghost.epoch) return null; // Established late, with a history that its successor has.
-    ghost.epoch = epoch;
-    ghost.leader = seen.process;
-    ghost.leaderRow = seen.row;
-    return lost(ghost, sequences, states);
-  },
-});
+} as const satisfies PropertyRecord;
 
 /** @returns The epoch of a leader that is established in a row, or 0 for a standalone server that begins to serve. */
 function epochBegunIn(

@@ -1,8 +1,9 @@
-import { HELD, property, type ProcessStates } from '../../sim/index.ts';
+import { HELD, type ProcessStates } from '../../sim/index.ts';
 import { isQuorum } from '../protocol/election/tally.ts';
 import { backersOf } from '../server/leader.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Leadership {
   readonly id: number;
@@ -20,36 +21,43 @@ interface Ghost {
  * it. Then 3 has lost its quorum. What must not be is that both are backed at once. What a quorum is, each leader judges as it did when
  * it decided (docs/decisions/0002).
  */
-export const oneBackedLeader = property<Ghost, ZabProcess>({
+export const oneBackedLeader = {
   name: 'one backed leader',
   mood: 'always',
-  countsCases: true,
-  watches: ['stateChanged', 'voteChanged', 'roundStart', 'roundAdopted'],
-  init: () => ({ leaders: [] }),
-  copy: ({ leaders }) => ({ leaders }),
-  observe(ghost, { process, row, data }, states) {
-    const observation = data as ZabObservation;
-    if (observation.kind === 'stateChanged') {
-      const others = ghost.leaders.filter(({ id }) => id !== process);
-      ghost.leaders = observation.to === 'LEADING' ? [...others, { id: process, row }] : others;
-    }
-    const held = observation.kind === 'stateChanged' && observation.to === 'LEADING' ? HELD : null;
-    if (ghost.leaders.length < 2) return held;
-    const backed = ghost.leaders.filter(({ id }) => isBacked(id, states));
-    for (const [index, one] of backed.entries()) {
-      const other = backed.find(
-        ({ id }, later) => later > index && roundOf(id, states) === roundOf(one.id, states),
-      );
-      if (other === undefined) continue;
-      const round = roundOf(one.id, states);
-      return {
-        rows: [...new Set([one.row, other.row, row])],
-        values: { leaders: [one.id, other.id], round },
-      };
-    }
-    return held;
-  },
-});
+  title: 'one elected leader per round',
+  sentence: 'No two servers lead in the same round, each with the votes of a quorum.',
+  harm: 'election',
+  damage: (p) => `Servers ${p.server} and ${p.other} are both elected in one round`,
+  consequence: 'Two leaders',
+  violatedBy: ['half-is-a-quorum', 'decide-without-quorum'],
+  check: check<Ghost>({
+    watches: ['stateChanged', 'voteChanged', 'roundStart', 'roundAdopted'],
+    init: () => ({ leaders: [] }),
+    copy: ({ leaders }) => ({ leaders }),
+    observe(ghost, { process, row, data }, states) {
+      const observation = data as ZabObservation;
+      if (observation.kind === 'stateChanged') {
+        const others = ghost.leaders.filter(({ id }) => id !== process);
+        ghost.leaders = observation.to === 'LEADING' ? [...others, { id: process, row }] : others;
+      }
+      const held = observation.kind === 'stateChanged' && observation.to === 'LEADING' ? HELD : null;
+      if (ghost.leaders.length < 2) return held;
+      const backed = ghost.leaders.filter(({ id }) => isBacked(id, states));
+      for (const [index, one] of backed.entries()) {
+        const other = backed.find(
+          ({ id }, later) => later > index && roundOf(id, states) === roundOf(one.id, states),
+        );
+        if (other === undefined) continue;
+        const round = roundOf(one.id, states);
+        return {
+          rows: [...new Set([one.row, other.row, row])],
+          values: { leaders: [one.id, other.id], round },
+        };
+      }
+      return held;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function isBacked(id: number, states: ProcessStates<ZabProcess>): boolean {
   const server = asServer(states.stateOf(id));

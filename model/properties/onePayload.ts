@@ -1,10 +1,12 @@
 /** A zxid stands for one transaction, wherever and whenever. Only a standalone server reuses the zxid of one that it lost in a crash. */
-import { HELD, property, SharedLog } from '../../sim/index.ts';
+import { HELD, SharedLog } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { isStandalone, type ZabProcess } from '../server/server.ts';
+import { isStandalone } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { countUpTo, isSameRecord } from './chain.ts';
+import { twoPayloads } from './harm.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Entry {
   readonly record: LogRecord;
@@ -27,34 +29,45 @@ const zxidOfEntry = ({ record }: Entry): Zxid => record.zxid;
 /**
  * Source: the ghost map from zxid to payload: "one leader per epoch" seen from its effect, and sharper. ZOOKEEPER-335 and 1277 break it.
  */
-export const onePayloadAZxid = property<Ghost, ZabProcess>({
+export const onePayloadAZxid = {
   name: 'one payload a zxid',
   mood: 'always',
-  countsCases: true,
-  watches: ['proposed'],
-  init: () => ({ newest: undefined }),
-  copy: ({ newest }) => ({ newest }),
-  observe(ghost, { process, row, data }, states) {
-    if (isStandalone(states.stateOf(process))) return null;
-    const { record } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
-    return judged(ghost, process, { record, row }) ?? HELD;
-  },
-});
+  title: 'one transaction per zxid',
+  sentence: 'No two different transactions are proposed with the same zxid.',
+  harm: 'disagree',
+  damage: twoPayloads,
+  violatedBy: ['ZOOKEEPER-335'],
+  check: check<Ghost>({
+    watches: ['proposed'],
+    init: () => ({ newest: undefined }),
+    copy: ({ newest }) => ({ newest }),
+    observe(ghost, { process, row, data }, states) {
+      if (isStandalone(states.stateOf(process))) return null;
+      const { record } = data as Extract<ZabObservation, { readonly kind: 'proposed' }>;
+      return judged(ghost, process, { record, row }) ?? HELD;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** Source: log matching, of Raft; for logs that are written from the same proposals it is the same claim, made where it does harm. */
-export const logMatching = property<Ghost, ZabProcess>({
+export const logMatching = {
   name: 'log matching',
   mood: 'always',
-  countsCases: true,
-  watches: ['appended'],
-  init: () => ({ newest: undefined }),
-  copy: ({ newest }) => ({ newest }),
-  observe(ghost, { process, row, data }, states) {
-    if (isStandalone(states.stateOf(process))) return null;
-    const { record } = data as Extract<ZabObservation, { readonly kind: 'appended' }>;
-    return judged(ghost, process, { record, row });
-  },
-});
+  sentence: 'If two logs both have a zxid, they have the same transaction there.',
+  harm: 'disagree',
+  damage: twoPayloads,
+  violatedBy: ['ZOOKEEPER-335'],
+  check: check<Ghost>({
+    watches: ['appended'],
+    init: () => ({ newest: undefined }),
+    copy: ({ newest }) => ({ newest }),
+    observe(ghost, { process, row, data }, states) {
+      if (isStandalone(states.stateOf(process))) return null;
+      const { record } = data as Extract<ZabObservation, { readonly kind: 'appended' }>;
+      return judged(ghost, process, { record, row });
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** @returns Null if it is the first transaction with its zxid. */
 function judged(ghost: Ghost, server: number, entry: Entry) {

@@ -1,7 +1,7 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { VoteCompared } from '../server/electionObservation.ts';
-import type { ZabProcess } from '../server/server.ts';
 import { isSameVote, type Vote } from '../server/vote.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** Two votes that a server compared, linked to the pair before. */
 interface Preference {
@@ -22,27 +22,33 @@ interface Ghost {
 }
 
 /** Otherwise each of two servers adopts the other's vote, without end (ZOOKEEPER-1419). */
-export const orderOfVotes = property<Ghost, ZabProcess>({
+export const orderOfVotes = {
   name: 'order of votes',
   mood: 'always',
-  countsCases: true,
-  watches: ['voteCompared'],
-  init: () => ({ newest: undefined, count: 0, previous: undefined }),
-  copy: ({ newest, count, previous }) => ({ newest, count, previous }),
-  observe(ghost, { row, data }) {
-    const { accepted, theirs: better, mine: worse } = data as VoteCompared;
-    if (!accepted || worse === null) return null;
-    for (const newest of [ghost.newest, ghost.previous]) {
-      for (let known = newest; known !== undefined; known = known.before) {
-        if (isSameVote(known.better, better) && isSameVote(known.worse, worse)) return HELD;
-        if (isSameVote(known.better, worse) && isSameVote(known.worse, better))
-          return { rows: [known.row, row], values: { votes: [better, worse] } };
+  title: 'vote order is consistent',
+  sentence: 'No vote is both better and worse than another.',
+  harm: 'election',
+  damage: 'Two votes each beat the other, so the election cannot end',
+  violatedBy: ['ZOOKEEPER-1419'],
+  check: check<Ghost>({
+    watches: ['voteCompared'],
+    init: () => ({ newest: undefined, count: 0, previous: undefined }),
+    copy: ({ newest, count, previous }) => ({ newest, count, previous }),
+    observe(ghost, { row, data }) {
+      const { accepted, theirs: better, mine: worse } = data as VoteCompared;
+      if (!accepted || worse === null) return null;
+      for (const newest of [ghost.newest, ghost.previous]) {
+        for (let known = newest; known !== undefined; known = known.before) {
+          if (isSameVote(known.better, better) && isSameVote(known.worse, worse)) return HELD;
+          if (isSameVote(known.better, worse) && isSameVote(known.worse, better))
+            return { rows: [known.row, row], values: { votes: [better, worse] } };
+        }
       }
-    }
-    const isFull = ghost.count === KEPT;
-    if (isFull) ghost.previous = ghost.newest;
-    ghost.newest = { better, worse, row, before: isFull ? undefined : ghost.newest };
-    ghost.count = isFull ? 1 : ghost.count + 1;
-    return HELD;
-  },
-});
+      const isFull = ghost.count === KEPT;
+      if (isFull) ghost.previous = ghost.newest;
+      ghost.newest = { better, worse, row, before: isFull ? undefined : ghost.newest };
+      ghost.count = isFull ? 1 : ghost.count + 1;
+      return HELD;
+    },
+  }),
+} as const satisfies PropertyRecord;

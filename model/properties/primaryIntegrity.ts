@@ -1,4 +1,4 @@
-import { HELD, type ProcessStates, property, type SharedLog } from '../../sim/index.ts';
+import { HELD, type ProcessStates, type SharedLog } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import type { ZabProcess } from '../server/server.ts';
@@ -6,6 +6,8 @@ import { epochOf, makeZxid } from '../zxid.ts';
 import { beginsWith, type Chain, firstDifference, indexOfRecord, isSameRecord, linksUpTo } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { SERVING, treeOf } from './sequences.ts';
+import { lacksCommitted } from './harm.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** A leader, from its first proposal on. A list, the newest first. */
 interface Broadcasting {
@@ -22,31 +24,37 @@ interface Ghost {
 }
 
 /** Source: Primary integrity of the Zab paper. */
-export const primaryIntegrity = property<Ghost, ZabProcess, Course>({
+export const primaryIntegrity = {
   name: 'primary integrity',
   mood: 'always',
-  countsCases: true,
-  watches: [...SERVING, 'proposed'],
-  init: () => ({ newest: undefined }),
-  copy: ({ newest }) => ({ newest }),
-  knows: course,
-  observe(ghost, seen, states, { delivered, sequences }) {
-    if (seen.kind === 'proposed') return begins(ghost, sequences.longest, seen, states);
-    if (delivered === null) return null;
-    let index = delivered.at;
-    for (const record of delivered.records) {
-      const lacking = whoLacks(ghost.newest, record, index++);
-      if (lacking === null) continue;
-      const { leader, epoch, row } = lacking;
-      return {
-        rows: [row, seen.row],
-        values: { server: delivered.server, zxid: record.zxid, leader, epoch },
-      };
-    }
-    const [first] = delivered.records;
-    return first !== undefined && epochOf(first.zxid) < (ghost.newest?.epoch ?? 0) ? HELD : null;
-  },
-});
+  sentence:
+    'Before its first proposal, a leader has applied every transaction of older epochs that any server ever applies.',
+  harm: 'lost',
+  damage: lacksCommitted,
+  violatedBy: ['ZOOKEEPER-2845', 'epoch-not-in-zxid'],
+  check: check<Ghost, Course>({
+    watches: [...SERVING, 'proposed'],
+    init: () => ({ newest: undefined }),
+    copy: ({ newest }) => ({ newest }),
+    knows: course,
+    observe(ghost, seen, states, { delivered, sequences }) {
+      if (seen.kind === 'proposed') return begins(ghost, sequences.longest, seen, states);
+      if (delivered === null) return null;
+      let index = delivered.at;
+      for (const record of delivered.records) {
+        const lacking = whoLacks(ghost.newest, record, index++);
+        if (lacking === null) continue;
+        const { leader, epoch, row } = lacking;
+        return {
+          rows: [row, seen.row],
+          values: { server: delivered.server, zxid: record.zxid, leader, epoch },
+        };
+      }
+      const [first] = delivered.records;
+      return first !== undefined && epochOf(first.zxid) < (ghost.newest?.epoch ?? 0) ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** The first proposal of a leader: it must have all that has been delivered of older epochs. */
 function begins(

@@ -1,12 +1,13 @@
 /** In which order a server delivers what leaders proposed. */
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
-import type { ZabProcess } from '../server/server.ts';
 import { epochOf } from '../zxid.ts';
 import { indexOfRecord, isSameRecord } from './chain.ts';
 import { type Course, course } from './course.ts';
 import { PROPOSING, proposerOf } from './proposals.ts';
 import { type Delivered, SERVING, treeOf } from './sequences.ts';
+import { outOfOrder } from './harm.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
  * For all pairs of proposals of one leader. (The formula of the TLA+ specifications says "there are two such that", which is always true: the
@@ -14,36 +15,39 @@ import { type Delivered, SERVING, treeOf } from './sequences.ts';
  *
  * Source: Local primary order of the Zab paper.
  */
-export const localPrimaryOrder = property<null, ZabProcess, Course>({
+export const localPrimaryOrder = {
   name: 'local primary order',
   mood: 'always',
-  countsCases: true,
-  watches: [...SERVING, ...PROPOSING],
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, states, { delivered, proposals }) {
-    if (delivered === null) return null;
-    const { server, records } = delivered;
-    const history = treeOf(server, states)?.history;
-    let last = delivered.before;
-    let hasPair = false;
-    for (const record of records) {
-      const { primary, index } = proposerOf(proposals, record) ?? { primary: null, index: 0 };
-      const expected = primary?.proposed.at(index - 1);
-      const has = (one: LogRecord): boolean => history !== undefined && indexOfRecord(history, one) >= 0;
-      const isMissing = expected !== undefined && !(last && isSameRecord(last, expected)) && !has(expected);
-      const isOvertaken = delivered.isLate && last !== undefined && isLater(primary?.proposed, last, index);
-      if (isMissing || isOvertaken) {
-        const values = { server, zxid: record.zxid, before: expected?.zxid, last: last?.zxid };
-        return { rows: [seen.row], values };
+  sentence: 'A server applies the proposals of a leader in the order in which they were made, without gaps.',
+  harm: 'disagree',
+  damage: outOfOrder,
+  violatedBy: ['ZOOKEEPER-1319'],
+  check: statelessCheck<Course>({
+    watches: [...SERVING, ...PROPOSING],
+    knows: course,
+    observe(_ghost, seen, states, { delivered, proposals }) {
+      if (delivered === null) return null;
+      const { server, records } = delivered;
+      const history = treeOf(server, states)?.history;
+      let last = delivered.before;
+      let hasPair = false;
+      for (const record of records) {
+        const { primary, index } = proposerOf(proposals, record) ?? { primary: null, index: 0 };
+        const expected = primary?.proposed.at(index - 1);
+        const has = (one: LogRecord): boolean => history !== undefined && indexOfRecord(history, one) >= 0;
+        const isMissing = expected !== undefined && !(last && isSameRecord(last, expected)) && !has(expected);
+        const isOvertaken = delivered.isLate && last !== undefined && isLater(primary?.proposed, last, index);
+        if (isMissing || isOvertaken) {
+          const values = { server, zxid: record.zxid, before: expected?.zxid, last: last?.zxid };
+          return { rows: [seen.row], values };
+        }
+        hasPair ||= expected !== undefined;
+        last = record;
       }
-      hasPair ||= expected !== undefined;
-      last = record;
-    }
-    return hasPair ? HELD : null;
-  },
-});
+      return hasPair ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** @returns Whether a record is a proposal of the same leader, after the one at `index`. */
 const isLater = (
@@ -53,21 +57,24 @@ const isLater = (
 ): boolean => proposed !== undefined && indexOfRecord(proposed, record) > index;
 
 /** Source: Global primary order of the Zab paper. */
-export const globalPrimaryOrder = property<null, ZabProcess, Course>({
+export const globalPrimaryOrder = {
   name: 'global primary order',
   mood: 'always',
-  countsCases: true,
-  watches: SERVING,
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, _states, { delivered }) {
-    if (delivered === null) return null;
-    const late = fromOlderEpoch(delivered);
-    if (late === null) return spansEpochs(delivered) ? HELD : null;
-    return { rows: [seen.row], values: late };
-  },
-});
+  sentence: 'A server applies the proposals of an older epoch before those of a newer one.',
+  harm: 'disagree',
+  damage: outOfOrder,
+  violatedBy: ['epoch-is-round'],
+  check: statelessCheck<Course>({
+    watches: SERVING,
+    knows: course,
+    observe(_ghost, seen, _states, { delivered }) {
+      if (delivered === null) return null;
+      const late = fromOlderEpoch(delivered);
+      if (late === null) return spansEpochs(delivered) ? HELD : null;
+      return { rows: [seen.row], values: late };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function spansEpochs({ before, records }: Delivered): boolean {
   const first = before ?? records[0];

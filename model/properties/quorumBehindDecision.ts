@@ -1,7 +1,8 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import { hasBothQuorums } from '../server/roles/reconfigState.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer } from '../server/server.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   /** The round in which each server is; index: sid. */
@@ -12,28 +13,39 @@ interface Ghost {
  * Followers are not asked: following a server that no quorum elected costs time, but no safety. Nor are the rounds of all the votes: those of
  * servers that have decided count whatever their round, and only the last of them must be of the leader's own (`checkLeader`).
  */
-export const quorumBehindDecision = property<Ghost, ZabProcess>({
+export const quorumBehindDecision = {
   name: 'quorum behind a decision',
   mood: 'always',
-  countsCases: true,
-  watches: ['roundStart', 'roundAdopted', 'stateChanged'],
-  init: () => ({ rounds: [] }),
-  copy: ({ rounds }) => ({ rounds }),
-  observe(ghost, { process, row, data }, states) {
-    const observation = data as ZabObservation;
-    if (observation.kind === 'roundStart' || observation.kind === 'roundAdopted') {
-      const rounds = ghost.rounds.slice();
-      while (rounds.length <= process) rounds.push(0);
-      rounds[process] = observation.round;
-      ghost.rounds = rounds;
-    }
-    if (observation.kind !== 'stateChanged' || observation.to !== 'LEADING') return null;
-    if (observation.reason === 'reconfigured') return null; // The leader before has designated it.
-    const { round, voters } = observation;
-    const server = asServer(states.stateOf(process));
-    if (server === null) return null;
-    const ownRound = ghost.rounds[process];
-    if (round === ownRound && hasBothQuorums(server, voters)) return HELD;
-    return { rows: [row], values: { leader: process, round, ownRound, voters } };
-  },
-});
+  sentence: 'A server becomes leader only with the votes of a quorum, cast in its own round.',
+  harm: 'election',
+  damage: (p) => `Server ${p.leader} leads without the votes of a quorum in its round`,
+  violatedBy: [
+    'ZOOKEEPER-975',
+    'ZOOKEEPER-1514',
+    'half-is-a-quorum',
+    'decide-without-quorum',
+    'ZOOKEEPER-1807',
+  ],
+  check: check<Ghost>({
+    watches: ['roundStart', 'roundAdopted', 'stateChanged'],
+    init: () => ({ rounds: [] }),
+    copy: ({ rounds }) => ({ rounds }),
+    observe(ghost, { process, row, data }, states) {
+      const observation = data as ZabObservation;
+      if (observation.kind === 'roundStart' || observation.kind === 'roundAdopted') {
+        const rounds = ghost.rounds.slice();
+        while (rounds.length <= process) rounds.push(0);
+        rounds[process] = observation.round;
+        ghost.rounds = rounds;
+      }
+      if (observation.kind !== 'stateChanged' || observation.to !== 'LEADING') return null;
+      if (observation.reason === 'reconfigured') return null; // The leader before has designated it.
+      const { round, voters } = observation;
+      const server = asServer(states.stateOf(process));
+      if (server === null) return null;
+      const ownRound = ghost.rounds[process];
+      if (round === ownRound && hasBothQuorums(server, voters)) return HELD;
+      return { rows: [row], values: { leader: process, round, ownRound, voters } };
+    },
+  }),
+} as const satisfies PropertyRecord;

@@ -1,4 +1,4 @@
-import { type DiskFault, type Finding, HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { type DiskFault, type Finding, HELD, type ProcessStates } from '../../sim/index.ts';
 import { newestSnapshot, type StoredRecord } from '../server/database/database.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { ZabObservation } from '../server/observation.ts';
@@ -11,6 +11,7 @@ import { type Course, course } from './course.ts';
 import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** What is known of one disk. */
 interface OnDisk {
@@ -37,53 +38,61 @@ const UNKNOWN: OnDisk = { checked: 0, snapshot: -1, last: undefined, acked: 0, a
  *
  * Source: "restart equals memory", the oracle that turns bugs which need a crash at the wrong moment into bugs that need none.
  */
-export const restartEqualsMemory = property<Ghost, ZabProcess, Course>({
+export const restartEqualsMemory = {
   name: 'restart equals memory',
   mood: 'always',
-  countsCases: true,
-  watches: [
-    ...COMMITTING,
-    'acked',
-    'logSynced',
-    'snapshotTaken',
-    'newLeaderAccepted',
-    'truncated',
-    'databaseReplaced',
-    'recovered',
-    'diskFault',
-  ],
-  init: () => ({ disks: [] }),
-  copy: ({ disks }) => ({ disks: disks.slice() }),
-  knows: course,
-  observe(ghost, seen, states, known) {
-    const { kind, process, row } = seen;
-    switch (kind) {
-      case 'acked':
-        noteAck(ghost, process, row, seen.data as Extract<ZabObservation, { readonly kind: 'acked' }>);
-        return null;
-      case 'logSynced':
-      case 'newLeaderAccepted':
-        return lookAtLog(ghost, known, process, row, states);
-      case 'snapshotTaken': {
-        const { snapshot, last } = snapshotOf(process, states);
-        const { checked, acked, ackedRow } = diskOf(ghost, process);
-        setFor(ghost.disks, process, { checked, snapshot, last, acked, ackedRow });
-        return null;
+  title: 'restart preserves acknowledged state',
+  sentence:
+    'After a restart, a server would find a prefix of the committed transactions, then its own log, and everything that it has acknowledged.',
+  harm: 'lost',
+  damage: (p) => `After a restart, server ${p.server} would not have what it has acknowledged`,
+  consequence: 'A server loses a write that it has acknowledged',
+  violatedBy: ['ZOOKEEPER-3642', 'ZOOKEEPER-4882', 'ZOOKEEPER-4541', 'ZOOKEEPER-5094'],
+  check: check<Ghost, Course>({
+    watches: [
+      ...COMMITTING,
+      'acked',
+      'logSynced',
+      'snapshotTaken',
+      'newLeaderAccepted',
+      'truncated',
+      'databaseReplaced',
+      'recovered',
+      'diskFault',
+    ],
+    init: () => ({ disks: [] }),
+    copy: ({ disks }) => ({ disks: disks.slice() }),
+    knows: course,
+    observe(ghost, seen, states, known) {
+      const { kind, process, row } = seen;
+      switch (kind) {
+        case 'acked':
+          noteAck(ghost, process, row, seen.data as Extract<ZabObservation, { readonly kind: 'acked' }>);
+          return null;
+        case 'logSynced':
+        case 'newLeaderAccepted':
+          return lookAtLog(ghost, known, process, row, states);
+        case 'snapshotTaken': {
+          const { snapshot, last } = snapshotOf(process, states);
+          const { checked, acked, ackedRow } = diskOf(ghost, process);
+          setFor(ghost.disks, process, { checked, snapshot, last, acked, ackedRow });
+          return null;
+        }
+        case 'truncated':
+        case 'databaseReplaced':
+          noteCut(ghost, process, seen.data as Cut, states);
+          return null;
+        case 'diskFault':
+          noteDamage(ghost, process, seen.data as DiskFault);
+          return null;
+        case 'recovered':
+          return lookAtRestart(ghost, known, process, row, states);
+        default:
+          return null;
       }
-      case 'truncated':
-      case 'databaseReplaced':
-        noteCut(ghost, process, seen.data as Cut, states);
-        return null;
-      case 'diskFault':
-        noteDamage(ghost, process, seen.data as DiskFault);
-        return null;
-      case 'recovered':
-        return lookAtRestart(ghost, known, process, row, states);
-      default:
-        return null;
-    }
-  },
-});
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 type Cut = Extract<ZabObservation, { readonly kind: 'truncated' | 'databaseReplaced' }>;
 

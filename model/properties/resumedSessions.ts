@@ -4,13 +4,14 @@
  *
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
-import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessId, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
 import { isServing } from '../server/serving.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { stepAt } from './reference/order.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Holder {
   readonly session: string;
@@ -33,34 +34,41 @@ function connectionOf(client: ProcessId, states: ProcessStates<ZabProcess>): num
   return state?.kind === 'client' ? (state.handle?.connection ?? null) : null;
 }
 
-export const onlyOpenSessionsResume = property<Ghost, ZabProcess, Predictions>({
+export const onlyOpenSessionsResume = {
   name: 'a session resumes if it is open',
   mood: 'always',
-  watches: ['sessionChanged', 'treeChanged', 'phaseChanged'],
-  countsCases: true,
-  init: () => ({ holders: [], phaseUs: [] }),
-  copy: ({ holders, phaseUs }) => ({ holders: holders.slice(), phaseUs: phaseUs.slice() }),
-  knows: predictions,
-  observe(ghost, seen, states, known) {
-    const { kind, process, atUs, row, data } = seen;
-    if (kind === 'phaseChanged') setFor(ghost.phaseUs, process, atUs);
-    else if (kind === 'treeChanged') noteEnd(ghost, seen, known, states);
-    if (kind !== 'sessionChanged') return null;
-    const { state, session, server, isOwnExpiry, isReadOnly } = data as Of<'sessionChanged'>;
-    const before = ghost.holders[process];
-    const ended = before?.session === session ? before.ended : null;
-    const isOver = session === null || state === 'expired' || state === 'closed';
-    setFor(ghost.holders, process, isOver ? undefined : { session, sinceUs: atUs, ended });
-    if (before?.session !== session || (state !== 'connected' && state !== 'expired')) return null;
-    if (isOwnExpiry === true || isReadOnly === true) return null;
-    if (!isCurrent(server, known, states) || (ghost.phaseUs[server] ?? atUs) >= before.sinceUs) return null;
-    const isWrong =
-      state === 'connected'
-        ? ended !== null && ended.connection !== connectionOf(process, states)
-        : known.steps.last()?.state.sessions.get(session) !== undefined && !known.expiring.includes(session);
-    return isWrong ? { rows: [row], values: { client: process, server } } : HELD;
-  },
-});
+  sentence:
+    'A client that connects again keeps its session if that is open, and learns that it has expired if it has ended.',
+  harm: 'clients',
+  damage: 'A client that connects again gets a wrong answer about its session',
+  violatedBy: ['ended-session-resumes'],
+  check: check<Ghost, Predictions>({
+    watches: ['sessionChanged', 'treeChanged', 'phaseChanged'],
+    init: () => ({ holders: [], phaseUs: [] }),
+    copy: ({ holders, phaseUs }) => ({ holders: holders.slice(), phaseUs: phaseUs.slice() }),
+    knows: predictions,
+    observe(ghost, seen, states, known) {
+      const { kind, process, atUs, row, data } = seen;
+      if (kind === 'phaseChanged') setFor(ghost.phaseUs, process, atUs);
+      else if (kind === 'treeChanged') noteEnd(ghost, seen, known, states);
+      if (kind !== 'sessionChanged') return null;
+      const { state, session, server, isOwnExpiry, isReadOnly } = data as Of<'sessionChanged'>;
+      const before = ghost.holders[process];
+      const ended = before?.session === session ? before.ended : null;
+      const isOver = session === null || state === 'expired' || state === 'closed';
+      setFor(ghost.holders, process, isOver ? undefined : { session, sinceUs: atUs, ended });
+      if (before?.session !== session || (state !== 'connected' && state !== 'expired')) return null;
+      if (isOwnExpiry === true || isReadOnly === true) return null;
+      if (!isCurrent(server, known, states) || (ghost.phaseUs[server] ?? atUs) >= before.sinceUs) return null;
+      const isWrong =
+        state === 'connected'
+          ? ended !== null && ended.connection !== connectionOf(process, states)
+          : known.steps.last()?.state.sessions.get(session) !== undefined &&
+            !known.expiring.includes(session);
+      return isWrong ? { rows: [row], values: { client: process, server } } : HELD;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 function noteEnd(
   { holders }: Ghost,

@@ -1,12 +1,13 @@
 /** How sessions end: by a transaction that the leader proposes, and with all that they own. */
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import { znodesOf } from '../server/database/tree.ts';
 import { isServing } from '../server/serving.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer } from '../server/server.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { elapsedMs } from '../server/sessions/serviceState.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { stepAt } from './reference/order.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
 
@@ -16,62 +17,72 @@ type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, {
  *
  * Source: ZOOKEEPER-1208.
  */
-export const noOrphans = property<null, ZabProcess, Predictions>({
+export const noOrphans = {
   name: 'no ephemeral outlives its session',
   mood: 'always',
-  watches: ['treeChanged'],
-  countsCases: true,
-  init: () => null,
-  copy: () => null,
-  knows: predictions,
-  observe(_ghost, { data, process, row }, states, { steps }) {
-    const tree = asServer(states.stateOf(process))?.database.tree;
-    if (tree === undefined) return null;
-    const { session, zxid } = data as Of<'treeChanged'>;
-    const { nodes, ephemerals, sessions } = znodesOf(tree);
-    if (sessions.get(session) !== undefined) return null;
-    const changes = [...(stepAt(steps, zxid)?.changes ?? []), ...(tree.service?.changes ?? [])];
-    const paths = new Set([...changes.map(({ path }) => path), ...(ephemerals.get(session)?.keys() ?? [])]);
-    const left = [...paths].filter((path) => {
-      const lifetime = nodes.get(path)?.lifetime;
-      return lifetime?.type === 'ephemeral' && lifetime.session === session;
-    }).length;
-    if (left > 0) return { rows: [row], values: { server: process, zxid, left } };
-    return paths.size > 0 && tree.service?.result.type === 'closeSession' ? HELD : null;
-  },
-});
+  sentence: 'Once a server has applied the end of a session, it has no ephemeral znode of that session.',
+  harm: 'clients',
+  damage: (p) => `Server ${p.server} keeps an ephemeral znode whose session has ended`,
+  about: ['trees'],
+  violatedBy: ['ZOOKEEPER-1208', 'ZOOKEEPER-1496', 'ephemerals-not-indexed'],
+  check: statelessCheck<Predictions>({
+    watches: ['treeChanged'],
+    knows: predictions,
+    observe(_ghost, { data, process, row }, states, { steps }) {
+      const tree = asServer(states.stateOf(process))?.database.tree;
+      if (tree === undefined) return null;
+      const { session, zxid } = data as Of<'treeChanged'>;
+      const { nodes, ephemerals, sessions } = znodesOf(tree);
+      if (sessions.get(session) !== undefined) return null;
+      const changes = [...(stepAt(steps, zxid)?.changes ?? []), ...(tree.service?.changes ?? [])];
+      const paths = new Set([...changes.map(({ path }) => path), ...(ephemerals.get(session)?.keys() ?? [])]);
+      const left = [...paths].filter((path) => {
+        const lifetime = nodes.get(path)?.lifetime;
+        return lifetime?.type === 'ephemeral' && lifetime.session === session;
+      }).length;
+      if (left > 0) return { rows: [row], values: { server: process, zxid, left } };
+      return paths.size > 0 && tree.service?.result.type === 'closeSession' ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
-export const leaderExpires = property<null, ZabProcess>({
+export const leaderExpires = {
   name: 'only a leader expires sessions',
   mood: 'always',
-  watches: ['sessionExpired'],
-  countsCases: true,
-  init: () => null,
-  copy: () => null,
-  observe(_ghost, { data, process, row }, states) {
-    const server = asServer(states.stateOf(process));
-    if ((data as Of<'sessionExpired'>).isLocal === true) return null;
-    const leads = server?.role.kind === 'leading' || server?.role.kind === 'standalone';
-    if (server !== null && leads && isServing(server)) return HELD;
-    return { rows: [row], values: { server: process } };
-  },
-});
+  sentence: 'Only a leader that serves ends the session of a silent client.',
+  harm: 'clients',
+  damage: (p) => `Server ${p.server} ends a session although it does not lead`,
+  violatedBy: ['learners-expire', 'expiry-outlives-role'],
+  check: statelessCheck({
+    watches: ['sessionExpired'],
+    observe(_ghost, { data, process, row }, states) {
+      const server = asServer(states.stateOf(process));
+      if ((data as Of<'sessionExpired'>).isLocal === true) return null;
+      const leads = server?.role.kind === 'leading' || server?.role.kind === 'standalone';
+      if (server !== null && leads && isServing(server)) return HELD;
+      return { rows: [row], values: { server: process } };
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** Otherwise the ephemeral znodes of a dead client stay forever (ZOOKEEPER-1367), or those of a living one are deleted. */
-export const timeoutsRestart = property<null, ZabProcess>({
+export const timeoutsRestart = {
   name: 'a new leader restarts each session timeout',
   mood: 'always',
-  watches: ['leaderActive'],
-  countsCases: true,
-  init: () => null,
-  copy: () => null,
-  observe(_ghost, { process, row }, states) {
-    const server = asServer(states.stateOf(process));
-    if (server === null || !isServing(server)) return null;
-    const { sessions } = znodesOf(server.database.tree);
-    for (const [session] of sessions)
-      if (server.service.tracker?.sessions.get(session)?.heardMs !== elapsedMs(server))
-        return { rows: [row], values: { server: process } };
-    return sessions.size > 0 ? HELD : null;
-  },
-});
+  sentence: 'When a leader begins to serve, the whole timeout of each session in its tree begins to run.',
+  harm: 'clients',
+  damage: (p) => `Leader ${p.server} does not give each session its whole timeout`,
+  violatedBy: ['sessions-not-taken-over', 'timeouts-not-restarted'],
+  check: statelessCheck({
+    watches: ['leaderActive'],
+    observe(_ghost, { process, row }, states) {
+      const server = asServer(states.stateOf(process));
+      if (server === null || !isServing(server)) return null;
+      const { sessions } = znodesOf(server.database.tree);
+      for (const [session] of sessions)
+        if (server.service.tracker?.sessions.get(session)?.heardMs !== elapsedMs(server))
+          return { rows: [row], values: { server: process } };
+      return sessions.size > 0 ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;

@@ -3,12 +3,13 @@
  *
  * Source: "Sessions" of ZooKeeper's Programmer's Guide.
  */
-import { HELD, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
 import type { ClientCommand } from '../client/command.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { DISTURBING, establishedLeader, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { stepAt } from './reference/order.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Open {
   readonly session: string;
@@ -27,36 +28,41 @@ interface Ghost {
   deadlineUs: number;
 }
 
-export const silentSessionsEnd = property<Ghost, ZabProcess, Predictions, QuietTail>({
+export const silentSessionsEnd = {
   name: 'a silent session expires',
   mood: 'eventually',
-  watches: [...DISTURBING, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
-  countsCases: true,
-  init: () => ({ sessions: [], changedUs: 0, first: null, deadlineUs: Number.POSITIVE_INFINITY }),
-  copy: (ghost) => ({ ...ghost }),
-  knows: predictions,
-  alsoKnows: quietTail,
-  observe(ghost, seen, states, known, quiet) {
-    const { kind, atUs, data } = seen;
-    const { sessions: before, first } = ghost;
-    if (kind === 'treeChanged')
-      noteSession(ghost, (data as { readonly session: string }).session, known, atUs);
-    else if (kind === 'phaseChanged') {
-      ghost.changedUs = atUs;
-      const open = stepAt(known.steps, known.committedZxid)?.state.sessions;
-      if (before.length > 0 || (open?.size ?? 0) > 0)
-        for (const session of [...before.map((one) => one.session), ...(open?.keys() ?? [])])
-          noteSession(ghost, session, known, atUs);
-    } else if (before.length === 0) return null;
-    else if (kind === 'command' || kind === 'sessionChanged') noteClient(ghost, seen, known);
-    if (ghost.sessions === before && kind !== 'phaseChanged' && !isDisturbance(seen)) return null;
-    setDeadline(ghost, known, quiet, states);
-    const hasEnded =
-      first !== null && !known.isBroken && ghost.sessions.every(({ session }) => session !== first);
-    return hasEnded ? HELD : null;
-  },
-  deadlineUs: ({ deadlineUs }) => deadlineUs,
-});
+  sentence: 'Once faults have ended, the end of a session whose client is silent is committed in time.',
+  harm: 'clients',
+  damage: 'The session of a silent client never ends',
+  violatedBy: ['sessions-not-taken-over'],
+  check: check<Ghost, Predictions, QuietTail>({
+    watches: [...DISTURBING, 'phaseChanged', 'treeChanged', 'sessionChanged', 'command'],
+    init: () => ({ sessions: [], changedUs: 0, first: null, deadlineUs: Number.POSITIVE_INFINITY }),
+    copy: (ghost) => ({ ...ghost }),
+    knows: predictions,
+    alsoKnows: quietTail,
+    observe(ghost, seen, states, known, quiet) {
+      const { kind, atUs, data } = seen;
+      const { sessions: before, first } = ghost;
+      if (kind === 'treeChanged')
+        noteSession(ghost, (data as { readonly session: string }).session, known, atUs);
+      else if (kind === 'phaseChanged') {
+        ghost.changedUs = atUs;
+        const open = stepAt(known.steps, known.committedZxid)?.state.sessions;
+        if (before.length > 0 || (open?.size ?? 0) > 0)
+          for (const session of [...before.map((one) => one.session), ...(open?.keys() ?? [])])
+            noteSession(ghost, session, known, atUs);
+      } else if (before.length === 0) return null;
+      else if (kind === 'command' || kind === 'sessionChanged') noteClient(ghost, seen, known);
+      if (ghost.sessions === before && kind !== 'phaseChanged' && !isDisturbance(seen)) return null;
+      setDeadline(ghost, known, quiet, states);
+      const hasEnded =
+        first !== null && !known.isBroken && ghost.sessions.every(({ session }) => session !== first);
+      return hasEnded ? HELD : null;
+    },
+    deadlineUs: ({ deadlineUs }) => deadlineUs,
+  }),
+} as const satisfies PropertyRecord;
 
 function noteSession(
   ghost: Ghost,

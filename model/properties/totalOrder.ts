@@ -1,9 +1,10 @@
-import { HELD, property } from '../../sim/index.ts';
+import { HELD } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
-import type { ZabProcess } from '../server/server.ts';
 import { indexInChain, isSameRecord } from './chain.ts';
 import { comparedLength, type Course, course } from './course.ts';
 import { SERVING } from './sequences.ts';
+import { appliesOther } from './harm.ts';
+import { type PropertyRecord, statelessCheck } from './record.ts';
 
 /**
  * Two servers that deliver b have delivered the same just before it. What is delivered too late has overtaken nothing but is overtaken: a server that
@@ -11,34 +12,47 @@ import { SERVING } from './sequences.ts';
  *
  * Source: Total order of the Zab paper: if one server delivers a before b, then every server that delivers b delivers a, and before b.
  */
-export const totalOrder = property<null, ZabProcess, Course>({
+export const totalOrder = {
   name: 'total order',
   mood: 'always',
-  countsCases: true,
-  watches: SERVING,
-  init: () => null,
-  copy: () => null,
-  knows: course,
-  observe(_ghost, seen, _states, known) {
-    const { delivered } = known;
-    // One transaction has no order.
-    const held = comparedLength(known, seen) > 1 ? HELD : null;
-    if (delivered === null) return held;
-    const { longest } = known.sequences;
-    const { server, records, isLate } = delivered;
-    let { before } = delivered;
-    for (const record of records) {
-      const index = indexInChain(longest, record);
-      const expected = longest.at(index - 1)?.record;
-      if (index >= 0 && (isLate || !isSame(before, expected))) {
-        const rows = [longest.at(index)?.row ?? seen.row, seen.row];
-        return { rows, values: { server, zxid: record.zxid, after: before?.zxid, expected: expected?.zxid } };
+  sentence: 'All servers apply transactions in the same order.',
+  harm: 'disagree',
+  damage: appliesOther,
+  violatedBy: [
+    'ZOOKEEPER-1154',
+    'ZOOKEEPER-1319',
+    'ZOOKEEPER-2099',
+    'snap-keeps-log',
+    'ZOOKEEPER-1551',
+    'apply-twice',
+  ],
+  check: statelessCheck<Course>({
+    watches: SERVING,
+    knows: course,
+    observe(_ghost, seen, _states, known) {
+      const { delivered } = known;
+      // One transaction has no order.
+      const held = comparedLength(known, seen) > 1 ? HELD : null;
+      if (delivered === null) return held;
+      const { longest } = known.sequences;
+      const { server, records, isLate } = delivered;
+      let { before } = delivered;
+      for (const record of records) {
+        const index = indexInChain(longest, record);
+        const expected = longest.at(index - 1)?.record;
+        if (index >= 0 && (isLate || !isSame(before, expected))) {
+          const rows = [longest.at(index)?.row ?? seen.row, seen.row];
+          return {
+            rows,
+            values: { server, zxid: record.zxid, after: before?.zxid, expected: expected?.zxid },
+          };
+        }
+        before = record;
       }
-      before = record;
-    }
-    return held;
-  },
-});
+      return held;
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 const isSame = (a: LogRecord | undefined, b: LogRecord | undefined): boolean =>
   a === b || (a !== undefined && b !== undefined && isSameRecord(a, b));

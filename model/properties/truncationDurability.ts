@@ -1,4 +1,4 @@
-import { type Finding, HELD, type ProcessStates, property, SharedLog } from '../../sim/index.ts';
+import { type Finding, HELD, type ProcessStates, SharedLog } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
@@ -7,6 +7,7 @@ import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
 import { treeOf } from './sequences.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** What a quorum's acknowledgements committed, and whose they were. */
 interface Commit {
@@ -27,59 +28,67 @@ interface Ghost {
  *
  * Source: `committedLogDurability` of the specifications of ZooKeeper's recovery, in which committing, applying, deciding and cutting are one step.
  */
-export const truncationDurability = property<Ghost, ZabProcess, Course>({
+export const truncationDurability = {
   name: 'truncation durability',
   mood: 'always',
-  countsCases: true,
-  watches: [
-    ...COMMITTING,
-    'learnerActive',
-    'delivered',
-    'recovered',
-    'stateChanged',
-    'truncated',
-    'databaseReplaced',
-  ],
-  init: () => ({ has: [], commits: SharedLog.empty<Commit>() }),
-  copy: ({ has, commits }) => ({ has: has.slice(), commits }),
-  knows: course,
-  observe(ghost, seen, states, { committed: { committed } }) {
-    const { process, row } = seen;
-    const observation = seen.data as ZabObservation;
-    switch (observation.kind) {
-      case 'committed':
-        noteCommit(ghost, observation);
-        return null;
-      case 'delivered': {
-        const { at, record } = observation;
-        const link = committed.at(at);
-        if (link?.record.hash === record.hash) setCount(ghost, process, at + 1);
-        return null;
+  sentence:
+    'TRUNC and SNAP never remove a transaction that the learner has applied, or that was committed with its acknowledgement.',
+  harm: 'lost',
+  damage: (p) => `Server ${p.server} has to delete ${p.entry}, which was committed or applied`,
+  consequence: 'A committed write is lost',
+  about: ['loss', 'removal'],
+  violatedBy: ['ZOOKEEPER-4643', 'ZOOKEEPER-1156', 'trunc-of-committed'],
+  check: check<Ghost, Course>({
+    watches: [
+      ...COMMITTING,
+      'learnerActive',
+      'delivered',
+      'recovered',
+      'stateChanged',
+      'truncated',
+      'databaseReplaced',
+    ],
+    init: () => ({ has: [], commits: SharedLog.empty<Commit>() }),
+    copy: ({ has, commits }) => ({ has: has.slice(), commits }),
+    knows: course,
+    observe(ghost, seen, states, { committed: { committed } }) {
+      const { process, row } = seen;
+      const observation = seen.data as ZabObservation;
+      switch (observation.kind) {
+        case 'committed':
+          noteCommit(ghost, observation);
+          return null;
+        case 'delivered': {
+          const { at, record } = observation;
+          const link = committed.at(at);
+          if (link?.record.hash === record.hash) setCount(ghost, process, at + 1);
+          return null;
+        }
+        case 'leaderActive':
+        case 'learnerActive':
+          setCount(ghost, process, commonWith(committed, process, states));
+          return null;
+        case 'recovered':
+        case 'stateChanged':
+          keepOnly(ghost, committed, process, states);
+          return null;
+        case 'truncated':
+          return cut(ghost, committed, process, row, observation, states);
+        case 'databaseReplaced': {
+          const { mode, before, common } = observation;
+          const had = Math.min(ghost.has[process] ?? 0, before);
+          keepOnly(ghost, committed, process, states);
+          if (common >= had) return mode === 'SNAP' && before > 0 ? HELD : null; // A TRUNC counts as `truncated`.
+          const link = committed.at(common);
+          const rows = link === undefined ? [row] : [link.row, row];
+          return { rows, values: { server: process, mode, zxid: link?.record.zxid } };
+        }
+        default:
+          return null;
       }
-      case 'leaderActive':
-      case 'learnerActive':
-        setCount(ghost, process, commonWith(committed, process, states));
-        return null;
-      case 'recovered':
-      case 'stateChanged':
-        keepOnly(ghost, committed, process, states);
-        return null;
-      case 'truncated':
-        return cut(ghost, committed, process, row, observation, states);
-      case 'databaseReplaced': {
-        const { mode, before, common } = observation;
-        const had = Math.min(ghost.has[process] ?? 0, before);
-        keepOnly(ghost, committed, process, states);
-        if (common >= had) return mode === 'SNAP' && before > 0 ? HELD : null; // A TRUNC counts as `truncated`.
-        const link = committed.at(common);
-        const rows = link === undefined ? [row] : [link.row, row];
-        return { rows, values: { server: process, mode, zxid: link?.record.zxid } };
-      }
-      default:
-        return null;
-    }
-  },
-});
+    },
+  }),
+} as const satisfies PropertyRecord;
 
 /** None is always written as undefined: `zablab explore` must see equal ghosts as one state. */
 function setCount({ has }: Ghost, server: number, count: number): void {

@@ -1,9 +1,10 @@
-import { HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates } from '../../sim/index.ts';
 import { type Caller, OF_SESSIONS } from '../client/outcomes/requests.ts';
 import type { ZabProcess } from '../server/server.ts';
 import { isNear } from './nearClients.ts';
 import { type Predictions, predictions } from './predictions.ts';
 import { DISTURBING, type QuietTail, quietTail } from './quietTail.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 /** A client outside may keep a connection on which a past fault still delays packets. That of a story gives it up. */
 function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessStates<ZabProcess>): boolean {
@@ -12,24 +13,30 @@ function canReceive(caller: Caller, quiet: Readonly<QuietTail>, states: ProcessS
 }
 
 /** Also for a client that sends nothing but pings. `events match the reference` notices a missing event only at the next reply. */
-export const watchFires = property<{ deadlineUs: number }, ZabProcess, Predictions, QuietTail>({
+export const watchFires = {
   name: 'a watch fires',
   mood: 'eventually',
-  watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
-  countsCases: true,
-  init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
-  copy: ({ deadlineUs }) => ({ deadlineUs }),
-  knows: predictions,
-  alsoKnows: quietTail,
-  observe(ghost, { kind }, states, { watching, view }, quiet) {
-    const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
-    if (!wasOwed && watching.length === 0) return null;
-    ghost.deadlineUs = Number.POSITIVE_INFINITY;
-    for (const { caller, dueUs } of watching)
-      if (dueUs !== Number.POSITIVE_INFINITY && canReceive(caller, quiet, states))
-        ghost.deadlineUs = Math.min(ghost.deadlineUs, Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs);
-    const isReceived = kind === 'watchFired' || kind === 'relayed';
-    return wasOwed && isReceived && view.latest[0]?.kind === 'notified' ? HELD : null;
-  },
-  deadlineUs: ({ deadlineUs }) => deadlineUs,
-});
+  sentence:
+    'Once faults have ended, a connected client is notified in time when a znode that it watches has changed.',
+  harm: 'clients',
+  damage: 'A watched znode changes, and its client gets no event',
+  violatedBy: ['watch-gap'],
+  check: check<{ deadlineUs: number }, Predictions, QuietTail>({
+    watches: [...DISTURBING, ...OF_SESSIONS, 'command', 'relayClosed', 'delivered', 'phaseChanged'],
+    init: () => ({ deadlineUs: Number.POSITIVE_INFINITY }),
+    copy: ({ deadlineUs }) => ({ deadlineUs }),
+    knows: predictions,
+    alsoKnows: quietTail,
+    observe(ghost, { kind }, states, { watching, view }, quiet) {
+      const wasOwed = ghost.deadlineUs !== Number.POSITIVE_INFINITY;
+      if (!wasOwed && watching.length === 0) return null;
+      ghost.deadlineUs = Number.POSITIVE_INFINITY;
+      for (const { caller, dueUs } of watching)
+        if (dueUs !== Number.POSITIVE_INFINITY && canReceive(caller, quiet, states))
+          ghost.deadlineUs = Math.min(ghost.deadlineUs, Math.max(dueUs, quiet.sinceUs) + 2 * quiet.boundUs);
+      const isReceived = kind === 'watchFired' || kind === 'relayed';
+      return wasOwed && isReceived && view.latest[0]?.kind === 'notified' ? HELD : null;
+    },
+    deadlineUs: ({ deadlineUs }) => deadlineUs,
+  }),
+} as const satisfies PropertyRecord;

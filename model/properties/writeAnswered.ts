@@ -1,4 +1,4 @@
-import { HELD, type ProcessStates, property } from '../../sim/index.ts';
+import { HELD, type ProcessStates } from '../../sim/index.ts';
 import { type ClientRequest, takesZxid } from '../client/outcomes/replies.ts';
 import {
   type Caller,
@@ -11,6 +11,7 @@ import {
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { type Retries, withRetry } from './retriedWrites.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   /** When the oldest write that is owed a reply was sent, and by which caller. */
@@ -34,66 +35,73 @@ interface Ghost {
  * Source: a proposal that is not acknowledged for syncLimit ticks costs a learner its connection (`LearnerHandler.ping`), and a leader without
  * a quorum of learners steps down (`Leader.lead`).
  */
-export const writeAnswered = property<Ghost, ZabProcess, QuietTail, Requests>({
+export const writeAnswered = {
   name: 'a write is answered',
   mood: 'eventually',
-  countsCases: true,
-  watches: [...DISTURBING, ...requests.watches, 'stateChanged'],
-  init: () => ({
-    oldestUs: Number.POSITIVE_INFINITY,
-    oldest: 0,
-    excused: [],
-    stranded: [],
-    sinceUs: 0,
-    boundUs: 0,
-    retries: [],
-  }),
-  copy: ({ oldestUs, oldest, excused, stranded, sinceUs, boundUs, retries }) => ({
-    retries,
-    oldestUs,
-    oldest,
-    excused,
-    stranded,
-    sinceUs,
-    boundUs,
-  }),
-  knows: quietTail,
-  alsoKnows: requests,
-  observe(ghost, seen, states, quiet, { queues, latest }) {
-    if (seen.kind === 'stateChanged' || isDisturbance(seen)) ghost.retries = [];
-    if (seen.kind === 'stateChanged') return null;
-    if (seen.kind === 'clientAnswered')
-      ghost.retries = ghost.retries.filter(({ client }) => client !== seen.process);
-    if (seen.kind === 'command') {
-      const retries = withRetry(ghost.retries, seen, quiet, states);
-      if ('rows' in retries) return retries;
-      ghost.retries = retries;
-    }
-    let hasChanged = seen.kind === 'powerOff';
-    let isAnswered = false;
-    if (hasChanged)
-      for (const { caller, waiting } of queues)
-        if (caller.server === seen.process && waiting.length > 0)
-          ghost.stranded = including(ghost.stranded, caller.id);
-    if (isDisturbance(seen)) {
-      ghost.sinceUs = quiet.sinceUs;
-      ghost.boundUs = 2 * quiet.boundUs;
-      ghost.excused = queues.flatMap(({ caller }) => (isOwed(quiet, caller, states) ? [] : caller.id));
-      hasChanged = true;
-    } else if (seen.kind !== 'fault')
-      for (const event of latest) {
-        const { kind, caller } = event;
-        isAnswered ||= answersOwed(ghost, event);
-        if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
-        if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
-          ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
-        hasChanged ||= changesOldest(ghost, event);
+  sentence:
+    'Once faults have ended, each write is committed and answered in time, unless the server refuses it or disconnects the client. A client that keeps trying gets a reply.',
+  harm: 'stuck',
+  damage: 'The faults have ended, and a write still gets no reply',
+  about: ['answers'],
+  violatedBy: ['no-step-down', 'ZOOKEEPER-2247', 'old-quorum-still-needed'],
+  check: check<Ghost, QuietTail, Requests>({
+    watches: [...DISTURBING, ...requests.watches, 'stateChanged'],
+    init: () => ({
+      oldestUs: Number.POSITIVE_INFINITY,
+      oldest: 0,
+      excused: [],
+      stranded: [],
+      sinceUs: 0,
+      boundUs: 0,
+      retries: [],
+    }),
+    copy: ({ oldestUs, oldest, excused, stranded, sinceUs, boundUs, retries }) => ({
+      retries,
+      oldestUs,
+      oldest,
+      excused,
+      stranded,
+      sinceUs,
+      boundUs,
+    }),
+    knows: quietTail,
+    alsoKnows: requests,
+    observe(ghost, seen, states, quiet, { queues, latest }) {
+      if (seen.kind === 'stateChanged' || isDisturbance(seen)) ghost.retries = [];
+      if (seen.kind === 'stateChanged') return null;
+      if (seen.kind === 'clientAnswered')
+        ghost.retries = ghost.retries.filter(({ client }) => client !== seen.process);
+      if (seen.kind === 'command') {
+        const retries = withRetry(ghost.retries, seen, quiet, states);
+        if ('rows' in retries) return retries;
+        ghost.retries = retries;
       }
-    if (hasChanged) findOldest(ghost, queues);
-    return isAnswered ? HELD : null;
-  },
-  deadlineUs: ({ oldestUs, sinceUs, boundUs }) => Math.max(oldestUs, sinceUs) + boundUs,
-});
+      let hasChanged = seen.kind === 'powerOff';
+      let isAnswered = false;
+      if (hasChanged)
+        for (const { caller, waiting } of queues)
+          if (caller.server === seen.process && waiting.length > 0)
+            ghost.stranded = including(ghost.stranded, caller.id);
+      if (isDisturbance(seen)) {
+        ghost.sinceUs = quiet.sinceUs;
+        ghost.boundUs = 2 * quiet.boundUs;
+        ghost.excused = queues.flatMap(({ caller }) => (isOwed(quiet, caller, states) ? [] : caller.id));
+        hasChanged = true;
+      } else if (seen.kind !== 'fault')
+        for (const event of latest) {
+          const { kind, caller } = event;
+          isAnswered ||= answersOwed(ghost, event);
+          if (kind === 'lost') ghost.stranded = excluding(ghost.stranded, caller.id);
+          if (kind === 'session' || (event.kind === 'asked' && isAwaited(event.pending.request)))
+            ghost.excused = (isOwed(quiet, caller, states) ? excluding : including)(ghost.excused, caller.id);
+          hasChanged ||= changesOldest(ghost, event);
+        }
+      if (hasChanged) findOldest(ghost, queues);
+      return isAnswered ? HELD : null;
+    },
+    deadlineUs: ({ oldestUs, sinceUs, boundUs }) => Math.max(oldestUs, sinceUs) + boundUs,
+  }),
+} as const satisfies PropertyRecord;
 
 const answersOwed = ({ excused }: Ghost, event: RequestEvent): boolean =>
   event.kind === 'answered' && isAwaited(event.pending.request) && !excused.includes(event.caller.id);

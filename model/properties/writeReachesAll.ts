@@ -1,8 +1,9 @@
-import { HELD, type ProcessId, type ProcessStates, property, type SeenObservation } from '../../sim/index.ts';
+import { HELD, type ProcessId, type ProcessStates, type SeenObservation } from '../../sim/index.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
+import { check, type PropertyRecord } from './record.ts';
 
 interface Ghost {
   /** The last that any leader committed; 0 before the first. */
@@ -23,34 +24,44 @@ const NO_SERVERS: readonly ProcessId[] = [];
  *
  * Source: liveness of ZooKeeper under a quiet tail: a fresh write commits on all connected servers; of the specifications none checks it.
  */
-export const writeReachesAll = property<Ghost, ZabProcess, QuietTail>({
+export const writeReachesAll = {
   name: 'a write reaches everybody',
   mood: 'eventually',
-  countsCases: true,
-  watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'epochRefused'],
-  init: () => ({ lastZxid: 0, zxid: 0, lacking: NO_SERVERS, deadlineUs: Number.POSITIVE_INFINITY }),
-  copy: ({ lastZxid, zxid, lacking, deadlineUs }) => ({
-    lastZxid,
-    zxid,
+  title: 'a write reaches every server',
+  sentence:
+    'Once faults have ended, each server applies every committed transaction in time, unless it has accepted a later epoch than its leader has.',
+  harm: 'stuck',
+  damage: (p) =>
+    p.lagging.length === 0
+      ? 'A committed write does not reach each server'
+      : `A committed write does not reach ${p.lagging.length === 1 ? 'server' : 'servers'} ${p.list(p.lagging)}`,
+  violatedBy: ['ignore-decided-servers', 'pending-blocks-joining'],
+  check: check<Ghost, QuietTail>({
+    watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'epochRefused'],
+    init: () => ({ lastZxid: 0, zxid: 0, lacking: NO_SERVERS, deadlineUs: Number.POSITIVE_INFINITY }),
+    copy: ({ lastZxid, zxid, lacking, deadlineUs }) => ({
+      lastZxid,
+      zxid,
 
-    lacking,
-    deadlineUs,
+      lacking,
+      deadlineUs,
+    }),
+    knows: quietTail,
+    observe(ghost, seen, states, quiet) {
+      const { kind, process, atUs } = seen;
+      if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
+      else if (kind === 'epochRefused') remove(ghost, process, atUs, states, quiet);
+      else if (kind === 'delivered' || kind === 'learnerActive') {
+        if (ghost.lacking.length === 0 || !hasApplied(process, ghost.zxid, states)) return null;
+        const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
+        remove(ghost, process, atUs, states, quiet);
+        return isLast ? HELD : null;
+      } else if (isDisturbance(seen)) follow(ghost, atUs, states, quiet);
+      return null;
+    },
+    deadlineUs: ({ lacking, deadlineUs }) => (lacking.length === 0 ? Number.POSITIVE_INFINITY : deadlineUs),
   }),
-  knows: quietTail,
-  observe(ghost, seen, states, quiet) {
-    const { kind, process, atUs } = seen;
-    if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
-    else if (kind === 'epochRefused') remove(ghost, process, atUs, states, quiet);
-    else if (kind === 'delivered' || kind === 'learnerActive') {
-      if (ghost.lacking.length === 0 || !hasApplied(process, ghost.zxid, states)) return null;
-      const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
-      remove(ghost, process, atUs, states, quiet);
-      return isLast ? HELD : null;
-    } else if (isDisturbance(seen)) follow(ghost, atUs, states, quiet);
-    return null;
-  },
-  deadlineUs: ({ lacking, deadlineUs }) => (lacking.length === 0 ? Number.POSITIVE_INFINITY : deadlineUs),
-});
+} as const satisfies PropertyRecord;
 
 function noteCommit(
   ghost: Ghost,

@@ -1,4 +1,5 @@
 /** Under which added faults a story of the user fails: English. */
+import { consequences } from '../../model/properties/catalogue.ts';
 import { propertyTitle } from '../../model/properties/titles.ts';
 import { list } from './format.ts';
 
@@ -9,18 +10,6 @@ export interface AddedCause {
   readonly after: number | null;
   readonly before: number | null;
 }
-
-const harms: Readonly<Record<string, string>> = {
-  'leadership uniqueness': 'Two leaders',
-  'one backed leader': 'Two leaders',
-  'nothing answered is lost': 'An answered write is lost',
-  'leader completeness': 'A committed write is lost',
-  'truncation durability': 'A committed write is lost',
-  'restart equals memory': 'A server loses a write that it has acknowledged',
-  agreement: 'Servers disagree',
-  'prefix consistency': 'Servers disagree',
-  'a leader is established': 'No leader',
-};
 
 function whatOf({ verb, servers }: AddedCause): string {
   const who = list(servers, 'en');
@@ -67,7 +56,7 @@ export const counted = (texts: readonly string[], timesText: (times: number) => 
 
 export const answerInEnglish = {
   'answer.if': (p: { property: string; causes: readonly AddedCause[]; hasRequests: boolean }) => {
-    const harm = harms[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
+    const harm = consequences[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
     if (p.causes.length > 0)
       return `${harm} if ${counted(
         p.causes.map((one) => whatOf(one) + whenOf(one)),

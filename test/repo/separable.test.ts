@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { build, type Rolldown } from 'vite';
 import { describe, expect, it } from 'vitest';
+import { asData } from '../../tools/build/asData.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const ENTRY = `${root}scenarios/__entry.ts`;
@@ -22,6 +23,7 @@ async function filesFor(names: readonly string[], from = 'index.ts'): Promise<re
       rolldownOptions: { input: ENTRY, preserveEntrySignatures: 'strict' },
     },
     plugins: [
+      asData(),
       {
         name: 'entry',
         resolveId: (id) => (id === ENTRY ? id : null),
@@ -53,7 +55,7 @@ function outputOf(built: Awaited<ReturnType<typeof build>>): Rolldown.RolldownOu
 const within = (files: readonly string[], ...parts: readonly RegExp[]): readonly string[] =>
   files.filter((file) => parts.some((part) => part.test(file)));
 
-const CHECKS_AND_FORMAT = [/^model\/properties\/(?!titles|catalogue)/, /^scenarios\/(?!text\/)/];
+const CHECKS_AND_FORMAT = [/^model\/properties\/(?!titles|ownTitles|catalogue)/, /^scenarios\/(?!text\/)/];
 const CHINESE = /zh-CN/;
 /** What sentences of both languages are made with, and the catalogue itself. */
 const SHARED =
@@ -78,6 +80,8 @@ describe('what a bundler takes from scenarios', () => {
       /^scenarios\/text\/(?!(format|property|suggest|mistakes\/(scenarioError|wrongArgument))\.ts$)/,
       // The shapes against which built-in stories are checked.
       /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
+      // The texts of bugs.
+      /^model\/bugs\/(of|texts)/,
       // A reconfig brings lines of a zoo.cfg, but no settings.
       /^model\/configuration\/zooCfg\/(?!(address|javaText|members|problem|properties|serverLine)\.ts$)/,
       /^node_modules\/(fflate|yaml)\//,
@@ -117,7 +121,12 @@ describe('what a bundler takes from scenarios', () => {
   ])('for %s: not what properties say, and nothing of faults', async (name, from) => {
     const files = await filesFor([name], from);
     expect(files.length).toBeGreaterThan(5);
-    expect(within(files, /propertySentences|breaches|explanation|interventionReasons/)).toEqual([]);
+    expect(
+      within(
+        files,
+        /propertySentences|records\/(?!titles)|^model\/properties\/(?!titles|ownTitles)|breaches|explanation|interventionReasons/,
+      ),
+    ).toEqual([]);
   });
 
   it.each([

@@ -1,9 +1,7 @@
 /** What a violation has damaged, as the page and the report show it. */
 import { expect, it } from 'vitest';
 import { given } from '../support/given.ts';
-import { properties } from '../../model/index.ts';
 import { damageOf } from '../../scenarios/analysis/damage/damage.ts';
-import { hasDamageSentence } from '../../scenarios/analysis/damage/sentences.ts';
 import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
 import { resolveScenario, storyFromLink } from '../../scenarios/index.ts';
 import { exhibits } from '../../viz/bugs/museum/exhibits.ts';
@@ -28,11 +26,6 @@ function damageOfBug(bug: string) {
     fix: fixOf(scenario, failure.property)?.settings,
   };
 }
-
-it('each property that can be violated has a sentence for its damage', () => {
-  const names = properties.filter(({ mood }) => mood !== 'sometimes').map(({ name }) => name);
-  expect(names.filter((name) => !hasDamageSentence(name))).toEqual([]);
-});
 
 it('a lost transaction is marked in both logs', () => {
   expect(damageOfBug('ZOOKEEPER-4643')).toEqual({

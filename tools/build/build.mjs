@@ -14,6 +14,7 @@ const SETTINGS = [
   'package.json',
   'package-lock.json',
   'tsconfig.base.json',
+  'tools/build/asData.ts',
   'tools/build/build.mjs',
   'tools/build/finishBuild.mjs',
 ];

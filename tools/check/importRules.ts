@@ -23,7 +23,8 @@ const folders = Object.keys(mayImport);
 const oneWay: IForbiddenRuleType[] = Object.entries(mayImport).map(([folder, allowed]) => ({
   name: `${folder} imports only ${[folder, ...allowed].join(', ')}`,
   severity: 'error',
-  from: { path: `^${folder}/` },
+  // The configurations of the bundler are part of the build.
+  from: { path: `^${folder}/`, pathNot: '^(cli|viz)/\\w+\\.config\\.ts$' },
   to: {
     path: `^(${folders.filter((other) => other !== folder && !allowed.includes(other)).join('|') || '$'})/`,
   },

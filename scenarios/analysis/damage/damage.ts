@@ -1,16 +1,19 @@
 /** What a violation has damaged: a sentence that says what was lost or who disagrees, and where that can be seen. */
 import { asServer, type LogRecord, type Zxid, zxidAsPair } from '../../../model/index.ts';
+import { claimNamed, isAbout } from '../../../model/properties/all.ts';
+import type { DamageSentence, Facts, Harm } from '../../../model/properties/harm.ts';
 import type { ProcessId, TraceRow } from '../../../sim/index.ts';
 import { type Failure, isOwn } from '../../run/failure.ts';
 import { logEntryOf } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
-import { moment } from '../../text/format.ts';
-import type { LocalText } from '../../text/language.ts';
+import { list, moment } from '../../text/format.ts';
+import type { Language, LocalText } from '../../text/language.ts';
+import { translatedProperty } from '../../text/zh-CN/records/all.ts';
 import { serverValuesOf } from '../explain/serverValues.ts';
 import { traceToBreach } from '../explain/traceToBreach.ts';
 import { type Evidence, evidenceIn, evidenceOfValues, type Focus } from './evidence.ts';
-import { type Facts, type Harm, harmOf, sentenceOf } from './sentences.ts';
+import { wordsIn } from './damageView.ts';
 
 export interface Damage {
   readonly harm: Harm;
@@ -19,8 +22,6 @@ export interface Damage {
   /** At the violation. */
   readonly evidence: Evidence;
 }
-
-const ABOUT_TREES = ['equal trees', 'no ephemeral outlives its session'];
 
 /** Runs the scenario again up to the violation. @param begin - As for `explainFailure`. */
 export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: () => ZabRun): Damage {
@@ -45,12 +46,12 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: (
     ) ?? null;
   const label = zxid === null ? '' : labelOf(rows, zxid);
   const focus: Focus = {
-    kind: ABOUT_TREES.includes(property) ? 'trees' : 'logs',
+    kind: isAbout(property, 'trees') ? 'trees' : 'logs',
     servers: breach.length === 0 ? ids : [...new Set([server, other])],
-    marked: zxid === null ? null : { zxid, label, isRemoved: property === 'truncation durability' },
+    marked: zxid === null ? null : { zxid, label, isRemoved: isAbout(property, 'removal') },
   };
-  const facts: Facts = {
-    values,
+  const facts: Omit<Facts, 'list'> = {
+    value: (key) => String(values[key]),
     server,
     other,
     leader: leader ?? other,
@@ -58,7 +59,7 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: (
     lagging: laggingIn(run, ids),
   };
   return {
-    harm: harmOf(property),
+    harm: claimNamed(property)?.harm ?? 'stuck',
     headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, facts),
     focus,
     evidence: isOfInvariant(failure)
@@ -74,7 +75,18 @@ const isOfInvariant = (failure: Failure): boolean =>
 /** Its name says what should have been true. */
 function headlineOfInvariant({ property, message, atUs }: Failure): Damage['headline'] {
   const claim = message === null ? property : `${property}: ${message}`;
-  return { en: `Violated at ${moment(atUs)}: ${claim}`, 'zh-CN': `在 ${moment(atUs)} 被破坏：${claim}` };
+  const said = (language: Language): string => wordsIn(language).violated(moment(atUs), claim);
+  return { en: said('en'), 'zh-CN': said('zh-CN') };
+}
+
+/** A user's own property, or an assertion of the model, has only its own message. */
+function sentenceOf({ property, message }: Failure, facts: Omit<Facts, 'list'>): Damage['headline'] {
+  const said = (language: Language, damage: DamageSentence = message ?? property): string =>
+    typeof damage === 'string' ? damage : damage({ ...facts, list: (servers) => list(servers, language) });
+  return {
+    en: said('en', claimNamed(property)?.damage),
+    'zh-CN': said('zh-CN', translatedProperty(property)?.damage),
+  };
 }
 
 const listed = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

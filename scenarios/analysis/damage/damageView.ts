@@ -1,8 +1,11 @@
 /** The view of damage that the page and the report of a campaign share: plain elements, made by the caller's function. */
-import { list } from '../../text/format.ts';
 import type { Language } from '../../text/language.ts';
 import { readingName, readingValue } from '../../text/readings.ts';
+import { type BugBehind, damageInEnglish } from './damageWords.ts';
 import type { Evidence, EvidenceCell } from './evidence.ts';
+import { damageInChinese } from './zh-CN/damageWords.ts';
+
+export type { BugBehind };
 
 /** Makes an element. It must treat strings among the children as text. */
 export type Make<Node> = (
@@ -11,62 +14,8 @@ export type Make<Node> = (
   ...children: (Node | string)[]
 ) => Node;
 
-/** The bug behind a violation. */
-export interface BugBehind {
-  readonly names: readonly string[];
-  /** In which it ran. */
-  readonly release: string;
-  /** `switchedOn`: the story puts it back. `open`: no release has a fix. */
-  readonly fix: { readonly release: string } | 'switchedOn' | 'open';
-}
-
-const english = {
-  logs: 'Logs',
-  trees: 'Znodes',
-  values: 'At the violation',
-  epoch: (epoch: number) => `, epoch ${epoch}`,
-  server: (id: number) => `Server ${id}`,
-  roles: {
-    down: 'down',
-    looking: 'no leader',
-    elected: 'elected',
-    leading: 'leader',
-    following: 'follower',
-    observing: 'observer',
-    standalone: 'standalone',
-  },
-  standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing', read: '' },
-  noChange: 'not a write',
-  marked: 'marked',
-  empty: 'All logs are empty.',
-  bug: ({ names, release, fix }: BugBehind): string =>
-    `${list(names, 'en')}, ${fix === 'switchedOn' ? `switched on in ZooKeeper ${release}` : `in ZooKeeper ${release}; ${fix === 'open' ? 'open in every release' : `fixed in ${fix.release}`}`}`,
-};
-
-const chinese: typeof english = {
-  logs: '日志',
-  trees: 'znode',
-  values: '被破坏时',
-  epoch: (epoch) => `，纪元 ${epoch}`,
-  server: (id) => `服务器 ${id}`,
-  roles: {
-    down: '已停机',
-    looking: '没有 Leader',
-    elected: '已当选',
-    leading: 'Leader',
-    following: 'Follower',
-    observing: 'Observer',
-    standalone: '单机',
-  },
-  standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
-  noChange: '不改数据',
-  marked: '已标出',
-  empty: '所有日志都是空的。',
-  bug: ({ names, release, fix }) =>
-    `${list(names, 'zh-CN')}，${fix === 'switchedOn' ? `在 ZooKeeper ${release} 中手动开启` : `出现在 ZooKeeper ${release}；${fix === 'open' ? '所有版本均未修复' : `已在 ${fix.release} 中修复`}`}`,
-};
-
-const wordsIn = (language: Language): typeof english => (language === 'en' ? english : chinese);
+export const wordsIn = (language: Language): typeof damageInEnglish =>
+  language === 'en' ? damageInEnglish : damageInChinese;
 
 export const bugText = (bug: BugBehind, language: Language): string => wordsIn(language).bug(bug);
 

@@ -1,4 +1,5 @@
 /** What went wrong in a run, the worst first, and when a changed run has solved it. */
+import { isAbout } from '../../../model/properties/all.ts';
 import { lengthOf } from '../disks/histories.ts';
 import { lastedUs, type Measured, NOTICEABLE_US, waitedUs } from './measure.ts';
 import type { SessionFate } from './sessionRecord.ts';
@@ -9,13 +10,6 @@ import type { SessionFate } from './sessionRecord.ts';
  */
 export type Problem = 'safety' | 'discarded' | 'sessions' | 'outage' | 'late' | 'violation';
 
-/** Violated when data are lost. */
-export const ABOUT_LOSS: readonly string[] = [
-  'nothing answered is lost',
-  'leader completeness',
-  'truncation durability',
-];
-
 /** A remedy saves at least this part of the time. */
 const WORTHWHILE = 0.4;
 
@@ -23,7 +17,7 @@ export const expiredIn = ({ sessions }: Measured): readonly SessionFate[] =>
   sessions.filter(({ expiredUs }) => expiredUs !== null);
 
 export const losesData = ({ violations }: Measured): boolean =>
-  violations.some(({ property }) => ABOUT_LOSS.includes(property));
+  violations.some(({ property }) => isAbout(property, 'loss'));
 
 /** A leader that is cut off also calls itself leader for a while, and can do no harm. */
 const isSplit = ({ violations, rivalLeaders, endedAtUs }: Measured): boolean =>

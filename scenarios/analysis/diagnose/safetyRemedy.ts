@@ -1,11 +1,11 @@
 /** The setting that keeps a run from losing data, alone. `diagnose` finds it, too. */
+import { isAbout } from '../../../model/properties/all.ts';
 import type { FlagName } from '../../../model/index.ts';
 import { fileKeyOf, fileValueOf } from '../../../model/configuration/zooCfg/index.ts';
 import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { MessageOf } from '../../text/catalogue.ts';
 import type { remediesInEnglish } from '../../text/remedies.ts';
 import { diagnose } from './diagnose.ts';
-import { ABOUT_LOSS } from './problems.ts';
 
 export interface SafetyRemedy {
   readonly kind: 'safety';
@@ -26,7 +26,7 @@ export function safetyRemedy(
   eventsMax: number,
 ): SafetyRemedy | null {
   const story = asScenario(given);
-  if (!violated.some((name) => ABOUT_LOSS.includes(name))) return null;
+  if (!violated.some((name) => isAbout(name, 'loss'))) return null;
   const diagnosis = diagnose(story, 4 * eventsMax, {
     isQuick: true,
     matters: (problem) => problem === 'safety',

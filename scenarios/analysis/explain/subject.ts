@@ -4,6 +4,7 @@
  * and misses these rows.
  */
 import type { ZabObservation } from '../../../model/index.ts';
+import { isAbout } from '../../../model/properties/all.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import { answeredIn, isHousekeeping } from '../../../model/client/outcomes/replies.ts';
 import { isOwn } from '../../run/failure.ts';
@@ -23,18 +24,10 @@ export interface Breach {
   readonly values: Readonly<Record<string, unknown>>;
 }
 
-/** Properties for which answers to clients matter. */
-const ABOUT_ANSWERS: ReadonlySet<string> = new Set(['nothing answered is lost', 'a write is answered']);
-/** Properties for which it matters which acknowledgements led to a commit. */
-const ABOUT_COMMITS: ReadonlySet<string> = new Set([
-  'nothing answered is lost',
-  'leader completeness',
-  'truncation durability',
-]);
 /** Values with these keys are zxids of transactions that a server has or lacks. */
 const KEYS: readonly string[] = ['zxid', 'expected', 'found', 'after'];
 
-export const isAboutAnswers = (property: string): boolean => ABOUT_ANSWERS.has(property);
+export const isAboutAnswers = (property: string): boolean => isAbout(property, 'answers');
 
 /**
  * @param rows - All rows of the run.
@@ -87,7 +80,7 @@ function concerns(
       return (data as Of<'proposed' | 'committed'>).record.zxid === zxid;
     case 'acked':
       return (
-        (ABOUT_COMMITS.has(property) || isOwn({ property }) || parties.includes(node)) &&
+        (isAbout(property, 'loss') || isOwn({ property }) || parties.includes(node)) &&
         (data as Of<'acked'>).zxid === zxid
       );
     default:

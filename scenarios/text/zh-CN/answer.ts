@@ -3,18 +3,7 @@ import { type AddedCause, type answerInEnglish, counted } from '../answer.ts';
 import type { Translation } from '../catalogue.ts';
 import { list } from '../format.ts';
 import { propertiesInChinese } from './properties.ts';
-
-const harms: Readonly<Record<string, string>> = {
-  'leadership uniqueness': '出现两个领导者',
-  'one backed leader': '出现两个领导者',
-  'nothing answered is lost': '丢失已应答的写入',
-  'leader completeness': '丢失已提交的写入',
-  'truncation durability': '丢失已提交的写入',
-  'restart equals memory': '有服务器丢失它已确认的写入',
-  agreement: '出现服务器之间的不一致',
-  'prefix consistency': '出现服务器之间的不一致',
-  'a leader is established': '没有领导者',
-};
+import { translatedProperty } from './records/all.ts';
 
 function whatOf({ verb, servers }: AddedCause): string {
   const who = list(servers, 'zh-CN');
@@ -53,7 +42,8 @@ function whenOf({ after, before }: AddedCause): string {
 
 export const answerInChinese: Translation<typeof answerInEnglish> = {
   'answer.if': ({ property: name, causes, hasRequests }) => {
-    const harm = harms[name] ?? `违反“${propertiesInChinese['property.name']({ name })}”`;
+    const harm =
+      translatedProperty(name)?.consequence ?? `违反“${propertiesInChinese['property.name']({ name })}”`;
     if (causes.length > 0)
       return `如果${counted(
         causes.map((one) => whenOf(one) + whatOf(one)),

@@ -6,7 +6,7 @@ import { clientsInChinese } from '../narration/zh-CN/clients.ts';
 import { faultsInChinese } from '../narration/zh-CN/faults.ts';
 import { refusalsInChinese } from '../narration/zh-CN/refusals.ts';
 import { requestsInChinese } from '../narration/zh-CN/requests.ts';
-import { propertySentencesInChinese } from './properties.ts';
+import { propertySentencesInChinese } from './propertySentences.ts';
 import { explanationInChinese } from './explanation.ts';
 import { interventionReasonsInChinese } from '../mistakes/zh-CN/interventionReasons.ts';
 import { breachesInChinese } from '../narration/zh-CN/breaches.ts';

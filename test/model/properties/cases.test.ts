@@ -28,10 +28,6 @@ const start = { at: '0s', start: 'all' } as const;
 const write = { at: '1s', write: { path: '/x', value: '1', through: 1 } } as const;
 const failover = { at: '2s', kill: 'leader' } as const;
 
-it('each built-in property that must hold sets countsCases', () => {
-  expect(claims.filter(({ countsCases }) => countsCases !== true).map(({ name }) => name)).toEqual([]);
-});
-
 describe('cases', () => {
   it('a server without a quorum is owed neither a leader nor an answer', () => {
     expect(casesIn(storyOf({ at: '0s', start: 1 }, write))).toMatchObject({

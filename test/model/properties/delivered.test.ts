@@ -9,7 +9,7 @@ import { prefixConsistency } from '../../../model/properties/prefixConsistency.t
 import { primaryIntegrity } from '../../../model/properties/primaryIntegrity.ts';
 import { globalPrimaryOrder, localPrimaryOrder } from '../../../model/properties/primaryOrder.ts';
 import { totalOrder } from '../../../model/properties/totalOrder.ts';
-import type { Property } from '../../../sim/index.ts';
+import type { PropertyRecord } from '../../../model/properties/record.ts';
 import type { ZabProcess } from '../../../model/index.ts';
 import { txn, Watch } from './watch.ts';
 
@@ -17,7 +17,7 @@ const [a, b, c] = [txn(1, 1), txn(1, 2), txn(1, 3)];
 const other = txn(1, 2, 'other');
 const next = txn(2, 1);
 
-const all: readonly Property<ZabProcess>[] = [
+const all: readonly PropertyRecord[] = [
   agreement,
   contiguity,
   integrity,
@@ -30,7 +30,7 @@ const all: readonly Property<ZabProcess>[] = [
 ];
 
 /** 3 leads epoch 1, 1 and 2 follow; a and b are proposed, and all but 1 deliver b, too. Rows 0 to 9. */
-function begun(property: Property<ZabProcess>): Watch {
+function begun(property: PropertyRecord): Watch {
   const watch = new Watch(property);
   const found = [
     watch.leads(3, 1),

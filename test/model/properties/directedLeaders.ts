@@ -11,24 +11,20 @@ const withoutVoters = story(3, 2, [
 export const directedLeaders: readonly Directed[] = [
   {
     variant: 'ZOOKEEPER-2959',
-    kills: ['leadership uniqueness'],
     story: withoutVoters,
   },
   {
     variant: 'observers-count',
-    kills: ['leadership uniqueness'],
     story: withoutVoters,
   },
   {
     // No server receives the epoch that 3 proposes; 1 and 2 start it, too.
     variant: 'ZOOKEEPER-1192',
-    kills: ['leadership uniqueness'],
     story: story(3, 0, [when('epochProposed', { by: 3 }, parts([3], [1, 2]))]),
   },
   {
     // 1 and 2 promise epoch 1 to 3, which dies. The next leader proposes it again, to servers that have promised it.
     variant: 'ZOOKEEPER-1343',
-    kills: ['new epoch is later'],
     reaches: ['elected in vain'],
     story: story(3, 0, [
       when('epochAccepted', { by: 1 }, kill(3)),
@@ -40,7 +36,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 2 proposes epoch 2, and no server receives it. 3 leads 1 in epoch 2, too, with 1.4, which 2 lacks and does not ask for: it claims 2.0.
     variant: 'bump-zxid-before-quorum',
-    kills: ['contiguity'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, parts([3], [1, 2])),
@@ -53,7 +48,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 3 lacks what 1 has. It is elected again and again, and each time gives up when it learns that.
     variant: 'vote-by-id',
-    kills: ['a leader is established'],
     story: story(
       3,
       0,
@@ -64,7 +58,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // No server follows 3 now, and it leads on; 1 comes back, and finds no quorum that looks for a leader.
     variant: 'no-step-down',
-    kills: ['a leader is established'],
     story: story(3, 0, [atMs(2_000, kill(1)), atMs(2_000, kill(2)), atMs(4_000, starts(1))], {
       untilMs: 60_000,
     }),
@@ -72,7 +65,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 1 comes back, and looks for a quorum without end.
     variant: 'ignore-decided-servers',
-    kills: ['a write reaches everybody'],
     story: story(3, 0, [atMs(1_000, kill(1)), atMs(2_000, writes(3)), atMs(4_000, starts(1))], {
       untilMs: 100_000,
     }),
@@ -80,7 +72,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 1 has 1.4, which is committed, and 2 has not; but 2 has the higher sid.
     variant: 'vote-ignores-zxid',
-    kills: ['leader completeness', 'nothing answered is lost'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, parts([2], [1, 3])),
@@ -92,7 +83,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 3 is deposed and does not notice; it continues taking writes.
     variant: 'no-step-down',
-    kills: ['a write is answered'],
     story: story(
       3,
       0,
@@ -103,7 +93,6 @@ export const directedLeaders: readonly Directed[] = [
   {
     // 3 can no longer write its log, 1 is down, and 2 alone is not a quorum.
     variant: 'ZOOKEEPER-2247',
-    kills: ['a write is answered'],
     story: story(
       3,
       0,

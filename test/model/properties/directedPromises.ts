@@ -15,12 +15,10 @@ export const directedPromises: readonly Directed[] = [
   {
     // Only 1 has synced when its ACK arrives.
     variant: 'own-ack-at-proposal',
-    kills: ['committed is on a quorum of disks'],
     story: story(3, 0, [atMs(1_000, slows(3, 50)), after(0, slows(2, 50)), after(100, writes(1))]),
   },
   {
     variant: 'version-of-applied-znode',
-    kills: ['replies match the reference'],
     story: story(3, 0, [
       atMs(1_000, asks(3, creates('/a'))),
       atMs(2_000, asks(3, { type: 'setData', path: '/a', data: 'one', version: 0 })),
@@ -30,7 +28,6 @@ export const directedPromises: readonly Directed[] = [
   {
     // Both clients ping 1 between the same two pings of the leader.
     variant: 'first-touch-only',
-    kills: ['a live session does not expire'],
     story: story(3, 0, [
       atMs(1, starts(SECOND)),
       atMs(1_020, asks(1, creates('/a', 1))),
@@ -40,7 +37,6 @@ export const directedPromises: readonly Directed[] = [
   {
     // 2 restarts from a fuzzy snapshot that has the ephemeral znode, and then leads while its session is closed.
     variant: 'ephemerals-not-indexed',
-    kills: ['no ephemeral outlives its session'],
     story: story(
       3,
       0,
@@ -58,7 +54,6 @@ export const directedPromises: readonly Directed[] = [
   },
   {
     variant: 'watch-fires-again',
-    kills: ['events match the reference'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       after(100, watches(1)),
@@ -69,7 +64,6 @@ export const directedPromises: readonly Directed[] = [
   {
     // The znode changes while the client moves from 1 to 2. After that the client only pings.
     variant: 'watch-gap',
-    kills: ['a watch fires'],
     story: story(
       3,
       0,
@@ -85,7 +79,6 @@ export const directedPromises: readonly Directed[] = [
   {
     // The first write waits between 1 and the leader while the client moves to 2 and writes again.
     variant: 'moved-session-writes',
-    kills: ['writes keep their client order'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       atMs(2_000, cuts(1, 3)),
@@ -96,13 +89,11 @@ export const directedPromises: readonly Directed[] = [
   },
   {
     variant: 'sessions-not-taken-over',
-    kills: ['a silent session expires'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a', 1))), atMs(2_000, kill(FIRST)), after(0, kill(3))]),
   },
   {
     // The client is paused for longer than its timeout.
     variant: 'ended-session-resumes',
-    kills: ['a session resumes if it is open'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a', 1))),
       atMs(2_000, { kind: 'pause', process: FIRST }),

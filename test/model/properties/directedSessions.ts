@@ -35,7 +35,6 @@ export const directedSessions: readonly Directed[] = [
   {
     // The client closes its session and creates an ephemeral znode without waiting for the answer.
     variant: 'ZOOKEEPER-1208',
-    kills: ['no ephemeral outlives its session'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       atMs(2_000, asks(1, { type: 'closeSession' })),
@@ -44,25 +43,21 @@ export const directedSessions: readonly Directed[] = [
   },
   {
     variant: 'clock-of-each-server',
-    kills: ['equal trees'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a')))]),
   },
   {
     // The old leader is cut off with the client's session in its table.
     variant: 'expiry-outlives-role',
-    kills: ['only a leader expires sessions'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a'))), atMs(2_000, parts([3], [1, 2, CLIENT + 1]))]),
   },
   {
     // The client pings 1 only.
     variant: 'learners-expire',
-    kills: ['only a leader expires sessions'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a', 1)))]),
   },
   {
     // 1 is cut off while another session writes.
     variant: 'local-sync',
-    kills: ['answers are current'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       atMs(2_000, cuts(1, 3)),
@@ -73,13 +68,11 @@ export const directedSessions: readonly Directed[] = [
   },
   ...(['sessions-not-taken-over', 'timeouts-not-restarted'] as const).map((variant) => ({
     variant,
-    kills: ['a new leader restarts each session timeout'],
     story: story(3, 0, [atMs(1_000, asks(1, creates('/a', 1))), atMs(2_000, kill(3))]),
   })),
   {
     // 3 was paused while 2 took over. It still believes that it leads when the client comes.
     variant: 'ignore-zxid-seen',
-    kills: ['no client sees an older state'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       atMs(2_000, { kind: 'pause', process: 3 }),
@@ -90,7 +83,6 @@ export const directedSessions: readonly Directed[] = [
   },
   {
     variant: 'answer-before-event',
-    kills: ['an event comes before the data'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       atMs(1_500, asks(1, { type: 'getData', path: '/a', watch: true })),
@@ -101,7 +93,6 @@ export const directedSessions: readonly Directed[] = [
   {
     // 1 is killed before it can send the event.
     variant: 'watch-gap',
-    kills: ['an event comes before the data'],
     story: story(3, 0, [
       atMs(1_000, asks(1, creates('/a'))),
       atMs(1_500, asks(1, { type: 'getData', path: '/a', watch: true })),
@@ -114,7 +105,6 @@ export const directedSessions: readonly Directed[] = [
   {
     // 1 writes a snapshot slowly. Meanwhile /a is deleted, and made again with a child, which the snapshot has, too. The restart replays all of it.
     variant: 'child-lost-in-replay',
-    kills: ['equal trees'],
     story: story(
       3,
       0,

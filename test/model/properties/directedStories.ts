@@ -16,10 +16,9 @@ import {
   writes,
 } from './storyVerbs.ts';
 
-/** A variant, what it breaks (or reaches, though it should not), and the story in which it does. */
+/** A variant, and a story in which it violates a property that names it. */
 export interface Directed {
   readonly variant: VariantName;
-  readonly kills: readonly string[];
   /** Places that only the variant reaches. */
   readonly reaches?: readonly string[];
   /** The release that the variant is one of; the story's, if absent. */
@@ -47,7 +46,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 3 and 2 have 1.4. 1 stores epoch 2 of leader 3, and loses its power while it logs 1.4; then it leads 2 with less.
     variant: 'ZOOKEEPER-4643',
-    kills: ['leader completeness', 'truncation durability'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, kill(1)),
@@ -74,7 +72,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 3 logs alone, is elected and snapshots what it has logged, finds no quorum, and is truncated.
     variant: 'ZOOKEEPER-1549',
-    kills: ['prefix consistency', 'history consistency'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, parts([3], [1, 2])),
@@ -92,7 +89,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 3 logs 1.1 alone. 2 leads with nothing, and 1 is so slow that 3 joins before 2 is established: TRUNC to 1.0.
     variant: 'trunc-keeps-next',
-    kills: ['history consistency'],
     story: story(3, 0, [
       atMs(1_000, parts([3], [1, 2])),
       atMs(1_010, writes(3)),
@@ -103,7 +99,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 2 is brought up to date by SNAP, which leaves a gap in its log; later it leads 4, whose zxid lies before the gap.
     variant: 'ZOOKEEPER-2099',
-    kills: ['prefix consistency', 'total order'],
     story: story(
       3,
       1,
@@ -132,7 +127,6 @@ export const directedRecovery: readonly Directed[] = [
     // 3 logs 1.4 alone. 2, which has restarted from a snapshot at 1.3, sends it a SNAP: 1.4 stays in its log, and 3.1 is logged after. Then 3 leads
     // 4, which has 1.3.
     variant: 'snap-keeps-log',
-    kills: ['agreement', 'prefix consistency', 'total order'],
     story: story(3, 1, [
       atMs(1_000, writes(3, 2)),
       atMs(1_500, kill(4)),
@@ -152,7 +146,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 3 comes back with 1.4, which it logged alone; 2 has committed 2.1 after 1.3.
     variant: 'ZOOKEEPER-1154',
-    kills: ['prefix consistency', 'agreement', 'total order'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, parts([3], [1, 2])),
@@ -166,7 +159,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // NEWLEADER never reaches 1 after its SNAP. It keeps in memory what it has not on disk, and continues from there.
     variant: 'ZOOKEEPER-3642',
-    kills: ['restart equals memory', 'history before NEWLEADER'],
     story: story(3, 0, [
       atMs(1_000, starts(1)),
       atMs(500, writes(3, 3)),
@@ -177,7 +169,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // Commits while the observer synchronises.
     variant: 'ZOOKEEPER-1551',
-    kills: ['contiguity', 'total order'],
     release: '3.4.5',
     story: story(3, 1, [
       atMs(1_000, writes(3, 3)),
@@ -188,7 +179,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 1 has logged nothing of what it was sent when it looks for a leader, and logs it afterwards.
     variant: 'ZOOKEEPER-4712',
-    kills: ['history consistency'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, cuts(3, 2)),
@@ -202,7 +192,6 @@ export const directedRecovery: readonly Directed[] = [
     // 2 acknowledges 1.4, restarts, and cuts it; then 1.4 is committed by its old ACK and 1's, which was held, and a client is
     // answered. 3 loses its power before it has logged 1.4, 1 is killed, and no server has it.
     variant: 'ack-outlives-log',
-    kills: ['nothing answered is lost', 'leader completeness'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, slows(3, 3_000)),
@@ -230,7 +219,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 1 applies 1.4, for others have it, and then cannot log it. It continues after 1.4.
     variant: 'ZOOKEEPER-4882',
-    kills: ['restart equals memory'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, slows(1, 30)),
@@ -242,7 +230,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // As before, and 3 is killed before the sync of 1 has failed: 1 looks for a leader once its log writer has done what it could.
     variant: 'ZOOKEEPER-4541',
-    kills: ['restart equals memory'],
     story: story(3, 0, [
       atMs(1_000, writes(3, 2)),
       atMs(2_000, slows(1, 300)),
@@ -255,7 +242,6 @@ export const directedRecovery: readonly Directed[] = [
   {
     // 1 is sent what it lacks, and its log writer is faster than the main thread, which has the ACK of NEWLEADER to send.
     variant: 'log-writer-first',
-    kills: ['no bad state'],
     reaches: ['ACK of NEWLEADER mistaken'],
     release: '3.8.0',
     story: lagging,

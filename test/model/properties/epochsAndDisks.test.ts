@@ -7,7 +7,7 @@ import { epochsNeverDecrease } from '../../../model/properties/epochs.ts';
 import { leadershipUniqueness } from '../../../model/properties/leadershipUniqueness.ts';
 import { newEpochIsLater } from '../../../model/properties/newEpoch.ts';
 import { logMatching, onePayloadAZxid } from '../../../model/properties/onePayload.ts';
-import type { Property } from '../../../sim/index.ts';
+import type { PropertyRecord } from '../../../model/properties/record.ts';
 import {
   acceptsEpoch,
   acceptsLeader,
@@ -171,7 +171,7 @@ describe('history before NEWLEADER', () => {
 
 describe('no bad state', () => {
   it('finds each', () => {
-    const property: Property<ZabProcess> = noBadState;
+    const property: PropertyRecord = noBadState;
     const bad = {
       kind: 'badState',
       class: 'commit',

@@ -13,6 +13,7 @@ import {
   type ZabObservation,
   type ZabProcess,
 } from '../../../model/index.ts';
+import { propertyOf, type PropertyRecord } from '../../../model/properties/record.ts';
 import { configurationOf } from '../../../model/configuration/configuration.ts';
 import { emptyDatabase } from '../../../model/server/database/database.ts';
 import { applyToTree, emptyTree, type Tree } from '../../../model/server/database/tree.ts';
@@ -48,6 +49,7 @@ const logOf = (records: readonly LogRecord[]) =>
 type Verdict = Finding | null;
 
 export class Watch {
+  private readonly record: PropertyRecord;
   private readonly property: Property<ZabProcess>;
   private ghost: unknown;
   private known: unknown;
@@ -60,7 +62,9 @@ export class Watch {
   underWayUntilMs = 0;
 
   /** @param voters - How many servers there are; `others` observe. */
-  constructor(property: Property<ZabProcess>, voters = 3) {
+  constructor(record: PropertyRecord, voters = 3) {
+    const property = propertyOf(record);
+    this.record = record;
     this.property = property;
     this.ghost = property.init();
     this.also = property.alsoKnows?.init();
@@ -71,7 +75,7 @@ export class Watch {
 
   /** It goes its own way from now on. */
   fork(): Watch {
-    const fork = new Watch(this.property, this.servers.size);
+    const fork = new Watch(this.record, this.servers.size);
     fork.ghost = this.property.copy(this.ghost);
     fork.also = this.property.alsoKnows?.copy(this.also);
     fork.known = this.property.knows?.copy(this.known) ?? null;

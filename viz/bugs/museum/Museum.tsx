@@ -1,6 +1,6 @@
 /** The bugs as cards, grouped by the harm that they do. */
 import type { JSX } from 'preact';
-import { harms } from '../../../scenarios/analysis/damage/sentences.ts';
+import { harms } from '../../../model/properties/harm.ts';
 import type { Lab } from '../../app/lab.ts';
 import type { Exhibit } from './exhibit.ts';
 import { exhibits } from './exhibits.ts';

@@ -1,6 +1,6 @@
 /** A bug of the museum. */
 import type { Fix } from '../../../scenarios/analysis/damage/fix.ts';
-import type { Harm } from '../../../scenarios/analysis/damage/sentences.ts';
+import type { Harm } from '../../../model/properties/harm.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 
 export interface Exhibit {

@@ -1,7 +1,8 @@
 /** Properties that are broken, each with its sentence: Chinese. */
 import { sayFrom, type Translation } from '../../catalogue.ts';
 import { moment } from '../../format.ts';
-import { propertySentencesInChinese, propertyInChinese } from '../../zh-CN/properties.ts';
+import { propertyInChinese } from '../../zh-CN/properties.ts';
+import { propertySentencesInChinese } from '../../zh-CN/propertySentences.ts';
 import type { Claim } from '../../words.ts';
 import type { breachesInEnglish } from '../breaches.ts';
 

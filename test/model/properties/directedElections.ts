@@ -1,15 +1,14 @@
-/** Each variant of the election breaks a property, and each property is violated by a variant: no rule without a reason, no property without teeth. */
-import { describe, expect, it } from 'vitest';
-import { type EnsembleServer, makeZxid, properties, type VariantName, variants } from '../../model/index.ts';
-import type { Latency } from '../../sim/index.ts';
-import { ensemble } from './ensemble.ts';
-import { type ObservedFault, start, startsInTurn, Story } from './worlds.ts';
+/** Small elections, each of which leads straight to one bug. */
+import { type EnsembleServer, makeZxid, type VariantName } from '../../../model/index.ts';
+import type { Latency } from '../../../sim/index.ts';
+import { ensemble } from '../ensemble.ts';
+import { type ObservedFault, start, startsInTurn, Story } from '../worlds.ts';
 
 /** One small run in which the variant differs from the real protocol. */
 interface Case {
   readonly variant: VariantName;
-  /** What it breaks, or never reaches. */
-  readonly kills: readonly string[];
+  /** Situations that only the real protocol reaches. */
+  readonly prevents?: readonly string[];
   readonly servers: number | readonly EnsembleServer[];
   readonly steps: readonly ObservedFault[];
   readonly untilMs: number;
@@ -36,10 +35,9 @@ const division: ObservedFault = {
 const newerEpoch = { currentEpoch: 2, zxid: makeZxid(1, 1) };
 const olderEpoch = { currentEpoch: 1, zxid: makeZxid(1, 1) };
 
-const cases: readonly Case[] = [
+export const directedElections: readonly Case[] = [
   {
     variant: 'ZOOKEEPER-1419',
-    kills: ['order of votes'],
     servers: [participant(1, { disk: newerEpoch }), participant(2, { disk: olderEpoch })],
     steps: startsInTurn(2, 1_000),
     untilMs: 2_000,
@@ -47,7 +45,6 @@ const cases: readonly Case[] = [
   {
     // 1 and 2 know nothing of each other; 3 has heard all three as soon as it has heard both.
     variant: 'ZOOKEEPER-975',
-    kills: ['quorum behind a decision'],
     servers: 3,
     steps: [
       { atMs: 0, fault: { kind: 'cut', from: 1, to: 2, ways: 'both' } },
@@ -62,7 +59,6 @@ const cases: readonly Case[] = [
     // 3 leads round 6 and loses its power twice, so that no connection is closed. The first time LOOKING votes of round 6, sent last before, lift it
     // into that round; the second time only FOLLOWING ones come.
     variant: 'ZOOKEEPER-1514',
-    kills: ['quorum behind a decision'],
     servers: [1, 2, 3].map((id) => participant(id, { logicalClock: 5 })),
     steps: [
       ...together(3),
@@ -75,14 +71,12 @@ const cases: readonly Case[] = [
   },
   {
     variant: 'half-is-a-quorum',
-    kills: ['one backed leader', 'quorum behind a decision'],
     servers: 5,
     steps: [division, ...together(5)],
     untilMs: 5_000,
   },
   {
     variant: 'decide-without-quorum',
-    kills: ['one backed leader', 'quorum behind a decision'],
     servers: 5,
     steps: [division, ...together(5)],
     untilMs: 5_000,
@@ -90,7 +84,6 @@ const cases: readonly Case[] = [
   {
     // 1 votes for 2 in round 1 and never hears of round 4, which 3 brings to 2.
     variant: 'count-any-round',
-    kills: ['honest tally'],
     servers: [
       participant(1),
       participant(2, { disk: olderEpoch }),
@@ -109,35 +102,35 @@ const cases: readonly Case[] = [
   },
   {
     variant: 'never-change-vote',
-    kills: ['vote changed', 'a leader is established'],
+    prevents: ['vote changed'],
     servers: 3,
     steps: together(3),
     untilMs: 400_000,
   },
   {
     variant: 'ignore-higher-rounds',
-    kills: ['round adopted', 'a leader is established'],
+    prevents: ['round adopted'],
     servers: [participant(1), participant(2, { logicalClock: 3 })],
     steps: together(2),
     untilMs: 400_000,
   },
   {
     variant: 'no-finalize-wait',
-    kills: ['finalize wait renewed'],
+    prevents: ['finalize wait renewed'],
     servers: 5,
     steps: together(5),
     untilMs: 5_000,
   },
   {
     variant: 'ignore-decided-servers',
-    kills: ['joined a running ensemble'],
+    prevents: ['joined a running ensemble'],
     servers: 5,
     steps: startsInTurn(5, 1_000),
     untilMs: 10_000,
   },
   {
     variant: 'keep-every-connection',
-    kills: ['challenge lost'],
+    prevents: ['challenge lost'],
     servers: 5,
     steps: together(5),
     untilMs: 5_000,
@@ -145,7 +138,7 @@ const cases: readonly Case[] = [
 ];
 
 /** @returns The names of what broke, and of the places not reached. */
-function missed(
+export function missedIn(
   { servers, steps, untilMs, latency }: Case,
   variantNames: readonly string[],
 ): readonly string[] {
@@ -154,26 +147,3 @@ function missed(
   );
   return story.verdicts.filter(({ held }) => !held).map(({ name }) => name);
 }
-
-describe('variants', () => {
-  it.each(cases)('$variant kills: $kills', (one) => {
-    const withRule = missed(one, []);
-    const withoutRule = missed(one, [one.variant]);
-    for (const name of one.kills) {
-      expect(withRule).not.toContain(name);
-      expect(withoutRule).toContain(name);
-    }
-  });
-
-  it('of the election have a case each', () => {
-    const names = variants.map(({ name }) => name).filter((name) => name !== 'ZOOKEEPER-480'); // In `killMatrix.test.ts`.
-    const ofElection = names.slice(0, names.indexOf('ZOOKEEPER-335'));
-    expect(cases.map(({ variant }) => variant)).toEqual(ofElection);
-  });
-});
-
-describe('properties', () => {
-  it('have names of their own', () => {
-    expect(new Set(properties.map(({ name }) => name)).size).toBe(properties.length);
-  });
-});

@@ -1,0 +1,21 @@
+/** The records of all variants, in the order in which they are shown. */
+import { ofElection } from './ofElection.ts';
+import { ofReconfiguration } from './ofReconfiguration.ts';
+import { ofReplication } from './ofReplication.ts';
+import { ofSessions } from './ofSessions.ts';
+import type { BugRecord, VariantRecord } from './record.ts';
+
+/** The type of each record as it is written. */
+export type WrittenVariants = typeof ofElection &
+  typeof ofReplication &
+  typeof ofReconfiguration &
+  typeof ofSessions;
+
+export type VariantName = keyof WrittenVariants;
+
+export const variantRecords: Readonly<Record<VariantName, VariantRecord & BugRecord<VariantName>>> = {
+  ...ofElection,
+  ...ofReplication,
+  ...ofReconfiguration,
+  ...ofSessions,
+};

@@ -1,0 +1,133 @@
+/** The variants of elections, epochs and discovery. */
+import type { VariantRecord } from './record.ts';
+
+export const ofElection = {
+  // Election.
+  /*
+   * Once two votes beat each other, a server that adopts one sends it to all, and is sent the other: the messages never end, in ZooKeeper as here.
+   * Each change of mind is a message to every voter, so the queue of the election's sender, which has no bound, grows and grows. The pace is that
+   * of the threads: with a `handOver` of 1 µs eight million events a second (recovery-by-epoch, seed 5), with 20 to 200 µs three hundred thousand.
+   */
+  'ZOOKEEPER-1419': {
+    title: 'votes can beat each other in a circle',
+    sentence:
+      'The higher server id wins between two votes with the same zxid, whatever their epochs, so the order of votes has a cycle (3.4.0–3.4.3).',
+  },
+  'ZOOKEEPER-975': {
+    title: 'decides once all have voted, even if votes differ',
+    sentence:
+      'A server that has a vote from each voter decides for its own proposal, even if the votes differ (3.3).',
+  },
+  'ZOOKEEPER-1514': {
+    title: 'votes of an earlier round make a leader',
+    sentence:
+      'A server that others name as leader does not compare the round, so votes of an earlier election make it lead (3.4.0–3.4.3).',
+  },
+  'ZOOKEEPER-480': {
+    title: 'an elected server waits for its own word',
+    sentence:
+      'A server that a quorum already follows waits for a vote in which the leader says that it leads, although it is that leader (3.2.0).',
+  },
+  'half-is-a-quorum': {
+    title: 'half of the voters count as a quorum',
+    sentence: 'Half of the voters, rounded down, count as a quorum.',
+  },
+  'decide-without-quorum': {
+    title: 'one vote is enough to decide',
+    sentence: 'A server decides as soon as one server votes for its candidate, even if that is only itself.',
+  },
+  'count-any-round': {
+    title: 'votes of earlier rounds are counted',
+    sentence: 'Votes of earlier rounds are counted like those of the current round.',
+  },
+  'never-change-vote': {
+    title: 'a server never changes its vote',
+    sentence: 'A server keeps voting for itself, whatever votes it receives.',
+  },
+  'ignore-higher-rounds': {
+    title: 'higher rounds are ignored',
+    sentence: 'A server ignores a vote of a higher round instead of joining that round.',
+  },
+  'no-finalize-wait': {
+    title: 'no wait for a better vote',
+    sentence: 'A server decides on the first quorum, without the 200 ms wait for a better vote.',
+    never: 'finalize wait renewed',
+  },
+  'ignore-decided-servers': {
+    title: 'votes of servers that follow or lead are ignored',
+    sentence: 'A server that looks for a leader ignores the servers that already follow or lead.',
+  },
+  'keep-every-connection': {
+    title: 'duplicate election connections are kept',
+    sentence:
+      'Two servers that connect to each other at the same time keep both connections, instead of the one that the higher id opened.',
+    never: 'challenge lost',
+  },
+
+  // Epochs and discovery.
+  'ZOOKEEPER-335': {
+    title: 'accepted epochs are not remembered',
+    sentence:
+      'A new epoch is one higher than that of the last transaction, and servers do not remember which epoch they accepted (until 3.3).',
+    ids: [1081, 1082],
+  },
+  'ZOOKEEPER-1343': {
+    title: 'two leaders can propose the same epoch',
+    sentence:
+      'A learner that has already accepted the epoch about to be proposed does not raise it (3.4.0–3.4.2).',
+  },
+  'ZOOKEEPER-1192': {
+    title: 'leads although its epoch was not accepted',
+    sentence:
+      'A leader whose wait for a quorum to accept its epoch timed out carries on anyway (before 3.4.0).',
+  },
+  'ZOOKEEPER-2959': {
+    title: "observers count towards the epoch's quorum",
+    sentence: 'Observers count towards the quorums that choose and accept a new epoch (until 3.4.12).',
+    release: '3.4.9',
+    fix: { order: 14, rules: ['observersJoinEpoch', 'observersAckHistory'] },
+  },
+  'ZOOKEEPER-1144': {
+    title: "the leader's own ACK does not start it",
+    sentence:
+      'A leader does not begin to serve if its own acknowledgement of NEWLEADER is the one that completes the quorum (before 3.4.0).',
+  },
+  'ZOOKEEPER-1270': {
+    title: 'the epoch is chosen without the leader',
+    sentence:
+      'A quorum of learners that connect early chooses the new epoch before the leader has added the one that it accepted (before 3.4.0).',
+  },
+  'ZOOKEEPER-596': {
+    title: 'a torn record counts as logged',
+    sentence:
+      'A server whose log ends with a torn record votes and registers with the zxid of that record, which it cannot load (before 3.3.0).',
+    profile: 'disk',
+  },
+  'forget-accepted-epoch': {
+    title: 'the accepted epoch is not written to disk',
+    sentence: 'A server does not write the epoch it accepted to disk.',
+    ids: [1291],
+  },
+  'forget-current-epoch': {
+    title: 'the current epoch is not written to disk',
+    sentence: 'A server does not write the epoch of the leader it accepted to disk.',
+  },
+  'epoch-is-round': {
+    title: 'the election round is used as the epoch',
+    sentence: 'A leader uses the round of its election as its epoch, and learners accept any epoch.',
+  },
+  'bump-zxid-before-quorum': {
+    title: 'the zxid gets the new epoch too early',
+    sentence:
+      'A leader puts the new epoch into its last zxid before a quorum has accepted it (ZOOKEEPER-790).',
+    ids: [790],
+  },
+  'vote-ignores-zxid': {
+    title: 'votes ignore the length of the history',
+    sentence: 'Votes and leaders compare only the epoch of a history, not its last zxid.',
+  },
+  'vote-by-id': {
+    title: 'the highest id always wins',
+    sentence: 'Votes compare server ids before epochs and zxids.',
+  },
+} as const satisfies Record<string, VariantRecord>;

@@ -1,0 +1,167 @@
+/** The variants of changes of membership. */
+import type { VariantRecord } from './record.ts';
+
+export const ofReconfiguration = {
+  'restart-forgets-pending': {
+    title: 'a second restart forgets a pending reconfiguration',
+    sentence:
+      'A server deletes zoo.cfg.dynamic.next as it starts. After another restart it can lead the old members, although the new ones have taken over.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'pending-blocks-joining': {
+    title: 'a failed reconfiguration keeps a server out',
+    sentence:
+      'A server that has seen a change which was never committed joins a running leader only if a quorum of that configuration follows the leader too.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'activated-before-commit': {
+    title: 'a learner activates a configuration that is not committed',
+    sentence:
+      'A learner that joins a leader during a reconfiguration activates the pending configuration at UPTODATE.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'old-quorum-still-needed': {
+    title: 'a write waits for servers that were removed',
+    sentence:
+      'A write that was proposed during a reconfiguration still needs a quorum of the old members after the change is committed. If they are gone, the leader stays and commits nothing.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'config-write-may-fail': {
+    title: 'a configuration file that cannot be written is ignored',
+    sentence: 'A server that cannot write one of its configuration files continues as if it had.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'observer-keeps-leader': {
+    title: 'a leader waits for an observer that is being promoted',
+    sentence:
+      'A leader counts an observer as a live voter of the pending configuration, although it gets no proposals. So the leader neither commits nor steps down.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'stale-vote-for-joiner': {
+    title: 'a joiner brings back the vote for a dead server',
+    sentence:
+      'A server in an election answers a non-member with its last decision. If others count that server as a pending voter, they elect the same dead candidate again and again.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'epoch-by-old-quorum': {
+    title: 'the old and the new members choose the same epoch',
+    sentence:
+      'A new leader with a pending configuration chooses its epoch with a quorum of the old members alone. The new members can give that epoch to another leader.',
+    isOpen: true,
+    needs: 'pending-blocks-joining',
+    profile: 'reconfig',
+  },
+  'joiner-round-ignored': {
+    title: 'a joiner in a later round blocks the election',
+    sentence:
+      'A pending voter proposes no candidate, so its messages are ignored with their round. If its round is higher, it ignores the others too, and an election that needs it never ends.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'joiner-ahead-blocks': {
+    title: 'a joiner with a longer log blocks the election',
+    sentence:
+      'A pending voter cannot be a candidate, and votes for no server whose log is shorter than its own. An election that needs it never ends.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'late-voter-unanswered': {
+    title: 'a voter that comes late never hears the best vote',
+    sentence:
+      'A server in an election does not answer a worse vote of the same round, and each such vote puts off its own resend. An election that needs the late voter never ends.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'observer-acks-without-log': {
+    title: 'an observer that is being promoted acknowledges what it has not logged',
+    sentence:
+      'A new leader counts the ACK of an observer that is a pending voter. The observer has not logged its DIFF, and drops it when it changes its role.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
+  'ZOOKEEPER-1699': {
+    title: 'a leader stays without the new quorum',
+    sentence:
+      'During a reconfiguration a leader checks only the old quorum, so it stays although it can commit nothing.',
+    profile: 'reconfig',
+  },
+  'ZOOKEEPER-1783': {
+    title: 'the first configuration gets no version',
+    sentence: 'The first leader leaves its configuration at version 0, so a joiner keeps its own list.',
+    profile: 'reconfig',
+  },
+  'ZOOKEEPER-1807': {
+    title: 'an election counts only the old quorum',
+    sentence: 'A server with a pending configuration ends its election with a quorum of the active one.',
+    profile: 'reconfig',
+  },
+  'ZOOKEEPER-2172': {
+    title: 'a synchronising learner misses a reconfiguration',
+    sentence:
+      'A learner takes COMMITANDACTIVATE before UPTODATE for a COMMIT, and keeps the old configuration.',
+    profile: 'reconfig',
+  },
+  'ZOOKEEPER-2212': {
+    title: 'a vote changes the configuration of a learner',
+    sentence:
+      'A server that already follows or observes activates the configuration of a vote, and keeps a role that it no longer has.',
+    profile: 'reconfig',
+  },
+  'ZOOKEEPER-2819': {
+    title: 'an edited list of servers is replaced by the old one',
+    sentence:
+      'With reconfiguration off, a server that restarts with an edited list still takes the configuration of its peers.',
+    profile: 'reconfig',
+  },
+  'commit-with-old-quorum': {
+    title: 'a reconfiguration needs only the old quorum',
+    sentence: 'While a change is pending, the leader commits with a quorum of the old members alone.',
+    profile: 'reconfig',
+  },
+  'commit-with-new-quorum': {
+    title: 'a reconfiguration needs only the new quorum',
+    sentence: 'While a change is pending, the leader commits with a quorum of the new members alone.',
+    profile: 'reconfig',
+  },
+  'establish-with-old-quorum': {
+    title: 'a new leader completes a change without the new quorum',
+    sentence:
+      'A leader with a pending configuration activates it when a quorum of the old members has its history.',
+    profile: 'reconfig',
+  },
+  'commit-after-hand-over': {
+    title: 'a leader commits after it has handed over',
+    sentence: 'A leader that has designated its successor still commits what a quorum has logged.',
+    profile: 'reconfig',
+  },
+  'two-changes-at-once': {
+    title: 'two reconfigurations can be pending',
+    sentence: 'A leader accepts a reconfig while another one is pending.',
+    profile: 'reconfig',
+  },
+  'version-counts-up': {
+    title: 'the version of a configuration is a counter',
+    sentence:
+      'A new configuration gets the version after that of the old one, and not its zxid, so two leaders can give one version to different members.',
+    profile: 'reconfig',
+  },
+  'activate-older': {
+    title: 'a server activates an older configuration',
+    sentence:
+      'A server activates each configuration that a vote or its leader brings, even if it has a newer one.',
+    profile: 'reconfig',
+  },
+  'pending-not-stored': {
+    title: 'a pending configuration is kept in memory only',
+    sentence:
+      'A server does not write zoo.cfg.dynamic.next, so a restart forgets the change that it has acknowledged.',
+    profile: 'reconfig',
+  },
+} as const satisfies Record<string, VariantRecord>;

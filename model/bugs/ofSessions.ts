@@ -1,0 +1,138 @@
+/** The variants of znodes, sessions and watches. */
+import type { VariantRecord } from './record.ts';
+
+export const ofSessions = {
+  'ZOOKEEPER-1208': {
+    title: 'a closing session can still create ephemerals',
+    sentence:
+      'A leader accepts requests of a session whose end it has already proposed, so an ephemeral znode created then is never deleted (3.3.3).',
+    profile: 'sessions',
+  },
+  'ZOOKEEPER-1367': {
+    title: 'sessions are missed during synchronisation',
+    sentence:
+      'Sessions whose creation a learner applies while it synchronises do not reach its table of sessions, so as leader it never expires them (until 3.4.2).',
+    profile: 'sessions',
+  },
+  'ZOOKEEPER-1412': {
+    title: 'answers to reads have no zxid',
+    sentence:
+      'A server answers a read with zxid −1, so the client does not learn how new the state is that it has seen (until 3.4.3).',
+    profile: 'sessions',
+  },
+  'ZOOKEEPER-1496': {
+    title: 'an expired session comes back',
+    sentence:
+      'A leader forgets a session as it expires. If the creation of that session is applied only then, it is open again and can create ephemerals (until 3.4.3).',
+    profile: 'sessions',
+  },
+  'ZOOKEEPER-3125': {
+    title: 'a replayed delete skips the parent',
+    sentence:
+      'A delete that is replayed on a snapshot that already lacks the znode leaves the pzxid of its parent as it was (before 3.5.5).',
+    profile: 'sessions',
+  },
+  'ZOOKEEPER-3145': {
+    title: 'the end of a session does not list its ephemerals',
+    sentence:
+      'The end of a session deletes the ephemerals that a server has at that moment, so a replay on a snapshot without them skips their parents (before 3.6.0).',
+    profile: 'sessions',
+  },
+  'replay-one-more': {
+    title: 'the last transaction of a snapshot is replayed',
+    sentence:
+      'A server that loads a snapshot replays its log from the zxid of that snapshot, instead of the next one (ZOOKEEPER-882).',
+    ids: [882],
+    profile: 'sessions',
+    harmless: 'Replaying a transaction that the snapshot already has changes nothing.',
+  },
+  'learners-expire': {
+    title: 'learners expire sessions',
+    sentence:
+      'A learner ends each session that it has not heard from itself, even if the client uses another server.',
+    profile: 'sessions',
+  },
+  'local-sync': {
+    title: 'sync does not ask the leader',
+    sentence: 'A learner answers a sync like a read, without asking its leader.',
+    profile: 'sessions',
+  },
+  'clock-of-each-server': {
+    title: 'each server uses its own clock for znode times',
+    sentence: "Each server writes the time of its own clock into a znode, instead of the leader's.",
+    profile: 'sessions',
+  },
+  'expiry-outlives-role': {
+    title: 'a former leader keeps expiring sessions',
+    sentence: 'A leader that has stepped down keeps expiring sessions.',
+    profile: 'sessions',
+  },
+  'sessions-not-taken-over': {
+    title: 'a new leader does not expire old sessions',
+    sentence: 'A new leader does not track the sessions in its tree until it hears from a client.',
+    profile: 'sessions',
+  },
+  'timeouts-not-restarted': {
+    title: 'a new leader expires sessions early',
+    sentence:
+      'A new leader counts the silence of each session from its own start, not from when it began to lead.',
+    profile: 'sessions',
+  },
+  'ignore-zxid-seen': {
+    title: 'clients that have seen more are accepted',
+    sentence: 'A server accepts a client that has seen a newer state than its own.',
+    profile: 'sessions',
+  },
+  'answer-before-event': {
+    title: 'replies overtake watch events',
+    sentence: 'A server answers a write before it sends the events that the write causes.',
+    profile: 'sessions',
+  },
+  'watch-gap': {
+    title: 'a watch misses what changed before it was set again',
+    sentence:
+      'A server that sets the watches of a returning client does not report what has changed since that client read.',
+    profile: 'sessions',
+  },
+  'version-of-applied-znode': {
+    title: 'setData ignores pending versions',
+    sentence:
+      'A leader compares the version of a setData with the applied znode and not with pending changes, so two writes that expect the same version both succeed.',
+    profile: 'sessions',
+  },
+  'first-touch-only': {
+    title: 'a ping renews only one session',
+    sentence:
+      'A leader renews only the first of the sessions that a learner reports, so the sessions of live clients expire.',
+    profile: 'sessions',
+  },
+  'ephemerals-not-indexed': {
+    title: 'a loaded snapshot has no index of ephemerals',
+    sentence:
+      'A server that loads a fuzzy snapshot does not index its ephemeral znodes, so as leader it does not delete them with their session.',
+    profile: 'sessions',
+  },
+  'watch-fires-again': {
+    title: 'a one-time watch stays after its event',
+    sentence: 'A server keeps a one-time watch that has fired, and reports later changes too.',
+    profile: 'sessions',
+  },
+  'moved-session-writes': {
+    title: 'a leader accepts writes from the former server of a session',
+    sentence:
+      'A leader accepts a write that a server forwards after its client has moved, so it can take effect after a later write.',
+    profile: 'sessions',
+  },
+  'ended-session-resumes': {
+    title: 'a client can resume a session that has ended',
+    sentence: 'A leader tells a returning client that its session is open, although it has expired.',
+    profile: 'sessions',
+  },
+  'child-lost-in-replay': {
+    title: 'a restart can lose a child of its parent',
+    sentence:
+      'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent (3.8.5, 3.9.4 and later).',
+    isOpen: true,
+    profile: 'sessions',
+  },
+} as const satisfies Record<string, VariantRecord>;

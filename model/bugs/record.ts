@@ -1,0 +1,58 @@
+/**
+ * What is declared of a bug, real or invented.
+ *
+ * Source: the JIRA ids beside the rules of `release.ts`.
+ */
+import type { Release, ReleaseRules } from '../release.ts';
+
+export type Rules = Omit<ReleaseRules, 'name'>;
+
+/** How a later release fixed a bug. */
+export interface Fix {
+  /** Fixes are tried and applied in this order. Those for lost data come first: another timeout may hide a bug by chance. */
+  readonly order: number;
+  /** The rules that it changes. */
+  readonly rules: readonly (keyof Rules)[];
+  /** It applies only where these rules are as in one of these releases; by default, everywhere. */
+  readonly from?: readonly Release[];
+  /** The release that has the new values; by default, the newest. */
+  readonly to?: Release;
+}
+
+/** What runs and searches need of a bug. */
+export interface BugRecord<Name extends string> {
+  /** JIRA numbers besides the one in its name. A record with such a name takes precedence. */
+  readonly ids?: readonly number[];
+  /** This name occurs in stories and capsules, and now means another variant. */
+  readonly renamedTo?: Name;
+  /** The release in which `--bug` searches for it. A variant without one uses the default release. */
+  readonly release?: Release;
+  /** The newest release has it. The model fixes it, except with `bugs: as-released`. */
+  readonly isOpen?: true;
+  readonly fix?: Fix;
+  /** The variant has no effect in the default release. */
+  readonly needsRelease?: true;
+  /** The bug whose fix also fixed this one. */
+  readonly fixedWith?: string;
+  /** Another bug, without which it cannot occur. */
+  readonly needs?: Name;
+  /** With `--search`: the profile that draws the requests or faults that it needs; by default, `writes`. */
+  readonly profile?: 'sessions' | 'disk' | 'reconfig';
+  /** It has no variant, and is part of the score. */
+  readonly isScored?: true;
+  /** It violates no property, but this situation never occurs with it. */
+  readonly never?: string;
+}
+
+export interface DescribedBug extends BugRecord<string> {
+  /** What a server does differently. */
+  readonly sentence: string;
+}
+
+/** A bug that a story can switch on. A property names it in `violatedBy`, unless it has `never` or `harmless`. */
+export interface VariantRecord extends DescribedBug {
+  /** A few words for people; the name is what files and commands use. */
+  readonly title: string;
+  /** Why it violates no property. */
+  readonly harmless?: string;
+}

@@ -1,0 +1,78 @@
+/** What is declared of a built-in property. Its file has one such record, and `all.ts` lists it. */
+import { type Property, type PropertyDefinition, property } from '../../sim/index.ts';
+import type { VariantName } from '../bugs/variants.ts';
+import type { ZabProcess } from '../server/server.ts';
+import type { DamageSentence, Harm } from './harm.ts';
+
+export type PropertyRecord = Claim | Situation;
+
+interface Described {
+  /** It stands in stories, capsules and links, so it never changes. */
+  readonly name: string;
+  /** What people read, and may write in stories; by default, the name. */
+  readonly title?: string;
+  readonly sentence: string;
+  readonly check: Check;
+}
+
+/** What must be true, now or in the end. Its check returns `HELD` for each case that it judges, and null where there is none. */
+export interface Claim extends Described {
+  readonly mood: 'always' | 'eventually';
+  readonly harm: Harm;
+  /** The headline of a violation. */
+  readonly damage: DamageSentence;
+  /** How the answer of `run --fuzz` begins, before "if …"; by default, it says that the property is violated. */
+  readonly consequence?: string;
+  readonly about?: readonly Topic[];
+  /** `killMatrix.test.ts` proves that each of them does. */
+  readonly violatedBy: readonly [VariantName, ...VariantName[]] | NoBug;
+}
+
+/** What happens in some runs. */
+interface Situation extends Described {
+  readonly mood: 'sometimes';
+  readonly violatedBy: NoBug;
+}
+
+interface NoBug {
+  /** Why no bug can violate it. */
+  readonly none: string;
+}
+
+/** What analyses of a violation attend to. */
+export type Topic =
+  /** Committed data are lost: `diagnose` calls the run unsafe, and an explanation shows the acknowledgements behind the commit. */
+  | 'loss'
+  /** An explanation shows the answers to clients. */
+  | 'answers'
+  /** The evidence shows znodes instead of logs. */
+  | 'trees'
+  /** The evidence marks the transaction as removed. */
+  | 'removal';
+
+type CheckOf<Ghost, Known, Also> = Omit<
+  PropertyDefinition<Ghost, ZabProcess, Known, Also>,
+  'name' | 'mood' | 'countsCases'
+>;
+
+export type Check = CheckOf<unknown, unknown, unknown>;
+
+/** Hides the types of the ghost and of shared knowledge, so that all checks fit in one list. */
+export const check = <Ghost, Known = null, Also = null>(definition: CheckOf<Ghost, Known, Also>): Check =>
+  definition as Check;
+
+const nothing = (): null => null;
+
+/** A check without a ghost of its own. */
+export const statelessCheck = <Known = null, Also = null>(
+  definition: Omit<CheckOf<null, Known, Also>, 'init' | 'copy'>,
+): Check => check({ init: nothing, copy: nothing, ...definition });
+
+/** @returns What a run calls: it has none of the texts. */
+export const propertyOf = (record: PropertyRecord): Property<ZabProcess> =>
+  property({
+    ...record.check,
+    name: record.name,
+    mood: record.mood,
+    countsCases: record.mood !== 'sometimes',
+  });

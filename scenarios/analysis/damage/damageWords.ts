@@ -1,0 +1,35 @@
+/** The words of the view of damage: English. */
+import { list } from '../../text/format.ts';
+
+/** The bug behind a violation. */
+export interface BugBehind {
+  readonly names: readonly string[];
+  /** In which it ran. */
+  readonly release: string;
+  /** `switchedOn`: the story puts it back. `open`: no release has a fix. */
+  readonly fix: { readonly release: string } | 'switchedOn' | 'open';
+}
+
+export const damageInEnglish = {
+  logs: 'Logs',
+  trees: 'Znodes',
+  values: 'At the violation',
+  violated: (time: string, claim: string) => `Violated at ${time}: ${claim}`,
+  epoch: (epoch: number) => `, epoch ${epoch}`,
+  server: (id: number) => `Server ${id}`,
+  roles: {
+    down: 'down',
+    looking: 'no leader',
+    elected: 'elected',
+    leading: 'leader',
+    following: 'follower',
+    observing: 'observer',
+    standalone: 'standalone',
+  },
+  standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing', read: '' },
+  noChange: 'not a write',
+  marked: 'marked',
+  empty: 'All logs are empty.',
+  bug: ({ names, release, fix }: BugBehind): string =>
+    `${list(names, 'en')}, ${fix === 'switchedOn' ? `switched on in ZooKeeper ${release}` : `in ZooKeeper ${release}; ${fix === 'open' ? 'open in every release' : `fixed in ${fix.release}`}`}`,
+};

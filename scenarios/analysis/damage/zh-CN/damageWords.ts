@@ -1,0 +1,27 @@
+/** The words of the view of damage: Chinese. */
+import { list } from '../../../text/format.ts';
+import type { damageInEnglish } from '../damageWords.ts';
+
+export const damageInChinese: typeof damageInEnglish = {
+  logs: '日志',
+  trees: 'znode',
+  values: '被破坏时',
+  violated: (time, claim) => `在 ${time} 被破坏：${claim}`,
+  epoch: (epoch) => `，纪元 ${epoch}`,
+  server: (id) => `服务器 ${id}`,
+  roles: {
+    down: '已停机',
+    looking: '没有 Leader',
+    elected: '已当选',
+    leading: 'Leader',
+    following: 'Follower',
+    observing: 'Observer',
+    standalone: '单机',
+  },
+  standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
+  noChange: '不改数据',
+  marked: '已标出',
+  empty: '所有日志都是空的。',
+  bug: ({ names, release, fix }) =>
+    `${list(names, 'zh-CN')}，${fix === 'switchedOn' ? `在 ZooKeeper ${release} 中手动开启` : `出现在 ZooKeeper ${release}；${fix === 'open' ? '所有版本均未修复' : `已在 ${fix.release} 中修复`}`}`,
+};

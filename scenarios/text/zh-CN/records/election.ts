@@ -1,0 +1,116 @@
+/** The properties and variants of elections, epochs and discovery: Chinese. */
+import type { PropertyTranslations, VariantTranslations } from './translations.ts';
+
+export const properties = {
+  'leadership uniqueness': {
+    title: '领导者唯一',
+    sentence: '一个纪元自始至终只有一个领导者：无论谁崩溃，都不会有第二台服务器在其中确立领导。',
+    damage: (p) => `服务器 ${p.server} 和 ${p.other} 同时是 epoch ${p.value('epoch')} 的 Leader`,
+    consequence: '出现两个领导者',
+  },
+  'epochs never decrease': {
+    title: '纪元不减',
+    sentence: '服务器承诺过的纪元，以及它承认其领导者的纪元，无论怎样崩溃都不会减小。',
+    damage: (p) => `服务器 ${p.server} 从 epoch ${p.value('before')} 退回到 ${p.value('after')}`,
+  },
+  'new epoch is later': {
+    title: '新纪元更高',
+    sentence: '领导者提出的纪元，高于它自己承诺过的纪元，也高于在此之前前来的每台服务器所告知的已承诺纪元。',
+    damage: (p) => `服务器 ${p.leader} 提议的 epoch ${p.value('epoch')} 已经被承诺过`,
+  },
+  'one backed leader': {
+    title: '每轮只选出一个领导者',
+    sentence: '同一轮中，不会有两台服务器同时担任领导者，且各有法定人数的选票支持。',
+    damage: (p) => `服务器 ${p.server} 和 ${p.other} 在同一轮中都当选了`,
+    consequence: '出现两个领导者',
+  },
+  'honest tally': {
+    title: '计票属实',
+    sentence: '参与者据以作出决定的每一票，都确由其投票者投出；若投票者当时也在寻找领导者，则是在该轮投出。',
+    damage: (p) => `计入了一张服务器 ${p.value('voter')} 没有投过的选票`,
+  },
+  'quorum behind a decision': {
+    title: '领导者由法定人数选出',
+    sentence: '服务器只有凭法定人数的选票，并且只在自己所处的那一轮中，才会成为领导者。',
+    damage: (p) => `服务器 ${p.leader} 在本轮没有得到过半的选票就成了 Leader`,
+  },
+  'order of votes': {
+    title: '选票次序一致',
+    sentence: '没有一张选票既优于又劣于另一张选票。',
+    damage: '两张选票互相胜过对方，选举无法结束',
+  },
+  'a leader counts itself': {
+    title: '领导者把自己算在内',
+    sentence:
+      '服务器看到法定人数在本轮跟随自己就开始领导，参与选定纪元，并在连同自己在内的法定人数确认 NEWLEADER 后就开始服务。',
+    damage: (p) => `服务器 ${p.server} 已有过半的支持，却仍在等待`,
+  },
+  'a leader is established': {
+    title: '确立领导者',
+    sentence: '彼此连通、不再受干扰且构成法定人数的服务器，会及时确立一个领导者，并始终保有领导者。',
+    damage: '故障已经结束，却仍然没有 Leader',
+    consequence: '没有领导者',
+  },
+  'vote changed': { title: '改投选票', sentence: '一台服务器放弃自己的选票，改投更优的选票。' },
+  'round adopted': { title: '采用更高的轮次', sentence: '一台服务器得知更高的轮次，并在其中重新开始。' },
+  'finalize wait renewed': {
+    title: '最后等待重新开始',
+    sentence: '一条无关紧要的消息使服务器在决定之前再等一次。',
+  },
+  'finalize wait broken': { title: '最后等待被打断', sentence: '更优的选票恰在服务器即将作出决定时到来。' },
+  'joined a running ensemble': {
+    title: '加入运行中的集群',
+    sentence: '一台服务器发现已有领导者在工作，无论自己的选票如何，都加入它。',
+  },
+  'challenge lost': {
+    title: '由编号较大者连接',
+    sentence: '一台服务器放弃自己拨出的连接，因为编号更大的一方会回拨。',
+  },
+  'elected in vain': { title: '当选但未确立', sentence: '一台服务器当选，却在确立之前放弃。' },
+  'stepped down': { title: '卸任', sentence: '已确立的领导者发现自己失去了法定人数，于是卸任。' },
+  'counter rolled over': {
+    title: 'zxid 计数用尽',
+    sentence: '领导者用尽了本纪元的计数，为开启新的纪元而卸任。',
+  },
+  'two are LEADING': {
+    title: '两台服务器同处 LEADING',
+    sentence: '一台服务器进入 LEADING，而另一台仍处于这一状态。',
+  },
+  'two are established': {
+    title: '两个领导者并存',
+    sentence: '新的领导者已经确立，而旧纪元的领导者尚不知道自己已被取代。',
+  },
+  'epoch refused': { title: '拒绝纪元', sentence: '一台服务器找到的领导者，其纪元低于自己已承诺的纪元。' },
+  'learner ahead': {
+    title: '服务器领先于领导者',
+    sentence: '领导者发现来加入的服务器拥有的比自己更多，于是断开它。',
+  },
+} satisfies Partial<PropertyTranslations>;
+
+export const variants = {
+  'ZOOKEEPER-1419': '投票的大小关系成环',
+  'ZOOKEEPER-975': '收齐投票就决定，即使投票不一致',
+  'ZOOKEEPER-1514': '旧一轮的投票也能选出领导者',
+  'ZOOKEEPER-480': '当选的服务器等待自己的确认',
+  'half-is-a-quorum': '半数投票者就算法定人数',
+  'decide-without-quorum': '一票就足以决定',
+  'count-any-round': '旧一轮的投票也计入',
+  'never-change-vote': '服务器从不改投',
+  'ignore-higher-rounds': '忽略更高的轮次',
+  'no-finalize-wait': '不再等待更好的投票',
+  'ignore-decided-servers': '忽略已经跟随或领导的服务器的投票',
+  'keep-every-connection': '保留重复的选举连接',
+  'ZOOKEEPER-335': '不记录已接受的纪元',
+  'ZOOKEEPER-1343': '两个领导者可能提出同一纪元',
+  'ZOOKEEPER-1192': '纪元未被接受仍继续领导',
+  'ZOOKEEPER-2959': '观察者计入纪元的法定人数',
+  'ZOOKEEPER-1144': '领导者自己的 ACK 不能使其开始服务',
+  'ZOOKEEPER-1270': '选定纪元时没有算上领导者',
+  'ZOOKEEPER-596': '残缺的记录被当作已写入日志',
+  'forget-accepted-epoch': '已接受的纪元不写入磁盘',
+  'forget-current-epoch': '当前纪元不写入磁盘',
+  'epoch-is-round': '用选举轮次当纪元',
+  'bump-zxid-before-quorum': 'zxid 过早使用新纪元',
+  'vote-ignores-zxid': '投票不看历史长短',
+  'vote-by-id': '编号最大者总是获胜',
+} satisfies Partial<VariantTranslations>;

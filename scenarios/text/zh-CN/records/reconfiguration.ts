@@ -1,0 +1,75 @@
+/** The properties and variants of changes of membership: Chinese. */
+import type { PropertyTranslations, VariantTranslations } from './translations.ts';
+
+export const properties = {
+  'one configuration per version': {
+    title: '每个版本一份配置',
+    sentence: '同一个版本在所有服务器上表示相同的成员。',
+    damage: '两个不同的配置用了同一个版本',
+  },
+  'configuration never goes back': {
+    title: '配置不会倒退',
+    sentence: '服务器当前配置的版本只增不减，重启后也是如此，除非重写它的 zoo.cfg。',
+    damage: (p) => `服务器 ${p.server} 退回到了更旧的配置`,
+  },
+  'configurations form a chain': {
+    title: '配置构成一条链',
+    sentence:
+      '一份配置首先由领导者启用，接在最新的配置之后，且新旧配置各有法定人数确认。关闭重配置时，服务器不会更改成员。',
+    damage: (p) => `服务器 ${p.server} 启用了一个未提交的配置`,
+  },
+  'no leader under an older configuration': {
+    title: '旧配置下不再有领导者',
+    sentence: '一份配置在任何服务器上启用之后，同一纪元或之后的纪元不会在更旧的配置下确立领导者。',
+    damage: (p) => `服务器 ${p.server} 领导着已被替换的成员`,
+  },
+  'a learner follows its configuration': {
+    title: '学习者遵循其配置',
+    sentence: '提供服务的学习者已启用领导者的配置以及同步期间提交的每次变更，其角色与配置一致。',
+    damage: (p) => `服务器 ${p.server} 的角色与其配置不符`,
+  },
+  'one change at a time': {
+    title: '一次只做一项变更',
+    sentence: '只有没有未完成的配置时，领导者才提出新的配置。',
+    damage: '同时有两次重新配置尚未完成',
+  },
+  'no commit after a hand-over': {
+    title: '交接之后不再提交',
+    sentence: '领导者指定继任者之后不再提交任何事务。',
+    damage: (p) => `服务器 ${p.server} 交出领导权之后仍在提交`,
+  },
+  'a change ends': {
+    title: '变更终会结束',
+    sentence: '故障结束后，有未完成配置的领导者会及时启用它或退位。',
+    damage: 'Leader 既不提交重新配置，也不退位',
+  },
+} satisfies Partial<PropertyTranslations>;
+
+export const variants = {
+  'restart-forgets-pending': '再次重启会忘记未完成的重配置',
+  'pending-blocks-joining': '失败的重配置使服务器无法加入',
+  'activated-before-commit': '学习者启用尚未提交的配置',
+  'old-quorum-still-needed': '写入等待已被移除的服务器',
+  'config-write-may-fail': '忽略配置文件写入失败',
+  'observer-keeps-leader': '领导者等待正被提升的观察者',
+  'stale-vote-for-joiner': '加入者带回投给已死服务器的票',
+  'epoch-by-old-quorum': '新旧成员选出同一个纪元',
+  'joiner-round-ignored': '轮次更高的加入者使选举停滞',
+  'joiner-ahead-blocks': '日志更长的加入者使选举停滞',
+  'late-voter-unanswered': '迟到的投票者始终收不到最好的选票',
+  'observer-acks-without-log': '正被提升的观察者确认了尚未写入日志的事务',
+  'ZOOKEEPER-1699': '没有新的法定人数，领导者仍不退位',
+  'ZOOKEEPER-1783': '第一份配置没有版本号',
+  'ZOOKEEPER-1807': '选举只计算旧的法定人数',
+  'ZOOKEEPER-2172': '同步中的学习者错过重配置',
+  'ZOOKEEPER-2212': '投票改变学习者的配置',
+  'ZOOKEEPER-2819': '修改过的服务器列表被旧列表替换',
+  'commit-with-old-quorum': '重配置只需旧的法定人数',
+  'commit-with-new-quorum': '重配置只需新的法定人数',
+  'establish-with-old-quorum': '新领导者不等新的法定人数就完成变更',
+  'commit-after-hand-over': '领导者交接后继续提交',
+  'two-changes-at-once': '可以同时进行两次重配置',
+  'version-counts-up': '配置的版本号只是计数器',
+  'activate-older': '服务器启用更旧的配置',
+  'pending-not-stored': '未完成的配置只保存在内存中',
+} satisfies Partial<VariantTranslations>;

@@ -1,0 +1,44 @@
+/**
+ * Some modules compute plain data from much more: a few fields of all records, or a whole run. In a bundle, their values stand in their
+ * place, so that it does not load what they were computed from.
+ */
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+import { normalizePath, type Plugin } from 'vite';
+
+const COMPUTED = [
+  'model/bugs/catalogue.ts',
+  'model/bugs/texts.ts',
+  'model/properties/catalogue.ts',
+  'model/properties/ownTitles.ts',
+  'scenarios/text/zh-CN/records/titles.ts',
+  'viz/worker/firstRun.ts',
+].map((path) => normalizePath(fileURLToPath(new URL(`../../${path}`, import.meta.url))));
+
+export const asData = (): Plugin => ({
+  name: 'as-data',
+  load: {
+    filter: { id: COMPUTED },
+    handler: async (file) =>
+      Object.entries(await exportsOf(file))
+        .map(([name, value]) => `export const ${name} = ${JSON.stringify(value, onlyData(file))};`)
+        .join('\n'),
+  },
+});
+
+/** Not imported: Node 20 does not read TypeScript. */
+async function exportsOf(file: string): Promise<object> {
+  const { outputFiles } = await build({ entryPoints: [file], bundle: true, write: false, format: 'esm' });
+  const code = Buffer.from(outputFiles[0]?.contents ?? []).toString('base64');
+  return (await import(`data:text/javascript;base64,${code}`)) as object;
+}
+
+const onlyData =
+  (file: string) =>
+  (key: string, value: unknown): unknown => {
+    if (typeof value === 'function' || value instanceof Map || value instanceof Set)
+      throw new TypeError(
+        `${file} is written as JSON, but ${key === '' ? 'an export' : key} is not plain data`,
+      );
+    return value;
+  };

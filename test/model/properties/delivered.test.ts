@@ -10,7 +10,6 @@ import { primaryIntegrity } from '../../../model/properties/primaryIntegrity.ts'
 import { globalPrimaryOrder, localPrimaryOrder } from '../../../model/properties/primaryOrder.ts';
 import { totalOrder } from '../../../model/properties/totalOrder.ts';
 import type { PropertyRecord } from '../../../model/properties/record.ts';
-import type { ZabProcess } from '../../../model/index.ts';
 import { txn, Watch } from './watch.ts';
 
 const [a, b, c] = [txn(1, 1), txn(1, 2), txn(1, 3)];

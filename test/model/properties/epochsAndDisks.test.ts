@@ -1,6 +1,6 @@
 /** Properties of epochs, zxids and acknowledgements, with observations written by hand. */
 import { describe, expect, it } from 'vitest';
-import { type LogRecord, makeZxid, type ZabProcess } from '../../../model/index.ts';
+import { type LogRecord, makeZxid } from '../../../model/index.ts';
 import { acknowledgedIsSynced, historyBeforeNewLeader } from '../../../model/properties/acknowledgements.ts';
 import { noBadState } from '../../../model/properties/badStates.ts';
 import { epochsNeverDecrease } from '../../../model/properties/epochs.ts';

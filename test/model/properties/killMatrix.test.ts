@@ -7,6 +7,7 @@ import { propertyRecords, type WrittenRecord } from '../../../model/properties/a
 import {
   applySettings,
   fuzzCase,
+  type FuzzOptions,
   readStory,
   resolveScenario,
   runScenario,
@@ -109,7 +110,7 @@ const inRandomStories: Trial = (variant, wanted) => {
 /** Slower, but these stories have the sessions, disks or reconfigurations that the record of the bug asks for. */
 const inSearch: Trial = (variant, wanted) => {
   const { profile = 'writes', release } = variantRecords[variant];
-  const options = { profile, variants: [variant], ...(release !== undefined && { release }) };
+  const options: FuzzOptions = { profile, variants: [variant], ...(release !== undefined && { release }) };
   let left = wanted;
   for (let index = 0; left.length > 0 && index < 5 * STORIES_MAX; index++) {
     const { story, played } = fuzzCase(options, seedOfCase('kill', index));

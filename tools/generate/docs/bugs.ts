@@ -13,12 +13,11 @@ function fixOf(name: string, { isOpen, fixedWith }: DescribedBug): string {
   return last < 0 ? '' : (releases[last + 1] ?? '');
 }
 
-const rows = Object.entries({ ...variantRecords, ...ofReleases }).map(([name, record]) => ({ name, record }));
 const idsOf = ({ ids = [] }: DescribedBug): string => (ids.length === 0 ? '' : ` (${ids.join(', ')})`);
-const rowsOf = (chosen: typeof rows): string =>
+const rowsOf = (records: Readonly<Record<string, DescribedBug>>): string =>
   table(
     ['name (further JIRA ids)', 'searched in', 'fixed by', 'what a server does'],
-    chosen.map(({ name, record }) => [
+    Object.entries(records).map(([name, record]) => [
       name + idsOf(record),
       record.release ?? '',
       fixOf(name, record),
@@ -39,11 +38,11 @@ A variant is the model with one rule broken: \`ensemble: { variants: [half-is-a-
 a story. Those with a JIRA id, or marked open, are bugs of ZooKeeper. The others are invented, to show what a
 rule is for.
 
-${rowsOf(rows.slice(0, variants.length))}
+${rowsOf(variantRecords)}
 
 ## Rules of old releases
 
 These have no switch: choose a [release](releases.md) that has them. \`test/fuzz/releases\` has short stories.
 
-${rowsOf(rows.slice(variants.length))}
+${rowsOf(ofReleases)}
 `;

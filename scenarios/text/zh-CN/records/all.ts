@@ -12,7 +12,7 @@ export const propertyTexts: Readonly<Record<string, Partial<PropertyTexts>>> = {
   ...sessions.properties,
 } satisfies PropertyTranslations;
 
-export const variantTitles: VariantTranslations = {
+export const variantTexts: VariantTranslations = {
   ...election.variants,
   ...replication.variants,
   ...reconfiguration.variants,

@@ -6,13 +6,15 @@ import { ScenarioError } from '../../scenarios/index.ts';
 import { InputError, StoryFileError, systemCode } from '../terminal/errors.ts';
 import { type Place, useFile } from './files.ts';
 import {
+  BEGINNING_BYTES,
   commandFor,
+  encodingOf,
   type FileKind,
   type FileKinds,
   fileKinds,
+  isGzip,
   isLink,
-  kindByContent,
-  kindByName,
+  kindOf,
 } from '../../scenarios/story/syntax/fileKinds.ts';
 
 export interface InputFile {
@@ -26,7 +28,7 @@ export interface InputFile {
   readonly chunks: () => Iterable<Buffer>;
 }
 
-const CHUNK_BYTES = 65_536;
+const CHUNK_BYTES = BEGINNING_BYTES;
 /** gzip can unpack to a thousand times its size. */
 const UNZIPPED_BYTES_MAX = 268_435_456;
 /** A device may never end. */
@@ -45,8 +47,8 @@ export function openFile(word: string, takes: FileKinds, place: Place): InputFil
   useFile(shown, null, place);
   const chunks = () => (content === null ? chunksOf(path, shown) : [content]);
   const [first] = chunks();
-  const beginning = new TextDecoder().decode(first?.subarray(0, CHUNK_BYTES));
-  const kind = kindByContent(beginning) ?? kindByName(shown, takes) ?? takes[0];
+  const beginning = new TextDecoder().decode(first?.subarray(0, BEGINNING_BYTES));
+  const kind = kindOf(shown, beginning, takes);
   if (!takes.includes(kind)) throw wrongKind(word, kind, takes);
   if (part !== undefined && kind !== 'recording')
     throw new InputError({ id: 'wrong.noFile', params: { path: word } });
@@ -78,9 +80,7 @@ export function readWith<Content>(
 /** Without a byte order mark. */
 export const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 
-const isGzip = (bytes: Buffer): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
-/** As Notepad and PowerShell save text. */
-const isUtf16 = (bytes: Buffer): boolean => ['fffe', 'feff'].includes(bytes.toString('hex', 0, 2));
+const isUtf16 = (bytes: Buffer): boolean => encodingOf(bytes) !== 'utf-8';
 
 /** @returns Null for a plain file, which is read when it is needed. A pipe can be read only once, so that is done here. */
 function convertedContent(path: string, shown: string): Buffer | null {

@@ -5,7 +5,13 @@ import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { InputError } from '../terminal/errors.ts';
-import { type FileKind, kindByContent } from '../../scenarios/story/syntax/fileKinds.ts';
+import {
+  BEGINNING_BYTES,
+  encodingOf,
+  type FileKind,
+  isGzip,
+  kindByContent,
+} from '../../scenarios/story/syntax/fileKinds.ts';
 import { type Place, useFile } from './files.ts';
 import { readError } from './inputFile.ts';
 
@@ -26,7 +32,6 @@ export const STANDARD_INPUT = '-';
 const CHUNK_BYTES = 1 << 18;
 /** Tuned: V8 takes fresh pages from the system for each larger string. */
 const PIECE_BYTES = 1 << 16;
-const BEGINNING_BYTES = 65_536;
 
 /** @throws InputError if it cannot be read. */
 export async function openStream(word: string, place: Place): Promise<OpenStream> {
@@ -36,8 +41,9 @@ export async function openStream(word: string, place: Place): Promise<OpenStream
   const source: Readable =
     word === STANDARD_INPUT ? process.stdin : createReadStream(path, { highWaterMark: CHUNK_BYTES });
   const stored = await peeked(guarded(source, shown));
-  const isGzip = stored.first[0] === 0x1f && stored.first[1] === 0x8b;
-  const { first, chunks } = isGzip ? await peeked(guarded(unzipped(stored.chunks), shown)) : stored;
+  const { first, chunks } = isGzip(stored.first)
+    ? await peeked(guarded(unzipped(stored.chunks), shown))
+    : stored;
   const beginning = decoderFor(first)(first.subarray(0, BEGINNING_BYTES));
   const close = async (): Promise<void> => {
     if (!source.closed) await new Promise((closed) => source.once('close', closed).destroy());
@@ -85,9 +91,9 @@ async function peeked(
 
 /** All that the reader looks for is ASCII, so bytes need no decoding, unless PowerShell has saved them as UTF-16. */
 function decoderFor(first: Buffer): (bytes: Buffer) => string {
-  const mark = first.toString('hex', 0, 2);
-  if (mark !== 'fffe' && mark !== 'feff') return (bytes) => bytes.toString('latin1');
-  const decoder = new TextDecoder(mark === 'fffe' ? 'utf-16le' : 'utf-16be');
+  const encoding = encodingOf(first);
+  if (encoding === 'utf-8') return (bytes) => bytes.toString('latin1');
+  const decoder = new TextDecoder(encoding);
   return (bytes) => decoder.decode(bytes, { stream: true });
 }
 

@@ -5,7 +5,7 @@ import type { ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
 import { STORY_BYTES_MAX } from '../../scenarios/index.ts';
 import { InputError } from '../terminal/errors.ts';
 import { dataDirectoriesIn, type DataDirectory, withLogDirectories } from './dataDirectory.ts';
-import type { FileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
+import { type FileKinds, fileKinds } from '../../scenarios/story/syntax/fileKinds.ts';
 import type { Place } from './files.ts';
 import { readError, wrongKind } from './inputFile.ts';
 import { type OpenStream, openStream, readLog, STANDARD_INPUT } from './logFile.ts';
@@ -58,7 +58,7 @@ export async function openAll(
 function isLog({ kind, shown, beginning }: OpenStream): boolean {
   if (/^zk_\w+\s|^Zookeeper version: /.test(beginning))
     throw new InputError({ id: 'wrong.oneInstant', params: { path: shown } });
-  return kind === 'log' || (kind === undefined && /\.(?:log|out)\b/.test(shown));
+  return kind === 'log' || (kind === undefined && fileKinds.log.extension.test(shown));
 }
 
 async function logsIn(word: string, path: string, place: Place): Promise<readonly ReadLog[]> {

@@ -19,6 +19,7 @@ import {
   suggest,
   tooLarge,
 } from '../../scenarios/index.ts';
+import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/story/syntax/readTraceStory.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { type Configuration, configurationStory } from './configurationStory.ts';
@@ -86,6 +87,11 @@ export function storyIn(input: Input): FoundStory {
     const capsule = capsuleIn(input);
     return { ...about, scenario: capsule.story, capsule };
   }
+  if (kind === 'trace')
+    return {
+      ...about,
+      scenario: readWith(input, (bytes) => readTraceStory(asText(bytes)), TRACE_LINE_BYTES_MAX),
+    };
   if (kind !== 'recording') throw wrongKind(shown, kind, STORY_KINDS);
   const recorded = readWith(input, (bytes) => recordedPart(bytes, input.part), RECORDED_BYTES_MAX);
   return { ...about, scenario: recorded.story, recorded };

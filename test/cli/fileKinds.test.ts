@@ -1,10 +1,14 @@
-/** Every kind of file with every command, whatever its name and encoding. */
+/** Every kind of file with every command and with the page, whatever its name and encoding. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { commands } from '../../cli/commands/commandTable.ts';
-import type { FileKind } from '../../scenarios/story/syntax/fileKinds.ts';
+import { type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
+import { resolveScenario, runScenario, type ScenarioError, storyFromLink } from '../../scenarios/index.ts';
+import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
+import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
+import { openFiles } from '../../viz/worker/openFiles.ts';
 import { folderWith, repository, zablab } from './terminal.ts';
 
 const folder = folderWith({});
@@ -83,6 +87,59 @@ it.each(Object.entries(samples).filter(([kind]) => kind !== 'program'))(
       expect(await answer(line, name, encoded)).toEqual(plain);
   },
 );
+
+/** @returns What `zablab view` prints: a link, or the line about a mistake. */
+async function inPage(name: string, content: Uint8Array | string, ...others: File[]): Promise<string> {
+  const file = new File([new Uint8Array(Buffer.from(content))], name);
+  try {
+    const opened = await openFiles([file, ...others]);
+    if ('address' in opened) return `${PAGE}#${opened.address.replace('#', '')}\n`;
+    const { source } = opened;
+    return 'link' in source ? `${PAGE}#${source.kind === 'capsule' ? 'run' : 'file'}=${source.link}\n` : '';
+  } catch (error) {
+    return `zablab: ${tellErrorFrom(englishMistakes, error as ScenarioError, name)}\n`;
+  }
+}
+
+describe('the page and zablab view', () => {
+  it.each(Object.entries(samples))(
+    'do the same with a %s, whatever its name and encoding',
+    async (kind, [sample]) => {
+      if (kind === 'trace') await answer('run FILE --seed 5 --trace own', 'pair.yaml', golden('pair.yaml'));
+      const content = kind === 'trace' ? readFileSync(join(folder.path, 'own')) : sample;
+      const windows = `\uFEFF${content.toString().replaceAll('\n', '\r\n')}`;
+      const texts = kind === 'search' ? [] : [windows, utf16(content), gzipSync(utf16(content).swap16())];
+      for (const name of ['a', kind === 'capsule' ? 'a.yaml' : 'a.zsim']) {
+        const { code, out, err } = await answer('view FILE', name, content);
+        expect(code, err).toBe(PAGE_KINDS.some((shown) => shown === kind) ? 0 : 2);
+        for (const encoded of [content, gzipSync(content), ...texts])
+          expect(await inPage(name, encoded)).toBe(code === 0 ? out : err);
+      }
+    },
+  );
+
+  it.each([
+    ['gzip file is damaged', gzipSync(golden('pair.yaml')).subarray(0, 40)],
+    ['no message of a ZooKeeper server', '2026-01-01 12:00:00 INFO started\n'],
+    ['trace was not written by zablab', samples.trace[0]],
+  ])('both say: %s', async (sentence, content) => {
+    expect((await answer('view FILE', 'a', content)).err).toContain(sentence);
+    expect(await inPage('a', content)).toContain(sentence);
+  });
+
+  it('show a trace as the run that wrote it', async () => {
+    await answer('run FILE --seed 6 --set tickTime=500 --trace six', 'pair.yaml', golden('pair.yaml'));
+    const trace = readFileSync(join(folder.path, 'six'), 'utf8');
+    const story = storyFromLink((await inPage('six', trace)).trim().split('#file=')[1] ?? '');
+    expect(trace).toContain(`"digest":"${runScenario(resolveScenario(story)).digest}"`);
+  });
+});
+
+it('the page leaves out what is not a log among logs', async () => {
+  const [log] = samples.log;
+  const together = await inPage('zoo.cfg', golden('zoo.cfg'), new File([log.toString()], 'a'));
+  expect(together).toBe(await inPage('a', log));
+});
 
 it('a program that Node cannot load is refused', async () => {
   const [content, line] = samples.program;

@@ -20,15 +20,14 @@ import {
 import type { Scenario } from '../../scenarios/index.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
-import type { Opened, RunRequest } from '../../viz/app/protocol.ts';
+import type { OpenedRun, RunRequest } from '../../viz/app/protocol.ts';
 import { commandLine, commandWords } from '../../viz/experiment/files/commandLine.ts';
 import { shellWords } from '../../scenarios/text/shellWords.ts';
 import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/experiment/files/memoryLink.ts';
-import { open, sizeMistake } from '../../viz/experiment/files/openFile.ts';
 import { fileName } from '../../viz/experiment/files/saving.ts';
 import { answerers } from '../../viz/worker/queries.ts';
 import { storyText, traceFile } from '../../viz/worker/exports.ts';
-import { openFile } from '../../viz/worker/openFile.ts';
+import { openFiles } from '../../viz/worker/openFiles.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { capsuleNamed } from '../capsules/capsules.ts';
@@ -48,7 +47,9 @@ const changed: RunRequest = {
 };
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
-const runOf = ({ source }: Opened) => runStory({ ...plain, source });
+const openFile = async (name: string, bytes: Uint8Array) =>
+  (await openFiles([new File([new Uint8Array(bytes)], name)])) as OpenedRun;
+const runOf = ({ source }: OpenedRun) => runStory({ ...plain, source });
 
 describe('the command line of a run', () => {
   it('is what one would type', () => {
@@ -94,17 +95,17 @@ describe('the command line of a run', () => {
 });
 
 describe('a story that is saved', () => {
-  it('is read again as the same run, with all that was done to it', () => {
+  it('is read again as the same run, with all that was done to it', async () => {
     const text = storyText(changed);
     expect(text).toContain('kill: 3');
     expect(() => readStory(text)).not.toThrow();
-    expect(runOf(openFile('fresh-five.yaml', bytesOf(text))).summary.digest).toBe(
+    expect(runOf(await openFile('fresh-five.yaml', bytesOf(text))).summary.digest).toBe(
       runStory(changed).summary.digest,
     );
   });
 
-  it('of a failure is its story', () => {
-    const opened = openFile('half.zsim', bytesOf(writeCapsule(capsuleNamed('half-is-a-quorum'))));
+  it('of a failure is its story', async () => {
+    const opened = await openFile('half.zsim', bytesOf(writeCapsule(capsuleNamed('half-is-a-quorum'))));
     expect(opened).toMatchObject({ source: { kind: 'capsule' }, isLinkable: true });
     const text = storyText({ ...plain, source: opened.source });
     expect(readStory(text).scenario.ensemble).toEqual(capsuleNamed('half-is-a-quorum').story.ensemble);
@@ -152,20 +153,20 @@ describe('a trace that is saved', () => {
 describe('a file that is opened', () => {
   const story = storyNamed('one-write') as Scenario;
 
-  it('is the story in it, as a link that opens again', () => {
-    const opened = openFile('mine.json', bytesOf(JSON.stringify(story)));
+  it('is the story in it, as a link that opens again', async () => {
+    const opened = await openFile('mine.json', bytesOf(JSON.stringify(story)));
     expect(opened).toEqual({ source: { kind: 'file', link: storyToLink(story) }, isLinkable: true });
   });
 
-  it('gives a story without a name its own, if it can be one', () => {
+  it('gives a story without a name its own, if it can be one', async () => {
     const { name: _name, ...nameless } = story;
-    const nameOf = (file: string): string =>
-      runOf(openFile(file, bytesOf(JSON.stringify(nameless)))).summary.name;
-    expect(nameOf('my-story.yaml')).toBe('my-story');
-    expect(nameOf('<img src=x onerror=alert(1)>.yaml')).not.toContain('<');
+    const nameOf = async (file: string): Promise<string> =>
+      runOf(await openFile(file, bytesOf(JSON.stringify(nameless)))).summary.name;
+    expect(await nameOf('my-story.yaml')).toBe('my-story');
+    expect(await nameOf('<img src=x onerror=alert(1)>.yaml')).not.toContain('<');
   });
 
-  it('that is too large for an address is known by a number, and runs as any other', () => {
+  it('that is too large for an address is known by a number, and runs as any other', async () => {
     // What looks like chance gets hardly smaller.
     let state = 1;
     const letter = (): string => {
@@ -177,7 +178,7 @@ describe('a file that is opened', () => {
       write: { through: 1, path: '/x', value: Array.from({ length: 600 }, letter).join('') },
     }));
     const large: Scenario = { ...story, steps: [...story.steps, ...writes] };
-    const opened = openFile('large.yaml', bytesOf(JSON.stringify(large)));
+    const opened = await openFile('large.yaml', bytesOf(JSON.stringify(large)));
     expect(opened.isLinkable).toBe(false);
     expect(isMemoryLink('link' in opened.source ? opened.source.link : '')).toBe(true);
     expect(runOf(opened).summary.digest).toBe(execute(resolveScenario(large)).summary.digest);
@@ -192,46 +193,31 @@ describe('a file that is opened', () => {
     ['html.yaml', 'zablab: 1\n<img src=x onerror=alert(1)>: 1\n', 'html.yaml:2:1: '],
     ['no.zsim', '{"capsule": 1}', 'no.zsim:1:1: '],
     ['nothing.zsim', '', 'nothing.zsim'],
-  ])('that is wrong (%s) gives one line with the position', (name, text, expected) => {
-    const sentence = toldOf(() => openFile(name, bytesOf(text)), name);
+  ])('that is wrong (%s) gives one line with the position', async (name, text, expected) => {
+    const sentence = await toldOf(name, bytesOf(text));
     expect(sentence).toContain(expected);
     expect(sentence).not.toContain('\n');
     expect(Object.prototype).not.toHaveProperty('polluted');
   });
 
-  it.each(['x.yaml', 'x.zsim'])('that is not text (%s) is reported as such', (name) => {
-    expect(toldOf(() => openFile(name, new Uint8Array([0xff, 0xfe, 0, 1])), name)).toMatch(/text/);
-    expect(toldOf(() => openFile(name, new Uint8Array([0x7b, 0, 0x7d])), name)).toMatch(/text/);
+  it.each(['x.yaml', 'x.zsim'])('that is not text (%s) is reported as such', async (name) => {
+    expect(await toldOf(name, new Uint8Array([0xff, 0, 0, 1]))).toMatch(/text/);
+    expect(await toldOf(name, new Uint8Array([0x7b, 0, 0x7d]))).toMatch(/text/);
   });
 
-  it('is looked at for its size before it is read', async () => {
-    expect(sizeMistake('a.yaml', STORY_BYTES_MAX)).toBeNull();
-    expect(sizeMistake('a.zsim', CAPSULE_BYTES_MAX)).toBeNull();
-    expect(sizeMistake('a.YAML', STORY_BYTES_MAX + 1)?.problem.id).toBe('error.fileTooLarge');
-    expect(sizeMistake('a.ZSIM', CAPSULE_BYTES_MAX + 1)?.problem.id).toBe('capsule.tooLarge');
-    const fileOf = (size: number): File =>
-      ({
-        name: 'huge.yaml',
-        size,
-        arrayBuffer: () => Promise.reject(new Error('it was read')),
-      }) as unknown as File;
-    const act = { query: () => Promise.reject(new Error('it was sent')) } as never;
-    expect(await open({ act }, fileOf(10_000_000_000))).toMatchObject({ kind: 'wrong' });
-    expect(await open({ act }, fileOf(10))).toEqual({ kind: 'unreadable' });
-  });
-
-  it.each(['little', 'big'])('may be UTF-16, %s-endian', async (order) => {
-    const saved = Buffer.from('\ufefftitle: 领导者', 'utf16le');
-    let sent = '';
-    const query = async (_kind: string, { bytes }: { bytes: Uint8Array }) => {
-      sent = Buffer.from(bytes).toString();
-      return { mistake: null };
-    };
-    await open(
-      { act: { query } as never },
-      new File([new Uint8Array(order === 'big' ? saved.swap16() : saved)], 'a.yaml'),
-    );
-    expect(sent).toBe('title: 领导者');
+  it.each([
+    ['zablab: 1\n', STORY_BYTES_MAX],
+    ['{"capsule": 1', CAPSULE_BYTES_MAX],
+  ])('that begins with %j and never ends is read only up to its limit', async (beginning, bytesMax) => {
+    const blanks = new Uint8Array(1 << 20).fill(32);
+    const endless = Object.assign(new File([beginning], 'a'), {
+      stream: () =>
+        new ReadableStream({
+          start: (stream) => stream.enqueue(bytesOf(beginning)),
+          pull: (stream) => stream.enqueue(blanks),
+        }),
+    });
+    await expect(openFiles([endless])).rejects.toMatchObject({ problem: { params: { bytesMax } } });
   });
 
   it('links have no number of a file, and numbers are not links', () => {
@@ -262,12 +248,8 @@ it('names of files are such that every system takes them', () => {
   expect(fileName('故事', 'yaml')).toBe('story.yaml');
 });
 
-function toldOf(act: () => unknown, file: string): string {
-  try {
-    act();
-  } catch (error) {
-    if (error instanceof ScenarioError) return tellErrorFrom(englishMistakes, error, file);
-    throw error;
-  }
-  return '';
-}
+const toldOf = (name: string, bytes: Uint8Array): Promise<string> =>
+  openFile(name, bytes).then(
+    () => '',
+    (error: ScenarioError) => tellErrorFrom(englishMistakes, error, name),
+  );

@@ -16,7 +16,6 @@ import type { Inspection, InspectionAsked, Subtree } from '../tables/data/inspec
 import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
 import type { Evidence, Focus } from '../../scenarios/analysis/damage/evidence.ts';
 import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
-import type { LogView } from '../../scenarios/analysis/logs/logView.ts';
 import type { Show } from '../../scenarios/story/words/show.ts';
 import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import type { Proposals } from '../trace/entries.ts';
@@ -81,13 +80,11 @@ interface Queries {
     readonly asked: { readonly request: RunRequest; readonly us: number; readonly events: number };
     readonly answer: number;
   };
-  /** A file that the user opens. */
+  /** Files that the user opens. */
   readonly opened: {
-    readonly asked: { readonly name: string; readonly bytes: Uint8Array };
+    readonly asked: { readonly files: readonly [File, ...File[]] };
     readonly answer: Opened;
   };
-  /** Logs that the user opens, as a parameter of the address; null: none of the files is one. */
-  readonly logs: { readonly asked: { readonly files: readonly File[] }; readonly answer: LogView | null };
   /** A run as a story file. */
   readonly story: { readonly asked: { readonly request: RunRequest }; readonly answer: string };
   /** Trees, sessions and watches after a row of the run that is shown; null: the worker has another run by now. */
@@ -124,8 +121,10 @@ export type Reply<Kind extends Query> =
   /** Null: an internal error, which is reported by the `error` event. */
   | { readonly mistake: Mistake | null };
 
-/** What a file has turned out to be. */
-export interface Opened {
+/** What files have turned out to be: something to run, or the address that `zablab view` gives for them. */
+export type Opened = OpenedRun | { readonly address: string };
+
+export interface OpenedRun {
   readonly source: Source;
   /** Whether the whole of it fits an address; else it is known as long as the page is there. */
   readonly isLinkable: boolean;

@@ -17,7 +17,7 @@ import { mistakeText } from './words/speech.ts';
 import { type Address, readAddress, type View } from './address.ts';
 import type { AddressBar } from './addressBar.ts';
 import type { Act } from './lab.ts';
-import type { Mistake, Opened, Refusal, RunRequest } from './protocol.ts';
+import type { Mistake, OpenedRun, Refusal, RunRequest } from './protocol.ts';
 import {
   DEFAULT_STORY,
   driftOf,
@@ -174,8 +174,8 @@ export class Runs {
   readonly query: Act['query'] = async (kind, asked) => {
     const reply = await this.simulation.query(kind, asked);
     if (kind === 'opened' && 'answer' in reply) {
-      const { source, isLinkable } = reply.answer as Opened;
-      if (!isLinkable && source.kind !== 'story') this.remembered.add(source.link);
+      const { source, isLinkable } = reply.answer as Partial<OpenedRun>;
+      if (!isLinkable && source && source.kind !== 'story') this.remembered.add(source.link);
     }
     return reply;
   };

@@ -1,35 +1,63 @@
-/** Reads an opened story, failure or recording with the checks of the command line. */
+/** Reads a story, capsule, recording, trace or link that the user opens, with the checks of the command line. */
 import {
   CAPSULE_BYTES_MAX,
   capsuleToLink,
-  capsuleTooLarge,
   notText,
   readCapsule,
   type Scenario,
   ScenarioError,
   STORY_BYTES_MAX,
   storyToLink,
-  tooLarge,
 } from '../../scenarios/index.ts';
-import { isRecorded, readRecorded } from '../../scenarios/live/readRecorded.ts';
+import { readRecorded } from '../../scenarios/live/readRecorded.ts';
+import { commandFor, type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { readStory } from '../../scenarios/story/syntax/readStory.ts';
+import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/story/syntax/readTraceStory.ts';
 import type { Opened } from '../app/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../experiment/files/memoryLink.ts';
+import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
 
-/**
- * @param name - Of the file: `.zsim` is a failure, and a story without a name gets that of its file.
- * @throws ScenarioError with its position at the first mistake.
- */
-export function openFile(name: string, bytes: Uint8Array): Opened {
-  if (isRecorded(new TextDecoder().decode(bytes.subarray(0, 100))))
-    return opened(name, readRecorded(textOf(bytes, notText())).story);
-  return name.toLowerCase().endsWith('.zsim') ? openCapsule(bytes) : openStory(name, bytes);
+/** A larger recording has more events than the page can hold. */
+const RECORDING_BYTES_MAX = 32_000_000;
+
+/** @throws ScenarioError with its position at the first mistake; for another kind it names the command that takes it. */
+export async function openFile(file: File, kind: FileKind): Promise<Opened> {
+  const { name } = file;
+  switch (kind) {
+    case 'story':
+      return opened(
+        name,
+        readStory(textOf(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge'))).scenario,
+      );
+    case 'capsule':
+      return openCapsule(await whole(file, CAPSULE_BYTES_MAX, 'capsule.tooLarge'));
+    case 'recording':
+      return opened(
+        name,
+        readRecorded(asText(await whole(file, RECORDING_BYTES_MAX, 'recorded.tooLarge'))).story,
+      );
+    case 'trace':
+      return opened(name, readTraceStory(asText(await beginningOf(file, TRACE_LINE_BYTES_MAX))));
+    case 'link': {
+      const link = asText(await whole(file, STORY_BYTES_MAX, 'error.fileTooLarge')).trim();
+      return { address: link.slice(link.indexOf('#')) };
+    }
+    default: {
+      const params = { kind, takes: PAGE_KINDS, command: commandFor(kind, name) };
+      throw new ScenarioError([], { id: 'file.otherKind', params });
+    }
+  }
 }
 
-function openStory(name: string, bytes: Uint8Array): Opened {
-  if (bytes.length > STORY_BYTES_MAX) throw tooLarge(bytes.length);
-  return opened(name, readStory(textOf(bytes, notText())).scenario);
+async function whole(
+  file: File,
+  bytesMax: number,
+  id: 'error.fileTooLarge' | 'capsule.tooLarge' | 'recorded.tooLarge',
+): Promise<Uint8Array> {
+  const bytes = await beginningOf(file, bytesMax + 1);
+  if (bytes.length <= bytesMax) return bytes;
+  throw new ScenarioError([], { id, params: { bytes: Math.max(bytes.length, file.size), bytesMax } });
 }
 
 function opened(name: string, scenario: Scenario): Opened {
@@ -42,8 +70,7 @@ function opened(name: string, scenario: Scenario): Opened {
 }
 
 function openCapsule(bytes: Uint8Array): Opened {
-  if (bytes.length > CAPSULE_BYTES_MAX) throw capsuleTooLarge(bytes.length);
-  const capsule = readCapsule(textOf(bytes, new ScenarioError([], { id: 'capsule.notText', params: {} })));
+  const capsule = readCapsule(bytes);
   const link = linkOr(() => capsuleToLink(capsule));
   return {
     source: { kind: 'capsule', link: link ?? rememberCapsule(capsule) },
@@ -62,11 +89,13 @@ function linkOr(make: () => string): string | null {
   }
 }
 
-function textOf(bytes: Uint8Array, otherwise: ScenarioError): string {
+const asText = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
+
+function textOf(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    throw otherwise;
+    throw notText();
   }
 }
 

@@ -14,8 +14,7 @@ type Answerers = {
 export const answerers: Answerers = {
   interventionPlace: async ({ request, us, events }) =>
     (await import('./runStory.ts')).interventionPlace(request, us, events),
-  opened: async ({ name, bytes }) => (await import('./openFile.ts')).openFile(name, bytes),
-  logs: async ({ files }) => (await import('./openLogs.ts')).openLogs(files),
+  opened: async ({ files }) => (await import('./openFiles.ts')).openFiles(files),
   story: async ({ request }) => (await import('./exports.ts')).storyText(request),
   inspected: async (asked, executed) => {
     const { inspect } = await import('./inspect/inspect.ts');

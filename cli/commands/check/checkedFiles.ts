@@ -2,6 +2,7 @@
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import {
+  BEGINNING_BYTES,
   commandFor,
   type FileKind,
   type FileKinds,
@@ -178,7 +179,7 @@ function fileInFolder(file: Listed, io: Io): CheckedFile | SkippedFile {
 function contentKindOf({ shown }: Listed, { directory }: Io): FileKind | undefined {
   try {
     const [first] = openFile(shown, Object.keys(fileKinds) as unknown as FileKinds, { directory }).chunks();
-    return kindByContent(new TextDecoder().decode(first?.subarray(0, 65_536)));
+    return kindByContent(new TextDecoder().decode(first?.subarray(0, BEGINNING_BYTES)));
   } catch (error) {
     if (inputErrorLine(error, 'en') === null) throw error;
     return undefined;

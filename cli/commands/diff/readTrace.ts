@@ -1,6 +1,7 @@
 /** Reads a file written by `--trace`. Each line and their number are checked. */
 import { isUtf8 } from 'node:buffer';
 import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
+import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/story/syntax/readTraceStory.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { TraceHeader } from '../../files/traceFile.ts';
 import { asText, type InputFile } from '../../files/inputFile.ts';
@@ -17,9 +18,6 @@ interface Line {
   readonly end: 'newline' | 'none' | 'not text';
 }
 
-/** zablab writes no longer lines. */
-const LINE_BYTES_MAX = 16_777_216;
-
 /** A trace may be larger than the memory, so it is read line by line. */
 function* linesOf({ chunks }: InputFile): Generator<Line, void, undefined> {
   let rest: Buffer = Buffer.alloc(0);
@@ -27,7 +25,7 @@ function* linesOf({ chunks }: InputFile): Generator<Line, void, undefined> {
     const bytes = Buffer.concat([rest, chunk]);
     const whole = bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
     rest = bytes.subarray(whole.length);
-    if (!isUtf8(whole) || rest.length > LINE_BYTES_MAX) return yield { text: '', end: 'not text' };
+    if (!isUtf8(whole) || rest.length > TRACE_LINE_BYTES_MAX) return yield { text: '', end: 'not text' };
     for (const text of asText(whole).split('\n').slice(0, -1)) yield { text, end: 'newline' };
   }
   if (rest.length > 0) yield { text: asText(rest), end: 'none' };

@@ -1,6 +1,6 @@
 import { type Declaration, flag, valued } from '../arguments/declaration.ts';
 import { json, page, storyOptions, strict } from '../arguments/sharedOptions.ts';
-import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
+import { PAGE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const viewCommand = {
   name: 'view',
@@ -9,7 +9,7 @@ export const viewCommand = {
   argument: {
     usage: '[story, capsule, link or log…]',
     max: Number.POSITIVE_INFINITY,
-    takes: [...STORY_KINDS, 'link', 'log'],
+    takes: PAGE_KINDS,
   },
   options: {
     ...storyOptions,

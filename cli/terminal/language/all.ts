@@ -39,10 +39,8 @@ export const english = {
   'wrong.kind': (p: { word: string } & ParamsOf<typeof otherKind>) => `${p.word}: ${otherKind(p)}`,
   'wrong.severalDatabases': (p: { path: string }) =>
     `${p.path}: there are several databases here, and one myid: move copies elsewhere, or pass the folder of each server`,
-  'wrong.mixedLog': (p: { path: string }) =>
-    `${p.path}: the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes`,
-  'wrong.foreignLog': (p: { path: string }) =>
-    `${p.path}: this log has no message of a ZooKeeper server: pass the log of a server, at level INFO`,
+  'wrong.mixedLog': (p: { path: string }) => `${p.path}: ${filesInEnglish['file.mixedLog']()}`,
+  'wrong.foreignLog': (p: { path: string }) => `${p.path}: ${filesInEnglish['file.foreignLog']()}`,
   'wrong.oneInstant': (p: { path: string }) =>
     `${p.path}: this is the output of mntr or srvr, which shows one instant: pass the logs of the servers`,
   'wrong.configuration': (p: { place: string; texts: Required<LocalText> }) => `${p.place}: ${p.texts.en}`,
@@ -70,7 +68,7 @@ export const english = {
     }; the ensemble keeps running`,
   'wrong.recordingForgotten': () =>
     'missing recording: give a file with one JSON object per line, gzipped or not, such as elections.ndjson.gz',
-  'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: this gzip file is damaged or incomplete`,
+  'wrong.gzip': (p: { path: string }) => `${p.path}:1:1: ${filesInEnglish['file.gzip']()}`,
   'wrong.usedFile': (p: { option: string; path: string; other: string | null }) =>
     `${p.option} ${p.path}: ${p.other === null ? 'this file is an input of the command, and would be overwritten' : `${p.other} writes the same file`}`,
   'wrong.shard': (p: { word: string; max: number }) =>

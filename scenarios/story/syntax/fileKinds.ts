@@ -1,4 +1,4 @@
-/** The kinds of files that zablab reads. */
+/** The kinds of files that zablab reads, and how the commands and the page recognise them. */
 import type { FileKind } from '../../text/mistakes/files.ts';
 import { shellWords } from '../../text/shellWords.ts';
 
@@ -6,7 +6,7 @@ import { shellWords } from '../../text/shellWords.ts';
 export const fileKinds = {
   story: { command: 'run FILE', extension: /\.(?:ya?ml|json)$/i },
   configuration: { command: 'diagnose FILE', extension: /\.cfg(?:\.[\w-]+)?$/i },
-  log: { command: 'diagnose FILE', extension: null },
+  log: { command: 'diagnose FILE', extension: /\.(?:log|out)\b/ },
   capsule: { command: 'replay FILE', extension: /\.zsim$/i },
   trace: { command: 'diff FILE STORY', extension: /\.(?:ndjson|jsonl)$/i },
   program: { command: 'run FILE', extension: /\.[cm]?[jt]s$/i },
@@ -28,6 +28,9 @@ export type FileKinds = readonly [FileKind, ...FileKind[]];
 export const STORY_KINDS = ['story', 'capsule', 'recording'] as const;
 /** Files that describe an ensemble. */
 export const ENSEMBLE_KINDS = [...STORY_KINDS, 'configuration'] as const;
+
+/** Files that the page shows. */
+export const PAGE_KINDS = [...STORY_KINDS, 'trace', 'link', 'log'] as const;
 
 export const commandFor = (kind: FileKind, word: string): string =>
   `zablab ${fileKinds[kind].command.replace('FILE', () => shellWords([word]))}`;
@@ -84,6 +87,21 @@ const BY_TEXT: readonly (readonly [FileKind, RegExp])[] = [
     /\bat org\.apache\.zookeeper\.|Notification(?::| time out)|Cannot open channel|New election|QuorumPeer/,
   ],
 ];
+
+/** This much of a file decides its kind. */
+export const BEGINNING_BYTES = 65_536;
+
+export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
+
+/** Notepad and PowerShell save text as UTF-16, after a byte order mark. */
+export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+/** @param beginning - Unpacked, and as text. @returns A kind that is not among `takes`, if the content is of that kind. */
+export const kindOf = (name: string, beginning: string, takes: FileKinds): FileKind =>
+  kindByContent(beginning) ?? kindByName(name, takes) ?? takes[0];
 
 /** @param beginning - Of a file, as text. @returns Undefined if it is of no known kind. */
 export function kindByContent(beginning: string): FileKind | undefined {

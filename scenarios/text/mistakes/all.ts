@@ -4,6 +4,7 @@ import type { Catalogue } from '../catalogue.ts';
 import { clientFaultErrorsInEnglish } from './clientFaults.ts';
 import { conformityInEnglish } from './conformity.ts';
 import { errorsInEnglish } from './errors.ts';
+import { filesInEnglish } from './files.ts';
 import { historyInEnglish } from './history.ts';
 import { interventionsInEnglish } from './interventions.ts';
 import { optionsInEnglish } from './options.ts';
@@ -17,6 +18,7 @@ export const mistakesInEnglish = {
   ...zooCfgInEnglish,
   ...conformityInEnglish,
   ...capsulesInEnglish,
+  ...filesInEnglish,
   ...recordedInEnglish,
   ...optionsInEnglish,
   ...historyInEnglish,

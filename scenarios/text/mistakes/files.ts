@@ -25,4 +25,11 @@ export const filesInEnglish = {
       p.takes.map((kind) => fileKindsInEnglish[kind]),
       'en',
     )}, found ${fileKindsInEnglish[p.kind]}: use "${p.command}"`,
+  'file.gzip': () => 'this gzip file is damaged or incomplete',
+  'file.mixedLog': () =>
+    'the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes',
+  'file.foreignLog': () =>
+    'this log has no message of a ZooKeeper server: pass the log of a server, at level INFO',
+  'file.otherTrace': (p: { known: string }) =>
+    `this trace was not written by zablab ${p.known}, so its story may give another run: compare it with "zablab diff"`,
 };

@@ -5,7 +5,6 @@ import type { Lab } from '../../app/lab.ts';
 import { useMistake } from '../../app/useMistake.ts';
 import { commandLine } from './commandLine.ts';
 import { isMemoryLink } from './memoryLink.ts';
-import { FILE_TYPES } from './openFile.ts';
 import { Copying } from './Copying.tsx';
 import { pageFile, pictureFile } from './ownFiles.ts';
 import { fileName, save } from './saving.ts';
@@ -43,7 +42,6 @@ function Opening({ lab }: { readonly lab: Lab }): JSX.Element {
       <input
         id={id}
         type="file"
-        accept={FILE_TYPES}
         multiple
         aria-describedby={`${id}-help`}
         onChange={({ currentTarget }) => {

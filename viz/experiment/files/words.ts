@@ -3,7 +3,7 @@ import { grouped } from '../../../scenarios/text/format.ts';
 
 export const filesInEnglish = {
   open: 'Open a file',
-  chooseFile: 'Story (.yaml, .json), failure (.zsim), recording (.ndjson) or logs of servers',
+  chooseFile: 'Story, failure, recording, trace or logs of servers',
   openHelp: 'You can also drop the file on the page. It is not uploaded.',
   opened: (p: { name: string }) => `Opened ${p.name}.`,
   openedInMemory: (p: { name: string }) =>

@@ -28,9 +28,8 @@ export const chinese: Translation<typeof english> = {
   'wrong.kind': (p) => `${p.word}：${filesInChinese['file.otherKind'](p)}`,
   'wrong.severalDatabases': (p) =>
     `${p.path}：这里有多个数据库，却只有一个 myid：请把副本移到别处，或分别传入各服务器的目录`,
-  'wrong.mixedLog': (p) =>
-    `${p.path}：这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志`,
-  'wrong.foreignLog': (p) => `${p.path}：这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志`,
+  'wrong.mixedLog': (p) => `${p.path}：${filesInChinese['file.mixedLog']()}`,
+  'wrong.foreignLog': (p) => `${p.path}：${filesInChinese['file.foreignLog']()}`,
   'wrong.oneInstant': (p) => `${p.path}：这是 mntr 或 srvr 的输出，只反映一个瞬间：请传入各服务器的日志`,
   'wrong.configuration': (p) => `${p.place}：${p.texts['zh-CN']}`,
   'zooCfg.title': () => '领导者所在的机器停机一分钟',
@@ -49,7 +48,7 @@ export const chinese: Translation<typeof english> = {
     `警告：${p.path} 不再继续录制，因为${p.why === 'size' ? '已达 100 MB' : `无法写入（${p.why}）`}；集群继续运行`,
   'wrong.recordingForgotten': () =>
     '比较哪份录制数据？请给出文件，每行一个 JSON 对象，可用 gzip 压缩：zablab conform elections.ndjson.gz',
-  'wrong.gzip': (p) => `${p.path}:1:1：应为完整的 gzip 文件，实为损坏或被截断的文件`,
+  'wrong.gzip': (p) => `${p.path}:1:1：${filesInChinese['file.gzip']()}`,
   'wrong.usedFile': (p) =>
     `${p.option} ${p.path}：${p.other === null ? '这是该命令的输入文件，会被覆盖' : `${p.other} 也写入同一个文件`}`,
   'wrong.shard': (p) => `--shard：应为其中一份，例如 2/4，最多 ${grouped(p.max)} 份，实为 “${p.word}”`,

@@ -4,6 +4,7 @@ import type { Translation } from '../../catalogue.ts';
 import { clientFaultErrorsInChinese } from './clientFaults.ts';
 import { conformityInChinese } from './conformity.ts';
 import { errorsInChinese } from './errors.ts';
+import { filesInChinese } from './files.ts';
 import { historyInChinese } from './history.ts';
 import { interventionsInChinese } from './interventions.ts';
 import type { Mistakes } from '../mistakes.ts';
@@ -19,6 +20,7 @@ export const mistakesInChinese: Translation<typeof mistakesInEnglish> = {
   ...zooCfgInChinese,
   ...conformityInChinese,
   ...capsulesInChinese,
+  ...filesInChinese,
   ...recordedInChinese,
   ...optionsInChinese,
   ...historyInChinese,

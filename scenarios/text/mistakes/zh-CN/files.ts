@@ -24,4 +24,10 @@ export const filesInChinese: Translation<typeof filesInEnglish> = {
       p.takes.map((kind) => fileKindsInChinese[kind]),
       'zh-CN',
     )}，实为${fileKindsInChinese[p.kind]}：请使用 “${p.command}”`,
+  'file.gzip': () => '应为完整的 gzip 文件，实为损坏或被截断的文件',
+  'file.mixedLog': () =>
+    '这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志',
+  'file.foreignLog': () => '这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志',
+  'file.otherTrace': (p) =>
+    `这份轨迹不是 zablab ${p.known} 写成的，其中的故事可能得到另一次运行：请用 “zablab diff” 比较`,
 };

@@ -4,7 +4,7 @@ import type { filesInEnglish } from '../words.ts';
 
 export const filesInChinese: typeof filesInEnglish = {
   open: '打开文件',
-  chooseFile: '故事（.yaml、.json）、失败（.zsim）、录制文件（.ndjson）或服务器日志',
+  chooseFile: '故事、失败、录制文件、轨迹或服务器日志',
   openHelp: '也可以把文件拖到页面上。文件不会上传。',
   opened: ({ name }) => `已打开 ${name}。`,
   openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,

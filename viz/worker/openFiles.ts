@@ -1,0 +1,45 @@
+/** Recognises the files that the user opens, as the commands do, and chooses what to show. */
+import { LogReader, type ReadLog } from '../../scenarios/analysis/logs/logReader.ts';
+import { logViewOf } from '../../scenarios/analysis/logs/logView.ts';
+import { timelineOf } from '../../scenarios/analysis/logs/timeline.ts';
+import {
+  BEGINNING_BYTES,
+  type FileKind,
+  kindOf,
+  PAGE_KINDS,
+} from '../../scenarios/story/syntax/fileKinds.ts';
+import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
+import type { Opened } from '../app/protocol.ts';
+import { beginningOf, chunksOf } from './fileStream.ts';
+import { openFile } from './openFile.ts';
+
+/**
+ * Opens the first file. If that is a log or cannot be opened, the logs among the files are shown together, and the rest is left out.
+ * @throws ScenarioError about the first file, if nothing can be shown.
+ */
+export async function openFiles([first, ...others]: readonly [File, ...File[]]): Promise<Opened> {
+  const logs: ReadLog[] = [];
+  let failure: unknown;
+  for (const file of [first, ...others])
+    try {
+      const kind = await kindIn(file);
+      if (kind === 'log') logs.push(await readLog(file));
+      else if (file === first) return await openFile(file, kind);
+    } catch (error) {
+      failure ??= error;
+    }
+  if (logs.length === 0) throw failure;
+  return { address: logViewOf(timelineOf(logs)).join('=') };
+}
+
+const kindIn = async (file: File): Promise<FileKind> =>
+  kindOf(file.name, new TextDecoder().decode(await beginningOf(file, BEGINNING_BYTES)), PAGE_KINDS);
+
+async function readLog(file: File): Promise<ReadLog> {
+  const reader = new LogReader(file.name);
+  const decoder = new TextDecoder();
+  for await (const chunk of chunksOf(file)) reader.read(decoder.decode(chunk, { stream: true }));
+  const log = reader.end();
+  if (log.isZooKeeper && !log.isMixed) return log;
+  throw new ScenarioError([], { id: log.isMixed ? 'file.mixedLog' : 'file.foreignLog', params: {} });
+}

@@ -1,7 +1,7 @@
 /** Links and files: those that are whole show what they hold; those that are not, or mean harm, are answered in one line, and the page lives on. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { deflateRawSync as deflateSync } from 'node:zlib';
+import { deflateRawSync as deflateSync, gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { capsuleToLink, type Scenario, storyNamed, storyToLink } from '../../../scenarios/index.ts';
 import { toBase64Url } from '../../../scenarios/story/link/base64Url.ts';
@@ -315,6 +315,7 @@ describe('what means harm', () => {
       ['a name that is markup', `${HARM.replaceAll('/', '')}.yaml`, 'zablab: 1'],
       ['a tag of YAML', 'tag.yaml', 'zablab: !!js/function "function(){ globalThis.stranger = 5 }()"'],
       ['nothing', 'nothing.yaml', ''],
+      ['another kind', 'history.yaml', '{"history": 3}\n'],
     ];
     await opener.onPage('#story=fresh-five', async (page) => {
       const before = await digestOn(page);
@@ -335,9 +336,9 @@ describe('what means harm', () => {
         expect(await digestOn(page), about).toBe(before);
       }
       await input.setInputFiles({
-        name: 'whole.zsim',
+        name: 'whole',
         mimeType: 'application/octet-stream',
-        buffer: Buffer.from(textOf('half-is-a-quorum')),
+        buffer: gzipSync(textOf('half-is-a-quorum')),
       });
       await page.locator('#breachTitle').waitFor();
       await shown(page);

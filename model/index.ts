@@ -17,15 +17,8 @@ export {
 } from './configuration/configuration.ts';
 export { FINALIZE_WAIT_MS } from './protocol/election/decide.ts';
 export { backersOf, electedLeader, serverMode, type VoteHeld, voteHeld } from './server/leader.ts';
-export type {
-  Envelope,
-  Handshake,
-  Notification,
-  Wake,
-  ZabItem,
-  ZabMessage,
-  ZabStored,
-} from './server/message.ts';
+export type { Envelope, Handshake, Notification, ZabItem, ZabMessage, ZabStored } from './server/message.ts';
+export type { Wake } from './server/wake.ts';
 export type {
   ConnectionLostReason,
   ConnectionObservation,
@@ -37,18 +30,20 @@ export type {
 } from './server/electionObservation.ts';
 export type {
   BootRefusal,
-  StepDownReason,
-  BroadcastObservation,
-  ClientObservation,
   DiscoveryObservation,
-  EndObservation,
   LifeObservation,
   Phase,
   SynchronizationObservation,
   SyncMode,
   SyncRule,
-  ZabObservation,
-} from './server/observation.ts';
+} from './server/recoveryObservation.ts';
+export type {
+  StepDownReason,
+  BroadcastObservation,
+  ClientObservation,
+  EndObservation,
+} from './server/broadcastObservation.ts';
+export type { ZabObservation } from './server/observation.ts';
 export {
   containsQuorum,
   countTowardsQuorum,
@@ -160,7 +155,8 @@ export type { PartResult, Reply, ReplyBody } from './znodes/requests/reply.ts';
 export type { SessionObservation } from './server/sessions/observation.ts';
 export type { TransactionBody as ServiceChange } from './znodes/tree/transaction.ts';
 export type { WatchEvent } from './znodes/watches/watches.ts';
-export type { RelayCommand, RelayObservation } from './client/relayMessages.ts';
+export type { RelayCommand } from './client/relayMessages.ts';
+export type { RelayObservation } from './server/sessions/observation.ts';
 export type { SessionMessage } from './server/sessions/messages.ts';
 export { passwordOf } from './server/sessions/sessionId.ts';
 export { FrameSplitter } from './znodes/wire/frames.ts';

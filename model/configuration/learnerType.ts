@@ -1,4 +1,5 @@
 /** Whether a server votes. */
 
+export const learnerTypes = ['participant', 'observer'] as const;
 /** Source: `QuorumPeer.LearnerType`. */
-export type LearnerType = 'participant' | 'observer';
+export type LearnerType = (typeof learnerTypes)[number];

@@ -1,5 +1,5 @@
 /** Places of an election and of a leader's life that a search must reach. */
-import type { StepDownReason } from '../server/observation.ts';
+import type { StepDownReason } from '../server/broadcastObservation.ts';
 import { asServer } from '../server/server.ts';
 import { ONLY_REACHED, reached } from './reached.ts';
 import type { PropertyRecord } from './record.ts';

@@ -59,7 +59,7 @@ export type Check = CheckOf<unknown, unknown, unknown>;
 
 /** Hides the types of the ghost and of shared knowledge, so that all checks fit in one list. */
 export const check = <Ghost, Known = null, Also = null>(definition: CheckOf<Ghost, Known, Also>): Check =>
-  definition as Check;
+  definition;
 
 const nothing = (): null => null;
 

@@ -22,7 +22,7 @@ import { writeConfigZnode } from '../server/configZnode.ts';
 import { loadConfigurations } from './membership/files.ts';
 import { isMember } from '../configuration/membership.ts';
 import type { ZabStored } from '../server/message.ts';
-import type { BootRefusal } from '../server/observation.ts';
+import type { BootRefusal } from '../server/recoveryObservation.ts';
 import { CLIENT_PORT, ELECTION_PORT } from '../configuration/ports.ts';
 import { startServing } from '../server/serving.ts';
 import { editSyncProcessor } from '../server/roles/syncProcessorState.ts';

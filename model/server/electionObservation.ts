@@ -1,144 +1,190 @@
 /** What an election and its connections tell the trace; `observation.ts` says what all observations have in common. */
-import type { DecidingRung, ServerState, Vote } from './vote.ts';
+import { from, leader, needed, peer, round, voters } from './commonFields.ts';
+import {
+  data,
+  type Events,
+  flag,
+  integer,
+  type ObservationOf,
+  oneOf,
+  optional,
+  orNull,
+  serverId,
+} from './field.ts';
+import { decidingRungs, serverStates, type Vote } from './vote.ts';
 
-export type ElectionObservation =
-  /** `lookForLeader` begins: the server proposes `vote`. */
-  | { readonly kind: 'roundStart'; readonly round: number; readonly vote: Vote | null }
-  /** A higher round was heard of; `recvset` is cleared, and the next comparison is with the server's own candidacy. */
-  | {
-      readonly kind: 'roundAdopted';
-      readonly from: number;
-      readonly round: number;
-      readonly previous: number;
-    }
-  | VoteCompared
-  /** The server changes its vote to `after`, and sends it to all voters. */
-  | {
-      readonly kind: 'voteChanged';
-      readonly from: number;
-      readonly round: number;
-      readonly before: Vote | null;
-      readonly after: Vote | null;
-      readonly decidedBy: DecidingRung | 'round';
-    }
-  | {
-      readonly kind: 'voteRecorded';
-      readonly from: number;
-      readonly set: VoteSet;
-      readonly vote: Vote;
-      readonly round: number;
-      readonly state: ServerState;
-    }
-  | { readonly kind: 'notificationIgnored'; readonly from: number; readonly reason: IgnoredReason }
-  /** A quorum agrees with the server's proposal (`recvset`, of LOOKING votes), or with what a decided server says. */
-  | {
-      readonly kind: 'quorumSeen';
-      readonly round: number;
-      readonly vote: Vote;
-      readonly voters: readonly number[];
-      /** Voters of a majority, groups of a hierarchy. */
-      readonly needed: number;
-      readonly set: VoteSet;
-    }
-  /** A quorum follows `leader`, but that is not enough to join it (`checkLeader`). */
-  | {
-      readonly kind: 'leaderUnconfirmed';
-      readonly leader: number;
-      readonly set: VoteSet;
-      /** The leader has not been heard; it does not say LEADING; it would be me, but in another round. */
-      readonly reason: 'silent' | 'notLeading' | 'otherRound';
-    }
-  | { readonly kind: 'finalizeWaitStart'; readonly ms: number }
-  /** A message that is no better restarts the wait, and is thrown away. */
-  | { readonly kind: 'finalizeWaitRenewed'; readonly from: number; readonly higherRound?: number }
-  /** A better vote ends the wait: back to the main loop. */
-  | { readonly kind: 'finalizeWaitBroken'; readonly from: number; readonly vote: Vote }
-  | { readonly kind: 'finalizeWaitExpired' }
-  /** No message came in time: the vote was sent to all voters again (`resent`), or all were dialled again. */
-  | { readonly kind: 'backOff'; readonly nextMs: number; readonly resent: boolean }
-  | StateChanged;
-
-/** One rung-by-rung comparison of votes. */
-export interface VoteCompared {
-  readonly kind: 'voteCompared';
-  readonly from: number;
-  /** Round of the vote heard. */
-  readonly round: number;
-  /** The server's own round. */
-  readonly logicalClock: number;
-  readonly mine: Vote | null;
-  readonly theirs: Vote;
-  /** `initial`: a higher round was adopted, so the comparison starts again from the server's own candidacy. */
-  readonly against: 'proposal' | 'initial';
-  /** First rung on which the two differ. `round`: of a lower round, so the votes were not looked at. */
-  readonly decidedBy: DecidingRung | 'round';
-  readonly accepted: boolean;
-}
-
-export interface StateChanged {
-  readonly kind: 'stateChanged';
-  /** Null at boot. */
-  readonly from: ServerState | null;
-  readonly to: ServerState;
-  readonly reason:
-    | 'booted'
-    | 'electedByVotes'
-    | 'joinedLeader'
-    /** From one role to the next without an election, as a new configuration has it. */
-    | 'reconfigured'
-    /** Back to LOOKING: the reason is in `leaderLost`, or of a leader in `steppedDown`. */
-    | 'leaderLost'
-    | 'steppedDown';
-  readonly leader: number | null;
-  readonly round: number;
-  readonly vote: Vote | null;
-  /** The servers whose votes decided, in the order of their sids. */
-  readonly voters: readonly number[];
-}
-
+const voteSets = ['recvset', 'outofelection'] as const;
 /** `recvset` holds votes of this round; `outofelection` those of servers that have decided, in whatever round. */
-export type VoteSet = 'recvset' | 'outofelection';
+export type VoteSet = (typeof voteSets)[number];
 
-export type IgnoredReason =
-  /** The sender or its candidate is not a voter. */
-  | 'notAVoter'
-  | 'observing'
-  | 'lowerRound'
-  /** It comes from an empty database, or ours is one (ZOOKEEPER-261). */
-  | 'untrusted'
-  /** Read during the last wait and no better than our proposal. */
-  | 'discarded'
-  /** Neither of us is looking. */
-  | 'alreadyDecided'
-  /** A variant is on. */
-  | 'variant';
+const ignoredReasons = [
+  'notAVoter', // The sender or its candidate is not a voter.
+  'observing',
+  'lowerRound',
+  'untrusted', // It comes from an empty database, or ours is one (ZOOKEEPER-261).
+  'discarded', // Read during the last wait and no better than our proposal.
+  'alreadyDecided', // Neither of us is looking.
+  'variant', // A variant is on.
+] as const;
+export type IgnoredReason = (typeof ignoredReasons)[number];
 
-export type ConnectionObservation =
-  /** The workers of a connection start. */
-  | { readonly kind: 'connectionEstablished'; readonly peer: number; readonly dialledBy: number }
-  | { readonly kind: 'connectionLost'; readonly peer: number; readonly reason: ConnectionLostReason }
-  /** Our sid is the smaller one: we drop the connection that we dialled, and the peer will dial back. */
-  | { readonly kind: 'challengeLost'; readonly peer: number }
-  /** The peer's sid is the smaller one: we drop the connection that it dialled, and dial back. */
-  | { readonly kind: 'challengeWon'; readonly peer: number }
-  /** No handshake came in time. */
-  | { readonly kind: 'handshakeTimedOut'; readonly peer: number }
-  /** A new message pushed out one that had not been taken yet: the last to this peer, or the oldest received. */
-  | {
-      readonly kind: 'messageOverwritten';
-      readonly peer: number;
-      readonly queue: 'queueSendMap' | 'recvQueue';
-    }
-  /** A new connection with nothing to send repeats the last message, which may be of an older round. */
-  | { readonly kind: 'lastMessageResent'; readonly peer: number };
+const changeReasons = [
+  'booted',
+  'electedByVotes',
+  'joinedLeader',
+  'reconfigured', // From one role to the next without an election, as a new configuration has it.
+  // Back to LOOKING: the reason is in the event of the same name.
+  'leaderLost',
+  'steppedDown',
+] as const;
 
-export type ConnectionLostReason =
-  | 'closed'
-  | 'reset'
-  | 'timeout'
-  /** A newer connection took its place. */
-  | 'replaced'
-  /** A smaller sid dialled: its wake-up call kills the connection there was. */
-  | 'challenged'
-  /** The members have changed, and the server replaces its connection manager. */
-  | 'reconfigured';
+const vote = data<Vote>();
+const ownVote = data<Vote | null>();
+const set = oneOf(
+  voteSets,
+  'where the vote is counted: with those of the round, or with those of servers that have decided',
+);
+const decidedBy = oneOf(['round', ...decidingRungs], 'what made the difference between the votes');
+
+export const electionEvents = {
+  roundStart: {
+    plainName: 'roundStarted',
+    description: 'A server starts to look for a leader: it opens a new round and votes for itself.',
+    fields: { round, vote: ownVote },
+  },
+  roundAdopted: {
+    description:
+      'A server learns of a higher round, clears the votes that it has counted, and joins that round.',
+    fields: { from, round, previous: integer('the round before') },
+  },
+  voteCompared: {
+    description: 'A server compares a vote that it has received with its own.',
+    fields: {
+      from,
+      /** Round of the vote heard. */
+      round,
+      logicalClock: integer('the round of the server itself'),
+      mine: ownVote,
+      theirs: vote,
+      against: oneOf(
+        ['proposal', 'initial'],
+        'its own vote as it is, or, in a round just joined, a vote for itself',
+      ),
+      /** First rung on which the two differ. `round`: of a lower round, so the votes were not looked at. */
+      decidedBy,
+      accepted: flag('whether the received vote is the better one'),
+    },
+  },
+  voteChanged: {
+    description: 'A server changes its vote and sends the new one to all voters.',
+    fields: { from, round, before: ownVote, after: ownVote, decidedBy },
+  },
+  voteRecorded: {
+    description: 'A server records the vote of another server, to count it.',
+    fields: { from, set, vote, round, state: oneOf(serverStates, 'the state of the server that voted') },
+  },
+  notificationIgnored: {
+    description: 'A server does not count a vote that it has received.',
+    fields: { from, reason: oneOf(ignoredReasons, 'why') },
+  },
+  quorumSeen: {
+    description: 'A quorum votes as this server does, or follows the leader that it has found.',
+    fields: { round, vote, voters, needed, set },
+  },
+  leaderUnconfirmed: {
+    description: 'A quorum follows a leader, but this server may not join it yet (`checkLeader`).',
+    fields: {
+      leader,
+      set,
+      /** The leader has not been heard; it does not say LEADING; it would be me, but in another round. */
+      reason: oneOf(['silent', 'notLeading', 'otherRound'], 'why'),
+    },
+  },
+  finalizeWaitStart: {
+    plainName: 'finalizeWaitStarted',
+    description: 'A server has the votes of a quorum and waits for better ones before it decides.',
+    fields: { ms: integer('length of the wait in milliseconds') },
+  },
+  finalizeWaitRenewed: {
+    description: 'A message that is no better restarts the last wait, even if it has a `higherRound`.',
+    fields: { from, higherRound: optional<number>() },
+  },
+  finalizeWaitBroken: {
+    description: 'A better vote ends the last wait. The election continues.',
+    fields: { from, vote },
+  },
+  finalizeWaitExpired: { description: 'No better vote has arrived. The server decides.', fields: {} },
+  backOff: {
+    plainName: 'backedOff',
+    description:
+      'A server has received nothing for a while. It sends its vote again, or connects again, and then waits longer.',
+    fields: {
+      nextMs: integer('length of the next wait in milliseconds'),
+      resent: flag('true: it sent its vote again; false: it connected again'),
+    },
+  },
+  stateChanged: {
+    description: 'A server becomes LOOKING, FOLLOWING, LEADING or OBSERVING.',
+    fields: {
+      from: orNull(oneOf(serverStates, 'the state before; null after a start')),
+      to: oneOf(serverStates, 'the new state'),
+      reason: oneOf(changeReasons, 'why'),
+      leader: orNull(leader),
+      round,
+      vote: ownVote,
+      /** The servers whose votes decided, in the order of their sids. */
+      voters,
+    },
+  },
+} as const satisfies Events;
+
+export type ElectionObservation = ObservationOf<typeof electionEvents>;
+/** One rung-by-rung comparison of votes. */
+export type VoteCompared = Extract<ElectionObservation, { readonly kind: 'voteCompared' }>;
+export type StateChanged = Extract<ElectionObservation, { readonly kind: 'stateChanged' }>;
+
+const connectionLostReasons = [
+  'closed',
+  'reset',
+  'timeout',
+  'replaced', // A newer connection took its place.
+  'challenged', // A smaller sid dialled: its wake-up call kills the connection there was.
+  'reconfigured', // The members have changed, and the server replaces its connection manager.
+] as const;
+export type ConnectionLostReason = (typeof connectionLostReasons)[number];
+
+export const connectionEvents = {
+  connectionEstablished: {
+    description: 'Two servers have a connection between their election ports.',
+    fields: { peer, dialledBy: serverId('the server that opened the connection') },
+  },
+  connectionLost: {
+    description: 'A connection between two election ports has ended.',
+    fields: { peer, reason: oneOf(connectionLostReasons, 'why') },
+  },
+  challengeLost: {
+    description:
+      'A server closes the connection that it opened: the server with the higher id connects instead.',
+    fields: { peer },
+  },
+  challengeWon: {
+    description: 'A server closes a connection from a server with a lower id, and connects to it instead.',
+    fields: { peer },
+  },
+  handshakeTimedOut: {
+    description: 'A connection was opened, but its first message did not arrive in time.',
+    fields: { peer },
+  },
+  /** It drops the last to this peer, or the oldest received. */
+  messageOverwritten: {
+    description: 'A full queue drops a message to make room for a newer one.',
+    fields: { peer, queue: oneOf(['queueSendMap', 'recvQueue'], 'the queue that was full') },
+  },
+  /** Only if it has nothing else to send. The message may be of an older round. */
+  lastMessageResent: {
+    description: 'A new connection repeats the last message that was sent to this server.',
+    fields: { peer },
+  },
+} as const satisfies Events;
+
+export type ConnectionObservation = ObservationOf<typeof connectionEvents>;

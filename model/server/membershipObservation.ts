@@ -1,33 +1,51 @@
 /** What changes of membership write to the trace; `observation.ts` says what all observations have in common. */
-import type { Zxid } from '../zxid.ts';
 import type { Membership } from '../configuration/membership.ts';
-import type { FileWrite } from './roles/reconfigState.ts';
-
-/** The configurations of the observing server from this row on. */
-interface Configurations {
-  readonly active: Membership;
-  /** Null: no change is pending. */
-  readonly pending: Membership | null;
-}
+import { data, type Events, type ObservationOf, oneOf, serverId, transaction } from './field.ts';
 
 /** What brought a configuration. */
-export type SeenIn = 'proposal' | 'newLeader' | 'firstLeader';
-export type ActivatedBy = 'commit' | 'establishment' | 'upToDate' | 'notification';
+const seenIn = ['proposal', 'newLeader', 'firstLeader'] as const;
+export type SeenIn = (typeof seenIn)[number];
+const activatedBy = ['commit', 'establishment', 'upToDate', 'notification'] as const;
+export type ActivatedBy = (typeof activatedBy)[number];
+
+const version = transaction('the version of the configuration');
+const SOURCE = 'where the configuration came from';
+const configurations = { version, active: data<Membership>(), pending: data<Membership | null>() };
+
+export const membershipEvents = {
+  configurationLoaded: {
+    description:
+      'A server starts with reconfiguration enabled, or with a list of its own. This event and the next two have `active` and `pending` (or null) in a trace: the configurations of the server from then on, each with `version`, `servers` (id, role, addresses), `quorum` (with `voters`) and `observers`. Before the first of them a server has the members of the ensemble.',
+    fields: configurations,
+  },
+  configurationSeen: {
+    description:
+      'A server has seen a proposed configuration. If it is newer than the active one, it is pending: the server needs both quorums.',
+    fields: { ...configurations, source: oneOf(seenIn, SOURCE) },
+  },
+  configurationActivated: {
+    description: 'A server makes a configuration its active one.',
+    fields: {
+      ...configurations,
+      source: oneOf(activatedBy, SOURCE),
+      previous: data<Membership>(),
+      /** Of a leader: the servers that have acknowledged the change, or NEWLEADER. Otherwise none. */
+      acks: data<readonly number[]>(),
+    },
+  },
+  handedOver: {
+    description: 'A leader designates another for a new configuration, and commits nothing more.',
+    fields: { designated: serverId('the next leader'), version },
+  },
+  /** The write begins. A process that is killed from here on finds it. */
+  configurationWritten: {
+    description: 'A server writes `zoo.cfg.dynamic.next`, a dynamic file or `zoo.cfg`, or deletes the first.',
+    fields: {
+      file: oneOf(['next', 'dynamic', 'zooCfg', 'nextDeleted'], 'which file is written or deleted'),
+      version,
+    },
+  },
+} as const satisfies Events;
 
 /** The rows about configurations. */
-export type MembershipObservation =
-  /** At a start, if reconfiguration is enabled or the server has a list of its own. */
-  | (Configurations & { readonly kind: 'configurationLoaded'; readonly version: Zxid })
-  | (Configurations & { readonly kind: 'configurationSeen'; readonly version: Zxid; readonly source: SeenIn })
-  | (Configurations & {
-      readonly kind: 'configurationActivated';
-      readonly version: Zxid;
-      readonly source: ActivatedBy;
-      readonly previous: Membership;
-      /** Of a leader: the servers that have acknowledged the change, or NEWLEADER. Otherwise none. */
-      readonly acks: readonly number[];
-    })
-  /** A leader commits nothing more, because the new configuration needs another leader. */
-  | { readonly kind: 'handedOver'; readonly designated: number; readonly version: Zxid }
-  /** A write of one of the files begins. A process that is killed from here on finds it. */
-  | { readonly kind: 'configurationWritten'; readonly file: FileWrite['file']; readonly version: Zxid };
+export type MembershipObservation = ObservationOf<typeof membershipEvents>;

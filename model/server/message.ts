@@ -4,104 +4,157 @@
  * Source: `FastLeaderElection.buildMsg`, `QuorumCnxManager.startConnection`, `QuorumPacket` (its names are those on the wire).
  */
 import type { ConnectionId } from '../../sim/index.ts';
+import {
+  acceptedEpoch,
+  ackedEpoch,
+  epoch,
+  lastZxidSeen,
+  learnerType,
+  round,
+  session,
+  timeoutMs,
+  value,
+  xid,
+  zxid,
+  zxidOfLearner,
+  zxidOfReply,
+} from './commonFields.ts';
+import { data, flag, integer, type MessageOf, type Messages, oneOf, optional, serverId } from './field.ts';
 import type { Snapshot, StoredRecord } from './database/database.ts';
 import type { LogRecord } from './database/record.ts';
 import type { Tree } from './database/tree.ts';
-import type { LearnerType } from '../configuration/configuration.ts';
 import type { ConfigFile } from '../configuration/configFile.ts';
 import type { Membership } from '../configuration/membership.ts';
 import type { Identity } from '../znodes/requests/identity.ts';
 import type { Request as ServiceRequest, WriteRequest } from '../znodes/requests/request.ts';
 import type { SessionMessage, Touch } from './sessions/messages.ts';
-import type { ServerState, Vote } from './vote.ts';
+import { serverStates, type Vote } from './vote.ts';
+import type { Wake } from './wake.ts';
 import type { Zxid } from '../zxid.ts';
 import type { ErrorCode } from '../znodes/requests/errorCode.ts';
 
-export type ZabMessage = Handshake | Notification | QuorumPacket | ClientMessage;
+export type ZabMessage = MessageOf<typeof electionMessages> | QuorumPacket | ClientMessage;
 
-// The election port.
+const sid = serverId('the server that sends it');
+const membership = optional<Membership>();
 
-/** First message on each election connection, from the side that dialled. It waits for no answer. */
-export interface Handshake {
-  readonly type: 'handshake';
-  readonly protocolVersion: number;
-  readonly sid: number;
-  /** The address that it names is `0.0.0.0`, which no other server can use. */
-  readonly hidesAddress?: true;
-}
+export const electionMessages = {
+  /** From the side that dialled. It waits for no answer. */
+  handshake: {
+    description: 'Election port: the first message of a connection.',
+    fields: {
+      protocolVersion: integer('version of the election protocol'),
+      sid,
+      /** The address that it names is `0.0.0.0`, which no other server can use. */
+      hidesAddress: optional<true>(),
+    },
+  },
+  /** The sender is the sid of the connection. The format has a version since 3.4.6. */
+  notification: {
+    description: 'Election port: the vote of a server.',
+    fields: {
+      /** Null: an observer, which votes for no server (Long.MIN_VALUE three times on the wire). */
+      vote: data<Vote | null>(),
+      /** `electionEpoch` on the wire. −1 before any election. */
+      round,
+      state: oneOf(serverStates, 'the state of the sender'),
+      /** Version of the format; absent: 2. Votes of 3.4.5 have none. */
+      version: optional<0>(),
+      /** The sender's active configuration; absent: its version is 0. */
+      membership,
+    },
+  },
+} as const satisfies Messages;
 
-/**
- * The one message of an election: "this is my vote". The sender is the sid of the connection. Its
- * format has a version since 3.4.6.
- */
-export interface Notification {
-  readonly type: 'notification';
-  /** Null: an observer, which votes for no server (Long.MIN_VALUE three times on the wire). */
-  readonly vote: Vote | null;
-  /** `electionEpoch` on the wire. −1 before any election. */
-  readonly round: number;
-  readonly state: ServerState;
-  /** Version of the format; absent: 2. Votes of 3.4.5 have none. */
-  readonly version?: 0;
-  /** The sender's active configuration; absent: its version is 0. */
-  readonly membership?: Membership;
-}
+/** First message on each election connection, from the side that dialled. */
+export type Handshake = Extract<ZabMessage, { readonly type: 'handshake' }>;
+/** The one message of an election: "this is my vote". */
+export type Notification = Extract<ZabMessage, { readonly type: 'notification' }>;
 
-// The quorum port, in the order of the protocol. Paper: CEPOCH, NEWEPOCH, ACK-E, NEWLEADER, ACK-LD, COMMIT-LD, PROPOSE, ACK, COMMIT.
+const record = data<LogRecord>();
+/** The leader of a new configuration. With it, COMMIT and INFORM are COMMITANDACTIVATE and INFORMANDACTIVATE. */
+const designated = optional<number>();
 
-export type QuorumPacket =
-  /** FOLLOWERINFO or OBSERVERINFO: who I am, and the last epoch I have promised. */
-  | {
-      readonly type: 'followerInfo';
-      readonly sid: number;
-      readonly learnerType: LearnerType;
-      readonly acceptedEpoch: number;
-      /** Of its active configuration; absent: 0. */
-      readonly configVersion?: Zxid;
-    }
-  | { readonly type: 'leaderInfo'; readonly epoch: number }
-  /** `currentEpoch` null (−1 on the wire): I promised this epoch before; do not count me. */
-  | { readonly type: 'ackEpoch'; readonly zxid: Zxid; readonly currentEpoch: number | null }
-  | { readonly type: 'diff'; readonly zxid: Zxid }
-  | { readonly type: 'trunc'; readonly zxid: Zxid }
-  | { readonly type: 'snap'; readonly zxid: Zxid; readonly tree: Tree }
+/** In the order of the protocol. Paper: CEPOCH, NEWEPOCH, ACK-E, NEWLEADER, ACK-LD, COMMIT-LD, PROPOSE, ACK, COMMIT. */
+export const quorumPackets = {
+  followerInfo: {
+    description: 'FOLLOWERINFO or OBSERVERINFO: a learner registers with the leader.',
+    // The version is that of its active configuration; absent: 0.
+    fields: { sid, learnerType, acceptedEpoch, configVersion: optional<Zxid>() },
+  },
+  leaderInfo: { description: 'LEADERINFO: the leader proposes a new epoch.', fields: { epoch } },
+  ackEpoch: {
+    description: 'ACKEPOCH: a learner has accepted the epoch.',
+    fields: { zxid: zxidOfLearner, currentEpoch: ackedEpoch },
+  },
+  diff: { description: 'DIFF: the learner will get the transactions that it lacks.', fields: { zxid } },
+  trunc: {
+    description: 'TRUNC: the learner must remove the transactions after this one from its log.',
+    fields: { zxid },
+  },
+  snap: {
+    description: 'SNAP: the learner gets a copy of the database.',
+    fields: { zxid, tree: data<Tree>() },
+  },
   /** With the last configuration that the leader has seen, if it takes note of them. */
-  | { readonly type: 'newLeader'; readonly zxid: Zxid; readonly membership?: Membership }
+  newLeader: {
+    description: 'NEWLEADER: the end of the history that a learner must store.',
+    fields: { zxid, membership },
+  },
   /** With its active one, which ZooKeeper does not send: see docs/open-bugs.md. */
-  | { readonly type: 'upToDate'; readonly membership?: Membership }
-  | { readonly type: 'proposal'; readonly record: LogRecord }
-  | { readonly type: 'ack'; readonly zxid: Zxid }
-  /** With the leader of the new configuration, these two are COMMITANDACTIVATE and INFORMANDACTIVATE. */
-  | { readonly type: 'commit'; readonly zxid: Zxid; readonly designated?: number }
-  | { readonly type: 'inform'; readonly record: LogRecord; readonly designated?: number }
+  upToDate: { description: 'UPTODATE: the learner may serve clients.', fields: { membership } },
+  proposal: { description: 'PROPOSAL: a transaction to log.', fields: { record } },
+  ack: {
+    description: 'ACK: the learner has logged a proposal, or has stored what NEWLEADER asks for.',
+    fields: { zxid },
+  },
+  commit: { description: 'COMMIT: a quorum has logged the transaction.', fields: { zxid, designated } },
+  inform: {
+    description: 'INFORM: a committed transaction, sent to an observer.',
+    fields: { record, designated },
+  },
   /** A learner's answer names the sessions that it has heard of since the last one; absent: none. */
-  | { readonly type: 'ping'; readonly zxid: Zxid; readonly touched?: readonly Touch[] }
-  /** A learner asks whether a session is still open, and hears it from the leader. */
-  | { readonly type: 'revalidate'; readonly session: string; readonly timeoutMs: number }
-  | { readonly type: 'revalidated'; readonly session: string; readonly isValid: boolean }
-  | { readonly type: 'request'; readonly request: Request }
-  | { readonly type: 'sync' };
+  ping: {
+    description: 'PING: the connection is alive.',
+    fields: { zxid, touched: optional<readonly Touch[]>() },
+  },
+  request: {
+    description: 'REQUEST: a learner forwards the request of a client.',
+    fields: { request: data<Request>() },
+  },
+  revalidate: {
+    description: 'REVALIDATE: a learner asks the leader whether a session is still open.',
+    fields: { session, timeoutMs },
+  },
+  revalidated: {
+    description: 'REVALIDATE: the answer of the leader.',
+    fields: { session, isValid: flag('whether the session is still open') },
+  },
+  sync: {
+    description: 'SYNC: the learner has received everything that was committed before a `sync` request.',
+    fields: {},
+  },
+} as const satisfies Messages;
+
+export type QuorumPacket = MessageOf<typeof quorumPackets>;
 
 /** One member of the union, so that a rule names exactly the packet it accepts. */
 export type PacketOf<Type extends QuorumPacket['type']> = Extract<QuorumPacket, { readonly type: Type }>;
 
-// The client port.
+export const clientMessages = {
+  connectRequest: { description: 'Client port: a client opens a session.', fields: { lastZxidSeen } },
+  connectResponse: { description: 'Client port: the session is open.', fields: { session } },
+  clientRequest: {
+    description: 'Client port: a request.',
+    fields: { cxid: xid, operation: data<Operation>() },
+  },
+  clientReply: {
+    description: 'Client port: the reply to a request.',
+    fields: { cxid: xid, zxid: zxidOfReply, value, error: optional<ErrorCode>() },
+  },
+} as const satisfies Messages;
 
-export type ClientMessage =
-  | SessionMessage
-  | { readonly type: 'connectRequest'; readonly lastZxidSeen: Zxid }
-  | { readonly type: 'connectResponse'; readonly session: string }
-  | { readonly type: 'clientRequest'; readonly cxid: number; readonly operation: Operation }
-  | {
-      readonly type: 'clientReply';
-      readonly cxid: number;
-      /** The server's last processed zxid. */
-      readonly zxid: Zxid;
-      /** Why the request was refused, if it was. */
-      readonly error?: ErrorCode;
-      /** What a read found; null where there is nothing, and for all else. */
-      readonly value: string | null;
-    };
+export type ClientMessage = SessionMessage | MessageOf<typeof clientMessages>;
 
 /** What a client asks for. Sessions are opened and closed by requests of their own. */
 export type Operation =
@@ -167,15 +220,5 @@ export interface Envelope {
   readonly notification: Notification;
 }
 
-/** "Look into your queue": what it holds may have been overwritten since. */
-export interface Wake {
-  readonly type: 'wake';
-}
-
 /** What the disk keeps: the cells `currentEpoch`, `acceptedEpoch` and `updatingEpoch`, log records, snapshots, configuration files. */
 export type ZabStored = number | StoredRecord | Snapshot | ConfigFile;
-
-export const wake: Wake = { type: 'wake' };
-
-/** `QuorumCnxManager.PROTOCOL_VERSION_V1`. */
-export const ELECTION_PROTOCOL_VERSION = -65_536;

@@ -10,11 +10,13 @@ export interface Vote {
   readonly peerEpoch: number;
 }
 
+export const serverStates = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'] as const;
 /** State of a server in the words that go on the wire (`QuorumPeer.ServerState`). */
-export type ServerState = 'LOOKING' | 'FOLLOWING' | 'LEADING' | 'OBSERVING';
+export type ServerState = (typeof serverStates)[number];
 
+export const decidingRungs = ['peerEpoch', 'zxid', 'sid', 'weight0', 'none'] as const;
 /** Where two votes first differ on the ladder epoch, zxid, sid; `weight0`: no vote for that server counts; `none`: they are equal. */
-export type DecidingRung = 'peerEpoch' | 'zxid' | 'sid' | 'weight0' | 'none';
+export type DecidingRung = (typeof decidingRungs)[number];
 
 export const isSameVote = (a: Vote | null, b: Vote | null): boolean =>
   a === b ||

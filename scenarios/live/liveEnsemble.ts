@@ -34,7 +34,7 @@ import type { InputPlace, LiveInput, RunEnd } from '../story/inputs/liveInput.ts
 import { serviceForTests } from '../story/inputs/serviceForTests.ts';
 import { armedTriggers } from '../run/unfired.ts';
 import type { ZabStates } from '../run/serverFacts.ts';
-import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
+import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
 import type { Heard, InputListener, LiveOptions, News, Received } from './liveTypes.ts';
 import { refusalIn } from './refusalNews.ts';
 import { leaderAmong, modeOf } from './roles.ts';

@@ -1,5 +1,5 @@
 /** Counts the faults that have happened in a run. A story may name more: the run can end first, or their event may never come. */
-import type { ClientDisturbed } from '../../model/client/faults/clientFault.ts';
+import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
 import type { ZabProcess } from '../../model/index.ts';
 import { type Fault, type Property, property } from '../../sim/index.ts';
 

@@ -15,7 +15,8 @@ import {
   type Unsynced,
 } from '../../sim/index.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
-import { eventNamed, type plainEventNames } from '../story/words/events.ts';
+import type { KindsByPlainName } from '../story/words/eventRecords.ts';
+import { eventNamed } from '../story/words/events.ts';
 import { refusingWordsOf } from './misspeltFields.ts';
 import {
   checkArgument,
@@ -62,8 +63,7 @@ interface OutsideEvents {
 
 type Observed = { readonly [One in ZabObservation as One['kind']]: One };
 type OwnEvents = Observed & OutsideEvents;
-type PlainNames = typeof plainEventNames;
-type Events = OwnEvents & { readonly [Kind in keyof PlainNames as PlainNames[Kind]]: OwnEvents[Kind] };
+type Events = OwnEvents & { readonly [Name in keyof KindsByPlainName]: OwnEvents[KindsByPlainName[Name]] };
 
 /** Name of an event, or its other name: `docs/events.md` lists them with their data. */
 export type EventKind = keyof Events;

@@ -1,5 +1,6 @@
 /** What clients outside asked in one run, what became of each request, and which faults happened. */
-import type { ClientDisturbed, OperationName } from '../../model/client/faults/clientFault.ts';
+import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
+import type { OperationName } from '../../model/client/faults/clientFault.ts';
 import { operationOf, pathsOf } from '../../model/client/faults/requestPattern.ts';
 import type { Reply, ZabObservation, ZabProcess } from '../../model/index.ts';
 import { type ClientRequest, takesZxid } from '../../model/client/outcomes/replies.ts';

@@ -82,6 +82,8 @@ describe('what a bundler takes from scenarios', () => {
       /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
       // The texts of bugs.
       /^model\/bugs\/(of|texts)/,
+      // The descriptions of events and messages.
+      /(bservation|[fF]ields?|eventRecords|server\/(sessions\/)?messages?)\.ts$(?<!shape\/fields\.ts)/,
       // A reconfig brings lines of a zoo.cfg, but no settings.
       /^model\/configuration\/zooCfg\/(?!(address|javaText|members|problem|properties|serverLine)\.ts$)/,
       /^node_modules\/(fflate|yaml)\//,

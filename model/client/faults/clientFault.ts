@@ -85,18 +85,6 @@ export interface StallCommand {
   readonly isOver: boolean;
 }
 
-export interface ClientDisturbed {
-  readonly kind: 'clientDisturbed';
-  /** 0: all clients outside. */
-  readonly client: ProcessId;
-  /** `trigger`: one has fired that causes other faults. */
-  readonly fault: RequestFault | 'trigger' | 'disconnect' | 'isolate' | 'rejoin' | 'move';
-  /** The text of the trigger that has fired, and its request. */
-  readonly trigger: string | null;
-  readonly operation: string | null;
-  readonly path: string | null;
-}
-
 /** @returns The command of a fault that disturbs a client; null for other faults. */
 export function disturbanceIn(fault: Fault): DisturbCommand | null {
   const command = fault.kind === 'command' ? (fault.command as { readonly do?: string } | null) : null;

@@ -7,8 +7,8 @@ import type { ZabMessage } from '../../server/message.ts';
 import { type ClientRequest, requestOf, takesZxid } from '../outcomes/replies.ts';
 import type { ClientOutbox, ZabOutbox, ZabVocabulary } from '../../server/vocabulary.ts';
 import type { Client } from '../clientState.ts';
+import type { ClientDisturbed } from '../../server/sessions/observation.ts';
 import {
-  type ClientDisturbed,
   type ClientName,
   type DisturbCommand,
   disturbanceIn,

@@ -5,7 +5,7 @@
  * Source: `QuorumCnxManager.connectOne`, `connectAll`, `initiateConnectionAsync`, `startConnection`.
  */
 import { assert, type ConnectionId } from '../../../sim/index.ts';
-import { ELECTION_PROTOCOL_VERSION, type Handshake } from '../../server/message.ts';
+import type { Handshake } from '../../server/message.ts';
 import { ELECTION_PORT } from '../../configuration/ports.ts';
 import { canReach, type Dialler, type Server } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
@@ -13,6 +13,9 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { dialInTurn, endTurn } from './dialInTurn.ts';
 import { findLink, linkTo, setLink } from './link.ts';
 import { startWorkers } from './workers.ts';
+
+/** `QuorumCnxManager.PROTOCOL_VERSION_V1`. */
+const ELECTION_PROTOCOL_VERSION = -65_536;
 
 /**
  * A thread needs a connection to a peer. A server that the own `zoo.cfg` does not list has no address ("Invalid server id"), and an address

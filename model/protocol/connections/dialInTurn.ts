@@ -5,7 +5,7 @@
  *
  * Source: `QuorumCnxManager.connectOne`, synchronized, up to 3.5.7 and in 3.6.0; since ZOOKEEPER-3756 each dial has a thread of its own.
  */
-import { wake } from '../../server/message.ts';
+import { wake } from '../../server/wake.ts';
 import type { Dialler, Server, TurnToDial } from '../../server/server.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 

@@ -4,7 +4,8 @@
  *
  * Source: `QuorumCnxManager.toSend`, `haveDelivered`, `CircularBlockingQueue`.
  */
-import { type Notification, wake } from '../../server/message.ts';
+import type { Notification } from '../../server/message.ts';
+import { wake } from '../../server/wake.ts';
 import type { Server } from '../../server/server.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { connectOne } from './dial.ts';

@@ -6,7 +6,7 @@
  */
 import type { CloseReason, ConnectionId } from '../../../sim/index.ts';
 import type { ConnectionLostReason } from '../../server/electionObservation.ts';
-import { wake } from '../../server/message.ts';
+import { wake } from '../../server/wake.ts';
 import type { Server } from '../../server/server.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { findLink, linkTo, setLink } from './link.ts';

@@ -5,7 +5,7 @@
  */
 import { endRole } from '../endRole.ts';
 import { finishWrites } from '../membership/files.ts';
-import type { StepDownReason } from '../../server/observation.ts';
+import type { StepDownReason } from '../../server/broadcastObservation.ts';
 import { QUORUM_PORT } from '../../configuration/ports.ts';
 import { neededForQuorum } from '../../configuration/quorum.ts';
 import type { Server } from '../../server/server.ts';

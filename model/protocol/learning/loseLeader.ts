@@ -4,7 +4,7 @@
  * Source: `Learner.shutdown`; any exception in `followLeader` or `observeLeader`.
  */
 import { endRole } from '../endRole.ts';
-import type { LeaderLostReason } from '../../server/observation.ts';
+import type { LeaderLostReason } from '../../server/broadcastObservation.ts';
 import type { Server } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';

@@ -5,7 +5,7 @@
  */
 import { assert, assertNever, SharedMap } from '../../../sim/index.ts';
 import type { PacketOf, QuorumPacket, ZabMessage } from '../../server/message.ts';
-import type { LeaderLostReason } from '../../server/observation.ts';
+import type { LeaderLostReason } from '../../server/broadcastObservation.ts';
 import { commitPending } from '../processors/commitProcessor.ts';
 import { forgetUnsound, logRequest, passToSyncProcessor } from '../processors/syncProcessor.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';

@@ -8,7 +8,7 @@ import type { SharedLog } from '../../../sim/index.ts';
 import { isEmptyCommittedLog, maxCommittedLog, minCommittedLog } from '../../server/database/committedLog.ts';
 import type { Database, StoredRecord } from '../../server/database/database.ts';
 import type { LogRecord } from '../../server/database/record.ts';
-import type { SyncMode, SyncRule } from '../../server/observation.ts';
+import type { SyncMode, SyncRule } from '../../server/recoveryObservation.ts';
 import type { ReleaseRules } from '../../release.ts';
 import { LOG_FILE_BYTES } from '../../server/database/sizes.ts';
 import { counterOf, epochOf, type Zxid } from '../../zxid.ts';

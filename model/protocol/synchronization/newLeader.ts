@@ -14,7 +14,7 @@ import {
   setStage,
   synchronizingWith,
 } from '../../server/roles/learnerState.ts';
-import { wake } from '../../server/message.ts';
+import { wake } from '../../server/wake.ts';
 import { appendToLog, logRequest } from '../processors/syncProcessor.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';
 import { takeRandom } from '../../server/random.ts';

@@ -33,7 +33,7 @@ import {
 import { loseLeader } from '../learning/loseLeader.ts';
 import { writeConfigZnode } from '../../server/configZnode.ts';
 import type { PacketOf, QuorumPacket } from '../../server/message.ts';
-import type { SyncMode } from '../../server/observation.ts';
+import type { SyncMode } from '../../server/recoveryObservation.ts';
 import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';
 import type { Server } from '../../server/server.ts';
 import { trustsEmptySnapshot } from '../../server/database/snapshots.ts';

@@ -6,7 +6,7 @@
  * record of changes has another shape at each call, which V8 reads slowly.
  */
 import { assert, type ConnectionId } from '../../../sim/index.ts';
-import type { LearnerDroppedReason } from '../observation.ts';
+import type { LearnerDroppedReason } from '../broadcastObservation.ts';
 import type { Editable, Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { LeaderRole, LearnerHandler, Proposals } from './leaderRole.ts';

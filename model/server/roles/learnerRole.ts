@@ -3,7 +3,8 @@ import type { Backlog, ConnectionId, SharedLog, Ticket } from '../../../sim/inde
 import type { StoredRecord } from '../database/database.ts';
 import type { LogRecord } from '../database/record.ts';
 import type { ZabMessage } from '../message.ts';
-import type { LeaderLostReason, SyncMode } from '../observation.ts';
+import type { LeaderLostReason } from '../broadcastObservation.ts';
+import type { SyncMode } from '../recoveryObservation.ts';
 import type { Zxid } from '../../zxid.ts';
 
 export interface LearnerRole {

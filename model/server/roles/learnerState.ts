@@ -1,6 +1,6 @@
 /** Reads and changes what a learner knows. One literal for all copies of a record: see `roles/leaderState.ts`. */
 import { assert } from '../../../sim/index.ts';
-import type { BadState } from '../observation.ts';
+import type { BadState } from '../broadcastObservation.ts';
 import type { Server } from '../server.ts';
 import type { ZabOutbox } from '../vocabulary.ts';
 import type { Zxid } from '../../zxid.ts';

@@ -1,80 +1,131 @@
 /** What happens to clients with sessions, as rows of the trace. */
-import type { ClientDisturbed } from '../../client/faults/clientFault.ts';
-import type { RelayObservation } from '../../client/relayMessages.ts';
 import type { Reply } from '../../znodes/requests/reply.ts';
 import type { Request } from '../../znodes/requests/request.ts';
-import type { SessionId } from '../../znodes/tree/znode.ts';
 import type { WatchEvent } from '../../znodes/watches/watches.ts';
-import type { Zxid } from '../../zxid.ts';
+import { lastZxidSeen, server, session, timeoutMs, xid, zxid } from '../commonFields.ts';
+import {
+  data,
+  type Events,
+  integer,
+  type ObservationOf,
+  oneOf,
+  optional,
+  orNull,
+  text,
+  transaction,
+} from '../field.ts';
+import type { SessionMessage } from './messages.ts';
 
-export type SessionObservation =
-  | RelayObservation
-  | ClientDisturbed
-  /** At the client: what its application learns about the session. `server`: the one that it is, was or would be connected to. */
-  | {
-      readonly kind: 'sessionChanged';
-      readonly state: 'connected' | 'disconnected' | 'expired' | 'closed';
-      readonly server: number;
-      readonly session: SessionId | null;
-      readonly timeoutMs: number;
+const request = data<Request>();
+const client = integer('the number of the client');
+const socket = integer('number of the connection to the program outside the simulation');
+
+export const sessionEvents = {
+  sessionChanged: {
+    seenBy: 'client',
+    description: 'A client learns that its session is connected, disconnected, expired or closed.',
+    fields: {
+      state: oneOf(['connected', 'disconnected', 'expired', 'closed'], 'the state of the session'),
+      /** The one that it is, was or would be connected to. */
+      server,
+      session: orNull(session),
+      timeoutMs,
       /** It is connected to a server that has no leader. */
-      readonly isReadOnly?: true;
+      isReadOnly: optional<true>(),
       /** No server has said that the session has expired: the client has heard from none for 4/3 of the timeout. */
-      readonly isOwnExpiry?: true;
-    }
-  | {
-      readonly kind: 'requestAnswered';
-      readonly server: number;
-      readonly xid: number;
-      readonly request: Request;
-      readonly reply: Reply;
-    }
-  /** The connection was lost before the answer: whether it was done is unknown. */
-  | {
-      readonly kind: 'requestLost';
-      readonly server: number;
-      readonly xid: number;
-      readonly request: Request;
-    }
-  | { readonly kind: 'watchFired'; readonly server: number; readonly event: WatchEvent }
-  /** At the leader: it has not heard of a session for longer than its timeout, and proposes its end. */
-  | {
-      readonly kind: 'sessionExpired';
-      readonly session: SessionId;
-      readonly timeoutMs: number;
-      /** Since the leader last heard of it, or began to lead. */
-      readonly silentMs: number;
+      isOwnExpiry: optional<true>(),
+    },
+  },
+  requestAnswered: {
+    seenBy: 'client',
+    description: 'A client receives the reply to a request of its session.',
+    fields: { server, xid, request, reply: data<Reply>() },
+  },
+  /** Whether it was done is unknown. */
+  requestLost: {
+    seenBy: 'client',
+    description: 'A client loses its connection before the reply to a request.',
+    fields: { server, xid, request },
+  },
+  watchFired: {
+    seenBy: 'client',
+    description: 'A client learns that a watch has fired.',
+    fields: { server, event: data<WatchEvent>() },
+  },
+  sessionExpired: {
+    description:
+      'The leader has not heard of a session for longer than its timeout, and decides to end it. It has ended when that is committed.',
+    fields: {
+      session,
+      timeoutMs,
+      /** Or since it began to lead. */
+      silentMs: integer('milliseconds since the leader last heard of the session'),
       /** Only this server knew of the session, and it is not the leader's business. */
-      readonly isLocal?: true;
+      isLocal: optional<true>(),
       /** By `expire`, before its timeout. */
-      readonly isForced?: true;
-    }
-  /** A server has applied a transaction on znodes or sessions. */
-  | {
-      readonly kind: 'treeChanged';
-      readonly zxid: Zxid;
-      readonly session: SessionId;
-      /** Of the whole data tree afterwards: 16 hexadecimal digits. */
-      readonly hash: string;
-    }
-  | ({ readonly kind: 'limitExceeded' } & Excess)
-  /** A server without a leader gives a client no session. */
-  | { readonly kind: 'readOnlyRefused'; readonly client: number; readonly reason: ReadOnlyRefusal }
-  /** A server turns a client away that has seen what the server has not. */
-  | {
-      readonly kind: 'clientAhead';
-      readonly client: number;
-      readonly lastZxidSeen: Zxid;
-      readonly zxid: Zxid;
-    };
+      isForced: optional<true>(),
+    },
+  },
+  relayed: {
+    description: 'A program outside the simulation hears from a server.',
+    fields: {
+      socket,
+      server,
+      /** That this answers; null for what answers none. */
+      request: data<Request | null>(),
+      message: data<SessionMessage>(),
+    },
+  },
+  /** Or none was made. */
+  relayClosed: {
+    description: 'A server has closed the connection of a program outside the simulation.',
+    fields: { socket, server },
+  },
+  clientDisturbed: {
+    description: 'A fault hits one client, or a request of that client fires a trigger.',
+    fields: {
+      /** 0: all clients outside. */
+      client: integer('the process of the client; real clients are numbered on from the last one'),
+      /** `trigger`: one has fired that causes other faults. */
+      fault: oneOf(
+        ['loseRequest', 'loseReply', 'commitLate', 'trigger', 'disconnect', 'isolate', 'rejoin', 'move'],
+        'what happens',
+      ),
+      trigger: orNull(text('the request that the trigger has waited for')),
+      operation: orNull(text('the operation of that request')),
+      path: orNull(text('its path')),
+    },
+  },
+  treeChanged: {
+    description: 'A server has applied a transaction on znodes or sessions.',
+    fields: { zxid, session, hash: text('a hash of all znodes and sessions of the server') },
+  },
+  limitExceeded: {
+    description:
+      'A connection exceeds `maxClientCnxns`, or a request, reply or transaction `jute.maxbuffer`.',
+    fields: {
+      /** A client refuses a `reply`. */
+      what: oneOf(['connection', 'request', 'reply', 'proposal', 'log'], 'what is refused'),
+      peer: orNull(integer('the other end of the connection; null for a transaction')),
+      size: integer('bytes, or connections'),
+      max: integer('the limit'),
+    },
+  },
+  readOnlyRefused: {
+    description: 'A read-only server gives a client no session.',
+    fields: { client, reason: oneOf(['globalSession', 'noLocalSessions'], 'why') },
+  },
+  clientAhead: {
+    description: 'A server refuses a client that has seen a later transaction than the server has.',
+    fields: { client, lastZxidSeen, zxid: transaction('the last transaction of the server') },
+  },
+} as const satisfies Events;
 
-/** One connection too many (`maxClientCnxns`), or something that is longer than `jute.maxbuffer` allows. A client refuses a `reply`. */
-export interface Excess {
-  readonly what: 'connection' | 'request' | 'reply' | 'proposal' | 'log';
-  /** The other end of the client's connection; null for a transaction. */
-  readonly peer: number | null;
-  readonly size: number;
-  readonly max: number;
-}
+export type SessionObservation = ObservationOf<typeof sessionEvents>;
 
-export type ReadOnlyRefusal = 'globalSession' | 'noLocalSessions';
+type Of<Kind extends SessionObservation['kind']> = Extract<SessionObservation, { readonly kind: Kind }>;
+
+export type RelayObservation = Of<'relayed' | 'relayClosed'>;
+export type ClientDisturbed = Of<'clientDisturbed'>;
+export type Excess = Omit<Of<'limitExceeded'>, 'kind'>;
+export type ReadOnlyRefusal = Of<'readOnlyRefused'>['reason'];

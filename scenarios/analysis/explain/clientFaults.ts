@@ -1,5 +1,5 @@
 /** What the clients of a recording saw around the faults that hit them. Their bugs violate no property of the servers. */
-import type { ClientDisturbed } from '../../../model/client/faults/clientFault.ts';
+import type { ClientDisturbed } from '../../../model/server/sessions/observation.ts';
 import { Trace } from '../../../sim/index.ts';
 import type { Line } from '../../run/narration/line.ts';
 import { narrateAll } from '../../run/narration/narrate.ts';

@@ -2,7 +2,8 @@
  * What came of the steps of a story whose effect is not known when they are taken: requests, triggers, held messages and faults
  * of clients. It watches as a property does, and claims nothing. It keeps one count for each thing that the story asks for.
  */
-import type { ClientDisturbed, DisturbCommand } from '../../../model/client/faults/clientFault.ts';
+import type { ClientDisturbed } from '../../../model/server/sessions/observation.ts';
+import type { DisturbCommand } from '../../../model/client/faults/clientFault.ts';
 import { isSuccess, pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import type { ClientCommand, Reply, Txn, ZabObservation, ZabProcess } from '../../../model/index.ts';
 import { type ClientRequest, takesZxid } from '../../../model/client/outcomes/replies.ts';

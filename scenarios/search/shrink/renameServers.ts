@@ -1,7 +1,7 @@
 /** Renames or removes servers in steps. */
 import { eventFields, isSeenByClients } from '../../story/words/events.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
-import type { FieldType } from '../../story/shape/fields.ts';
+import type { FieldType } from '../../../model/server/field.ts';
 import { messageFields } from '../../story/words/messages.ts';
 import { readOccurrence } from '../../story/syntax/occurrence.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf, verbOf } from './parts.ts';

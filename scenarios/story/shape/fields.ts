@@ -1,7 +1,5 @@
-/**
- * Fields of events and messages that a story can ask about, and the values each may have. The tables of them are typed by what they
- * describe: a field that is missing, one too many, or an unknown word does not compile.
- */
+/** Checks what a story asks about the fields of an event or a message. */
+import type { FieldType } from '../../../model/server/field.ts';
 import type { WordKind } from '../../text/mistakes/errors.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import { wordProblem } from '../words/wordProblem.ts';
@@ -11,42 +9,7 @@ import { wrongType } from './valueKind.ts';
 import { clip } from '../syntax/time.ts';
 import { readZxid } from '../syntax/zxidText.ts';
 
-/** What a field may hold. `server`: an id; `zxid`: as people write it; words: one of these. */
-export type ValueType =
-  | 'server'
-  | 'integer'
-  | 'zxid'
-  | 'boolean'
-  | 'text'
-  | { readonly words: Readonly<Record<string, true>> };
-
-/** As a `ValueType`, or null. */
-export type FieldType = ValueType | { readonly orNull: ValueType };
-
-type TypeOfValue<Value> = [Value] extends [boolean]
-  ? 'boolean'
-  : [Value] extends [number]
-    ? 'server' | 'integer' | 'zxid'
-    : [Value] extends [string]
-      ? string extends Value
-        ? 'text'
-        : { readonly words: Readonly<Record<Value, true>> }
-      : never;
-
-type TypeOf<Value> = null extends Value
-  ? { readonly orNull: TypeOfValue<Exclude<Value, null>> }
-  : TypeOfValue<Value>;
-
 type Scalar = string | number | boolean | null;
-
-/** Every field of `Described` whose value fits on one line, but the word that says what it is. */
-export type FieldsOf<Described, Tag extends string> = {
-  readonly [Field in keyof Described as Field extends Tag
-    ? never
-    : Described[Field] extends Scalar
-      ? Field
-      : never]: TypeOf<Described[Field]>;
-};
 
 export type FieldTable = Readonly<Record<string, FieldType>>;
 
@@ -94,7 +57,7 @@ function valueOf(type: FieldType, value: Scalar | undefined, cast: Cast): Scalar
     return value === null ? null : valueOf(type.orNull, value, cast);
   if (typeof type === 'object') {
     if (typeof value !== 'string') return wrongType(['text'], value);
-    return wordProblem('word', Object.keys(type.words), value) ?? value;
+    return wordProblem('word', type.words, value) ?? value;
   }
   switch (type) {
     case 'server':

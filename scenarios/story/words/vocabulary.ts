@@ -3,7 +3,6 @@ import { targetNames } from '../../../model/index.ts';
 import type { ServerState } from '../../../model/index.ts';
 import type { DiskOperationKind } from '../../../sim/index.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
-import { syncMode, syncRule } from './eventWords.ts';
 import { commonFaults, endsOf, faultVerbs } from './faults.ts';
 
 export const FORMAT_VERSION = 2;
@@ -25,8 +24,7 @@ export const modes = [
   'down',
 ] as const satisfies readonly AuthoredMode[];
 
-export const syncModes: readonly string[] = Object.keys(syncMode.words);
-export const syncRules: readonly string[] = Object.keys(syncRule.words);
+export { syncModes, syncRules } from './eventTables.ts';
 
 export const diskOperations = [
   'append',

@@ -1,5 +1,5 @@
 /** Faults of one client: English. */
-import type { ClientDisturbed } from '../../../model/client/faults/clientFault.ts';
+import type { ClientDisturbed } from '../../../model/server/sessions/observation.ts';
 import { clientText } from '../expectations.ts';
 import { zxid } from './words.ts';
 

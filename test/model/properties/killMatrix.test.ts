@@ -76,7 +76,8 @@ function storedStory(variant: VariantName): Scenario | undefined {
 }
 
 /** @returns What the variant violates in the story. Without it, only a bug that it needs may violate anything. */
-function violatedIn({ breaks: _, ...story }: Scenario, variant: VariantName): Names {
+function violatedIn(scenario: Scenario, variant: VariantName): Names {
+  const { breaks: _, ...story } = scenario;
   const brokenWith = (names: Names): Names =>
     runScenario(resolveScenario(applySettings(story, [`variants=${names.join()}`]))).properties.flatMap(
       ({ name, mood, held }) => (mood !== 'sometimes' && !held ? [name] : []),
@@ -150,10 +151,13 @@ describe('the kill matrix', () => {
   });
 
   it('has a case for each situation that a variant prevents', () => {
-    for (const variant of variantNames) {
+    const declared = variantNames.flatMap((variant) => {
       const { never } = variantRecords[variant];
-      if (never !== undefined)
-        expect(directedElections).toContainEqual(expect.objectContaining({ variant, prevents: [never] }));
-    }
+      return never === undefined ? [] : `${variant}: ${never}`;
+    });
+    const tried = directedElections.flatMap(({ variant, prevents = [] }) =>
+      prevents.map((name) => `${variant}: ${name}`),
+    );
+    expect(without(declared, tried)).toEqual([]);
   });
 });

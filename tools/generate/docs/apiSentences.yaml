@@ -343,7 +343,7 @@ electedLeader: returns the server that is LEADING with the votes of a quorum, or
 voteHeld: returns the current vote of a server, or null.
 Handshake: is the first message on an election connection.
 Wake: makes a thread look into its queue.
-ZabMessage: is a message between two processes.
+ZabMessage: is a message between two processes; [events.md](events.md#messages) lists their fields.
 ConnectionLostReason: is the reason why an election connection ended.
 ConnectionObservation: is an event of the election port.
 ElectionObservation: is an event of an election.
@@ -359,7 +359,7 @@ EndObservation: is an event of the end of a role.
 SynchronizationObservation: is an event of a learner that catches up.
 SessionObservation: is an event of a session.
 RelayObservation: is an event of a connection from outside.
-ZabObservation: is any event that the model records.
+ZabObservation: is any event that the model records; [events.md](events.md) lists their fields.
 Phase: is a phase of ZAB.
 SyncMode: is a way to synchronise a learner.
 containsQuorum: returns whether these servers are a quorum.

@@ -1,9 +1,6 @@
 /** `docs/events.md`: what a story can wait for, and what it can hold back. */
-import type { FieldTable, FieldType } from '../../../scenarios/story/shape/fields.ts';
-import { eventFields, plainEventNames } from '../../../scenarios/story/words/events.ts';
-import { eventHeadings, eventTexts, fieldTexts } from './eventTexts.ts';
-import { messageFields } from '../../../scenarios/story/words/messages.ts';
-import { messageTexts } from './messageTexts.ts';
+import type { EventRecord, FieldType } from '../../../model/server/field.ts';
+import { eventGroups, messageRecords } from '../../../scenarios/story/words/eventRecords.ts';
 import { table, wrap } from './markdown.ts';
 
 const values: Readonly<Record<string, string>> = {
@@ -17,42 +14,32 @@ const values: Readonly<Record<string, string>> = {
 function valuesOf(type: FieldType): string {
   if (typeof type === 'string') return values[type] ?? type;
   if ('orNull' in type) return `${valuesOf(type.orNull)}, \`null\``;
-  return Object.keys(type.words)
-    .map((word) => `\`${word}\``)
-    .join(', ');
+  return type.words.map((word) => `\`${word}\``).join(', ');
 }
 
-/** @returns What a field means. */
-const fieldText = (of: string, field: string): string | undefined =>
-  fieldTexts[`${of}.${field}`] ?? fieldTexts[field];
+const ABOUT_BY = { client: ' `by` is the number of the client.', none: ' It has no `by`.' };
 
-const fieldList = (of: string, fields: FieldTable): string =>
-  Object.entries(fields)
-    .map(([field, type]) => wrap(`- \`${field}\`: ${fieldText(of, field)} (${valuesOf(type)})`, '  '))
-    .join('\n');
-
-const section = (heading: string, text: string, fields: string): string =>
-  `### ${heading}\n\n${wrap(text)}${fields === '' ? '' : `\n\n${fields}`}\n`;
-
-const plain: Readonly<Record<string, string>> = plainEventNames;
-
-function eventSection([kind, text]: readonly [string, string]): string {
-  const other = plain[kind];
-  return section(other === undefined ? kind : `${other} (${kind})`, text, fieldList(kind, eventFields(kind)));
+function section([name, { description, fields, plainName, seenBy }]: readonly [string, EventRecord]): string {
+  const entries = Object.entries(fields);
+  const asked = entries.flatMap(([key, field]) =>
+    'type' in field ? wrap(`- \`${key}\`: ${field.meaning} (${valuesOf(field.type)})`, '  ') : [],
+  );
+  const others = entries.flatMap(([key, field]) =>
+    'type' in field ? [] : `\`${key}${field.isOptional ? '?' : ''}\``,
+  );
+  const paragraphs = [
+    `### ${plainName === undefined ? name : `${plainName} (${name})`}`,
+    wrap(description + (seenBy === undefined ? '' : ABOUT_BY[seenBy])),
+    [...asked, ...(others.length === 0 ? [] : [`- only in code: ${others.join(', ')}`])].join('\n'),
+  ];
+  return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-const headings: Readonly<Record<string, string>> = eventHeadings;
-
-const events = Object.entries(eventTexts)
-  .map((event) => {
-    const heading = headings[event[0]];
-    return (heading === undefined ? '' : `## ${heading}\n\n`) + eventSection(event);
-  })
+const events = Object.entries(eventGroups)
+  .map(([heading, records]) => `## ${heading}\n\n${Object.entries(records).map(section).join('\n')}`)
   .join('\n');
 
-const messages = Object.entries(messageTexts)
-  .map(([type, text]) => section(type, text, fieldList(type, messageFields(type))))
-  .join('\n');
+const messages = Object.entries(messageRecords).map(section).join('\n');
 
 export const eventsPage = `# Events and messages
 
@@ -68,7 +55,8 @@ A step can wait for an event:
 
 \`by\` is the server that sees the event, \`2nd\` the second such event, and \`with\` compares fields.
 An event with two names may be written either way; files that zablab writes use the one in brackets.
-The fields \`by\`, \`nth\` and \`event\` belong to \`when\` itself.
+The fields \`by\`, \`nth\` and \`event\` belong to \`when\` itself. Fields that are only in code
+are in traces and in the data that a property watches; those with \`?\` may be absent.
 
 ${table(
   ['phase', 'what happens, in order'],

@@ -72,7 +72,12 @@ function declaredIn(file: string, name: string): Exported {
     if (ts.isImportDeclaration(statement) && importsName(statement, name))
       return declaredIn(targetOf(statement, file), name);
     if (declares(statement, name))
-      return { name, declaration: declarationOf(statement), text: firstSentence(statement), file };
+      return {
+        name,
+        declaration: withWords(declarationOf(statement), file),
+        text: firstSentence(statement),
+        file,
+      };
   }
   const passedOn = exportsOf(file).find((one) => one.name === name);
   if (passedOn === undefined) throw new Error(`${file} does not declare ${name}`);
@@ -99,6 +104,13 @@ function declarationOf(statement: ts.Statement): string {
   const isTable = ts.isVariableStatement(statement) && lines.length > LINES_MAX;
   return isTable ? `${lines[0]} … ${lines.at(-1)?.trim()}` : lines.join('\n');
 }
+
+/** Writes `(typeof words)[number]` as the words themselves, if the file has their list. */
+const withWords = (declaration: string, file: string): string =>
+  declaration.replace(/\(typeof (\w+)\)\[number\]/, (whole, list: string) => {
+    const words = new RegExp(`const ${list}: readonly \\[([^\\]{]*)\\];`).exec(sourceOf(file).text)?.[1];
+    return words?.replaceAll(', ', ' | ').replaceAll('"', "'") ?? whole;
+  });
 
 /** The description, or what the function returns. */
 function firstSentence(statement: ts.Statement): string {

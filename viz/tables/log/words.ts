@@ -1,5 +1,5 @@
 /** Words of the panel Log: English. */
-import type { SyncMode } from '../../../model/server/observation.ts';
+import type { SyncMode } from '../../../model/server/recoveryObservation.ts';
 import type { CellState, MarkName } from './logView.ts';
 
 const states: Readonly<Record<CellState, string>> = {

@@ -292,7 +292,7 @@ export type { Shrunk, ShrinkOptions } from './search/shrink/shrink.ts';
 export { establishedLeader, modeOf, phaseOf, serverAt, type ZabStates } from './run/serverFacts.ts';
 export { type Start, startTimes } from './run/expectations/startTimes.ts';
 export { loadStory, storyTitles } from './story/builtIn/load.ts';
-export { stories, storyNamed } from './story/builtIn/stories.ts';
+export { bugStories, stories, storyNamed } from './story/builtIn/stories.ts';
 export type { Story, StoryGroup, StoryTitle } from './story/builtIn/story.ts';
 export { VERSION } from './run/version.ts';
 export type { ExpectationResult } from './run/expectations/expectationResult.ts';

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
 import {
+  bugStories,
   type Capsule,
   CAPSULE_BYTES_MAX,
   notText,
@@ -16,6 +17,7 @@ import {
   ScenarioError,
   STORY_BYTES_MAX,
   stories,
+  storyNamed,
   suggest,
   tooLarge,
 } from '../../scenarios/index.ts';
@@ -52,10 +54,10 @@ export interface FoundStory {
 
 /** As `openFile`, but the word may also name a built-in story. */
 export function openInput(word: string, takes: FileKinds, io: Pick<Io, 'directory'>): Input {
-  const scenario = stories.find(({ name }) => name === word);
+  const scenario = storyNamed(word);
   if (scenario !== undefined) return { kind: 'builtIn', shown: word, scenario };
   if (looksLikePath(word) || exists(word, io)) return openFile(word, takes, io);
-  const names = stories.map(({ name }) => name);
+  const names = [...stories, ...bugStories].map(({ name }) => name);
   throw new InputError({ id: 'wrong.story', params: { word, suggestion: suggest(word, names) } });
 }
 
@@ -68,7 +70,7 @@ const exists = (word: string, io: Pick<Io, 'directory'>): boolean =>
 
 /** @returns Whether the word names a built-in story or an existing file. */
 export const isKnownInput = (word: string, io: Pick<Io, 'directory'>): boolean =>
-  stories.some(({ name }) => name === word) || exists(word, io);
+  storyNamed(word) !== undefined || exists(word, io);
 
 /** @throws StoryFileError if the content is wrong. */
 export function storyIn(input: Input): FoundStory {

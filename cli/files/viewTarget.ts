@@ -8,8 +8,8 @@ import {
   type Scenario,
   ScenarioError,
   type Setting,
-  stories,
   storyFromLink,
+  storyNamed,
   storyToLink,
 } from '../../scenarios/index.ts';
 import { StoryFileError } from '../terminal/errors.ts';
@@ -62,7 +62,7 @@ export function pageParameters(
 function readLink(link: string): { readonly story: Scenario; readonly parameters: URLSearchParams } {
   const parameters = new URLSearchParams(link.slice(link.indexOf('#') + 1).trim());
   const run = parameters.get('run');
-  const builtIn = stories.find(({ name }) => name === parameters.get('story'));
+  const builtIn = storyNamed(parameters.get('story') ?? '');
   const story =
     run === null ? (builtIn ?? storyFromLink(parameters.get('file') ?? '')) : capsuleFromLink(run).story;
   return { story, parameters };

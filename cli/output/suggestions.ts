@@ -1,5 +1,11 @@
 /** Suggests three commands that each change one thing. */
-import { type Expectation, type ResolvedScenario, type Setting, stories } from '../../scenarios/index.ts';
+import {
+  bugStories,
+  type Expectation,
+  type ResolvedScenario,
+  type Setting,
+  stories,
+} from '../../scenarios/index.ts';
 import type { Action } from '../../sim/index.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import { shellWords } from '../terminal/oneLine.ts';
@@ -96,8 +102,9 @@ function toleratesChange(action: Action<Expectation>): boolean {
 }
 
 function otherStory(name: string): readonly Suggestion[] {
-  const position = stories.findIndex((story) => story.name === name);
-  const other = stories[(position + 1) % stories.length];
+  const alike = bugStories.some((story) => story.name === name) ? bugStories : stories;
+  const position = alike.findIndex((story) => story.name === name);
+  const other = alike[(position + 1) % alike.length];
   if (other === undefined || other.name === name) return [];
   return [{ typed: `zablab run ${other.name}`, meaning: runMessage('next.story') }];
 }

@@ -13,7 +13,7 @@ function explained(story: Scenario) {
 }
 
 it('shows the SNAP that left a stale log on a later leader, and the restart of its learner', async () => {
-  const story = join(repository, 'tools/generate/gallery/exhibits/snap-keeps-log.yaml');
+  const story = join(repository, 'scenarios/stories/openBugs/snap-keeps-log.yaml');
   const { out } = await zablab(['explain', story]);
   expect(out).toMatch(/7\.012 s {2}3 replaces its database with 2's[^]*4 loads snapshot[^]*3 sends 4 a DIFF/);
 });
@@ -59,7 +59,7 @@ it('shows one turn of retries, which the narration reports only once', () => {
 });
 
 it('shows no loop where nothing repeats', async () => {
-  const story = join(repository, 'tools/generate/gallery/exhibits/ZOOKEEPER-2247.yaml');
+  const story = join(repository, 'scenarios/stories/fixedBugs/zookeeper-2247.yaml');
   const { out } = await zablab(['explain', story, '--json']);
   expect(JSON.parse(out)).toMatchObject({ violated: 'a write is answered', loop: null });
 });

@@ -20,9 +20,13 @@ const here = { directory: folder.path };
 
 it.each([
   ['zookeeper-4685', '1.051s', 'writes=0', 'no protocol violation'],
-  ['zookeeper-4712-in-3-8', '0.9s', 'writes=1,crashes=1', 'history consistency'],
-])('%s from %s with %s violates %s', async (name, until, bound, property) => {
-  const story = resolve(`test/fuzz/releases/${name}.yaml`);
+  [
+    resolve('test/fuzz/releases/zookeeper-4712-in-3-8.yaml'),
+    '0.9s',
+    'writes=1,crashes=1',
+    'history consistency',
+  ],
+])('%s from %s with %s violates %s', async (story, until, bound, property) => {
   const found = await zablab(
     ['explore', story, '--until', until, '--bound', bound, '--states', '15000', '--json'],
     here,
@@ -35,7 +39,15 @@ it.each([
 const searches = [
   ['4394', 'resync-diff', '2.33s', 'writes=1', 'release=3.8.5', 43, 11_750],
   ['3023', 'resync-diff', '2.33s', 'writes=1', 'variants=ZOOKEEPER-3023', 35, 11_750],
-  ['4685', resolve('test/fuzz/releases/zookeeper-4685.yaml'), '1.051s', 'writes=0', 'release=3.8.0', 54, 300],
+  [
+    '4685',
+    resolve('scenarios/stories/fixedBugs/zookeeper-4685.yaml'),
+    '1.051s',
+    'writes=0',
+    'release=3.8.0',
+    54,
+    300,
+  ],
   ['4712', 'writing.yaml', '1.002s', 'crashes=1', 'variants=ZOOKEEPER-4712', 35, 599_241],
 ] as const;
 

@@ -1,7 +1,17 @@
 /** The answers of the stories are true: what they claim is in the run. */
 import { describe, expect, it } from 'vitest';
-import { moment, narrateAll, resolveScenario, runScenario, stories, tell } from '../../scenarios/index.ts';
+import {
+  bugStories,
+  moment,
+  narrateAll,
+  resolveScenario,
+  runScenario,
+  stories,
+  storyNamed,
+  tell,
+} from '../../scenarios/index.ts';
 import { Trace } from '../../sim/index.ts';
+import { given } from '../support/given.ts';
 
 /** By story: words of the answer, and a sentence of the run that confirms them. */
 const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
@@ -169,7 +179,8 @@ const claims: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
 };
 
 describe('the answer of a story', () => {
-  it.each(stories)('$name: is what happens', (story) => {
+  it.each(Object.entries(claims))('%s: is what happens', (name, own) => {
+    const story = given(storyNamed(name));
     const { answer } = story;
     if (answer === undefined) throw new Error('it has none');
     const scenario = resolveScenario(story);
@@ -179,7 +190,7 @@ describe('the answer of a story', () => {
       .filter(({ weight }) => weight === 'key')
       .map((line) => `${moment(line.atUs)}: ${tell(line, 'en')}`)
       .join('\n');
-    const confirmations = Object.entries(claims[story.name] ?? {});
+    const confirmations = Object.entries(own);
     expect(confirmations).not.toEqual([]);
     for (const [claim, confirmation] of confirmations) {
       expect(answer.en).toContain(claim);
@@ -190,7 +201,7 @@ describe('the answer of a story', () => {
   it('names the same servers and words in both languages', () => {
     const names = (text: string): readonly string[] =>
       [...new Set(text.match(/\d+\.\d+|\/\w+|[A-Z]{4,}|\b(?:alice|bob|carol)\b/g))].toSorted();
-    for (const { name, answer } of stories) {
+    for (const { name, answer } of [...stories, ...bugStories]) {
       if (answer === undefined) throw new Error(name);
       expect(names(answer['zh-CN']), name).toEqual(names(answer.en));
       expect(answer['zh-CN'], name).not.toMatch(/[\u4e00-\u9fff][,:;?()]/);

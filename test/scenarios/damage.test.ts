@@ -3,20 +3,18 @@ import { expect, it } from 'vitest';
 import { given } from '../support/given.ts';
 import { damageOf } from '../../scenarios/analysis/damage/damage.ts';
 import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
-import { resolveScenario, storyFromLink } from '../../scenarios/index.ts';
-import { exhibits } from '../../viz/bugs/museum/exhibits.ts';
+import { resolveScenario, storyNamed } from '../../scenarios/index.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 function damageOfBug(bug: string) {
-  const { link } = given(exhibits.find(({ name }) => name.includes(bug)));
   const { breach } = runStory({
-    source: { kind: 'file', link },
+    source: { kind: 'story', name: bug },
     seed: null,
     settings: {},
     interventions: [],
   }).summary;
   const { failure } = given(breach);
-  const scenario = resolveScenario(storyFromLink(link));
+  const scenario = resolveScenario(given(storyNamed(bug)));
   const { headline, evidence } = damageOf(scenario, failure);
   const marked = evidence.rows.filter(({ isMarked }) => isMarked);
   return {

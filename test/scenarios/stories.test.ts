@@ -90,6 +90,7 @@ describe('a list of the stories', () => {
   it('loads each by its name, and nothing by another', async () => {
     const loaded = await Promise.all(stories.map(({ name }) => loadStory(name)));
     expect(loaded).toEqual(stories);
+    expect(await loadStory('ZOOKEEPER-1549')).toBe(named('zookeeper-1549'));
     expect(await Promise.all(['', 'toString', 'freshFive'].map(loadStory))).toEqual([null, null, null]);
   });
 });

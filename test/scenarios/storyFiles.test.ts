@@ -4,17 +4,28 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readStory, storyNamed } from '../../scenarios/index.ts';
+import { openBugs } from '../../model/index.ts';
+import { readStory, resolveScenario, runScenario, storyNamed } from '../../scenarios/index.ts';
 
 const FOLDER = 'scenarios/stories';
 const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) =>
   file.endsWith('.yaml'),
 );
 
-it.each(files)('%s is the story of its name', (file) => {
+it.each(files)('%s is the story of its name, and passes', (file) => {
   const name = basename(file, '.yaml');
   const { scenario } = readStory(readFileSync(join(FOLDER, file), 'utf8'));
   expect(storyNamed(name)).toEqual({ ...scenario, name, group: dirname(file) });
+  expect(runScenario(resolveScenario(scenario)).verdict).toBe('passed');
+  expect([
+    ...(scenario.expect ?? []),
+    ...(scenario.breaks ?? []),
+    ...scenario.steps.filter((step) => 'expect' in step),
+  ]).not.toEqual([]);
+});
+
+it('each open bug has a story of its name', () => {
+  expect(openBugs.filter((name) => storyNamed(name) === undefined)).toEqual([]);
 });
 
 describe('the build', () => {

@@ -2,24 +2,32 @@
  * Shrunk failures of campaigns: each still breaks the same property, only because of the variant that it
  * names.
  */
-import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   playStory,
-  readStory,
   resolveScenario,
   runScenario,
   type Scenario,
   shrinkStory,
+  storyNamed,
 } from '../../scenarios/index.ts';
 import { oneIn } from '../support/amount.ts';
+import { given } from '../support/given.ts';
 
-const folder = new URL('golden/', import.meta.url);
+const JIRA_IDS = [335, 962, 1154, 1156, 1192, 1282, 2355, 2845, 2959, 3911, 4394, 4646, 4712];
+const INVENTED = [
+  'ack-before-sync',
+  'deliver-at-proposal',
+  'half-of-two',
+  'no-trunc',
+  'observers-count',
+  'vote-ignores-zxid',
+];
 
-const shrunk = readdirSync(folder)
-  .filter((file) => file.endsWith('.yaml'))
-  .toSorted()
-  .map((file) => ({ file, story: readStory(readFileSync(new URL(file, folder), 'utf8')).scenario }));
+const shrunk = [...JIRA_IDS.map((id) => `zookeeper-${id}`), ...INVENTED].map((file) => ({
+  file,
+  story: given(storyNamed(file)),
+}));
 
 const withoutVariants = (story: Scenario): Scenario => ({
   ...story,
@@ -28,10 +36,6 @@ const withoutVariants = (story: Scenario): Scenario => ({
 });
 
 describe('shrunk stories', () => {
-  it('exist', () => {
-    expect(shrunk.length).toBeGreaterThanOrEqual(12);
-  });
-
   it.each(shrunk)('$file: breaks what it says, and nothing without its variant', ({ story }) => {
     const { isOk, properties } = runScenario(resolveScenario(story));
     const broken = properties.flatMap(({ name, mood, held }) => (mood === 'sometimes' || held ? [] : [name]));
@@ -50,6 +54,6 @@ describe('shrunk stories', () => {
 
   it.each(oneIn(3, shrunk))('$file: another shrink changes nothing', ({ story }) => {
     const again = shrinkStory(story, story.breaks?.[0] ?? '', { attemptsMax: 2_000 });
-    expect(again?.story).toEqual(story);
+    expect(resolveScenario(given(again).story).run).toEqual(resolveScenario(story).run);
   });
 });

@@ -1,8 +1,6 @@
 /** Two runs side by side: what is compared, and where they part. */
 import { describe, expect, it } from 'vitest';
 import { differenceOf } from '../../viz/bugs/compare/difference.ts';
-import { exhibits } from '../../viz/bugs/museum/exhibits.ts';
-import { given } from '../support/given.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import type { Line } from '../../scenarios/index.ts';
 import { planIn } from '../../viz/experiment/branches/plan.ts';
@@ -55,9 +53,9 @@ describe('two runs', () => {
 });
 
 it('a run with faults does not pass an expectation that it is not checked against', () => {
-  const { link } = given(exhibits.find(({ name }) => name === 'ZOOKEEPER-2872'));
   const summaryOf = (...interventions: string[]) =>
-    runStory({ source: { kind: 'file', link }, seed: null, settings: {}, interventions }).summary;
+    runStory({ source: { kind: 'story', name: 'zookeeper-2872' }, seed: null, settings: {}, interventions })
+      .summary;
   expect(differenceOf(summaryOf(), summaryOf('9s kill 2'))).toEqual({
     failing: 'unjudged',
     servers: expect.arrayContaining([2]) as number[],

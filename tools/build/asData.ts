@@ -14,6 +14,7 @@ const COMPUTED = [
   'scenarios/story/words/eventTables.ts',
   'scenarios/text/zh-CN/records/laterTexts.ts',
   'scenarios/text/zh-CN/records/titles.ts',
+  'viz/bugs/museum/exhibits.ts',
   'viz/worker/firstRun.ts',
 ].map((path) => normalizePath(fileURLToPath(new URL(`../../${path}`, import.meta.url))));
 

@@ -94,7 +94,7 @@ function modulesOf(all) {
       '];',
     ],
     'bugStories.ts': [
-      `import type { Story${all.some(isOfBug) ? ', StoryFile' : ''} } from '../story.ts';`,
+      "import type { Story, StoryFile } from '../story.ts';",
       '/** The built-in stories that each show one bug. */',
       'export const bugStories: readonly Story[] = [',
       ...all.filter(isOfBug).map((story) => `  ${expression(story)},`),

@@ -30,7 +30,7 @@ export function StoryChoice({ lab }: { readonly lab: Lab }): JSX.Element {
             {own.opened({ what: known === null ? '…' : speech.value.tell(known.title) })}
           </option>
         ) : null}
-        {stories.value.length === 0 && source.kind === 'story' ? (
+        {source.kind === 'story' && !stories.value.some(({ name }) => name === source.name) ? (
           <option value={source.name}>
             {textIn(replay.value?.summary.title ?? { en: source.name }, language.value)}
           </option>

@@ -195,6 +195,8 @@ export interface RunSummary {
   readonly asks: LocalText | null;
   /** The answer to it; null as that. */
   readonly answer: LocalText | null;
+  /** For the built-in story of a bug. */
+  readonly showsBug?: true;
   readonly cast: Cast;
   readonly members: readonly Member[];
   readonly show: Required<Show>;

@@ -258,8 +258,11 @@ export class Runs {
     const screen = this.state.screen.value;
     if (screen === 'start' && isPlain(address)) return firstRowOf(next);
     if (screen === 'present') return 0;
-    // A built-in story has its answer at the end, also if it is about a violation.
-    return (address.source.kind === 'story' ? null : troubleOf(next.summary)?.row) ?? next.lastRow;
+    // A story that teaches has its answer at the end, also if it is about a violation.
+    return (
+      (address.source.kind === 'story' && !next.summary.showsBug ? null : troubleOf(next.summary)?.row) ??
+      next.lastRow
+    );
   }
 
   /** What a link says of its run is kept where that is another one. */

@@ -80,12 +80,12 @@ function Violation({ lab, summary }: Props): JSX.Element | null {
 function Unmet({ lab, summary, line }: Props & { readonly line: Line }): JSX.Element {
   const servers = summary.cast.servers.map(({ id }) => id);
   const evidence = useEvidence(lab, { row: line.row, focus: { kind: 'logs', servers, marked: null } });
-  const damage = exhibitOf(lab.request.value)?.damage;
+  const exhibit = exhibitOf(lab.request.value);
   const before = summary.keys.filter(({ row, id }) => row < line.row && !/asExpected$/i.test(id));
   return (
     <>
-      <h2 id="breachTitle">{lab.speech.value.tell(damage ?? line)}</h2>
-      {damage === undefined ? null : <p class="quiet">{lab.speech.value.tell(line)}</p>}
+      <h2 id="breachTitle">{lab.speech.value.tell(exhibit?.title ?? line)}</h2>
+      {exhibit === undefined ? null : <p class="quiet">{lab.speech.value.tell(line)}</p>}
       <EvidenceTable lab={lab} evidence={evidence} />
       <Bug lab={lab} fix={null} />
       <Chain lab={lab} chain={before.slice(-LAST_MOMENTS)} title={lab.words.value.rooms.museum.before} />

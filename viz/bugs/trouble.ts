@@ -5,14 +5,14 @@ import type { RunSummary } from '../app/protocol.ts';
 export interface Trouble {
   /** Null: a recorded failure that does not happen in this run. */
   readonly row: number | null;
-  /** An expectation of the story that is not met, if no property is violated. */
+  /** If no property is violated: an expectation that is not met, or the damage that the story of a bug expects. */
   readonly unmet: Line | null;
 }
 
-export function troubleOf({ breach, capsule, lostSession, keys }: RunSummary): Trouble | null {
+export function troubleOf({ breach, capsule, lostSession, keys, showsBug }: RunSummary): Trouble | null {
   const row = breach?.row ?? lostSession?.row;
   if (row !== undefined) return { row, unmet: null };
-  const unmet = keys.find(({ id }) => id === 'line.notAsExpected');
+  const unmet = keys.find(({ id }) => id === (showsBug ? 'line.asExpected' : 'line.notAsExpected'));
   if (unmet !== undefined) return { row: unmet.row, unmet };
   return capsule === null ? null : { row: null, unmet: null };
 }

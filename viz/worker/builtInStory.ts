@@ -1,14 +1,20 @@
 /** Runs a built-in story as it was written, without the code for changes, files and links. */
-import { loadStory, resolveListed, type Story, type UndecidedScenario } from '../../scenarios/index.ts';
+import {
+  loadStory,
+  resolveListed,
+  type Story,
+  storyTitles,
+  type UndecidedScenario,
+} from '../../scenarios/index.ts';
 import { executing } from './execute.ts';
 import type { ExecutedRun, Progress } from './executeWith.ts';
 
-/** @returns Null if no story has this name, or if it needs more code. */
+/** @returns Null if no story that teaches has this name, or if it needs more code. */
 export async function executingBuiltIn(name: string): Promise<Generator<Progress, ExecutedRun> | null> {
-  const story = await loadStory(name);
+  const story = storyTitles.some((listed) => listed.name === name) ? await loadStory(name) : null;
   return story !== null && isUndecided(story) ? executing(resolveListed(story)) : null;
 }
 
-export { storyTitles } from '../../scenarios/index.ts';
+export { storyTitles };
 
 const isUndecided = (story: Story): story is Story & UndecidedScenario => story.decisions === undefined;

@@ -1,6 +1,7 @@
 /** Runs what the page asks for: the very code that the command line runs, with the same digests. */
 import {
   applyChanges,
+  bugStories,
   positionAfterEvent,
   type ResolvedScenario,
   resolveScenario,
@@ -33,12 +34,19 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
     ...executed,
     summary: {
       ...executed.summary,
+      ...(bugStories.some((one) => one === story) && ofBug(request)),
       authored: authoredIn(resolveScenario(story)),
       lostSession: run.recorded === undefined ? null : lastLostSession(run, executed),
       interventions: interventions.length === 0 ? [] : interventionRows(run, interventions, executed.columns),
     },
   };
 }
+
+/** With its fix, the answer of the story is no longer true. */
+const ofBug = (request: RunRequest): Partial<RunSummary> => ({
+  showsBug: true,
+  ...(isChanged(request) && { asks: null, answer: null }),
+});
 
 /** The last one is what ended a test. */
 function lastLostSession(recording: Scenario, { columns, summary }: ExecutedRun): RunSummary['lostSession'] {
@@ -92,7 +100,7 @@ function authored(source: Exclude<Source, { readonly kind: 'capsule' }>): Scenar
   if (source.kind === 'file') return storyInLink(source.link);
   const story = storyNamed(source.name);
   if (story !== undefined) return story;
-  const known = stories.map(({ name }) => name);
+  const known = [...stories, ...bugStories].map(({ name }) => name);
   const params = {
     kind: 'story',
     word: source.name,

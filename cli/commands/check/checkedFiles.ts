@@ -11,6 +11,7 @@ import {
   kindByName,
 } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { type InputFile, openFile, readError } from '../../files/inputFile.ts';
+import { fileOfStory } from '../../files/storyFolder.ts';
 import { outlineOf } from '../../live/programs/bundle.ts';
 import { InputError, inputErrorLine } from '../../terminal/errors.ts';
 import type { Io } from '../../terminal/io.ts';
@@ -63,7 +64,7 @@ function isCheckedItself(source: string): boolean {
 }
 
 /**
- * @param words - Folders and files, as typed.
+ * @param words - Folders, files and names of built-in stories, as typed.
  * @param patterns - Of `--exclude`.
  * @returns Each file once, sorted by path within its folder.
  * @throws InputError if a path cannot be read, or a pattern excludes nothing.
@@ -127,7 +128,8 @@ const subjectOf = (kind?: FileKind): CheckedFile['subject'] =>
   kind === 'program' || kind === 'capsule' ? kind : 'story';
 
 function opened(file: Listed, io: Io): CheckedFile {
-  const input = openFile(file.shown, takes, io);
+  const builtIn = existsSync(file.path) ? null : fileOfStory(file.shown);
+  const input = openFile(builtIn ?? file.shown, takes, io);
   return { ...file, subject: subjectOf(input.kind), path: input.path, open: () => input };
 }
 

@@ -14,7 +14,7 @@ it('a card opens on the damage, with the entry marked, and "Run with the fix" en
     '',
     async (page) => {
       await pressByKeyboard(page, 'Bugs');
-      await pressByKeyboard(page, 'NEWLEADER is acknowledged before the history is logged');
+      await pressByKeyboard(page, 'The history is acknowledged from memory');
       await page
         .getByRole('heading', { name: 'Server 1 accepts leader 2 before 1.2 (x=1) is on its disk' })
         .waitFor();
@@ -39,7 +39,7 @@ it('a card opens on the damage, with the entry marked, and "Run with the fix" en
       await page.setViewportSize({ width: 390, height: 664 });
       await press(page, 'Bugs');
       await page.getByRole('listitem').filter({ hasText: 'ZOOKEEPER-1653' }).getByRole('button').click();
-      await page.locator('#breachTitle').getByText('Server 3 refuses to start again').waitFor();
+      await page.locator('#breachTitle').getByText('A crash prevents the next start').waitFor();
       expect(await page.evaluate(() => scrollY)).toBe(0);
     },
     { isMotionReduced: true },

@@ -99,7 +99,7 @@ describe('a story', () => {
     );
     writeFileSync(
       join(folder.path, 'all/known.yaml'),
-      readFileSync('test/shrink/golden/ack-before-sync.yaml'),
+      readFileSync('scenarios/stories/inventedBugs/ack-before-sync.yaml'),
     );
     const { code, out } = await zablab('check all --fuzz 2 --json');
     const { storySearches, search } = JSON.parse(out) as Record<string, unknown>;

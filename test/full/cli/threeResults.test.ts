@@ -138,7 +138,7 @@ describe('a violation that comes from a known bug', () => {
 
   it('is named if it is open, and by check for a story that fails', async () => {
     const exhibit = readFileSync(
-      join(import.meta.dirname, '../../../tools/generate/gallery/exhibits/snap-keeps-log.yaml'),
+      join(import.meta.dirname, '../../../scenarios/stories/openBugs/snap-keeps-log.yaml'),
       'utf8',
     );
     const story = exhibit

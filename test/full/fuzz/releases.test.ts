@@ -6,7 +6,7 @@
  * - `snap-over-a-longer-log` (3.4): a leader with an empty committed log sends a SNAP however far the learner is, and a restart
  *   replays what the learner has logged beyond it.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Release } from '../../../model/index.ts';
 import {
@@ -17,14 +17,18 @@ import {
   resolveScenario,
   runScenario,
   type Scenario,
+  storyNamed as builtIn,
 } from '../../../scenarios/index.ts';
 import { convergenceOf } from '../../../scenarios/search/fuzz/convergence.ts';
 import { given } from '../../support/given.ts';
 
 const folder = new URL('../../fuzz/releases/', import.meta.url);
 
-const storyNamed = (name: string): Scenario =>
-  readStory(readFileSync(new URL(`${name}.yaml`, folder), 'utf8')).scenario;
+/** Those that the page shows are built in. */
+function storyNamed(name: string): Scenario {
+  const file = new URL(`${name}.yaml`, folder);
+  return existsSync(file) ? readStory(readFileSync(file, 'utf8')).scenario : given(builtIn(name));
+}
 
 /** @returns The story in another release, which may not break the same property. */
 function inRelease(story: Scenario, release: Release): Scenario {
@@ -87,8 +91,8 @@ describe('bugs of releases', () => {
 
   it('each story of the folder is tested here', () => {
     const files = readdirSync(folder).map((file) => file.replace('.yaml', ''));
-    const tested = [...bugs.map(([name]) => name), 'zookeeper-1653', 'dead-log-writer'];
-    expect(files.toSorted()).toEqual(tested.toSorted());
+    const tested = [...bugs.map(([name]) => name), 'dead-log-writer'];
+    expect(files.filter((name) => !tested.includes(name))).toEqual([]);
   });
 
   it.each([

@@ -9,12 +9,19 @@ import {
   type RunResult,
   runScenario,
   type Scenario,
+  storyNamed,
   withOpenBugs,
 } from '../../../scenarios/index.ts';
 
 const folder = join(import.meta.dirname, '../../releases');
-const storyOf = (name: string): Scenario =>
-  readStory(readFileSync(join(folder, `${name}.yaml`), 'utf8')).scenario;
+
+/** The built-in story of a bug comes without that bug, and then keeps its write. */
+function storyOf(name: string): Scenario {
+  const builtIn = storyNamed(name);
+  if (builtIn === undefined) return readStory(readFileSync(join(folder, `${name}.yaml`), 'utf8')).scenario;
+  const fixed = applySettings(builtIn, ['variants=']);
+  return { ...fixed, breaks: [], expect: [{ value: { at: 1, path: '/x', is: '1' } }] };
+}
 
 function played(story: Scenario): RunResult {
   const scenario = resolveScenario(story);
@@ -23,7 +30,7 @@ function played(story: Scenario): RunResult {
 
 const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
 
-it.each(files)('%s comes out as it expects', (file) => {
+it.each([...files, 'zookeeper-5094', 'trunc-of-committed'])('%s comes out as it expects', (file) => {
   const { isOk, expectations } = played(storyOf(file.replace('.yaml', '')));
   expect(expectations.filter(({ met }) => !met)).toEqual([]);
   expect(isOk).toBe(true);
@@ -34,7 +41,7 @@ describe('a bug that is open in every release', () => {
     played(applySettings(storyOf(name), [`bugs=${bugs}`]));
 
   it.each([
-    ['trunc-interrupted-5094', 'trunc-of-committed'],
+    ['zookeeper-5094', 'trunc-of-committed'],
     ['trunc-of-committed', 'trunc-of-committed'],
     ['disk-fails-once', 'ZOOKEEPER-4882'],
   ])('%s depends on %s, with and without it', (name, bug) => {
@@ -47,7 +54,7 @@ describe('a bug that is open in every release', () => {
 
   it('ZOOKEEPER-5094 needs a TRUNC with transactions after it, so another bug comes first', () => {
     const brokenWith = (variants: string): readonly string[] =>
-      played(applySettings(storyOf('trunc-interrupted-5094'), [`variants=${variants}`])).properties.flatMap(
+      played(applySettings(storyOf('zookeeper-5094'), [`variants=${variants}`])).properties.flatMap(
         ({ name, mood, held }) => (mood === 'always' && !held ? [name] : []),
       );
     const name = 'restart equals memory';

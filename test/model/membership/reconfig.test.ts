@@ -8,7 +8,7 @@ import { servingStory } from '../../../scenarios/live/servingStory.ts';
 
 it('a second restart loses an answered write and gives the old members a leader, as released only', () => {
   const { scenario } = readStory(
-    readFileSync('tools/generate/gallery/exhibits/restart-forgets-pending.yaml', 'utf8'),
+    readFileSync('scenarios/stories/openBugs/restart-forgets-pending.yaml', 'utf8'),
   );
   const brokenWith = (bugs: 'fixed' | 'as-released'): readonly string[] =>
     runScenario(resolveScenario({ ...applySettings(scenario, ['variants=']), bugs })).properties.flatMap(
@@ -39,7 +39,7 @@ it('a change whose new voters are no quorum is refused', () => {
 
 it('a promoted observer loses a committed change with all rules of the release, too', () => {
   const { scenario } = readStory(
-    readFileSync('tools/generate/gallery/exhibits/observer-acks-without-log.yaml', 'utf8'),
+    readFileSync('scenarios/stories/openBugs/observer-acks-without-log.yaml', 'utf8'),
   );
   const { properties } = runScenario(resolveScenario({ ...scenario, bugs: 'as-released' }));
   expect(properties.find(({ name }) => name === 'leader completeness')?.held).toBe(false);

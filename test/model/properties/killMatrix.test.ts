@@ -6,6 +6,7 @@ import { type Release, type VariantName, variantNames } from '../../../model/ind
 import { propertyRecords, type WrittenRecord } from '../../../model/properties/all.ts';
 import {
   applySettings,
+  bugStories,
   fuzzCase,
   type FuzzOptions,
   readStory,
@@ -68,11 +69,11 @@ const inDirectedStories: Trial = (variant, wanted) => {
 };
 
 function storedStory(variant: VariantName): Scenario | undefined {
-  const name = variant === 'ZOOKEEPER-5094' ? 'trunc-interrupted-5094' : variant;
-  const file = ['tools/generate/gallery/exhibits', 'test/model/membership/mutations', 'test/releases']
-    .map((folder) => `${folder}/${name}.yaml`)
-    .find(existsSync);
-  return file === undefined ? undefined : readStory(readFileSync(file, 'utf8')).scenario;
+  const file = `test/model/membership/mutations/${variant}.yaml`;
+  if (existsSync(file)) return readStory(readFileSync(file, 'utf8')).scenario;
+  return bugStories.find(
+    ({ name, ensemble }) => name === variant.toLowerCase() && ensemble.variants?.includes(variant),
+  );
 }
 
 /** @returns What the variant violates in the story. Without it, only a bug that it needs may violate anything. */

@@ -71,8 +71,8 @@ StoryGroup: is a heading in the list of built-in stories.
 StoryText: is a story that was read, with the positions of its parts in the text.
 StoryTexts: holds the title, question and answer of a story.
 stories: lists the built-in stories.
-storyTitles: lists the names and titles of the built-in stories, without loading them.
-storyNamed: returns a built-in story.
+storyTitles: lists the names and titles of the built-in stories that teach, without loading them.
+storyNamed: returns a built-in story, also one of a bug.
 loadStory: loads one built-in story, or returns null if none has this name.
 readStory: reads YAML or JSON. It throws a `ScenarioError` with the line and column of a mistake.
 writeStory: writes a story as YAML.

@@ -42,7 +42,7 @@ ${rowsOf(variantRecords)}
 
 ## Rules of old releases
 
-These have no switch: choose a [release](releases.md) that has them. \`test/fuzz/releases\` has short stories.
+These have no switch: choose a [release](releases.md) that has them. \`zablab list fixedBugs\` lists their stories.
 
 ${rowsOf(ofReleases)}
 `;

@@ -2,8 +2,8 @@
  * Measures how soon each variant is found and how short its story gets: `npm run campaign:variants`,
  * optionally with names of variants after `--`.
  *
- * With `--write`, the shrunk stories are written to `test/shrink/golden`, the regression suite of
- * `golden.test.ts`.
+ * With `--write`, the shrunk stories are written to `zablab-failures`. With a question and an answer,
+ * one can become a story of `scenarios/stories`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { bugNamed } from '../../../model/index.ts';
@@ -90,7 +90,7 @@ for (const name of asked.length === 0 ? VARIANTS : asked) {
   if (result === null) throw new Error(`${name}: the story of ${found.one.seed} does not break again`);
   console.log(report(name, found, result, performance.now() - began));
   if (!isWriting) continue;
-  const folder = new URL('../../../test/shrink/golden/', import.meta.url);
+  const folder = new URL('../../../zablab-failures/', import.meta.url);
   mkdirSync(folder, { recursive: true });
   writeFileSync(new URL(`${name}.yaml`, folder), writeStory({ ...result.story, name: name.toLowerCase() }));
 }

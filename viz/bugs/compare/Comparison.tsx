@@ -174,7 +174,7 @@ function Outcome({ lab, summary }: { readonly lab: Lab; readonly summary: RunSum
   const what =
     lab.explained.value?.damage.headline ??
     summary.breach?.line ??
-    exhibitOf(lab.request.value)?.damage ??
+    exhibitOf(lab.request.value)?.title ??
     troubleOf(summary)?.unmet;
   return <p class="outcome broken">✗ {what === undefined || what === null ? '' : tell(what)}</p>;
 }

@@ -18,7 +18,7 @@ export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
             {exhibits
               .filter((exhibit) => exhibit.harm === harm)
               .map((exhibit) => (
-                <Card lab={lab} exhibit={exhibit} key={exhibit.name} />
+                <Card lab={lab} exhibit={exhibit} key={exhibit.story} />
               ))}
           </ul>
         </section>
@@ -28,19 +28,19 @@ export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
 }
 
 function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }): JSX.Element {
-  const { name, title, link, damage, affects } = exhibit;
+  const { story, title, answer, isInvented, affects, fix } = exhibit;
   const { tell, words } = lab.speech.value;
   const own = words.rooms.museum;
   const open = (): void =>
-    lab.act.ask({ source: { kind: 'file', link }, seed: null, settings: {}, interventions: [] });
+    lab.act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] });
   return (
     <li>
       <button type="button" onClick={open}>
         {tell(title)}
       </button>
-      <p>{words.oneAfterTheOther([tell(damage)])}</p>
+      <p>{tell(answer)}</p>
       <p class="quiet">
-        {name.startsWith('ZOOKEEPER-') ? name : own.invented}
+        {isInvented ? own.invented : fix.bug.names.join(', ')}
         {affects === null ? '' : ` · ${own.affects({ releases: affects })}`}
       </p>
     </li>

@@ -4,4 +4,4 @@ import { exhibits } from './exhibits.ts';
 
 /** @returns The exhibit whose story a run has. */
 export const exhibitOf = ({ source }: Pick<RunRequest, 'source'>): Exhibit | undefined =>
-  exhibits.find(({ link }) => source.kind === 'file' && link === source.link);
+  exhibits.find(({ story }) => source.kind === 'story' && story === source.name.toLowerCase());

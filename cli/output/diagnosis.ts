@@ -186,7 +186,7 @@ export function diagnosedOf(
     text: advice?.text ?? withoutRemedy(),
     cause: mistakes[0] ?? (main && tell(main, language)),
     causes: [...new Set([...mistakes, ...timed])],
-    networkNote: networkNoteOf(story, context),
+    networkNote: networkNoteOf(found, context),
     violated: broken?.failure.property ?? null,
     knownBug: broken && knownBugOf(broken),
     commands: [...[advice?.command ?? []].flat(), ...explain],

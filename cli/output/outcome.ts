@@ -13,7 +13,7 @@ import {
   wrongAddresses,
 } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
-import { oneLine } from '../terminal/oneLine.ts';
+import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { type Paint, paintServer } from '../terminal/paint.ts';
 import { type Suggestion, suggestions, type TypedRun } from './suggestions.ts';
 import { type Block, table } from '../terminal/table.ts';
@@ -33,6 +33,8 @@ export interface Outcome extends TypedRun {
   readonly isInterrupted: boolean;
   /** Null if the run is too long for a diagnosis. */
   readonly advice: Advice | null;
+  /** Whether to say only how to ask for the remedy. */
+  readonly hidesRemedy: boolean;
   /** What would be different with dropped packets; null: nothing, or the story has chosen. */
   readonly networkNote: string | null;
 }
@@ -63,7 +65,7 @@ export function outcomeLines(
       outcome.networkNote === null ? [] : [outcome.networkNote],
     ],
     [context.text({ id: 'diagnose.cause', params: {} }), wrongAddresses(scenario, result, context.language)],
-    ...remedyBlocks(outcome.advice, context),
+    ...(outcome.hidesRemedy ? [] : remedyBlocks(outcome.advice, context)),
     [
       context.text(runMessage('run.expectations')),
       result.expectations.map((expectation) => expectationText(expectation, missed, context, paint)),
@@ -168,13 +170,24 @@ function serversText({ servers }: RunResult, context: Context, paint: Paint): st
     .join(GAP);
 }
 
+function remedySuggestions({ advice, hidesRemedy, word, settings, seed }: Outcome): readonly Suggestion[] {
+  const { remedy = null, command = null } = advice ?? {};
+  if (remedy === null || command === null) return [];
+  if (hidesRemedy)
+    return [
+      {
+        typed: shellWords(['zablab', 'diagnose', word, ...settings, ...seed]),
+        meaning: runMessage('next.diagnose'),
+      },
+    ];
+  return [
+    { typed: command, meaning: runMessage(remedy.option === null ? 'next.remedyFile' : 'next.remedy') },
+  ];
+}
+
 function nextLines(outcome: Outcome, context: Context, paint: Paint, columns: number): readonly string[] {
   if (outcome.isInterrupted) return [];
-  const { remedy = null, command = null } = outcome.advice ?? {};
-  const remedies: readonly Suggestion[] =
-    remedy === null || command === null
-      ? []
-      : [{ typed: command, meaning: runMessage(remedy.option === null ? 'next.remedyFile' : 'next.remedy') }];
+  const remedies = remedySuggestions(outcome);
   const next = [...remedies, ...suggestions(outcome)].slice(0, SUGGESTIONS).map(({ typed, meaning }) => ({
     typed: oneLine(typed),
     meaning: context.text(meaning),

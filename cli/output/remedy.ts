@@ -14,6 +14,7 @@ import {
   say,
   type Scenario,
 } from '../../scenarios/index.ts';
+import type { FoundStory } from '../files/storySource.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import type { Block } from '../terminal/table.ts';
@@ -131,8 +132,11 @@ export const remedyDocument = (advice: Advice | null): object | null =>
     ? null
     : { text: advice.text, command: advice.command, price: advice.price };
 
-/** @returns What dropped packets would change in a story of format 1; null if nothing. */
-export function networkNoteOf(story: Scenario, { language }: Context): string | null {
-  const note = droppedPacketsNote(story, EVENTS_MAX);
+/** @returns What dropped packets would change in a story of format 1; null if nothing, or if the user has not chosen the format. */
+export function networkNoteOf(
+  { kind, scenario }: Pick<FoundStory, 'kind' | 'scenario'>,
+  { language }: Context,
+): string | null {
+  const note = kind === 'builtIn' ? null : droppedPacketsNote(scenario, EVENTS_MAX);
   return note === null ? null : say(note, language);
 }

@@ -31,6 +31,8 @@ const SETTING = /(--\w+) /g;
 export interface About extends TypedRun {
   /** Print every line, not only those that matter most. */
   readonly isDetailed: boolean;
+  /** Whether the story answers a question of its own. Then a remedy is printed only in detail. */
+  readonly teaches?: boolean;
 }
 
 export class RunOutput {
@@ -108,7 +110,8 @@ export class RunOutput {
   ): void {
     const { context, paint, about, leftOut } = this;
     this.repeated(this.repeats.end());
-    const facts = { ...about, result, leftOut, isInterrupted, advice, networkNote };
+    const hidesRemedy = about.teaches === true && !about.isDetailed;
+    const facts = { ...about, hidesRemedy, result, leftOut, isInterrupted, advice, networkNote };
     for (const line of outcomeLines(facts, context, paint, this.columns())) this.print(line);
   }
 

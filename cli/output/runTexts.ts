@@ -35,6 +35,7 @@ export const english = {
   'run.down': () => 'down',
   'run.notServing': () => 'not serving',
   'run.paused': () => 'paused',
+  'next.diagnose': () => 'what would help, and its price',
   'next.remedy': () => 'the same story with this remedy',
   'next.remedyFile': () => 'write a story with this remedy, to run it',
   'run.expectations': () => 'expected',

@@ -1,9 +1,9 @@
 /** `zablab run` and `zablab list`. */
 import { readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { widthOf } from '../../cli/terminal/width.ts';
-import { stories } from '../../scenarios/index.ts';
+import { bugStories, stories } from '../../scenarios/index.ts';
 import { oneIn } from '../support/amount.ts';
 import { folderWith, smallStory, zablab } from './terminal.ts';
 import { canLink } from '../support/system.ts';
@@ -50,17 +50,57 @@ interface Document {
 const documentOf = (out: string): Document => JSON.parse(out) as Document;
 
 describe('zablab list', () => {
-  it('prints the name and title of every story', async () => {
-    const { code, out } = await zablab(['list']);
+  it.each(['en', 'zh-CN'])('in %s fits on a screen, with each lesson and each open bug', async (lang) => {
+    const { code, out } = await zablab(['list', '--lang', lang]);
     expect(code).toBe(0);
-    for (const { name } of stories) expect(out).toMatch(new RegExp(`^${name} +\\S`, 'm'));
+    expect(out.split('\n').length).toBeLessThanOrEqual(45);
+    const named = [...stories, ...bugStories.filter(({ group }) => group === 'openBugs')];
+    expect(out.split(/[\s,]+/)).toEqual(expect.arrayContaining(named.map(({ name }) => name)));
+    expect(out).toMatch(/^fixedBugs: .*\d\d/m);
   });
 
-  it('--json prints an array of {name, title} in the chosen language', async () => {
-    for (const lang of ['en', 'zh-CN'] as const) {
-      const { out } = await zablab(['list', '--json', '--lang', lang]);
-      expect(JSON.parse(out)).toEqual(stories.map(({ name, title }) => ({ name, title: title[lang] })));
-    }
+  it('--all prints the name and title of every story, and where their files are', async () => {
+    const { out } = await zablab(['list', '--all']);
+    for (const { name } of [...stories, ...bugStories])
+      expect(out).toMatch(new RegExp(`^  ${name} +\\S`, 'm'));
+    expect(out).toMatch(/scenarios.stories\n$/);
+  });
+
+  it.each([
+    [[], 'en', stories],
+    [[], 'zh-CN', stories],
+    [['--all'], 'en', [...stories, ...bugStories]],
+    [['bugs'], 'en', bugStories],
+    [['writes'], 'en', stories.filter(({ group }) => group === 'writes')],
+  ] as const)('%j --json prints an array of {name, title, group} in %s', async (words, lang, listed) => {
+    const { out } = await zablab(['list', ...words, '--json', '--lang', lang]);
+    expect(JSON.parse(out)).toEqual(
+      listed.map(({ name, title, group }) => ({ name, title: title[lang], group })),
+    );
+  });
+});
+
+describe('a built-in story', () => {
+  it('of a bug runs by its name or JIRA id, and `check` takes that, too', async () => {
+    const { code, out } = await zablab(['run', 'ZOOKEEPER-4882']);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^answer +Only in memory/m)]);
+    const checked = await zablab(['check', 'restart-forgets-pending', '--no-built-in']);
+    expect([checked.code, checked.out]).toEqual([0, expect.stringContaining('1 passed')]);
+  });
+
+  it('prints a remedy only when asked, and says how to ask', async () => {
+    const { out } = await zablab(['run', 'paused-leader']);
+    expect(out).not.toMatch(/^(?:remedy|price) /m);
+    expect(out).toContain('  zablab diagnose paused-leader ');
+    expect((await zablab(['run', 'paused-leader', '--detail'])).out).toMatch(/^remedy +Change syncLimit/m);
+  });
+
+  it('prints no note about its format, which a file of that format does', async () => {
+    const cut = ['--do', '1s cut 1-3 for 30s', '--until', '90s', '--json'];
+    const noteOf = async (word: string): Promise<boolean> =>
+      (await zablab(['run', word, ...cut])).out.includes('"networkNote"');
+    expect(await noteOf('one-write')).toBe(false);
+    expect(await noteOf(resolve('scenarios/stories/writes/one-write.yaml'))).toBe(true);
   });
 });
 

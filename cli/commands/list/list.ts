@@ -1,38 +1,98 @@
 /** `zablab list`: prints the built-in stories. */
-import { stories, textIn } from '../../../scenarios/index.ts';
+import { bugStories, stories, type Story, type StoryGroup, textIn } from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
+import { storyFolder } from '../../files/storyFolder.ts';
 import type { Context } from '../../terminal/context.ts';
-import { EXIT } from '../../terminal/errors.ts';
+import { EXIT, InputError } from '../../terminal/errors.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import type { listCommand } from './declaration.ts';
+import { listMessage } from './texts.ts';
 
 /** If titles would get fewer columns than this, they are printed below the names. */
 const TITLE_COLUMNS_MIN = 24;
+const COLUMNS_MAX = 100;
+const GAP = '  ';
+/** The overview only counts their stories, so that it fits on a screen. */
+const COUNTED: readonly StoryGroup[] = ['fixedBugs', 'inventedBugs'];
+
+const all = [...stories, ...bugStories];
+const groupsOf = (some: readonly Story[]): readonly StoryGroup[] => [
+  ...new Set(some.map(({ group }) => group)),
+];
+const inGroup = (name: string): readonly Story[] => all.filter(({ group }) => group === name);
 
 export function list(
-  _words: readonly string[],
+  [word]: readonly string[],
   options: OptionsOf<typeof listCommand>,
   context: Context,
 ): number {
   const { io, language } = context;
-  const listed = stories.map(({ name, title }) => ({ name, title: textIn(title, language) }));
+  if (word !== undefined && options.all === true) throw new InputError(listMessage('wrong.groupAndAll'));
+  const chosen = word === undefined ? (options.all === true ? all : null) : storiesOf(word);
   if (options.json === true) {
+    const listed = (chosen ?? stories).map(({ name, title, group }) => ({
+      name,
+      title: textIn(title, language),
+      group,
+    }));
     io.stdout.write(`${JSON.stringify(listed, null, 2)}\n`);
     return EXIT.ok;
   }
-  const paint = context.paint(io.stdout);
-  const nameWidth = Math.max(...listed.map(({ name }) => widthOf(name)));
-  const titleWidth = io.stdout.columns - nameWidth - 2;
-  for (const { name, title } of listed) {
-    if (titleWidth < TITLE_COLUMNS_MIN) {
-      io.stdout.write(`${paint.cyan(name)}\n`);
-      for (const line of wrap(title, io.stdout.columns - 2)) io.stdout.write(`  ${line}\n`);
-      continue;
-    }
-    const [first = '', ...others] = wrap(title, titleWidth);
-    io.stdout.write(`${paint.cyan(padEnd(name, nameWidth))}  ${first}\n`);
-    for (const line of others) io.stdout.write(`${' '.repeat(nameWidth + 2)}${line}\n`);
-  }
-  io.stdout.write(`\n${paint.dim(context.text({ id: 'list.next', params: {} }))}\n`);
+  const hints = (['list.next', chosen === null ? 'list.more' : 'list.files'] as const).flatMap((id) =>
+    wrap(context.text(listMessage(id)), io.stdout.columns),
+  );
+  // A path is never wrapped, so that it can be copied.
+  if (chosen !== null) hints.push(storyFolder());
+  const lines = chosen === null ? overview(context) : withTitles(chosen, context);
+  io.stdout.write([...lines, ...hints.map(context.paint(io.stdout).dim), ''].join('\n'));
   return EXIT.ok;
+}
+
+function storiesOf(word: string): readonly Story[] {
+  const found = word === 'bugs' ? bugStories : inGroup(word);
+  if (found.length > 0) return found;
+  throw new InputError(listMessage('wrong.group', { word, known: [...groupsOf(all), 'bugs'] }));
+}
+
+function overview(context: Context): readonly string[] {
+  const { stdout } = context.io;
+  const columns = Math.min(stdout.columns, COLUMNS_MAX) - GAP.length;
+  const lines = groupsOf(all).flatMap((group) => {
+    const names = inGroup(group).map(({ name }) => name);
+    if (COUNTED.includes(group)) return heading(group, context, names.length);
+    const rows = wrap(names.join(', '), columns);
+    return [...heading(group, context), ...rows.map((row) => GAP + context.paint(stdout).cyan(row))];
+  });
+  return [...lines, ''];
+}
+
+function withTitles(chosen: readonly Story[], context: Context): readonly string[] {
+  const { stdout } = context.io;
+  const { cyan } = context.paint(stdout);
+  const nameWidth = Math.max(...chosen.map(({ name }) => widthOf(name)));
+  const titleWidth = stdout.columns - nameWidth - 2 * GAP.length;
+  const linesOf = ({ name, title }: Story): readonly string[] => {
+    const text = textIn(title, context.language);
+    if (titleWidth < TITLE_COLUMNS_MIN)
+      return [cyan(name), ...wrap(text, stdout.columns - 2 * GAP.length).map((line) => GAP + line)];
+    return wrap(text, titleWidth).map(
+      (line, index) => cyan(padEnd(index === 0 ? name : '', nameWidth)) + GAP + line,
+    );
+  };
+  return groupsOf(chosen).flatMap((group) => [
+    ...heading(group, context),
+    ...inGroup(group)
+      .flatMap(linesOf)
+      .map((line) => GAP + line),
+    '',
+  ]);
+}
+
+/** @param count - Of its stories, if they are not listed. */
+function heading(group: StoryGroup, context: Context, count?: number): readonly string[] {
+  const { stdout } = context.io;
+  const own = context.text(listMessage(`list.${group}`));
+  const text =
+    count === undefined ? own : context.text(listMessage('list.counted', { heading: own, stories: count }));
+  return wrap(`${group}: ${text}`, stdout.columns).map(context.paint(stdout).bold);
 }

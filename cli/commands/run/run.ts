@@ -17,7 +17,7 @@ import type { TraceRow } from '../../../sim/index.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { type Context, forLines, ownVersion } from '../../terminal/context.ts';
 import { wordsOf } from '../../files/changes.ts';
-import { openInput, storyIn } from '../../files/storySource.ts';
+import { type FoundStory, openInput, storyIn } from '../../files/storySource.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { openOutput, type OutputFile } from '../../files/files.ts';
@@ -66,7 +66,7 @@ export async function run([word]: Words, options: RunOptions, context: Context):
     const watching = {
       trace,
       history,
-      isCapsule: input.kind === 'capsule',
+      found,
       isInterrupted: () => interrupted,
     };
     const { result, isOver, fields } = await execute(word, prepared, options, watching, lines);
@@ -149,7 +149,7 @@ const openTrace = (shown: string, { scenario, resolved }: PreparedRun, { io }: C
 interface Watching {
   readonly trace: TraceFile | null;
   readonly history: HistoryFile | null;
-  readonly isCapsule: boolean;
+  readonly found: FoundStory;
   readonly isInterrupted: () => boolean;
 }
 
@@ -158,7 +158,7 @@ async function execute(
   word: string,
   { scenario, resolved, begin, accepts, warnedAt }: PreparedRun,
   options: RunOptions,
-  { trace, history, isCapsule, isInterrupted }: Watching,
+  { trace, history, found, isInterrupted }: Watching,
   context: Context,
 ): Promise<{ readonly result: RunResult; readonly isOver: boolean; readonly fields: object }> {
   const { io, language } = context;
@@ -170,6 +170,7 @@ async function execute(
     seed: options.seed === undefined ? [] : ['--seed', options.seed],
     accepts,
     isDetailed: options.detail === true,
+    teaches: found.scenario.answer !== undefined,
   };
   const narrator = new RunOutput(about, output, context);
   const progress = new Progress(io.stderr, output.isTTY);
@@ -198,13 +199,13 @@ async function execute(
   });
   progress.clear();
   const whole = resultOf(resolved, running);
-  const result = isOver ? (isCapsule ? withKnownBugs : withOpenBugs)(resolved, whole) : whole;
+  const result = isOver ? (found.kind === 'capsule' ? withKnownBugs : withOpenBugs)(resolved, whole) : whole;
   if (isOver)
     trace?.finish({ digest: result.digest, events: result.events, endedAtMs: result.endedAtUs / 1_000 });
   if (isOver) history?.finish();
   const changes = [...about.settings, ...about.seed];
   const advice = isOver ? findAdvice(word, changes, scenario, result, context) : null;
-  const networkNote = isOver ? networkNoteOf(scenario, context) : null;
+  const networkNote = isOver ? networkNoteOf({ ...found, scenario }, context) : null;
   narrator.end(result, !isOver, advice, networkNote);
   for (const warning of isOver ? result.warnings.slice(resolved.warnings.length) : [])
     io.stderr.write(`${oneLine(tellWarning(warning, language, word))}\n`);

@@ -27,6 +27,7 @@ export const chinese: Translation<typeof english> = {
   'run.down': () => '停机',
   'run.notServing': () => '尚未提供服务',
   'run.paused': () => '暂停',
+  'next.diagnose': () => '有什么对策，代价是什么',
   'next.remedy': () => '同一个故事，采用该对策',
   'next.remedyFile': () => '写出采用该对策的故事，以便运行',
   'run.expectations': () => '预期',

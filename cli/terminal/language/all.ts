@@ -147,7 +147,6 @@ export const english = {
   'text.aside': (p: { text: string }) => ` (${p.text})`,
 
   // The list
-  'list.next': () => 'Run one with "zablab run NAME".',
 
   // Internal errors
   'fault.ours': (p: { what: string }) => `internal error of zablab: ${p.what}`,

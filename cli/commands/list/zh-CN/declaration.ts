@@ -4,10 +4,13 @@ import type { listCommand } from '../declaration.ts';
 
 export const listHelp: Help<typeof listCommand> = {
   title: 'zablab 自带的故事',
-  options: { json },
+  argument: { usage: '[分组]' },
+  options: { all: '列出全部故事及其标题', json },
   examples: [
-    ['zablab list', '名称和标题'],
-    ['zablab list --lang en', '同上，用英文'],
-    ['zablab list --json', '由 {name, title} 组成的数组'],
+    ['zablab list', '各个分组及其故事的名称'],
+    ['zablab list elections', '一个分组的名称和标题'],
+    ['zablab list bugs', '同上，列出三个缺陷分组'],
+    ['zablab list --all --lang en', '全部标题，用英文'],
+    ['zablab list --json', '由 {name, title, group} 组成的数组；给出分组或 --all 时才包含缺陷'],
   ],
 };

@@ -111,8 +111,6 @@ export const chinese: Translation<typeof english> = {
   'text.strict': (p) => `--strict：${p.isFailed ? '失败' : '没有结论'}：${p.text}`,
   'text.aside': (p) => `（${p.text}）`,
 
-  'list.next': () => '运行其中之一：“zablab run 名称”。',
-
   'fault.ours': (p) => `这是 zablab 自身的错误，不是您的：${p.what}`,
   'fault.reproduce': (p) => `重现方法（zablab ${p.version}）：${p.command}`,
 };

@@ -20,9 +20,9 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { InputError } from '../terminal/errors.ts';
+import { InputError, systemCode } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
-import { type ShownFile, writeError } from './writeError.ts';
+import type { WriteProblem } from '../terminal/language/all.ts';
 
 export type Place = Pick<Io, 'directory' | 'usedFiles'>;
 
@@ -245,3 +245,38 @@ function requireReplaceable(path: string): void {
 }
 
 const systemError = (code: string): Error => Object.assign(new Error(code), { code });
+
+/** The option and path that name a file to be written, as typed. */
+interface ShownFile {
+  readonly option: string;
+  readonly path: string;
+}
+
+/**
+ * Says why a file cannot be written.
+ * @returns The InputError about a file that cannot be written; the error itself if it is another one.
+ */
+function writeError(error: unknown, { option, path }: ShownFile): unknown {
+  const code = systemCode(error);
+  if (code === null) return error;
+  return new InputError(
+    {
+      id: 'wrong.target',
+      params: { option, path, why: writeProblems[code] ?? 'other', directory: dirname(path), code },
+    },
+    { cause: error },
+  );
+}
+
+const writeProblems: Readonly<Record<string, WriteProblem>> = {
+  EISDIR: 'directory',
+  ENODEV: 'device',
+  ENOENT: 'noDirectory',
+  ENOTDIR: 'noDirectory',
+  EACCES: 'permission',
+  EPERM: 'permission',
+  EROFS: 'permission',
+  ENOSPC: 'full',
+  EDQUOT: 'full',
+  EEXIST: 'noDirectory',
+};

@@ -6,7 +6,7 @@ import { type Choice, legsTo, type Step, stopsOf } from './lesson.ts';
 import { indexOf, lessons, type Place, placesOf, textOf } from './lessons.ts';
 import { finish } from './progress.ts';
 import { isRunOf, take } from './taking.ts';
-import { useClicker } from './useClicker.ts';
+import { moveOfClicker } from '../app/keys.ts';
 
 export interface Steps {
   /** `away`: the learner has gone elsewhere. */
@@ -122,4 +122,22 @@ export function useSteps(lab: Lab, place: Place): Steps {
       act.goTo(here);
     },
   };
+}
+
+/**
+ * In a lesson, a remote control for presentations goes from step to step, not from key moment to key moment.
+ * @param moves - Null: the learner is doing something else.
+ */
+function useClicker(moves: Readonly<Record<'nextChief' | 'previousChief', () => void>> | null): void {
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const move = moveOfClicker(event);
+      if (moves === null || move === null) return;
+      event.preventDefault();
+      moves[move]();
+    };
+    // Before the shortcuts of the page.
+    document.addEventListener('keydown', onKey, { capture: true });
+    return () => document.removeEventListener('keydown', onKey, { capture: true });
+  }, [moves]);
 }

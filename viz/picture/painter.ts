@@ -1,10 +1,9 @@
 /** Draws a scene with keyed D3 joins: an element belongs to the same server or message as long as it exists. */
-import { select } from 'd3';
+import { type BaseType, select, type Selection } from 'd3';
 import { placed, tenth } from './lane.ts';
 import type { LearnerLinkMark, LinkMark } from './linkMarks.ts';
 import { paintMessages } from './paintMessages.ts';
 import { paintServers } from './paintServers.ts';
-import { paintTextures } from './textures.ts';
 import type { MovingScene, Scene, StillScene } from './scene.ts';
 import { CROSS_PATH, ONE_WAY_PATH } from './shapes.ts';
 import type { TimerMark } from './timerMarks.ts';
@@ -148,4 +147,17 @@ function paintTimers(layer: Layer, timers: readonly TimerMark[]): void {
   attr(circles, 'r', ({ radius }) => radius);
   attr(circles, 'transform', (mark) => `${placed(mark)}rotate(-90)`);
   attr(circles, 'stroke-dasharray', ({ turn }) => `${turn} 2`);
+}
+
+/** The hatching of a stopped server, so that colour is not the only difference. */
+function paintTextures(defs: Selection<SVGDefsElement, unknown, BaseType, unknown>): void {
+  defs
+    .append('pattern')
+    .attr('id', 'zab-down')
+    .attr('patternUnits', 'userSpaceOnUse')
+    .attr('width', 9)
+    .attr('height', 9)
+    .append('path')
+    .attr('class', 'zab-down')
+    .attr('d', 'M-2,2L2,-2M0,9L9,0M7,11L11,7');
 }

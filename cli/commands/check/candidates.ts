@@ -15,11 +15,10 @@ import { type CheckedFile, filesOf } from './checkedFiles.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { untilOf } from '../../live/programs/programStory.ts';
 import { fileSetting } from '../../search/fileSetting.ts';
-import { type CampaignOptions, fuzzSetting, limitsOf } from '../../search/fuzzOptions.ts';
-import { shardOf, WHOLE } from '../../search/shard.ts';
+import { type CampaignOptions, fuzzSetting, limitsOf, RUNS_MAX, wallTime } from '../../search/fuzzOptions.ts';
+import { type Shard, shardOf, WHOLE } from '../../search/shard.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
-import { budgetOf } from './budget.ts';
 import { capsuleCandidate } from './checkCapsule.ts';
 import { type Candidate, skippedCandidate } from './checkResult.ts';
 import { codeCandidate, hasProgram } from './checkProgram.ts';
@@ -185,4 +184,20 @@ async function storySearch(
     // The own run of a file reports that it is wrong.
     return isValid ? [{ about, run: () => Promise.reject(error) }] : [];
   }
+}
+
+/**
+ * How much `zablab check` searches beyond the files: `--fuzz 500` or `--fuzz 60s`.
+ * @param parts - What shares the time.
+ * @returns The limit of each search, as options of `zablab fuzz`.
+ * @throws InputError if it is neither a number of runs nor a time.
+ */
+function budgetOf(typed: string, parts: number, shard: Shard): CampaignOptions {
+  const runs = /^\d{1,10}$/.test(typed) ? Number(typed) : null;
+  if (runs !== null && runs >= 1 && runs < shard.count)
+    throw new InputError(checkMessage('wrong.budgetOfShards', { runs, shards: shard.count }));
+  if (runs !== null && runs >= 1 && runs <= RUNS_MAX) return { runs: typed };
+  const ms = runs === null ? wallTime(typed) : null;
+  if (ms === null) throw new InputError(checkMessage('wrong.budget', { word: typed }));
+  return { for: `${Math.max(0.001, ms / Math.max(1, parts) / 1_000).toFixed(3)}s` };
 }

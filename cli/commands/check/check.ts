@@ -3,7 +3,16 @@
  * reports whether each came out as expected.
  */
 import { setImmediate } from 'node:timers/promises';
-import { type Remark, remarkText } from '../../../scenarios/index.ts';
+import {
+  byResult,
+  type CountedVerdict,
+  list,
+  moment,
+  propertyName,
+  type Remark,
+  remarkText,
+  say,
+} from '../../../scenarios/index.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { selection } from './candidates.ts';
 import type { Candidate, CheckResult } from './checkResult.ts';
@@ -21,13 +30,12 @@ import {
   judged,
   runRemark,
   statusOf,
+  type Subject,
 } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
 import { Interruption } from '../../search/fuzzTask.ts';
-import { totalTexts } from './storyProperties.ts';
-import { summaryText } from './summaryText.ts';
 import { type Context, forLines } from '../../terminal/context.ts';
 import {
   EXIT,
@@ -41,9 +49,11 @@ import type { Output } from '../../terminal/io.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Paint } from '../../terminal/paint.ts';
-import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
+import { padEnd, unbroken, widthOf, wrap } from '../../terminal/width.ts';
 import type { checkCommand } from './declaration.ts';
 import { checkMessage } from './texts.ts';
+import { resultsText } from '../../output/storyRecord.ts';
+import { endedAtUs } from '../../output/report/junit.ts';
 
 type CheckOptions = OptionsOf<typeof checkCommand>;
 
@@ -227,4 +237,55 @@ function exitCodeOfAll(all: readonly Checked[]): number {
   const fault = all.find((one) => one.kind === 'fault');
   if (fault !== undefined) throw new InternalError(fault.error, commandOf(fault));
   return countOf(all, 'wrong') > 0 ? EXIT.wrongInput : exitCodeOf(accountOfAll(all));
+}
+
+/** @returns The properties that must hold; none unless it is a story that ran. */
+const propertiesOf = (checked: CheckResult): readonly CountedVerdict[] =>
+  (checked.story?.result.properties ?? []).filter(({ mood }) => mood !== 'sometimes');
+
+/**
+ * The results of the properties in the stories that `zablab check` has run.
+ * @returns The results of the user's stories together (without any, of the built-in ones), and the properties that none of them exercised.
+ */
+function totalTexts(done: readonly CheckResult[], context: Context): readonly string[] {
+  const ran = done.filter((one) => propertiesOf(one).length > 0);
+  const own = ran.filter(({ folder }) => folder !== null);
+  const stories = own.length > 0 ? own : ran;
+  const totals = new Map<string, CountedVerdict>();
+  for (const { name, mood, held, exercised } of stories.flatMap(propertiesOf)) {
+    const before = totals.get(name) ?? { held: true, exercised: 0 };
+    totals.set(name, { name, mood, held: held && before.held, exercised: exercised + before.exercised });
+  }
+  if (totals.size === 0) return [];
+  const all = [...totals.values()];
+  const idle = byResult(all).notExercised.map(({ name }) => say(propertyName(name), context.language));
+  const names = list(idle, context.language);
+  return [
+    context.text(
+      checkMessage('check.properties', { isOwn: own.length > 0, results: resultsText(all, context) }),
+    ),
+    ...(idle.length === 0 ? [] : [context.text(checkMessage('check.notExercised', { names }))]),
+  ];
+}
+
+/** The results of `zablab check` in one line. */
+function summaryText(done: readonly Checked[], context: Context): string {
+  const of = (subject: Subject): number =>
+    done.filter((one) => one.subject === subject && one.kind !== 'skipped').length;
+  const endedUs = done.reduce((sum, one) => sum + endedAtUs(one), 0);
+  return context.text(
+    checkMessage('check.summary', {
+      stories: of('story'),
+      programs: of('program'),
+      invariants: of('invariant'),
+      capsules: of('capsule'),
+      isSearched: of('search') > 0,
+      passed: countOf(done, 'passed'),
+      failed: countOf(done, 'failed', 'fault'),
+      wrong: countOf(done, 'wrong'),
+      unchecked: countOf(done, 'noVerdict'),
+      skipped: countOf(done, 'skipped'),
+      ended: unbroken(moment(endedUs, 1)),
+    }),
+  );
 }

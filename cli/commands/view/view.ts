@@ -1,5 +1,5 @@
 /** `zablab view`: opens a story, a file, a recorded run or logs in the page. */
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { type Context, printJson } from '../../terminal/context.ts';
@@ -8,14 +8,16 @@ import { numberOf } from '../../files/changes.ts';
 import { accountOfStory } from '../../files/prepareRun.ts';
 import { findStory } from '../../files/storySource.ts';
 import { informed } from '../../output/strict.ts';
-import { exportPage } from './exportPage.ts';
-import { pageLink, pageAddress, type PageParameters } from '../../files/link.ts';
+import { pageAddress, pageLink, type PageParameters } from '../../files/link.ts';
 import { builtPage, servePage } from './servePage.ts';
 import { shownFor } from './shown.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { DEFAULT_STORY } from '../arguments/sharedOptions.ts';
 import type { viewCommand } from './declaration.ts';
 import { viewMessage } from './texts.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { withAddress } from '../../../scenarios/story/link/pageFile.ts';
+import { type Place, writeOutput } from '../../files/files.ts';
 
 export type ViewOptions = OptionsOf<typeof viewCommand>;
 
@@ -167,4 +169,21 @@ async function openLink(link: string, { openBrowser }: ViewHost, context: Contex
   } catch {
     printError();
   }
+}
+
+/** The page in one file, as `viz/oneFile.config.ts` builds it. */
+const ONE_FILE = 'zablab.html';
+
+/**
+ * Writes the page as one file that shows a run: it opens from a disk, without Node and without a network.
+ * @param folder - The folder that contains the built page.
+ * @returns The size of the file in bytes.
+ * @throws InputError if the page has not been built, or the file cannot be written.
+ */
+function exportPage(folder: string, file: string, place: Place, shown: PageParameters): number {
+  const built = join(folder, ONE_FILE);
+  if (!existsSync(built)) throw new InputError(viewMessage('wrong.noPage', { folder }));
+  const page = Buffer.from(withAddress(readFileSync(built, 'utf8'), pageLink('', shown)));
+  writeOutput(file, '--export', page, place);
+  return page.length;
 }

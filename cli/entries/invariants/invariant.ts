@@ -11,15 +11,16 @@ import { placedIn, placesInFile } from '../../live/programs/places.ts';
 import { scopes } from '../../live/programs/programScope.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
 import { failureOf, placeIn } from '../../search/failureRecord.ts';
-import { examineFirst, type FirstFailure, firstFailure } from '../../search/firstFailure.ts';
+import { examineFirst, firstFailure, type FirstFailure } from '../../search/firstFailure.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { Canary, preferring, type Violated } from './canary.ts';
 import { type InvariantOptions, requireValid, RUNS } from './options.ts';
-import { InvariantProgress } from './progress.ts';
 import { forUser, testContext, TestReport } from './report.ts';
 import { type Running, type Search, searchOf } from './searches.ts';
 import { watchForLoops } from './watchdog.ts';
+import { performance } from 'node:perf_hooks';
+import type { Context } from '../../terminal/context.ts';
 
 /** @param path - The file of the test. @throws Error that describes the failure. */
 export async function requireInvariant<Memory>(
@@ -198,3 +199,31 @@ const ONLY_FIRST_RUN = {
 };
 
 const SEARCHED = { kind: 'finding', name: 'search', outcome: 'seen' } as const;
+
+const EVERY_MS = 5_000;
+
+/** Progress of a search inside a test runner: a line from time to time, because the runner owns the terminal. */
+class InvariantProgress {
+  private readonly name: string;
+  private readonly context: Context;
+  private dueMs = performance.now() + EVERY_MS;
+
+  constructor(name: string, context: Context) {
+    this.name = name;
+    this.context = context;
+  }
+
+  show(done: number, runs: number): void {
+    this.say(() => this.context.text({ id: 'program.progress', params: { done, runs } }));
+  }
+
+  shrunkTo(steps: number): void {
+    this.say(() => this.context.text({ id: 'invariant.shrinking', params: { steps } }));
+  }
+
+  private say(text: () => string): void {
+    if (performance.now() < this.dueMs) return;
+    this.dueMs = performance.now() + EVERY_MS;
+    this.context.io.stderr.write(`${this.name}: ${text()}\n`);
+  }
+}

@@ -3,13 +3,14 @@ import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { type Paint, paintFor } from '../../terminal/paint.ts';
 import { type Block, table } from '../../terminal/table.ts';
-import { wrap } from '../../terminal/width.ts';
-import { explanationLines } from '../explanationOutput.ts';
-import { sentenceLines } from '../outputLine.ts';
+import { unbroken, wrap } from '../../terminal/width.ts';
+import { outputLines, sentenceLines } from '../outputLine.ts';
 import { knownBugTexts } from '../releaseText.ts';
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
+import { type Explanation, moment, say } from '../../../scenarios/index.ts';
+import { runMessage } from '../runTexts.ts';
 
 export interface Layout {
   readonly columns: number;
@@ -148,3 +149,31 @@ export function missedLines(
     }),
   ];
 }
+
+/** Prints a causal chain from a fault to a violated property, then what the property says. */
+function explanationLines(
+  { lines, sentence, values, atUs, loop }: Explanation,
+  columns: number,
+  context: Context,
+  paint: Paint,
+): readonly string[] {
+  const { language } = context;
+  const shown = values === null ? '' : aside(say(values, language), context);
+  const claim = withoutStop(say(sentence, language)) + shown;
+  const broken = context.text({ id: 'fuzz.brokenAt', params: { sentence: claim } });
+  return [
+    ...lines.flatMap((line) => outputLines(line, columns, context, paint)),
+    ...(loop === null
+      ? []
+      : sentenceLines(loop.untilUs, loopText(loop, context), columns, paint, paint.yellow)),
+    ...sentenceLines(atUs, broken, columns, paint, paint.red),
+  ];
+}
+
+const loopText = ({ fromUs, times }: NonNullable<Explanation['loop']>, context: Context): string =>
+  context.text(runMessage('explained.loop', { from: unbroken(moment(fromUs)), times }));
+
+const withoutStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
+
+const aside = (text: string, context: Context): string =>
+  context.text({ id: 'text.aside', params: { text } });

@@ -3,10 +3,12 @@ import type { JSX } from 'preact';
 import type { Lab, Shown } from '../../app/lab.ts';
 import { Panel } from '../../app/Panel.tsx';
 import { LadderBlock } from './LadderBlock.tsx';
-import { OutsideBlock } from './OutsideBlock.tsx';
-import { type Standing, votesView } from './votesView.ts';
+import { type Standing, type VoteRow, votesView } from './votesView.ts';
 import { VoteTable } from './VoteTable.tsx';
 import './votes.css';
+import { useState } from 'preact/hooks';
+import { lazy } from '../../app/lazy.tsx';
+import type { OutsideProps } from './OutsideTable.tsx';
 
 export function VotesPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const shown = lab.shown.value;
@@ -64,4 +66,19 @@ function StandingTold({
       );
     }
   }
+}
+
+const Table = lazy<OutsideProps>(() => import('./OutsideTable.tsx').then((room) => room.OutsideTable));
+
+/** Votes of servers that already have a leader. A server that joins late finds its leader by them. */
+function OutsideBlock({ lab, rows }: { readonly lab: Lab; readonly rows: readonly VoteRow[] }): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  const votes = rows.flatMap(({ id, outside }) => outside.map((vote) => ({ id, ...vote })));
+  const summary = lab.words.value.rooms.votes.outside({ count: votes.length });
+  return (
+    <details class="outside" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{summary}</summary>
+      {isOpen ? <Table lab={lab} label={summary} votes={votes} /> : null}
+    </details>
+  );
 }

@@ -4,9 +4,13 @@ import { duration } from '../../../scenarios/text/format.ts';
 import type { Lab, Shown } from '../../app/lab.ts';
 import type { LeadingSpan } from '../../trace/overview.ts';
 import type { WhatIf } from '../../app/protocol.ts';
-import { isFirstEstablished, winsOf } from './election.ts';
+import { type Election, electionOf, isFirstEstablished, winsOf } from './election.ts';
 import { RowButton } from './RowButton.tsx';
-import { reasonOf, useElection } from './useElection.ts';
+import { useEffect } from 'preact/hooks';
+import type { Replay } from '../../trace/replay.ts';
+import { measureOf } from '../../trace/tally.ts';
+import type { Words } from '../../app/words/words.ts';
+import { configOf } from '../../trace/members.ts';
 
 export interface ElectionProps {
   readonly lab: Lab;
@@ -112,4 +116,32 @@ function Answer({ lab, leader, answer: { starts, withoutWinner, seeds } }: Answe
       <p class="quiet">{own.executed}</p>
     </>
   );
+}
+
+/**
+ * An election for a component, and why it ended as it did in plain sentences.
+ * @param row - Where the leader decided.
+ * @returns Null until its rows have come.
+ */
+function useElection(lab: Lab, replay: Replay, row: number): Election | null {
+  void lab.arrivals.value; // Draws again when a window has come.
+  const election = electionOf(replay, row);
+  const missing = typeof election === 'number' ? election : null;
+  useEffect(() => {
+    if (missing !== null) lab.act.fetch(missing);
+  }, [lab, replay, missing]);
+  return typeof election === 'number' ? null : election;
+}
+
+function reasonOf({ leader, row, voters }: Election, replay: Replay, words: Words): string {
+  const { servers } = replay.store.stateAfter(row);
+  const config = configOf(
+    servers.find(({ id }) => id === leader),
+    replay.summary.cast.config,
+  );
+  const late = servers
+    .filter(({ id, isUp }) => id > leader && !isUp && config.quorum.voters.includes(id))
+    .map(({ id }) => id);
+  const measure = measureOf(config);
+  return words.rooms.election.answer({ leader, voters, late, measure });
 }

@@ -5,13 +5,16 @@ import { moment } from '../../../scenarios/text/format.ts';
 import type { Lab, Move, Shown } from '../../app/lab.ts';
 import { Panel } from '../../app/Panel.tsx';
 import { clientText } from '../../app/words/clientText.ts';
-import { ElectionBlock } from './ElectionBlock.tsx';
 import { MomentButton, MomentList } from './MomentList.tsx';
 import { isAsked, Question } from './Question.tsx';
 import { RowButton } from './RowButton.tsx';
 import { brokenAt } from './announcements.ts';
 import { type SyncBounds, type Why, whyAt } from './why.ts';
 import './why.css';
+import { useEffect, useState } from 'preact/hooks';
+import { lazy } from '../../app/lazy.tsx';
+import type { ElectionProps } from './ElectionDetails.tsx';
+import { leadingAt } from '../../trace/leadership.ts';
 
 export function WhyPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const shown = lab.shown.value;
@@ -175,5 +178,36 @@ function Ways({ lab, shown }: Pick<WhyProps, 'lab' | 'shown'>): JSX.Element {
       )}
       {way(own.alongMessage, 'alongMessage', steps.alongMessage(i))}
     </div>
+  );
+}
+
+const Details = lazy<ElectionProps>(() =>
+  import('./ElectionDetails.tsx').then((room) => room.ElectionDetails),
+);
+
+interface ElectionBlockProps {
+  readonly lab: Lab;
+  readonly shown: Shown;
+}
+
+/** Why did 3 win? The answer is loaded when it is opened. */
+function ElectionBlock({ lab, shown }: ElectionBlockProps): JSX.Element | null {
+  const span = leadingAt(shown.replay.summary, shown.i);
+  const [isOpen, setOpen] = useState(false);
+  const isDecision = span?.from === shown.i;
+  useEffect(() => {
+    // Opens at the decision; only the user closes it.
+    if (isDecision) setOpen(true);
+  }, [isDecision]);
+  if (span === null) return null;
+  return (
+    <details
+      class="block election"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{lab.words.value.rooms.why.whyDidWin({ leader: span.server })}</summary>
+      {isOpen ? <Details lab={lab} shown={shown} span={span} /> : null}
+    </details>
   );
 }

@@ -21,7 +21,7 @@ import {
   suggest,
   tooLarge,
 } from '../../scenarios/index.ts';
-import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/story/syntax/readTraceStory.ts';
+import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Io } from '../terminal/io.ts';
 import { type Configuration, configurationStory } from './configurationStory.ts';

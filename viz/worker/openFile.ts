@@ -12,7 +12,7 @@ import {
 import { readRecorded } from '../../scenarios/live/readRecorded.ts';
 import { commandFor, type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { readStory } from '../../scenarios/story/syntax/readStory.ts';
-import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/story/syntax/readTraceStory.ts';
+import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
 import type { Opened } from '../app/protocol.ts';
 import { LINK_CHARACTERS_MAX } from '../experiment/files/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';

@@ -1,7 +1,7 @@
 /** Reads a file written by `--trace`. Each line and their number are checked. */
 import { isUtf8 } from 'node:buffer';
 import { TRACE_VERSION, type TraceRow } from '../../../sim/index.ts';
-import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/story/syntax/readTraceStory.ts';
+import { TRACE_LINE_BYTES_MAX } from '../../../scenarios/run/readTraceStory.ts';
 import { InputError } from '../../terminal/errors.ts';
 import type { TraceHeader } from '../../files/traceFile.ts';
 import { asText, type InputFile } from '../../files/inputFile.ts';

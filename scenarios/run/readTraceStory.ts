@@ -1,9 +1,9 @@
 /** The story in the first line of a trace. Version, story and seed determine a run, so it gives the rows of the trace again. */
-import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import { VERSION } from '../../run/version.ts';
-import type { Scenario } from '../authored/scenario.ts';
-import { checkScenario } from '../shape/checkScenario.ts';
-import { parsed } from './json.ts';
+import { ScenarioError } from '../text/mistakes/scenarioError.ts';
+import { VERSION } from './version.ts';
+import type { Scenario } from '../story/authored/scenario.ts';
+import { checkScenario } from '../story/shape/checkScenario.ts';
+import { parsed } from '../story/syntax/json.ts';
 
 /** zablab writes no longer lines. */
 export const TRACE_LINE_BYTES_MAX = 16_777_216;

@@ -2,7 +2,7 @@
 import { epochOf, type Zxid, zxidAsPair } from '../../model/zxid.ts';
 import type { LocalText } from '../text/language.ts';
 import type { ResolvedScenario } from './resolve/resolved.ts';
-import { posedText } from './posedTexts.ts';
+import { impossibleText } from './impossibleTexts.ts';
 
 export interface Posed {
   readonly id: number;
@@ -31,7 +31,7 @@ export function impossibleIn(servers: readonly Posed[]): Required<LocalText> | n
     const older = voters.filter((voter) => voter.epoch < epoch).map((voter) => voter.zxid);
     const ofMajority = older.toSorted((a, b) => b - a)[half] ?? 0;
     if (ofMajority > Math.max(0, zxid))
-      return posedText('lacksLogged', { id, epoch, zxid: zxidAsPair(ofMajority) });
+      return impossibleText('lacksLogged', { id, epoch, zxid: zxidAsPair(ofMajority) });
   }
   // Empty disks may have been replaced.
   const isPossible = (epoch: number): boolean =>
@@ -39,5 +39,5 @@ export function impossibleIn(servers: readonly Posed[]): Required<LocalText> | n
   const ahead = servers.find(({ zxid }) => zxid > 0 && !isPossible(epochOf(zxid)));
   if (ahead === undefined) return null;
   const [zxid, epoch] = [zxidAsPair(ahead.zxid), epochOf(ahead.zxid)];
-  return posedText('ahead', { id: ahead.id, epoch, zxid });
+  return impossibleText('ahead', { id: ahead.id, epoch, zxid });
 }

@@ -23,7 +23,7 @@ export const inEachLanguage = (text: (language: Language) => string): Required<L
 /** @returns A function that gives a sentence of a catalogue in each language. */
 export const sayInEach =
   <Original extends Sentences>(english: Original, chinese: NoInfer<Translation<Original>>) =>
-  <Id extends keyof Original>(id: Id, ...[params]: Parameters<Original[Id]>): Required<LocalText> =>
-    inEachLanguage((language) =>
-      ((language === 'en' ? english : chinese)[id] as Original[Id])(params as never),
-    );
+  <Id extends keyof Original>(id: Id, ...[params]: Parameters<Original[Id]>): Required<LocalText> => {
+    const [en, zh]: readonly [Original[Id], Original[Id]] = [english[id], chinese[id]];
+    return { en: en(params), 'zh-CN': zh(params) };
+  };

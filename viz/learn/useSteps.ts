@@ -41,7 +41,6 @@ export function useSteps(lab: Lab, place: Place): Steps {
       : legsTo(coming, here, next, replay);
   const places = placesOf(lesson);
   const [before, after] = [places[indexOf(place) - 1], places[indexOf(place) + 1]];
-  const choices = part.steps[step - 1]?.choices ?? [];
 
   useEffect(() => {
     // Opened by a link that names the lesson alone.
@@ -95,6 +94,7 @@ export function useSteps(lab: Lab, place: Place): Steps {
     act.setLesson(textOf(to));
   }
   useClicker(isOnItsWay ? { nextChief: () => goOn(null), previousChief: goBack } : null);
+  const leg = legs.findIndex(({ row }) => i < row);
   return {
     standing: isLoading
       ? 'loading'
@@ -105,14 +105,11 @@ export function useSteps(lab: Lab, place: Place): Steps {
           : i === here
             ? 'atStop'
             : 'away',
-    caption:
-      coming?.way?.[
-        Math.max(
-          0,
-          legs.findIndex(({ row }) => i < row),
-        )
-      ]?.text ?? '',
-    chosen: answered.value?.to === textOf(place) ? (choices[answered.value.choice] ?? null) : null,
+    caption: coming?.way?.[Math.max(0, leg)]?.text ?? '',
+    chosen:
+      answered.value?.to === textOf(place)
+        ? (part.steps[step - 1]?.choices?.[answered.value.choice] ?? null)
+        : null,
     goOn,
     comeBack() {
       isGoing.value = false;

@@ -59,7 +59,7 @@ export const english = {
 const wordsIn = (language: Language) => (language === 'en' ? english : translated(english, chinese));
 const declaredIn = (language: Language, command: Command) =>
   language === 'en' ? command : command.inChinese();
-const listed = (rows: Rows): readonly Row[] => (Array.isArray(rows) ? rows : Object.entries(rows));
+const listed = (rows: Rows): readonly Row[] => (Symbol.iterator in rows ? rows : Object.entries(rows));
 
 export function mainPage(commands: readonly Command[], language: Language): Page {
   const { headings, ...words } = wordsIn(language);

@@ -33,7 +33,7 @@ export {
 export type { Diagnosis, Remedy } from './analysis/diagnose/diagnose.ts';
 export type { LateServer } from './analysis/diagnose/serviceRecord.ts';
 export { findCause, findCauses } from './analysis/diagnose/findCause.ts';
-export { isDiskRepair } from './run/narration/line.ts';
+export { isDiskRepair } from '../sim/faults/fault.ts';
 export { wrongAddresses } from './analysis/diagnose/wrongAddresses.ts';
 export { droppedPacketsNote } from './analysis/diagnose/droppedPackets.ts';
 export { remedyText } from './analysis/diagnose/remedyText.ts';

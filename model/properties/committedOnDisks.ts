@@ -5,6 +5,7 @@ import { containsQuorum } from '../configuration/quorum.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { diskHindranceOf } from '../../sim/faults/fault.ts';
 
 interface Ghost {
   /** Servers that count as having every proposal: they do not sync, or their disk has lost what they may have acknowledged. */
@@ -41,9 +42,7 @@ export const committedOnDisks = {
       const { exempt } = ghost;
       if (kind !== 'committed') {
         const isExempt =
-          kind === 'recovered'
-            ? config?.forceSync === false
-            : ['wipe', 'flip'].includes((data as DiskFault).kind);
+          kind === 'recovered' ? config?.forceSync === false : diskHindranceOf(data as DiskFault) === 'data';
         if (isExempt && !exempt.includes(process)) ghost.exempt = [...exempt, process];
         return null;
       }

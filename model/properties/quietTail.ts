@@ -5,6 +5,8 @@
  * where some see each other and others do not, for one of them may call the rest to elections without end.
  */
 import type { Fault, Knowledge, ProcessId, ProcessStates, SeenObservation, Target } from '../../sim/index.ts';
+import { hindranceOf, isEnd, placeOf } from '../../sim/faults/fault.ts';
+import { targetsIn } from '../../sim/faults/targets.ts';
 import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
 import type { Configuration } from '../configuration/configuration.ts';
 import { hasBothQuorums } from '../server/roles/reconfigState.ts';
@@ -104,23 +106,13 @@ function noteSlowness(ghost: QuietTail, fault: Fault, states: ProcessStates<ZabP
 function lastingTrouble(
   fault: Fault,
 ): { readonly name: string; readonly ends: readonly ProcessId[]; readonly isOver: boolean } | null {
-  const idsOf = (...targets: readonly Target[]): readonly ProcessId[] =>
-    targets.filter((target) => typeof target === 'number');
-  switch (fault.kind) {
-    case 'forget':
-      return { name: `forgotten ${fault.between.join()}`, ends: idsOf(...fault.between), isOver: false };
-    case 'loss':
-      return {
-        name: `loss ${fault.from},${fault.to}`,
-        ends: idsOf(fault.from, fault.to),
-        isOver: fault.lossPpm === 0,
-      };
-    case 'name':
-    case 'move':
-      return { name: `moved ${fault.process}`, ends: idsOf(fault.process), isOver: false };
-    default:
-      return null;
-  }
+  if (placeOf(fault) !== 'network' || hindranceOf(fault) !== 'messages') return null;
+  const targets = targetsIn(fault);
+  return {
+    name: `${fault.kind} ${targets.join()}`,
+    ends: targets.filter((target) => typeof target === 'number'),
+    isOver: fault.kind !== 'name' && isEnd(fault),
+  };
 }
 
 function noteSettled(ghost: QuietTail, settled: readonly Target[], states: ProcessStates<ZabProcess>): void {

@@ -12,6 +12,7 @@ import { wasBefore } from './proposals.ts';
 import { treeOf } from './sequences.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { diskHindranceOf } from '../../sim/faults/fault.ts';
 
 /** What is known of one disk. */
 interface OnDisk {
@@ -111,9 +112,10 @@ function noteAck(
 const diskOf = (ghost: Ghost, server: number): OnDisk => ghost.disks[server] ?? UNKNOWN;
 
 /** A disk that has lost what was synced owes nothing now; other properties show whether that does harm. */
-function noteDamage(ghost: Ghost, server: number, { kind }: DiskFault): void {
-  if (kind === 'wipe') setFor(ghost.disks, server, undefined);
-  if (kind === 'flip') setFor(ghost.disks, server, { ...diskOf(ghost, server), acked: 0 });
+function noteDamage(ghost: Ghost, server: number, fault: DiskFault): void {
+  if (fault.kind === 'wipe') setFor(ghost.disks, server, undefined);
+  else if (diskHindranceOf(fault) === 'data')
+    setFor(ghost.disks, server, { ...diskOf(ghost, server), acked: 0 });
 }
 
 /** @returns What a boot would begin with. */

@@ -1,19 +1,18 @@
 /** Servers from which nothing can be expected in time, because a fault has made them slow. */
 import {
   assertNever,
-  type DiskFault,
   type Fault,
   type Latency,
   type ProcessId,
   type ProcessStates,
   type Target,
 } from '../../sim/index.ts';
+import { hindranceOf, TRUE_RATE_PPM } from '../../sim/faults/fault.ts';
+import { targetsIn } from '../../sim/faults/targets.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { resolveTarget } from '../server/targets.ts';
 import { isLag } from '../server/vocabulary.ts';
 
-/** The clocks of the kernel count millionths of the true rate. */
-const TRUE_RATE_PPM = 1_000_000;
 /** Dial, handshake, dial back and two votes fit into a time-out if each takes at most this part of it. */
 const PART_OF_TIMEOUT = 10;
 
@@ -26,15 +25,17 @@ export function slowedBy(fault: Fault, states: ProcessStates<ZabProcess>): reado
     return (fault.ratePpm ?? TRUE_RATE_PPM) < TRUE_RATE_PPM ? idsOf(fault.process, states) : [];
   }
   if (fault.kind === 'command') return isLag(fault) ? idsOf(fault.process, states) : [];
-  if (fault.kind === 'disk') return hinders(fault.disk) ? idsOf(fault.process, states) : [];
-  if (fault.kind !== 'delay' || fault.latency === null) return [];
+  if (fault.kind !== 'delay')
+    return hindersForLong(fault) ? targetsIn(fault).flatMap((target) => idsOf(target, states)) : [];
+  if (fault.latency === null) return [];
   const ends = [...idsOf(fault.from, states), ...idsOf(fault.to, states)];
   const delayUs = usualUsMax(fault.latency);
   return ends.some((id) => delayUs > bearableUs(asServer(states.stateOf(id)))) ? ends : [];
 }
 
-const hinders = (disk: DiskFault): boolean =>
-  disk.kind === 'slow' || disk.kind === 'fill' || (disk.kind === 'fail' && disk.times === undefined);
+const hindersForLong = (fault: Fault): boolean =>
+  ['speed', 'writes'].includes(hindranceOf(fault)) &&
+  !(fault.kind === 'disk' && fault.disk.kind === 'fail' && fault.disk.times !== undefined);
 
 const idsOf = (target: Target, states: ProcessStates<ZabProcess>): readonly ProcessId[] =>
   typeof target === 'number' ? [target] : (resolveTarget(target, states) ?? []);

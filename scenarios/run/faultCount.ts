@@ -1,26 +1,17 @@
 /** Counts the faults that have happened in a run. A story may name more: the run can end first, or their event may never come. */
 import type { ClientDisturbed } from '../../model/server/sessions/observation.ts';
 import type { ZabProcess } from '../../model/index.ts';
+import { hindranceOf, isEnd } from '../../sim/faults/fault.ts';
 import { type Fault, type Property, property } from '../../sim/index.ts';
 
+/** Commands are requests of clients; their faults are counted where they take effect. */
 function disturbs(fault: Fault): boolean {
-  if (fault.kind === 'disk')
-    return fault.disk.kind !== 'repair' && fault.disk.kind !== 'free' && !isNormal(fault.disk);
-  if (fault.kind === 'clock')
-    return (
-      ((fault.jumpUs ?? 0) !== 0 && (fault.jumpUs ?? 0) < DATE_US) ||
-      (fault.ratePpm ?? NORMAL_PPM) !== NORMAL_PPM
-    );
-  if (fault.kind === 'loss') return fault.lossPpm > 0;
-  return !NO_FAULTS.includes(fault.kind) && !isNormal(fault);
+  const isDate = fault.kind === 'clock' && (fault.jumpUs ?? 0) >= DATE_US;
+  return hindranceOf(fault) !== 'nothing' && !isEnd(isDate ? { ...fault, jumpUs: 0 } : fault);
 }
 
 /** A live ensemble sets its clocks to a date, decades after 1970. */
 const DATE_US = 1e15;
-const NORMAL_PPM = 1_000_000;
-/** Requests of clients, and the ends of faults. */
-const NO_FAULTS: readonly Fault['kind'][] = ['start', 'command', 'resume', 'heal', 'release', 'settle'];
-const isNormal = (fault: object): boolean => 'latency' in fault && fault.latency === null;
 
 export const faultCount: Property<ZabProcess> = property<{ count: number }, ZabProcess>({
   name: 'count of faults',

@@ -1,4 +1,4 @@
-/** Faults as plain data: usable in a story, by a fuzzer and by a click alike. */
+/** Faults as plain data: usable in a story, by a fuzzer and by a click alike. What each kind hinders is declared with it. */
 import type { ProcessId } from '../actor.ts';
 import type { DiskPlace } from '../disk/diskDamage.ts';
 import type { DiskOperationKind } from '../disk/operation.ts';
@@ -178,3 +178,95 @@ export interface FaultList {
 
 export type FaultKind = Fault['kind'];
 export type FaultOf<Kind extends FaultKind> = Extract<Fault, { readonly kind: Kind }>;
+
+/** What a fault hinders while it lasts. Properties expect no progress where it is hindered, so a wrong word here is a false alarm. */
+export type Hindrance =
+  /** It ends other faults, or carries a command. */
+  | 'nothing'
+  /** A process stops. */
+  | 'process'
+  /** Links are cut until they heal. */
+  | 'links'
+  /** Connections close, and can be opened again at once. */
+  | 'connections'
+  /** Messages are lost or held on a link that is not cut. Healing does not end that. */
+  | 'messages'
+  /** All works, but may take longer than any time-out. */
+  | 'speed'
+  /** A disk refuses operations. */
+  | 'writes'
+  /** A disk loses what it had. */
+  | 'data';
+
+interface Traits<Of> {
+  readonly hinders: Hindrance;
+  /** Whether this one only ends others: a delay that brings the normal latency back. */
+  readonly isEnd: boolean | ((fault: Of) => boolean);
+}
+
+const diskTraits: { readonly [Of in DiskFault as Of['kind']]: Traits<Of> } = {
+  slow: { hinders: 'speed', isEnd: ({ latency }) => latency === null },
+  fail: { hinders: 'writes', isEnd: false },
+  repair: { hinders: 'nothing', isEnd: true },
+  fill: { hinders: 'writes', isEnd: false },
+  free: { hinders: 'nothing', isEnd: true },
+  flip: { hinders: 'data', isEnd: false },
+  wipe: { hinders: 'data', isEnd: false },
+};
+
+/** A fault of a `process` needs it to run, one of a `host` does not. Only for the `network` is the fault's own row all that the trace shows. */
+type Place = 'process' | 'host' | 'network' | 'message';
+
+/** The clocks of the kernel count millionths of the true rate. */
+export const TRUE_RATE_PPM = 1_000_000;
+
+export const faultTraits: {
+  readonly [Of in Exclude<Fault, FaultOf<'disk'>> as Of['kind']]: Traits<Of> & { readonly of: Place };
+} = {
+  start: { of: 'host', hinders: 'nothing', isEnd: true },
+  kill: { of: 'process', hinders: 'process', isEnd: false },
+  powerOff: { of: 'host', hinders: 'process', isEnd: false },
+  restart: { of: 'host', hinders: 'process', isEnd: false },
+  command: { of: 'process', hinders: 'nothing', isEnd: false },
+  pause: { of: 'process', hinders: 'process', isEnd: false },
+  resume: { of: 'process', hinders: 'nothing', isEnd: true },
+  cut: { of: 'network', hinders: 'links', isEnd: false },
+  partition: { of: 'network', hinders: 'links', isEnd: false },
+  bridge: { of: 'network', hinders: 'links', isEnd: false },
+  ring: { of: 'network', hinders: 'links', isEnd: false },
+  majoritiesRing: { of: 'network', hinders: 'links', isEnd: false },
+  flap: { of: 'network', hinders: 'links', isEnd: false },
+  heal: { of: 'network', hinders: 'nothing', isEnd: true },
+  delay: { of: 'network', hinders: 'speed', isEnd: ({ latency }) => latency === null },
+  hold: { of: 'message', hinders: 'messages', isEnd: false },
+  release: { of: 'message', hinders: 'nothing', isEnd: true },
+  reset: { of: 'network', hinders: 'connections', isEnd: false },
+  forget: { of: 'network', hinders: 'messages', isEnd: false },
+  loss: { of: 'network', hinders: 'messages', isEnd: ({ lossPpm }) => lossPpm === 0 },
+  move: { of: 'network', hinders: 'messages', isEnd: false },
+  name: { of: 'network', hinders: 'messages', isEnd: ({ hiddenFrom }) => hiddenFrom.length === 0 },
+  clock: {
+    of: 'host',
+    hinders: 'speed',
+    isEnd: ({ ratePpm = TRUE_RATE_PPM, jumpUs = 0 }) => ratePpm === TRUE_RATE_PPM && jumpUs === 0,
+  },
+  settle: { of: 'network', hinders: 'nothing', isEnd: ({ apart }) => apart.length === 0 },
+};
+
+export const placeOf = (fault: Fault): Place => (fault.kind === 'disk' ? 'host' : faultTraits[fault.kind].of);
+
+export const diskHindranceOf = ({ kind }: DiskFault): Hindrance => diskTraits[kind].hinders;
+
+export const hindranceOf = (fault: Fault): Hindrance =>
+  fault.kind === 'disk' ? diskHindranceOf(fault.disk) : faultTraits[fault.kind].hinders;
+
+// The kind picks the traits and the fault together, which the compiler cannot follow through the union.
+const ends = ({ isEnd }: Traits<never>, fault: Fault | DiskFault): boolean =>
+  typeof isEnd === 'boolean' ? isEnd : isEnd(fault as never);
+
+/** @returns Whether a disk works again after this. */
+export const isDiskRepair = (fault: DiskFault): boolean => ends(diskTraits[fault.kind], fault);
+
+/** @returns Whether it only ends other faults. */
+export const isEnd = (fault: Fault): boolean =>
+  fault.kind === 'disk' ? isDiskRepair(fault.disk) : ends(faultTraits[fault.kind], fault);

@@ -3,7 +3,7 @@ import { damageDisk } from '../disk/diskDamage.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 import { connectionsBetween } from '../network/forget.ts';
 import { NO_FLAP } from '../network/linkState.ts';
-import type { Fault, Target } from './fault.ts';
+import { type Fault, placeOf, type Target } from './fault.ts';
 import { knownProcess, hasUnresolved } from './targets.ts';
 
 /**
@@ -22,13 +22,11 @@ export function isIdle(world: AnyWorld, fault: Fault): boolean {
   if (process === undefined) return true;
   if (fault.kind === 'powerOff') return !process.isHostUp;
   if (fault.kind === 'resume') return !process.isPaused;
-  if (fault.kind !== 'disk') return NEED_A_LIFE.includes(fault.kind) && process.state === null;
+  if (fault.kind !== 'disk') return placeOf(fault) === 'process' && process.state === null;
   const { disk } = fault;
   if (disk.kind === 'wipe') return process.state !== null;
   return disk.kind === 'flip' && damageDisk(process.disk, disk.what) === process.disk;
 }
-
-const NEED_A_LIFE: readonly Fault['kind'][] = ['kill', 'pause', 'command'];
 
 function isWhole(world: AnyWorld, pair: readonly [Target, Target]): boolean {
   const [a = null, b = null] = pair.map((target) => knownProcess(world, target));

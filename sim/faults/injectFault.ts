@@ -9,7 +9,7 @@ import { flap } from './flap.ts';
 import { hold, release } from './holdFaults.ts';
 import { isIdle } from './idleFaults.ts';
 import { beginLife, endLife } from '../kernel/life.ts';
-import { bridge, cut, delay, forget, heal, losePackets, partition, reset, ring } from './linkFaults.ts';
+import { disturbLinks } from './linkFaults.ts';
 import { hideName, move } from '../network/names.ts';
 import { pause, resume } from '../kernel/pauses.ts';
 import type { Process } from '../kernel/process.ts';
@@ -40,27 +40,8 @@ function applyFault(world: AnyWorld, asked: Fault, cause: number): void {
   if (isIdle(world, fault)) world.idleFaults = { fault: asked, before: world.idleFaults };
   world.currentRow = world.addSeenRow(0, 'fault', cause, fault);
   switch (fault.kind) {
-    case 'cut':
-      return cut(world, fault);
-    case 'partition':
-      return partition(world, fault);
-    case 'bridge':
-      return bridge(world, fault);
-    case 'ring':
-    case 'majoritiesRing':
-      return ring(world, fault);
-    case 'heal':
-      return heal(world, fault);
     case 'flap':
       return flap(world, fault);
-    case 'delay':
-      return delay(world, fault);
-    case 'reset':
-      return reset(world, fault);
-    case 'forget':
-      return forget(world, fault);
-    case 'loss':
-      return losePackets(world, fault);
     case 'hold':
       return hold(world, fault);
     case 'release':
@@ -68,6 +49,7 @@ function applyFault(world: AnyWorld, asked: Fault, cause: number): void {
     case 'settle':
       return settle(world, fault);
     default: {
+      if (!('process' in fault)) return disturbLinks(world, fault);
       const id = knownProcess(world, fault.process);
       if (id !== null) disturbProcess(world, world.ownProcess(id), fault);
     }

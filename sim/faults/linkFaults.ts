@@ -1,16 +1,48 @@
 /** What goes wrong between processes: links that are cut, parted or slow, and connections that are reset. */
 import type { ProcessId } from '../actor.ts';
-import { assert } from '../assert.ts';
+import { assert, assertNever } from '../assert.ts';
 import { blockPort, unblockPorts } from '../network/blockedPorts.ts';
 import { connectionsBetween, forgetConnection } from '../network/forget.ts';
 import { sendSegment } from '../network/sendSegments.ts';
 import { EVENT } from '../kernel/event.ts';
-import type { FaultOf, Target } from './fault.ts';
+import type { Fault, FaultOf, Target } from './fault.ts';
 import { forEachPair, onPair, processesOf, setCut } from '../network/cutLinks.ts';
 import { knownProcess } from './targets.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
 
-export function cut(
+/** Flaps, holds and `settle` have files of their own. */
+type LinkFault = Exclude<
+  Fault,
+  { readonly process: Target } | FaultOf<'flap' | 'hold' | 'release' | 'settle'>
+>;
+
+export function disturbLinks(world: AnyWorld, fault: LinkFault): void {
+  switch (fault.kind) {
+    case 'cut':
+      return cut(world, fault);
+    case 'partition':
+      return partition(world, fault);
+    case 'bridge':
+      return bridge(world, fault);
+    case 'ring':
+    case 'majoritiesRing':
+      return ring(world, fault);
+    case 'heal':
+      return heal(world, fault);
+    case 'delay':
+      return delay(world, fault);
+    case 'reset':
+      return reset(world, fault);
+    case 'forget':
+      return forget(world, fault);
+    case 'loss':
+      return losePackets(world, fault);
+    default:
+      return assertNever(fault);
+  }
+}
+
+function cut(
   world: AnyWorld,
   { from: first, to: second, ways, port, refuses = false }: FaultOf<'cut'>,
 ): void {
@@ -22,7 +54,7 @@ export function cut(
   });
 }
 
-export function heal(world: AnyWorld, { between, port }: FaultOf<'heal'>): void {
+function heal(world: AnyWorld, { between, port }: FaultOf<'heal'>): void {
   const healOneWay = (from: ProcessId, to: ProcessId): void => {
     if (port === undefined) setCut(world, from, to, false);
     unblockPorts(world, from, to, port);
@@ -44,11 +76,11 @@ function arrange(
   forEachPair(ids, (from, to) => setCut(world, from, to, !areLinked(from, to)));
 }
 
-export function partition(world: AnyWorld, { sides }: FaultOf<'partition'>): void {
+function partition(world: AnyWorld, { sides }: FaultOf<'partition'>): void {
   arrange(world, sides.flat(), (from, to) => sides.some((side) => side.includes(from) && side.includes(to)));
 }
 
-export function bridge(world: AnyWorld, { among, through }: FaultOf<'bridge'>): void {
+function bridge(world: AnyWorld, { among, through }: FaultOf<'bridge'>): void {
   const middle = knownProcess(world, through);
   if (middle === null) return;
   const others = processesOf(world, among).filter((id) => id !== middle);
@@ -59,7 +91,7 @@ export function bridge(world: AnyWorld, { among, through }: FaultOf<'bridge'>): 
   });
 }
 
-export function ring(world: AnyWorld, { kind, among }: FaultOf<'ring' | 'majoritiesRing'>): void {
+function ring(world: AnyWorld, { kind, among }: FaultOf<'ring' | 'majoritiesRing'>): void {
   const members = processesOf(world, among);
   const { length } = members;
   // On each side as few as make a majority together with oneself.
@@ -70,10 +102,7 @@ export function ring(world: AnyWorld, { kind, among }: FaultOf<'ring' | 'majorit
   });
 }
 
-export function delay(
-  world: AnyWorld,
-  { from: first, to: second, ways, latency: changed }: FaultOf<'delay'>,
-): void {
+function delay(world: AnyWorld, { from: first, to: second, ways, latency: changed }: FaultOf<'delay'>): void {
   onPair(world, [first, second], (from, to) => {
     const latency = world.network.setLatency(from, to, changed, world.token);
     if (ways === 'both') world.network.setLatency(to, from, changed, world.token);
@@ -81,10 +110,7 @@ export function delay(
   });
 }
 
-export function losePackets(
-  world: AnyWorld,
-  { from: first, to: second, ways, lossPpm }: FaultOf<'loss'>,
-): void {
+function losePackets(world: AnyWorld, { from: first, to: second, ways, lossPpm }: FaultOf<'loss'>): void {
   assert(
     Number.isSafeInteger(lossPpm) && lossPpm >= 0 && lossPpm < 1_000_000,
     'a link that loses packets loses some of them, not all',
@@ -96,14 +122,14 @@ export function losePackets(
 }
 
 /** A dial that is not answered yet continues: its next packet makes a new entry wherever connections are remembered. */
-export function forget(world: AnyWorld, { between }: FaultOf<'forget'>): void {
+function forget(world: AnyWorld, { between }: FaultOf<'forget'>): void {
   onPair(world, between, (a, b) => {
     for (const connection of connectionsBetween(world, a, b))
       if (connection.isEstablished) forgetConnection(world, connection);
   });
 }
 
-export function reset(world: AnyWorld, { between }: FaultOf<'reset'>): void {
+function reset(world: AnyWorld, { between }: FaultOf<'reset'>): void {
   onPair(world, between, (a, b) => {
     for (const connection of connectionsBetween(world, a, b)) {
       const { id, initiator, acceptor } = connection;

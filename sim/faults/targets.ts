@@ -39,6 +39,14 @@ export function hasUnresolved(fault: Fault): boolean {
   );
 }
 
+/** @returns All that a fault names, in the order of its fields. */
+export function targetsIn(fault: Fault): readonly Target[] {
+  const fields: Fields = fault;
+  const flat = (targets: Targets = []): readonly Target[] =>
+    typeof targets === 'object' ? targets.flatMap((one) => flat(one)) : [targets];
+  return (fields.process === undefined ? OF_LINKS : OF_PROCESS).flatMap((field) => flat(fields[field]));
+}
+
 /** @returns The process of this number, if there is one. */
 export const knownProcess = (world: AnyWorld, target: Target): ProcessId | null =>
   typeof target === 'number' && world.processes[target] !== undefined ? unboxed(target) : null;

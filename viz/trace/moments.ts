@@ -1,5 +1,6 @@
 /** The kind of moment that a line describes. The list and the timeline mark it with the same sign. */
-import { isDiskRepair, type Line } from '../../scenarios/index.ts';
+import type { Line } from '../../scenarios/index.ts';
+import { troubleIn } from '../../scenarios/run/narration/faultRow.ts';
 
 type MomentKind =
   | 'start'
@@ -57,46 +58,16 @@ function kindOf(line: Line): MomentKind {
       return 'client';
     case 'line.linkChanged':
       return line.params.isCut ? 'fault' : 'repaired';
-    case 'line.delayed':
-      return line.params.latency === null ? 'repaired' : 'fault';
-    case 'line.disk':
-      return isDiskRepair(line.params.fault) ? 'repaired' : 'fault';
     case 'line.propertyBroken':
     case 'line.brokenAsExpected':
       return 'broken';
-    default:
-      return rareKindOf(line.id);
-  }
-}
-
-function rareKindOf(id: Line['id']): MomentKind {
-  switch (id) {
-    case 'line.killed':
-    case 'line.poweredOff':
-    case 'line.paused':
-    case 'line.exited':
     case 'line.bootRefused':
-    case 'line.partitioned':
-    case 'line.bridged':
-    case 'line.ring':
-    case 'line.majoritiesRing':
-    case 'line.flapping':
-    case 'line.cut':
-    case 'line.reset':
-    case 'line.forgotten':
-    case 'line.packetsDropped':
-    case 'line.moved':
-    case 'line.held':
-    case 'line.clockChanged':
     case 'line.badState':
     case 'line.notAsExpected':
       return 'fault';
-    case 'line.healed':
-    case 'line.resumed':
-    case 'line.settled':
-    case 'line.released':
-      return 'repaired';
-    default:
-      return 'other';
+    default: {
+      const trouble = troubleIn(line);
+      return trouble === null ? 'other' : trouble === 'end' ? 'repaired' : 'fault';
+    }
   }
 }

@@ -1,14 +1,13 @@
 /** Format 1 lets a healed link deliver at once, which is the more reassuring of the two true behaviours. Finds out whether that matters. */
-import type { FaultKind } from '../../../sim/index.ts';
+import { type Fault, hindranceOf } from '../../../sim/faults/fault.ts';
 import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import { stallsByFormat } from '../../story/migrate.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Message } from '../../text/message.ts';
 import { measure, shownOutageUs, waitedUs } from './measure.ts';
-import { CUTS } from './settingTrials.ts';
 
 /** Faults during which packets are lost. */
-const LOSING: readonly FaultKind[] = [...CUTS, 'powerOff'];
+const isLosing = (fault: Fault): boolean => hindranceOf(fault) === 'links' || fault.kind === 'powerOff';
 
 /** Elections differ by less. */
 const DIFFERENCE_US = 1_000_000;
@@ -22,7 +21,7 @@ export function droppedPacketsNote(given: PlainStory, eventsMax: number): Messag
   // The inputs of a recording answer the run as it was.
   if (!stallsByFormat(story) || story.recorded !== undefined) return null;
   const { steps } = resolveScenario(story).run;
-  if (!steps.some(({ action }) => action.do === 'fault' && LOSING.includes(action.fault.kind))) return null;
+  if (!steps.some(({ action }) => action.do === 'fault' && isLosing(action.fault))) return null;
   const stalled = measure(story, { events: eventsMax });
   const dropped =
     stalled &&

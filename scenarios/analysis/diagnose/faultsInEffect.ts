@@ -1,12 +1,11 @@
 /** Which faults of a narration were in effect at some time. */
-import { isDiskRepair, type Line } from '../../run/narration/line.ts';
+import { type Trouble, troubleIn } from '../../run/narration/faultRow.ts';
+import type { Line } from '../../run/narration/line.ts';
 import type { Party } from '../../text/narration/words.ts';
 
 /** A fault, from its line to the line that ends it. */
-export interface FaultSpan {
+export interface FaultSpan extends Trouble {
   readonly line: Line;
-  /** The servers and clients that it concerns; null: all. */
-  readonly parties: readonly Party[] | null;
   /** Infinite if nothing ends it. */
   readonly untilUs: number;
 }
@@ -19,51 +18,6 @@ const isSame = (a: Party, b: Party): boolean => JSON.stringify(a) === JSON.strin
 export const concerns = ({ parties }: Pick<FaultSpan, 'parties'>, party: Party): boolean =>
   parties?.some((one) => isSame(one, party)) ?? true;
 
-/** @returns Whom a line of a fault concerns; undefined for all other lines. */
-function partiesOf(line: Line): readonly Party[] | null | undefined {
-  switch (line.id) {
-    case 'line.killed':
-    case 'line.poweredOff':
-    case 'line.exited':
-    case 'line.paused':
-    case 'line.moved':
-    case 'line.clockChanged':
-      return [line.params.process];
-    case 'line.nameChanged':
-      return line.params.resolves ? undefined : null;
-    case 'line.disk':
-      return isDiskRepair(line.params.fault) ? undefined : [line.params.process];
-    case 'line.delayed':
-      return line.params.latency === null ? undefined : [line.params.from, line.params.to];
-    case 'line.packetsDropped':
-      return line.params.percent === 0 ? undefined : [line.params.from, line.params.to];
-    case 'line.cut':
-    case 'line.portBlocked':
-    case 'line.held':
-      return [line.params.from, line.params.to];
-    case 'line.flapping':
-    case 'line.reset':
-    case 'line.forgotten':
-      return line.params.between;
-    case 'line.partitioned':
-    case 'line.bridged':
-    case 'line.ring':
-    case 'line.majoritiesRing':
-      return null;
-    default:
-      return undefined;
-  }
-}
-
-const CUTS: readonly Line['id'][] = [
-  'line.cut',
-  'line.portBlocked',
-  'line.flapping',
-  'line.partitioned',
-  'line.bridged',
-  'line.ring',
-  'line.majoritiesRing',
-];
 const DOWN: readonly Line['id'][] = ['line.killed', 'line.poweredOff', 'line.exited', 'line.paused'];
 
 function ends(later: Line, fault: Omit<FaultSpan, 'untilUs'>): boolean {
@@ -74,7 +28,7 @@ function ends(later: Line, fault: Omit<FaultSpan, 'untilUs'>): boolean {
     case 'line.settled':
       return true;
     case 'line.healed':
-      return CUTS.includes(line.id) && (later.params.between === 'all' || isBetween(later.params.between));
+      return fault.isCut === true && (later.params.between === 'all' || isBetween(later.params.between));
     case 'line.portOpened':
       return line.id === 'line.portBlocked' && isBetween(later.params.between);
     case 'line.partitioned':
@@ -83,7 +37,7 @@ function ends(later: Line, fault: Omit<FaultSpan, 'untilUs'>): boolean {
     case 'line.resumed':
       return DOWN.includes(line.id) && later.node === line.node;
     case 'line.disk':
-      return line.id === later.id && later.node === line.node && isDiskRepair(later.params.fault);
+      return line.id === later.id && later.node === line.node && troubleIn(later) === 'end';
     case 'line.nameChanged':
       return line.id === later.id && isSame(line.params.process, later.params.process);
     case 'line.released':
@@ -92,13 +46,13 @@ function ends(later: Line, fault: Omit<FaultSpan, 'untilUs'>): boolean {
     case 'line.packetsDropped':
       return line.id === later.id && isBetween([later.params.from, later.params.to]);
     default:
-      return false;
+      return line.id === later.id && troubleIn(later) === 'end';
   }
 }
 
 /** A cut lasts until TCP has sent again what it dropped. */
 export function faultSpans(lines: readonly Line[]): readonly FaultSpan[] {
-  const spans: { line: Line; parties: readonly Party[] | null; untilUs: number; endedUs?: number }[] = [];
+  const spans: (Trouble & { line: Line; untilUs: number; endedUs?: number })[] = [];
   for (const line of lines) {
     for (const span of spans) {
       if (span.untilUs === Number.POSITIVE_INFINITY && ends(line, span))
@@ -106,11 +60,11 @@ export function faultSpans(lines: readonly Line[]): readonly FaultSpan[] {
       if (line.id === 'line.awaitsRetransmission' && line.weight === 'key' && span.endedUs === line.atUs)
         span.untilUs = Math.max(span.untilUs, line.atUs + line.params.waitUs);
     }
-    const parties = partiesOf(line);
-    if (parties !== undefined)
+    const trouble = troubleIn(line);
+    if (trouble !== null && trouble !== 'end')
       spans.push({
         line,
-        parties,
+        ...trouble,
         untilUs: line.id === 'line.reset' ? line.atUs + INSTANT_US : Number.POSITIVE_INFINITY,
       });
   }

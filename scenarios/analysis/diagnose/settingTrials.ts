@@ -1,6 +1,6 @@
 /** The settings of `zoo.cfg` that a problem can depend on, and the values that are worth a try. */
 import { type EnsembleConfig, type FlagName, flagsOf } from '../../../model/index.ts';
-import type { FaultKind } from '../../../sim/index.ts';
+import { hindranceOf } from '../../../sim/faults/fault.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
 import type { Measured } from './measure.ts';
 import { expiredIn, losesData, type Problem } from './problems.ts';
@@ -90,9 +90,6 @@ const numberRows: readonly NumberRow[] = [
 /** What people switch on to be rid of a problem. */
 const flags: readonly (FlagName & TriedSetting)[] = ['snapshotTrustEmpty', 'tcpKeepAlive'];
 
-/** Faults that cut links. */
-export const CUTS: readonly FaultKind[] = ['cut', 'partition', 'bridge', 'ring', 'majoritiesRing', 'flap'];
-
 /** Of each: the value that is safe. Ensembles have the other because it is faster, or needs no extra step. */
 const safeValues: readonly (readonly [FlagName & TriedSetting, boolean])[] = [
   ['forceSync', true],
@@ -105,7 +102,7 @@ export function settingTrials(
   problem: Problem,
   run: Measured,
 ): readonly Trial[] {
-  const isCut = steps.some(({ action }) => action.do === 'fault' && CUTS.includes(action.fault.kind));
+  const isCut = steps.some(({ action }) => action.do === 'fault' && hindranceOf(action.fault) === 'links');
   // Across a cut link a higher limit only makes servers notice later, while their clients' sessions expire.
   const waits = ofWaits(ensemble).map((trial) =>
     isCut && (trial.key === 'syncLimit' || trial.key === 'tickTime')

@@ -2,6 +2,7 @@
  * Which rows are faults, and which fault explains a row that no message caused: silence, slowness, errors.
  */
 import type { ZabObservation } from '../../../model/index.ts';
+import { hindranceOf, isDiskRepair, isEnd, placeOf } from '../../../sim/faults/fault.ts';
 import type { DiskFault, Fault, TraceRow } from '../../../sim/index.ts';
 
 /** @returns Whether a row is a fault. Repairs, starts and requests are not. */
@@ -17,7 +18,7 @@ export function isDisturbance({ kind, data }: TraceRow): boolean {
     case 'clientDisturbed':
       return !['rejoin', 'trigger'].includes((data as Of<typeof kind>).fault);
     case 'diskFault':
-      return isDiskTrouble(data as DiskFault);
+      return !isDiskRepair(data as DiskFault);
     case 'fault':
       return isLinkTrouble(data as Fault);
     default:
@@ -31,57 +32,9 @@ export function isDisturbance({ kind, data }: TraceRow): boolean {
  */
 export const isFromOutside = ({ kind }: TraceRow): boolean => kind === 'start' || kind === 'command';
 
-function isDiskTrouble(fault: DiskFault): boolean {
-  switch (fault.kind) {
-    case 'repair':
-    case 'free':
-      return false;
-    case 'slow':
-      return fault.latency !== null;
-    case 'fail':
-    case 'fill':
-    case 'flip':
-    case 'wipe':
-      return true;
-  }
-}
-
-function isLinkTrouble(fault: Fault): boolean {
-  switch (fault.kind) {
-    case 'cut':
-    case 'partition':
-    case 'bridge':
-    case 'ring':
-    case 'majoritiesRing':
-    case 'flap':
-    case 'reset':
-    case 'forget':
-    case 'move':
-      return true;
-    case 'name':
-      return fault.hiddenFrom.length > 0;
-    case 'loss':
-      return fault.lossPpm > 0;
-    case 'delay':
-      return fault.latency !== null;
-    case 'heal':
-    case 'release':
-    case 'settle':
-      return false;
-    // These have rows of their own when they take effect.
-    case 'start':
-    case 'kill':
-    case 'powerOff':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-    case 'clock':
-    case 'command':
-    case 'disk':
-    case 'hold':
-      return false;
-  }
-}
+/** Other faults have rows of their own when they take effect. */
+const isLinkTrouble = (fault: Fault): boolean =>
+  placeOf(fault) === 'network' && hindranceOf(fault) !== 'nothing' && !isEnd(fault);
 
 /** Which faults may explain a row: those of one process, or also those of links (any link fault counts). */
 export interface Blamed {

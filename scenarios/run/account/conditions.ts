@@ -9,6 +9,8 @@ import {
   type Property,
   property,
 } from '../../../sim/index.ts';
+import { diskHindranceOf, hindranceOf, isEnd, TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
+import { targetsIn } from '../../../sim/faults/targets.ts';
 import { CONDITIONS } from '../chronicle.ts';
 
 interface Slowing {
@@ -32,9 +34,6 @@ export interface Conditions {
   /** When a leader was last established, or a process last ended. */
   changedUs: number;
 }
-
-const TRUE_RATE_PPM = 1_000_000;
-const DAMAGES: readonly DiskFault['kind'][] = ['flip', 'wipe', 'fail', 'fill'];
 
 const including = (ids: readonly ProcessId[], id: ProcessId) => (ids.includes(id) ? ids : [...ids, id]);
 const without = (ids: readonly ProcessId[], id: ProcessId) => ids.filter((one) => one !== id);
@@ -69,7 +68,8 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
       known.started = including(known.started, process);
       known.stopped = without(known.stopped, process);
     } else if (kind === 'diskFault') {
-      if (DAMAGES.includes((data as DiskFault).kind)) known.damaged = including(known.damaged, process);
+      if (['data', 'writes'].includes(diskHindranceOf(data as DiskFault)))
+        known.damaged = including(known.damaged, process);
     } else if (kind === 'clockChange') {
       const isRight = (data as { readonly ratePpm: number }).ratePpm === TRUE_RATE_PPM;
       known.wrongClocks = (isRight ? without : including)(known.wrongClocks, process);
@@ -94,27 +94,15 @@ function slowingAfter(slowing: readonly Slowing[], fault: Fault): readonly Slowi
 
 /** @returns A delay of 0 ends the fault of that name. */
 function slowingBy(fault: Fault): readonly [name: string, us: number | null] | null {
-  switch (fault.kind) {
-    case 'delay':
-      return [`delay ${fault.from} ${fault.to} ${fault.ways}`, delayOf(fault.latency)];
-    case 'loss':
-      return [`loss ${fault.from} ${fault.to} ${fault.ways}`, fault.lossPpm === 0 ? 0 : null];
-    case 'hold':
-    case 'release':
-      return [`hold ${fault.name}`, fault.kind === 'release' ? 0 : null];
-    case 'name':
-      return [`name ${fault.process}`, fault.hiddenFrom.length === 0 ? 0 : null];
-    // Nothing ends these: servers may wait on a dead connection or address for many minutes.
-    case 'forget':
-    case 'move':
-      return [fault.kind, null];
-    case 'disk':
-      return fault.disk.kind === 'slow'
-        ? [`disk ${fault.process} ${fault.disk.operations.join()}`, delayOf(fault.disk.latency)]
-        : null;
-    default:
-      return null;
-  }
+  if (fault.kind === 'hold' || fault.kind === 'release')
+    return [`hold ${fault.name}`, isEnd(fault) ? 0 : null];
+  if (fault.kind === 'clock' || !['messages', 'speed'].includes(hindranceOf(fault))) return null;
+  const name = `${fault.kind} ${targetsIn(fault).join()} ${'ways' in fault ? fault.ways : ''}`;
+  if (fault.kind === 'delay') return [name, delayOf(fault.latency)];
+  if (fault.kind === 'disk' && fault.disk.kind === 'slow')
+    return [name + fault.disk.operations.join(), delayOf(fault.disk.latency)];
+  // Nothing ends `forget` and `move`: servers may wait on a dead connection or address for many minutes.
+  return [name, isEnd(fault) ? 0 : null];
 }
 
 const delayOf = (latency: Latency | null): number => (latency === null ? 0 : usualUsMax(latency));

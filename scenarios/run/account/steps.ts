@@ -2,7 +2,13 @@
 import { disturbanceIn, type LaterFault } from '../../../model/client/faults/clientFault.ts';
 import { pathsOf } from '../../../model/client/faults/requestPattern.ts';
 import { takesZxid } from '../../../model/client/outcomes/replies.ts';
-import type { Fault, FaultOf, Target } from '../../../sim/faults/fault.ts';
+import {
+  diskHindranceOf,
+  type Fault,
+  type FaultOf,
+  hindranceOf,
+  type Target,
+} from '../../../sim/faults/fault.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
 import type { Expectation, ResolvedScenario, RunDescription } from '../../story/resolve/resolved.ts';
@@ -80,9 +86,7 @@ const ENDS: readonly Fault['kind'][] = ['start', 'resume', 'heal', 'release'];
 
 /** With `apart`, those of the other servers come later. A command or a fault of a disk may be the end of one. */
 const withoutEnds = (action: readonly LaterFault[]): readonly Fault[] =>
-  action.flatMap(({ fault, afterUs }) =>
-    afterUs === 0 || ['kill', 'powerOff', 'pause', 'restart'].includes(fault.kind) ? [fault] : [],
-  );
+  action.flatMap(({ fault, afterUs }) => (afterUs === 0 || hindranceOf(fault) === 'process' ? [fault] : []));
 
 export const ADDED_SEEN: Entry = { kind: 'run', name: 'added faults', outcome: 'seen' };
 export const ADDED_MISSED: Remark = {
@@ -252,7 +256,7 @@ class StepReader {
   private isDiskUnused({ process, disk }: FaultOf<'disk'>): boolean {
     const { failedDisks, slowedDisks } = this.run.world;
     const isSlowed = disk.kind === 'slow' && disk.latency !== null;
-    if (!isSlowed && disk.kind !== 'fail' && disk.kind !== 'fill') return false;
+    if (!isSlowed && diskHindranceOf(disk) !== 'writes') return false;
     const used = isSlowed ? slowedDisks : failedDisks;
     return typeof process === 'number' ? !used.includes(process) : used.length === 0;
   }

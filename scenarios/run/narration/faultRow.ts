@@ -2,7 +2,12 @@
  * Lines about the faults of a story. In the row, ids have replaced words such as `leader`; a word that is still there matched no server,
  * so the fault did nothing. A fault of one process has its line where it takes effect.
  */
-import type { Fault, Target, TraceRow } from '../../../sim/index.ts';
+import { assertNever } from '../../../sim/assert.ts';
+import { type Fault, isDiskRepair, type Target } from '../../../sim/faults/fault.ts';
+import type { TraceRow } from '../../../sim/index.ts';
+import type { ParamsOf } from '../../text/catalogue.ts';
+import type { faultsInEnglish } from '../../text/narration/faults.ts';
+import type { Line } from './line.ts';
 import type { Party } from '../../text/narration/words.ts';
 import type { Narration, Narrated } from './narration.ts';
 import { partyOf } from './processes.ts';
@@ -77,8 +82,17 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
     case 'release':
     case 'command':
       return null; // It has its line when it takes effect.
-    default:
+    case 'start':
+    case 'kill':
+    case 'powerOff':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'clock':
+    case 'disk':
       return ['detail', { id: 'line.step', params: { verb: fault.kind, process: party(fault.process) } }];
+    default:
+      return assertNever(fault);
   }
 }
 
@@ -98,4 +112,59 @@ function hasNoTarget(fault: Fault): boolean {
     default:
       return false;
   }
+}
+
+/** A fault that a line begins. */
+export interface Trouble {
+  /** The servers and clients that it concerns; null: all. */
+  readonly parties: readonly Party[] | null;
+  /** Whether it lasts until links heal. */
+  readonly isCut?: true;
+}
+
+type Sentences = typeof faultsInEnglish;
+type Meaning = Trouble | 'end' | null;
+
+const ofProcess = ({ process }: { readonly process: Party }): Trouble => ({ parties: [process] });
+const ofLink = ({ from, to }: Record<'from' | 'to', Party>): Trouble => ({ parties: [from, to] });
+const ofPair = ({ between }: { readonly between: readonly Party[] }): Trouble => ({ parties: between });
+const ofAll = (): Trouble => ({ parties: null, isCut: true });
+const end = (): Meaning => 'end';
+
+const meanings: {
+  readonly [Id in keyof Sentences & `line.${string}`]: (params: ParamsOf<Sentences[Id]>) => Meaning;
+} = {
+  'line.killed': ofProcess,
+  'line.poweredOff': ofProcess,
+  'line.exited': ofProcess,
+  'line.paused': ofProcess,
+  'line.resumed': end,
+  'line.clockChanged': ofProcess,
+  'line.disk': (p) => (isDiskRepair(p.fault) ? 'end' : ofProcess(p)),
+  'line.partitioned': ofAll,
+  'line.bridged': ofAll,
+  'line.ring': ofAll,
+  'line.majoritiesRing': ofAll,
+  'line.flapping': (p) => ({ ...ofPair(p), isCut: true }),
+  'line.cut': (p) => ({ ...ofLink(p), isCut: true }),
+  'line.healed': end,
+  'line.portBlocked': (p) => ({ ...ofLink(p), isCut: true }),
+  'line.portOpened': end,
+  'line.nameChanged': (p) => (p.resolves ? 'end' : { parties: null }),
+  'line.awaitsRetransmission': () => null,
+  'line.delayed': (p) => (p.latency === null ? 'end' : ofLink(p)),
+  'line.reset': ofPair,
+  'line.forgotten': ofPair,
+  'line.packetsDropped': (p) => (p.percent === 0 ? 'end' : ofLink(p)),
+  'line.moved': ofProcess,
+  'line.settled': end,
+  'line.linkChanged': () => null,
+};
+
+/** @returns The fault that a line begins, that it ends one, or null. */
+export function troubleIn(line: Line): Meaning {
+  if (line.id === 'line.held') return ofLink(line.params);
+  if (line.id === 'line.released') return 'end';
+  // The id picks the function and the params together, which the compiler cannot follow through the union.
+  return line.id in meanings ? meanings[line.id as keyof typeof meanings](line.params as never) : null;
 }

@@ -1,5 +1,4 @@
 /** One line of a narration: plain data, turned into a sentence when it is shown. */
-import type { DiskFault } from '../../../sim/index.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
 
 /** The `key` lines are a summary; with the `detail` lines it is complete. */
@@ -13,7 +12,3 @@ export type Line = TellingMessage & {
   readonly node: number;
   readonly weight: Weight;
 };
-
-/** @returns Whether a line about a disk says that it works again. */
-export const isDiskRepair = (fault: DiskFault): boolean =>
-  fault.kind === 'repair' || fault.kind === 'free' || (fault.kind === 'slow' && fault.latency === null);

@@ -10,14 +10,14 @@
  *     target kill a follower #1: 2      the server that a word of a step stands for
  */
 import { targetNames } from '../../../model/index.ts';
-import type { DiskOperationKind, FaultKind } from '../../../sim/index.ts';
+import type { DiskOperationKind } from '../../../sim/index.ts';
 import { duration } from '../../text/format.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import { wordProblem } from '../words/wordProblem.ts';
 import { messageTypes } from '../words/messages.ts';
 import { type Cast, clientProcess } from '../resolve/servers.ts';
 import { clip, readTimeFrom } from './time.ts';
-import { faultCatalogue } from '../words/faults.ts';
+import { faultTraits } from '../../../sim/faults/fault.ts';
 
 /** A line that has been read: the value, and the meaning in parts; servers and clients are still numbers of the story. */
 export interface DecisionLine {
@@ -53,10 +53,7 @@ export const channels: readonly string[] = [
 ];
 
 /** The faults that may have words for targets. */
-const targeting: readonly FaultKind[] = [
-  ...new Set(Object.values(faultCatalogue).flatMap(({ takes, kind }) => (takes === 'name' ? [] : [kind]))),
-  'command',
-];
+const targeting = [...Object.keys(faultTraits).filter((kind) => kind !== 'release'), 'disk'];
 
 const PARTY = String.raw`(client )?(0|[1-9]\d{0,2})`;
 const LINE = /^(?<subject>\S.*?) #(?<nth>[1-9]\d{0,8}): ?(?<value>\S.*)$/u;

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
 import { asData } from '../tools/build/asData.ts';
+import { ofVerbs, withoutKeys } from '../tools/build/withoutKeys.ts';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -62,7 +63,7 @@ export default defineConfig({
   base: './',
   publicDir: false,
   resolve: { alias: [{ find: './startWorker.ts', replacement: here('app/oneFile/startWorker.ts') }] },
-  plugins: [asData(), intoOneFile()],
+  plugins: [asData(), withoutKeys(ofVerbs), intoOneFile()],
   build: {
     outDir: here('../dist/page'),
     emptyOutDir: false,

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { asData } from '../tools/build/asData.ts';
+import { ofVerbs, withoutKeys } from '../tools/build/withoutKeys.ts';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -53,10 +54,10 @@ export default defineConfig({
   root: ROOT,
   base: './',
   publicDir: here('app/public'),
-  plugins: [withItsAddress(), asData()],
+  plugins: [withItsAddress(), asData(), withoutKeys(ofVerbs)],
   worker: {
     format: 'es',
-    plugins: () => [asData()],
+    plugins: () => [asData(), withoutKeys(ofVerbs)],
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {

@@ -1,6 +1,6 @@
 /** Verbs about the clients of an ensemble that serves. */
 import { readIntervention } from '../story/intervention/readIntervention.ts';
-import { readSession, sessionOf } from '../story/resolve/resolveClientFaults.ts';
+import { readSession, sessionOf } from '../story/resolve/addressees.ts';
 import { count, duration } from '../text/format.ts';
 import { ScenarioError } from '../text/mistakes/scenarioError.ts';
 import type { Host } from './host.ts';

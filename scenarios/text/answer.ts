@@ -2,6 +2,7 @@
 import { consequences } from '../../model/properties/catalogue.ts';
 import { propertyTitle } from '../../model/properties/titles.ts';
 import { list } from './format.ts';
+import { causes as whatHappens, type FaultName } from './narration/faults.ts';
 
 export interface AddedCause {
   readonly verb: string;
@@ -13,32 +14,9 @@ export interface AddedCause {
 
 function whatOf({ verb, servers }: AddedCause): string {
   const who = list(servers, 'en');
-  const [is, s] = servers.length === 1 && who !== 'all' ? ['is', 's'] : ['are', ''];
-  const texts: Readonly<Record<string, string>> = {
-    partition: `${who} ${is} cut off`,
-    kill: `${who} ${s === '' ? 'crash' : 'crashes'}`,
-    powerOff: `${who} lose${s} power`,
-    restart: `${who} restart${s}`,
-    start: `${who} start${s}`,
-    pause: `${who} ${is} paused`,
-    clock: `the clock of ${who} is wrong`,
-    slowDisk: `the disk of ${who} is slow`,
-    failDisk: `the disk of ${who} fails`,
-    fillDisk: `the disk of ${who} is full`,
-    bridge: `only ${who} reaches all servers`,
-    majoritiesRing: 'each server reaches another majority',
-    cut: `the link between ${who} is cut`,
-    flap: `the link between ${who} flaps`,
-    reset: `the connections between ${who} are reset`,
-    delay: `the link between ${who} is slow`,
-    hold: `a message between ${who} is late`,
-    dropPackets: `packets between ${who} are lost`,
-    disconnect: `client ${who} loses its connection`,
-    isolate: `client ${who} is cut off`,
-    loseRequest: `a request of client ${who} is lost`,
-    loseReply: `a reply to client ${who} is lost`,
-  };
-  return texts[verb] ?? `"${verb} ${who}" happens`;
+  if (!Object.hasOwn(whatHappens, verb)) return `"${verb} ${who}" happens`;
+  const cause = whatHappens[verb as FaultName];
+  return servers.length === 1 && who !== 'all' ? cause(who, 'is', 's') : cause(who, 'are', '');
 }
 
 function whenOf({ after, before }: AddedCause): string {

@@ -16,7 +16,7 @@ import { doVerb } from '../../scenarios/live/doVerb.ts';
 import { Host } from '../../scenarios/live/host.ts';
 import { servingStory } from '../../scenarios/live/servingStory.ts';
 import { RunRecorder, storyOfRun } from '../../scenarios/search/programs/runRecorder.ts';
-import { readSession } from '../../scenarios/story/resolve/resolveClientFaults.ts';
+import { readSession } from '../../scenarios/story/resolve/addressees.ts';
 import { requestFrame, connectRequestFrame, NEW_SESSION } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
 import { readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
-import { moments, verbs } from '../../scenarios/story/words/vocabulary.ts';
+import { moments } from '../../scenarios/story/words/vocabulary.ts';
 
 const documents = [
   'README.md',
@@ -95,9 +95,9 @@ describe('docs/stories.md', () => {
     expect(isOk).toBe(true);
   });
 
-  it('shows every moment and every verb', () => {
+  it('shows every moment', () => {
     const story = block('yaml');
-    for (const word of [...moments, ...verbs]) expect(story, word).toMatch(new RegExp(`[{ ]${word}: `));
+    for (const word of moments) expect(story, word).toMatch(new RegExp(`[{ ]${word}: `));
   });
 
   it('shows code that runs as it stands', () => {

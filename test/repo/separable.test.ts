@@ -78,8 +78,8 @@ describe('what a bundler takes from scenarios', () => {
       files,
       /^scenarios\/(search|analysis|story\/link|story\/builtIn\/(?!load|generated\/contents))/,
       /^scenarios\/text\/(?!(format|property|suggest|mistakes\/(scenarioError|wrongArgument))\.ts$)/,
-      // The shapes against which built-in stories are checked.
-      /^scenarios\/story\/shape\/\w*[sS]hape\.ts$/,
+      // The validator. The records of verbs bring only the shapes of their own fields.
+      /^scenarios\/story\/shape\/(?!latency)\w+Shape\.ts$/,
       // The texts of bugs.
       /^model\/bugs\/(of|texts)/,
       // The descriptions of events and messages.

@@ -16,6 +16,7 @@ import type { FrontEnd } from '../../scenarios/text/mistakes/interventions.ts';
 import { Host } from '../../scenarios/live/host.ts';
 import { commandIn } from '../../viz/experiment/console/command.ts';
 import { typed } from '../shell/typed.ts';
+import { faultRecords, faultVerbs, isFaultVerb } from '../../scenarios/story/verbs/faults.ts';
 
 const story: Scenario = {
   zablab: 1,
@@ -68,20 +69,7 @@ const ALL = ['do', 'serve', 'shell', 'console'] as const;
 
 /** Commas separate samples, and semicolons the lines of one. */
 const works: readonly (readonly [readonly FrontEnd[], string])[] = [
-  [
-    ALL,
-    'kill 2, powerOff 2, restart 2, start 2, pause 2; resume 2, clock 2 rate 2, newAddress 2, lag 2 1s, settle all',
-  ],
-  [
-    ALL,
-    'cut 1-2; heal, partition 1,3|2; heal all, delay 1-2 5ms; slow 1 5ms, flap 1-2 down 1s up 1s, bridge 3',
-  ],
-  [
-    ALL,
-    'ring all; majoritiesRing all, reset 1-2; forget 1-2; dropPackets 1-2 5, hold 1>2; letGo held, expire all',
-  ],
-  [ALL, 'blockPort 2 quorum; loseName 2; restoreName 2'],
-  [ALL, 'slowDisk 2 5ms; failDisk 2; repairDisk 2, fillDisk 2; freeDisk 2, flipByte 2 record 0; loseDisk 2'],
+  [ALL, 'pause 2; resume 2, cut 1-2; heal, partition 1,3|2; heal all, hold 1>2; letGo held'],
   [ALL, 'create -s /; set / x; delete /a, get -w /; ls /; stat /, sync /; addWatch /; close'],
   [ALL, 'reconfig -remove 1'],
   [ALL, 'write 1 /a=1, read 1 /a, children /, exists /a'],
@@ -100,11 +88,17 @@ const works: readonly (readonly [readonly FrontEnd[], string])[] = [
   [['shell'], 'removewatches /a, setAcl /a auth::r, setquota -n 1 /a, version, whoami'],
   [['shell'], 'get -s /a, ls2 /a, set -b /a /w=='],
 ];
-const samples = works.flatMap(([where, text]) => text.split(', ').map((lines) => ({ where, lines })));
+const listed = works.flatMap(([where, text]) => text.split(', ').map((lines) => ({ where, lines })));
+const names = listed.flatMap(({ lines }) => lines.split('; ').map((line) => line.split(' ')[0]));
+const samples = [
+  ...listed,
+  ...faultVerbs
+    .filter((verb) => !names.includes(verb))
+    .map((verb) => ({ where: ALL as readonly FrontEnd[], lines: `${verb} ${faultRecords[verb].example}` })),
+];
 
 it('has a sample of each verb', () => {
-  const names = samples.flatMap(({ lines }) => lines.split('; ').map((line) => line.split(' ')[0]));
-  expect(namesOf(verbTable).filter((name) => !names.includes(name))).toEqual([]);
+  expect(namesOf(verbTable).filter((name) => !names.includes(name) && !isFaultVerb(name))).toEqual([]);
 });
 
 describe.each(ALL)('%s', (frontEnd) => {

@@ -10,8 +10,8 @@ const disk = (fault: Extract<Fault, { kind: 'disk' }>['disk']): Fault => ({
   disk: fault,
 });
 
-/** 4 is a client. */
-const faults: { readonly [Some in FaultKind]: readonly Extract<Fault, { readonly kind: Some }>[] } = {
+/** 4 is a client. `verbs.test.ts` narrates the example of each verb; these are the other branches. */
+const faults: { readonly [Some in FaultKind]?: readonly Extract<Fault, { readonly kind: Some }>[] } = {
   start: [{ kind: 'start', process: 1 }],
   kill: [{ kind: 'kill', process: 1 }],
   powerOff: [{ kind: 'powerOff', process: 1, unsynced: 'lost' }],

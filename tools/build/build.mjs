@@ -15,6 +15,7 @@ const SETTINGS = [
   'package-lock.json',
   'tsconfig.base.json',
   'tools/build/asData.ts',
+  'tools/build/withoutKeys.ts',
   'tools/build/build.mjs',
   'tools/build/finishBuild.mjs',
 ];

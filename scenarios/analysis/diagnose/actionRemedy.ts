@@ -3,7 +3,7 @@ import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
-import { clientIn, isService, numberOf } from '../../story/resolve/clients.ts';
+import { clientIn, isService } from '../../story/resolve/clients.ts';
 import { clientNumber } from '../../run/narration/processes.ts';
 import { beginRun } from '../../run/run.ts';
 import { establishedLeader } from '../../run/serverFacts.ts';
@@ -12,6 +12,7 @@ import type { Action } from '../../text/remedies.ts';
 import { longestWait } from './findCause.ts';
 import { expiredIn } from './problems.ts';
 import { type Change, changed, LOOP_EVENTS, type Tried, type Trials } from './trials.ts';
+import { numberOf } from '../../story/resolve/servers.ts';
 
 type ActionChange = Change & { readonly kind: 'action'; readonly action: Action };
 

@@ -11,6 +11,7 @@ import type { Line } from './line.ts';
 import type { Party } from '../../text/narration/words.ts';
 import type { Narration, Narrated } from './narration.ts';
 import { partyOf } from './processes.ts';
+import { hasUnresolved } from '../../../sim/faults/targets.ts';
 
 export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narrated {
   const fault = data as Fault;
@@ -21,6 +22,7 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
     party(other),
   ];
   if (hasNoTarget(fault)) return null;
+  if ('process' in fault) return narrateOfProcess(fault, party(fault.process));
   switch (fault.kind) {
     case 'partition':
       return ['key', { id: 'line.partitioned', params: { sides: fault.sides.map(parties) } }];
@@ -68,20 +70,25 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
       const params = { from: party(from), to: party(to), ways, percent: lossPpm / 10_000 };
       return ['key', { id: 'line.packetsDropped', params }];
     }
+    case 'hold':
+    case 'release':
+      return null; // It has its line when it takes effect.
+    default:
+      return assertNever(fault);
+  }
+}
+
+function narrateOfProcess(fault: Extract<Fault, { readonly process: Target }>, process: Party): Narrated {
+  switch (fault.kind) {
     case 'move':
-      return ['key', { id: 'line.moved', params: { process: party(fault.process) } }];
+      return ['key', { id: 'line.moved', params: { process } }];
     case 'name':
       return [
         'key',
-        {
-          id: 'line.nameChanged',
-          params: { process: party(fault.process), resolves: fault.hiddenFrom.length === 0 },
-        },
+        { id: 'line.nameChanged', params: { process, resolves: fault.hiddenFrom.length === 0 } },
       ];
-    case 'hold':
-    case 'release':
     case 'command':
-      return null; // It has its line when it takes effect.
+      return null;
     case 'start':
     case 'kill':
     case 'powerOff':
@@ -90,28 +97,16 @@ export function narrateFault({ scenario }: Narration, { data }: TraceRow): Narra
     case 'resume':
     case 'clock':
     case 'disk':
-      return ['detail', { id: 'line.step', params: { verb: fault.kind, process: party(fault.process) } }];
+      return ['detail', { id: 'line.step', params: { verb: fault.kind, process } }];
     default:
       return assertNever(fault);
   }
 }
 
+/** A fault of a group of servers still acts on those that it finds. */
 function hasNoTarget(fault: Fault): boolean {
-  switch (fault.kind) {
-    case 'cut':
-    case 'delay':
-    case 'loss':
-      return typeof fault.from === 'string' || typeof fault.to === 'string';
-    case 'move':
-      return typeof fault.process === 'string';
-    case 'heal':
-    case 'reset':
-    case 'forget':
-    case 'flap':
-      return fault.between !== 'all' && fault.between.some((target) => typeof target === 'string');
-    default:
-      return false;
-  }
+  const isOfLink = 'from' in fault || 'between' in fault;
+  return (isOfLink || fault.kind === 'move') && hasUnresolved(fault);
 }
 
 /** A fault that a line begins. */

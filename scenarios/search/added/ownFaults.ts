@@ -3,6 +3,7 @@ import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { knownUs } from '../shrink/moments.ts';
 import { actionIn, verbOf } from '../shrink/parts.ts';
+import { endsOf } from '../../story/verbs/faults.ts';
 
 export interface OwnFault {
   readonly family: string;
@@ -10,13 +11,11 @@ export interface OwnFault {
   readonly toMs: number;
 }
 
-const CUTS = ['partition', 'cut', 'bridge', 'ring', 'majoritiesRing', 'flap'];
-const STOPS = ['kill', 'powerOff', 'restart', 'failDisk', 'fillDisk'];
-
-/** @returns What the end of an added fault undoes. */
-export function familiesOf(step: AuthoredStep): readonly string[] {
+/** @returns What the end of a fault undoes: all cuts, all that stops a server, or faults of the same verb. */
+export function familyOf(step: AuthoredStep): string {
   const verb = verbOf(step);
-  return CUTS.includes(verb) ? ['cut'] : STOPS.includes(verb) ? [verb, 'stop'] : [verb];
+  if (verb === 'restart' || endsOf(verb).includes('restart')) return 'stop';
+  return verb !== 'isolate' && endsOf(verb).includes('heal') ? 'cut' : verb;
 }
 
 export const lastingMsOf = (step: AuthoredStep): number =>
@@ -25,8 +24,8 @@ export const lastingMsOf = (step: AuthoredStep): number =>
 /** @param steps - Without `then`. */
 export const ownFaultsIn = (steps: readonly AuthoredStep[]): readonly OwnFault[] =>
   steps.flatMap((step, index): readonly OwnFault[] => {
+    if (!mayBeEnded(step)) return [];
     const family = familyOf(step);
-    if (family === null) return [];
     const us = knownUs(step);
     if (us === null) return [{ family, fromMs: 0, toMs: Number.POSITIVE_INFINITY }];
     const end = family === 'cut' ? 'heal' : family === 'stop' ? 'start' : null;
@@ -38,14 +37,13 @@ export const ownFaultsIn = (steps: readonly AuthoredStep[]): readonly OwnFault[]
     return [{ family, fromMs: us / 1_000, toMs: toUs / 1_000 }];
   });
 
-function familyOf(step: AuthoredStep): string | null {
+/** A held message has a name of its own. */
+function mayBeEnded(step: AuthoredStep): boolean {
   const verb = verbOf(step);
-  if (CUTS.includes(verb)) return 'cut';
-  if (['delay', 'dropPackets', 'pause', 'clock', 'slowDisk', 'failDisk', 'fillDisk'].includes(verb))
-    return verb;
-  if (verb !== 'kill' && verb !== 'powerOff') return null;
+  if (verb === 'hold' || endsOf(verb).length === 0) return verb === 'clock';
+  if (familyOf(step) !== 'stop') return true;
   // Which server is down, and when, is otherwise the same in each run, and added faults avoid it.
   const isCertain =
     'at' in step && [actionIn(step)[verb]].flat().every((one) => typeof one === 'number' || one === 'all');
-  return isCertain ? null : 'stop';
+  return !isCertain;
 }

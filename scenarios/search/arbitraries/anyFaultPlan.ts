@@ -5,12 +5,12 @@
 import fc from 'fast-check';
 import { checkOptions, isInteger, isListOf, isOneOf, type OptionRules } from '../../run/options.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { AuthoredFault, AuthoredStep, AuthoredTarget } from '../../story/authored/authoredStep.ts';
 import { anyMoment } from './anyMoment.ts';
-import type { FaultVerb } from '../../story/words/faults.ts';
+import { type FaultVerb, takes } from '../../story/verbs/faults.ts';
+import { choicesFrom, type Drawable, drawFault, formsOf, otherVerbs } from '../drawFault.ts';
 
-/** The kinds of faults that are drawn, mildest first. */
-export const faultWords = [
+const MILDEST_FIRST = [
   'reset',
   'dropPackets',
   'cut',
@@ -30,7 +30,10 @@ export const faultWords = [
   'failDisk',
 ] as const satisfies readonly FaultVerb[];
 
-export type FaultWord = (typeof faultWords)[number];
+export type FaultWord = FaultVerb;
+
+/** The kinds of faults that are drawn. */
+export const faultWords: readonly FaultWord[] = [...MILDEST_FIRST, ...otherVerbs('servers', MILDEST_FIRST)];
 
 export interface FaultPlanConstraints {
   /** Server ids, 1 to 255; `[1, 2, 3]` by default. */
@@ -60,11 +63,14 @@ export const planRules: OptionRules<FaultPlanConstraints> = {
 };
 
 /** Whether one of the kinds, by default of all, can be drawn among this many servers. */
-export function isPossible(servers: number, kinds?: readonly FaultWord[]): boolean {
-  if (kinds === undefined) return true;
-  const faults = faultsAmong(Array.from({ length: servers }, (_, index) => index + 1));
-  return kinds.some((word) => faults[word] !== null);
-}
+export const isPossible = (servers: number, kinds?: readonly FaultWord[]): boolean =>
+  kinds === undefined || formsAmong(servers, kinds).length > 0;
+
+/** A bridge or a ring needs three servers. */
+const formsAmong = (servers: number, kinds: readonly FaultWord[]): readonly Drawable[] =>
+  kinds
+    .flatMap(formsOf)
+    .filter(({ verb, isOfLinks }) => !isOfLinks || servers >= (takes(verb, 'server', 'members') ? 3 : 2));
 
 /** @throws ScenarioError if each of the kinds needs more servers. */
 export function requirePossible(of: string, servers: number, kinds?: readonly FaultWord[]): void {
@@ -86,82 +92,31 @@ export function planOf({
   faultsMax = 12,
   busyMs = 10_000,
 }: FaultPlanConstraints): fc.Arbitrary<AuthoredStep[]> {
-  const faults = faultsAmong(ids);
-  const possible = kinds.map((word) => faults[word]).filter((fault) => fault !== null);
+  const possible = formsAmong(ids.length, kinds).map((drawable) => anyFault(drawable, ids));
   if (possible.length === 0) return fc.constant([]);
-  const step = fc
-    .tuple(anyMoment({ ids, busyMs }), fc.oneof({ withCrossShrink: true }, ...possible))
-    .map(([moment, fault]): AuthoredStep => ({ ...moment, ...fault, optional: true }));
-  return fc.array(step, { maxLength: faultsMax });
+  const step = fc.tuple(anyMoment({ ids, busyMs }), fc.oneof({ withCrossShrink: true }, ...possible));
+  return fc
+    .array(step, { maxLength: faultsMax })
+    .map((steps) =>
+      steps.map(([moment, fault], number): AuthoredStep => ({ ...moment, ...fault(number), optional: true })),
+    );
 }
 
-/** How long a fault lasts. */
-const lasting = fc
-  .constantFrom(100, 300, 1_000, 2_000, 5_000)
-  .chain((ms) => fc.constantFrom(`${ms}ms`, `${ms + 50}ms`));
+const LASTING_MS = [100, 150, 300, 350, 1_000, 1_050, 2_000, 2_050, 5_000, 5_050];
 
-/** @returns The arbitrary of each kind; null if there are too few servers for it. */
-function faultsAmong(ids: readonly number[]): Record<FaultWord, fc.Arbitrary<AuthoredFault> | null> {
-  const id = fc.constantFrom(...ids);
-  const target = fc.oneof(
-    { arbitrary: id, weight: 3 },
-    { arbitrary: fc.constantFrom('leader' as const, 'a follower' as const), weight: 1 },
-  );
-  const link =
-    ids.length < 2
-      ? null
-      : fc
-          .shuffledSubarray([...ids], { minLength: 2, maxLength: 2 })
-          .map(([a = 0, b = 0]) => [a, b] as const);
-  const onLink = (of: (pair: readonly [number, number]) => fc.Arbitrary<AuthoredFault>) =>
-    link === null ? null : link.chain(of);
-  const fromThree = (arbitrary: fc.Arbitrary<AuthoredFault>) => (ids.length < 3 ? null : arbitrary);
-  return {
-    reset: onLink((pair) => fc.constant({ reset: pair })),
-    dropPackets: onLink((pair) =>
-      fc.record({ dropPackets: fc.constant(pair), percent: fc.constantFrom(1, 10, 50), for: lasting }),
-    ),
-    forget: onLink((pair) => fc.constant({ forget: pair })),
-    newAddress: fc.record({ newAddress: id }),
-    cut: onLink((pair) =>
-      fc.record({ cut: fc.constant(pair), ways: fc.constantFrom('both' as const, 'one'), for: lasting }),
-    ),
-    partition:
-      ids.length < 2
-        ? null
-        : fc
-            .tuple(fc.subarray([...ids], { minLength: 1, maxLength: ids.length - 1 }), lasting)
-            .map(([side, time]) => ({
-              partition: [side, ids.filter((other) => !side.includes(other))],
-              for: time,
-            })),
-    ring: fromThree(fc.record({ ring: fc.constant('all' as const), for: lasting })),
-    bridge: fromThree(fc.record({ bridge: id, among: fc.constant('all' as const), for: lasting })),
-    flap: onLink((pair) =>
-      fc.record({
-        flap: fc.constant(pair),
-        down: fc.constantFrom('100ms', '400ms'),
-        up: fc.constantFrom('100ms', '400ms'),
-        for: lasting,
-      }),
-    ),
-    delay: onLink((pair) =>
-      fc.record({ delay: fc.constant(pair), latency: fc.constantFrom('5ms', '1ms..30ms'), for: lasting }),
-    ),
-    pause: fc.record({ pause: id, for: lasting }),
-    clock: fc.record({ clock: id, rate: fc.constantFrom(1.05, 1.5) }),
-    restart: fc.record({ restart: target }),
-    kill: fc.record({ kill: id, for: lasting }),
-    powerOff: fc.record({
-      powerOff: id,
-      unsynced: fc.constantFrom('lost' as const, 'prefix', 'torn'),
-      for: lasting,
-    }),
-    slowDisk: fc.record({ slowDisk: id, latency: fc.constantFrom('5ms', '5ms..40ms'), for: lasting }),
-    failDisk: fc.record({
-      failDisk: id,
-      operations: fc.constantFrom('sync' as const, 'append', 'save', 'write').map((operation) => [operation]),
-      failures: fc.integer({ min: 1, max: 3 }),
-    }),
-  };
+/** fast-check draws the numbers from which the record of the verb makes its choices, and shrinks them towards 0. */
+function anyFault(
+  drawable: Drawable,
+  ids: readonly number[],
+): fc.Arbitrary<(number: number) => AuthoredFault> {
+  const range = Math.max(60, ids.length);
+  const length = 4 + 2 * Math.min(ids.length, 9);
+  const roles: readonly AuthoredTarget[] = drawable.verb === 'restart' ? ['leader', 'a follower'] : [];
+  return fc.array(fc.nat(range - 1), { minLength: length, maxLength: length }).map((numbers) => (number) => {
+    let used = 0;
+    const choices = choicesFrom((bound) => Math.floor(((numbers[used++ % length] ?? 0) * bound) / range));
+    const server = (): AuthoredTarget => choices.pick([...ids, ...roles]);
+    const lasting = () => ({ for: `${Math.min(choices.pick(LASTING_MS), drawable.msMax ?? Infinity)}ms` });
+    return drawFault(drawable, { choices, ids, number, server, servers: server, lasting })[0];
+  });
 }

@@ -4,9 +4,12 @@ import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { readTimeFrom } from '../../story/syntax/time.ts';
 import { writeTrigger } from '../../story/syntax/triggerText.ts';
 import type { Site } from './sites.ts';
+import type { FaultVerb } from '../../story/verbs/faults.ts';
+import { choicesFrom, drawFault, formsOf, otherVerbs } from '../drawFault.ts';
+import type { clientFaultVerbs } from '../../story/verbs/clientFaults.ts';
 
-/** In the order in which they are tried: the first ones find the most. */
-export const faultKinds = [
+/** In the order in which they are tried: the first ones find the most. Four of them are situations, and not verbs. */
+const FIRST = [
   'loseReply',
   'commitLate',
   'staleRead',
@@ -18,7 +21,12 @@ export const faultKinds = [
   'outage',
 ] as const;
 
-export type FaultKind = (typeof faultKinds)[number];
+export type FaultKind = (typeof FIRST)[number] | Exclude<keyof typeof clientFaultVerbs, 'moveClient'>;
+
+export const faultKinds: readonly FaultKind[] = [
+  ...FIRST,
+  ...(otherVerbs('clients', FIRST) as readonly FaultKind[]),
+];
 
 export const needsSeveralServers = (kind: FaultKind): boolean =>
   kind === 'commitLate' || kind === 'staleRead' || kind === 'lostLeader';
@@ -59,26 +67,30 @@ function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredSt
   const { trigger, client, isWrite, hasCompany, isLast, isHeld } = site;
   const at = { at: '0s', on: writeTrigger(trigger) } as const;
   const after = { at: '0s', on: writeTrigger({ ...trigger, at: 'reply' }) } as const;
-  const cutOff = { ...after, isolate: 'any', refuse: true, for: CUT_OFF } as const;
+  /** The first form of a verb, at the moment at which it aims. */
+  const plain = (verb: FaultVerb, more: { readonly expires?: true } = {}): readonly AuthoredStep[] | null => {
+    const [drawable] = formsOf(verb);
+    const { aim = 'request' } = drawable ?? {};
+    const isAfter = aim === 'reply' || aim === 'either';
+    // After the last request a fault would only lose the `close`.
+    if (drawable === undefined || (aim === 'write' && !isWrite) || (isAfter && isLast)) return null;
+    const [fault] = drawFault(drawable, {
+      choices: choicesFrom(() => 0),
+      ids: [],
+      lasting: () => ({ for: CUT_OFF }),
+    });
+    return [{ ...(isAfter ? after : at), ...fault, ...more }];
+  };
   switch (kind) {
-    case 'loseReply':
-      return isWrite ? [{ ...at, loseReply: 'any' }] : null;
-    case 'commitLate':
-      return isWrite ? [{ ...at, commitLate: 'any' }] : null;
     case 'staleRead': {
       // The server of the writer is up to date, so it should have no other client.
       const apart = leader === null ? [] : [{ at: '0s', moveClient: client, to: leader } as const];
       return isWrite && hasCompany ? [...apart, { ...at, lag: 'all', upTo: LAG, for: LAG }] : null;
     }
-    case 'loseRequest':
-      return [{ ...at, loseRequest: 'any' }];
-    // After the last request these three would only lose the `close`.
-    case 'disconnect':
-      return isLast ? null : [{ ...after, disconnect: 'any' }];
     case 'isolate':
-      return isLast || !hasCompany ? null : [cutOff];
+      return hasCompany ? plain(kind) : null;
     case 'expire':
-      return isLast ? null : [{ ...cutOff, expires: true }];
+      return plain('isolate', { expires: true });
     case 'lostLeader':
       if (!(isWrite || (isHeld && !isLast))) return null;
       return [{ ...(isWrite ? at : after), kill: 'leader', for: CUT_OFF }];
@@ -86,6 +98,8 @@ function stepsOf(kind: FaultKind, site: Site, stage: Stage): readonly AuthoredSt
     case 'outage':
       if (isLast || !isHeld || trigger.nth > EARLY_NTH_MAX) return null;
       return [{ ...after, kill: 'all', for: timeText(outageMsOf(stage)) }];
+    default:
+      return plain(kind);
   }
 }
 

@@ -4,9 +4,15 @@ import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { clientIn, isService } from '../../story/resolve/clients.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { ms } from './disturbances/context.ts';
+import { faultRecords } from '../../story/verbs/faults.ts';
+import { drawables, drawFault } from '../drawFault.ts';
 
 /** Of 100 runs whose clients have sessions. */
 const SHARE = 20;
+
+const all = drawables({ loseReply: 7, loseRequest: 3, disconnect: 1, isolate: 1, commitLate: 0 }, 'clients');
+const atAnyTime = all.filter(({ aim }) => aim === 'reply' || aim === 'either');
+const atWrites = all.filter((drawable) => !atAnyTime.includes(drawable));
 
 /** A stream of its own, so that the other runs stay as they are. @param endMs - All faults are over by then. */
 export function drawLostConnections(
@@ -24,10 +30,13 @@ export function drawLostConnections(
   return Array.from({ length: choices.between(1, 4) }, (): AuthoredStep => {
     const { client, atMs, isWrite } = choices.pick(asking);
     const [before, during] = [ms(atMs - 1), ms(atMs + choices.below(10))];
-    if (isWrite && choices.chance(70))
-      return choices.chance(70) ? { at: before, loseReply: client } : { at: before, loseRequest: client };
-    if (choices.chance(50)) return { at: during, disconnect: client };
-    const forMs = choices.between(1, Math.min(endMs - atMs - 10, choices.pick([300, 3_000, 12_000])));
-    return { at: during, isolate: client, ...(choices.chance(50) && { refuse: true }), for: ms(forMs) };
+    const isAtWrite = isWrite && choices.chance(70);
+    const drawable = choices.pick(isAtWrite ? atWrites : atAnyTime);
+    const forMs =
+      faultRecords[drawable.verb].end === null
+        ? 0
+        : choices.between(1, Math.min(endMs - atMs - 10, choices.pick([300, 3_000, 12_000])));
+    const [fault] = drawFault(drawable, { choices, ids: [], client, lasting: () => ({ for: ms(forMs) }) });
+    return { at: isAtWrite ? before : during, ...fault };
   });
 }

@@ -46,7 +46,9 @@ function drawProgram(options: ClientsOptions, seed: string): Drawn {
   // Before the faults of clients are added: they name clients of the program, which the story lacks.
   const story = settings === undefined ? plain : applySettings(plain, settings);
   const ids = listServers(drawn.ensemble).map(({ id }) => id);
-  const ofClients = hasAllKinds(seed) ? [] : drawClientFaults(new RandomChoices(seed, 'client faults'), ids);
+  const ofClients = hasAllKinds(seed)
+    ? []
+    : drawClientFaults(new RandomChoices(seed, 'client faults'), ids, 'first');
   return {
     story: { ...story, steps: [...(story.steps ?? []), ...ofClients] },
     kept: 1,

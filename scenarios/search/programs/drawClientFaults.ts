@@ -1,40 +1,36 @@
 /** Faults of single clients of a program, each at one of its requests. */
 import type { RandomChoices } from '../../run/randomChoices.ts';
-import type { AuthoredFault, AuthoredStep } from '../../story/authored/authoredStep.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { ordinal } from '../../text/format.ts';
+import { drawables, drawFault } from '../drawFault.ts';
 
 /** How many requests of one kind a program may make. */
 const REQUESTS = [2, 5, 12, 30] as const;
 
+const SHARES = { loseRequest: 1, loseReply: 2, commitLate: 1, disconnect: 1, isolate: 1 };
+
+const OPERATIONS = {
+  write: ['write', 'write', 'create', 'delete', 'multi'],
+  request: ['write', 'read'],
+  reply: ['request'],
+  either: ['request'],
+};
+
+/** @param verbs - `first`: only those that the seeds of the profile `clients` mean. */
 export function drawClientFaults(
   choices: RandomChoices,
-  servers: readonly number[],
+  ids: readonly number[],
+  verbs: 'first' | 'all',
 ): readonly AuthoredStep[] {
   const most = choices.pick(REQUESTS);
-  const at = (operations: readonly string[], prefix = '') =>
-    ({ at: '0s', on: `${prefix}${ordinal(choices.between(1, most))} ${choices.pick(operations)}` }) as const;
-  const writes = ['write', 'write', 'create', 'delete', 'multi'];
+  const possible = drawables(SHARES, verbs === 'all' ? 'clients' : undefined);
+  // Sessions of programs last 4 s by default.
+  const lasting = () => ({ for: `${choices.between(100, 9_000)}ms` });
   return Array.from({ length: choices.pick([0, 0, 1, 2, 4]) }, (): AuthoredStep => {
-    switch (choices.below(6)) {
-      case 0:
-        return { ...at(['write', 'read']), loseRequest: 'any' };
-      case 1:
-      case 2:
-        return { ...at(writes), loseReply: 'any' };
-      case 3:
-        return { ...at(writes), commitLate: 'any' };
-      case 4:
-        return { ...at(['request'], 'reply to '), disconnect: 'any' };
-      default:
-        return { ...at(['request'], choices.pick(['', 'reply to '])), ...drawIsolation(choices, servers) };
-    }
+    const drawable = choices.pick(possible);
+    const { aim = 'request' } = drawable;
+    const isReply = aim === 'reply' || (aim === 'either' && choices.pick([false, true]));
+    const on = `${isReply ? 'reply to ' : ''}${ordinal(choices.between(1, most))} ${choices.pick(OPERATIONS[aim])}`;
+    return { at: '0s', on, ...drawFault(drawable, { choices, ids, lasting })[0] };
   });
 }
-
-/** Sessions of programs last 4 s by default. */
-const drawIsolation = (choices: RandomChoices, servers: readonly number[]): AuthoredFault => ({
-  isolate: 'any',
-  ...(servers.length > 2 && choices.chance(30) && { with: choices.pick(servers) }),
-  ...(choices.chance(50) && { refuse: true }),
-  for: `${choices.between(100, 9_000)}ms`,
-});

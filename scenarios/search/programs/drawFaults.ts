@@ -34,7 +34,7 @@ export function withAllKinds(story: Scenario, timeline: Timeline, seed: string):
   const stepsMs = timeline.stepsMs.map((atMs) => Math.max(atMs, FIRST_MS));
   const faults = drawAddedFaults({ ...timeline, stepsMs, endMs, timeoutsMs: TIMEOUTS_MS }, choices);
   const pauses = choices.chance(30) ? [drawPause(choices, `${choices.between(FIRST_MS, endMs)}ms`)] : [];
-  const ofClients = drawClientFaults(new RandomChoices(seed, 'client faults'), timeline.ids);
+  const ofClients = drawClientFaults(new RandomChoices(seed, 'client faults'), timeline.ids, 'all');
   const added = [...faults.flatMap(({ steps }) => steps), ...pauses, ...ofClients];
   return { ...story, seed, steps: [...story.steps, ...added] };
 }

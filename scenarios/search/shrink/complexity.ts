@@ -10,73 +10,13 @@ import { micros } from '../../story/syntax/latencyText.ts';
 import { readOccurrence } from '../../story/syntax/occurrence.ts';
 import type { AuthoredLatency, Scenario } from '../../story/authored/scenario.ts';
 import { listServers } from '../../story/resolve/listServers.ts';
-import { actionIn, type Verb, verbOf } from './parts.ts';
+import { verbRecords } from '../../story/verbs/all.ts';
+import { actionIn, verbOf } from './parts.ts';
 
 const STEP = 1_000;
 const SERVER = 300;
 
-/** What a verb adds to the complexity of a step. */
-const VERBS: Readonly<Record<Verb, number>> = {
-  start: 0,
-  write: 0,
-  kill: 1,
-  heal: 1,
-  settle: 1,
-  read: 2,
-  open: 2,
-  close: 2,
-  cut: 3,
-  reset: 3,
-  restart: 3,
-  pause: 3,
-  resume: 3,
-  sync: 4,
-  create: 2,
-  set: 2,
-  delete: 2,
-  get: 2,
-  children: 2,
-  exists: 2,
-  multi: 3,
-  watch: 2,
-  reconfig: 4,
-  closeSession: 2,
-  killClient: 2,
-  pauseClient: 3,
-  loseDisk: 4,
-  letGo: 4,
-  powerOff: 6,
-  partition: 8,
-  slowDisk: 9,
-  repairDisk: 9,
-  freeDisk: 9,
-  fillDisk: 10,
-  failDisk: 10,
-  flipByte: 10,
-  hold: 12,
-  forget: 8,
-  newAddress: 8,
-  blockPort: 12,
-  loseName: 12,
-  restoreName: 9,
-  expire: 8,
-  disconnect: 2,
-  loseRequest: 3,
-  loseReply: 4,
-  moveClient: 4,
-  isolate: 6,
-  commitLate: 8,
-  lag: 8,
-  delay: 14,
-  slow: 15,
-  dropPackets: 15,
-  clock: 16,
-  bridge: 25,
-  ring: 30,
-  majoritiesRing: 35,
-  flap: 40,
-  expect: 50,
-};
+const EXPECTATION = 50;
 
 /** @returns A number above 0. Of two stories that show the same, the one with the lower number is better. */
 export const complexityOf = (story: Scenario): number =>
@@ -88,7 +28,9 @@ function stepsComplexity(steps: readonly AuthoredStep[]): number {
   for (const step of steps) {
     // A reader has to think of a repeated step as often as it happens.
     const times = 'every' in step ? step.times : 1;
-    sum += times * STEP + VERBS[verbOf(step)] + momentComplexity(step) + actionComplexity(step);
+    const verb = verbOf(step);
+    const weight = verb === 'expect' ? EXPECTATION : verbRecords[verb].weight;
+    sum += times * STEP + weight + momentComplexity(step) + actionComplexity(step);
     if (!('at' in step)) continue;
     const us = micros(step.at);
     if (us < latestUs) sum += 2; // Read out of its turn.

@@ -9,7 +9,7 @@ import { knownUs } from './moments.ts';
 import { actionIn, changed, momentIn, stepOf, verbOf, withSteps } from './parts.ts';
 import type { Search, Trying } from './search.ts';
 import type { ObservedRun } from './observedRun.ts';
-import { endsOf, takes } from '../../story/words/faults.ts';
+import { endsOf, takes } from '../../story/verbs/faults.ts';
 
 export function* mergeSteps(search: Search): Trying {
   yield* mergeStarts(search);

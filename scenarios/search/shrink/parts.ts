@@ -5,7 +5,7 @@
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { AuthoredEnsemble, AuthoredServerList } from '../../story/authored/authoredEnsemble.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { verbs } from '../../story/words/vocabulary.ts';
+import { verbs } from '../../story/verbs/all.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 export type Verb = (typeof verbs)[number];

@@ -6,7 +6,7 @@ import { messageFields } from '../../story/words/messages.ts';
 import { readOccurrence } from '../../story/syntax/occurrence.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf, verbOf } from './parts.ts';
 import { occurrenceText } from './occurrenceText.ts';
-import { takes } from '../../story/words/faults.ts';
+import { takes } from '../../story/verbs/faults.ts';
 
 /** @returns The new id of the server; null if it is removed. */
 export type Renaming = (server: number) => number | null;
@@ -52,14 +52,14 @@ function renamedAction(step: AuthoredStep, rename: Renaming): Fields | null {
   const action = actionIn(step);
   const verb = verbOf(step);
   const object = action[verb];
-  if (takes(verb, 'pair', 'pairOrAll')) {
+  if (takes(verb, 'pair')) {
     if (object === 'all') return action;
     const pair = renamedList(object as readonly unknown[], rename);
     if (pair.length < 2) return null;
     const message = renamedMessage(action['message'], rename);
     return message === null ? null : changed(action, { [verb]: pair, message });
   }
-  if (takes(verb, 'client', 'session')) {
+  if (takes(verb, 'client')) {
     const [site, to] = [action['with'], action['to']].map((targets) => renamedTargets(targets, rename));
     return to === null ? null : changed(action, { with: site ?? undefined, to });
   }

@@ -8,7 +8,7 @@ import { complexityOf } from './complexity.ts';
 import { canonicalText } from './canonical.ts';
 import { changed, verbOf } from './parts.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
-import { endsOf } from '../../story/words/faults.ts';
+import { endsOf } from '../../story/verbs/faults.ts';
 import { removeContradictions } from './removeContradictions.ts';
 import type { ObservedRun } from './observedRun.ts';
 

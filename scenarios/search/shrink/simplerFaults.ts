@@ -8,7 +8,7 @@ import { duration } from '../../text/format.ts';
 import { actionIn, changed, type Fields, momentIn, stepOf, type Verb, verbOf } from './parts.ts';
 import { roundedSpans, smaller } from './roundNumbers.ts';
 import type { ObservedFault } from './observedRun.ts';
-import { type FaultVerb, isFaultVerb, takes } from '../../story/words/faults.ts';
+import { faultRecords, isFaultVerb, takes } from '../../story/verbs/faults.ts';
 
 /**
  * @param happened - The faults that the step caused.
@@ -33,7 +33,9 @@ function* simplerActions(
   const action = actionIn(step);
   const verb = verbOf(step);
   for (const one of withIds(action, verb, happened)) yield [one];
-  yield* plainerVerb(step, action, servers);
+  const { [verb]: object, ...values } = action;
+  if (isFaultVerb(verb))
+    for (const one of faultRecords[verb].simpler(object, values, servers)) yield [changed(one, {})];
   for (const one of fewerTargets(action, verb, servers)) yield [one];
   for (const one of lessSaid(action, verb)) yield [one];
   for (const key of ['for', 'apart', 'down', 'up', 'jump'])
@@ -57,94 +59,11 @@ function* withIds(action: Fields, verb: Verb, happened: readonly ObservedFault[]
     yield { ...action, [verb]: { ...object, through: about } };
 }
 
-/** Simpler faults to try in the place of one. `object` is what follows its verb. */
-type Replacements = (object: unknown, action: Fields, servers: readonly number[]) => readonly Fields[];
-
-const lasting = (fault: Fields, action: Fields): Fields => changed(fault, { for: action['for'] });
-const none: Replacements = () => [];
-const byKill: Replacements = (object) => [{ kill: object }];
-const byRestart: Replacements = (object, action) =>
-  action['for'] === undefined ? [] : [{ restart: object }];
-const byCut: Replacements = (object, action) => [lasting({ cut: object }, action)];
-const byAnyCut: Replacements = (_object, action, servers) =>
-  cutInstead(servers).map((fault) => lasting(fault, action));
-
-const replacements: Readonly<Record<FaultVerb, Replacements>> = {
-  kill: byRestart,
-  powerOff: (object, action, servers) => [
-    lasting({ kill: object }, action),
-    ...byRestart(object, action, servers),
-    changed(action, { unsynced: undefined }),
-    changed(action, { unsynced: 'prefix' }),
-  ],
-  restart: (object) => [{ kill: object }, { kill: object, for: '1s' }, { kill: object, for: '100ms' }],
-  cut: (_object, action) => (action['ways'] === 'one' ? [changed(action, { ways: undefined })] : []),
-  heal: (object) => (object === 'all' ? [] : [{ heal: 'all' }]),
-  settle: (_object, _action, servers) => [
-    { heal: 'all' },
-    ...servers.map((id) => ({ start: id })),
-    ...servers.map((id) => ({ resume: id })),
-  ],
-  partition: byAnyCut,
-  bridge: byAnyCut,
-  ring: byAnyCut,
-  majoritiesRing: byAnyCut,
-  flap: byCut,
-  hold: byCut,
-  delay: byCut,
-  slow: byAnyCut,
-  expire: none,
-  disconnect: none,
-  moveClient: none,
-  loseRequest: none,
-  loseReply: none,
-  isolate: (object, action) => [changed({ disconnect: object }, { on: action['on'] })],
-  commitLate: (object, action) => [changed({ loseReply: object }, { on: action['on'] })],
-  lag: none,
-  dropPackets: byCut,
-  forget: byCut,
-  failDisk: byKill,
-  fillDisk: byKill,
-  flipByte: byKill,
-  loseDisk: byKill,
-  start: none,
-  pause: none,
-  resume: none,
-  clock: none,
-  newAddress: none,
-  blockPort: byAnyCut,
-  loseName: byAnyCut,
-  restoreName: none,
-  reset: none,
-  letGo: none,
-  slowDisk: none,
-  repairDisk: none,
-  freeDisk: none,
-};
-
-function plainerVerb(
-  step: AuthoredStep,
-  action: Fields,
-  servers: readonly number[],
-): Iterable<readonly Fields[]> {
-  const verb = verbOf(step);
-  return isFaultVerb(verb) ? replacements[verb](action[verb], action, servers).map((fault) => [fault]) : [];
-}
-
-/** A cut of one link, or of one server. */
-function cutInstead(servers: readonly number[]): readonly Fields[] {
-  const links = servers.flatMap((one, index) =>
-    servers.slice(index + 1).map((other) => ({ cut: [one, other] })),
-  );
-  const alone = servers.map((one) => ({ partition: [[one], servers.filter((id) => id !== one)] }));
-  return [...links, ...alone];
-}
-
 /** Fewer of the named servers. */
 function* fewerTargets(action: Fields, verb: Verb, servers: readonly number[]): Iterable<Fields> {
   const object = action[verb];
   const listed = object === 'all' && verb !== 'heal' ? servers : object;
-  const isPair = takes(verb, 'pair', 'pairOrAll');
+  const isPair = takes(verb, 'pair');
   if (Array.isArray(listed) && verb === 'partition') {
     const sides = listed as readonly (readonly unknown[])[];
     // All servers on one of two sides, none on both.

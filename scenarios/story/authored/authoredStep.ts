@@ -1,16 +1,11 @@
 /** The steps of a story, as people write them: one moment and one verb each. */
-import type { NamedRelease } from '../../../model/index.ts';
-import type { DiskOperationKind } from '../../../sim/index.ts';
+import type { FaultRecords } from '../verbs/faults.ts';
+import type { StepsOf } from '../verbs/record.ts';
 import type { AuthoredExpectation } from './authoredExpectation.ts';
 import type { AuthoredService } from './authoredService.ts';
-import type { AuthoredLatency, AuthoredTarget, Time } from './values.ts';
+import type { AuthoredTarget, Time } from './values.ts';
 
-export type { AuthoredTarget } from './values.ts';
-
-/** One or several. */
-export type AuthoredTargets = AuthoredTarget | readonly AuthoredTarget[] | 'all';
-
-type Pair = readonly [AuthoredTarget, AuthoredTarget];
+export type { AuthoredDiskPlace, AuthoredMessage, AuthoredTarget, AuthoredTargets } from './values.ts';
 
 /** When a step happens: exactly one of these forms. */
 type AuthoredMoment =
@@ -38,30 +33,6 @@ export interface AuthoredWhen {
   readonly [field: string]: string | number | boolean | null | undefined;
 }
 
-/** How a process is started; what is left out stays as it was before. */
-interface CommandLine {
-  readonly release?: NamedRelease;
-  readonly startup?: Time;
-  readonly listening?: Time;
-  /** The text of its new `zoo.cfg`, or the id of the server whose first text it gets. */
-  readonly zooCfg?: string | number;
-  /** The servers that its new `zoo.cfg` lists; the rest of it stays. */
-  readonly members?: readonly number[];
-  /** What its file `myid` says. With another number than its own, the server exits. */
-  readonly myid?: number;
-}
-
-/** One port of a server. Its packets are dropped, unless the firewall is to `refuse` them. */
-interface OnePort {
-  readonly port: 'election' | 'quorum';
-  readonly refuse?: boolean;
-}
-
-/** Its number, name or session; `all`; or `any`: the client whose request fires the trigger. */
-type AuthoredClient = number | string;
-
-type Ids = number | readonly number[] | 'all';
-
 /** Which server a client uses, and which client it is: 1 by default. */
 interface Asked {
   /** `any`, the default: the client finds a server by itself, and another when that fails. */
@@ -83,18 +54,6 @@ export interface AuthoredWrite extends Asked, InSession {
   readonly window?: number;
 }
 
-/** Something on a disk: a record of the log, counted from its end (0 is the last), an epoch file, or a snapshot. */
-export type AuthoredDiskPlace =
-  | { readonly record: number }
-  | { readonly cell: 'currentEpoch' | 'acceptedEpoch' | 'updatingEpoch' }
-  | { readonly file: string };
-
-/** A message on its way: its type, and fields that it must have. */
-export interface AuthoredMessage {
-  readonly type: string;
-  readonly [field: string]: string | number | boolean | null | undefined;
-}
-
 /** What clients ask for. */
 export type AuthoredRequest =
   | { readonly write: AuthoredWrite }
@@ -103,123 +62,8 @@ export type AuthoredRequest =
   | { readonly open: Asked }
   | { readonly close: Asked };
 
-/** What happens to processes, and to what lies between them. `for`: how long, until it is undone. */
-export type AuthoredFault =
-  | ({ readonly start: number | readonly number[] | 'all'; readonly apart?: Time } & CommandLine)
-  | { readonly kill: AuthoredTargets; readonly for?: Time }
-  | {
-      readonly powerOff: AuthoredTargets;
-      readonly unsynced?: 'lost' | 'prefix' | 'torn';
-      readonly for?: Time;
-    }
-  | ({ readonly restart: AuthoredTargets } & CommandLine)
-  | { readonly pause: AuthoredTargets; readonly for?: Time }
-  | { readonly resume: AuthoredTargets }
-  | { readonly clock: AuthoredTargets; readonly rate?: number; readonly jump?: Time }
-  /** From here on nothing troubles these servers, and no other server reaches them. */
-  | { readonly settle: readonly AuthoredTarget[] | 'all' }
-  | ({ readonly cut: Pair; readonly ways?: 'both' | 'one'; readonly for?: Time } & Partial<OnePort>)
-  /** No other server can use this port of these servers. */
-  | ({ readonly blockPort: Ids; readonly for?: Time } & OnePort)
-  /** The names of these servers do not resolve. Servers that have their addresses keep them. */
-  | { readonly loseName: Ids; readonly for?: Time }
-  | { readonly restoreName: Ids }
-  | { readonly partition: readonly (readonly AuthoredTarget[])[]; readonly for?: Time }
-  /** Two sides, and one server that sees both. */
-  | { readonly bridge: AuthoredTarget; readonly among?: AuthoredTargets; readonly for?: Time }
-  /** Each sees its two neighbours only. */
-  | { readonly ring: readonly AuthoredTarget[] | 'all'; readonly for?: Time }
-  /** Each sees a different majority. */
-  | { readonly majoritiesRing: readonly AuthoredTarget[] | 'all'; readonly for?: Time }
-  /** The link goes down, up, down, up … */
-  | { readonly flap: Pair; readonly down: Time; readonly up: Time; readonly for?: Time }
-  | { readonly heal: 'all' | Pair }
-  | {
-      readonly delay: Pair;
-      /** `normal` brings the network's own back. */
-      readonly latency: AuthoredLatency;
-      readonly ways?: 'both' | 'one';
-      readonly for?: Time;
-    }
-  /** `delay` on all links between these servers and the others. */
-  | {
-      readonly slow: number | readonly number[] | 'all';
-      readonly latency: AuthoredLatency;
-      readonly for?: Time;
-    }
-  /** These servers apply each commit this late, unless they lead or one of their clients waits for it. `0s` ends that. */
-  | { readonly lag: AuthoredTargets; readonly upTo: Time; readonly for?: Time }
-  /** Ends a session at once: its id, its client, or `all`. */
-  | { readonly expire: AuthoredClient }
-  /** Closes the connection of a client. Its session stays. */
-  | { readonly disconnect: AuthoredClient }
-  /** The client reaches no server, or only those `with` it, which are cut off from the others. */
-  | {
-      readonly isolate: AuthoredClient;
-      readonly with?: number | readonly number[];
-      /** Its connections are closed. By default nothing arrives. */
-      readonly refuse?: boolean;
-      /** Its session has expired when it returns. */
-      readonly expires?: boolean;
-      readonly for?: Time;
-    }
-  /** The client uses this server. A real client does so whichever port it dials, and takes several in turn. */
-  | { readonly moveClient: AuthoredClient; readonly to: AuthoredTarget | readonly number[] }
-  /** These three close the connection at the client's next write, or at the request that `on` names. */
-  | { readonly loseRequest: AuthoredClient }
-  | { readonly loseReply: AuthoredClient }
-  /** The write is committed after the client has moved to another server and looked for it. */
-  | { readonly commitLate: AuthoredClient }
-  /** Holds one message, and what is sent after it, under a name; `letGo` lets it flow. */
-  | {
-      readonly hold: Pair;
-      readonly message?: AuthoredMessage;
-      readonly nth?: number;
-      /** By default `held`. */
-      readonly as?: string;
-      readonly for?: Time;
-    }
-  | { readonly letGo: string }
-  | { readonly reset: Pair }
-  /** A firewall forgets the connections that there are: their packets vanish, and neither end hears of it. */
-  | { readonly forget: Pair }
-  /** `percent` of the packets are lost and sent again, so they arrive late; 0 ends it. */
-  | {
-      readonly dropPackets: Pair;
-      readonly percent: number;
-      readonly ways?: 'both' | 'one';
-      readonly for?: Time;
-    }
-  /** The host gets another address, and its name leads there. */
-  | { readonly newAddress: AuthoredTargets }
-  | {
-      readonly slowDisk: AuthoredTargets;
-      /** `normal` brings the disk's own back. */
-      readonly latency: AuthoredLatency;
-      readonly operations?: readonly DiskOperationKind[];
-      readonly for?: Time;
-    }
-  /** The next `failures` operations of each kind fail, or all until `repairDisk`. */
-  | {
-      readonly failDisk: AuthoredTargets;
-      readonly operations?: readonly DiskOperationKind[];
-      readonly failures?: number;
-      readonly for?: Time;
-    }
-  | { readonly repairDisk: AuthoredTargets }
-  | { readonly fillDisk: AuthoredTargets; readonly for?: Time }
-  | { readonly freeDisk: AuthoredTargets }
-  /** Something on the disk becomes unreadable. The next start finds that out. */
-  | { readonly flipByte: AuthoredTargets; readonly of: AuthoredDiskPlace }
-  /** An empty disk in its place; only of a server that is down. */
-  | { readonly loseDisk: AuthoredTargets };
-
-type KeysOf<Union> = Union extends unknown ? keyof Union : never;
-
-/** The faults that have one of these verbs. */
-export type FaultStep<Verb extends KeysOf<AuthoredFault>> = Verb extends unknown
-  ? Extract<AuthoredFault, Readonly<Record<Verb, unknown>>>
-  : never;
+/** What happens to processes, and to what lies between them: a verb of [verbs.md](verbs.md) with its fields. */
+export type AuthoredFault = StepsOf<FaultRecords>;
 
 /** What a step does: exactly one verb. */
 export type AuthoredAction =

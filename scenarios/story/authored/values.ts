@@ -17,3 +17,18 @@ export type AuthoredLatency =
   | { readonly exponential: Time; readonly atLeast?: Time }
   | { readonly heavyTailed: Time }
   | { readonly bimodal: { readonly fast: Time; readonly slow: Time; readonly slowPercent: number } };
+
+/** One or several. */
+export type AuthoredTargets = AuthoredTarget | readonly AuthoredTarget[] | 'all';
+
+/** Something on a disk: a record of the log, counted from its end (0 is the last), an epoch file, or a snapshot. */
+export type AuthoredDiskPlace =
+  | { readonly record: number }
+  | { readonly cell: 'currentEpoch' | 'acceptedEpoch' | 'updatingEpoch' }
+  | { readonly file: string };
+
+/** A message on its way: its type, and fields that it must have. */
+export interface AuthoredMessage {
+  readonly type: string;
+  readonly [field: string]: string | number | boolean | null | undefined;
+}

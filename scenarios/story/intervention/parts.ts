@@ -2,7 +2,7 @@
  * The arguments of interventions: how each part of the text becomes fields of a step, and back. Whether the
  * server exists or the number is allowed is checked later, with the step.
  */
-import type { AuthoredTarget } from '../authored/authoredStep.ts';
+import type { AuthoredTarget } from '../authored/values.ts';
 import { readQuoted } from '../syntax/quoted.ts';
 import type { InterventionThing } from '../../text/mistakes/interventions.ts';
 import { readTarget, TARGET, writeTarget } from './targets.ts';

@@ -2,7 +2,7 @@
  * Servers in interventions: ids, or their role at that moment as one word: `leader`, `aFollower`,
  * `theLastToSync`.
  */
-import type { AuthoredTarget } from '../authored/authoredStep.ts';
+import type { AuthoredTarget } from '../authored/values.ts';
 import { symbolicTargets } from '../words/vocabulary.ts';
 
 const wordOf = (name: string): string =>

@@ -3,15 +3,16 @@ import type { Scenario } from '../authored/scenario.ts';
 import type { AuthoredService } from '../authored/authoredService.ts';
 import type { AuthoredAction, AuthoredRequest, AuthoredStep } from '../authored/authoredStep.ts';
 import { micros } from '../syntax/latencyText.ts';
-import { requests, serviceVerbs } from '../words/vocabulary.ts';
+import { requestVerbs } from '../verbs/requests.ts';
+import { serviceVerbs } from '../verbs/znodes.ts';
 import { isPlaced } from './resolveMoment.ts';
 import type { Cast } from './servers.ts';
 
 /** By number or by name. */
 type Client = number | string;
 
-const REQUESTS: ReadonlySet<string> = new Set(requests);
-const SERVICES: ReadonlySet<string> = new Set(serviceVerbs);
+const REQUESTS: ReadonlySet<string> = new Set(Object.keys(requestVerbs));
+const SERVICES: ReadonlySet<string> = new Set(Object.keys(serviceVerbs));
 
 function verbIn(step: AuthoredAction, verbs: ReadonlySet<string>): string | null {
   for (const key in step) if (verbs.has(key)) return key;
@@ -66,9 +67,3 @@ const integers = (first: number, last: number): readonly number[] =>
 /** The order in which steps with times of their own happen. */
 export const byPlace = (a: AuthoredStep, b: AuthoredStep): number =>
   'at' in a && 'at' in b ? micros(a.at) - micros(b.at) || (a.behind ?? 0) - (b.behind ?? 0) : 0;
-
-/** @returns Which client it is, in the order of their processes. */
-export function numberOf(client: Client, { names, clients }: Cast): number {
-  const index = names.indexOf(String(client));
-  return index < 0 ? Number(client) : clients - names.length + index + 1;
-}

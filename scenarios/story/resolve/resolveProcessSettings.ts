@@ -4,8 +4,8 @@ import type { ProcessSettings } from '../../../model/configuration/processSettin
 import { clientRulesOf } from '../../../model/configuration/clientRules.ts';
 import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import type { Scenario } from '../authored/scenario.ts';
-import { clientIn, isService, numberOf } from './clients.ts';
-import { type Cast, clientProcess } from './servers.ts';
+import { clientIn, isService } from './clients.ts';
+import { type Cast, clientProcess, numberOf } from './servers.ts';
 import { millisOf } from './wholeMillis.ts';
 
 /** @throws ScenarioError when a client is on two machines, or the lag is not in whole milliseconds. */

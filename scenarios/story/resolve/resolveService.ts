@@ -2,42 +2,38 @@
 import { type NamedRelease, pathMistake, releaseMeant, type ServiceRequest } from '../../../model/index.ts';
 import { serviceRulesOf } from '../../../model/znodes/requests/serviceRules.ts';
 import { bytesOf } from '../../../model/znodes/wire/utf8.ts';
-import type { Fault } from '../../../sim/index.ts';
-import type { AuthoredCreate, AuthoredPart, AuthoredService } from '../authored/authoredService.ts';
+import type { Fault, ProcessId } from '../../../sim/index.ts';
+import type { AuthoredCreate, AuthoredPart } from '../authored/authoredService.ts';
 import type { AuthoredStep } from '../authored/authoredStep.ts';
 import type { Scenario } from '../authored/scenario.ts';
 import { ScenarioError, type Path } from '../../text/mistakes/scenarioError.ts';
 import { readAcl } from '../syntax/aclText.ts';
 import { clip } from '../syntax/time.ts';
 import { micros } from '../syntax/latencyText.ts';
-import { serviceVerbs } from '../words/vocabulary.ts';
-import { clientIn, numberOf } from './clients.ts';
-import { reconfigRequestOf } from './resolveMembership.ts';
-import { type Cast, clientProcess, requireClient } from './servers.ts';
+import type { Place } from '../verbs/record.ts';
+import { type Cast, clientProcess, numberOf, requireClient } from './servers.ts';
 import { targetOf } from './targets.ts';
 
 /** Two ticks of the default length. */
 const TIMEOUT_MS = 4_000;
 
+type Asked = Pick<AuthoredCreate, 'by' | 'through' | 'timeout' | 'readOnly'>;
+
+/** @throws ScenarioError when there is no such client. */
+export function processOf({ by = 1 }: Asked, { cast, path, verb }: Place): ProcessId {
+  const client = numberOf(by, cast);
+  requireClient(client, cast, [...path, verb, 'by'], by);
+  return clientProcess(cast, client);
+}
+
 /** @throws ScenarioError when there is no such server or client. */
-export function serviceFault(step: AuthoredService & AuthoredStep, cast: Cast, path: Path): Fault {
-  const verb = serviceVerbs.find((known) => known in step) ?? 'get';
-  const named = clientIn(step) ?? 1;
-  const client = numberOf(named, cast);
-  requireClient(client, cast, [...path, verb, 'by'], named);
-  const process = clientProcess(cast, client);
-  if ('killClient' in step) return { kind: 'kill', process };
-  if ('pauseClient' in step) return { kind: 'pause', process };
-  if ('closeSession' in step)
-    return {
-      kind: 'command',
-      process,
-      command: { do: 'ask', requests: [{ type: 'closeSession' }], timeoutMs: TIMEOUT_MS },
-    };
-  const { through, timeout, readOnly } = askedIn(step);
+export function asking(asked: Asked, requestsOf: () => readonly ServiceRequest[], place: Place): Fault {
+  const { cast, path, verb, step } = place;
+  const process = processOf(asked, place);
+  const { through, timeout, readOnly } = asked;
   const timeoutMs = timeout === undefined ? TIMEOUT_MS : Math.ceil(micros(timeout) / 1_000);
-  const requests = requestsOf(step, cast, [...path, verb]).map((request) =>
-    request.type === 'create2' && mayReachOldRelease(step, through, cast)
+  const requests = requestsOf().map((request) =>
+    request.type === 'create2' && mayReachOldRelease(step as AuthoredStep, through, cast)
       ? { ...request, type: 'create' as const }
       : request,
   );
@@ -74,22 +70,6 @@ const mayReachOldRelease = (step: AuthoredStep, through: AuthoredCreate['through
         [servers].flat().some((one) => typeof one !== 'number' || one === through)),
   );
 
-type Asking = Exclude<
-  AuthoredService,
-  { closeSession: unknown } | { killClient: unknown } | { pauseClient: unknown }
->;
-
-function askedIn(step: Asking): Pick<AuthoredCreate, 'through' | 'timeout' | 'readOnly'> {
-  if ('create' in step) return step.create;
-  if ('set' in step) return step.set;
-  if ('delete' in step) return step.delete;
-  if ('get' in step) return step.get;
-  if ('exists' in step) return step.exists;
-  if ('multi' in step) return step.multi;
-  if ('reconfig' in step) return step.reconfig;
-  return 'watch' in step ? step.watch : step.children;
-}
-
 const everyone = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 
 type PartRequest = Extract<ServiceRequest, { readonly type: 'multi' }>['parts'][number];
@@ -103,29 +83,6 @@ export function changeOf(step: AuthoredPart, path: Path): PartRequest {
   const [type, { path: znode, version = -1 }] =
     'delete' in step ? (['delete', step.delete] as const) : (['check', step.check] as const);
   return { type, path: znode, version };
-}
-
-function requestsOf(step: Asking, cast: Cast, path: Path): readonly ServiceRequest[] {
-  if ('reconfig' in step) return [reconfigRequestOf(step.reconfig, cast, path)];
-  if ('create' in step || 'set' in step || 'delete' in step) return [changeOf(step, path)];
-  if ('multi' in step) {
-    const parts = step.multi.parts.map((part, index) =>
-      changeOf(part, [...path, 'parts', index, ...Object.keys(part)]),
-    );
-    return [{ type: 'multi', parts }];
-  }
-  if ('watch' in step) {
-    const { path: znode, below = false } = step.watch;
-    return [{ type: 'addWatch', path: znode, mode: below ? 1 : 0 }];
-  }
-  const [type, asked] =
-    'get' in step
-      ? (['getData', step.get] as const)
-      : 'exists' in step
-        ? (['exists', step.exists] as const)
-        : (['getChildren', step.children] as const);
-  const { path: znode, watch = false, sync = false } = asked;
-  return [...(sync ? [{ type: 'sync', path: znode } as const] : []), { type, path: znode, watch }];
 }
 
 function creation(create: AuthoredCreate, at: Path): PartRequest {

@@ -12,17 +12,16 @@ import { afterStart } from './resolveMembership.ts';
 import type { Expectation } from './resolved.ts';
 import { resolveExpectation } from './resolveExpectation.ts';
 import { arming, isArming, rejoining } from './resolveClientFaults.ts';
-import { faultsOf } from './resolveFaults.ts';
+import { verbIn, verbRecords } from '../verbs/all.ts';
 import { isPlaced, later, latestUs, momentKey, momentOf, nthMoment, withoutThen } from './resolveMoment.ts';
-import { byPlace, clientIn, isRequest, isService, numberOf } from './clients.ts';
-import { requestOf } from './resolveRequests.ts';
-import { serviceFault } from './resolveService.ts';
+import { byPlace, clientIn } from './clients.ts';
 import type { Text } from '../authored/scenario.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
-import { type Cast, clientProcess } from './servers.ts';
+import { type Cast, clientProcess, numberOf } from './servers.ts';
 import { suggest } from '../../text/suggest.ts';
 import { TIME_US_MAX } from '../syntax/time.ts';
 import { STEPS_MAX, ZNODES_MAX } from '../words/vocabulary.ts';
+import type { Fields } from '../intervention/parts.ts';
 
 export interface UnfoldedStep {
   readonly step: PlanStep<Expectation>;
@@ -71,7 +70,7 @@ export function resolveSteps(
         begin(action);
         return;
       }
-      const { fault, end } = passingFault(action.fault, nameIn(cast, String(ends.length + 1)));
+      const { fault, end } = passingFault(step, action.fault, nameIn(cast, String(ends.length + 1)));
       begin({ do: 'fault', fault });
       const endPath = [...path, 'for'];
       const endMoment = later(known, forUs);
@@ -223,11 +222,12 @@ function actionsOf(
     const expectation = resolveExpectation(step.expect, cast, [...path, 'expect']);
     return [{ do: 'expect', expectation }];
   }
-  const own = isService(step)
-    ? [serviceFault(step, cast, path)]
-    : isRequest(step)
-      ? [requestOf(step, cast, path)]
-      : faultsOf(step, cast, path);
+  const verb = verbIn(step);
+  if (verb === null) throw new TypeError('the shape of a step demands a verb');
+  const { takes, effect } = verbRecords[verb];
+  const fields: Fields = step;
+  const place = { cast, path, verb, step: fields };
+  const own = effect(takes.resolve(fields[verb], place), fields, place);
   const healsAll = ('heal' in step && step.heal === 'all') || 'settle' in step;
   const faults = healsAll && all.some((other) => 'isolate' in other) ? [...own, ...rejoining(cast)] : own;
   return (isArming(step) ? arming(step, effectsOf(step, faults, cast, path), cast, path) : faults).map(
@@ -258,7 +258,7 @@ function effectsOf(
   return faults.flatMap((asked, position) => {
     const afterUs = position * apartUs;
     if (forUs === null) return [{ fault: asked, afterUs }];
-    const { fault, end } = passingFault(asked, nameIn(cast, `${index} on ${step.on} ${position}`));
+    const { fault, end } = passingFault(step, asked, nameIn(cast, `${index} on ${step.on} ${position}`));
     return [
       { fault, afterUs },
       { fault: end, afterUs: afterUs + forUs },

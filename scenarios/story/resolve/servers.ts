@@ -2,7 +2,7 @@
 import type { EnsembleConfig, ListedMember, OwnZooCfg } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
-import type { AuthoredTargets } from '../authored/authoredStep.ts';
+import type { AuthoredTargets } from '../authored/values.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 
 /** Who plays in a story. */
@@ -87,3 +87,9 @@ export const memberOf = ({ id, role, group, weight }: ListedMember): ListedMembe
   ...(group === undefined ? {} : { group }),
   ...(weight === undefined ? {} : { weight }),
 });
+
+/** @returns Which client it is, in the order of their processes. */
+export function numberOf(client: number | string, { names, clients }: Cast): number {
+  const index = names.indexOf(String(client));
+  return index < 0 ? Number(client) : clients - names.length + index + 1;
+}

@@ -1,6 +1,6 @@
 /** Whom the targets of a step name. */
 import type { Target } from '../../../sim/index.ts';
-import type { AuthoredTarget, AuthoredTargets } from '../authored/authoredStep.ts';
+import type { AuthoredTarget, AuthoredTargets } from '../authored/values.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 import { type Cast, requireServer } from './servers.ts';
 

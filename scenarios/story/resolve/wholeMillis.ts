@@ -1,6 +1,6 @@
 /** Times that the model counts in milliseconds. */
 import { micros } from '../syntax/latencyText.ts';
-import type { Time } from '../authored/scenario.ts';
+import type { Time } from '../authored/values.ts';
 import { type Path, ScenarioError } from '../../text/mistakes/scenarioError.ts';
 
 /** @throws ScenarioError when it is not a whole number of milliseconds. */

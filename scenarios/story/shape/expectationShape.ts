@@ -13,8 +13,10 @@ import {
   word,
   zxid,
   znode,
+  text,
+  version,
 } from './shape.ts';
-import { nodeShape } from './serviceShape.ts';
+import { FRAME_BYTES_MAX } from '../../../model/configuration/processSettings.ts';
 import { localText } from './textShape.ts';
 import { expectationKeys, modes, SERVER_ID_MAX, states, syncModes, syncRules } from '../words/vocabulary.ts';
 
@@ -26,6 +28,18 @@ const written = either(word('word', ['all']), listOf(znode, 1, 1_000));
 const ofServers = (of: Shape): Shape => byServer(of, ['running']);
 const atLeastOne = (keys: Readonly<Record<string, Shape>>): Shape =>
   record(keys, [], { someOf: Object.keys(keys) });
+
+const nodeShape = record(
+  {
+    path: znode,
+    at: either(integer(0, SERVER_ID_MAX), word('word', ['running'])),
+    exists: { kind: 'boolean' },
+    data,
+    version,
+    children: listOf(text(FRAME_BYTES_MAX), 0, 1_000),
+  },
+  ['path'],
+);
 
 export const expectationShape = record(
   {

@@ -79,6 +79,10 @@ export const zxid: Shape = { kind: 'zxid' };
 export const znode: Shape = { kind: 'znode' };
 /** As in ZooKeeper, it is the server that refuses what is too long. */
 export const data: Shape = { kind: 'anyText' };
+/** Of a znode; -1 is any. */
+export const version = integer(-1, 2_147_483_647);
+/** The value of a field of an event or a message. */
+export const scalar = either({ kind: 'boolean' }, integer(Number.MIN_SAFE_INTEGER), data, nothing);
 export const time: Shape = { kind: 'time', minUs: 0 };
 export const timeAboveZero: Shape = { kind: 'time', minUs: 1 };
 export const anyTime: Shape = { kind: 'time', minUs: 'any' };

@@ -1,66 +1,18 @@
 /** The shape of a step: one moment, one verb, and what goes with them. */
-import { releases } from '../../../model/index.ts';
+import { verbNames, verbRecords, verbs } from '../verbs/all.ts';
+import { serverId } from '../verbs/arguments.ts';
 import { eventWords } from '../words/events.ts';
+import { moments, STEPS_MAX } from '../words/vocabulary.ts';
 import { expectationShape } from './expectationShape.ts';
-import { latencyOr } from './latencyShape.ts';
-import { messageTypes } from '../words/messages.ts';
-import { requestShapes } from './requestShape.ts';
-import { serviceShapes } from './serviceShape.ts';
-import {
-  anyTime,
-  data,
-  either,
-  integer,
-  listOf,
-  nothing,
-  record,
-  type Shape,
-  text,
-  time,
-  timeAboveZero,
-  word,
-} from './shape.ts';
-import {
-  diskOperations,
-  moments,
-  passingFaults,
-  SERVER_ID_MAX,
-  STEPS_MAX,
-  symbolicTargets,
-  verbs,
-  ZOO_CFG_MAX,
-} from '../words/vocabulary.ts';
-import { type FaultArgument, faultCatalogue, faultVerbs } from '../words/faults.ts';
+import { integer, record, scalar, type Shape, text, time, timeAboveZero, word } from './shape.ts';
 
 /** No instant of a run has more. */
 const EVENTS_OF_INSTANT_MAX = 1_000_000;
-
-const serverId = integer(0, SERVER_ID_MAX);
-const serverIds = listOf(serverId, 1, SERVER_ID_MAX);
-const target = either(serverId, word('word', symbolicTargets));
-const someTargets = listOf(target, 1, SERVER_ID_MAX);
-const targets = either(serverId, word('word', [...symbolicTargets, 'all']), someTargets);
-const allOrSome = either(word('word', ['all']), someTargets);
-const pair = listOf(target, 2, 2);
-const ways = word('word', ['both', 'one']);
-const scalar: Shape = either({ kind: 'boolean' }, integer(Number.MIN_SAFE_INTEGER), data, nothing);
 
 const when = record(
   { event: word('event', eventWords), by: serverId, nth: integer(1, 1_000_000) },
   ['event'],
   { others: scalar },
-);
-
-const message = record({ type: word('message', messageTypes) }, ['type'], { others: scalar });
-
-const diskPlace = record(
-  {
-    record: integer(0, 1_000_000_000),
-    cell: word('word', ['currentEpoch', 'acceptedEpoch', 'updatingEpoch']),
-    file: text(64),
-  },
-  [],
-  { oneOf: [{ role: 'diskPlace', keys: ['record', 'cell', 'file'] }] },
 );
 
 const momentShapes = {
@@ -77,76 +29,40 @@ const momentShapes = {
   for: timeAboveZero,
 } as const;
 
-const client = either(integer(1, 999_999), text(64));
-
-const argumentShapes: Readonly<Record<FaultArgument, Shape>> = {
-  servers: targets,
-  ids: either(serverId, word('word', ['all']), serverIds),
-  members: allOrSome,
-  server: target,
-  pair,
-  pairOrAll: either(word('word', ['all']), pair),
-  sides: listOf(listOf(target, 1), 1, SERVER_ID_MAX),
-  name: { kind: 'name' },
-  session: client,
-  client,
+const ofVerbs: Record<string, Shape> = {};
+const ofFields: Record<string, Shape> = {};
+const goesWith: Record<string, readonly string[]> = {
+  behind: ['at'],
+  from: ['every'],
+  times: ['every'],
+  wait: ['when', 'after'],
+  for: verbs.filter((verb) => verb !== 'expect' && verbRecords[verb].end !== null),
+  on: verbs.filter((verb) => verb !== 'expect'),
 };
+const demands: Record<string, readonly string[]> = { every: ['times'] };
 
-const faultShapes = Object.fromEntries(
-  faultVerbs.map((verb) => [verb, argumentShapes[faultCatalogue[verb].takes]]),
-);
-
-const processOptions = {
-  apart: time,
-  release: word('release', releases),
-  startup: time,
-  listening: time,
-  zooCfg: either(text(ZOO_CFG_MAX, 0), serverId),
-  members: serverIds,
-  myid: serverId,
-  unsynced: word('word', ['lost', 'prefix', 'torn']),
-  rate: { kind: 'number', min: 0.001, max: 1_000 },
-  jump: anyTime,
-  upTo: time,
-} as const;
-
-const linkOptions = {
-  among: allOrSome,
-  down: timeAboveZero,
-  up: timeAboveZero,
-  latency: latencyOr('normal'),
-  ways,
-  port: word('word', ['election', 'quorum']),
-  refuse: { kind: 'boolean' },
-  message,
-  nth: integer(1, 1_000_000),
-  as: { kind: 'name' },
-  percent: { kind: 'number', min: 0, max: 90 },
-} as const;
-
-const diskOptions = {
-  operations: listOf(word('word', diskOperations), 1, diskOperations.length),
-  failures: integer(1, 1_000_000),
-  of: diskPlace,
-} as const;
-
-const clientOptions = {
-  on: text(10_000),
-  with: either(serverId, serverIds),
-  expires: { kind: 'boolean' },
-  to: either(serverId, word('word', symbolicTargets), serverIds),
-} as const;
+for (const verb of verbNames.toSorted((a, b) => verbs.indexOf(a) - verbs.indexOf(b))) {
+  const { takes, fields, someOf } = verbRecords[verb];
+  ofVerbs[verb] = takes.shape;
+  if (someOf !== undefined) demands[verb] = someOf;
+  // A key demands one of several others, so each required field demands the next.
+  let demanding: string = verb;
+  for (const [key, { shape, beside = verb, isRequired }] of Object.entries(fields)) {
+    if ((ofFields[key] ?? shape) !== shape) throw new TypeError(`verbs that have "${key}" share one field`);
+    ofFields[key] = shape;
+    goesWith[key] = [...new Set([...(goesWith[key] ?? []), beside])];
+    if (!isRequired) continue;
+    demands[demanding] = [key];
+    demanding = key;
+  }
+}
 
 export const stepShape = record(
   {
     ...momentShapes,
-    ...faultShapes,
-    ...processOptions,
-    ...linkOptions,
-    ...diskOptions,
-    ...clientOptions,
-    ...requestShapes,
-    ...serviceShapes,
+    ...ofVerbs,
+    ...ofFields,
+    on: text(10_000),
     expect: expectationShape,
     optional: { kind: 'boolean' },
   },
@@ -156,55 +72,7 @@ export const stepShape = record(
       { role: 'moment', keys: moments },
       { role: 'verb', keys: verbs },
     ],
-    goesWith: {
-      behind: ['at'],
-      from: ['every'],
-      times: ['every'],
-      wait: ['when', 'after'],
-      for: passingFaults,
-      apart: ['start'],
-      release: ['start', 'restart'],
-      startup: ['start', 'restart'],
-      listening: ['startup'],
-      zooCfg: ['start', 'restart'],
-      members: ['start', 'restart'],
-      myid: ['start', 'restart'],
-      port: ['cut', 'blockPort'],
-      refuse: ['port', 'isolate'],
-      on: verbs.filter((verb) => verb !== 'expect'),
-      with: ['isolate'],
-      expires: ['isolate'],
-      to: ['moveClient'],
-      unsynced: ['powerOff'],
-      rate: ['clock'],
-      jump: ['clock'],
-      upTo: ['lag'],
-      among: ['bridge'],
-      down: ['flap'],
-      up: ['flap'],
-      latency: ['delay', 'slow', 'slowDisk'],
-      ways: ['cut', 'delay', 'dropPackets'],
-      percent: ['dropPackets'],
-      message: ['hold'],
-      nth: ['hold'],
-      as: ['hold'],
-      operations: ['slowDisk', 'failDisk'],
-      failures: ['failDisk'],
-      of: ['flipByte'],
-    },
-    demands: {
-      every: ['times'],
-      delay: ['latency'],
-      slow: ['latency'],
-      lag: ['upTo'],
-      dropPackets: ['percent'],
-      clock: ['rate', 'jump'],
-      blockPort: ['port'],
-      flap: ['down'],
-      down: ['up'],
-      slowDisk: ['latency'],
-      flipByte: ['of'],
-      moveClient: ['to'],
-    },
+    goesWith,
+    demands,
   },
 );

@@ -1,7 +1,7 @@
 /** Latencies as people write them: `2ms`, `1ms..3ms`, or an object that names a skewed distribution. */
 import type { Mistake } from '../../text/mistakes/mistakes.ts';
 import type { Latency } from '../../../sim/index.ts';
-import type { AuthoredLatency } from '../authored/scenario.ts';
+import type { AuthoredLatency } from '../authored/values.ts';
 import { clip, readTimeFrom } from './time.ts';
 
 /** @returns The latency that a time or a range stands for, or what is wrong with `text`. */

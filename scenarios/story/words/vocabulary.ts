@@ -3,7 +3,6 @@ import { targetNames } from '../../../model/index.ts';
 import type { ServerState } from '../../../model/index.ts';
 import type { DiskOperationKind } from '../../../sim/index.ts';
 import type { AuthoredMode } from '../authored/authoredExpectation.ts';
-import { commonFaults, endsOf, faultVerbs } from './faults.ts';
 
 export const FORMAT_VERSION = 2;
 
@@ -36,37 +35,6 @@ export const diskOperations = [
 ] as const satisfies readonly DiskOperationKind[];
 
 export const moments = ['at', 'then', 'every', 'when', 'after'] as const;
-
-/** What clients ask for. */
-export const requests = ['write', 'read', 'sync', 'open', 'close'] as const;
-
-/** What clients do with znodes, watches and sessions. */
-export const serviceVerbs = [
-  'create',
-  'set',
-  'delete',
-  'get',
-  'children',
-  'exists',
-  'multi',
-  'watch',
-  'reconfig',
-  'closeSession',
-  'killClient',
-  'pauseClient',
-] as const;
-
-/** The order in which they are listed if the user wrote none of them. */
-export const verbs = [
-  ...commonFaults,
-  'expect',
-  ...requests,
-  ...serviceVerbs,
-  ...faultVerbs.filter((verb) => !commonFaults.includes(verb)),
-] as const;
-
-/** What can be undone after a while. */
-export const passingFaults = verbs.filter((verb) => verb === 'pauseClient' || endsOf(verb).length > 0);
 
 export const expectationKeys = [
   'leader',

@@ -84,7 +84,70 @@ function lostWrites(lost: number, torn: boolean): string {
   return parts.length === 0 ? '' : `; ${parts.join(', and ')}`;
 }
 
+type Cause = (whom: string, is: 'is' | 'are', s: 's' | '') => string;
+
+/** The verbs of faults, as they end the sentence "An answered write is lost if …". */
+export const causes = {
+  kill: (whom, _is, s) => `${whom} ${s === '' ? 'crash' : 'crashes'}`,
+  powerOff: (whom, _is, s) => `${whom} lose${s} power`,
+  restart: (whom, _is, s) => `${whom} restart${s}`,
+  start: (whom, _is, s) => `${whom} start${s}`,
+  pause: (whom, is) => `${whom} ${is} paused`,
+  resume: (whom, _is, s) => `${whom} resume${s}`,
+  clock: (whom) => `the clock of ${whom} is wrong`,
+  newAddress: (whom, _is, s) => `${whom} get${s} a new address`,
+  lag: (whom, _is, s) => `${whom} lag${s}`,
+  settle: (whom) => `the faults of ${whom} end`,
+  cut: (whom) => `the link between ${whom} is cut`,
+  heal: () => 'the network heals',
+  partition: (whom, is) => `${whom} ${is} cut off`,
+  flap: (whom) => `the link between ${whom} flaps`,
+  bridge: (whom) => `only ${whom} reaches all servers`,
+  ring: () => 'each server reaches only two others',
+  majoritiesRing: () => 'each server reaches another majority',
+  blockPort: (whom) => `a port of ${whom} is blocked`,
+  delay: (whom) => `the link between ${whom} is slow`,
+  slow: (whom) => `the links of ${whom} are slow`,
+  reset: (whom) => `the connections between ${whom} are reset`,
+  forget: (whom) => `a firewall forgets the connections between ${whom}`,
+  dropPackets: (whom) => `packets between ${whom} are lost`,
+  loseName: (whom) => `the name of ${whom} does not resolve`,
+  restoreName: (whom) => `the name of ${whom} resolves again`,
+  hold: (whom) => `a message between ${whom} is late`,
+  letGo: () => 'a held message is released',
+  slowDisk: (whom) => `the disk of ${whom} is slow`,
+  failDisk: (whom) => `the disk of ${whom} fails`,
+  repairDisk: (whom) => `the disk of ${whom} is repaired`,
+  fillDisk: (whom) => `the disk of ${whom} is full`,
+  freeDisk: (whom) => `the disk of ${whom} has free space again`,
+  flipByte: (whom) => `the disk of ${whom} has a corrupted byte`,
+  loseDisk: (whom) => `the disk of ${whom} is lost`,
+  expire: (whom) => `the session of ${whom} expires`,
+  disconnect: (whom) => `client ${whom} loses its connection`,
+  isolate: (whom) => `client ${whom} is cut off`,
+  moveClient: (whom) => `client ${whom} moves`,
+  loseRequest: (whom) => `a request of client ${whom} is lost`,
+  loseReply: (whom) => `a reply to client ${whom} is lost`,
+  commitLate: (whom) => `a write of client ${whom} is committed late`,
+} satisfies Readonly<Record<string, Cause>>;
+
+export type FaultName = keyof typeof causes;
+
+/** In the page's menu, below the heading of their group. */
+const buttons = {
+  reset: 'Reset connections',
+  forget: 'Break connections silently',
+  failDisk: 'Fail',
+  repairDisk: 'Repair',
+  fillDisk: 'Fill',
+  freeDisk: 'Free space',
+  loseDisk: 'Erase',
+};
+
+export type ButtonName = keyof typeof buttons;
+
 export const faultsInEnglish = {
+  'fault.button': (p: { name: ButtonName }) => buttons[p.name],
   'line.killed': (p: { process: Party }) => `${Who(p.process)} is killed`,
   'line.poweredOff': (p: { process: Party; lost: number; torn: boolean }) =>
     `${Who(p.process)} loses power${lostWrites(p.lost, p.torn)}`,

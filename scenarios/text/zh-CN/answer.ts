@@ -4,34 +4,12 @@ import type { Translation } from '../catalogue.ts';
 import { list } from '../format.ts';
 import { propertiesInChinese } from './properties.ts';
 import { translatedProperty } from './records/all.ts';
+import type { FaultName } from '../narration/faults.ts';
+import { causes as whatHappens } from '../narration/zh-CN/faults.ts';
 
 function whatOf({ verb, servers }: AddedCause): string {
   const who = list(servers, 'zh-CN');
-  const texts: Readonly<Record<string, string>> = {
-    partition: `${who} 被隔离`,
-    kill: `${who} 崩溃`,
-    powerOff: `${who} 断电`,
-    restart: `${who} 重启`,
-    start: `${who} 启动`,
-    pause: `${who} 停顿`,
-    clock: `${who} 的时钟出错`,
-    slowDisk: `${who} 的磁盘变慢`,
-    failDisk: `${who} 的磁盘出错`,
-    fillDisk: `${who} 的磁盘写满`,
-    bridge: `只有 ${who} 能连通所有服务器`,
-    majoritiesRing: '每台服务器各自连通不同的多数',
-    cut: `${who} 之间的链路中断`,
-    flap: `${who} 之间的链路时断时续`,
-    reset: `${who} 之间的连接被重置`,
-    delay: `${who} 之间的链路变慢`,
-    hold: `${who} 之间的一条消息迟到`,
-    dropPackets: `${who} 之间丢包`,
-    disconnect: `客户端 ${who} 的连接断开`,
-    isolate: `客户端 ${who} 被隔离`,
-    loseRequest: `客户端 ${who} 的一个请求丢失`,
-    loseReply: `给客户端 ${who} 的一个回复丢失`,
-  };
-  return texts[verb] ?? `发生 “${verb} ${who}”`;
+  return Object.hasOwn(whatHappens, verb) ? whatHappens[verb as FaultName](who) : `发生 “${verb} ${who}”`;
 }
 
 function whenOf({ after, before }: AddedCause): string {

@@ -2,9 +2,8 @@
 import { answerInChinese } from './answer.ts';
 import type { BootRefusal } from '../../../model/index.ts';
 import type { Translation } from '../catalogue.ts';
-import type { DisturbanceName } from '../fuzz.ts';
+import { type DisturbanceName, type fuzzInEnglish, namesIn } from '../fuzz.ts';
 import { list } from '../format.ts';
-import type { fuzzInEnglish } from '../fuzz.ts';
 
 export const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: '纪元文件落后于日志',
@@ -100,6 +99,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'swarm.writes': (p) =>
     `${p.clients} 个客户端，${p.bursts} 批写入${p.steadyMs === null ? '' : `，外加每 ${p.steadyMs} 毫秒一次`}`,
   'swarm.faults': (p) =>
-    `${p.disturbances} 次故障（${p.kinds.map((kind) => disturbances[kind]).join('、')}），${p.aimedPercent === 0 ? '均不紧随事件' : `其中 ${p.aimedPercent}% 紧随某个事件`}`,
+    `${p.disturbances} 次故障（${namesIn(disturbances, p.kinds).join('、')}），${p.aimedPercent === 0 ? '均不紧随事件' : `其中 ${p.aimedPercent}% 紧随某个事件`}`,
   'swarm.acts': (p) => `${p.busyMs / 1_000} 秒后 ${list(p.core, 'zh-CN')} 的故障结束`,
 };

@@ -11,6 +11,7 @@ import { sayFrom } from '../../../scenarios/text/catalogue.ts';
 import { chineseTelling } from '../../../scenarios/text/zh-CN/telling.ts';
 import { englishTelling } from '../../../scenarios/text/telling.ts';
 import {
+  buttonActions,
   clockWords,
   type FaultAction,
   actionOfKey,
@@ -55,6 +56,9 @@ function everythingIn(state: ClusterState): readonly FaultAction[] {
     ...facts.servers.flatMap(({ id }) => [
       ...(['lost', 'prefix', 'torn'] as const).flatMap((unsynced) => processActions(facts, id, unsynced)),
       ...diskActions(facts, id, '50ms'),
+      ...(['process', 'link', 'disk'] as const).flatMap((group) =>
+        buttonActions(facts, group, id, (id % 3) + 1),
+      ),
       ...facts.servers
         .filter((other) => other.id !== id)
         .flatMap((other) =>
@@ -119,12 +123,12 @@ describe('a server', () => {
   });
 
   it('has a disk that is repaired, freed or lost only where that makes sense', () => {
-    const actions = diskActions(factsOf(atEnd), 1, '50ms');
+    const actions = [...diskActions(factsOf(atEnd), 1, '50ms'), ...buttonActions(factsOf(atEnd), 'disk', 1)];
     expect(actions[0]).toEqual({ name: 'slowDisk', words: 'slowDisk 1 50ms', reason: null });
     expect(reasonOf(actions, 'repairDisk')).toBe('the disk of server 1 has no errors');
     expect(reasonOf(actions, 'freeDisk')).toBe('the disk of server 1 is not full');
     expect(reasonOf(actions, 'loseDisk')).toBe('server 1 is running');
-    const full = diskActions(factsOf(stateAfter('fillDisk 1')), 1, '50ms');
+    const full = buttonActions(factsOf(stateAfter('fillDisk 1')), 'disk', 1);
     expect(reasonOf(full, 'fillDisk')).toBe('the disk of server 1 is already full');
     expect(reasonOf(full, 'freeDisk')).toBeNull();
   });

@@ -6,6 +6,7 @@ import { bugsPage } from './bugs.ts';
 import { eventsPage } from './events.ts';
 import { propertiesPage } from './properties.ts';
 import { releasesPage } from './releases.ts';
+import { verbsPage } from './verbs.ts';
 
 export const pages: Readonly<Record<string, string>> = {
   'docs/api.md': apiPage,
@@ -13,5 +14,6 @@ export const pages: Readonly<Record<string, string>> = {
   'docs/events.md': eventsPage,
   'docs/properties.md': propertiesPage,
   'docs/releases.md': releasesPage,
+  'docs/verbs.md': verbsPage,
   'docs/bugs.md': bugsPage,
 };

@@ -6,6 +6,7 @@ import type { Lab, Shown } from '../../app/lab.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { ActionButton } from './ActionButton.tsx';
 import {
+  buttonActions,
   clockWords,
   actionKeys,
   diskActions,
@@ -84,7 +85,27 @@ interface SectionProps extends ServerProps {
 
 const losses: readonly Unsynced[] = ['lost', 'prefix', 'torn'];
 
-function Power({ lab, facts, server, close }: SectionProps): JSX.Element {
+function Buttons(
+  props: SectionProps & { readonly group: 'process' | 'link' | 'disk'; readonly to?: ProcessId | undefined },
+): JSX.Element {
+  const { lab, facts, server, close, group, to } = props;
+  return (
+    <>
+      {buttonActions(facts, group, server, to).map((action) => (
+        <ActionButton
+          lab={lab}
+          key={action.name}
+          action={action}
+          label={lab.speech.value.tell({ id: 'fault.button', params: { name: action.name } })}
+          onDone={close}
+        />
+      ))}
+    </>
+  );
+}
+
+function Power(props: SectionProps): JSX.Element {
+  const { lab, facts, server, close } = props;
   const own = lab.words.value.rooms.faults;
   const [unsynced, setUnsynced] = useState<Unsynced>('lost');
   const action = processActions(facts, server, unsynced).find(({ name }) => name === 'powerOff');
@@ -110,6 +131,7 @@ function Power({ lab, facts, server, close }: SectionProps): JSX.Element {
         {action === undefined ? null : (
           <ActionButton lab={lab} action={action} label={own.powerOff} onDone={close} />
         )}
+        <Buttons {...props} group="process" />
       </div>
     </fieldset>
   );
@@ -117,7 +139,8 @@ function Power({ lab, facts, server, close }: SectionProps): JSX.Element {
 
 const allWays: readonly Ways[] = ['both', 'there', 'back'];
 
-function Links({ lab, facts, server, close }: SectionProps): JSX.Element {
+function Links(props: SectionProps): JSX.Element {
+  const { lab, facts, server, close } = props;
   const own = lab.words.value.rooms.faults;
   const others = facts.servers.map(({ id }) => id).filter((id) => id !== server);
   const [chosen, setChosen] = useState<ProcessId | null>(null);
@@ -168,6 +191,7 @@ function Links({ lab, facts, server, close }: SectionProps): JSX.Element {
               onDone={close}
             />
           ))}
+        <Buttons {...props} group="link" to={to} />
         <ActionButton lab={lab} action={isolate(facts, server)} label={own.isolate} onDone={close} />
         <ActionButton
           lab={lab}
@@ -210,7 +234,8 @@ function LatencyField({ lab, latency, set }: LatencyProps): JSX.Element {
   );
 }
 
-function Disk({ lab, facts, server, close }: SectionProps): JSX.Element {
+function Disk(props: SectionProps): JSX.Element {
+  const { lab, facts, server, close } = props;
   const own = lab.words.value.rooms.faults;
   const [latency, setLatency] = useState('50ms');
   return (
@@ -231,6 +256,7 @@ function Disk({ lab, facts, server, close }: SectionProps): JSX.Element {
               onDone={close}
             />
           ))}
+        <Buttons {...props} group="disk" />
       </div>
     </fieldset>
   );

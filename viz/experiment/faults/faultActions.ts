@@ -9,7 +9,8 @@ import { readLatencyText } from '../../../scenarios/story/syntax/latencyText.ts'
 import { readTime } from '../../../scenarios/story/syntax/time.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { ClusterState } from '../../trace/clusterState.ts';
-import type { FaultIn, FaultTaking } from '../../../scenarios/story/words/faults.ts';
+import { faultRecords, faultVerbs } from '../../../scenarios/story/verbs/faults.ts';
+import type { ButtonName } from '../../../scenarios/text/narration/faults.ts';
 
 export type Reason = NonNullable<ReturnType<typeof possibleFaults>[number]['reason']>;
 
@@ -55,8 +56,7 @@ const serverAction = <Name extends string>(
 
 export type Unsynced = 'lost' | 'prefix' | 'torn';
 
-/** Clock and address have controls of their own; `settle` is only typed in the console. */
-export type ProcessAction = Exclude<FaultIn<'process'>, 'clock' | 'lag' | 'newAddress' | 'settle'>;
+export type ProcessAction = 'kill' | 'powerOff' | 'restart' | 'start' | 'pause' | 'resume';
 
 /** Starting and restarting have one place, as have pausing and resuming: so a button that was pressed is still there. */
 export function processActions(
@@ -75,35 +75,42 @@ export function processActions(
   return actions.map((action) => serverAction<ProcessAction>(facts, server, action));
 }
 
-/** `flipByte` is only typed in the console. */
-export type DiskAction = Exclude<FaultIn<'disk'>, 'flipByte'> | 'normalDisk';
+/**
+ * The verbs of a group whose records name a button.
+ *
+ * @param to - The other end, for verbs of a link.
+ */
+export function buttonActions(
+  facts: WorldFacts,
+  group: 'process' | 'link' | 'disk',
+  server: ProcessId,
+  to?: ProcessId,
+): readonly FaultAction<ButtonName>[] {
+  return faultVerbs.flatMap((verb) => {
+    const { button: name, takes, group: own } = faultRecords[verb];
+    if (name === null || own !== group) return [];
+    if (takes.kind !== 'pair') return [serverAction(facts, server, [name, verb])];
+    if (to === undefined) return [];
+    return [
+      { name, words: `${verb} ${server}-${to}`, reason: reasonIn(facts, { link: [server, to] }, verb) },
+    ];
+  });
+}
 
 /** @param latency - Of each operation of a slow disk: `50ms`. */
-export function diskActions(
+export const diskActions = (
   facts: WorldFacts,
   server: ProcessId,
   latency: string,
-): readonly FaultAction<DiskAction>[] {
-  const actions = [
-    ['slowDisk', 'slowDisk', latency],
-    ['normalDisk', 'slowDisk', 'normal'],
-    ['failDisk', 'failDisk'],
-    ['repairDisk', 'repairDisk'],
-    ['fillDisk', 'fillDisk'],
-    ['freeDisk', 'freeDisk'],
-    ['loseDisk', 'loseDisk'],
-  ] as const;
-  return actions.map((action) => serverAction<DiskAction>(facts, server, action));
-}
+): readonly FaultAction<'slowDisk' | 'normalDisk'>[] => [
+  serverAction(facts, server, ['slowDisk', 'slowDisk', latency]),
+  serverAction(facts, server, ['normalDisk', 'slowDisk', 'normal']),
+];
 
 /** Which way a link is meant. */
 export type Ways = 'both' | 'there' | 'back';
 
-/** `hold` is in the menu of a message; `flap` is only typed in the console. */
-export type LinkAction =
-  | Exclude<FaultTaking<'pair' | 'pairOrAll'>, 'flap' | 'hold'>
-  | 'normalDelay'
-  | 'dropNone';
+type LinkAction = 'cut' | 'heal' | 'delay' | 'normalDelay' | 'dropPackets' | 'dropNone';
 
 /** Enough to be seen, and not enough to stop a connection. */
 const DROPPED_PERCENT = 20;
@@ -132,8 +139,6 @@ export function linkActions(
     { name: 'normalDelay', words: `delay ${link} normal`, reason: null },
     { name: 'dropPackets', words: `dropPackets ${link} ${DROPPED_PERCENT}`, reason: null },
     { name: 'dropNone', words: `dropPackets ${link} 0`, reason: null },
-    { name: 'reset', words: `reset ${pair}`, reason: null },
-    { name: 'forget', words: `forget ${pair}`, reason: null },
   ];
 }
 

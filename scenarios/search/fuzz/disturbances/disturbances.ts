@@ -16,28 +16,20 @@ import {
   reset,
   delay,
   hold,
-  forget,
   dropPackets,
   newAddress,
 } from './links.ts';
 import type { DisturbanceContext } from './context.ts';
 import { faultInPhase, fork } from './phases.ts';
-import {
-  kill,
-  powerOff,
-  restart,
-  pause,
-  crashAgain,
-  crashNewLeader,
-  allDown,
-  swizzle,
-  privateWrites,
-} from './processes.ts';
+import { single, crashAgain, crashNewLeader, allDown, swizzle, privateWrites } from './processes.ts';
 import { growByRestarts, reconfiguration, reconfigurationRounds } from './reconfigurations.ts';
 import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSessions } from './rounds.ts';
 import { changesDuringSnapshots, movingClients } from './clientRounds.ts';
 import { comeback } from './comeback.ts';
+import type { FaultVerb } from '../../../story/verbs/faults.ts';
+import { formsOf, otherVerbs } from '../../drawFault.ts';
 
+/** Faults with more around them than the record of a verb draws, or with other values. The seeds of named profiles mean these. */
 const disturbances = {
   partition,
   isolateLeader,
@@ -52,10 +44,6 @@ const disturbances = {
   reset,
   delay,
   hold,
-  kill,
-  powerOff,
-  restart,
-  pause,
   crashAgain,
   crashNewLeader,
   allDown,
@@ -68,7 +56,6 @@ const disturbances = {
   fillDisk,
   flipByte,
   loseDisk,
-  forget,
   dropPackets,
   newAddress,
   faultInPhase,
@@ -85,7 +72,9 @@ const disturbances = {
   growByRestarts,
 } as const satisfies Readonly<Record<string, (context: DisturbanceContext) => readonly AuthoredStep[]>>;
 
-export type DisturbanceName = keyof typeof disturbances;
+export type DisturbanceName = keyof typeof disturbances | FaultVerb;
+
+const isOwn = (name: string): name is keyof typeof disturbances => Object.hasOwn(disturbances, name);
 
 const ofSplitBrain: readonly DisturbanceName[] = [
   'partition',
@@ -172,6 +161,9 @@ const all: readonly DisturbanceName[] = [
 /** Whatever can come between a client and its session, except damaged disks. */
 const ofSessions: readonly DisturbanceName[] = [...new Set([...all, ...ofNetwork])];
 
+/** `clockDrift` and `clockJump` draw the verb `clock`. */
+const ofOtherVerbs = otherVerbs('servers', [...ofSessions, ...ofDisk, 'clock']);
+
 const ofProfile: Readonly<Record<ProfileName, readonly DisturbanceName[]>> = {
   'split-brain': ofSplitBrain,
   elections: ofElections,
@@ -181,7 +173,7 @@ const ofProfile: Readonly<Record<ProfileName, readonly DisturbanceName[]>> = {
   sessions: ofSessions,
   writes: all,
   everything: all,
-  all: [...new Set([...ofSessions, ...ofDisk])],
+  all: [...new Set([...ofSessions, ...ofDisk, ...ofOtherVerbs])],
   reconfig: [...new Set([...ofSessions, ...ofDisk])],
 };
 
@@ -204,10 +196,11 @@ const needingTwoServers: readonly DisturbanceName[] = [
   'dropPackets',
   'swizzle',
   'fork',
+  ...ofOtherVerbs.filter((verb) => formsOf(verb).some(({ isOfLinks }) => isOfLinks)),
 ];
 
 /** @returns The steps of one disturbance. If it needs two servers and there is only one, that server restarts. */
-export const disturb = (name: DisturbanceName, context: DisturbanceContext): readonly AuthoredStep[] =>
-  context.ids.length === 1 && needingTwoServers.includes(name)
-    ? restart(context)
-    : disturbances[name](context);
+export function disturb(name: DisturbanceName, context: DisturbanceContext): readonly AuthoredStep[] {
+  if (context.ids.length === 1 && needingTwoServers.includes(name)) return single('restart', context);
+  return isOwn(name) ? disturbances[name](context) : single(name, context);
+}

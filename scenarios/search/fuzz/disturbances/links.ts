@@ -1,5 +1,6 @@
 /** Faults between servers: cut links, one way or both, partitions, reset connections. */
 import type { AuthoredFault, AuthoredStep } from '../../../story/authored/authoredStep.ts';
+import { HELD_MESSAGES } from '../../../story/verbs/links.ts';
 import {
   drawLastingMs,
   drawMoment,
@@ -134,11 +135,6 @@ export function delay(context: DisturbanceContext): readonly AuthoredStep[] {
   ];
 }
 
-/** A firewall forgets the connections between two servers. */
-export const forget = (context: DisturbanceContext): readonly AuthoredStep[] => [
-  when(drawMoment(context), { forget: drawPair(context) }),
-];
-
 /** Packets are lost and sent again, on one link. */
 export function dropPackets(context: DisturbanceContext): readonly AuthoredStep[] {
   const { choices } = context;
@@ -162,23 +158,6 @@ export function newAddress(context: DisturbanceContext): readonly AuthoredStep[]
     thenAfter(choices.pick([0, 10, 500]), { start: id }),
   ];
 }
-
-export const HELD_MESSAGES = [
-  'notification',
-  'followerInfo',
-  'leaderInfo',
-  'ackEpoch',
-  'diff',
-  'trunc',
-  'snap',
-  'newLeader',
-  'upToDate',
-  'proposal',
-  'ack',
-  'commit',
-  'ping',
-  'request',
-] as const;
 
 /** One message arrives late, and with it all later messages of its connection. */
 export function hold(context: DisturbanceContext): readonly AuthoredStep[] {

@@ -3,6 +3,7 @@ import type { AuthoredFault, AuthoredStep } from '../../../story/authored/author
 import {
   drawLastingMs,
   drawMoment,
+  drawPair,
   drawServer,
   drawWrite,
   type DisturbanceContext,
@@ -11,6 +12,8 @@ import {
   thenAfter,
   when,
 } from './context.ts';
+import type { FaultVerb } from '../../../story/verbs/faults.ts';
+import { type Drawable, drawFault, formsOf } from '../../drawFault.ts';
 
 const UNSYNCED = ['lost', 'prefix', 'torn'] as const;
 
@@ -35,25 +38,28 @@ function drawVictim(context: DisturbanceContext): {
   return { victim, moment: drawMoment(context, choices.chance(70) ? victim : undefined) };
 }
 
-export function kill(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { victim, moment } = drawVictim(context);
-  return [when(moment, { kill: victim, for: ms(drawLastingMs(context)) })];
-}
-
-export function powerOff(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { victim, moment } = drawVictim(context);
-  const unsynced = context.choices.pick(UNSYNCED);
-  return [when(moment, { powerOff: victim, unsynced, for: ms(drawLastingMs(context)) })];
-}
-
-export function restart(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { victim, moment } = drawVictim(context);
-  return [when(moment, { restart: victim })];
-}
-
-export function pause(context: DisturbanceContext): readonly AuthoredStep[] {
-  const { victim, moment } = drawVictim(context);
-  return [when(moment, { pause: victim, for: ms(drawLastingMs(context)) })];
+/** One fault as the record of its verb draws it. */
+export function single(verb: FaultVerb, context: DisturbanceContext): readonly AuthoredStep[] {
+  const { choices, ids, swarm, number } = context;
+  const forms = formsOf(verb);
+  const drawable = forms.length === 1 ? (forms[0] as Drawable) : choices.pick(forms);
+  const { victim, moment } = drawable.isOfLinks
+    ? { victim: 1, moment: drawMoment(context) }
+    : drawVictim(context);
+  let drawnMs: number | undefined;
+  const lastingMs = (): number =>
+    (drawnMs ??= Math.min(Math.max(1, drawLastingMs(context)), drawable.msMax ?? Infinity));
+  const [fault, last] = drawFault(drawable, {
+    choices,
+    ids,
+    number,
+    timeoutsMs: [swarm.syncLimit * swarm.tickTime],
+    server: () => (drawable.isOfLinks ? drawServer(context) : victim),
+    ...(!drawable.isOfLinks && { servers: () => victim }),
+    pair: () => drawPair(context),
+    lasting: () => ({ for: ms(lastingMs()) }),
+  });
+  return [when(moment, fault), ...(last === undefined ? [] : [thenAfter(lastingMs() + 1, last)])];
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { DiskFault } from '../../../../sim/index.ts';
 import type { Translation } from '../../catalogue.ts';
 import { duration, latencyText, list, moment } from '../../format.ts';
-import type { faultsInEnglish } from '../faults.ts';
+import type { ButtonName, FaultName, faultsInEnglish } from '../faults.ts';
 import { who } from './party.ts';
 import type { Party } from '../words.ts';
 
@@ -69,7 +69,62 @@ const exits: Readonly<Record<number, string>> = {
 const portName = (port: string): string =>
   port === 'election' ? '选举' : port === 'quorum' ? '集群通信' : '客户端';
 
+export const causes: Readonly<Record<FaultName, (whom: string) => string>> = {
+  kill: (whom) => `${whom} 崩溃`,
+  powerOff: (whom) => `${whom} 断电`,
+  restart: (whom) => `${whom} 重启`,
+  start: (whom) => `${whom} 启动`,
+  pause: (whom) => `${whom} 停顿`,
+  resume: (whom) => `${whom} 继续运行`,
+  clock: (whom) => `${whom} 的时钟出错`,
+  newAddress: (whom) => `${whom} 换了新地址`,
+  lag: (whom) => `${whom} 滞后`,
+  settle: (whom) => `${whom} 的故障结束`,
+  cut: (whom) => `${whom} 之间的链路中断`,
+  heal: () => '网络恢复',
+  partition: (whom) => `${whom} 被隔离`,
+  flap: (whom) => `${whom} 之间的链路时断时续`,
+  bridge: (whom) => `只有 ${whom} 能连通所有服务器`,
+  ring: () => '每台服务器只能连通另外两台',
+  majoritiesRing: () => '每台服务器各自连通不同的多数',
+  blockPort: (whom) => `${whom} 的一个端口被封锁`,
+  delay: (whom) => `${whom} 之间的链路变慢`,
+  slow: (whom) => `${whom} 的链路变慢`,
+  reset: (whom) => `${whom} 之间的连接被重置`,
+  forget: (whom) => `防火墙忘记 ${whom} 之间的连接`,
+  dropPackets: (whom) => `${whom} 之间丢包`,
+  loseName: (whom) => `${whom} 的名字无法解析`,
+  restoreName: (whom) => `${whom} 的名字恢复解析`,
+  hold: (whom) => `${whom} 之间的一条消息迟到`,
+  letGo: () => '扣留的消息被放行',
+  slowDisk: (whom) => `${whom} 的磁盘变慢`,
+  failDisk: (whom) => `${whom} 的磁盘出错`,
+  repairDisk: (whom) => `${whom} 的磁盘修复`,
+  fillDisk: (whom) => `${whom} 的磁盘写满`,
+  freeDisk: (whom) => `${whom} 的磁盘重新有可用空间`,
+  flipByte: (whom) => `${whom} 的磁盘有一个字节损坏`,
+  loseDisk: (whom) => `${whom} 的磁盘丢失`,
+  expire: (whom) => `${whom} 的会话过期`,
+  disconnect: (whom) => `客户端 ${whom} 的连接断开`,
+  isolate: (whom) => `客户端 ${whom} 被隔离`,
+  moveClient: (whom) => `客户端 ${whom} 换了服务器`,
+  loseRequest: (whom) => `客户端 ${whom} 的一个请求丢失`,
+  loseReply: (whom) => `给客户端 ${whom} 的一个回复丢失`,
+  commitLate: (whom) => `客户端 ${whom} 的一次写入被延迟提交`,
+};
+
+const buttons: Readonly<Record<ButtonName, string>> = {
+  reset: '重置连接',
+  forget: '悄悄断开连接',
+  failDisk: '出错',
+  repairDisk: '修好',
+  fillDisk: '写满',
+  freeDisk: '腾出空间',
+  loseDisk: '清空磁盘',
+};
+
 export const faultsInChinese: Translation<typeof faultsInEnglish> = {
+  'fault.button': (p) => buttons[p.name],
   'line.killed': (p) => `${server(p.process)} 的进程被终止`,
   'line.poweredOff': (p) => {
     const lost = p.lost === 0 ? '' : `；${p.lost} 次未同步的写入丢失`;

@@ -1,0 +1,72 @@
+/** What follows the verb of a fault of servers, and the fields that verbs of several groups have. */
+import type { Latency, Target } from '../../../sim/index.ts';
+import type { AuthoredLatency, AuthoredTarget, AuthoredTargets } from '../authored/values.ts';
+import * as parts from '../intervention/parts.ts';
+import { pairOf, targetOf, targetsOf } from '../resolve/targets.ts';
+import { latencyOr } from '../shape/latencyShape.ts';
+import { either, integer, listOf, word } from '../shape/shape.ts';
+import { toLatency } from '../syntax/latencyText.ts';
+import { SERVER_ID_MAX, symbolicTargets } from '../words/vocabulary.ts';
+import { type Argument, bare, field, placed, required } from './record.ts';
+
+export const serverId = integer(0, SERVER_ID_MAX);
+export const serverIds = listOf(serverId, 1, SERVER_ID_MAX);
+export const target = either(serverId, word('word', symbolicTargets));
+const someTargets = listOf(target, 1, SERVER_ID_MAX);
+export const allWord = word('word', ['all']);
+
+export const servers: Argument<AuthoredTargets, readonly Target[]> = {
+  kind: 'servers',
+  shape: either(serverId, word('word', [...symbolicTargets, 'all']), someTargets),
+  written: placed(parts.servers),
+  resolve: (targets, { cast, path, verb }) => targetsOf(targets, cast, [...path, verb]),
+};
+
+export const idsPart = (key: string): parts.Part => ({ ...parts.servers(key), usage: 'IDS' });
+
+export const ids: Argument<number | readonly number[] | 'all', readonly Target[]> = {
+  ...servers,
+  kind: 'ids',
+  shape: either(serverId, allWord, serverIds),
+  written: placed(idsPart),
+};
+
+export const members: Argument<readonly AuthoredTarget[] | 'all', readonly Target[]> = {
+  ...servers,
+  kind: 'members',
+  shape: either(allWord, someTargets),
+};
+
+export const server: Argument<AuthoredTarget, Target> = {
+  kind: 'server',
+  shape: target,
+  written: placed(parts.server),
+  resolve: (one, { cast, path, verb }) => targetOf(one, cast, [...path, verb]),
+};
+
+export type Pair = readonly [AuthoredTarget, AuthoredTarget];
+
+export const pair: Argument<Pair, { readonly from: Target; readonly to: Target }> = {
+  kind: 'pair',
+  shape: listOf(target, 2, 2),
+  written: placed(parts.pair),
+  resolve: (two, { cast, path, verb }) => pairOf(two, cast, [...path, verb]),
+};
+
+export const latency = required(
+  field<AuthoredLatency>({
+    shape: latencyOr('normal'),
+    written: placed(parts.latency),
+    description: 'The new latency, or normal.',
+  }),
+);
+
+/** @returns Null for `normal`. */
+export const latencyOf = (authored: AuthoredLatency): Latency | null =>
+  authored === 'normal' ? null : toLatency(authored);
+
+export const refuse = field<boolean>({
+  shape: { kind: 'boolean' },
+  written: bare(parts.flag),
+  description: 'Whether the firewall refuses connections; by default it drops their packets.',
+});

@@ -1,0 +1,206 @@
+/** Verbs for faults of one client. */
+import type { Fault } from '../../../sim/index.ts';
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import type { AuthoredTarget } from '../authored/values.ts';
+import * as parts from '../intervention/parts.ts';
+import { type Addressee, addresseeOf, commands, type Named, sessionOf } from '../resolve/addressees.ts';
+import { requireServer } from '../resolve/servers.ts';
+import { targetsOf } from '../resolve/targets.ts';
+import { either, integer, text, word } from '../shape/shape.ts';
+import { symbolicTargets } from '../words/vocabulary.ts';
+import { idsPart, refuse, serverId, serverIds } from './arguments.ts';
+import { always } from './preconditions.ts';
+import {
+  type Argument,
+  bare,
+  type Draw,
+  field,
+  named,
+  nothingSimpler,
+  type Place,
+  placed,
+  required,
+  verb,
+  verbWithEnd,
+} from './record.ts';
+
+/** Its number, name or session; `all`; or `any`: the client whose request fires the trigger. */
+const client: Argument<Named, Named> = {
+  kind: 'client',
+  shape: either(integer(1, 999_999), text(64)),
+  written: placed(parts.client),
+  resolve: (name) => name,
+};
+
+const anyClient: typeof client = {
+  ...client,
+  written: placed((key) => ({ ...parts.client(key, '[CLIENT]'), otherwise: 'any' })),
+};
+
+function addressee(name: Named, { cast, path, verb: key, step }: Place): Addressee {
+  if (name !== 'any') return addresseeOf(name, cast, [...path, key]);
+  if (step['on'] === undefined)
+    throw new ScenarioError([...path, key], { id: 'clientFault.which', params: { verb: key } });
+  return { processes: [0], client: name }; // The process that fires the trigger takes it.
+}
+
+const drawnAt = (aim: NonNullable<Draw['aim']>): Draw<Named, never> => ({
+  aim,
+  forms: [(drawing) => [drawing.client]],
+});
+
+/** These close the connection at a request. The trigger that waits for it is their whole effect (`arming`). */
+const atRequest = {
+  group: 'client',
+  example: '1',
+  takes: anyClient,
+  fields: {},
+  effect: (): readonly Fault[] => [],
+  possible: { all: always },
+  button: null,
+} as const;
+
+export const clientFaultVerbs = {
+  expire: verb({
+    group: 'client',
+    description: 'Ends a session at once: its id as a text, its client, or all.',
+    example: 'all',
+    takes: {
+      ...client,
+      written: placed((key) => ({ ...parts.client(key, 'SESSION|CLIENT|all'), thing: 'session' })),
+    },
+    fields: {},
+    effect(name, _values, place) {
+      const { cast, path } = place;
+      if (typeof name === 'number' || name === 'any' || cast.names.includes(name))
+        return commands(addressee(name, place), { kind: 'expire' });
+      // Only the run knows which server leads, and which has local sessions.
+      const command = { do: 'expire', session: sessionOf(name, [...path, 'expire']) };
+      return cast.servers.map((process) => ({ kind: 'command', process, command }));
+    },
+    possible: { all: always },
+    button: null,
+    draw: null,
+    weight: 8,
+    simpler: nothingSimpler,
+  }),
+  disconnect: verb({
+    group: 'client',
+    description: 'Closes the connection of a client: its number, name or session, or all. Its session stays.',
+    example: '1',
+    takes: anyClient,
+    fields: {},
+    effect: (name, _values, place) => commands(addressee(name, place), { kind: 'disconnect' }),
+    possible: { all: always },
+    button: null,
+    draw: drawnAt('reply'),
+    weight: 2,
+    simpler: nothingSimpler,
+  }),
+  isolate: verbWithEnd({
+    group: 'client',
+    description: 'Cuts a client off from the servers.',
+    example: '1 with 2 for 1s',
+    takes: client,
+    fields: {
+      with: field<number | readonly number[]>({
+        shape: either(serverId, serverIds),
+        written: named(idsPart),
+        description: 'The servers at the site of that client. They are cut off from the others.',
+      }),
+      refuse,
+      expires: field<boolean>({
+        shape: { kind: 'boolean' },
+        written: bare(parts.flag),
+        description: 'The session of the isolated client has expired when it returns.',
+      }),
+    },
+    effect(name, { with: site = [], refuse: refuses = false, expires = false }, place): readonly Fault[] {
+      const path = [...place.path, 'with'];
+      const reaches = [site].flat();
+      for (const server of reaches) requireServer(server, place.cast, path);
+      const others = place.cast.servers.filter((server) => !reaches.includes(server));
+      if (others.length === 0) throw new ScenarioError(path, { id: 'clientFault.wholeSite', params: {} });
+      return [
+        ...(reaches.length === 0 ? [] : [{ kind: 'partition', sides: [reaches, others] } as const]),
+        ...commands(addressee(name, place), { kind: 'isolate', reaches, refuses, expires }),
+      ];
+    },
+    end: {
+      by: ['heal'],
+      of: (fault) =>
+        fault.kind === 'command'
+          ? { ...fault, command: { ...(fault.command as object), fault: { kind: 'rejoin' } } }
+          : { kind: 'heal', between: 'all' },
+    },
+    possible: { all: always },
+    button: null,
+    draw: {
+      aim: 'either',
+      forms: [
+        ({ client: name, choices, ids, lasting }) => [
+          name,
+          {
+            ...(ids.length > 2 && choices.chance(30) && { with: choices.pick(ids) }),
+            ...(choices.chance(50) && { refuse: true }),
+            ...lasting(),
+          },
+        ],
+      ],
+    },
+    weight: 6,
+    simpler: (disconnect, values) => [{ disconnect, on: values.on }],
+  }),
+  moveClient: verb({
+    group: 'client',
+    description: 'Moves a client to a server.',
+    example: '1 2',
+    takes: client,
+    fields: {
+      to: required(
+        field<AuthoredTarget | readonly number[]>({
+          shape: either(serverId, word('word', symbolicTargets), serverIds),
+          written: placed(parts.servers),
+          description:
+            'The server that the client uses. A real client does so whichever port it dials, and takes several in turn.',
+        }),
+      ),
+    },
+    effect(name, { to }, place) {
+      const targets = targetsOf(to, place.cast, [...place.path, 'to']);
+      const servers = targets.filter((target) => typeof target === 'number');
+      const [about] = servers.length === 0 ? targets : [];
+      return commands(addressee(name, place), { kind: 'move', servers }).map((fault) =>
+        about === undefined ? fault : { ...fault, about },
+      );
+    },
+    possible: { all: always },
+    button: null,
+    draw: null,
+    weight: 4,
+    simpler: nothingSimpler,
+  }),
+  loseRequest: verb({
+    ...atRequest,
+    description: "Loses a client's next write, or the request that `on` names, with its connection.",
+    draw: drawnAt('request'),
+    weight: 3,
+    simpler: nothingSimpler,
+  }),
+  loseReply: verb({
+    ...atRequest,
+    description:
+      "Loses the reply to a client's next write, or to the request that `on` names, with its connection.",
+    draw: drawnAt('write'),
+    weight: 4,
+    simpler: nothingSimpler,
+  }),
+  commitLate: verb({
+    ...atRequest,
+    description:
+      "Closes a client's connection at its next write, and commits that after the client has looked for it.",
+    draw: drawnAt('write'),
+    weight: 8,
+    simpler: (loseReply, values) => [{ loseReply, on: values.on }],
+  }),
+};

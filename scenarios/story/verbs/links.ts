@@ -1,0 +1,241 @@
+/** Verbs for links that are not cut: delays, losses, connections, names and single messages. */
+import { ScenarioError } from '../../text/mistakes/scenarioError.ts';
+import type { AuthoredMessage } from '../authored/values.ts';
+import * as parts from '../intervention/parts.ts';
+import { whereOf } from '../shape/fields.ts';
+import { integer, record, scalar, word } from '../shape/shape.ts';
+import { messageFields, messageTypes } from '../words/messages.ts';
+import { ids, latency, latencyOf, pair } from './arguments.ts';
+import { asAnyCut, asCut, drawWays, link, ways } from './cuts.ts';
+import { always } from './preconditions.ts';
+import {
+  bare,
+  field,
+  named,
+  nothingSimpler,
+  type Place,
+  placed,
+  required,
+  verb,
+  verbWithEnd,
+} from './record.ts';
+
+export const HELD_MESSAGES = [
+  'notification',
+  'followerInfo',
+  'leaderInfo',
+  'ackEpoch',
+  'diff',
+  'trunc',
+  'snap',
+  'newLeader',
+  'upToDate',
+  'proposal',
+  'ack',
+  'commit',
+  'ping',
+  'request',
+] as const;
+
+function conditionOf({ type, ...fields }: AuthoredMessage, { cast, path }: Place): parts.Fields {
+  const read = whereOf(messageFields(type), fields, 'messageField', cast);
+  if ('problem' in read)
+    throw new ScenarioError([...path, 'message', read.field], read.problem, { key: read.isKey });
+  return { type, ...read.where };
+}
+
+export const linkVerbs = {
+  delay: verbWithEnd({
+    group: 'link',
+    description: 'Changes the latency of a link; normal brings the old one back.',
+    example: '1-3 200ms for 5s',
+    takes: link,
+    fields: { latency, ways },
+    effect: (ends, values) => [
+      { kind: 'delay', ...ends, ways: values.ways ?? 'both', latency: latencyOf(values.latency) },
+    ],
+    end: { by: ['delay'], of: (fault) => ({ ...fault, latency: null }) },
+    possible: { link: always },
+    button: null,
+    draw: {
+      forms: [
+        (drawing) => {
+          const late = drawing.choices.pick(['20ms', '100ms..200ms', '700ms', '10us..3s']);
+          return [drawing.pair(), { latency: late, ...drawWays(drawing), ...drawing.lasting() }];
+        },
+      ],
+    },
+    weight: 14,
+    simpler: asCut,
+  }),
+  slow: verbWithEnd({
+    group: 'link',
+    description: 'Changes the latency of all links between these servers and the others.',
+    example: '1 100ms..300ms for 5s',
+    takes: ids,
+    fields: { latency },
+    effect: (slow, values, { cast: { servers } }) =>
+      slow.flatMap((from, index) =>
+        servers
+          // Each link once. A single server has only the one to itself, and later steps need this step's moment.
+          .filter((to) => servers.length === 1 || !slow.slice(0, index + 1).includes(to))
+          .map((to) => ({ kind: 'delay', from, to, ways: 'both', latency: latencyOf(values.latency) })),
+      ),
+    end: { by: ['slow'], of: (fault) => ({ ...fault, latency: null }) },
+    possible: { server: always },
+    button: null,
+    draw: null,
+    weight: 15,
+    simpler: asAnyCut,
+  }),
+  reset: verb({
+    group: 'link',
+    description: 'Resets the connections between two servers.',
+    example: '1-3',
+    takes: pair,
+    fields: {},
+    effect: ({ from, to }) => [{ kind: 'reset', between: [from, to] }],
+    possible: { link: always },
+    button: 'reset',
+    draw: { forms: [(drawing) => [drawing.pair()]] },
+    weight: 3,
+    simpler: nothingSimpler,
+  }),
+  forget: verb({
+    group: 'link',
+    description:
+      'A firewall forgets the connections between two servers: their packets vanish, and neither server notices.',
+    example: '1-3',
+    takes: pair,
+    fields: {},
+    effect: ({ from, to }) => [{ kind: 'forget', between: [from, to] }],
+    possible: { link: always },
+    button: 'forget',
+    draw: { forms: [(drawing) => [drawing.pair()]] },
+    weight: 8,
+    simpler: (cut) => [{ cut }],
+  }),
+  dropPackets: verbWithEnd({
+    group: 'link',
+    description: 'Some packets between two servers are lost and sent again, so they arrive late.',
+    example: '1-3 20 for 5s',
+    takes: link,
+    fields: {
+      percent: required(
+        field<number>({
+          shape: { kind: 'number', min: 0, max: 90 },
+          written: placed(parts.decimal),
+          description: 'Percentage of packets that are lost; 0 ends it.',
+        }),
+      ),
+      ways,
+    },
+    effect: (ends, values) => [
+      { kind: 'loss', ...ends, ways: values.ways ?? 'both', lossPpm: Math.round(values.percent * 10_000) },
+    ],
+    end: { by: ['dropPackets'], of: (fault) => ({ ...fault, lossPpm: 0 }) },
+    possible: { link: always },
+    button: null,
+    draw: {
+      forms: [
+        (drawing) => [
+          drawing.pair(),
+          { percent: drawing.choices.pick([1, 5, 20]), ...drawWays(drawing), ...drawing.lasting() },
+        ],
+      ],
+    },
+    weight: 15,
+    simpler: asCut,
+  }),
+  loseName: verbWithEnd({
+    group: 'link',
+    description: 'The names of these servers do not resolve. Servers that have their addresses keep them.',
+    example: '3 for 5s',
+    takes: ids,
+    fields: {},
+    effect: (targets, _values, { cast }) =>
+      targets.map((process) => ({ kind: 'name', process, hiddenFrom: cast.servers })),
+    end: { by: ['restoreName'], of: (fault) => ({ ...fault, hiddenFrom: [] }) },
+    possible: { server: always },
+    button: null,
+    draw: null,
+    weight: 12,
+    simpler: asAnyCut,
+  }),
+  restoreName: verb({
+    group: 'link',
+    description: 'The names of these servers resolve again.',
+    example: '3',
+    takes: ids,
+    fields: {},
+    effect: (targets) => targets.map((process) => ({ kind: 'name', process, hiddenFrom: [] })),
+    possible: { server: always },
+    button: null,
+    draw: null,
+    weight: 9,
+    simpler: nothingSimpler,
+  }),
+  hold: verbWithEnd({
+    group: 'message',
+    description: 'Holds a message that the first sends to the second, and what comes after it.',
+    example: '3>1 commit #2 as late for 1s',
+    takes: { ...pair, written: placed(parts.direction) },
+    fields: {
+      message: field<AuthoredMessage>({
+        shape: record({ type: word('message', messageTypes) }, ['type'], { others: scalar }),
+        written: () => [parts.messageType, parts.messageFields].map((part) => ({ key: null, part })),
+        description: 'Which message: { type } and any field of it; by default any message.',
+      }),
+      nth: field<number>({
+        shape: integer(1, 1_000_000),
+        written: bare(() => parts.nth),
+        description: 'Which of the matching messages; by default the next.',
+      }),
+      as: field<string>({
+        shape: { kind: 'name' },
+        written: named(parts.name),
+        description: 'The name under which it is held; by default held.',
+      }),
+    },
+    effect: (ends, { message, nth, as = 'held' }, place) => [
+      {
+        kind: 'hold',
+        ...ends,
+        name: as,
+        ...(message === undefined ? {} : { where: conditionOf(message, place) }),
+        ...(nth === undefined ? {} : { nth }),
+      },
+    ],
+    end: { by: ['letGo'], of: ({ name }) => ({ kind: 'release', name }) },
+    possible: { link: always },
+    button: null,
+    draw: {
+      forms: [
+        ({ choices, pair: two, number, lasting }) => {
+          const message = { type: choices.pick(HELD_MESSAGES) };
+          return [two(), { message, as: `added${number}`, ...lasting() }];
+        },
+      ],
+    },
+    weight: 12,
+    simpler: asCut,
+  }),
+  letGo: verb({
+    group: 'message',
+    description: 'Releases the messages held under this name.',
+    example: 'late',
+    takes: {
+      kind: 'name',
+      shape: { kind: 'name' },
+      written: placed(parts.name),
+      resolve: (name: string) => name,
+    },
+    fields: {},
+    effect: (name) => [{ kind: 'release', name }],
+    possible: { all: ({ held }) => (held.length > 0 ? null : { id: 'impossible.nothingHeld', params: {} }) },
+    button: null,
+    draw: null,
+    weight: 4,
+    simpler: nothingSimpler,
+  }),
+};

@@ -1,0 +1,251 @@
+/** Verbs for processes and their hosts. */
+import type { Target } from '../../../sim/index.ts';
+import type { AuthoredTargets, Time } from '../authored/values.ts';
+import * as parts from '../intervention/parts.ts';
+import { anyTime, time, word } from '../shape/shape.ts';
+import { readTime } from '../syntax/time.ts';
+import { ids, members, servers } from './arguments.ts';
+import { argumentOf, commandLine } from './commandLine.ts';
+import { always, ifDown, ifRunning, onlyIf } from './preconditions.ts';
+import {
+  bare,
+  field,
+  named,
+  nothingSimpler,
+  type Place,
+  placed,
+  required,
+  verb,
+  verbWithEnd,
+} from './record.ts';
+
+const UNSYNCED = ['lost', 'prefix', 'torn'] as const;
+
+/** `all` does not start spare servers. */
+const inUse = (targets: AuthoredTargets, place: Place): readonly Target[] => {
+  const { cast } = place;
+  return servers.resolve(
+    targets === 'all' ? cast.servers.filter((id) => !cast.spare.includes(id)) : targets,
+    place,
+  );
+};
+
+const idsInUse: typeof ids = { ...ids, written: servers.written, resolve: inUse };
+
+const ifNotPaused = onlyIf(({ isPaused }) => !isPaused, 'impossible.paused');
+
+function signedMicros(text: Time): number {
+  const us = readTime(text);
+  if (typeof us !== 'number') throw new TypeError('times are checked before they are converted');
+  return us;
+}
+
+export const processVerbs = {
+  kill: verbWithEnd({
+    group: 'process',
+    description:
+      'Kills processes; what they appended stays. An id, a list, all, leader, a follower, an observer, a server, the last to sync.',
+    example: 'leader for 1s',
+    takes: servers,
+    fields: {},
+    effect: (targets) => targets.map((process) => ({ kind: 'kill', process })),
+    end: { by: ['start', 'restart'], of: ({ process }) => ({ kind: 'start', process }) },
+    possible: { server: ifRunning },
+    button: null,
+    draw: { forms: [(drawing) => [drawing.servers(), drawing.lasting()]] },
+    weight: 1,
+    simpler: (restart, values) => (values.for === undefined ? [] : [{ restart }]),
+  }),
+  powerOff: verbWithEnd({
+    group: 'process',
+    description: 'Cuts the power of servers; what was not synced may be lost.',
+    example: '1,2 torn for 1s',
+    takes: servers,
+    fields: {
+      unsynced: field<(typeof UNSYNCED)[number]>({
+        shape: word('word', UNSYNCED),
+        written: bare((key) => parts.oneOf(key, UNSYNCED)),
+        description: 'What becomes of unsynced writes: all lost, a prefix kept, or the last record torn.',
+      }),
+    },
+    effect: (targets, { unsynced = 'lost' }) =>
+      targets.map((process) => ({ kind: 'powerOff', process, unsynced })),
+    end: { by: ['start', 'restart'], of: ({ process }) => ({ kind: 'start', process }) },
+    possible: { server: onlyIf(({ isUp, hasPower = isUp }) => hasPower, 'impossible.noPower') },
+    button: null,
+    draw: {
+      forms: [
+        ({ servers: some, choices, lasting }) => [some(), { unsynced: choices.pick(UNSYNCED), ...lasting() }],
+      ],
+    },
+    weight: 6,
+    simpler: (targets, values) => [
+      { kill: targets, for: values.for },
+      ...(values.for === undefined ? [] : [{ restart: targets }]),
+      { powerOff: targets, ...values, unsynced: undefined },
+      { powerOff: targets, ...values, unsynced: 'prefix' },
+    ],
+  }),
+  restart: verb({
+    group: 'process',
+    description: 'Kills servers if they are running, and starts them again.',
+    example: '2 release 3.8.0',
+    takes: { ...servers, resolve: inUse },
+    fields: commandLine,
+    effect: (targets, values, place) =>
+      targets.map((process) => ({ kind: 'restart', process, ...argumentOf(values, process, place) })),
+    possible: { server: ifRunning },
+    button: null,
+    draw: { forms: [({ server }) => [server()]] },
+    weight: 3,
+    simpler: (kill) => [{ kill }, { kill, for: '1s' }, { kill, for: '100ms' }],
+  }),
+  start: verb({
+    group: 'process',
+    description: 'Starts servers that do not run: all, an id, or a list of ids.',
+    example: '2 startup 100ms',
+    takes: idsInUse,
+    fields: {
+      apart: field<Time>({
+        shape: time,
+        written: named(parts.time),
+        description: 'Time between the starts of a step that starts several.',
+      }),
+      ...commandLine,
+    },
+    effect: (targets, values, place) =>
+      targets.map((process) => ({ kind: 'start', process, ...argumentOf(values, process, place) })),
+    possible: { server: ifDown },
+    button: null,
+    draw: null,
+    weight: 0,
+    simpler: nothingSimpler,
+  }),
+  pause: verbWithEnd({
+    group: 'process',
+    description: 'Stops processes; their sockets continue receiving.',
+    example: 'leader for 12s',
+    takes: servers,
+    fields: {},
+    effect: (targets) => targets.map((process) => ({ kind: 'pause', process })),
+    end: { by: ['resume'], of: ({ process }) => ({ kind: 'resume', process }) },
+    possible: { server: (server) => ifRunning(server) ?? ifNotPaused(server) },
+    button: null,
+    draw: { forms: [({ server, lasting }) => [server(), lasting()]] },
+    weight: 3,
+    simpler: nothingSimpler,
+  }),
+  resume: verb({
+    group: 'process',
+    description: 'Resumes paused processes.',
+    example: 'all',
+    takes: servers,
+    fields: {},
+    effect: (targets) => targets.map((process) => ({ kind: 'resume', process })),
+    possible: { server: onlyIf(({ isPaused }) => isPaused, 'impossible.notPaused') },
+    button: null,
+    draw: null,
+    weight: 3,
+    simpler: nothingSimpler,
+  }),
+  clock: verb({
+    group: 'process',
+    description: 'Changes the clocks of servers.',
+    example: '2 rate 1.5 jump -2s',
+    takes: servers,
+    fields: {
+      rate: field<number>({
+        shape: { kind: 'number', min: 0.001, max: 1_000 },
+        written: named(parts.decimal),
+        description: 'Rate of the clock; 1 is normal speed.',
+      }),
+      jump: field<Time>({
+        shape: anyTime,
+        written: named(parts.time),
+        description: 'Jump of the clock, which may be negative.',
+      }),
+    },
+    someOf: ['rate', 'jump'],
+    effect: (targets, { rate, jump }) =>
+      targets.map((process) => ({
+        kind: 'clock',
+        process,
+        ...(rate === undefined ? {} : { ratePpm: Math.round(rate * 1_000_000) }),
+        ...(jump === undefined ? {} : { jumpUs: signedMicros(jump) }),
+      })),
+    possible: { server: always },
+    button: null,
+    draw: {
+      forms: [
+        ({ server, choices }) => [server(), { jump: choices.pick(['-60m', '-10s', '10s', '60m']) }],
+        ({ server, choices }) => {
+          const clock = server();
+          return [clock, { rate: choices.pick([0.5, 0.9, 1.1, 2]) }, { clock, rate: 1 }];
+        },
+      ],
+    },
+    weight: 16,
+    simpler: nothingSimpler,
+  }),
+  newAddress: verb({
+    group: 'process',
+    description: 'The host gets a new address; its name leads there from now on.',
+    example: '2',
+    takes: servers,
+    fields: {},
+    effect: (targets) => targets.map((process) => ({ kind: 'move', process })),
+    possible: { server: always },
+    button: null,
+    draw: { forms: [({ server }) => [server()]] },
+    weight: 8,
+    simpler: nothingSimpler,
+  }),
+  lag: verbWithEnd({
+    group: 'process',
+    description:
+      'These servers apply each commit late, unless they lead or one of their clients waits for a write or a sync.',
+    example: '2 200ms for 1s',
+    takes: servers,
+    fields: {
+      upTo: required(
+        field<Time>({
+          shape: time,
+          written: placed(parts.time),
+          description: 'How late; 0s ends the lag, and so does a restart.',
+        }),
+      ),
+    },
+    effect: (targets, { upTo }) =>
+      targets.map((process) => ({
+        kind: 'command',
+        process,
+        command: { do: 'lag', us: signedMicros(upTo) },
+      })),
+    end: { by: ['lag'], of: (fault) => ({ ...fault, command: { do: 'lag', us: 0 } }) },
+    possible: { server: ifRunning },
+    button: null,
+    draw: null,
+    weight: 8,
+    simpler: nothingSimpler,
+  }),
+  settle: verb({
+    group: 'process',
+    description:
+      'Ends all faults of these servers, cuts them off from the others, and cancels steps that wait for an event.',
+    example: '2,3',
+    takes: members,
+    fields: {},
+    effect: (processes, _values, { cast }) => [
+      { kind: 'settle', processes, apart: cast.servers.filter((id) => !processes.includes(id)) },
+    ],
+    possible: { all: always },
+    button: null,
+    draw: null,
+    weight: 1,
+    simpler: (_targets, _values, all) => [
+      { heal: 'all' },
+      ...all.map((id) => ({ start: id })),
+      ...all.map((id) => ({ resume: id })),
+    ],
+  }),
+};

@@ -1,0 +1,100 @@
+/** What each record of a verb promises. A new verb is tested here without a line of its own. */
+import { describe, expect, it } from 'vitest';
+import {
+  beginRun,
+  languages,
+  narrateAll,
+  readIntervention,
+  resolveScenario,
+  runScenario,
+  say,
+  type Scenario,
+  writeIntervention,
+} from '../../scenarios/index.ts';
+import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import { drawFault, formsOf } from '../../scenarios/search/drawFault.ts';
+import { verbNames, verbRecords } from '../../scenarios/story/verbs/all.ts';
+import { faultRecords, faultVerbs, takes } from '../../scenarios/story/verbs/faults.ts';
+import { Trace } from '../../sim/index.ts';
+
+const SHORT = { tickTime: 100, initLimit: 3, syncLimit: 2, cnxTimeout: 200, maxNotificationInterval: 400 };
+
+const storyOf = (steps: readonly object[], until: string): Scenario =>
+  ({
+    zablab: 2,
+    ensemble: { servers: 3, ...SHORT },
+    steps: [
+      { at: '0s', start: 'all' },
+      { at: '1s', create: { path: '/a', through: 1 } },
+      ...steps,
+      { every: '1s', from: '2100ms', times: 2, set: { path: '/a', data: 'x' } },
+    ],
+    until,
+  }) as Scenario;
+
+/** These end what the example of another verb begins. */
+const BEFORE: Readonly<Record<string, string>> = {
+  start: '1.5s kill 2',
+  letGo: '1.5s hold 3>1 as late',
+};
+
+describe.each(verbNames.filter((name) => verbRecords[name].takes.written !== null))('%s', (name) => {
+  it('has an example that is written as it is read, plays, and is narrated in both languages', () => {
+    const line = `2s ${name} ${verbRecords[name].example}`;
+    expect(writeIntervention(readIntervention(line))).toBe(line);
+    const steps = [BEFORE[name] ?? [], line].flat().map(readIntervention);
+    const scenario = resolveScenario(storyOf(steps, '20s'));
+    const run = beginRun(scenario);
+    const trace = new Trace();
+    run.world.trace = trace;
+    run.advance(3_000_000);
+    expect([...trace.rows()].some(({ t, kind }) => t === 2_000_000 && kind === 'fault')).toBe(true);
+    const lines = [...narrateAll(scenario, trace.rows())].filter(({ atUs }) => atUs >= 2_000_000);
+    for (const language of languages)
+      expect(lines.map((one) => say(one, language)).join('\n')).not.toMatch(/undefined|NaN|\[object/);
+  });
+});
+
+const violatedIn = (story: Scenario): readonly string[] =>
+  runScenario(resolveScenario(story)).properties.flatMap(({ name, mood, held }) =>
+    held || mood === 'sometimes' ? [] : [name],
+  );
+
+const ofServers = faultVerbs.filter((name) => takes(name, 'servers', 'ids', 'pair'));
+
+it.each(ofServers.filter((name) => faultRecords[name].end !== null))(
+  '%s raises no false alarm if it keeps two of three servers from serving, and never ends',
+  (name) => {
+    const { for: _for, ...step } = readIntervention(`2s ${name} ${faultRecords[name].example}`) as Record<
+      string,
+      unknown
+    >;
+    const whom = takes(name, 'pair')
+      ? [
+          [3, 1],
+          [3, 2],
+          [1, 2],
+        ]
+      : [2, 3];
+    const steps = whom.map((one) => ({ ...step, [name]: one }));
+    expect(
+      violatedIn(storyOf([...steps, { at: '2.2s', reset: [1, 3] }, { at: '2.2s', reset: [2, 3] }], '9s')),
+    ).toEqual([]);
+  },
+);
+
+it.each(faultVerbs.flatMap(formsOf).map((drawable) => [drawable.verb, drawable] as const))(
+  'the servers recover from %s as searches draw it',
+  (name, drawable) => {
+    const choices = new RandomChoices(name, 'test');
+    const [fault, last] = drawFault(drawable, {
+      choices,
+      ids: [1, 2, 3],
+      client: 1,
+      lasting: () => ({ for: '300ms' }),
+    });
+    const steps = [{ at: '2s', ...fault }, ...(last === undefined ? [] : [{ at: '2301ms', ...last }])];
+    expect(name in fault).toBe(true);
+    expect(violatedIn(storyOf(steps, '9s'))).toEqual([]);
+  },
+);

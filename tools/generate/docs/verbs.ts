@@ -1,0 +1,65 @@
+/** `docs/verbs.md`, from the records of the verbs. */
+import { readIntervention } from '../../../scenarios/index.ts';
+import { inOneLine } from '../../../scenarios/run/account/steps.ts';
+import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';
+import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
+import { table } from './markdown.ts';
+
+const code = (text: string): string => `\`${text}\``;
+
+const HEADINGS = {
+  process: 'Processes',
+  link: 'Links',
+  message: 'Messages',
+  disk: 'Disks',
+  client: 'Faults of one client',
+  request: 'What clients do',
+};
+
+function section([group, heading]: readonly [string, string]): string {
+  const names = verbNames.filter(
+    (name) => (isFaultVerb(name) ? verbRecords[name].group : 'request') === group,
+  );
+  const verbs = names.map((name) => {
+    const { description, example, takes } = verbRecords[name];
+    const line = `2s ${name} ${example}`;
+    const examples =
+      takes.written === null ? ['', ''] : [code(line), code(inOneLine(readIntervention(line)))];
+    return [code(name), description, ...examples];
+  });
+  const fields = new Map<string, { readonly of: readonly string[]; readonly description: string }>();
+  for (const name of names) {
+    const { fields: beside, takes } = verbRecords[name];
+    const described = [
+      ...Object.entries(beside).map(([key, { description }]) => [key, description] as const),
+      ...Object.entries(takes.descriptions ?? {}),
+    ];
+    for (const [key, description] of described)
+      fields.set(`${key} ${description}`, {
+        of: [...(fields.get(`${key} ${description}`)?.of ?? []), name],
+        description,
+      });
+  }
+  const rows = [...fields].map(([key, { of, description }]) => [
+    code(key.split(' ')[0] ?? ''),
+    of.join(', '),
+    description,
+  ]);
+  return [
+    `## ${heading}`,
+    table(['verb', 'what it does', 'in `--do`', 'in a story'], verbs),
+    table(['field', 'of', 'meaning'], rows),
+  ].join('\n\n');
+}
+
+const passing = verbNames.filter((name) => verbRecords[name].end !== null);
+
+export const verbsPage = `# Verbs
+
+Each step of a [story](stories.md) has one verb. \`--do\`, \`serve\`, the shell and the page's console take the same
+verbs as lines of text; [commands.md](commands.md) has their syntax. \`npm run docs\` writes this page.
+
+With \`for\`, these are undone after that time: ${passing.map(code).join(', ')}.
+
+${Object.entries(HEADINGS).map(section).join('\n\n')}
+`;

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { type ReleaseRules, rulesOf } from '../../model/release.ts';
 import { zab } from '../../model/index.ts';
 import { resolveScenario } from '../../scenarios/index.ts';
-import { at, partition, start } from '../../scenarios/story/script/verbs.ts';
+import { at, partition, start } from '../../scenarios/index.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 
 /** @returns Seconds until a leader is active, with 1 out of reach if `isDead`. */

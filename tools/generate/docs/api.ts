@@ -1,4 +1,4 @@
-/** `docs/api.md`: the package as a program uses it. */
+/** `docs/api.md` and `docs/exports.md`: the package as a program uses it. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Exported, exportsOf } from './exported.ts';
@@ -162,7 +162,7 @@ const groupOf = ({ file }: Exported): string => groups.find(([, path]) => path.t
 const byGroup = groups
   .map(
     ([title]) =>
-      `### ${title}\n\n${listOf(exportsOfEntry('zablab').filter((one) => groupOf(one) === title))}\n`,
+      `## ${title}\n\n${listOf(exportsOfEntry('zablab').filter((one) => groupOf(one) === title))}\n`,
   )
   .join('\n');
 
@@ -189,15 +189,18 @@ ${entryList}
 
 \`zablab\`, \`zablab/fast-check\`, \`zablab/model\` and \`zablab/sim\` also work with bundlers.
 
-[The core](#the-core) is the supported way to use zablab from code. [The other exports](#other-exports) serve the
-page and the commands. They keep working in later versions, too, but their types follow the model and gain
-fields and cases. \`readonly\` is left out of the fields below.
+This page has the core, which is the supported way to use zablab from code. [exports.md](exports.md) lists the rest.
+\`readonly\` is left out of the fields below.
 
 ## The core
 
 ${tasks.map(taskSection).join('\n')}
-${sections(['zablab/serve', 'zablab/test', 'zablab/vitest', 'zablab/node-test', 'zablab/recipes'], '###')}
-## Other exports
+${sections(['zablab/serve', 'zablab/test', 'zablab/vitest', 'zablab/node-test', 'zablab/recipes', 'zablab/fast-check'], '###')}`;
+
+export const exportsPage = `# Other exports
+
+The exports outside [the core](api.md) serve the page and the commands. They keep working in later versions, too, but their
+types follow the model and gain fields and cases. \`readonly\` is left out of the fields below.
 
 ${byGroup}
-${sections(['zablab/fast-check', 'zablab/model', 'zablab/sim'], '###')}`;
+${sections(['zablab/model', 'zablab/sim'], '##')}`;

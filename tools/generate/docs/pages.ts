@@ -1,7 +1,7 @@
 /** The documents that are made from the code, by their paths. `npm run docs` writes them. */
 import { commands } from '../../../cli/commands/commandTable.ts';
 import { referencePage } from '../../../cli/commands/arguments/helpPages.ts';
-import { apiPage } from './api.ts';
+import { apiPage, exportsPage } from './api.ts';
 import { bugsPage } from './bugs.ts';
 import { eventsPage } from './events.ts';
 import { propertiesPage } from './properties.ts';
@@ -10,6 +10,7 @@ import { verbsPage } from './verbs.ts';
 
 export const pages: Readonly<Record<string, string>> = {
   'docs/api.md': apiPage,
+  'docs/exports.md': exportsPage,
   'docs/commands.md': referencePage(commands),
   'docs/events.md': eventsPage,
   'docs/properties.md': propertiesPage,

@@ -36,7 +36,19 @@ export function FailureCard({ lab }: Pick<Props, 'lab'>): JSX.Element | null {
       ) : (
         <Unmet lab={lab} summary={summary} line={unmet} />
       )}
+      <Answer lab={lab} summary={summary} />
     </section>
+  );
+}
+
+/** The story of a bug opens on its damage, so its question and answer stand here. */
+function Answer({ lab, summary: { showsBug, asks, answer } }: Props): JSX.Element | null {
+  if (showsBug === undefined || asks === null || answer === null) return null;
+  const { tell } = lab.speech.value;
+  return (
+    <p>
+      <b>{tell(asks)}</b> {tell(answer)}
+    </p>
   );
 }
 

@@ -25,6 +25,7 @@ it('a card opens on the damage, with the entry marked, and "Run with the fix" en
           .evaluateAll((all) => all.map((cell) => cell.getAttribute('class'))),
       ).toEqual(['missing', 'applied']);
       await page.getByRole('link', { name: 'ZOOKEEPER-3911' }).waitFor();
+      await page.locator('.breach').getByText('No, it is logged only after UPTODATE.').waitFor();
       await pressByKeyboard(page, 'Run with the fix');
       await page.getByRole('heading', { name: '✓ With the fix, the same story passes' }).waitFor();
       await shown(page);

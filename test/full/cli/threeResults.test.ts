@@ -142,8 +142,8 @@ describe('a violation that comes from a known bug', () => {
       'utf8',
     );
     const story = exhibit
-      .replace(', variants: [ snap-keeps-log ]', '')
-      .replace(/breaks:[^]*/, 'bugs: as-released\n');
+      .replace(', variants: [snap-keeps-log]', '')
+      .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.'], directory)).toMatch(
       /\(known bug: snap-keeps-log\b[^)]*, open in every release\)/,

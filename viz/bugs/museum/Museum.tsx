@@ -28,7 +28,7 @@ export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
 }
 
 function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }): JSX.Element {
-  const { story, title, answer, isInvented, affects, fix } = exhibit;
+  const { story, title, asks, isInvented, affects, fix } = exhibit;
   const { tell, words } = lab.speech.value;
   const own = words.rooms.museum;
   const open = (): void =>
@@ -38,7 +38,7 @@ function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }
       <button type="button" onClick={open}>
         {tell(title)}
       </button>
-      <p>{tell(answer)}</p>
+      <p>{tell(asks)}</p>
       <p class="quiet">
         {isInvented ? own.invented : fix.bug.names.join(', ')}
         {affects === null ? '' : ` · ${own.affects({ releases: affects })}`}

@@ -7,8 +7,7 @@ export interface Exhibit {
   /** The name of the built-in story that shows it. */
   readonly story: string;
   readonly title: Required<LocalText>;
-  /** What goes wrong in that story. */
-  readonly answer: Required<LocalText>;
+  readonly asks: Required<LocalText>;
   readonly isInvented: boolean;
   readonly harm: Harm;
   /** The releases that had it, as far as they are known; null: none did, or they are not known. */

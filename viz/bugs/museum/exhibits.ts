@@ -14,7 +14,7 @@ const HARMS: Readonly<Record<string, Harm>> = { 'zookeeper-2872': 'lost' };
 const FIXED_IN: Readonly<Record<string, Release>> = { 'zookeeper-4685': '3.9.3' };
 
 function exhibitFor(story: Story): Exhibit {
-  const { name, group, title, asks, answer = asks } = story;
+  const { name, group, title, asks } = story;
   const { ensemble, breaks } = resolveScenario(story).run;
   const { release, variants: switchedOn } = ensemble;
   const record =
@@ -31,7 +31,7 @@ function exhibitFor(story: Story): Exhibit {
   return {
     story: name,
     title,
-    answer,
+    asks,
     isInvented: group === 'inventedBugs',
     harm: claimNamed(breaks[0] ?? '')?.harm ?? HARMS[name] ?? 'stuck',
     affects: group === 'openBugs' ? `≤ ${DEFAULT_RELEASE}` : affected,

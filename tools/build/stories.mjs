@@ -63,7 +63,7 @@ function contentOf(path, { parseDocument }) {
 
 /** As JSON, because YAML may say more than the types allow, such as `value: 1` for a text. */
 const expression = ({ name, group, content: { zablab, ...others } }) =>
-  `{ zablab: ${quoted(zablab)}, name: '${name}', group: '${group}', ...(JSON.parse(${quoted(JSON.stringify(others))}) as Omit<StoryFile, 'zablab'>) }`;
+  `{ zablab: ${quoted(zablab)}, name: '${name}', group: '${group}', ...(JSON.parse(${quoted(JSON.stringify(others))}) as Omit<Story, 'zablab' | 'name' | 'group'>) }`;
 
 /** A story that teaches is a module of its own, which the page loads when it is chosen. Those of bugs are loaded together. */
 function modulesOf(all) {
@@ -75,10 +75,7 @@ function modulesOf(all) {
     ...Object.fromEntries(
       lessons.map((story) => [
         `lessons/${story.name}.ts`,
-        [
-          "import type { Story, StoryFile } from '../../story.ts';",
-          `export const story: Story = ${expression(story)};`,
-        ],
+        ["import type { Story } from '../../story.ts';", `export const story: Story = ${expression(story)};`],
       ]),
     ),
     'stories.ts': [
@@ -94,7 +91,7 @@ function modulesOf(all) {
       '];',
     ],
     'bugStories.ts': [
-      "import type { Story, StoryFile } from '../story.ts';",
+      "import type { Story } from '../story.ts';",
       '/** The built-in stories that each show one bug. */',
       'export const bugStories: readonly Story[] = [',
       ...all.filter(isOfBug).map((story) => `  ${expression(story)},`),

@@ -3,7 +3,7 @@ import type { ListedScenario } from '../resolve/resolveListed.ts';
 import type { LocalText } from '../../text/language.ts';
 
 /** A folder of `scenarios/stories` whose stories teach how ZooKeeper works. */
-export type LessonGroup =
+type LessonGroup =
   | 'elections'
   | 'recovery'
   | 'writes'
@@ -17,17 +17,16 @@ export type LessonGroup =
 /** A folder of `scenarios/stories` whose stories each show one bug. */
 type BugGroup = 'openBugs' | 'fixedBugs' | 'inventedBugs';
 
-/** What the file of a story contains. Its path gives the name and the group. */
-export type StoryFile = Omit<ListedScenario, 'name' | 'group'> & {
+export type StoryGroup = LessonGroup | BugGroup;
+
+export type Story = ListedScenario & {
+  readonly name: string;
+  readonly group: StoryGroup;
   readonly title: Required<LocalText>;
   readonly asks: Required<LocalText>;
   readonly answer?: Required<LocalText>;
   readonly source: string;
 };
-
-export type StoryGroup = LessonGroup | BugGroup;
-
-export type Story = StoryFile & { readonly name: string; readonly group: StoryGroup };
 
 /** What a list shows of a story that teaches. */
 export type StoryTitle = Pick<Story, 'name' | 'title'> & { readonly group: LessonGroup };

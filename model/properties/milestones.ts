@@ -1,7 +1,7 @@
 /** Places of an election and of a leader's life that a search must reach. */
 import type { StepDownReason } from '../server/broadcastObservation.ts';
 import { asServer } from '../server/server.ts';
-import { ONLY_REACHED, reached } from './reached.ts';
+import { reached, situation } from './reached.ts';
 import type { PropertyRecord } from './record.ts';
 
 const IN_VAIN: readonly StepDownReason[] = [
@@ -14,79 +14,69 @@ const IN_VAIN: readonly StepDownReason[] = [
 export const situationsOfElection = [
   {
     name: 'vote changed',
-    mood: 'sometimes',
     sentence: 'A server changes its vote for a better one.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('voteChanged'),
   },
   {
     name: 'round adopted',
-    mood: 'sometimes',
     sentence: 'A server learns of a higher round and starts again in that round.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('roundAdopted'),
   },
   {
     name: 'finalize wait renewed',
-    mood: 'sometimes',
     title: 'last wait restarted',
     sentence: 'A message that changes nothing makes a server wait again before it decides.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('finalizeWaitRenewed'),
   },
   {
     name: 'finalize wait broken',
-    mood: 'sometimes',
     title: 'last wait interrupted',
     sentence: 'A better vote arrives just before a server decides.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('finalizeWaitBroken'),
   },
   {
     name: 'joined a running ensemble',
-    mood: 'sometimes',
     sentence: 'A server finds an active leader and joins it, whatever its own vote was.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('stateChanged', ({ reason }) => reason === 'joinedLeader'),
   },
   {
     name: 'challenge lost',
-    mood: 'sometimes',
     title: 'connection left to the higher id',
     sentence:
       'A server drops a connection that it opened, because the server with the higher id connects instead.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('challengeLost'),
   },
   {
     name: 'elected in vain',
-    mood: 'sometimes',
     title: 'elected but not established',
     sentence: 'A server is elected, and gives up before it is established as leader.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('steppedDown', ({ reason }) => IN_VAIN.includes(reason)),
   },
   {
     name: 'stepped down',
-    mood: 'sometimes',
     sentence: 'An established leader has lost its quorum and steps down.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('steppedDown', ({ reason }) => reason === 'notSufficientFollowers'),
   },
   {
     name: 'counter rolled over',
-    mood: 'sometimes',
     title: 'zxid counter used up',
     sentence: 'A leader has used every zxid of its epoch and steps down, so that a new epoch begins.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('steppedDown', ({ reason }) => reason === 'zxidRolledOver'),
   },
   {
     name: 'two are LEADING',
-    mood: 'sometimes',
     title: 'two servers are LEADING',
     sentence: 'A server becomes LEADING while another still is.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached(
       'stateChanged',
       ({ to }, process, states) =>
@@ -96,11 +86,10 @@ export const situationsOfElection = [
   },
   {
     name: 'two are established',
-    mood: 'sometimes',
     title: 'two leaders are established',
     sentence:
       'A leader is established while the leader of an older epoch does not know yet that it was replaced.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('leaderActive', (_observation, process, states) =>
       states.ids.some((id) => {
         const role = asServer(states.stateOf(id))?.role;

@@ -7,65 +7,57 @@ import { counterOf } from '../zxid.ts';
 import { COMMITTING } from './committed.ts';
 import { type Course, course } from './course.ts';
 import { linksUpTo } from './chain.ts';
-import { ONLY_REACHED, reached } from './reached.ts';
+import { reached, situation } from './reached.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
 
 export const situationsOfHistory = [
   {
     name: 'epoch refused',
-    mood: 'sometimes',
     sentence: 'A server has accepted a newer epoch than the leader that it connects to.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('epochRefused'),
   },
   {
     name: 'learner ahead',
-    mood: 'sometimes',
     title: 'server ahead of its leader',
     sentence: 'A leader drops a server whose history is newer than its own.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('learnerAhead'),
   },
   {
     name: 'synchronised by DIFF',
-    mood: 'sometimes',
     sentence: 'A learner gets the transactions that it lacks.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('syncDecided', ({ mode, committed }) => mode === 'DIFF' && committed > 0),
   },
   {
     name: 'synchronised from disk',
-    mood: 'sometimes',
     sentence: "A learner gets transactions that only the leader's log on disk still has.",
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('syncDecided', ({ rule }) => rule === 'onDisk'),
   },
   {
     name: 'synchronised by SNAP',
-    mood: 'sometimes',
     sentence: 'A learner gets the whole database.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('syncReceived', ({ mode }) => mode === 'SNAP'),
   },
   {
     name: 'history truncated',
-    mood: 'sometimes',
     sentence: 'A learner removes uncommitted transactions from its log.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('truncated', ({ removed }) => removed.length > 0),
   },
   {
     name: 'joined under load',
-    mood: 'sometimes',
     sentence: 'A learner joins during writes, and gets the open proposals before NEWLEADER.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('syncDecided', ({ outstanding }) => outstanding > 0),
   },
   {
     name: 'observer up to date',
-    mood: 'sometimes',
     sentence: 'An observer is synchronised and serves clients.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached(
       'learnerActive',
       (_observation, process, states) => asServer(states.stateOf(process))?.role.kind === 'observing',
@@ -73,26 +65,23 @@ export const situationsOfHistory = [
   },
   {
     name: 'ACK of NEWLEADER mistaken',
-    mood: 'sometimes',
     title: 'late NEWLEADER ACK not counted',
     sentence:
       'A leader takes the ACK of a proposal for the ACK of NEWLEADER, and does not count it (ZOOKEEPER-4685).',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('newLeaderAcked', ({ counted, zxid }) => !counted && counterOf(zxid) > 0),
   },
   {
     name: 'logged transactions applied',
-    mood: 'sometimes',
     sentence: 'At the end of a role, a server applies everything in its log, committed or not.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('fastForwarded'),
   },
   {
     name: 'delivered before synced',
-    mood: 'sometimes',
     title: 'applied before synced',
     sentence: 'A server applies a transaction that is on the disks of others but not yet on its own.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('delivered', ({ zxid }, process, states) => {
       const stored = states.diskOf(process).durable.log.last() as StoredRecord | undefined;
       return asServer(states.stateOf(process))?.role.kind !== 'looking' && (stored?.record.zxid ?? 0) < zxid;
@@ -100,25 +89,22 @@ export const situationsOfHistory = [
   },
   {
     name: 'snapshot by count',
-    mood: 'sometimes',
     title: 'snapshot after snapCount transactions',
     sentence: 'A server has logged enough transactions to take a snapshot and start a new log file.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('snapshotTaken', ({ reason }) => reason === 'snapCount'),
   },
   {
     name: 'slow follower dropped',
-    mood: 'sometimes',
     sentence: 'A leader drops a follower that answers pings but acknowledges a proposal too late.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: reached('learnerDropped', ({ reason }) => reason === 'proposalTimeout'),
   },
   /** Source: Zab's initial history: whatever the new leader has logged, a quorum takes over. */
   {
     name: 'a proposal survives its leader',
-    mood: 'sometimes',
     sentence: 'A transaction that an old leader proposed but did not commit is committed by a new leader.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: statelessCheck<Course>({
       watches: COMMITTING,
       knows: course,
@@ -132,10 +118,9 @@ export const situationsOfHistory = [
   /** Source: it was on fewer disks than a quorum, so no client can have an answer to it. */
   {
     name: 'a proposal is lost',
-    mood: 'sometimes',
     sentence:
       'A transaction that an old leader proposed but did not commit is removed from the log or the memory of a server.',
-    violatedBy: ONLY_REACHED,
+    ...situation,
     check: statelessCheck<Course>({
       watches: [...COMMITTING, 'truncated', 'databaseReplaced'],
       knows: course,

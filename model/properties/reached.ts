@@ -7,7 +7,11 @@ import { type Check, statelessCheck } from './record.ts';
 type Kind = ZabObservation['kind'];
 type ObservationOf<K extends Kind> = Extract<ZabObservation, { readonly kind: K }>;
 
-export const ONLY_REACHED = { none: 'A run reaches a situation or does not; neither is a violation.' };
+/** What the records of all situations have in common. */
+export const situation = {
+  mood: 'sometimes',
+  violatedBy: { none: 'A run reaches a situation or does not; neither is a violation.' },
+} as const;
 
 /** @returns The check that finds the first observation of this kind for which `isIt` holds. */
 export function reached<K extends Kind>(

@@ -11,6 +11,7 @@ const COMPUTED = [
   'model/bugs/texts.ts',
   'model/properties/catalogue.ts',
   'model/properties/ownTitles.ts',
+  'scenarios/story/words/eventKindsByGroup.ts',
   'scenarios/story/words/eventTables.ts',
   'scenarios/text/zh-CN/records/laterTexts.ts',
   'scenarios/text/zh-CN/records/titles.ts',

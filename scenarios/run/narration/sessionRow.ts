@@ -107,6 +107,22 @@ function holderOf({ scenario, requests }: Narration, session: string): number | 
   return client === undefined ? null : clientLabel(scenario, client);
 }
 
+/** `narrateOutcome` has the lines for what a client learns. */
+const WITHOUT_LINE = [
+  'sessionChanged',
+  'requestAnswered',
+  'requestLost',
+  'watchFired',
+  'relayed',
+  'relayClosed',
+  'treeChanged',
+] as const;
+
+const isWithoutLine = (
+  observation: SessionObservation,
+): observation is Extract<SessionObservation, { readonly kind: (typeof WITHOUT_LINE)[number] }> =>
+  WITHOUT_LINE.some((kind) => kind === observation.kind);
+
 /** @returns The line for what a server decides about a session. */
 export function narrateSession(
   narration: Narration,
@@ -135,7 +151,8 @@ export function narrateSession(
   }
   if (observation.kind === 'readOnlyRefused')
     return ['key', { id: 'told.readOnlyRefused', params: { server, reason: observation.reason } }];
-  if (observation.kind !== 'clientAhead') return null;
+  if (isWithoutLine(observation)) return null;
+  observation.kind satisfies 'clientAhead';
   const { client: process, lastZxidSeen: seen, zxid } = observation;
   const outside = narration.requests.queues.findLast(
     ({ caller }) =>

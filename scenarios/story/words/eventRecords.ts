@@ -66,7 +66,7 @@ const kernelEvents = {
 } as const satisfies Events;
 
 /** By their headings in `docs/events.md`. */
-export const eventGroups = {
+export const observationGroups = {
   Election: electionEvents,
   Connections: connectionEvents,
   'Starts and disks': lifeEvents,
@@ -77,8 +77,9 @@ export const eventGroups = {
   Clients: clientEvents,
   Reconfiguration: membershipEvents,
   Sessions: sessionEvents,
-  Faults: kernelEvents,
 };
+
+export const eventGroups = { ...observationGroups, Faults: kernelEvents };
 
 type Group = (typeof eventGroups)[keyof typeof eventGroups];
 type Entries<Records> = Records extends Events

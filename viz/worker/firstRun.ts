@@ -1,6 +1,6 @@
 /**
  * The story that the page opens with, resolved, and what its properties find. They are always the same, so the build writes these values in place of this
- * module (`vite.config.ts`), and the first load needs neither the code that resolves stories nor the properties.
+ * module (`tools/build/asData.ts`), and the first load needs neither the code that resolves stories nor the properties.
  */
 import { resolveScenario } from '../../scenarios/story/resolve/resolve.ts';
 import type { ResolvedScenario } from '../../scenarios/story/resolve/resolved.ts';

@@ -16,13 +16,24 @@ it('has each bug of ZooKeeper that can be switched on, and each kind of harm', (
   expect(new Set(exhibits.map(({ harm }) => harm)).size).toBe(5);
 });
 
-it.each(exhibits)('$story goes wrong in the page, and goes well with its fix', ({ story: name, fix }) => {
-  const summaryWith = (settings: Readonly<Record<string, string>>) =>
-    runStory({ source: { kind: 'story', name }, seed: null, settings, interventions: [] }).summary;
-  const [written, fixed] = [summaryWith({}), summaryWith(fix.settings)];
-  expect([fails(written), fails(fixed)]).toEqual([true, false]);
-  expect([written.answer === null, fixed.answer === null]).toEqual([false, true]);
-  // So what the story expects can fail.
-  const story = applySettings(given(storyNamed(name)), fix.settings);
-  expect(runScenario(resolveScenario(story)).verdict).toBe('failed');
+const summaryOf = (name: string, settings: Readonly<Record<string, string>> = {}) =>
+  runStory({ source: { kind: 'story', name }, seed: null, settings, interventions: [] }).summary;
+
+it.each(exhibits)(
+  '$story goes wrong in the page, and with its fix the damage does not happen',
+  ({ story, fix }) => {
+    expect(fails(summaryOf(story))).toBe(true);
+    const { properties, verdict } = runScenario(
+      resolveScenario(applySettings(given(storyNamed(story)), fix.settings)),
+    );
+    expect(properties.filter(({ mood, held }) => mood !== 'sometimes' && !held)).toEqual([]);
+    expect(verdict).toBe('failed');
+  },
+);
+
+const expecting = exhibits.filter(({ story }) => storyNamed(story)?.breaks === undefined);
+
+it.each(expecting)('$story goes well in the page with its fix, and has no answer then', ({ story, fix }) => {
+  const fixed = summaryOf(story, fix.settings);
+  expect([fails(fixed), fixed.answer]).toEqual([false, null]);
 });

@@ -2,7 +2,7 @@
 import { type Predictions, predictions } from './predictions.ts';
 import { type Check, type PropertyRecord, statelessCheck } from './record.ts';
 
-const comparing = (watches: readonly string[], result: keyof Predictions['latest']): Check =>
+const comparing = (watches: Check['watches'], result: keyof Predictions['latest']): Check =>
   statelessCheck<Predictions>({
     watches,
     knows: predictions,

@@ -3,7 +3,7 @@ import { CONFIG_PATH } from '../configuration/membership.ts';
 import { type Requests, requests } from '../client/outcomes/requests.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
-import { check, type PropertyRecord } from './record.ts';
+import { check, type PropertyRecord, type Watched } from './record.ts';
 
 interface Ghost {
   /** Syncs without an answer, oldest first, with what was committed when each was asked for. */
@@ -34,7 +34,7 @@ export const currentAnswers = {
   damage: 'A reply has an older zxid than its data',
   violatedBy: ['ZOOKEEPER-1412', 'local-sync'],
   check: check<Ghost, Requests>({
-    watches: requests.watches,
+    watches: requests.watches as readonly Watched[],
     init: () => ({ syncs: [] }),
     copy: ({ syncs }) => ({ syncs }),
     knows: requests,

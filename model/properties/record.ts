@@ -3,6 +3,7 @@ import { type Property, type PropertyDefinition, property } from '../../sim/inde
 import type { VariantName } from '../bugs/variants.ts';
 import type { ZabProcess } from '../server/server.ts';
 import type { DamageSentence, Harm } from './harm.ts';
+import type { ZabObservation } from '../server/observation.ts';
 
 export type PropertyRecord = Claim | Situation;
 
@@ -50,10 +51,30 @@ export type Topic =
   /** The evidence marks the transaction as removed. */
   | 'removal';
 
+/** An event by the name that traces use; `docs/events.md` has it in brackets. */
+export type Watched =
+  | ZabObservation['kind']
+  | 'start'
+  | 'boot'
+  | 'kill'
+  | 'exit'
+  | 'powerOff'
+  | 'pause'
+  | 'resume'
+  | 'clockChange'
+  | 'diskFault'
+  | 'linkCut'
+  | 'linkHeal'
+  | 'retransmitted'
+  | 'messageHeld'
+  | 'messageReleased'
+  | 'fault'
+  | 'command';
+
 type CheckOf<Ghost, Known, Also> = Omit<
   PropertyDefinition<Ghost, ZabProcess, Known, Also>,
-  'name' | 'mood' | 'countsCases'
->;
+  'name' | 'mood' | 'countsCases' | 'watches'
+> & { readonly watches: readonly Watched[] };
 
 export type Check = CheckOf<unknown, unknown, unknown>;
 

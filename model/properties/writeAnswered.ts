@@ -11,7 +11,7 @@ import {
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from './quietTail.ts';
 import { type Retries, withRetry } from './retriedWrites.ts';
-import { check, type PropertyRecord } from './record.ts';
+import { check, type PropertyRecord, type Watched } from './record.ts';
 
 interface Ghost {
   /** When the oldest write that is owed a reply was sent, and by which caller. */
@@ -45,7 +45,7 @@ export const writeAnswered = {
   about: ['answers'],
   violatedBy: ['no-step-down', 'ZOOKEEPER-2247', 'old-quorum-still-needed'],
   check: check<Ghost, QuietTail, Requests>({
-    watches: [...DISTURBING, ...requests.watches, 'stateChanged'],
+    watches: [...DISTURBING, ...(requests.watches as readonly Watched[]), 'stateChanged'],
     init: () => ({
       oldestUs: Number.POSITIVE_INFINITY,
       oldest: 0,

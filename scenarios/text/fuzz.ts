@@ -2,7 +2,6 @@
 import type { BootRefusal } from '../../model/index.ts';
 import { answerInEnglish } from './answer.ts';
 import { count, list } from './format.ts';
-import type { FaultName } from './narration/faults.ts';
 
 export const refusals: Readonly<Record<BootRefusal, string>> = {
   epochsInconsistent: 'its epoch files are older than its log',
@@ -120,11 +119,7 @@ export const fuzzInEnglish = {
     `messages take ${p.network}, a disk sync ${p.sync}, a hand-over between threads ${p.handOver}`,
   'swarm.writes': (p: { clients: number; bursts: number; steadyMs: number | null }) =>
     `${count(p.clients, 'client')}, ${count(p.bursts, 'burst')} of writes${p.steadyMs === null ? '' : ` and one write every ${p.steadyMs} ms`}`,
-  'swarm.faults': (p: {
-    disturbances: number;
-    kinds: readonly (DisturbanceName | FaultName)[];
-    aimedPercent: number;
-  }) =>
+  'swarm.faults': (p: { disturbances: number; kinds: readonly string[]; aimedPercent: number }) =>
     `${count(p.disturbances, 'fault')} (${namesIn(disturbances, p.kinds).join(', ')}), ${p.aimedPercent === 0 ? 'none' : `${p.aimedPercent} %`} of them right after an event`,
   'swarm.acts': (p: { busyMs: number; core: readonly number[] }) =>
     `after ${p.busyMs / 1_000} s the faults of ${list(p.core, 'en')} end`,

@@ -30,11 +30,19 @@ function diskAfter({ disk, state }: Process, fault: DiskFault): Disk<unknown> {
     case 'fail':
       return inCondition(disk, { failing: withFailures(condition, fault.operations, fault.times) });
     case 'repair':
-      return inCondition(disk, { failing: {} });
+      // It ends all but what has an end of its own.
+      return inCondition(disk, {
+        ...HEALTHY,
+        slow: condition.slow,
+        isFull: condition.isFull,
+        isLogBroken: condition.isLogBroken,
+      });
     case 'fill':
       return inCondition(disk, { isFull: true });
     case 'free':
       return inCondition(disk, { isFull: false });
+    default:
+      return fault satisfies never;
   }
 }
 

@@ -14,6 +14,7 @@ import { NO_LOOKUPS, NO_PROCESSES, type Process } from '../kernel/process.ts';
 import { resetForgotten } from '../network/forget.ts';
 import { changeClock } from '../kernel/timers.ts';
 import type { AnyWorld } from '../kernel/anyWorld.ts';
+import { UNDISTURBED } from '../network/linkState.ts';
 
 const TRUE_RATE_PPM = 1_000_000;
 
@@ -57,9 +58,15 @@ function endDelays(world: AnyWorld, settled: readonly ProcessId[]): void {
 
 /** Packets pass again. Connections that were forgotten are reset, and names are looked up again. */
 function endLoss(world: AnyWorld, settled: readonly ProcessId[]): void {
-  for (const { from, to, lossPpm } of world.network.knownLinks())
-    if (lossPpm > 0 && (settled.includes(from) || settled.includes(to)))
-      world.network.ownLink(from, to, world.token).lossPpm = 0;
+  const fields = Object.keys(UNDISTURBED) as (keyof typeof UNDISTURBED)[];
+  for (const link of world.network.knownLinks()) {
+    const { from, to } = link;
+    if (
+      (settled.includes(from) || settled.includes(to)) &&
+      fields.some((key) => link[key] !== UNDISTURBED[key])
+    )
+      Object.assign(world.network.ownLink(from, to, world.token), UNDISTURBED);
+  }
   for (const { id, isForgotten, initiator, acceptor } of world.network.openConnections()) {
     if (!isForgotten || !(settled.includes(initiator) || settled.includes(acceptor))) continue;
     const connection = world.network.ownConnection(id, world.token);

@@ -39,6 +39,13 @@ export interface Link extends Stream {
   blockedPorts: readonly BlockedPort[];
 }
 
+type EndedSeparately = 'latency' | 'isCut' | 'flap' | 'holds' | 'blockedPorts';
+
+/** What `settle` gives the other fields that faults set. */
+export const UNDISTURBED: Omit<Link, keyof Stream | 'from' | 'to' | 'isSeeded' | EndedSeparately> = {
+  lossPpm: 0,
+};
+
 export const copyLink = (link: Link, owner: object): Link => ({
   owner,
   c: link.c,

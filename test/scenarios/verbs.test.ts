@@ -15,14 +15,18 @@ import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
 import { drawFault, formsOf } from '../../scenarios/search/drawFault.ts';
 import { verbNames, verbRecords } from '../../scenarios/story/verbs/all.ts';
 import { faultRecords, faultVerbs, takes } from '../../scenarios/story/verbs/faults.ts';
-import { Trace } from '../../sim/index.ts';
+import { copyingSteps, Trace } from '../../sim/index.ts';
 
 const SHORT = { tickTime: 100, initLimit: 3, syncLimit: 2, cnxTimeout: 200, maxNotificationInterval: 400 };
 
 const storyOf = (steps: readonly object[], until: string): Scenario =>
   ({
     zablab: 2,
-    ensemble: { servers: 3, ...SHORT },
+    // Among three servers a ring cuts no link.
+    ensemble: {
+      servers: steps.some((step) => Object.keys(step).some((key) => takes(key, 'members'))) ? 5 : 3,
+      ...SHORT,
+    },
     steps: [
       { at: '0s', start: 'all' },
       { at: '1s', create: { path: '/a', through: 1 } },
@@ -43,7 +47,7 @@ describe.each(verbNames.filter((name) => verbRecords[name].takes.written !== nul
     const line = `2s ${name} ${verbRecords[name].example}`;
     expect(writeIntervention(readIntervention(line))).toBe(line);
     const steps = [BEFORE[name] ?? [], line].flat().map(readIntervention);
-    const scenario = resolveScenario(storyOf(steps, '20s'));
+    const scenario = resolveScenario(storyOf(steps, '30s'));
     const run = beginRun(scenario);
     const trace = new Trace();
     run.world.trace = trace;
@@ -54,6 +58,41 @@ describe.each(verbNames.filter((name) => verbRecords[name].takes.written !== nul
       expect(lines.map((one) => say(one, language)).join('\n')).not.toMatch(/undefined|NaN|\[object/);
   });
 });
+
+/** When messages arrive and disks finish, and what servers do: all but the rows of the faults themselves. */
+function behaviourOf(steps: readonly object[]): { readonly rows: string; readonly digest: string } {
+  const run = beginRun(resolveScenario(storyOf(steps, '30s')));
+  const trace = new Trace();
+  run.world.trace = trace;
+  run.advance(PLAYED_US);
+  const seen = [...trace.rows()].filter(({ kind }) =>
+    ['deliver', 'delivered', 'diskDone', 'recovered', 'stateChanged'].includes(kind),
+  );
+  return { rows: seen.map(({ t, kind, node }) => `${t} ${kind} ${node}`).join(), digest: run.world.digest() };
+}
+
+const PLAYED_US = 3_600_000;
+
+/** Faults of disks and names show only at a start. */
+const around = (name: string): readonly object[] => [
+  { at: name === 'loseDisk' ? '1.9s' : '2.5s', kill: 2 },
+  { at: '2.6s', start: 2 },
+];
+
+const ends = faultVerbs.flatMap((name) => faultRecords[name].end?.by.filter((by) => by !== name) ?? []);
+
+it.each(faultVerbs.filter((name) => name === 'restart' || !ends.includes(name)))(
+  'the example of %s changes the run, also one that is forked before each event',
+  (name) => {
+    const steps = [readIntervention(`2s ${name} ${faultRecords[name].example}`), ...around(name)];
+    const { rows, digest } = behaviourOf(steps);
+    const later = readIntervention(`5s ${name} ${faultRecords[name].example}`);
+    expect(rows === behaviourOf([later, ...around(name)]).rows).toBe(false);
+    const forked = beginRun(resolveScenario(storyOf(steps, '30s')));
+    for (const _ of copyingSteps(forked, PLAYED_US));
+    expect(forked.world.digest()).toBe(digest);
+  },
+);
 
 const violatedIn = (story: Scenario): readonly string[] =>
   runScenario(resolveScenario(story)).properties.flatMap(({ name, mood, held }) =>

@@ -48,8 +48,8 @@ const disk: fc.Arbitrary<DiskFault> = fc.oneof(
   }),
 );
 
-/** One for each kind: a new one does not compile without. */
-const ofKind: { readonly [Kind in FaultKind]: fc.Arbitrary<Extract<Fault, { kind: Kind }>> } = {
+/** `test/scenarios/verbs.test.ts` forks the example of each verb, also of kinds that are not here. */
+const ofKind: { readonly [Kind in FaultKind]?: fc.Arbitrary<Extract<Fault, { kind: Kind }>> } = {
   start: fc.record(
     { kind: kind('start'), process: target, ...argument },
     { requiredKeys: ['kind', 'process'] },

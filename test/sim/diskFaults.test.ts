@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { DiskFault } from '../../sim/index.ts';
 import { type Act, play, stage, type Timed } from '../support/puppets.ts';
 import { disk, flip, MS, nextLife, onDisk, sync, us } from './diskLives.ts';
+import { HEALTHY } from '../../sim/disk/diskCondition.ts';
 
 const append =
   (...records: readonly unknown[]): Act =>
@@ -205,12 +206,7 @@ describe('a lost disk', () => {
         ],
       },
     );
-    expect(world.diskOf(1).condition).toEqual({
-      slow: {},
-      failing: {},
-      isFull: false,
-      isLogBroken: false,
-    });
+    expect(world.diskOf(1).condition).toEqual(HEALTHY);
   });
 });
 

@@ -5,6 +5,7 @@ import type { FactsFrom } from '../trace/serverView.ts';
 import { type DiskTrouble, type Facts, type LogFacts, noFacts, noService } from '../trace/serverView.ts';
 import { LogReader } from './logReader.ts';
 import { ServiceReader } from './serviceReader.ts';
+import { HEALTHY } from '../../sim/disk/diskCondition.ts';
 
 /** Finds what changes. */
 export class FactReader {
@@ -70,10 +71,12 @@ export function factsOf(
 }
 
 function diskTroubles(states: ProcessStates<ZabProcess>, id: ProcessId): readonly DiskTrouble[] {
-  const { slow, failing, isFull, isLogBroken } = states.diskOf(id).condition;
+  const { condition } = states.diskOf(id);
+  const { slow, isFull } = condition;
   const troubles: DiskTrouble[] = [];
   if (Object.keys(slow).length > 0) troubles.push('slow');
-  if (Object.keys(failing).length > 0 || isLogBroken) troubles.push('failing');
+  if (condition !== HEALTHY && !equalValues({ ...condition, slow: {}, isFull: false }, HEALTHY))
+    troubles.push('failing');
   if (isFull) troubles.push('full');
   return troubles;
 }

@@ -178,7 +178,7 @@ export const linkVerbs = {
   hold: verbWithEnd({
     group: 'message',
     description: 'Holds a message that the first sends to the second, and what comes after it.',
-    example: '3>1 commit #2 as late for 1s',
+    example: 'leader>1 commit as late for 1s',
     takes: { ...pair, written: placed(parts.direction) },
     fields: {
       message: field<AuthoredMessage>({

@@ -151,7 +151,7 @@ export const processVerbs = {
   clock: verb({
     group: 'process',
     description: 'Changes the clocks of servers.',
-    example: '2 rate 1.5 jump -2s',
+    example: 'leader rate 1.5 jump -2s',
     takes: servers,
     fields: {
       rate: field<number>({

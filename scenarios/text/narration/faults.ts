@@ -56,6 +56,8 @@ function diskFault(owner: string, fault: DiskFault): string {
       return `${disk} has a corrupted byte: ${place(fault.what)} cannot be read`;
     case 'wipe':
       return `${owner} gets a new, empty disk`;
+    default:
+      return fault satisfies never;
   }
 }
 

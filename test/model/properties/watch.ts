@@ -30,6 +30,7 @@ import {
 } from '../../../sim/index.ts';
 import { emptyDisk } from '../../../sim/disk/disk.ts';
 import { ensemble } from '../ensemble.ts';
+import { HEALTHY } from '../../../sim/disk/diskCondition.ts';
 
 /** The transaction `epoch.counter`; the value distinguishes two with the same zxid. */
 export const txn = (epoch: number, counter: number, value = 'v'): LogRecord =>
@@ -149,7 +150,7 @@ export class Watch {
   }
 
   private withContents(id: number, contents: Disk<unknown>['contents']): this {
-    const condition = { slow: {}, failing: {}, isFull: false, isLogBroken: false };
+    const condition = HEALTHY;
     const durable = contents;
     this.disks.set(id, { contents, durable, unsynced: Backlog.empty(), hasNeverSynced: false, condition });
     return this;

@@ -50,6 +50,8 @@ function diskFault(owner: string, fault: DiskFault): string {
       return `${disk}有一个字节损坏：${place(fault.what)}无法读取`;
     case 'wipe':
       return `${owner} 换上一块空的新磁盘`;
+    default:
+      return fault satisfies never;
   }
 }
 

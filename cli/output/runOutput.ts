@@ -96,7 +96,9 @@ export class RunOutput {
     if (this.about.isDetailed) this.line(line);
     else if (line.weight !== 'key') this.leftOut++;
     else {
-      const { isShown, ended } = this.repeats.next(tell(line, this.context.language), line.atUs);
+      // Elections that fail again and again differ only in their rounds.
+      const text = tell(line, 'en').replaceAll(/round \d+/g, 'round');
+      const { isShown, ended } = this.repeats.next(text, line.atUs);
       this.repeated(ended);
       if (isShown) this.line(line);
     }

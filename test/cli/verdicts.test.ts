@@ -83,9 +83,9 @@ describe('a command that judges', () => {
     ['run unawaited.mjs', 3, 'under way (create /no/a)'],
     ['run sound.mjs --story late.yaml', 3, 'kill: 1 } never happened: the program returned at 0.'],
   ])('%s exits %i', async (line, code, text) => {
-    const found: unknown =
-      typeof text === 'string' ? expect.stringContaining(text) : expect.stringMatching(text);
-    expect(await zablab(line)).toEqual({ code, text: found });
+    const found = await zablab(line);
+    expect(found.text).toMatch(text);
+    expect(found.code).toBe(code);
   });
 
   it('gets its 0 from an account, unless it compares, or does no more than it was asked to', () => {

@@ -7,6 +7,7 @@ import { EXIT, InputError } from '../../terminal/errors.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import type { listCommand } from './declaration.ts';
 import { listMessage } from './texts.ts';
+import { openBugs } from '../../../model/bugs/variants.ts';
 
 /** If titles would get fewer columns than this, they are printed below the names. */
 const TITLE_COLUMNS_MIN = 24;
@@ -48,8 +49,18 @@ export function list(
   return EXIT.ok;
 }
 
+/** One of the stories that teach shows an open bug, too. */
+const showsOpenBug = ({ ensemble }: Story): boolean =>
+  openBugs.some((bug) => ensemble.variants?.includes(bug));
+
 function storiesOf(word: string): readonly Story[] {
-  const found = word === 'bugs' ? bugStories : inGroup(word);
+  const plain = word.replaceAll('-', '').toLowerCase();
+  const found = all.filter(
+    (story) =>
+      story.group.toLowerCase() === plain ||
+      (plain === 'bugs' && bugStories.includes(story)) ||
+      (['bugs', 'openbugs'].includes(plain) && stories.includes(story) && showsOpenBug(story)),
+  );
   if (found.length > 0) return found;
   throw new InputError(listMessage('wrong.group', { word, known: [...groupsOf(all), 'bugs'] }));
 }
@@ -81,7 +92,8 @@ function withTitles(chosen: readonly Story[], context: Context): readonly string
   };
   return groupsOf(chosen).flatMap((group) => [
     ...heading(group, context),
-    ...inGroup(group)
+    ...chosen
+      .filter((story) => story.group === group)
       .flatMap(linesOf)
       .map((line) => GAP + line),
     '',

@@ -37,6 +37,8 @@ const configuration = [
   'tools/tsconfig.json',
   'tools/check/importRules.ts',
   'tools/check/lintRules.mjs',
+  'tools/build/asData.ts',
+  'tools/build/withoutKeys.ts',
   'tools/build/build.mjs',
   'tools/build/finishBuild.mjs',
   'tools/build/stories.mjs',

@@ -73,6 +73,7 @@ const lines: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     recording: 'program.ndjson',
     link: 'http://127.0.0.1:4173/#story=one-write',
     log: 'zk1.log',
+    trace: 'pair.ndjson.gz',
   },
   serve: {
     none: '--port 0 --record r.ndjson',

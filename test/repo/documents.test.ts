@@ -5,8 +5,9 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { main } from '../../cli/entries/zablab.ts';
 import { codeOf } from '../docs/codeOf.ts';
-import { readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
+import { readIntervention, readStory, resolveScenario, runScenario } from '../../scenarios/index.ts';
 import { moments } from '../../scenarios/story/words/vocabulary.ts';
+import { parse } from 'yaml';
 
 const documents = [
   'README.md',
@@ -120,4 +121,11 @@ describe('docs/serve.md', () => {
     expect({ status: run.status, stderr: run.stderr }).toEqual({ status: 0, stderr: '' });
     expect(run.stdout).toContain('# pass 2\n');
   });
+});
+
+it('docs/verbs.md shows the same step as a line and in a story', () => {
+  const rows = [...readFileSync('docs/verbs.md', 'utf8').matchAll(/\| `(2s .+?)` \| `(\{.+\})` \|$/gm)];
+  expect(rows.length).toBeGreaterThan(50);
+  for (const [, line = '', step = ''] of rows)
+    expect(parse(step)).toEqual(readIntervention(line.replaceAll('\\|', '|')));
 });

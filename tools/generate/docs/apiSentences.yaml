@@ -256,7 +256,7 @@ anyFaultPlan: draws faults, as steps for your own story.
 breachOf: runs a story, and returns the first property that is violated, or null.
 StoryConstraints: limits what `anyStory` draws.
 FaultPlanConstraints: limits what `anyFaultPlan` draws.
-faultWords: lists the kinds of faults that are drawn, mildest first.
+faultWords: lists the kinds of faults that are drawn. A fault shrinks towards the first ones.
 FuzzOptions: holds the options of a campaign.
 FaultWord: is a kind of fault that can be drawn.
 

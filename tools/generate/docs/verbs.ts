@@ -1,11 +1,13 @@
 /** `docs/verbs.md`, from the records of the verbs. */
 import { readIntervention } from '../../../scenarios/index.ts';
-import { inOneLine } from '../../../scenarios/run/account/steps.ts';
+import { stringify } from 'yaml';
 import { verbNames, verbRecords } from '../../../scenarios/story/verbs/all.ts';
 import { isFaultVerb } from '../../../scenarios/story/verbs/faults.ts';
 import { table } from './markdown.ts';
 
 const code = (text: string): string => `\`${text}\``;
+
+const IN_ONE_LINE = { collectionStyle: 'flow', lineWidth: 0, singleQuote: true } as const;
 
 const HEADINGS = {
   process: 'Processes',
@@ -24,7 +26,17 @@ function section([group, heading]: readonly [string, string]): string {
     const { description, example, takes } = verbRecords[name];
     const line = `2s ${name} ${example}`;
     const examples =
-      takes.written === null ? ['', ''] : [code(line), code(inOneLine(readIntervention(line)))];
+      takes.written === null
+        ? ['', '']
+        : [
+            code(line),
+            code(
+              stringify(readIntervention(line), IN_ONE_LINE)
+                .trim()
+                .replaceAll('[ ', '[')
+                .replaceAll(' ]', ']'),
+            ),
+          ];
     return [code(name), description, ...examples];
   });
   const fields = new Map<string, { readonly of: readonly string[]; readonly description: string }>();

@@ -66,16 +66,6 @@ describe('zablab list', () => {
     expect(out).toMatch(/scenarios.stories\n$/);
   });
 
-  it('a JIRA id of a bug whose story has another name suggests that story', async () => {
-    const { code, err } = await zablab(['run', 'ZOOKEEPER-2832']);
-    expect([code, err]).toEqual([2, expect.stringContaining('did you mean "snap-keeps-log"?')]);
-  });
-
-  it('elections that differ only in their rounds are printed a few times', async () => {
-    const { out } = await zablab(['run', 'joiner-ahead-blocks']);
-    expect(out.match(/2 gives up on 3/g)).toHaveLength(9);
-  });
-
   const taughtOpenBug = stories.filter(({ name }) => name === 'ack-outlives-log');
 
   it.each([

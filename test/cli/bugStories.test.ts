@@ -1,0 +1,13 @@
+/** The stories of bugs, as `run` finds and prints them. */
+import { expect, it } from 'vitest';
+import { zablab } from './terminal.ts';
+
+it('a JIRA id of a bug whose story has another name suggests that story', async () => {
+  const { code, err } = await zablab(['run', 'ZOOKEEPER-2832']);
+  expect([code, err]).toEqual([2, expect.stringContaining('did you mean "snap-keeps-log"?')]);
+});
+
+it('elections that differ only in their rounds are printed a few times', async () => {
+  const { out } = await zablab(['run', 'joiner-ahead-blocks']);
+  expect(out.match(/2 gives up on 3/g)).toHaveLength(9);
+});

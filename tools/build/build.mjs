@@ -89,6 +89,9 @@ async function compile() {
   if (status !== 0) process.exit(status ?? 1);
 }
 
+// vitest sets it to "test", and Vite would then make a larger page, for development.
+process.env.NODE_ENV = 'production';
+
 const [, , wanted = 'all'] = process.argv;
 const compiled = wanted === 'page' ? null : compile();
 if (wanted === 'without-page' && !isCurrent('page', hashOf(parts.page.sources)))

@@ -78,7 +78,7 @@ export const nothingAnsweredIsLost = {
 } as const satisfies PropertyRecord;
 
 /** @returns The epoch of a leader that is established in a row, or 0 for a standalone server that begins to serve. */
-function epochBegunIn(
+export function epochBegunIn(
   { kind, process, data }: SeenObservation,
   states: ProcessStates<ZabProcess>,
 ): number | null {

@@ -25,6 +25,7 @@ import * as running from './run.ts';
 import type { RunOptions } from './run.ts';
 import type { RunResult } from './runResult.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
+import { harmNames } from './harm/harm.ts';
 
 const isResolved: OptionRule = [
   'resolveScenario(story)',
@@ -68,6 +69,7 @@ export function runScenario(scenario: ResolvedScenario, options: RunOptions = {}
 
 export const playRules: OptionRules<PlayOptions> = {
   property: isText,
+  harms: isListOf(isOneOf(harmNames)),
   isOver: isFunction,
   everyUs: isLimit(1),
   eventsMax: isLimit(0),

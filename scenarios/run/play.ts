@@ -6,12 +6,16 @@ import { beginRun } from './run.ts';
 import type { RunParts, ZabRun } from './runWith.ts';
 import { ASSERTION, type Failure, failureOf, LEADERLESS } from './failure.ts';
 import { leaderlessIn } from './account/leaderless.ts';
+import { type HarmName, propertyOfHarm } from './harm/harm.ts';
+import { harmMonitors } from './harm/monitors.ts';
 
 export interface PlayOptions {
   /**
    * Continue after a breach of any other property. Without it the first breach of any property ends the run.
    */
   readonly property?: string;
+  /** With `property`: the run fails only once it has these harms, too. The failure then has the time of the last of them. */
+  readonly harms?: readonly HarmName[];
   /**
    * Called regularly; true ends the run, for example because nothing happens or the caller no longer waits.
    */
@@ -39,9 +43,11 @@ const EVERY_US = 1_000_000;
 /** Runs a story until something breaks, `isOver` returns true, or it ends. */
 export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: PlayOptions = {}): Played {
   const { property, isOver, everyUs = EVERY_US, eventsMax = EVENTS_MAX, parts = {} } = options;
-  const run = beginRun(scenario, parts);
+  const wanted = property === undefined ? [] : [property, ...(options.harms ?? []).map(propertyOfHarm)];
+  const run = beginRun(scenario, withMonitors(parts, wanted));
   const { untilUs } = scenario.run;
-  const failed = (): Failure | null => failureOf(run, property, options.expected);
+  const failed = (): Failure | null =>
+    wanted.length > 1 ? failureOfAll(run, wanted) : failureOf(run, property, options.expected);
   let breaches = 0;
   try {
     for (let atUs = 0; atUs < untilUs; ) {
@@ -68,4 +74,19 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
     failure: property === LEADERLESS ? leaderlessIn(scenario.run, run) : failed(),
     isCutShort: false,
   };
+}
+
+/** @returns The parts with the monitors of the harms among these names. */
+export function withMonitors(parts: RunParts, names: readonly string[]): RunParts {
+  const { properties = [] } = parts;
+  const more = harmMonitors.filter((one) => names.includes(one.name) && !properties.includes(one));
+  return more.length === 0 ? parts : { ...parts, properties: [...properties, ...more] };
+}
+
+function failureOfAll(run: ZabRun, names: readonly string[]): Failure | null {
+  const all = names.flatMap((name) => failureOf(run, name) ?? []);
+  const [first] = all;
+  if (first === undefined || all.length < names.length) return null;
+  const latest = (key: 'event' | 'atUs'): number => Math.max(...all.map((one) => one[key]));
+  return { ...first, event: latest('event'), atUs: latest('atUs') };
 }

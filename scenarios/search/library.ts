@@ -69,6 +69,7 @@ const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept'>> = {
   isOver: isFunction,
   onProgress: isFunction,
   properties: areProperties,
+  harms: playRules.harms,
 };
 
 /**

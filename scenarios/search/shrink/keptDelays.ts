@@ -15,9 +15,8 @@ const DECISIONS_MAX = 4_000;
 
 /** @param constant - A story with constant delays. */
 export function* keepFewDelays(search: Search, constant: Scenario): Trying<boolean> {
-  const lines = decisionsOf(resolveScenario(search.story), { property: search.property }).map(
-    ({ line }) => line,
-  );
+  const { property, harms } = search;
+  const lines = decisionsOf(resolveScenario(search.story), { property, harms }).map(({ line }) => line);
   if (lines.length > DECISIONS_MAX) return false;
   const put = (decisions: readonly string[]): Scenario => changed(constant, { decisions });
   if (!(yield* search.breaks(put(lines)))) return false;

@@ -11,6 +11,7 @@ import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { endsOf } from '../../story/verbs/faults.ts';
 import { removeContradictions } from './removeContradictions.ts';
 import type { ObservedRun } from './observedRun.ts';
+import type { HarmName } from '../../run/harm/harm.ts';
 
 /** A candidate to run. */
 export interface Attempt {
@@ -25,6 +26,7 @@ export type Trying<Result = void> = Generator<Attempt, Result, Failure | null>;
 
 export interface SearchOptions {
   readonly kept: number;
+  readonly harms: readonly HarmName[];
   readonly observe: (story: Scenario) => ObservedRun;
   /** Maximum number of runs. */
   readonly attemptsMax: number;
@@ -59,6 +61,7 @@ export class Search {
   attempts = 0;
   private complexity: number;
   readonly property: string;
+  readonly harms: readonly HarmName[];
   private readonly options: SearchOptions;
   private readonly tried = new Set<string>();
   private seen: ObservedRun | null = null;
@@ -68,6 +71,7 @@ export class Search {
 
   private constructor(story: Scenario, failure: Failure, options: SearchOptions) {
     this.property = failure.property;
+    this.harms = options.harms;
     this.options = options;
     this.failure = failure;
     this.kept = options.kept;

@@ -20,6 +20,8 @@ import { changed, replaced, withSteps } from './parts.ts';
 import { type Attempt, type Progress, Search, type Trying } from './search.ts';
 import { simplerFaults } from './simplerFaults.ts';
 import { simplifyMoments } from './simplerMoments.ts';
+import type { HarmName } from '../../run/harm/harm.ts';
+import { harmMonitors } from '../../run/harm/monitors.ts';
 
 export interface ShrinkOptions {
   /** Maximum number of runs; 5,000 by default. */
@@ -31,6 +33,8 @@ export interface ShrinkOptions {
   readonly properties?: readonly Property<ZabProcess>[];
   /** How many steps at the beginning stay as they are. If any do, so do the ensemble and the latencies. 0 by default. */
   readonly kept?: number;
+  /** The story must also keep these harms, and ends after the last of them. */
+  readonly harms?: readonly HarmName[];
 }
 
 export interface Shrunk {
@@ -55,15 +59,17 @@ const ATTEMPTS_MAX = 5_000;
  * @returns Null where the story does not break the property.
  */
 export function shrinkStory(story: Scenario, property: string, options: ShrinkOptions = {}): Shrunk | null {
+  const { harms = [] } = options;
   const parts = partsOf(property, options.properties ?? []);
+  // With harms, the run continues after the violation.
   const observe = (best: Scenario): ObservedRun =>
-    observeRun(best, property, micros(best.until ?? '0s'), parts);
+    observeRun(best, harms.length === 0 ? property : '', micros(best.until ?? '0s'), parts);
   const attempts = shrinking(story, property, observe, options);
   let next = attempts.next();
   while (next.done !== true) {
     const { run, eventsMax }: Attempt = next.value;
     next = attempts.next(
-      playStory({ run }, { property, parts, ...(eventsMax === null ? {} : { eventsMax }) }).failure,
+      playStory({ run }, { property, harms, parts, ...(eventsMax === null ? {} : { eventsMax }) }).failure,
     );
   }
   const shrunk = next.value;
@@ -72,7 +78,7 @@ export function shrinkStory(story: Scenario, property: string, options: ShrinkOp
 
 /** Candidates run without a digest and with this property alone, which saves a third of the time. An assertion may be in any property. */
 function partsOf(property: string, own: readonly Property<ZabProcess>[]): RunParts {
-  const wanted = [...builtIn, ...own].filter(({ name }) => name === property);
+  const wanted = [...builtIn, ...harmMonitors, ...own].filter(({ name }) => name === property);
   if (wanted.length === 0) return { properties: own };
   return { properties: wanted, isUnchecked: true, skipsOutages: true, isIncomparable: true };
 }
@@ -82,13 +88,20 @@ export function* shrinking(
   story: Scenario,
   property: string,
   observe: (best: Scenario) => ObservedRun,
-  { attemptsMax = ATTEMPTS_MAX, isOver = () => false, onProgress = () => {}, kept = 0 }: ShrinkOptions,
+  {
+    attemptsMax = ATTEMPTS_MAX,
+    isOver = () => false,
+    onProgress = () => {},
+    kept = 0,
+    harms = [],
+  }: ShrinkOptions,
 ): Trying<Shrunk | null> {
   const search = yield* Search.begin(beginning(story), property, {
     attemptsMax,
     isOver,
     onProgress,
     kept,
+    harms,
     observe,
   });
   if (search === null) return null;

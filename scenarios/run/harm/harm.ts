@@ -1,0 +1,76 @@
+/** The four harms that users of an ensemble notice. A violated property says which rule was broken; a harm says what that cost. */
+import type { ZabProcess, Zxid } from '../../../model/index.ts';
+import type { ProcessId, Property } from '../../../sim/index.ts';
+import type { AnsweredWrite } from '../answeredWrites.ts';
+
+/** The gravest first. */
+export const harmNames = ['split-brain', 'lost-write', 'different-data', 'outage'] as const;
+export type HarmName = (typeof harmNames)[number];
+
+/** @returns What stands in place of a property's name where a run is played, shrunk or explained for a harm. */
+export const propertyOfHarm = (harm: HarmName): string => `harm: ${harm}`;
+
+export interface Leadership {
+  readonly server: ProcessId;
+  readonly epoch: number;
+}
+
+export interface SplitBrain {
+  readonly name: 'split-brain';
+  readonly leaders: readonly [Leadership, Leadership];
+  /** What the first commits after the second was established without it. Null: they lead the same epoch. */
+  readonly zxid: Zxid | null;
+  /** Whether both were leading at that moment. */
+  readonly isAtOnce: boolean;
+}
+
+export interface LostWrite {
+  readonly name: 'lost-write';
+  readonly write: AnsweredWrite;
+  /** The server that answered it. */
+  readonly through: ProcessId;
+  /** The newest leader, which lacks it. */
+  readonly leader: Leadership;
+  /** What that leader has instead. Null: it has no such znode. */
+  readonly found: { readonly data: string | null } | null;
+}
+
+/** What a client reads of a znode. */
+export interface ZnodeView {
+  readonly data: string | null;
+  readonly children: readonly string[];
+}
+
+export interface DifferentData {
+  readonly name: 'different-data';
+  readonly path: string;
+  readonly servers: readonly [ProcessId, ProcessId];
+  /** Null: that server has no such znode. */
+  readonly znodes: readonly [ZnodeView | null, ZnodeView | null];
+  /** At this time both had applied everything up to `zxid`. */
+  readonly sinceUs: number;
+  readonly zxid: Zxid;
+}
+
+export interface Outage {
+  readonly name: 'outage';
+  /** They have a quorum, and reach each other. */
+  readonly servers: readonly ProcessId[];
+  /** Since then they have had no fault and no leader. */
+  readonly sinceUs: number;
+}
+
+/** Plain data, with the rows of the trace that show it. */
+export type HarmFacts = (SplitBrain | LostWrite | DifferentData | Outage) & {
+  readonly rows: readonly number[];
+};
+
+/** The first harm of its kind in a run. */
+export type HarmSeen = HarmFacts & { readonly atUs: number; readonly event: number };
+
+/** A property that is violated by a harm. Its ghost then has the facts. */
+export type HarmMonitor = Property<ZabProcess>;
+
+export interface HarmGhost {
+  facts: HarmFacts | null;
+}

@@ -1,0 +1,28 @@
+/** What a story harms. */
+import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
+import { conditionsOf } from '../account/conditions.ts';
+import { LEADERLESS } from '../failure.ts';
+import { type PlayOptions, playStory } from '../play.ts';
+import type { HarmSeen } from './harm.ts';
+import { harmMonitors, harmsIn } from './monitors.ts';
+
+/** Plays the story to its end, past all violations. @returns The first harm of each kind, the gravest first. */
+export function harmsOf(
+  scenario: Pick<ResolvedScenario, 'run'>,
+  { parts = {}, ...limits }: Pick<PlayOptions, 'parts' | 'eventsMax'> = {},
+): readonly HarmSeen[] {
+  const properties = [...(parts.properties ?? []), ...harmMonitors];
+  const { run, failure } = playStory(scenario, {
+    ...limits,
+    property: LEADERLESS,
+    parts: { ...parts, properties, skipsOutages: true },
+  });
+  const harms = harmsIn(run);
+  if (failure?.property !== LEADERLESS || harms.some(({ name }) => name === 'outage')) return harms;
+  const { atUs, event } = failure;
+  const servers = scenario.run.ensemble.servers.flatMap(({ id }) => (run.world.isUp(id) ? [id] : []));
+  return [
+    ...harms,
+    { name: 'outage', servers, sinceUs: conditionsOf(run)?.changedUs ?? 0, rows: [], atUs, event },
+  ];
+}

@@ -1,0 +1,106 @@
+/** A client was told that it has changed a znode, and the newest leader lacks that change. A lost session or a read does not count. */
+import { epochOf, type Tree, type ZabProcess, znodesOf } from '../../../model/index.ts';
+import { answeredIn, REPLYING } from '../../../model/client/outcomes/replies.ts';
+import { epochBegunIn } from '../../../model/properties/nothingAnsweredIsLost.ts';
+import { textOf } from '../../../model/znodes/wire/utf8.ts';
+import {
+  type Finding,
+  type ProcessId,
+  property,
+  type SeenObservation,
+  SharedLog,
+} from '../../../sim/index.ts';
+import { type AnsweredWrite, treeHas, writesAnsweredIn } from '../answeredWrites.ts';
+import { serverAt, type ZabStates } from '../serverFacts.ts';
+import { type HarmGhost, type HarmMonitor, type Leadership, type LostWrite, propertyOfHarm } from './harm.ts';
+
+interface Answer {
+  readonly write: AnsweredWrite;
+  readonly through: ProcessId;
+  readonly row: number;
+}
+
+interface Newest extends Leadership {
+  readonly row: number;
+  /** When it was established. */
+  readonly tree: Tree;
+  /** Another server was established in the same epoch before it. */
+  readonly rival: ProcessId | null;
+}
+
+interface Ghost extends HarmGhost {
+  answers: SharedLog<Answer>;
+  newest: Newest | null;
+}
+
+export const lostWrite: HarmMonitor = property<Ghost, ZabProcess>({
+  name: propertyOfHarm('lost-write'),
+  mood: 'always',
+  watches: ['leaderActive', 'phaseChanged', ...REPLYING],
+  init: () => ({ facts: null, answers: SharedLog.empty(), newest: null }),
+  copy: ({ facts, answers, newest }) => ({ facts, answers, newest }),
+  observe(ghost, seen, states) {
+    const epoch = epochBegunIn(seen, states);
+    return epoch === null ? answered(ghost, seen, states) : established(ghost, epoch, seen, states);
+  },
+});
+
+function established(ghost: Ghost, epoch: number, seen: SeenObservation, states: ZabStates): Finding | null {
+  const { process: server, row } = seen;
+  const tree = serverAt(states, server)?.database.tree;
+  const before = ghost.newest;
+  if (tree === undefined || (before !== null && epoch < before.epoch)) return null;
+  const rival = before?.epoch === epoch && before.server !== server ? before.server : null;
+  const newest = { server, epoch, row, tree, rival };
+  ghost.newest = newest;
+  for (const answer of ghost.answers)
+    if (lacks(tree, answer.write)) return found(ghost, answer, newest, tree);
+  return null;
+}
+
+/** The answer may come after the next leader is established. */
+function answered(ghost: Ghost, seen: SeenObservation, states: ZabStates): Finding | null {
+  const { newest } = ghost;
+  for (const write of writesAnsweredIn(seen)) {
+    const answer = { write, through: answeredIn(seen)?.server ?? 0, row: seen.row };
+    ghost.answers = ghost.answers.append(answer);
+    if (newest === null) continue;
+    const isOfOther =
+      epochOf(write.zxid) < newest.epoch || (newest.rival !== null && isLedBy(newest.rival, answer, states));
+    if (isOfOther && lacks(newest.tree, write))
+      return found(ghost, answer, newest, serverAt(states, newest.server)?.database.tree ?? newest.tree);
+  }
+  return null;
+}
+
+/** If an earlier write has left the same value, no client sees a loss. */
+function lacks(tree: Tree, write: AnsweredWrite): boolean {
+  if (treeHas(tree, write)) return false;
+  const znode = foundIn(tree, write);
+  return write.type === 'delete' ? znode !== null : znode?.data !== write.data;
+}
+
+function foundIn(tree: Tree, { path }: AnsweredWrite): LostWrite['found'] {
+  const znode = znodesOf(tree).nodes.get(path);
+  return znode === undefined ? null : { data: znode.data === null ? null : textOf(znode.data) };
+}
+
+function isLedBy(leader: ProcessId, { through }: Answer, states: ZabStates): boolean {
+  const role = serverAt(states, through)?.role;
+  if (role?.kind === 'leading') return through === leader;
+  return (role?.kind === 'following' || role?.kind === 'observing') && role.leader === leader;
+}
+
+function found(ghost: Ghost, { write, through, row }: Answer, newest: Newest, tree: Tree): Finding {
+  const { server, epoch } = newest;
+  const rows = [row, newest.row].toSorted((a, b) => a - b);
+  ghost.facts = {
+    name: 'lost-write',
+    write: { ...write },
+    through,
+    leader: { server, epoch },
+    found: foundIn(tree, write),
+    rows,
+  };
+  return { rows, values: { server: through, leader: server, epoch, zxid: write.zxid } };
+}

@@ -1,0 +1,30 @@
+/** No leader, although all faults have ended. It is the property "a leader is established", with the facts for a report. */
+import type { ZabProcess } from '../../../model/index.ts';
+import { leaderEstablished } from '../../../model/properties/leaderEstablished.ts';
+import { type QuietTail, quietTail } from '../../../model/properties/quietTail.ts';
+import { propertyOf } from '../../../model/properties/record.ts';
+import { property } from '../../../sim/index.ts';
+import { type HarmGhost, type HarmMonitor, propertyOfHarm } from './harm.ts';
+
+interface Ghost extends HarmGhost {
+  readonly owed: unknown;
+}
+
+const established = propertyOf(leaderEstablished);
+
+export const outage: HarmMonitor = property<Ghost, ZabProcess, QuietTail>({
+  name: propertyOfHarm('outage'),
+  mood: 'eventually',
+  watches: established.watches,
+  knows: quietTail,
+  init: () => ({ facts: null, owed: established.init() }),
+  copy: ({ facts, owed }) => ({ facts, owed: established.copy(owed) }),
+  observe(ghost, seen, states, quiet) {
+    const beforeUs = established.deadlineUs(ghost.owed);
+    established.observe(ghost.owed, seen, states, quiet);
+    if (established.deadlineUs(ghost.owed) !== beforeUs)
+      ghost.facts = { name: 'outage', servers: quiet.calm ?? [], sinceUs: seen.atUs, rows: [] };
+    return null;
+  },
+  deadlineUs: ({ owed }) => established.deadlineUs(owed),
+});

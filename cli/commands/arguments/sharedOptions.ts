@@ -59,6 +59,15 @@ export const page = valued(
   'address of the page for links (default: ZABLAB_PAGE)',
 );
 
+/** `findOption.ts` reads its word. */
+export const find = valued(
+  'HARM',
+  'split-brain',
+  'the harm to look for: split-brain, lost-write, different-data or outage',
+);
+
+export const findOrProperty = { ...find, text: `${find.text}; or the name of a property` };
+
 export const programLimit = valued(
   'TIME',
   '10m',

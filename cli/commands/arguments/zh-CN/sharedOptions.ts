@@ -38,6 +38,11 @@ export const reportOptions: Help<typeof english.reportOptions> = {
 
 export const page: Help<typeof english.page> = '链接所用页面的地址（默认取 ZABLAB_PAGE）';
 
+export const find: Help<typeof english.find> =
+  '要寻找的危害：split-brain（脑裂）、lost-write（写入丢失）、different-data（数据不一致）或 outage（服务中断）';
+
+export const findOrProperty: Help<typeof english.findOrProperty> = `${find}；也可以是某条性质的名称`;
+
 export const programLimit: Help<typeof english.programLimit> =
   '仅用于程序：到这一虚拟时间仍在等待即为失败（默认：2m）';
 

@@ -1,6 +1,6 @@
 /** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
-import { type KnownBug, list } from '../../scenarios/index.ts';
+import { type KnownBug, list, say } from '../../scenarios/index.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
@@ -44,9 +44,18 @@ export function ensembleText(ensemble: EnsembleConfig, context: Context): string
 
 export const knownBugLabel = (context: Context): string => context.text(releaseMessage('release.label'));
 
-/** @returns "ZOOKEEPER-4394, fixed in 3.9.3"; nothing without a bug. */
-export const knownBugTexts = (bug: KnownBug | null, context: Context): readonly string[] =>
-  bug === null ? [] : [context.text(releaseMessage('release.knownBug', bug))];
+/**
+ * @param switchedOn - The variants of the run (`ensemble.variants`). They are described if no known bug explains the violation.
+ * @returns One text for each bug: the mistake, the name and the releases; nothing without a bug.
+ */
+export const knownBugTexts = (
+  bug: KnownBug | null,
+  context: Context,
+  switchedOn: readonly string[] = [],
+): readonly string[] =>
+  bug === null
+    ? switchedOn.map((name) => say({ id: 'variant.title', params: { name } }, context.language))
+    : [context.text(releaseMessage('release.knownBug', bug))];
 
 /** @returns The same with its label, for output that is not a table. */
 export const knownBugLines = (known: KnownBug | null, context: Context): readonly string[] =>

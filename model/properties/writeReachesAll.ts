@@ -37,7 +37,7 @@ export const writeReachesAll = {
       : `A committed write does not reach ${p.lagging.length === 1 ? 'server' : 'servers'} ${p.list(p.lagging)}`,
   violatedBy: ['ignore-decided-servers', 'pending-blocks-joining'],
   check: check<Ghost, QuietTail>({
-    watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'epochRefused'],
+    watches: [...DISTURBING, 'committed', 'delivered', 'learnerActive', 'leaderActive', 'epochRefused'],
     init: () => ({ lastZxid: 0, zxid: 0, lacking: NO_SERVERS, deadlineUs: Number.POSITIVE_INFINITY }),
     copy: ({ lastZxid, zxid, lacking, deadlineUs }) => ({
       lastZxid,
@@ -51,7 +51,7 @@ export const writeReachesAll = {
       const { kind, process, atUs } = seen;
       if (kind === 'committed') noteCommit(ghost, seen, states, quiet);
       else if (kind === 'epochRefused') remove(ghost, process, atUs, states, quiet);
-      else if (kind === 'delivered' || kind === 'learnerActive') {
+      else if (kind === 'delivered' || kind === 'learnerActive' || kind === 'leaderActive') {
         if (ghost.lacking.length === 0 || !hasApplied(process, ghost.zxid, states)) return null;
         const isLast = ghost.lacking.length === 1 && ghost.lacking[0] === process;
         remove(ghost, process, atUs, states, quiet);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { leaderEstablished } from '../../../model/properties/leaderEstablished.ts';
 import { writeAnswered } from '../../../model/properties/writeAnswered.ts';
 import { writeReachesAll } from '../../../model/properties/writeReachesAll.ts';
+import { readStory, resolveScenario, runScenario } from '../../../scenarios/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { txn, Watch } from './watch.ts';
 
@@ -142,4 +143,20 @@ describe('a write reaches everybody', () => {
       watch.tell(server, { kind: 'epochRefused', leader: 3, epoch: 1, acceptedEpoch: 2 });
     expect(watch.deadlineMs).toBe(Number.POSITIVE_INFINITY);
   });
+});
+
+it('a new leader that has a write from its own log is owed nothing', () => {
+  const { scenario } = readStory(`
+zablab: 2
+ensemble: { servers: 3, tickTime: 200, maxNotificationInterval: 400 }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, kill: 1 }
+  - { at: 2s, write: { path: /x, value: 1, through: 3, session: kept } }
+  - { after: 2nd committed by 3, partition: [[1, 2], [3]] }
+  - { at: 2.5s, start: 1 }
+expect: [{ leader: 2 }]
+until: 2m`);
+  const { properties } = runScenario(resolveScenario(scenario));
+  expect(properties.find(({ name }) => name === writeReachesAll.name)).toMatchObject({ held: true });
 });

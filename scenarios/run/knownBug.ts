@@ -30,9 +30,13 @@ export function knownBugBehind({ run }: Pick<ResolvedScenario, 'run'>, property:
   return { names: openBugsBehind(run, open, (story) => holds(story, property)), fixedIn: null };
 }
 
+/** @returns The story with the fix of this bug alone. */
+export const withFixOf = ({ names, fixedIn: release }: KnownBug, run: Story): Story =>
+  release === null ? withOpenBugsFixed(run, names) : withFixes(run, names);
+
 /** @returns Whether the story no longer violates the property once this bug is fixed. */
-export const isBehind = ({ names, fixedIn: release }: KnownBug, run: Story, property: string): boolean =>
-  holds(release === null ? withOpenBugsFixed(run, names) : withFixes(run, names), property);
+export const isBehind = (bug: KnownBug, run: Story, property: string): boolean =>
+  holds(withFixOf(bug, run), property);
 
 /**
  * @param suspects - Open bugs that are on in the story.

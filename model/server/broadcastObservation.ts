@@ -109,6 +109,7 @@ const leaderLostReasons = [
   'epochTooLow',
   'badState', // A gap between proposals, a COMMIT without its proposal: an exception in ZooKeeper.
   'nothingToCut', // It was sent a TRUNC, and its log holds nothing at that zxid or beyond: before 3.5.7 it tries again and again.
+  'needsSnapshot', // The fix of `trunc-after-snap`.
   'reconfigured', // A new configuration gives it another role or another leader.
   'internalError',
 ] as const;

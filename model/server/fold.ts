@@ -188,6 +188,7 @@ function foldEstablishing(packet: EstablishingPacket, digest: Digest): void {
     case 'ackEpoch':
       digest.word(TAG.ackEpoch);
       digest.integer(packet.zxid);
+      if (packet.needsSnapshot) digest.word(TAG.snap);
       return digest.word(packet.currentEpoch ?? -1);
     case 'diff':
       return foldZxid(TAG.diff, packet.zxid, digest);

@@ -85,7 +85,12 @@ export const quorumPackets = {
   leaderInfo: { description: 'LEADERINFO: the leader proposes a new epoch.', fields: { epoch } },
   ackEpoch: {
     description: 'ACKEPOCH: a learner has accepted the epoch.',
-    fields: { zxid: zxidOfLearner, currentEpoch: ackedEpoch },
+    fields: {
+      zxid: zxidOfLearner,
+      currentEpoch: ackedEpoch,
+      /** Not in ZooKeeper: the fix of `trunc-after-snap`. */
+      needsSnapshot: optional<true>(),
+    },
   },
   diff: { description: 'DIFF: the learner will get the transactions that it lacks.', fields: { zxid } },
   trunc: {

@@ -153,6 +153,7 @@ export const syncRules = [
   'tooOld',
   'epochOnly', // It has the zxid with which an epoch begins, and is ahead of all that is committed.
   'promoted', // The fix of `observer-acks-without-log`.
+  'requested', // The fix of `trunc-after-snap`.
 ] as const;
 /** Which case of `LearnerHandler.syncFollower` decided. */
 export type SyncRule = (typeof syncRules)[number];

@@ -177,6 +177,8 @@ export interface Server {
   database: Database;
   /** The database was empty at the start, and nothing says that this is right (ZOOKEEPER-261). */
   isUntrusted: boolean;
+  /** It could not carry out a TRUNC: see `synchronization/truncAfterSnap.ts`. */
+  needsSnapshot: boolean;
   syncProcessor: SyncProcessor;
   role: Role;
   /** Of a leader: see `roles/contacts.ts`. Edited in place, and copied with the server. */
@@ -230,6 +232,7 @@ export const copyServer = (server: Server): Server => ({
   snapshots: server.snapshots,
   database: server.database,
   isUntrusted: server.isUntrusted,
+  needsSnapshot: server.needsSnapshot,
   syncProcessor: server.syncProcessor,
   role: server.role,
   contacts: server.contacts.slice(),
@@ -267,6 +270,7 @@ export function newServer(id: number, config: Configuration): Server {
     snapshots: [],
     database: emptyDatabase(),
     isUntrusted: false,
+    needsSnapshot: false,
     syncProcessor: newSyncProcessor,
     role: { kind: 'looking', election: null },
     contacts: [],

@@ -56,6 +56,7 @@ describe('found by fuzzing', () => {
         servers: [{ id: 1, zxid: '1.3' }, { id: 2, zxid: '1.4' }, 3],
         tickTime: 200,
         snapshotSizeFactor: -1,
+        variants: ['trunc-after-snap'],
       },
       steps: [
         { at: '0s', start: [2, 3] },
@@ -67,7 +68,7 @@ describe('found by fuzzing', () => {
       ],
     });
     const { broken, seen } = played(foreign, 3, 'badState', 'bootRefused');
-    expect(broken).toBeNull();
+    expect(broken).toBe('no bad state');
     expect(seen).toMatchObject([
       { kind: 'badState', what: 'truncToUnknown' },
       { kind: 'bootRefused', reason: 'epochsInconsistent' },
@@ -85,6 +86,7 @@ describe('found by fuzzing', () => {
         ],
         tickTime: 200,
         snapshotSizeFactor: -1,
+        variants: ['trunc-after-snap'],
       },
       steps: [
         { at: '0s', start: [2, 3] },
@@ -96,8 +98,13 @@ describe('found by fuzzing', () => {
       ],
     });
     const { broken, seen } = played(foreign, 3, 'badState', 'bootRefused');
-    expect(broken).toBeNull();
+    expect(broken).toBe('no bad state');
     expect(seen).toMatchObject([1, 2].map(() => ({ kind: 'badState', what: 'truncToUnknown' })));
+    const fixed = { ...foreign, ensemble: { ...foreign.ensemble, variants: [] } };
+    expect(played(fixed, 3, 'syncReceived', 'learnerActive')).toMatchObject({
+      broken: null,
+      seen: [{ mode: 'SNAP' }, { mode: 'TRUNC' }, { mode: 'SNAP' }, { kind: 'learnerActive' }],
+    });
   });
 
   it('no leader is expected if a quorum does not trust its empty databases', () => {

@@ -242,6 +242,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     tooOld: true,
     epochOnly: true,
     promoted: true,
+    requested: true,
   }).flatMap((rule) =>
     (['DIFF', 'TRUNC', 'SNAP'] as const).flatMap((mode) => [
       { ...decided, mode, rule, committed: 0, outstanding: 0 },
@@ -363,6 +364,7 @@ export const observations: { readonly [Some in Kind]: readonly Of<Some>[] } = {
     epochTooLow: true,
     badState: true,
     nothingToCut: true,
+    needsSnapshot: true,
     reconfigured: true,
     internalError: true,
   }).map((reason) => ({ kind: 'leaderLost', leader: 3, reason })),

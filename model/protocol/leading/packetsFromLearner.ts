@@ -58,6 +58,7 @@ export function onLearnerAccepted(
     step,
     unread: [],
     peerZxid: 0,
+    needsSnapshot: false,
     isForwarding: false,
     place: freePlace(role.handlers),
   };
@@ -177,7 +178,7 @@ function onFollowerInfo(
 function onAckEpoch(
   self: Server,
   handler: LearnerHandler,
-  { zxid, currentEpoch }: PacketOf<'ackEpoch'>,
+  { zxid, currentEpoch, needsSnapshot }: PacketOf<'ackEpoch'>,
   out: ZabOutbox,
 ): void {
   const { stateSummary, isElectionFinished } = leaderRole(self);
@@ -194,7 +195,10 @@ function onAckEpoch(
     out.observe({ kind: 'learnerAhead', learner: handler.sid, theirs, ours: stateSummary });
     return dropLearner(self, handler, 'ahead', out);
   }
-  setHandler(self, handlerWith(handler, { peerZxid: zxid, step: 'epochAck' }));
+  setHandler(
+    self,
+    handlerWith(handler, { peerZxid: zxid, needsSnapshot: needsSnapshot === true, step: 'epochAck' }),
+  );
   if (isElectionFinished) return resume(self, handler.connection, out);
   if (joinEpochAck(self, handler.sid, { currentEpoch, zxid }, out)) resumeAt(self, 'epochAck', out);
   else armWait(self, handler, out);

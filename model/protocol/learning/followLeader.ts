@@ -144,7 +144,8 @@ function answerEpoch(
   const { leader, connection } = learnerRole(self);
   assert(connection !== null, 'who answers is connected');
   out.observe({ kind: 'epochAccepted', leader, epoch, currentEpoch, zxid });
-  out.send(connection, { type: 'ackEpoch', zxid, currentEpoch });
+  const ack: PacketOf<'ackEpoch'> = { type: 'ackEpoch', zxid, currentEpoch };
+  out.send(connection, self.needsSnapshot ? { ...ack, needsSnapshot: true } : ack);
   setStage(self, { kind: 'awaitingSync', epoch });
   out.observe({ kind: 'phaseChanged', phase: 'synchronization' });
 }

@@ -24,6 +24,7 @@ import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { makeZxid, type Zxid } from '../../zxid.ts';
 import { deliverInSync } from './deliverInSync.ts';
+import { cutBeyondSnapshot } from './truncAfterSnap.ts';
 
 /** The learner's main thread continues a moment later: others may be faster. */
 const LEARNER_CHANNEL = 'learner';
@@ -41,6 +42,8 @@ export function beginNewLeader(self: Server, stage: Synchronizing, out: ZabOutbo
 /** The step under way is done, on disk if need be. */
 export function onNewLeaderStepDone(self: Server, stage: Synchronizing, out: ZabOutbox): void {
   const step = stepsOf(self)[stage.newLeaderStep];
+  if (self.needsSnapshot && stage.mode === 'SNAP' && isSnapshotStep(self, stage))
+    cutBeyondSnapshot(self, out);
   if (step === 'epoch') self.currentEpoch = stage.epoch;
   if (step === 'logAll' || step === 'logCommitted') editSyncProcessor(self).soundLength = self.log.length;
   if (step === 'logLater' && stage.notLogged.length > 0 && learnerRole(self).kind === 'following') {
@@ -200,6 +203,7 @@ function acknowledge(self: Server, { epoch }: Synchronizing, out: ZabOutbox): vo
   const { leader, connection } = learnerRole(self);
   assert(connection !== null, 'who answers is connected');
   const zxid = makeZxid(epoch, 0);
+  self.needsSnapshot = false;
   out.observe({ kind: 'newLeaderAccepted', leader, epoch, zxid: self.database.lastProcessedZxid });
   out.send(connection, { type: 'ack', zxid });
 }

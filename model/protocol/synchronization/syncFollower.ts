@@ -21,11 +21,8 @@ import { mapped } from '../../../sim/data/mapped.ts';
 
 /** @returns The handler, forwarding from now on. */
 export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutbox): LearnerHandler {
-  const { peerZxid } = handler;
   finishCommit(self, out);
-  const decision = isPromoted(self, handler)
-    ? snapshot('promoted', self.database.lastProcessedZxid)
-    : decide(self, peerZxid);
+  const decision = withFixes(self, handler, decide(self, handler.peerZxid));
   const newLeader = newLeaderPacket(self);
   if (isOn(self.config, 'ZOOKEEPER-1136')) out.send(handler.connection, newLeader);
   queueDecision(self, handler, decision, out);
@@ -34,6 +31,15 @@ export function syncFollower(self: Server, handler: LearnerHandler, out: ZabOutb
   const isQueuedLater = decision.mode === 'SNAP' && !self.release.newLeaderBeforeSnapshot;
   if (!isQueuedLater && !isOn(self.config, 'ZOOKEEPER-1136')) queuePacket(handler, newLeader, out);
   return handlerWith(handler, { isForwarding: true });
+}
+
+/** The model's fixes send a SNAP where ZooKeeper does not. A SNAP cuts no log, so an observer that is ahead of it keeps its TRUNC. */
+function withFixes(self: Server, handler: LearnerHandler, decision: SyncDecision): SyncDecision {
+  const last = self.database.lastProcessedZxid;
+  const truncates = decision.mode === 'TRUNC';
+  if (truncates && handler.needsSnapshot) return snapshot('requested', last);
+  if (truncates && handler.peerZxid > last) return decision;
+  return isPromoted(self, handler) ? snapshot('promoted', last) : decision;
 }
 
 /** Its ACK of NEWLEADER counts for the pending configuration, and an observer logs a DIFF only later: see docs/open-bugs.md. */

@@ -42,6 +42,7 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { epochOf, type Zxid } from '../../zxid.ts';
 import { deliverInSync } from './deliverInSync.ts';
 import { beginNewLeader } from './newLeader.ts';
+import { cannotTruncate } from './truncAfterSnap.ts';
 import { onUpToDate } from './upToDate.ts';
 
 /** DIFF, TRUNC or SNAP. */
@@ -105,6 +106,10 @@ function receiveSnapshot(self: Server, { zxid, tree }: PacketOf<'snap'>, out: Za
  * Source: `FileTxnLog.truncate`, `ZKDatabase.truncateLog`.
  */
 function truncate(self: Server, epoch: number, zxid: Zxid, out: ZabOutbox): void {
+  if (!isOn(self.config, 'trunc-after-snap') && cannotTruncate(self, zxid)) {
+    self.needsSnapshot = true;
+    return loseLeader(self, 'needsSnapshot', out);
+  }
   const index = firstAtLeast(self.log, zxid);
   const first = self.log.at(index)?.record.zxid;
   if (first === undefined) {

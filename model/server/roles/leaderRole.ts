@@ -78,6 +78,8 @@ export interface LearnerHandler {
   readonly unread: readonly ZabMessage[];
   /** ACKEPOCH: its last zxid. */
   readonly peerZxid: Zxid;
+  /** ACKEPOCH: it cannot carry out a TRUNC. */
+  readonly needsSnapshot: boolean;
   /** In `forwardingFollowers` or `observingLearners`: it is sent all that is proposed or committed from now on. */
   readonly isForwarding: boolean;
   /** Where `contacts.ts` notes what changes with each packet. */

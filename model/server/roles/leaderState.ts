@@ -84,6 +84,7 @@ export function handlerWith(handler: LearnerHandler, changes: Partial<LearnerHan
     step = handler.step,
     unread = handler.unread,
     peerZxid = handler.peerZxid,
+    needsSnapshot = handler.needsSnapshot,
     isForwarding = handler.isForwarding,
     place = handler.place,
   } = changes;
@@ -94,6 +95,7 @@ export function handlerWith(handler: LearnerHandler, changes: Partial<LearnerHan
     step,
     unread,
     peerZxid,
+    needsSnapshot,
     isForwarding,
     place,
   };

@@ -114,6 +114,8 @@ export const lifeInEnglish = {
         return `${server} leaves ${leader}: what it received from ${leader} contradicts its own state`;
       case 'reconfigured':
         return `${server} leaves ${leader}: the new configuration gives it another role or another leader`;
+      case 'needsSnapshot':
+        return `${server} leaves ${leader}: it cannot cut what a snapshot has brought, and will ask for a new snapshot`;
       case 'nothingToCut':
         return `${server} leaves ${leader}: it has to cut its log, and its log has nothing to cut`;
       case 'internalError':

@@ -41,6 +41,8 @@ function why(p: Seen<'syncDecided'>): string {
       return max === 0 ? nothing : `${isBefore}, and ${server}'s log on disk has a gap in between`;
     case 'tooOld':
       return max === 0 ? nothing : `${isBefore}, and ${server}'s log on disk does not go back that far`;
+    case 'requested':
+      return `${isAt}, which ${server} does not have, and cannot cut what a snapshot has brought`;
     case 'promoted':
       return `${isAt} and is about to become a voter, but an observer does not log a DIFF in time`;
     case 'epochOnly':

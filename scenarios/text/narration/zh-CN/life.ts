@@ -100,6 +100,8 @@ export const lifeInChinese: Translation<typeof lifeInEnglish> = {
         return `服务器 ${server} 离开 ${leader}：收到的内容与自己的状态矛盾`;
       case 'reconfigured':
         return `服务器 ${server} 离开 ${leader}：新配置改变了它的角色或领导者`;
+      case 'needsSnapshot':
+        return `服务器 ${server} 离开 ${leader}：快照带来的事务无法截断，它将请求一份新快照`;
       case 'nothingToCut':
         return `服务器 ${server} 离开 ${leader}：它须截断日志，但日志里没有可截断的内容`;
       case 'internalError':

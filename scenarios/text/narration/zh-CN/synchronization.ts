@@ -41,6 +41,8 @@ function why(p: Seen<'syncDecided'>): string {
       return max === 0 ? nothing : `${isBefore}，而 ${server} 的磁盘日志在其间有缺口`;
     case 'tooOld':
       return max === 0 ? nothing : `${isBefore}，而 ${server} 的磁盘日志追溯不到那里`;
+    case 'requested':
+      return `${isAt}，${server} 没有这个事务，而快照带来的事务无法截断`;
     case 'promoted':
       return `${isAt}，即将成为投票者，而观察者不会及时把 DIFF 写入日志`;
     case 'epochOnly':

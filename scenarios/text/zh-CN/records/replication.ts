@@ -208,6 +208,7 @@ export const variants = {
   'trunc-keeps-next': 'TRUNC 留下一条记录',
   'ZOOKEEPER-1319': '空的学习者被当作最新',
   'ZOOKEEPER-2099': '从日志发送有空洞的历史',
+  'trunc-after-snap': 'SNAP 之后的 TRUNC 使进程退出',
   'snap-keeps-log': '已丢弃的事务留在日志里',
   'ZOOKEEPER-1136': 'NEWLEADER 超过历史先到',
   'ZOOKEEPER-1551': '观察者同步时漏掉提交',

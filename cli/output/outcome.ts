@@ -20,6 +20,7 @@ import { type Block, table } from '../terminal/table.ts';
 import { outageTexts } from './outages.ts';
 import { knownBugLabel, knownBugTexts } from './releaseText.ts';
 import { type Advice, lossBlocks, remedyBlocks } from './remedy.ts';
+import type { StaleReadLog } from './staleReads.ts';
 import { expectationText, propertyTexts } from './verdicts.ts';
 import { padEnd, unbroken, UNBROKEN_SPACE, widthOf } from '../terminal/width.ts';
 import { runMessage } from './runTexts.ts';
@@ -37,6 +38,7 @@ export interface Outcome extends TypedRun {
   readonly hidesRemedy: boolean;
   /** What would be different with dropped packets; null: nothing, or the story has chosen. */
   readonly networkNote: string | null;
+  readonly staleReads: StaleReadLog;
 }
 
 const GAP = '  ';
@@ -59,6 +61,7 @@ export function outcomeLines(
     [context.text(runMessage('run.servers')), [serversText(result, context, paint)]],
     [context.text(runMessage('run.zxid')), zxidTexts(result, context)],
     [context.text({ id: 'run.outages', params: {} }), outageTexts(result, context)],
+    outcome.staleReads.block(scenario, result, context),
     ...lossBlocks(outcome.advice, context),
     [
       context.text({ id: 'diagnose.network', params: {} }),

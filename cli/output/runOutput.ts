@@ -19,6 +19,7 @@ import { outputLines, sentenceLines } from './outputLine.ts';
 import { ensembleText } from './releaseText.ts';
 import type { Advice } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
+import { StaleReadLog } from './staleReads.ts';
 import type { TypedRun } from './suggestions.ts';
 import { UNBROKEN_SPACE, wrap } from '../terminal/width.ts';
 import { runMessage } from './runTexts.ts';
@@ -36,6 +37,7 @@ export interface About extends TypedRun {
 }
 
 export class RunOutput {
+  readonly staleReads = new StaleReadLog();
   private readonly about: About;
   private readonly output: Output;
   private readonly context: Context;
@@ -92,6 +94,7 @@ export class RunOutput {
 
   row(row: TraceRow): void {
     const line = narrate(this.narration, row);
+    this.staleReads.note(this.narration.requests, row);
     if (line === null) return;
     if (this.about.isDetailed) this.line(line);
     else if (line.weight !== 'key') this.leftOut++;
@@ -110,10 +113,10 @@ export class RunOutput {
     advice: Advice | null = null,
     networkNote: string | null = null,
   ): void {
-    const { context, paint, about, leftOut } = this;
+    const { context, paint, about, leftOut, staleReads } = this;
     this.repeated(this.repeats.end());
     const hidesRemedy = about.teaches === true && !about.isDetailed;
-    const facts = { ...about, hidesRemedy, result, leftOut, isInterrupted, advice, networkNote };
+    const facts = { ...about, hidesRemedy, result, leftOut, isInterrupted, advice, networkNote, staleReads };
     for (const line of outcomeLines(facts, context, paint, this.columns())) this.print(line);
   }
 

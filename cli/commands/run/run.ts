@@ -211,6 +211,7 @@ async function execute(
     io.stderr.write(`${oneLine(tellWarning(warning, language, word))}\n`);
   const fields = {
     ...resultDocument(result, language, warnedAt),
+    ...narrator.staleReads.document(resolved),
     remedy: remedyDocument(advice),
     ...(networkNote === null ? {} : { networkNote }),
     ...(isOver ? {} : { interrupted: true }),

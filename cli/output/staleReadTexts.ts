@@ -1,0 +1,53 @@
+/** What is said about stale reads. */
+import { CONFIG_PATH } from '../../model/configuration/membership.ts';
+import { count, list, moment } from '../../scenarios/index.ts';
+import { memberIdsIn, type NewerWrite, type StaleRead } from '../../scenarios/run/staleReads.ts';
+import { clientText } from '../../scenarios/text/expectations.ts';
+import { dataText } from '../../scenarios/text/format.ts';
+import { messagesOf } from '../terminal/language/message.ts';
+import { unbroken } from '../terminal/width.ts';
+import { chinese } from './zh-CN/staleReadTexts.ts';
+
+const at = (us: number): string => unbroken(moment(us));
+
+function found({ path, shown, verb }: StaleRead): string {
+  switch (shown.kind) {
+    case 'absent':
+      return verb === 'read' ? `no value at ${path}` : `no ${path}`;
+    case 'exists':
+      return `${path} with version ${shown.version}`;
+    case 'children':
+      return shown.children.length > 10
+        ? `${shown.children.length} children of ${path}`
+        : `the children [${shown.children.join(', ')}] of ${path}`;
+    case 'data':
+      if (path === CONFIG_PATH) return `the members ${list(memberIdsIn(shown.data), 'en')}`;
+      return `${path} = ${dataText(shown.data ?? '')}${shown.version === null ? '' : ` (version ${shown.version})`}`;
+  }
+}
+
+function change({ type, path, data }: NewerWrite): string {
+  switch (type) {
+    case 'create':
+      return `created ${path}${data === null || data === '' ? '' : ` = ${dataText(data)}`}`;
+    case 'set':
+      return `set ${path} = ${dataText(data ?? '')}`;
+    case 'delete':
+      return `deleted ${path}`;
+    case 'closeSession':
+      return `closed the session that owned ${path}`;
+    case 'reconfig':
+      return `changed the members to ${list(memberIdsIn(data), 'en')}`;
+  }
+}
+
+export const english = {
+  'stale.label': () => 'stale reads',
+  'stale.read': (p: StaleRead & { reader: number | string; writer: number | string }) =>
+    `${clientText(p.reader)} asked server ${p.server} at ${at(p.askedUs)}${p.isAfterSync ? ', after sync,' : ''} and got ${found(p)}. At ${at(p.missed.answeredUs)} server ${p.missed.server} had told ${clientText(p.writer)} that it had ${change(p.missed)}.`,
+  'stale.more': (p: { reads: number }) => `${count(p.reads, 'more read was', 'more reads were')} stale.`,
+  'stale.allowed': (p: { isAfterSync: boolean }) =>
+    `ZooKeeper allows this: each server answers reads from its own copy${p.isAfterSync ? ', and a leader answers sync without asking a quorum' : ''}.`,
+};
+
+export const staleMessage = messagesOf(english, chinese);

@@ -1,6 +1,8 @@
 /** The tasks of one thread: a chunk of a campaign's runs, or a failure to shrink. */
 import { properties } from '../../model/index.ts';
 import { type Account, type Message, seedOfCase, type Shrunk, together } from '../../scenarios/index.ts';
+import { isUneventful } from '../../scenarios/search/overlap/facts.ts';
+import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
 import { type Outcome, STUCK, type Subject } from '../../scenarios/search/subject.ts';
 import { inputErrorLine } from '../terminal/errors.ts';
 import {
@@ -32,6 +34,7 @@ interface Counts {
   requests: number;
   faults: number;
   runsWithFaults: number;
+  overlaps?: RunOverlaps[];
   readonly failures: FoundFailure[];
 }
 
@@ -89,14 +92,16 @@ export const shrinkFailure = async (
   });
 
 function count(counts: Counts, index: number, outcome: Outcome): void {
-  const { failure, isCutShort, convergence: verdict } = outcome;
+  const { failure, failed, overlap, isCutShort, convergence: verdict } = outcome;
   counts.account = together(counts.account, outcome.account);
   counts.events += outcome.events;
   counts.requests += outcome.requests;
   counts.faults += outcome.faults;
   if (outcome.faults > 0) counts.runsWithFaults++;
   counts.digests.push(outcome.digest);
-  if (failure !== null) counts.failures.push({ index, failure });
+  if (failure !== null) counts.failures.push({ index, failure, ...(failed && { drawn: failed }) });
+  if (overlap !== undefined)
+    (counts.overlaps ??= []).push(...(isUneventful(overlap) ? [] : [{ index, ...overlap }]));
   if (isCutShort) counts.cutShort++;
   for (const { name, mood, held, exercised } of outcome.verdicts) {
     if (mood !== 'sometimes') counts.exercised[name] = (counts.exercised[name] ?? 0) + exercised;

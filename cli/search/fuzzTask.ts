@@ -1,5 +1,6 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
 import type { Account, Failure, Message } from '../../scenarios/index.ts';
+import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
 import type { Drawn } from '../../scenarios/search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
@@ -22,6 +23,8 @@ export interface FoundFailure {
   /** Number of the run in its campaign. */
   readonly index: number;
   readonly failure: Failure;
+  /** The run that has failed, if the seed does not draw it. */
+  readonly drawn?: Drawn;
 }
 
 /** Runs that cannot recover, for the same reason. */
@@ -75,6 +78,8 @@ export interface ChunkResult {
   readonly runsWithFaults?: number;
   /** Of all its runs together. Results of release 0.2.0 and earlier lack it. */
   readonly account?: Account;
+  /** Only of a search for split brain. The runs that it does not list had one leader at a time. */
+  readonly overlaps?: readonly RunOverlaps[];
   /** It was read from a file of results, and not run now. */
   readonly isReused?: true;
   readonly failures: readonly FoundFailure[];

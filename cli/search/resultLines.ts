@@ -9,6 +9,7 @@ import {
   type Position,
   remarkText,
 } from '../../scenarios/index.ts';
+import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
 import type { Note } from '../output/report/record.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Plan } from './fuzzOptions.ts';
@@ -175,6 +176,12 @@ const isKnown = ({ file, line, text, runs }: KnownFailure): boolean =>
 const isNote = ({ sentence, file = '', position = null }: Note): boolean =>
   isText(sentence) && isPlace({ file, position: position ?? { line: 1, column: 1 } });
 
+const areOverlaps = ({ index, splitBrain, longestUs, variation }: RunOverlaps): boolean =>
+  [index, variation?.events ?? 0].every(isCount) &&
+  ['none', 'seen', 'unknown'].includes(splitBrain) &&
+  areCounts(longestUs) &&
+  (variation === undefined || [variation.tried, variation.seen].every((kinds) => kinds.every(isText)));
+
 /** @throws TypeError for some lines that are not. */
 function isWhole(line: ResultLine): boolean {
   switch (line.type) {
@@ -198,6 +205,7 @@ function isWhole(line: ResultLine): boolean {
         Object.values(line.places ?? {}).every(isPlace) &&
         (line.known ?? []).every(isKnown) &&
         (line.warnings ?? []).every(isNote) &&
+        (line.overlaps ?? []).every(areOverlaps) &&
         areCounts(line.reached) &&
         areCounts(line.exercised ?? {}) &&
         line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&

@@ -40,7 +40,7 @@ export async function* shortenFailures(
   const { options, seed } = setting;
   const subject = await subjectOf(options);
   const searches = groups.map((group) => {
-    const drawn = subject.draw(seedOfCase(seed, group.first.index));
+    const drawn = group.first.drawn ?? subject.draw(seedOfCase(seed, group.first.index));
     const shrinking = isStopped
       ? null
       : startShrinking(pool, { options, drawn }, group.property, SHRINK_ATTEMPTS_MAX);

@@ -1,6 +1,8 @@
 /** Makes the subject of a campaign from its options. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { breachesOf, resolveScenario } from '../../scenarios/index.ts';
+import { withOverlaps } from '../../scenarios/search/overlap/withOverlaps.ts';
 import { clientsSubject, profileSubject } from '../../scenarios/search/programs/builtIn.ts';
 import type { Subject } from '../../scenarios/search/subject.ts';
 import { storySubject } from '../../scenarios/search/subjects/stories.ts';
@@ -23,7 +25,19 @@ export function subjectOf(options: SubjectOptions): Promise<Subject> {
   return subject;
 }
 
+const isForSplitBrain = (options: SubjectOptions): boolean =>
+  'profile' in options && options.profile === 'split-brain';
+
 async function newSubject(options: SubjectOptions): Promise<Subject> {
+  const subject = await plainSubject(options);
+  if (!isForSplitBrain(options)) return subject;
+  return withOverlaps(
+    subject,
+    'story' in options ? { expected: breachesOf(resolveScenario(options.story).run) } : {},
+  );
+}
+
+async function plainSubject(options: SubjectOptions): Promise<Subject> {
   if ('story' in options) return storySubject(options.story, options);
   if ('profile' in options)
     return options.profile === 'clients'

@@ -7,6 +7,7 @@ import { properties } from '../../model/index.ts';
 import { type Account, type CountedVerdict, together } from '../../scenarios/index.ts';
 import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
 import { ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
+import { type OverlapTally, withRuns } from '../../scenarios/search/overlap/tally.ts';
 import type { ChunkResult, FoundFailure, Unrecoverable } from './fuzzTask.ts';
 
 /** Failures of one property. */
@@ -40,6 +41,8 @@ export interface Summary {
   readonly runsWithFaults: number;
   /** The runs that were read from a file of results, and their events. */
   readonly reused: { readonly runs: number; readonly events: number };
+  /** Only of a search for split brain. */
+  readonly overlaps?: OverlapTally;
   /** In the order of their first runs. */
   readonly groups: readonly FailureGroup[];
   /** 16 hexadecimal digits, computed from the digests of all runs. */
@@ -94,6 +97,7 @@ export class SummaryBuilder {
   private faults = 0;
   private runsWithFaults = 0;
   private readonly reused = { runs: 0, events: 0 };
+  private overlaps: OverlapTally | null = null;
   private readonly groups = new Map<string, FailureGroup>();
   private readonly hash = createHash('sha256');
 
@@ -121,6 +125,7 @@ export class SummaryBuilder {
     this.requests += chunk.requests ?? 0;
     this.faults += chunk.faults ?? 0;
     this.runsWithFaults += chunk.runsWithFaults ?? 0;
+    if (chunk.overlaps !== undefined) this.overlaps = withRuns(this.overlaps, chunk.runs, chunk.overlaps);
     if (chunk.isReused === true) {
       this.reused.runs += chunk.runs;
       this.reused.events += chunk.events;
@@ -159,6 +164,7 @@ export class SummaryBuilder {
       faults: this.faults,
       runsWithFaults: this.runsWithFaults,
       reused: { ...this.reused },
+      ...(this.overlaps !== null && { overlaps: this.overlaps }),
       unrecoverable: [...this.unrecoverable.values()].sort((a, b) => b.runs - a.runs),
       groups: [...this.groups.values()],
       digest: this.hash.copy().digest('hex').slice(0, 16),

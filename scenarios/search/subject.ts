@@ -1,11 +1,13 @@
 /** What a search is about: the model, a story, a program or an invariant. Campaigns, shrinking and reports know nothing else of it. */
-import type { PropertyVerdict } from '../../sim/index.ts';
+import type { EnsembleConfig, ZabProcess } from '../../model/index.ts';
+import type { Property, PropertyVerdict } from '../../sim/index.ts';
 import type { Account } from '../run/account/account.ts';
 import type { Failure } from '../run/failure.ts';
-import type { RunParts } from '../run/runWith.ts';
+import type { RunParts, ZabRun } from '../run/runWith.ts';
 import type { Scenario } from '../story/authored/scenario.ts';
 import type { Convergence } from './fuzz/convergence.ts';
 import type { Swarm } from './fuzz/swarm.ts';
+import type { OverlapFacts } from './overlap/facts.ts';
 import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
 
 /** One run, before it is played. Plain data. */
@@ -33,6 +35,17 @@ export interface Outcome {
   /** Null where recovery was not checked. */
   readonly convergence: Convergence | null;
   readonly isCutShort: boolean;
+  /** The run that has the failure, if it is not the one that was drawn. */
+  readonly failed?: Drawn;
+  /** Only in a search for split brain. */
+  readonly overlap?: OverlapFacts;
+}
+
+/** Looks at a run without changing it. */
+export interface Watching {
+  /** Of the mood `sometimes`, so that they fail no run. */
+  readonly properties: readonly Property<ZabProcess>[];
+  onEnd(run: ZabRun, ensemble: EnsembleConfig): void;
 }
 
 /** A failing run as a story that needs no program, from which its capsule and its explanation are made. */
@@ -48,7 +61,8 @@ export interface Exhibit {
 export interface Subject {
   /** The same seed gives the same run everywhere. */
   draw(seed: string): Drawn;
-  play(drawn: Drawn): Outcome | Promise<Outcome>;
+  /** @param watching - Only runs that are plain stories follow it. */
+  play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
   /** @returns Null if the run does not fail in this way. */
   readonly shrink: (
     drawn: Drawn,

@@ -21,6 +21,8 @@ import { fuzzDocument } from './fuzzDocument.ts';
 import { fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
+import { overlapLines } from '../../search/overlap/overlapSummary.ts';
+import { inspectedLines } from '../../search/overlap/inspectedRun.ts';
 import { guarded } from '../../output/report/github.ts';
 import { type About, INTERRUPTED, type Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -73,7 +75,17 @@ async function prepare(word: string | undefined, typed: FuzzCommand, context: Co
   };
   const warnings = story === null ? [] : warningsOf(story, language);
   const positionOf = (path: Path) => story?.positionOf({ path, within: null }) ?? null;
-  return { setting, queue, subject, about, kept, warnings, positionOf, isDetailed: typed.detail === true };
+  return {
+    setting,
+    queue,
+    subject,
+    about,
+    kept,
+    warnings,
+    positionOf,
+    isDetailed: typed.detail === true,
+    isSaving: typed.out !== undefined,
+  };
 }
 
 type Search = Awaited<ReturnType<typeof prepare>> & Awaited<ReturnType<typeof openPool>>;
@@ -147,6 +159,17 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   ];
   const summary = { ...ran.summary, account };
   const checked = searchRecord(about, { setting, summary, reports: found, warnings, positionOf }, context);
+  if (summary.overlaps !== undefined) {
+    const isShown = setting.isChosen === true && found.length === 0;
+    const answer = overlapLines(
+      summary.overlaps,
+      summary.runs,
+      setting.drawOptions,
+      { ...layout, isBrief: isShown },
+      context,
+    );
+    print([...answer, ...(isShown ? await inspectedLines(what, layout, context) : [])]);
+  }
   print(summaryLines(done, { isDetailed, isOfModel: setting.file === null }, columns, context, paint));
   if (!done.isInterrupted) print(recordLines(checked, layout, context, found.length));
   if (results !== null) {

@@ -6,6 +6,7 @@ import type { FailureReport } from '../../search/failureReport.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
 import type { FuzzSetting } from '../../search/fuzzOptions.ts';
 import { ratesOfCpu } from '../../search/fuzzProgress.ts';
+import { overlapDocument } from '../../search/overlap/overlapSummary.ts';
 import { type Summary, verdictsOf } from '../../search/summary.ts';
 
 /**
@@ -43,6 +44,7 @@ export function fuzzDocument(
     verdicts: { ...verdicts(summary, language), cutShort },
     properties: verdictsOf(summary),
     probes: probeNames.map((name) => ({ name, runs: summary.reached[name] ?? 0 })),
+    ...(summary.overlaps && { splitBrain: overlapDocument(summary.overlaps, runs, setting.drawOptions) }),
     failures: reports.map((report) => failureEntry(report, setting, language)),
     ...(isInterrupted ? { interrupted: true } : {}),
   };

@@ -7,6 +7,7 @@ import { rate } from '../../terminal/language/fuzz.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { element, escapeMarkup, page, label, ticks } from '../../output/svg.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
+import { overlapItems } from '../../search/overlap/overlapSummary.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
@@ -48,6 +49,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
       ? [paragraph(text('report.needsPage'))]
       : []),
     ...knownPart(results, context),
+    ...results.overlaps.flatMap((one) => overlapPart(one, context)),
     ...(Object.keys(results.exercised).length === 0
       ? []
       : [
@@ -118,6 +120,22 @@ function knownPart(results: MergedResults, context: Context): readonly string[] 
     element('p', {}, heading),
     element('ul', {}, items.map((item) => element('li', {}, item)).join('')),
   ];
+}
+
+function overlapPart(
+  { tally, runs, options }: MergedResults['overlaps'][number],
+  context: Context,
+): readonly string[] {
+  return overlapItems(tally, runs, options, context).map(({ heading, items }) => {
+    const points = items.map(({ text, command }) =>
+      element(
+        'li',
+        {},
+        escapeMarkup(text) + (command === null ? '' : ` · ${element('code', {}, escapeMarkup(command))}`),
+      ),
+    );
+    return element('p', {}, escapeMarkup(heading)) + element('ul', {}, points.join(''));
+  });
 }
 
 function foundPart(

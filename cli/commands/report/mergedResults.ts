@@ -1,5 +1,6 @@
 /** What the results of one or several machines say together. */
 import { type Account, badIn, type Message, missedIn, together } from '../../../scenarios/index.ts';
+import { type OverlapTally, withRuns } from '../../../scenarios/search/overlap/tally.ts';
 import type { Note } from '../../output/report/record.ts';
 import {
   type CampaignLine,
@@ -38,6 +39,12 @@ export interface MergedResults {
   readonly campaigns: readonly CampaignLine[];
   /** The account of each campaign, with its options. */
   readonly searches: readonly Search[];
+  /** Of each search for split brain. */
+  readonly overlaps: readonly {
+    readonly options: readonly string[];
+    readonly runs: number;
+    readonly tally: OverlapTally;
+  }[];
   /** Of commands: the failures that were accepted, and what else did not count. */
   readonly known: readonly KnownFailure[];
   readonly warnings: readonly Note[];
@@ -70,6 +77,8 @@ export class ResultsMerger {
       readonly done: RunRanges;
       readonly places: Map<string, Place>;
       account: Account;
+      runs: number;
+      tally: OverlapTally | null;
     }
   >();
   private readonly totals = { runs: 0, events: 0, recoverable: 0, damaged: 0 };
@@ -120,6 +129,9 @@ export class ResultsMerger {
       ),
       campaigns: campaigns.flatMap(({ lines }) => lines.slice(0, 1)),
       searches,
+      overlaps: campaigns.flatMap(({ lines: [line], runs, tally }) =>
+        tally === null ? [] : [{ options: line?.options ?? [], runs, tally }],
+      ),
       coverage: campaigns.map(({ lines, done }) => coverageOf(lines, done)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
       reached: Object.fromEntries(this.reached),
@@ -137,6 +149,8 @@ export class ResultsMerger {
       done: new RunRanges(),
       places: new Map<string, Place>(),
       account: [],
+      runs: 0,
+      tally: null,
     };
     this.campaigns.set(campaign, known);
     return known;
@@ -153,6 +167,11 @@ export class ResultsMerger {
     campaign.account = together(campaign.account, accountOfChunk(chunk));
     for (const [key, place] of Object.entries(chunk.places ?? {})) campaign.places.set(key, place);
     this.addUncounted(chunk);
+    const isFresh = ({ index }: { readonly index: number }): boolean =>
+      fresh.some(([from, to]) => index >= from && index < to);
+    campaign.runs += sizeOf(fresh);
+    if (chunk.overlaps !== undefined)
+      campaign.tally = withRuns(campaign.tally, sizeOf(fresh), chunk.overlaps.filter(isFresh));
     const atMs = Date.parse(chunk.at);
     const see = (what: string, runs: number): void => {
       const known = this.seen.get(what) ?? { runs: 0, firstMs: atMs };
@@ -173,8 +192,7 @@ export class ResultsMerger {
       this.reasons.set(key, { because, runs: (this.reasons.get(key)?.runs ?? 0) + runs });
       see(key, runs);
     }
-    for (const { index, failure } of chunk.failures) {
-      if (!fresh.some(([from, to]) => index >= from && index < to)) continue;
+    for (const { index, failure } of chunk.failures.filter(isFresh)) {
       const own = { runs: 0, first: index, campaign: chunk.campaign };
       const known = this.violated.get(failure.property) ?? own;
       this.violated.set(failure.property, { ...(index < known.first ? own : known), runs: known.runs + 1 });

@@ -12,6 +12,7 @@ import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { layoutOf, recordLines } from '../../output/report/text.ts';
+import { overlapDocument, overlapLines } from '../../search/overlap/overlapSummary.ts';
 import { readResults } from '../../search/resultLines.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { campaignReport } from './campaignReport.ts';
@@ -62,6 +63,9 @@ export async function report(
         one.level === 'warning' ? [oneLine(placedText(checked, one))] : [],
       ),
       ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
+      ...results.overlaps.flatMap((one) =>
+        overlapLines(one.tally, one.runs, one.options, layoutOf(stdout, context), context),
+      ),
       ...recordLines(checked, layoutOf(stdout, context), context),
     ];
     stdout.write(`${lines.join('\n')}\n`);
@@ -75,6 +79,10 @@ export async function report(
       campaigns: coverage,
       builds,
       known: results.known.map((one) => ({ ...one, text: one.text[context.language] })),
+      splitBrain: results.overlaps.map((one) => ({
+        options: one.options,
+        ...overlapDocument(one.tally, one.runs, one.options),
+      })),
       damaged,
       complete: isComplete,
     });

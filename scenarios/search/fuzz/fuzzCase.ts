@@ -9,7 +9,7 @@ import { drawStory } from './drawStory.ts';
 import { faultCount } from '../../run/faultCount.ts';
 import { type Judged, judgeStory } from '../../run/judge.ts';
 import type { PlayOptions } from '../../run/play.ts';
-import type { ZabRun } from '../../run/runWith.ts';
+import type { RunParts, ZabRun } from '../../run/runWith.ts';
 import { drawSwarm, type FuzzOptions, type Swarm } from './swarm.ts';
 
 export interface FuzzCase {
@@ -46,11 +46,12 @@ export function fuzzCase(options: FuzzOptions, seed: string, playing: CaseOption
   return playDrawn({ seed, swarm, story: drawStory(swarm, seed) }, options, playing);
 }
 
-/** Runs a story that was drawn for this configuration, and judges the result. */
+/** Runs a story that was drawn for this configuration, and judges the result. @param watchers - They only record something. */
 export function playDrawn(
   { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
   { stopsEarly, isFull }: Pick<FuzzOptions, 'stopsEarly' | 'isFull'>,
   playing: CaseOptions,
+  watchers: RunParts['properties'] = [],
 ): FuzzCase {
   const { onLook, rules, isIncomparable = false, ...limits } = playing;
   const plain = resolveScenario(story);
@@ -70,7 +71,7 @@ export function playDrawn(
     parts: {
       isIncomparable,
       skipsOutages: true,
-      properties: early === null ? [faultCount] : [faultCount, lastFault],
+      properties: early === null ? [faultCount, ...watchers] : [faultCount, lastFault, ...watchers],
     },
     isOver(run) {
       onLook?.(run);

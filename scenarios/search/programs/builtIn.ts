@@ -98,7 +98,7 @@ export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing
       if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
       return { ...clients.draw(seedOfAllKinds(seed)), ...(choices.chance(40) && { program: RARE }) };
     },
-    play: (drawn) => of(drawn).play(drawn),
+    play: (drawn, watching) => of(drawn).play(drawn, watching),
     shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),
     exhibit: (drawn, property) => of(drawn).exhibit(drawn, property),
   };

@@ -54,9 +54,11 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
     const swarm = drawSwarm(options, seed);
     return { story: drawStory(swarm, seed), kept: 0, swarm };
   },
-  play({ story, swarm }) {
+  play({ story, swarm }, watching) {
     if (swarm === undefined) throw new TypeError('a run of the model has a configuration');
-    const { played, verdict } = playDrawn({ seed: story.seed ?? '1', swarm, story }, options, playing);
+    const drawn = { seed: story.seed ?? '1', swarm, story };
+    const { played, verdict, resolved } = playDrawn(drawn, options, playing, watching?.properties);
+    watching?.onEnd(played.run, resolved.run.ensemble);
     return outcomeOf(played, verdict);
   },
 });
@@ -85,15 +87,20 @@ export function storySubject(own: Scenario, { isFull = false, isAdapted = false 
   return {
     ...ofStories(),
     draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),
-    play({ story }) {
+    play({ story }, watching) {
       const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
-      const judged = judgeStory(resolveScenario(story), {
+      const resolved = resolveScenario(story);
+      const judged = judgeStory(resolved, {
         expected,
         eventsMax,
         kept: frame.story.steps.length,
-        parts: { skipsOutages: true, properties: [effectsProperty, faultCount] },
+        parts: {
+          skipsOutages: true,
+          properties: [effectsProperty, faultCount, ...(watching?.properties ?? [])],
+        },
         isOver: (run) => audit.isOver(run) && !isFull,
       });
+      watching?.onEnd(judged.run, resolved.run.ensemble);
       const played = { ...judged, account: together(asWritten, judged.account) };
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);

@@ -1,0 +1,187 @@
+/** `--only` in a search for split brain: the overlaps of that run, and what clients saw meanwhile, narrated. */
+import {
+  beginNarration,
+  beginRun,
+  narrate,
+  type ResolvedScenario,
+  resolveScenario,
+  type Scenario,
+  ScenarioError,
+  seedOfCase,
+  storyToLink,
+  writeStory,
+} from '../../../scenarios/index.ts';
+import { clientLabel } from '../../../scenarios/run/narration/processes.ts';
+import { type Leaders, lengthOf } from '../../../scenarios/search/overlap/leaders.ts';
+import type { Sighting } from '../../../scenarios/search/overlap/sightings.ts';
+import { hasOverlaps, type PlayedVariation } from '../../../scenarios/search/overlap/withOverlaps.ts';
+import type { Subject } from '../../../scenarios/search/subject.ts';
+import { Trace } from '../../../sim/index.ts';
+import { pageLink } from '../../files/link.ts';
+import { outputLines } from '../../output/outputLine.ts';
+import type { Layout } from '../../output/report/text.ts';
+import { staleReadText } from '../../output/staleReads.ts';
+import type { Context } from '../../terminal/context.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { type Block, table } from '../../terminal/table.ts';
+import { wrap } from '../../terminal/width.ts';
+import { fileWord } from '../failureFolder.ts';
+import { type Origin, originOf } from '../failureReport.ts';
+import type { FuzzSetting } from '../fuzzOptions.ts';
+import { overlapMessage, type Party } from './texts.ts';
+
+interface Chosen {
+  readonly setting: FuzzSetting;
+  readonly subject: Subject;
+  readonly kept: Pick<Origin, 'folder' | 'page'>;
+  /** The user has named a folder. */
+  readonly isSaving: boolean;
+}
+
+/** The part of a story that is told. */
+interface Excerpt {
+  readonly story: Scenario;
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** At which the page opens. */
+  readonly row: number;
+}
+
+/** Plays the run again. @returns Nothing if it had one leader at a time. */
+export async function inspectedLines(
+  chosen: Chosen,
+  layout: Layout,
+  context: Context,
+): Promise<readonly string[]> {
+  const { setting, subject } = chosen;
+  if (!hasOverlaps(subject)) return [];
+  const { story, leaders, variation } = await subject.inspect(
+    subject.draw(seedOfCase(setting.seed, setting.first)),
+  );
+  const [longest] = leaders?.overlaps.toSorted((a, b) => lengthOf(b, leaders) - lengthOf(a, leaders)) ?? [];
+  if (leaders === null || longest === undefined) return [];
+  const { columns, paint } = layout;
+  const resolved = resolveScenario(variation?.story ?? story);
+  const { tickTime, syncLimit } = resolved.run.ensemble;
+  const excerpt: Excerpt =
+    variation === null
+      ? {
+          story,
+          fromUs: longest.fromUs - (syncLimit + 2) * tickTime * 1_000,
+          untilUs: longest.fromUs + lengthOf(longest, leaders),
+          row: longest.row,
+        }
+      : {
+          ...variation,
+          row: variation.sightings.seen[0]?.row ?? variation.leaders.overlaps.at(-1)?.row ?? 0,
+        };
+  const heading = overlapMessage(variation === null ? 'overlap.narrated' : 'overlap.narratedVariation');
+  const blocks = variation && [
+    overlapBlock(variation.leaders, context),
+    clientsBlock(variation, resolved, context),
+  ];
+  return [
+    '',
+    ...table([overlapBlock(leaders, context)], columns, paint),
+    '',
+    ...wrap(context.text(heading), columns),
+    ...narrated(resolved, excerpt, layout, context),
+    ...(blocks === null ? [] : ['', ...table(blocks, columns, paint)]),
+    '',
+    ...waysToOpen(chosen, excerpt, layout, context),
+  ];
+}
+
+const overlapBlock = (leaders: Leaders, context: Context): Block => [
+  context.text(overlapMessage('overlap.ofRun')),
+  leaders.overlaps.map(
+    (one) =>
+      `· ${context.text(overlapMessage('overlap.span', { ...one, lastedUs: lengthOf(one, leaders) }))}`,
+  ),
+];
+
+function clientsBlock({ sightings }: PlayedVariation, scenario: ResolvedScenario, context: Context): Block {
+  const { seen } = sightings;
+  const tried = sightings.tried.filter((kind) => seen.every((one) => one.kind !== kind));
+  const messages = [
+    ...seen.map((one) =>
+      overlapMessage('overlap.seen', { kind: one.kind, text: sightingText(one, scenario, context) }),
+    ),
+    ...(tried.length > 0 || seen.length === 0 ? [overlapMessage('overlap.nothingSeen', { tried })] : []),
+  ];
+  return [
+    context.text(overlapMessage('overlap.clients')),
+    messages.map((one) => `· ${oneLine(context.text(one))}`),
+  ];
+}
+
+function sightingText(sighting: Sighting, scenario: ResolvedScenario, context: Context): string {
+  if ('read' in sighting) return staleReadText(sighting.read, scenario, context);
+  const named = (party: Party & { readonly client: number }): Party => ({
+    ...party,
+    client: clientLabel(scenario, party.client),
+  });
+  return context.text(
+    sighting.kind === 'twoHolders'
+      ? overlapMessage('overlap.twoHolders', {
+          ...sighting,
+          first: named(sighting.first),
+          second: named(sighting.second),
+        })
+      : overlapMessage('overlap.unanswered', { ...sighting, asked: named(sighting.asked) }),
+  );
+}
+
+/** Only the rows of this much virtual time are kept at once. */
+const SLICE_US = 1_000_000;
+
+function narrated(
+  scenario: ResolvedScenario,
+  { fromUs, untilUs }: Excerpt,
+  { columns, paint }: Layout,
+  context: Context,
+): readonly string[] {
+  const run = beginRun(scenario, { isUnchecked: true, skipsOutages: true });
+  const narration = beginNarration(scenario);
+  const endUs = Math.min(untilUs, scenario.run.untilUs);
+  const lines: string[] = [];
+  while (run.world.nowUs < endUs) {
+    const trace = new Trace(run.world.rowCount);
+    run.world.trace = trace;
+    run.advance(Math.min(run.world.nowUs + SLICE_US, endUs));
+    for (const row of trace.rows()) {
+      const line = narrate(narration, row);
+      if (line?.weight === 'key' && line.atUs >= fromUs)
+        lines.push(...outputLines(line, columns, context, paint));
+    }
+  }
+  return lines;
+}
+
+function waysToOpen(
+  { setting, kept, isSaving }: Chosen,
+  { story, row }: Excerpt,
+  { paint }: Layout,
+  context: Context,
+): readonly string[] {
+  const link = linkTo(story, row, kept.page);
+  const viewing =
+    link === null ? [] : [context.text(overlapMessage('overlap.view')), `  ${paint.cyan(link)}`];
+  if (!isSaving) return [...viewing, context.text(overlapMessage('overlap.toSave'))];
+  const name = [...originOf(setting, kept).words, String(setting.first), 'overlap'].map(fileWord).join('-');
+  const command = shellWords(['zablab', 'run', kept.folder.keep(name, writeStory(story), '.yaml')]);
+  return [...viewing, context.text(overlapMessage('overlap.saved')), `  ${paint.cyan(oneLine(command))}`];
+}
+
+/** @returns Null if the story is too large for one. */
+function linkTo(story: Scenario, row: number, page: string): string | null {
+  try {
+    return pageLink(page, [
+      ['file', storyToLink(story)],
+      ['at', String(row)],
+    ]);
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,79 @@
+/** What a search says about split brain, and about leaders that overlap. */
+import { grouped, list, moment } from '../../../scenarios/index.ts';
+import type { OverlapKind, SightingKind } from '../../../scenarios/search/overlap/facts.ts';
+import { clientText } from '../../../scenarios/text/expectations.ts';
+import { messagesOf } from '../../terminal/language/message.ts';
+import { unbroken } from '../../terminal/width.ts';
+import { chinese } from './zh-CN/texts.ts';
+
+const at = (us: number): string => unbroken(moment(us));
+const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
+
+const states: Readonly<Record<OverlapKind, string>> = {
+  leading: 'LEADING',
+  established: 'established as leaders, in different epochs',
+  serving: 'established, and neither was paused',
+};
+
+const sightings: Readonly<Record<SightingKind, string>> = {
+  staleRead: 'a stale read',
+  staleAfterSync: 'a stale read after sync',
+  oldMembers: 'an old list of members',
+  twoHolders: 'two holders of a lock',
+  unansweredWrite: 'a write without an answer',
+};
+
+export interface Party {
+  readonly client: number | string;
+  readonly server: number;
+  readonly atUs: number;
+}
+
+export const english = {
+  'overlap.noSplit': (p: { runs: number }) =>
+    `No split brain in ${runs(p.runs)}: no two leaders of one epoch, and none that committed different histories.`,
+  'overlap.partly': (p: { runs: number; unknown: number }) =>
+    `Not checked to the end for split brain: ${runs(p.unknown)}. Checked, and without one: ${runs(p.runs)}.`,
+  'overlap.split': (p: { runs: number; of: number }) =>
+    `Split brain in ${grouped(p.runs)} of ${runs(p.of)}: two leaders of one epoch, or two that committed different histories.`,
+  'overlap.first': (p: { run: number }) => `first in run ${p.run}`,
+  'overlap.never': () => 'No run had two servers that were LEADING at once.',
+  'overlap.heading': () =>
+    'A leader that was replaced does not know it at once. At the same time, two servers were',
+  'overlap.kind': (p: { kind: OverlapKind; runs: number; longestUs: number }) =>
+    `${states[p.kind]}: ${p.runs === 0 ? 'in no run' : `in ${runs(p.runs)}, for at most ${at(p.longestUs)}`}`,
+  'overlap.notVaried': () => 'What clients see meanwhile was not looked for: no run allowed it.',
+  'overlap.varied': (p: { runs: number }) =>
+    `${runs(p.runs)} with two established leaders ${p.runs === 1 ? 'was' : 'were'} played again, with clients on both sides. At the old leader, clients saw`,
+  'overlap.sighting': (p: { kind: SightingKind; runs: number; tried: number }) =>
+    `${sightings[p.kind]}: ${
+      p.tried === 0
+        ? 'not tried in any run'
+        : `in ${p.runs === 0 ? 'none' : grouped(p.runs)} of the ${runs(p.tried)} that tried it`
+    }`,
+
+  'overlap.ofRun': () => 'overlaps',
+  'overlap.span': (p: { kind: OverlapKind; servers: readonly number[]; fromUs: number; lastedUs: number }) =>
+    `${at(p.lastedUs)} from ${at(p.fromUs)}: ${list(p.servers, 'en')} were ${states[p.kind]}`,
+  'overlap.narrated': () => 'The run, around its longest overlap:',
+  'overlap.narratedVariation': () =>
+    'The run again, with clients on both sides of its first two established leaders:',
+  'overlap.clients': () => 'clients',
+  'overlap.nothingSeen': (p: { tried: readonly SightingKind[] }) =>
+    p.tried.length === 0
+      ? 'Nothing was tried: no request was sent to an old leader while a new one was established.'
+      : `Tried, and not seen: ${list(
+          p.tried.map((kind) => sightings[kind]),
+          'en',
+        )}.`,
+  'overlap.seen': (p: { kind: SightingKind; text: string }) => `${sightings[p.kind]}: ${p.text}`,
+  'overlap.twoHolders': (p: { path: string; first: Party; second: Party }) =>
+    `${clientText(p.second.client)} got ${p.path} from server ${p.second.server} at ${at(p.second.atUs)}. ${clientText(p.first.client)} had it since ${at(p.first.atUs)}, and was still connected to server ${p.first.server}.`,
+  'overlap.unanswered': (p: { path: string; asked: Party; lostUs: number }) =>
+    `${clientText(p.asked.client)} sent a write of ${p.path} to server ${p.asked.server} at ${at(p.asked.atUs)}, and lost its connection at ${at(p.lostUs)}.`,
+  'overlap.view': () => 'In the page, while "zablab view" runs:',
+  'overlap.saved': () => 'As a story:',
+  'overlap.toSave': () => 'Add --out FOLDER to save it as a story.',
+};
+
+export const overlapMessage = messagesOf(english, chinese);

@@ -1,0 +1,62 @@
+import { grouped, list, moment, type Translation } from '../../../../scenarios/index.ts';
+import type { OverlapKind, SightingKind } from '../../../../scenarios/search/overlap/facts.ts';
+import { unbroken } from '../../../terminal/width.ts';
+import type { english } from '../texts.ts';
+
+const at = (us: number): string => unbroken(moment(us));
+
+const states: Readonly<Record<OverlapKind, string>> = {
+  leading: '都处于 LEADING',
+  established: '都是已确立的领导者，纪元不同',
+  serving: '都已确立，且都未被暂停',
+};
+
+const sightings: Readonly<Record<SightingKind, string>> = {
+  staleRead: '读到旧数据',
+  staleAfterSync: 'sync 之后读到旧数据',
+  oldMembers: '读到旧的成员列表',
+  twoHolders: '一把锁有两个持有者',
+  unansweredWrite: '写入没有应答',
+};
+
+export const chinese: Translation<typeof english> = {
+  'overlap.noSplit': (p) =>
+    `${grouped(p.runs)} 次运行中没有脑裂：没有同一纪元的两个领导者，也没有领导者提交不同的历史。`,
+  'overlap.partly': (p) =>
+    `${grouped(p.unknown)} 次运行未能全程检查脑裂；${grouped(p.runs)} 次已检查，没有脑裂。`,
+  'overlap.split': (p) =>
+    `${grouped(p.of)} 次运行中有 ${grouped(p.runs)} 次脑裂：同一纪元有两个领导者，或两个领导者提交了不同的历史。`,
+  'overlap.first': (p) => `首次为运行 ${p.run}`,
+  'overlap.never': () => '没有一次运行出现两台服务器同时处于 LEADING。',
+  'overlap.heading': () => '被取代的领导者不会立刻知道。两台服务器在同一时刻：',
+  'overlap.kind': (p) =>
+    `${states[p.kind]}：${p.runs === 0 ? '没有出现' : `${grouped(p.runs)} 次运行，最长 ${at(p.longestUs)}`}`,
+  'overlap.notVaried': () => '未检查客户端在此期间看到什么：没有合适的运行。',
+  'overlap.varied': (p) =>
+    `${grouped(p.runs)} 次有两个已确立领导者的运行，在两侧加入客户端后重新运行。旧领导者一侧的客户端遇到：`,
+  'overlap.sighting': (p) =>
+    `${sightings[p.kind]}：${
+      p.tried === 0
+        ? '没有运行尝试过'
+        : `尝试了 ${grouped(p.tried)} 次，${p.runs === 0 ? '没有出现' : `出现 ${grouped(p.runs)} 次`}`
+    }`,
+
+  'overlap.ofRun': () => '重叠',
+  'overlap.span': (p) =>
+    `从 ${at(p.fromUs)} 起 ${at(p.lastedUs)}：服务器 ${list(p.servers, 'zh-CN')} ${states[p.kind]}`,
+  'overlap.narrated': () => '这次运行中最长的一次重叠前后：',
+  'overlap.narratedVariation': () => '在最先并存的两个领导者两侧加入客户端，重新运行：',
+  'overlap.clients': () => '客户端',
+  'overlap.nothingSeen': (p) =>
+    p.tried.length === 0
+      ? '未作尝试：新领导者确立期间，没有请求发往旧领导者。'
+      : `尝试过但没有出现：${p.tried.map((kind) => sightings[kind]).join('；')}。`,
+  'overlap.seen': (p) => `${sightings[p.kind]}：${p.text}`,
+  'overlap.twoHolders': (p) =>
+    `客户端 ${p.second.client} 在 ${at(p.second.atUs)} 从服务器 ${p.second.server} 得到 ${p.path}。客户端 ${p.first.client} 从 ${at(p.first.atUs)} 起持有它，且仍连接着服务器 ${p.first.server}。`,
+  'overlap.unanswered': (p) =>
+    `客户端 ${p.asked.client} 在 ${at(p.asked.atUs)} 向服务器 ${p.asked.server} 发出对 ${p.path} 的写入，在 ${at(p.lostUs)} 失去连接。`,
+  'overlap.view': () => '在 “zablab view” 运行期间，可在页面中打开：',
+  'overlap.saved': () => '已保存为故事：',
+  'overlap.toSave': () => '加上 --out 目录，可把它保存为故事。',
+};

@@ -205,6 +205,7 @@ function isWhole(line: ResultLine): boolean {
         Object.values(line.places ?? {}).every(isPlace) &&
         (line.known ?? []).every(isKnown) &&
         (line.warnings ?? []).every(isNote) &&
+        line.failures.every(({ drawn }) => drawn === undefined || Array.isArray(drawn.story.steps)) &&
         (line.overlaps ?? []).every(areOverlaps) &&
         areCounts(line.reached) &&
         areCounts(line.exercised ?? {}) &&

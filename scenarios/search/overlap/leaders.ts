@@ -17,8 +17,6 @@ export interface Rivals {
   readonly newer: Side;
   /** When the older was established. */
   readonly establishedUs: number;
-  /** When it last committed; as `establishedUs` if it never did. */
-  readonly committedUs: number;
   /** When the last server of the newer side began to look for a leader. */
   readonly leftUs: number;
   /** A `settle` has happened, after which no step waits for an event. */
@@ -44,8 +42,6 @@ interface Ghost {
   /** By server. */
   lookingUs: Readonly<Record<ProcessId, number>>;
   establishedUs: Readonly<Record<ProcessId, number>>;
-  /** Edited in place, so `copy` copies it. */
-  readonly committedUs: Map<ProcessId, number>;
   isSettled: boolean;
 }
 
@@ -63,24 +59,20 @@ const CHANGES = [
 export const leadersWatch: Property<ZabProcess> = property<Ghost, ZabProcess>({
   name: 'overlaps of leaders',
   mood: 'sometimes',
-  watches: [...new Set([...CHANGES, 'fault', 'committed', ...splitBrain.watches])],
+  watches: [...new Set([...CHANGES, 'fault', ...splitBrain.watches])],
   init: () => ({
     split: splitBrain.init() as HarmGhost,
     overlaps: [],
     lookingUs: {},
     establishedUs: {},
-    committedUs: new Map(),
     isSettled: false,
   }),
-  copy: (ghost) => ({
-    ...ghost,
-    committedUs: new Map(ghost.committedUs),
+  copy: (ghost) => ({ ...ghost,
     split: splitBrain.copy(ghost.split) as HarmGhost,
   }),
   observe(ghost, seen, states) {
     const { kind, data } = seen;
     if (kind === 'fault') ghost.isSettled ||= (data as { readonly kind: string }).kind === 'settle';
-    if (kind === 'committed' || kind === 'leaderActive') ghost.committedUs.set(seen.process, seen.atUs);
     if (splitBrain.watches.includes(kind)) splitBrain.observe(ghost.split, seen, states, null);
     if (CHANGES.includes(kind)) noteChange(ghost, seen, states);
     return null;
@@ -146,16 +138,14 @@ const follows = (server: Readonly<Server> | null, leader: ProcessId): boolean =>
 
 function rivalsOf(
   sides: readonly Side[],
-  { lookingUs, establishedUs, committedUs, isSettled }: Ghost,
+  { lookingUs, establishedUs, isSettled }: Ghost,
 ): Rivals | null {
   const [older, newer] = sides.slice(-2);
   if (older === undefined || newer === undefined) return null;
   const leftUs = Math.max(...[newer.server, ...newer.followers].map((id) => lookingUs[id] ?? 0));
-  return {
-    older,
+  return { older,
     newer,
     establishedUs: establishedUs[older.server] ?? 0,
-    committedUs: committedUs.get(older.server) ?? 0,
     leftUs,
     isSettled,
   };

@@ -48,9 +48,8 @@ export function variationOf(drawn: Drawn, leaders: Leaders, ensemble: EnsembleCo
     const through = ensemble.leaderServes === false ? rivals.older.followers[0] : rivals.older.server;
     if (through === undefined) continue;
     const tickUs = ensemble.tickTime * 1_000;
-    // As late as it is likely to have a quorum: followers leave it after syncLimit, and some may have left before.
-    const lateUs =
-      Math.min(rivals.committedUs, rivals.leftUs - (ensemble.syncLimit + 1) * tickUs) - OPENING_US;
+    // As late as possible, to change little. Followers leave about syncLimit after a fault.
+    const lateUs = rivals.leftUs - (ensemble.syncLimit + 1) * tickUs - OPENING_US;
     const openUs = Math.ceil(Math.max(rivals.establishedUs + 1, lateUs) / 1_000) * 1_000;
     const plan = {
       overlap,

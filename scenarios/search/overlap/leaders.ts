@@ -67,9 +67,7 @@ export const leadersWatch: Property<ZabProcess> = property<Ghost, ZabProcess>({
     establishedUs: {},
     isSettled: false,
   }),
-  copy: (ghost) => ({ ...ghost,
-    split: splitBrain.copy(ghost.split) as HarmGhost,
-  }),
+  copy: (ghost) => ({ ...ghost, split: splitBrain.copy(ghost.split) as HarmGhost }),
   observe(ghost, seen, states) {
     const { kind, data } = seen;
     if (kind === 'fault') ghost.isSettled ||= (data as { readonly kind: string }).kind === 'settle';
@@ -136,17 +134,9 @@ export function sidesIn(states: ZabStates): readonly Side[] {
 const follows = (server: Readonly<Server> | null, leader: ProcessId): boolean =>
   (server?.role.kind === 'following' || server?.role.kind === 'observing') && server.role.leader === leader;
 
-function rivalsOf(
-  sides: readonly Side[],
-  { lookingUs, establishedUs, isSettled }: Ghost,
-): Rivals | null {
+function rivalsOf(sides: readonly Side[], { lookingUs, establishedUs, isSettled }: Ghost): Rivals | null {
   const [older, newer] = sides.slice(-2);
   if (older === undefined || newer === undefined) return null;
   const leftUs = Math.max(...[newer.server, ...newer.followers].map((id) => lookingUs[id] ?? 0));
-  return { older,
-    newer,
-    establishedUs: establishedUs[older.server] ?? 0,
-    leftUs,
-    isSettled,
-  };
+  return { older, newer, establishedUs: establishedUs[older.server] ?? 0, leftUs, isSettled };
 }

@@ -1,0 +1,58 @@
+/** The answer of `fuzz --profile split-brain`, and the runs that it offers to open. */
+import { readdirSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { folderWith, zablab } from '../../cli/terminal.ts';
+
+const SEARCH = ['fuzz', '--profile', 'split-brain', '--workers', '1'];
+
+interface Answer {
+  readonly runsWithout: number;
+  readonly clients: { readonly staleAfterSync: { readonly command: string } };
+}
+
+function inFolder() {
+  const folder = folderWith({});
+  onTestFinished(() => folder.remove());
+  const type = (...argv: readonly string[]) => zablab(argv, { directory: folder.path });
+  return { type, files: () => readdirSync(folder.path) };
+}
+
+const answerIn = <Found = Answer>({ out }: { readonly out: string }): Found =>
+  (JSON.parse(out) as { readonly splitBrain: Found }).splitBrain;
+
+it('begins with the answer, leaves no file, and its command shows the stale read', async () => {
+  const { type, files } = inFolder();
+  const searched = await type(...SEARCH, '--runs', '2', '--json');
+  expect(searched.err).toMatch(/^profile .*\n\nNo split brain in 2 runs/);
+  const { command } = answerIn(searched).clients.staleAfterSync;
+  expect(searched.err).toContain(command);
+  expect(files()).toEqual([]);
+
+  const opened = (await type(...command.split(' ').slice(1), '--out', 'kept')).out;
+  const [stale = '?'] =
+    /old-reader asked server \d at \S+ s, after sync, and got \/overlap = "old"/.exec(
+      opened.replaceAll(/\s+/g, ' '),
+    ) ?? [];
+  const [, saved = ''] = /zablab run (\S+)/.exec(opened) ?? [];
+  expect((await type('run', saved)).out.replaceAll(/\s+/g, ' ')).toContain(stale);
+});
+
+it('counts the same in a report of shards, also if runs were done twice', async () => {
+  const { type } = inFolder();
+  const whole = answerIn(await type(...SEARCH, '--runs', '4', '--json', '--results', 'all.ndjson'));
+  for (const part of ['1', '2'])
+    await type(...SEARCH, '--runs', '4', '--shard', `${part}/2`, '--results', part);
+  for (const files of [
+    ['2', '1'],
+    ['1', 'all.ndjson'],
+  ])
+    expect(answerIn<readonly Answer[]>(await type('report', ...files, '--json'))).toMatchObject([whole]);
+  expect(whole.runsWithout).toBe(4);
+});
+
+it('reports the failure of a variation, and then does not say that there was no split brain', async () => {
+  const { code, out } = await inFolder().type(...SEARCH, '--set', 'variants=ZOOKEEPER-1412', '--runs', '1');
+  expect(code).toBe(1);
+  expect(out).toMatch(/answers are current[^]*old-reader[^]*Not checked to the end for split brain: 1 run\./);
+  expect(out).not.toContain('No split brain');
+});

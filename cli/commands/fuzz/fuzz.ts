@@ -21,8 +21,7 @@ import { fuzzDocument } from './fuzzDocument.ts';
 import { fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
-import { overlapLines } from '../../search/overlap/overlapSummary.ts';
-import { inspectedLines } from '../../search/overlap/inspectedRun.ts';
+import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
 import { guarded } from '../../output/report/github.ts';
 import { type About, INTERRUPTED, type Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
@@ -159,17 +158,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   ];
   const summary = { ...ran.summary, account };
   const checked = searchRecord(about, { setting, summary, reports: found, warnings, positionOf }, context);
-  if (summary.overlaps !== undefined) {
-    const isShown = setting.isChosen === true && found.length === 0;
-    const answer = overlapLines(
-      summary.overlaps,
-      summary.runs,
-      setting.drawOptions,
-      { ...layout, isBrief: isShown },
-      context,
-    );
-    print([...answer, ...(isShown ? await inspectedLines(what, layout, context) : [])]);
-  }
+  print(await splitBrainLines(what, summary, layout, context));
   print(summaryLines(done, { isDetailed, isOfModel: setting.file === null }, columns, context, paint));
   if (!done.isInterrupted) print(recordLines(checked, layout, context, found.length));
   if (results !== null) {

@@ -12,7 +12,7 @@ import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { layoutOf, recordLines } from '../../output/report/text.ts';
-import { overlapDocument, overlapLines } from '../../search/overlap/overlapSummary.ts';
+import { overlapDocument, overlapItems, paragraphLines } from '../../search/overlap/overlapSummary.ts';
 import { readResults } from '../../search/resultLines.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { campaignReport } from './campaignReport.ts';
@@ -64,7 +64,7 @@ export async function report(
       ),
       ...known.map((line, at) => (at === 0 ? line : `  ${line}`)),
       ...results.overlaps.flatMap((one) =>
-        overlapLines(one.tally, one.runs, one.options, layoutOf(stdout, context), context),
+        paragraphLines(overlapItems(one.tally, one.runs, one.options, context), layoutOf(stdout, context)),
       ),
       ...recordLines(checked, layoutOf(stdout, context), context),
     ];

@@ -30,7 +30,7 @@ import { type Origin, originOf } from '../failureReport.ts';
 import type { FuzzSetting } from '../fuzzOptions.ts';
 import { overlapMessage, type Party } from './texts.ts';
 
-interface Chosen {
+export interface Chosen {
   readonly setting: FuzzSetting;
   readonly subject: Subject;
   readonly kept: Pick<Origin, 'folder' | 'page'>;
@@ -55,7 +55,7 @@ export async function inspectedLines(
 ): Promise<readonly string[]> {
   const { setting, subject } = chosen;
   if (!hasOverlaps(subject)) return [];
-  const { story, leaders, variation } = await subject.inspect(
+  const { story, outcome, leaders, variation } = await subject.inspect(
     subject.draw(seedOfCase(setting.seed, setting.first)),
   );
   const [longest] = leaders?.overlaps.toSorted((a, b) => lengthOf(b, leaders) - lengthOf(a, leaders)) ?? [];
@@ -80,13 +80,17 @@ export async function inspectedLines(
     overlapBlock(variation.leaders, context),
     clientsBlock(variation, resolved, context),
   ];
+  const own = ['', ...table([overlapBlock(leaders, context)], columns, paint)];
+  const seen = blocks === null ? [] : ['', ...table(blocks, columns, paint)];
+  // The report of a failure has a narration and a link.
+  if (outcome.failure !== null || (variation?.failure ?? null) !== null)
+    return [...own, ...(blocks === null ? [] : ['', ...wrap(context.text(heading), columns), ...seen])];
   return [
-    '',
-    ...table([overlapBlock(leaders, context)], columns, paint),
+    ...own,
     '',
     ...wrap(context.text(heading), columns),
     ...narrated(resolved, excerpt, layout, context),
-    ...(blocks === null ? [] : ['', ...table(blocks, columns, paint)]),
+    ...seen,
     '',
     ...waysToOpen(chosen, excerpt, layout, context),
   ];

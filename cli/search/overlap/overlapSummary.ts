@@ -70,24 +70,18 @@ function answerOf({ splitBrain, withoutSplitBrain }: OverlapTally, runs: number)
     : overlapMessage('overlap.partly', { runs: withoutSplitBrain, unknown: runs - withoutSplitBrain });
 }
 
-/** `isBrief`: only the answer, since the one run is shown. */
-export const overlapLines = (
-  tally: OverlapTally,
-  runs: number,
-  options: readonly string[],
-  { columns, paint, isBrief = false }: Layout & { readonly isBrief?: boolean },
-  context: Context,
+export const paragraphLines = (
+  paragraphs: readonly Paragraph[],
+  { columns, paint }: Layout,
 ): readonly string[] =>
-  overlapItems(tally, runs, options, context)
-    .slice(0, isBrief && tally.overlaps.leading.runs > 0 ? 1 : undefined)
-    .flatMap(({ heading, items }, index) => [
-      '',
-      ...wrap(heading, columns).map((line) => (index === 0 ? paint.bold(line) : line)),
-      ...items.flatMap(({ text, command }) => [
-        ...wrap(`· ${text}`, columns, '  '),
-        ...(command === null ? [] : [`    ${paint.cyan(oneLine(command))}`]),
-      ]),
-    ]);
+  paragraphs.flatMap(({ heading, items }, index) => [
+    '',
+    ...wrap(heading, columns).map((line) => (index === 0 ? paint.bold(line) : line)),
+    ...items.flatMap(({ text, command }) => [
+      ...wrap(`· ${text}`, columns, '  '),
+      ...(command === null ? [] : [`    ${paint.cyan(oneLine(command))}`]),
+    ]),
+  ]);
 
 export function overlapDocument(tally: OverlapTally, runs: number, options: readonly string[]): object {
   const { splitBrain, withoutSplitBrain, overlaps, variations, clients } = tally;

@@ -44,12 +44,12 @@ export const english = {
     `${states[p.kind]}: ${p.runs === 0 ? 'in no run' : `in ${runs(p.runs)}, for at most ${at(p.longestUs)}`}`,
   'overlap.notVaried': () => 'What clients see meanwhile was not looked for: no run allowed it.',
   'overlap.varied': (p: { runs: number }) =>
-    `${runs(p.runs)} with two established leaders ${p.runs === 1 ? 'was' : 'were'} played again, with clients on both sides. At the old leader, clients saw`,
+    `${runs(p.runs)} with two established leaders ${p.runs === 1 ? 'was' : 'were'} played again, with clients on both sides. At the old leader:`,
   'overlap.sighting': (p: { kind: SightingKind; runs: number; tried: number }) =>
     `${sightings[p.kind]}: ${
       p.tried === 0
         ? 'not tried in any run'
-        : `in ${p.runs === 0 ? 'none' : grouped(p.runs)} of the ${runs(p.tried)} that tried it`
+        : `tried in ${runs(p.tried)}, seen in ${p.runs === 0 ? 'none' : grouped(p.runs)}`
     }`,
 
   'overlap.ofRun': () => 'overlaps',

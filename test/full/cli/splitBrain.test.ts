@@ -34,7 +34,7 @@ it('begins with the answer, leaves no file, and its command shows the stale read
       opened.replaceAll(/\s+/g, ' '),
     ) ?? [];
   const [, saved = ''] = /zablab run (\S+)/.exec(opened) ?? [];
-  expect((await type('run', saved)).out.replaceAll(/\s+/g, ' ')).toContain(stale);
+  expect((await type('run', saved, '--until', '5s')).out.replaceAll(/\s+/g, ' ')).toContain(stale);
 });
 
 it('counts the same in a report of shards, also if runs were done twice', async () => {
@@ -53,6 +53,6 @@ it('counts the same in a report of shards, also if runs were done twice', async 
 it('reports the failure of a variation, and then does not say that there was no split brain', async () => {
   const { code, out } = await inFolder().type(...SEARCH, '--set', 'variants=ZOOKEEPER-1412', '--runs', '1');
   expect(code).toBe(1);
-  expect(out).toMatch(/answers are current[^]*old-reader[^]*Not checked to the end for split brain: 1 run\./);
+  expect(out).toMatch(/answers are current[^]*\/overlap[^]*Not checked to the end for split brain: 1 run\./);
   expect(out).not.toContain('No split brain');
 });

@@ -38,9 +38,13 @@ export interface BrokenRun {
   readonly path: string | null;
 }
 
-/** @returns Null if no property is violated. */
-export const brokenRunOf = (found: FoundStory): BrokenRun | null =>
-  found.capsule === undefined ? ofStory(found) : ofCapsule(found.capsule, found);
+/** @param property - By default, that of the capsule, or the first that is violated. @returns Null if it is not violated. */
+export function brokenRunOf(found: FoundStory, property?: string): BrokenRun | null {
+  const { capsule } = found;
+  return capsule !== undefined && (property ?? capsule.failure.property) === capsule.failure.property
+    ? brokenRunOfCapsule(capsule, found)
+    : ofStory(found, property);
+}
 
 /** @returns The bug of its release that makes the run fail, or null. */
 export function knownBugOf({
@@ -62,9 +66,12 @@ export function knownBugOfReplay(capsule: Capsule, replay: Replay): KnownBug | n
 }
 
 /** If the code has changed since, a capsule may fail only with its recorded decisions. */
-function ofCapsule(capsule: Capsule, { fallbackName, path }: FoundStory): BrokenRun | null {
+export function brokenRunOfCapsule(
+  capsule: Capsule,
+  { fallbackName, path }: Pick<FoundStory, 'fallbackName' | 'path'>,
+  { failure, isExact }: Replay = replayCapsule(capsule),
+): BrokenRun | null {
   const { story } = capsule;
-  const { failure, isExact } = replayCapsule(capsule);
   if (failure === null) return null;
   const resolved = resolveScenario(story, fallbackName);
   const begin = isExact ? () => beginRun(resolved) : () => beginReplay(capsule);
@@ -97,10 +104,13 @@ const subjectOf = (line: string): string => line.slice(0, line.lastIndexOf(':'))
 const breaks = (story: Scenario, property: string): boolean =>
   playStory(resolveScenario(story), { property }).failure?.property === property;
 
-function ofStory({ scenario: story, fallbackName, path }: FoundStory): BrokenRun | null {
+function ofStory({ scenario: story, fallbackName, path }: FoundStory, property?: string): BrokenRun | null {
   const resolved = resolveScenario(story, fallbackName);
   // The property that the story names comes first; others that break before it do not matter.
-  const failure = firstOf(resolved, breachesOf(resolved.run)) ?? firstIn(resolved);
+  const failure =
+    property === undefined
+      ? (firstOf(resolved, breachesOf(resolved.run)) ?? firstIn(resolved))
+      : firstOf(resolved, [property]);
   if (failure === null) return null;
   return { story, shrinkable: () => story, resolved, failure, begin: () => beginRun(resolved), path };
 }

@@ -4,6 +4,7 @@ import { type HarmName, harmNames } from '../../scenarios/run/harm/harm.ts';
 import { propertyNamed, propertyWords } from '../../scenarios/story/words/propertyNames.ts';
 import { InputError } from '../terminal/errors.ts';
 import { messagesOf } from '../terminal/language/message.ts';
+import { shellWords } from '../terminal/oneLine.ts';
 import { chinese } from './zh-CN/findOption.ts';
 
 export const english = {
@@ -11,6 +12,10 @@ export const english = {
     p.suggestion === null
       ? `--find: expected ${alternatives([...harmNames, ...(p.takesProperty ? ['the name of a property'] : [])], 'en')}, found "${p.word}"`
       : `--find: unknown word "${p.word}": did you mean "${p.suggestion}"?`,
+  'find.notViolated': (p: { word: string; property: string }) =>
+    `${p.word}: "${p.property}" is not violated in this run`,
+  'find.noHarm': (p: { word: string; harm: HarmName; command: string }) =>
+    `${p.word}: this story has no ${p.harm.replace('-', ' ')}; to look for one: ${p.command}`,
 };
 
 const findMessage = messagesOf(english, chinese);
@@ -35,4 +40,22 @@ export function soughtBy(word: string | undefined): Sought {
   return propertyWords.includes(word)
     ? { property: propertyNamed(word) }
     : { harm: harmToFind(word, propertyWords) };
+}
+
+/** @param words - The story and its options. @param command - `shrink` needs a violation to begin with; `fuzz` does not. */
+export function notFound(
+  { harm, property = '' }: Sought,
+  words: readonly string[],
+  command: 'shrink' | 'fuzz',
+): InputError {
+  const [word = ''] = words;
+  return new InputError(
+    harm === undefined
+      ? findMessage('find.notViolated', { word, property })
+      : findMessage('find.noHarm', {
+          word,
+          harm,
+          command: shellWords(['zablab', command, ...words, '--find', harm]),
+        }),
+  );
 }

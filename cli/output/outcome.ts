@@ -3,7 +3,9 @@ import { type EnsembleConfig, zxidAsPair } from '../../model/index.ts';
 import {
   breachesOf,
   byResult,
+  type Line,
   list,
+  tell,
   missedIn,
   moment,
   propertyName,
@@ -12,6 +14,12 @@ import {
   textIn,
   wrongAddresses,
 } from '../../scenarios/index.ts';
+import { wordsIn } from '../../scenarios/analysis/damage/damageView.ts';
+import { breachesExpected } from '../../scenarios/run/expectations/expectationResult.ts';
+import { equalValues } from '../../sim/index.ts';
+import { headlinesOf } from './report/inquiry.ts';
+import { factBlocks, headlineLines, ruleBlocks } from './report/text.ts';
+import { type MainFailure, resultsText } from './storyRecord.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { type Paint, paintServer } from '../terminal/paint.ts';
@@ -39,6 +47,8 @@ export interface Outcome extends TypedRun {
   /** What would be different with dropped packets; null: nothing, or the story has chosen. */
   readonly networkNote: string | null;
   readonly staleReads: StaleReadLog;
+  /** If the story expects it, its harm and its bug begin the summary. Otherwise its report follows the summary. */
+  readonly main: MainFailure | null;
 }
 
 const GAP = '  ';
@@ -50,12 +60,22 @@ export function outcomeLines(
   paint: Paint,
   columns: number,
 ): readonly string[] {
-  const { scenario, result, leftOut, isInterrupted } = outcome;
+  const { scenario, result, leftOut, isInterrupted, isDetailed, main } = outcome;
+  const expected = main?.isExpected === true ? main.record : null;
+  const isReported = main !== null && !isDetailed;
+  // The rule of the report names them.
+  const told = isReported ? breachesExpected(scenario, result.properties).filter(({ met }) => met) : [];
+  const expectations = result.expectations.filter(
+    (one) => !told.some(({ text }) => equalValues(text, one.text)),
+  );
   const ended = moment(result.endedAtUs);
   const size = context.text(runMessage('run.size', { events: result.events, ended: unbroken(ended) }));
   const quiet = leftOut === 0 ? [] : [context.text(runMessage('run.quiet', { lines: leftOut }))];
   const missed = isInterrupted ? null : missedIn(result.account);
   const blocks: readonly Block[] = [
+    ...(expected === null
+      ? []
+      : [...ruleBlocks(expected, context), ...factBlocks(expected, context), bugBlock(expected, context)]),
     [context.text(runMessage('run.answer')), answerTexts(outcome, context)],
     [context.text(runMessage('run.leader')), [leaderText(result, context, paint)]],
     [context.text(runMessage('run.servers')), [serversText(result, context, paint)]],
@@ -71,13 +91,15 @@ export function outcomeLines(
     ...(outcome.hidesRemedy ? [] : remedyBlocks(outcome.advice, context)),
     [
       context.text(runMessage('run.expectations')),
-      result.expectations.map((expectation) => expectationText(expectation, missed, context, paint)),
+      expectations.map((expectation) => expectationText(expectation, missed, context, paint)),
     ],
     [
       context.text({ id: 'run.properties', params: {} }),
-      propertyTexts(result, breachesOf(scenario.run), outcome.isDetailed, context, paint),
+      isReported
+        ? [resultsText(result.properties, context)]
+        : propertyTexts(result, breachesOf(scenario.run), isDetailed, context, paint),
     ],
-    [knownBugLabel(context), violationBugTexts(result, context)],
+    [knownBugLabel(context), violationBugTexts(result, main, context)],
     [context.text(runMessage('run.bugs')), openBugsTexts(result, scenario.run.ensemble, context)],
     [context.text(runMessage('run.digest')), [result.digest]],
     [context.text(runMessage('run.events')), [size, ...quiet.map(paint.dim)]],
@@ -88,6 +110,7 @@ export function outcomeLines(
   return [
     '',
     ...interrupted,
+    ...(expected === null ? [] : headlineLines(headlinesOf(expected, context), { columns, paint })),
     ...table(blocks, columns, paint),
     ...nextLines(outcome, context, paint, columns),
   ];
@@ -135,10 +158,28 @@ function zxidTexts({ servers }: RunResult, context: Context): readonly string[] 
   return [context.text(runMessage('run.zxids', { groups }))];
 }
 
-/** One line for each bug. It names its properties unless it is behind all violations. */
-function violationBugTexts({ knownBugs = {}, properties }: RunResult, context: Context): readonly string[] {
+/** The step of the narration above at which the bug acts. */
+function bugBlock({ explanation: { bug } }: MainFailure['record'], context: Context): Block {
+  const { language } = context;
+  const step = (line: Line): string =>
+    context.text(runMessage('run.actsAt', { at: unbroken(moment(line.atUs)), text: tell(line, language) }));
+  const { acts = null, withFix = null } = bug ?? {};
+  const later = withFix === null || withFix.beside.row === acts?.row ? [] : [step(withFix.beside)];
+  const instead = withFix === null ? [] : [wordsIn(language).withFix(tell(withFix.line, language))];
+  return [context.text(runMessage('run.acts')), acts === null ? [] : [step(acts), ...later, ...instead]];
+}
+
+/** One line for each bug that the report does not name. It names its properties unless it is behind all violations. */
+function violationBugTexts(
+  { knownBugs = {}, properties }: RunResult,
+  main: MainFailure | null,
+  context: Context,
+): readonly string[] {
+  const { known = main?.record.knownBug ?? null, switchedOn = [] } = main?.record.inquiry.mistake ?? {};
+  const named = known?.names ?? switchedOn;
   const { violated } = byResult(properties);
   return [...new Set(Object.values(knownBugs))].flatMap((bug) => {
+    if (bug.names.every((name) => named.includes(name))) return [];
     const own = violated.filter(({ name }) => knownBugs[name] === bug);
     const text = list(
       own.map(({ name }) => say(propertyName(name), context.language)),
@@ -189,12 +230,22 @@ function remedySuggestions({ advice, hidesRemedy, word, settings, seed }: Outcom
 }
 
 function nextLines(outcome: Outcome, context: Context, paint: Paint, columns: number): readonly string[] {
+  const { main } = outcome;
   if (outcome.isInterrupted) return [];
-  const remedies = remedySuggestions(outcome);
-  const next = [...remedies, ...suggestions(outcome)].slice(0, SUGGESTIONS).map(({ typed, meaning }) => ({
+  const explain = main?.record.commands?.explain ?? null;
+  // A report has its own commands.
+  const others =
+    main?.isExpected === false
+      ? []
+      : [
+          ...(explain === null ? [] : [{ typed: explain, meaning: runMessage('next.explain') }]),
+          ...suggestions(outcome),
+        ];
+  const next = [...remedySuggestions(outcome), ...others].slice(0, SUGGESTIONS).map(({ typed, meaning }) => ({
     typed: oneLine(typed),
     meaning: context.text(meaning),
   }));
+  if (next.length === 0) return [];
   const typedWidth = Math.max(...next.map(({ typed }) => widthOf(typed)));
   return [
     '',

@@ -21,9 +21,9 @@ interface Accents {
   readonly others: (text: string) => string;
 }
 
-/** Prints a sentence that does not come from the narration in the same way. */
+/** Prints a sentence that does not come from the narration in the same way. @param atUs - Null: it belongs to the line above. */
 export const sentenceLines = (
-  atUs: number,
+  atUs: number | null,
   sentence: string,
   columns: number,
   paint: Paint,
@@ -31,13 +31,13 @@ export const sentenceLines = (
 ): readonly string[] => timed(atUs, sentence, columns, paint, { first: accent, others: accent });
 
 function timed(
-  atUs: number,
+  atUs: number | null,
   sentence: string,
   columns: number,
   paint: Paint,
   accents: Accents,
 ): readonly string[] {
-  const time = padStart(moment(atUs), TIME_COLUMNS);
+  const time = padStart(atUs === null ? '' : moment(atUs), TIME_COLUMNS);
   const [first = '', ...others] = wrap(sentence, columns - TIME_COLUMNS - GAP.length);
   return [
     `${paint.dim(time)}${GAP}${accents.first(first)}`,

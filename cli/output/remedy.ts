@@ -17,6 +17,7 @@ import {
 import type { FoundStory } from '../files/storySource.ts';
 import type { Context } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
+import type { FailureRecord } from './report/record.ts';
 import type { Block } from '../terminal/table.ts';
 
 export interface Advice {
@@ -54,6 +55,7 @@ export function hasProblem(story: Scenario): boolean {
 /**
  * @param settings - The options of this run that change the story.
  * @param result - Of a run that was just printed: then the search is short. Null searches for the best remedy.
+ * @param failure - Of the run, if its bug has been looked for.
  * @returns Null if the run is too long to try anything.
  */
 export function findAdvice(
@@ -62,10 +64,12 @@ export function findAdvice(
   story: Scenario,
   result: Result | null,
   context: Context,
+  failure?: Pick<FailureRecord, 'inquiry' | 'knownBug'>,
 ): Advice | null {
   if (result !== null && result.events > (isFine(result) ? EVENTS_QUICK : EVENTS_BESIDE)) return null;
   const isQuick = result !== null;
-  const diagnosis = diagnose(story, isQuick ? EVENTS_BESIDE : EVENTS_MAX, { isQuick });
+  const known = failure && { hasBug: (failure.inquiry?.mistake ?? failure.knownBug ?? null) !== null };
+  const diagnosis = diagnose(story, isQuick ? EVENTS_BESIDE : EVENTS_MAX, { isQuick, ...known });
   return diagnosis && adviceOf(diagnosis, story, { words: [word, ...settings], isStory: true }, context);
 }
 

@@ -20,6 +20,7 @@ import { ensembleText } from './releaseText.ts';
 import type { Advice } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import { StaleReadLog } from './staleReads.ts';
+import type { MainFailure } from './storyRecord.ts';
 import type { TypedRun } from './suggestions.ts';
 import { UNBROKEN_SPACE, wrap } from '../terminal/width.ts';
 import { runMessage } from './runTexts.ts';
@@ -112,11 +113,22 @@ export class RunOutput {
     isInterrupted: boolean,
     advice: Advice | null = null,
     networkNote: string | null = null,
+    main: MainFailure | null = null,
   ): void {
     const { context, paint, about, leftOut, staleReads } = this;
     this.repeated(this.repeats.end());
     const hidesRemedy = about.teaches === true && !about.isDetailed;
-    const facts = { ...about, hidesRemedy, result, leftOut, isInterrupted, advice, networkNote, staleReads };
+    const facts = {
+      ...about,
+      hidesRemedy,
+      result,
+      leftOut,
+      isInterrupted,
+      advice,
+      networkNote,
+      staleReads,
+      main,
+    };
     for (const line of outcomeLines(facts, context, paint, this.columns())) this.print(line);
   }
 
@@ -127,7 +139,11 @@ export class RunOutput {
   private repeated(ended: Repeated | null): void {
     if (ended === null) return;
     const { context, paint } = this;
-    const text = context.text(runMessage('run.repeats', ended));
+    const text = context.text(
+      ended.times === null
+        ? runMessage('run.repeatsAbove', ended)
+        : runMessage('run.repeats', { ...ended, times: ended.times }),
+    );
     for (const line of sentenceLines(ended.lastAtUs, text, this.columns(), paint, paint.dim))
       this.print(line);
   }

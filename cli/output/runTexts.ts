@@ -14,6 +14,11 @@ export const english = {
     `${list(p.servers.map(String), 'en')} also ${p.servers.length === 1 ? 'acts' : 'act'} as leader`,
   'run.repeats': (p: { lines: number; times: number }) =>
     `${p.lines === 1 ? 'The last line repeats' : `The last ${p.lines} lines repeat`} ${p.times === 1 ? 'once more' : `${grouped(p.times)} more times`}`,
+  'run.repeatsAbove': (p: { lines: number }) =>
+    `${grouped(p.lines)} more ${p.lines === 1 ? 'line repeats one' : 'lines repeat those'} above`,
+  'run.acts': () => 'it acts',
+  'run.actsAt': (p: { at: string; text: string }) => `at ${p.at}: ${p.text}`,
+  'next.explain': () => 'only the causes, and the story',
   'explained.loop': (p: { from: string; times: number }) =>
     `The steps since ${p.from} begin again: they are one of ${grouped(p.times)} turns of a loop`,
   'run.quiet': (p: { lines: number }) =>

@@ -1,5 +1,17 @@
 /** The record of one run of a story, for `run` and `check`. */
-import { byResult, type CountedVerdict, moment, type RunResult, tellWarning } from '../../scenarios/index.ts';
+import { EVENTS_MAX } from '../../scenarios/analysis/damage/mistake.ts';
+import {
+  badIn,
+  breachesOf,
+  byResult,
+  type CountedVerdict,
+  type Failure,
+  moment,
+  remarkText,
+  type RunResult,
+  tellWarning,
+} from '../../scenarios/index.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import { type Changes, settingsOf, wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import type { PreparedRun } from '../files/prepareRun.ts';
@@ -7,6 +19,7 @@ import type { FoundStory, Input } from '../files/storySource.ts';
 import { pageParameters } from '../files/viewTarget.ts';
 import type { Context } from '../terminal/context.ts';
 import { StoryFileError } from '../terminal/errors.ts';
+import { brokenRecord, ruleSentence } from './brokenRecord.ts';
 import { withKnownBugText } from './releaseText.ts';
 import { type About, type Judged, judged } from './report/record.ts';
 import { recordMessage } from './report/texts.ts';
@@ -20,6 +33,53 @@ export interface StoryRun {
   readonly result: RunResult;
   /** Address of the page for links; null: none. */
   readonly page: string | null;
+  readonly main: MainFailure | null;
+}
+
+/** The violation of a run that gets a report. The others are only named in it. */
+export interface MainFailure {
+  readonly record: ReturnType<typeof brokenRecord>;
+  /** The story expects all its violations. */
+  readonly isExpected: boolean;
+}
+
+/** @param word - The story, as typed. @returns Null if no property is violated, or the run is too long to play it again. */
+export function mainFailureOf(
+  word: string,
+  { found, prepared, changes, result }: Omit<StoryRun, 'input' | 'page' | 'main'>,
+  context: Context,
+): MainFailure | null {
+  const { scenario: story, resolved, begin } = prepared;
+  const expected = breachesOf(resolved.run);
+  const violated = byResult(result.properties)
+    .violated.flatMap(({ name: property, found: at }): readonly Failure[] =>
+      at === null ? [] : [{ property, event: at.event, atUs: at.atUs, message: null }],
+    )
+    .toSorted((a, b) => a.event - b.event);
+  const [leaderless] = badIn(result.account).filter(({ name }) => name === LEADERLESS);
+  const end = { property: LEADERLESS, own: true, event: result.events, atUs: result.endedAtUs } as const;
+  const unexpected: Failure | undefined =
+    violated.find(({ property }) => !expected.includes(property)) ??
+    (leaderless && { ...end, message: remarkText(leaderless, 'en') });
+  const failure =
+    unexpected ?? expected.flatMap((name) => violated.filter(({ property }) => property === name))[0];
+  if (failure === undefined || failure.event > EVENTS_MAX) return null;
+  const isExpected = unexpected === undefined;
+  const record = brokenRecord(
+    { story, resolved, failure, begin },
+    {
+      words: [word, ...wordsOf(changes)],
+      ways: found.kind === 'configuration' ? [] : ['shrink', 'explain', 'view'],
+      find: !isExpected && expected.length > 0 && failure.own !== true ? failure.property : undefined,
+      knownBug: failure.own === true ? undefined : (result.knownBugs?.[failure.property] ?? null),
+      depth: isExpected ? 'mistake' : 'all',
+      isBrief: true,
+    },
+    context,
+  );
+  const sentence = ruleSentence(failure, isExpected ? 'expected' : 'unexpected', context);
+  const alsoViolated = violated.map(({ property }) => property).filter((name) => name !== failure.property);
+  return { record: { ...record, sentence, alsoViolated }, isExpected };
 }
 
 export function storyRecord(about: About, run: StoryRun, context: Context): Judged {
@@ -62,7 +122,11 @@ export function storyRecord(about: About, run: StoryRun, context: Context): Judg
     ...(failure.kind === 'property' && { explanation: causeOf(failure.name, result, context) }),
     knownBug: failure.kind === 'property' ? (knownBugs[failure.name] ?? null) : null,
   }));
-  return { ...record, failures };
+  const main = run.main?.record;
+  const own = failures.find(({ name }) => name === main?.name);
+  if (main === undefined || own === undefined) return { ...record, failures };
+  const first = { ...own, ...main, sentence: own.sentence, commands: { ...own.commands, ...main.commands } };
+  return { ...record, failures: [first, ...failures.filter((other) => other !== own)] };
 }
 
 /** When a property was violated, and what it says. */

@@ -2,32 +2,27 @@
 import { fixesAfter, releaseMeant } from '../../model/index.ts';
 import {
   beginRun,
-  describeSwarm,
-  explainFailure,
-  type Explanation,
   type Failure,
-  type KnownBug,
-  knownBugBehind,
   resolveScenario,
-  say,
   type Scenario,
   type Shrunk,
-  type Swarm,
   writeSteps,
 } from '../../scenarios/index.ts';
-import { serverLines } from '../../scenarios/analysis/explain/serverValues.ts';
-import { ASSERTION, LEADERLESS } from '../../scenarios/run/failure.ts';
+import { inquire, type Inquiry, isBuiltIn } from '../../scenarios/analysis/damage/inquiry.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { GUARANTEE } from '../../scenarios/search/programs/builtIn.ts';
 import { type Drawn, type Exhibit, STUCK, type Subject } from '../../scenarios/search/subject.ts';
-import { propertyNames } from '../../scenarios/story/words/propertyNames.ts';
 import { locationOf } from '../live/programs/places.ts';
 import { fullName } from '../output/propertyText.ts';
+import { inquiryPart } from '../output/report/inquiry.ts';
 import type { FailureRecord } from '../output/report/record.ts';
+import { recordMessage } from '../output/report/texts.ts';
 import type { Context } from '../terminal/context.ts';
 import type { Block } from '../terminal/table.ts';
 import type { FailureGroup } from './summary.ts';
 
-export interface Examined {
+export interface Examined extends Inquiry {
   readonly group: FailureGroup;
   /** The first run that failed. */
   readonly drawn: Drawn;
@@ -37,17 +32,16 @@ export interface Examined {
   readonly story: Scenario;
   /** That story as one that needs no program. */
   readonly exhibit: Exhibit;
-  readonly explanation: Explanation;
-  /** The known bug of the release that explains it; null: none does, or none was looked for. */
-  readonly knownBug: KnownBug | null;
+  /** The harm that the search was for. */
+  readonly sought?: HarmName | undefined;
 }
 
 /** @returns Null if the run does not fail again, as when code of the user keeps variables between runs. */
 export async function examine(
   subject: Subject,
-  found: Pick<Examined, 'group' | 'drawn' | 'shrunk'>,
+  found: Pick<Examined, 'group' | 'drawn' | 'shrunk' | 'sought'>,
 ): Promise<Examined | null> {
-  const { group, drawn } = found;
+  const { group, drawn, sought } = found;
   const { property } = group;
   const short = found.shrunk && (await subject.exhibit({ ...drawn, story: found.shrunk.story }, property));
   const exhibit = short ?? (await subject.exhibit(drawn, property));
@@ -61,13 +55,15 @@ export async function examine(
     shrunk,
     story: shrunk?.story ?? drawn.story,
     exhibit,
-    explanation: explainFailure(resolved, failure, parts && (() => beginRun(resolved, parts))),
-    knownBug: shrunk === null || !isBuiltIn(failure) ? null : knownBugBehind(resolved, property),
+    sought,
+    ...inquire(resolved, failure, {
+      begin: parts && (() => beginRun(resolved, parts)),
+      harm: sought,
+      depth: shrunk === null ? 'causes' : 'all',
+      isBrief: true,
+    }),
   };
 }
-
-const isBuiltIn = ({ own, property }: Failure): boolean =>
-  own !== true && [ASSERTION, LEADERLESS, ...propertyNames].includes(property);
 
 /** A property, an invariant, a guarantee that the history of the clients violates, or an error of a program. */
 export function kindOf(failure: Failure): Pick<FailureRecord, 'kind' | 'name'> {
@@ -112,16 +108,16 @@ export function briefFailure(
 
 /** @returns The record without `saved`, `commands` and `link`: the caller saves the failure. */
 export function failureOf(examined: Examined, context: Context, why: Unshrunk = 'late'): FailureRecord {
-  const { group, shrunk, story, exhibit, explanation, knownBug } = examined;
+  const { group, drawn, shrunk, story, exhibit, sought } = examined;
   const isStuck = group.property === STUCK;
+  const { continuations } = shrunk ?? {};
+  const told = { ...exhibit, isWhole: shrunk !== null, kept: drawn.kept, continuations, sought };
   return {
     ...briefFailure(examined, context),
     atUs: exhibit.failure.atUs,
     facts: factsOf(examined, isStuck ? 'stuck' : why, context),
     steps: shrunk === null ? [] : writeSteps(story),
-    explanation: isStuck ? null : explanation,
-    values: isStuck ? [] : serverLines(explanation.servers, context.language),
-    knownBug,
+    ...(!isStuck && inquiryPart(examined, told, context)),
   };
 }
 
@@ -153,11 +149,11 @@ export function placeIn(shown: string, place: string | null): Pick<FailureRecord
 }
 
 function factsOf(
-  { drawn, shrunk, story, exhibit, knownBug }: Examined,
+  { drawn, shrunk, story, exhibit, knownBug, mistake }: Examined,
   why: Unshrunk | 'stuck',
   context: Context,
 ): readonly Block[] {
-  const label = (id: 'fuzz.program' | 'fuzz.shrunk' | 'fuzz.bug'): string => context.text({ id, params: {} });
+  const label = (id: 'fuzz.program' | 'fuzz.shrunk'): string => context.text({ id, params: {} });
   const before = drawn.story.steps.length;
   const shrunkText = context.text(
     shrunk === null
@@ -170,17 +166,16 @@ function factsOf(
   // A release may have bugs that later ones have repaired.
   const release = releaseMeant(story.ensemble.release);
   const isUnknown =
-    knownBug === null && shrunk !== null && isBuiltIn(exhibit.failure) && fixesAfter(release).length > 0;
+    (mistake ?? knownBug) === null &&
+    shrunk !== null &&
+    isBuiltIn(exhibit.failure) &&
+    fixesAfter(release).length > 0;
   return [
-    ...(drawn.swarm === undefined ? [] : [swarmBlock(drawn.swarm, context)]),
+    [
+      context.text(recordMessage('record.mistake')),
+      isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : [],
+    ],
     [label('fuzz.program'), drawn.program === undefined ? [] : [drawn.program]],
     [label('fuzz.shrunk'), [shrunkText]],
-    [label('fuzz.bug'), isUnknown ? [context.text({ id: 'fuzz.noKnownBug', params: { release } })] : []],
   ];
 }
-
-/** The configuration drawn for one run. */
-export const swarmBlock = (swarm: Swarm, context: Context): Block => [
-  context.text({ id: 'fuzz.swarm', params: {} }),
-  describeSwarm(swarm).map((part) => `· ${say(part, context.language)}`),
-];

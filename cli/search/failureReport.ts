@@ -1,18 +1,16 @@
 /** Saves a failure that a search has found, and completes its record with the files, the commands and the link. */
 import { basename, extname } from 'node:path';
 import {
-  beginRun,
   type Capsule,
   capsuleOf,
   capsuleToLink,
   resolveScenario,
   say,
   type Scenario,
-  tell,
+  type Language,
   writeCapsule,
   writeStory,
 } from '../../scenarios/index.ts';
-import { damageOf } from '../../scenarios/analysis/damage/damage.ts';
 import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
 import { answerFor } from '../../scenarios/search/added/answer.ts';
 import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
@@ -20,9 +18,10 @@ import type { Exhibit } from '../../scenarios/search/subject.ts';
 import { wordsOf } from '../files/changes.ts';
 import { pageLink } from '../files/link.ts';
 import { savedStory } from '../live/programs/programStory.ts';
+import { causesOf } from '../output/report/causes.ts';
 import { linkOf } from '../output/report/problems.ts';
 import type { FailureRecord } from '../output/report/record.ts';
-import type { Context } from '../terminal/context.ts';
+import { type Context, contextOf } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
 import { type Examined, failureOf, programPart, type Unshrunk } from './failureRecord.ts';
@@ -31,7 +30,7 @@ import type { StoredDamage } from './resultLines.ts';
 
 export interface FailureReport extends Examined {
   readonly record: FailureRecord;
-  /** Runs the story again to see what is damaged. */
+  /** What a file of results keeps of the record. */
   readonly findDamage: () => StoredDamage;
   /** These repeat parts of the record, as a file of results has them. */
   readonly capsule: string;
@@ -95,6 +94,7 @@ export function failureReport(
     shortest:
       program === null ? null : shellWords(['zablab', 'run', program, ...faults, ...wordsOf({ until })]),
     replay: shellWords(['zablab', 'replay', saved]),
+    view: shellWords(['zablab', 'view', saved]),
   };
   const answer = origin.story === null || shrunk === null ? null : answerFor(origin.story, story, property);
   const record = {
@@ -106,18 +106,23 @@ export function failureReport(
     link: pageLink(page, [['run', capsuleToLink(capsule)]]),
   };
   const stored = { capsule: saved, again: commands.repeat, replay: commands.replay, link: linkOf(record) };
-  return { ...examined, ...stored, record, findDamage: () => damageIn(examined) };
+  return { ...examined, ...stored, record, findDamage: () => damageIn(examined, record, context) };
 }
 
-function damageIn({ exhibit: { story, failure, parts }, explanation }: Examined): StoredDamage {
-  const resolved = resolveScenario(story);
-  const { headline, evidence } = damageOf(resolved, failure, parts && (() => beginRun(resolved, parts)));
-  const causes = explanation.lines.map((line) => ({
-    atUs: line.atUs,
-    text: { en: tell(line, 'en'), 'zh-CN': tell(line, 'zh-CN') },
+function damageIn(
+  { exhibit, explanation, damage: { headline, evidence }, mistake }: Examined,
+  { inquiry }: FailureRecord,
+  { io }: Context,
+): StoredDamage {
+  const causesIn = (language: Language) => causesOf(explanation, inquiry, contextOf(io, language));
+  const chinese = causesIn('zh-CN');
+  const causes = causesIn('en').map(({ atUs, text, role }, at) => ({
+    atUs,
+    text: { en: text, 'zh-CN': chinese[at]?.text ?? text },
+    role,
   }));
-  const bug = failure.own === true ? undefined : fixOf(resolved, failure.property)?.bug;
-  return { headline, evidence, causes, bug: bug ?? null };
+  const bug = fixOf(resolveScenario(exhibit.story), mistake)?.bug ?? null;
+  return { headline, evidence, causes, bug, ...(inquiry && { inquiry }) };
 }
 
 export function capsuleOfExhibit({ story, failure, parts = {} }: Exhibit): Capsule {

@@ -82,11 +82,12 @@ export async function runChunk(
 
 /** @returns Null if the run does not fail in this way. */
 export const shrinkFailure = async (
-  { drawn, property, attemptsMax, stop, sharedProgress }: Omit<ShrinkTask, 'options'>,
+  { drawn, property, find, attemptsMax, stop, sharedProgress }: Omit<ShrinkTask, 'options'>,
   subject: Pick<Subject, 'shrink'>,
 ): Promise<Shrunk | null> =>
   await subject.shrink(drawn, property, {
     attemptsMax,
+    ...(find && { find }),
     isOver: () => isStopped(stop),
     onProgress: (progress) => writeProgress(sharedProgress, progress),
   });

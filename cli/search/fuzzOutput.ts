@@ -1,6 +1,6 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
-import { list, moment, propertyName, say, type Scenario, writeSteps } from '../../scenarios/index.ts';
+import { list, moment, propertyName, say } from '../../scenarios/index.ts';
 import { hasExpectations } from '../../scenarios/search/subjects/expectations.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
@@ -40,12 +40,6 @@ export function headingLines(
     ...(expects ? [label('fuzz.notJudged', context)] : []),
   ].flatMap((text) => wrap(text, columns).map((line) => paint.dim(line)));
 }
-
-/** The steps as a story file has them, so that they can be copied. */
-export const stepsOf = (story: Scenario): readonly string[] => [
-  '',
-  ...writeSteps(story).map((line) => `  ${oneLine(line)}`),
-];
 
 export function summaryLines(
   { summary, elapsedMs, cpuMs, isInterrupted, hasGaps }: CampaignResult,

@@ -1,6 +1,7 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
 import type { Account, Failure, Message } from '../../scenarios/index.ts';
 import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import type { Drawn } from '../../scenarios/search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
@@ -92,6 +93,8 @@ export interface ShrinkTask {
   readonly options: SubjectOptions | null;
   readonly drawn: Drawn;
   readonly property: string;
+  /** The harm to continue to. */
+  readonly find?: HarmName | 'any';
   /** Limit of attempts; then the shortest story so far is returned. */
   readonly attemptsMax: number;
   readonly stop: Int32Array;

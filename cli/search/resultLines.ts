@@ -10,7 +10,8 @@ import {
   remarkText,
 } from '../../scenarios/index.ts';
 import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
-import type { Note } from '../output/report/record.ts';
+import { harmNames } from '../../scenarios/run/harm/harm.ts';
+import { type Cause, CAUSE_ROLES, type InquiryRecord, type Note } from '../output/report/record.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { Plan } from './fuzzOptions.ts';
 import type { ChunkResult } from './fuzzTask.ts';
@@ -80,8 +81,10 @@ export interface FailureLine {
 }
 
 export interface StoredDamage extends Pick<Damage, 'headline' | 'evidence'> {
-  readonly causes: readonly { readonly atUs: number; readonly text: Damage['headline'] }[];
+  readonly causes: readonly (Omit<Cause, 'text'> & { readonly text: Damage['headline'] })[];
   readonly bug: BugBehind | null;
+  /** Results of 0.2.0 and earlier have none. */
+  readonly inquiry?: InquiryRecord;
 }
 
 export type ResultLine = CampaignLine | ChunkLine | FailureLine;
@@ -226,13 +229,40 @@ function isWhole(line: ResultLine): boolean {
 /** @returns All that a report prints of it. */
 function textsOf(damage: StoredDamage | undefined): readonly unknown[] {
   if (damage === undefined) return [];
-  const { headline, evidence, causes, bug } = damage;
+  const { headline, evidence, causes, bug, inquiry } = damage;
   return [
+    ...causes.map(({ role = 'step' }) => CAUSE_ROLES.find((known) => known === role)),
+    ...(inquiry === undefined ? [] : textsOfInquiry(inquiry)),
     ...[headline, ...causes.map(({ text }) => text)].flatMap((text) => [text.en, text['zh-CN']]),
     ...evidenceView<unknown[]>(evidence, 'en', (_, attributes, ...inside) => [
       ...Object.values(attributes),
       ...inside.flat(),
     ]),
     bug === null ? '' : bugText(bug, 'en'),
+  ];
+}
+
+function textsOfInquiry({
+  harms,
+  damage,
+  mistake,
+  needs,
+  story,
+  sought = 'outage',
+}: InquiryRecord): readonly unknown[] {
+  return [
+    ...[...(harms ?? []).map(({ text }) => text), ...(damage === null ? [] : [damage])].flatMap((text) => [
+      text.en,
+      text['zh-CN'],
+    ]),
+    ...(mistake === null
+      ? []
+      : [
+          ...mistake.switchedOn,
+          ...(mistake.known === null ? [] : [...mistake.known.names, mistake.known.fixedIn ?? '']),
+        ]),
+    ...needs.flatMap(({ name, value, usual }) => [name, value, usual]),
+    ...(story === null ? [] : story.slice()),
+    harmNames.find((known) => known === sought),
   ];
 }

@@ -23,10 +23,11 @@ export function startShrinking(
   failing: Scenario | Pick<ShrinkTask, 'options' | 'drawn'>,
   property: string,
   attemptsMax: number,
+  find?: ShrinkTask['find'],
 ): Shrinking {
   const what = 'drawn' in failing ? failing : { options: null, drawn: { story: failing, kept: 0 } };
   const [stop, sharedProgress] = [newStop(), newSharedProgress()];
-  const result = pool.shrink({ ...what, property, attemptsMax, stop, sharedProgress });
+  const result = pool.shrink({ ...what, property, attemptsMax, stop, sharedProgress, ...(find && { find }) });
   // It may fail before anything awaits it. The error is reported when it is awaited.
   result.catch(() => {});
   return { result, stop, sharedProgress };

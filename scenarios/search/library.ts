@@ -64,7 +64,7 @@ export function capsuleOf(
   return capsules.capsuleOf(checkScenario(story), failure, options);
 }
 
-const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept'>> = {
+const shrinkRules: OptionRules<Omit<ShrinkOptions, 'kept' | 'find'>> = {
   attemptsMax: isLimit(0),
   isOver: isFunction,
   onProgress: isFunction,
@@ -141,7 +141,11 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
   return swarms.drawSwarm(options, seed);
 }
 
-const diagnoseRules: OptionRules<DiagnoseOptions> = { isQuick: isBoolean, matters: isFunction };
+const diagnoseRules: OptionRules<DiagnoseOptions> = {
+  isQuick: isBoolean,
+  hasBug: isBoolean,
+  matters: isFunction,
+};
 
 /** @returns Null if the run alone has too many events. */
 export function diagnose(

@@ -69,4 +69,6 @@ export const explanationInEnglish = {
     Object.entries(p.values)
       .map(([key, value]) => phrase(key, value) ?? `${labels[key] ?? key} ${valueText(key, value)}`)
       .join(', '),
+  'explained.silent': (p: { server: number; isIdle: boolean }) =>
+    p.isIdle ? `${p.server} continues as before` : `One of ${p.server}'s threads takes its next step`,
 };

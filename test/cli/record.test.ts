@@ -119,11 +119,19 @@ it('a violated property has its time and its sentence', async () => {
     'run sound.yaml --set variants=ack-before-sync --do 1s\tcreate\t/a',
   );
   const [failure] = document.checked[0]?.failures ?? [];
-  const { at, text } = failure?.explanation?.lines[0] ?? { at: '', text: '' };
-  expect([failure?.name, at, text]).toEqual([
-    'acknowledged is synced',
-    '1.004 s',
-    'violated. A server acknowledges a proposal only after it is synced to its disk.',
-  ]);
-  for (const report of [junit, sarif]) for (const part of [at, text]) expect(report).toContain(part);
+  expect(failure).toMatchObject({
+    name: 'acknowledged is synced',
+    explanation: {
+      at: '1.004 s',
+      sentence: 'A server acknowledges a proposal only after it is synced to its disk.',
+    },
+  });
+  const parts = [
+    'before it is on its disk',
+    'variants: [ ack-before-sync ]',
+    'Here the bug acts',
+    '1.004 s  Violated: acknowledged is synced',
+  ];
+  for (const report of [junit, sarif])
+    expect(report).toMatch(new RegExp(parts.map((part) => part.replace('[', '\\[')).join('.*'), 's'));
 });

@@ -32,3 +32,8 @@ it('prints all lines where nothing repeats more than three times', () => {
 it('recognises the next repetition, too', () => {
   expect(printed('aaaaabbbbb')).toBe('aaa×2·1@4bbb×2·1@9');
 });
+
+it('counts lines that bring nothing new, also where they form no group', () => {
+  const turn = 'abcdefghijklmnop';
+  expect(printed(`${turn}${turn}a${turn}b${turn}z`)).toBe(`${turn}${turn}aabcdefg×null·26@65z`);
+});

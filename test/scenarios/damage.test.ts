@@ -1,7 +1,7 @@
 /** What a violation has damaged, as the page and the report show it. */
 import { expect, it } from 'vitest';
 import { given } from '../support/given.ts';
-import { damageOf } from '../../scenarios/analysis/damage/damage.ts';
+import { inquire } from '../../scenarios/analysis/damage/inquiry.ts';
 import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
 import { resolveScenario, storyNamed } from '../../scenarios/index.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
@@ -15,19 +15,20 @@ function damageOfBug(bug: string) {
   }).summary;
   const { failure } = given(breach);
   const scenario = resolveScenario(given(storyNamed(bug)));
-  const { headline, evidence } = damageOf(scenario, failure);
+  const { damage, mistake } = inquire(scenario, failure, { depth: 'mistake' });
+  const { headline, evidence } = damage;
   const marked = evidence.rows.filter(({ isMarked }) => isMarked);
   return {
     headline: headline.en,
     marked: marked.map(({ name, cells }) => `${name}: ${cells.map(({ standing }) => standing).join(', ')}`),
     texts: marked.map(({ cells }) => new Set(cells.map(({ text }) => text)).size),
-    fix: fixOf(scenario, failure.property)?.settings,
+    fix: fixOf(scenario, mistake)?.settings,
   };
 }
 
 it('a lost transaction is marked in both logs', () => {
   expect(damageOfBug('ZOOKEEPER-4643')).toEqual({
-    headline: 'Server 2 has to delete 2.1, which was committed or applied',
+    headline: 'Server 2 has to delete 2.1 (the opening of a session), which was committed or applied',
     marked: ['2.1: removed, missing'],
     texts: [1],
     fix: { variants: '' },

@@ -15,6 +15,8 @@ import type { Mood, ProcessId } from '../../sim/index.ts';
 import type { Inspection, InspectionAsked, Subtree } from '../tables/data/inspection.ts';
 import type { Damage } from '../../scenarios/analysis/damage/damage.ts';
 import type { Evidence, Focus } from '../../scenarios/analysis/damage/evidence.ts';
+import type { NeededSetting } from '../../scenarios/analysis/damage/neededSettings.ts';
+import type { BugLines } from '../../scenarios/analysis/explain/bugLines.ts';
 import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
 import type { Show } from '../../scenarios/story/words/show.ts';
 import type { Cast, ClusterState } from '../trace/clusterState.ts';
@@ -266,9 +268,16 @@ export interface Explained {
   readonly values: TellingMessage | null;
   /** From fault to breach, in the order of the run. */
   readonly chain: readonly Line[];
+  readonly bug: BugLines | null;
+  /** Its headline is the first harm, if there is one. */
   readonly damage: Damage;
-  /** Null: no bug is switched on, and no known fix helps. */
+  /** The others. */
+  readonly harms: readonly Damage['headline'][];
+  /** Null: no fix helps. */
   readonly fix: Fix | null;
+  readonly needs: readonly NeededSetting[];
+  /** The text of a file that fails in the same way. */
+  readonly story: string | null;
 }
 
 /** What the page shows about a capsule besides its run. */

@@ -1,12 +1,12 @@
 /** A failure, from its damage to its cause: what was lost, where that is seen, the bug, and the steps that led there. */
 import type { JSX } from 'preact';
-import { bugText } from '../../scenarios/analysis/damage/damageView.ts';
+import { bugNote, bugText, wordsIn } from '../../scenarios/analysis/damage/damageView.ts';
 import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
 import type { Line } from '../../scenarios/index.ts';
 import { moment } from '../../scenarios/text/format.ts';
 import { countDrawing } from '../app/counters.ts';
 import type { Lab } from '../app/lab.ts';
-import type { RunSummary } from '../app/protocol.ts';
+import type { Explained, RunSummary } from '../app/protocol.ts';
 import { clientText } from '../app/words/clientText.ts';
 import { MomentList } from '../tables/why/MomentList.tsx';
 import { firstRowAt } from '../trace/instants.ts';
@@ -64,13 +64,17 @@ function Violation({ lab, summary }: Props): JSX.Element | null {
       <h2 id="breachTitle" aria-busy={isWaiting}>
         {explained === null ? texts.title : speech.value.tell(explained.damage.headline)}
       </h2>
+      {explained?.harms.map((harm) => (
+        <h3 key={harm.en}>{speech.value.tell(harm)}</h3>
+      ))}
       {breach === null ? null : <EvidenceTable lab={lab} evidence={explained?.damage.evidence ?? null} />}
-      {breach === null ? null : <Bug lab={lab} fix={explained?.fix ?? null} />}
-      {explained === null ? null : <Chain lab={lab} chain={explained.chain} />}
       <p class="quiet rule">
         {explained === null ? null : <b id="breachRule">{words.value.oneAfterTheOther([texts.title])} </b>}
         <span id="breachSentence">{texts.sentence}</span>
       </p>
+      {breach === null ? null : <Bug lab={lab} fix={explained?.fix ?? null} />}
+      {explained === null ? null : <Story lab={lab} explained={explained} />}
+      {explained === null ? null : <Chain lab={lab} chain={explained.chain} bug={explained.bug} />}
       <p class="breachWhen">
         <span id="breachWhen">{texts.when}</span>
         {breach === null ? null : (
@@ -161,21 +165,41 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
   );
 }
 
+function Story({
+  lab,
+  explained: { story, needs },
+}: Pick<Props, 'lab'> & { readonly explained: Explained }): JSX.Element | null {
+  if (story === null) return null;
+  const words = wordsIn(lab.language.value);
+  return (
+    <details>
+      <summary>{words.story(needs.map(words.usual))}</summary>
+      <pre>{story}</pre>
+    </details>
+  );
+}
+
 /** The steps from fault to damage, and the way back along them. */
 function Chain({
   lab,
   chain,
   title,
-}: Pick<Props, 'lab'> & { readonly chain: readonly Line[]; readonly title?: string }): JSX.Element | null {
+  bug = null,
+}: Pick<Props, 'lab'> & {
+  readonly chain: readonly Line[];
+  readonly title?: string;
+  readonly bug?: Explained['bug'];
+}): JSX.Element | null {
   const own = lab.words.value.rooms.properties;
   if (chain.length === 0) return null;
   const i = lab.shown.value?.i ?? 0;
   const back = stepBackIn(chain, i);
+  const noteOf = (line: Line): string => bugNote(bug, line, lab.language.value, lab.speech.value.tell);
   const label = title ?? own.chain({ count: chain.length });
   return (
     <div id="chainBox">
       <h3 id="chainTitle">{label}</h3>
-      <MomentList lab={lab} lines={chain} i={i} label={label} />
+      <MomentList lab={lab} lines={chain} i={i} label={label} noteOf={noteOf} />
       <button
         type="button"
         class="oneStepBack"

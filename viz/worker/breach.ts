@@ -13,6 +13,7 @@ import {
 import type { AssertionError } from '../../sim/index.ts';
 import type { Breach, Explained } from '../app/protocol.ts';
 import { type Columns, timeAt } from '../trace/columns.ts';
+import type { ExecutedRun } from './executeWith.ts';
 
 interface Happened {
   readonly run: ZabRun;
@@ -79,19 +80,29 @@ function rowOf({ property, atUs }: Failure, { run, columns }: Where): number {
 
 /** Runs it again to find what led to the breach. Its code is loaded when it is first needed. */
 export async function explainBreach(
-  { scenario, begin }: { readonly scenario: ResolvedScenario; readonly begin: () => ZabRun },
-  { failure }: Breach,
+  { scenario, story, begin }: Pick<ExecutedRun, 'scenario' | 'story' | 'begin'>,
+  { failure, isExpected }: Breach,
 ): Promise<Explained> {
-  const [{ explainFailure }, { damageOf }, { fixOf }] = await Promise.all([
-    import('../../scenarios/analysis/explain/explain.ts'),
-    import('../../scenarios/analysis/damage/damage.ts'),
+  const [{ inquire, isBuiltIn }, { fixOf }, { storyToPaste }] = await Promise.all([
+    import('../../scenarios/analysis/damage/inquiry.ts'),
     import('../../scenarios/analysis/damage/fix.ts'),
+    import('../../scenarios/search/shrink/storyToPaste.ts'),
   ]);
-  const { lines, values } = explainFailure(scenario, failure, begin);
+  const { explanation, damage, harms, mistake, needs } = inquire(scenario, failure, {
+    begin,
+    depth: isExpected ? 'mistake' : 'all',
+  });
+  const texts = (harms ?? []).map(({ text }) => text);
+  const [headline = damage.headline, ...others] = isBuiltIn(failure) ? texts : [damage.headline, ...texts];
+  const isPasted = story !== undefined && story.recorded === undefined && harms !== null;
   return {
-    chain: lines,
-    values,
-    damage: damageOf(scenario, failure, begin),
-    fix: failure.own === true ? null : fixOf(scenario, failure.property),
+    chain: explanation.lines,
+    values: explanation.values,
+    bug: explanation.bug ?? null,
+    damage: { ...damage, headline },
+    harms: others,
+    fix: fixOf(scenario, mistake),
+    needs,
+    story: isPasted ? storyToPaste(story, failure).join('\n') : null,
   };
 }

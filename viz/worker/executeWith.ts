@@ -1,4 +1,5 @@
 /** Executes a run and keeps what the page shows of it. The caller begins it, with the properties that it checks. */
+import type { Scenario } from '../../scenarios/story/authored/scenario.ts';
 import { quorumSystemOf } from '../../model/index.ts';
 import { variantsNamed } from '../../model/bugs/variants.ts';
 import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../../scenarios/index.ts';
@@ -17,6 +18,8 @@ import type { TraceWindow } from '../trace/window.ts';
 
 export interface ExecutedRun {
   readonly scenario: ResolvedScenario;
+  /** With its changes. */
+  readonly story?: Scenario;
   readonly summary: RunSummary;
   readonly columns: Columns;
   readonly recording: PageRecording;

@@ -32,6 +32,7 @@ export function* executingRequest(request: RunRequest): Generator<Progress, Exec
   const run = changed(story, request);
   return {
     ...executed,
+    story: run,
     summary: {
       ...executed.summary,
       ...(bugStories.some((one) => one === story) && ofBug(request)),

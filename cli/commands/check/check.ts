@@ -24,7 +24,9 @@ import {
   type Checked,
   commandOf,
   countOf,
+  type FailureRecord,
   INTERRUPTED,
+  type Judged,
   isRed,
   isRoutine,
   judged,
@@ -32,6 +34,14 @@ import {
   statusOf,
   type Subject,
 } from '../../output/report/record.ts';
+import { headlinesOf } from '../../output/report/inquiry.ts';
+import {
+  belowHeadlines,
+  headlineLines,
+  type Layout,
+  layoutOf,
+  recordLines,
+} from '../../output/report/text.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { stopThreads } from '../../search/code/supervisor.ts';
@@ -48,7 +58,6 @@ import {
 import type { Output } from '../../terminal/io.ts';
 import { checkDocument } from './checkDocument.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import type { Paint } from '../../terminal/paint.ts';
 import { padEnd, unbroken, widthOf, wrap } from '../../terminal/width.ts';
 import type { checkCommand } from './declaration.ts';
 import { checkMessage } from './texts.ts';
@@ -149,7 +158,7 @@ async function checkAll(
     if (checked === null) break;
     done.push(checked);
     if (detail || !isRoutine(checked))
-      output.write(`${linesOf(checked, nameWidth, context, paint).join('\n')}\n`);
+      output.write(`${linesOf(checked, nameWidth, layoutOf(output, context, detail), context).join('\n')}\n`);
     const passed =
       isCounted(checked) && !isCounted(candidates[index + 1]?.about) ? countOf(done, 'passed') : 0;
     if (passed === 0) continue;
@@ -180,8 +189,11 @@ async function checkOne(
 }
 
 /** What was missed has a line each. The last line has the place of the first failure, and the commands that show it. */
-function linesOf(checked: Checked, nameWidth: number, context: Context, paint: Paint): readonly string[] {
+function linesOf(checked: Checked, nameWidth: number, layout: Layout, context: Context): readonly string[] {
+  const { paint } = layout;
   const name = padEnd(oneLine(checked.shown), nameWidth);
+  if (checked.kind === 'judged' && checked.failures[0]?.inquiry !== undefined)
+    return reportLines(checked, checked.failures[0], name, layout, context);
   const text = oneLine(statusText(checked, context));
   if (!isRed(checked))
     return [
@@ -198,6 +210,24 @@ function linesOf(checked: Checked, nameWidth: number, context: Context, paint: P
     line,
     ...errors.slice(inFirstLine).map((error) => `  ${oneLine(placedText(checked, error))}`),
     `  ${paint.dim(oneLine(ways.join(' · ')))}`,
+  ];
+}
+
+/** The first line of the report stands beside the name. */
+function reportLines(
+  checked: Judged,
+  first: FailureRecord,
+  name: string,
+  layout: Layout,
+  context: Context,
+): readonly string[] {
+  const [headline = '', ...others] = headlinesOf(first, context);
+  return [
+    `${layout.paint.red('✗')} ${name}  ${oneLine(headline)}`,
+    ...headlineLines(others, layout),
+    ...belowHeadlines(checked, first, layout, context),
+    ...recordLines(checked, layout, context, 1),
+    '',
   ];
 }
 

@@ -16,7 +16,7 @@ import { type Changes, wordsOf } from '../../files/changes.ts';
 import { type PreparedRun, prepareRun } from '../../files/prepareRun.ts';
 import { type Input, storyIn } from '../../files/storySource.ts';
 import { type About, isRed, runRemark } from '../../output/report/record.ts';
-import { storyRecord } from '../../output/storyRecord.ts';
+import { mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import type { Context } from '../../terminal/context.ts';
 import { runInSlices } from '../../terminal/runInSlices.ts';
 import type { Candidate } from './checkResult.ts';
@@ -55,7 +55,15 @@ export function storyCandidate(
       const judged = found.kind === 'configuration' ? judgeConfiguration(prepared.scenario) : null;
       const own = judged === null ? result : withConfiguration(result, judged);
       const whole = { ...own, account: [...own.account, ...differs] };
-      const record = storyRecord(about, { input, found, prepared, changes, page, result: whole }, context);
+      const main =
+        result.verdict === 'failed'
+          ? mainFailureOf(file.shown, { found, prepared, changes, result }, context)
+          : null;
+      const record = storyRecord(
+        about,
+        { input, found, prepared, changes, page, result: whole, main },
+        context,
+      );
       const summary =
         judged === null || isRed(record)
           ? record.summary

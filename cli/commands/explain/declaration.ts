@@ -1,5 +1,5 @@
 import type { Declaration } from '../arguments/declaration.ts';
-import { json, storyOptions, strict } from '../arguments/sharedOptions.ts';
+import { findOrProperty, json, storyOptions, strict } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const explainCommand = {
@@ -12,7 +12,7 @@ export const explainCommand = {
     takes: STORY_KINDS,
     missing: { id: 'wrong.fileForgotten', params: { command: 'explain' } },
   },
-  options: { ...storyOptions, strict, json },
+  options: { ...storyOptions, find: findOrProperty, strict, json },
   examples: {
     'zablab explain ack-outlives-log': 'a built-in story with a failure',
     'zablab explain failure.zsim': 'a capsule written by "fuzz"',

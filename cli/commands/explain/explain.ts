@@ -1,17 +1,10 @@
 /**
- * `zablab explain`: prints the shortest causal chain from a fault to the violated property, and what would have shortened an outage. If
+ * `zablab explain`: prints the report of a failure in detail, and what would have shortened an outage. If
  * no property is violated, an outage or an expired session is explained as `zablab diagnose` does it.
  */
 import { basename, extname } from 'node:path';
-import {
-  explainFailure,
-  type Explanation,
-  lostSessions,
-  type Scenario,
-  tell,
-} from '../../../scenarios/index.ts';
+import { type Explanation, lostSessions, type Scenario, tell } from '../../../scenarios/index.ts';
 import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
-import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
 import { outputLines } from '../../output/outputLine.ts';
 import type { OptionsOf, Words } from '../arguments/declaration.ts';
 import { brokenRunOf, knownBugOf } from '../../files/brokenRun.ts';
@@ -21,11 +14,12 @@ import { openInput, storyIn } from '../../files/storySource.ts';
 import { type Context, forLines, printJson } from '../../terminal/context.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { printDiagnosis } from '../../output/diagnosis.ts';
-import { storyLines } from '../../output/report/text.ts';
+import { brokenRecord } from '../../output/brokenRecord.ts';
+import { notFound, soughtBy } from '../../files/findOption.ts';
+import { reportEntry } from '../../output/report/inquiry.ts';
+import { failureLines, layoutOf } from '../../output/report/text.ts';
 import { lostSessionLines } from './lostSessions.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
-import { fullName } from '../../output/propertyText.ts';
-import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
 import { findAdvice, hasProblem, remedyBlocks, remedyDocument } from '../../output/remedy.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
@@ -41,14 +35,21 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
   const { stdout } = forLines(context, options).io;
   const original = storyIn(openInput(word, explainCommand.argument.takes, context.io));
   const found = withChanges(original, options);
-  const broken = brokenRunOf(found);
+  const sought = soughtBy(options.find);
+  const broken = brokenRunOf(found, sought.property);
+  const words = [word, ...wordsOf(options)];
+  if (broken === null && options.find !== undefined) throw notFound(sought, words, 'fuzz');
   const exitCode = (): number =>
     informed(
       options,
       () => (broken === null ? accountOfStory(original, options) : [failureEntry(broken.failure)]),
       context,
     );
-  if (found.kind === 'recording' && explainClients(found.scenario, broken, options, context))
+  if (
+    found.kind === 'recording' &&
+    options.find === undefined &&
+    explainClients(found.scenario, broken, options, context)
+  )
     return exitCode();
   if (broken === null) {
     const { own, property = '' } = found.capsule?.failure ?? {};
@@ -58,36 +59,38 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
       throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
     return informed(options, printDiagnosis([word], original, options, context).accountOf, context);
   }
-  const { story, resolved, failure, begin, path } = broken;
-  const explanation = explainFailure(resolved, failure, begin);
-  const paint = context.paint(stdout);
-  const columns = Math.min(stdout.columns, COLUMNS_MAX);
+  const { story, resolved, failure, path } = broken;
+  const ways = ['shrink', 'view'] as const;
+  const record = brokenRecord(
+    broken,
+    { words, ways, find: options.find, harm: sought.harm, knownBug: knownBugOf(broken) },
+    context,
+  );
+  const { inquiry, explanation, knownBug } = record;
+  if (sought.harm !== undefined && inquiry.harms?.[0]?.name !== sought.harm)
+    throw notFound(sought, words, 'shrink');
+  const layout = layoutOf(stdout, context, true);
+  const { columns, paint } = layout;
   // A generated story has no name of its own, so the file's name is shown.
   const params = {
     story: path === null ? resolved.name : basename(word, extname(word)),
     seed: resolved.run.seed,
   };
   const heading = oneLine(context.text({ id: 'run.heading', params }));
-  const lines = [
-    paint.bold(fullName(failure.property, context)),
-    ...wrap(heading, columns).map((line) => paint.dim(line)),
-    ...storyLines(
-      { explanation, values: serverLines(explanation.servers, context.language) },
-      { columns, paint },
-      context,
-    ),
-  ];
   // Advice is about outages, and cannot know what a claim of the user needs.
-  const advice = failure.own === true ? null : findAdvice(word, wordsOf(options), story, null, context);
+  const advice =
+    failure.own === true ? null : findAdvice(word, wordsOf(options), story, null, context, record);
   const command = advice?.command ?? null;
-  const knownBug = knownBugOf(broken);
   const blocks: readonly Block[] = [
-    [knownBugLabel(context), knownBugTexts(knownBug, context)],
     ...remedyBlocks(advice, context),
     [context.text(explainMessage('next.see')), command === null ? [] : [command]],
   ];
-  const help = blocks.every(([, texts]) => texts.length === 0) ? [] : ['', ...table(blocks, columns, paint)];
-  stdout.write(`${[...lines, ...help].join('\n')}\n`);
+  const lines = [
+    ...wrap(heading, columns).map((line) => paint.dim(line)),
+    ...failureLines({ shown: word }, record, layout, context),
+    ...(blocks.every(([, texts]) => texts.length === 0) ? [] : ['', ...table(blocks, columns, paint)]),
+  ];
+  stdout.write(`${lines.join('\n')}\n`);
   if (options.json === true) {
     const { property: violated, atUs } = failure;
     const chain = chainOf(explanation.lines, context);
@@ -102,6 +105,7 @@ export function explain([word]: Words, options: OptionsOf<typeof explainCommand>
         loop,
         servers: serversOf(explanation.servers),
         knownBug,
+        report: reportEntry(record, context),
         remedy: remedyDocument(advice),
       },
       context,

@@ -2,6 +2,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
+  describeSwarm,
+  say,
   type Language,
   type Path,
   resolveScenario,
@@ -27,7 +29,6 @@ import { type About, INTERRUPTED, type Note } from '../../output/report/record.t
 import { Reports } from '../../output/report/reports.ts';
 import { failureLines, layoutOf, recordLines } from '../../output/report/text.ts';
 import { recordMessage } from '../../output/report/texts.ts';
-import { swarmBlock } from '../../search/failureRecord.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { table } from '../../terminal/table.ts';
 import { LOCAL_PAGE, pageAddress } from '../../files/link.ts';
@@ -129,26 +130,28 @@ async function fuzzStories(word: string | undefined, typed: FuzzCommand, context
 async function search(what: Search, isInterrupted: () => boolean, context: Context) {
   const { setting, queue, subject, about, kept, warnings, positionOf, isDetailed, pool, results } = what;
   const { stdout, stderr } = context.io;
-  const layout = layoutOf(stdout, context);
+  const layout = layoutOf(stdout, context, isDetailed);
   const { columns, paint } = layout;
   const print = (lines: readonly string[]): void => {
     if (lines.length > 0) stdout.write(`${lines.join('\n')}\n`);
   };
   for (const { sentence } of warnings) stderr.write(`${oneLine(sentence)}\n`);
   print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
-  const swarm = setting.runs === 1 ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
-  const setup = swarm === undefined ? null : swarmBlock(swarm, context);
-  if (setup !== null) print(table([setup], columns, paint));
   const progress = new FuzzProgress(setting, context);
   const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
   const ran = await run({ ...setting, ...chunks }, pool, progress, isInterrupted, context);
   if (ran.fault?.problem !== undefined) throw errorOf(ran.fault);
+  // The story of a failure says what is left of the setup.
+  const isSetupShown = setting.runs === 1 && (isDetailed || ran.summary.groups.length === 0);
+  const swarm = isSetupShown ? subject.draw(seedOfCase(setting.seed, setting.first)).swarm : undefined;
+  const setup =
+    swarm === undefined ? [] : describeSwarm(swarm).map((part) => `· ${say(part, context.language)}`);
+  print(table([[context.text({ id: 'fuzz.swarm', params: {} }), setup]], columns, paint));
   const found: ShortenedFailure[] = [];
   for await (const one of shortenFailures(setting, ran, { pool, kept, progress }, isInterrupted, context)) {
     found.push(one);
     results?.addFailure(one, writeSteps(one.story));
-    const facts = (one.record.facts ?? []).filter(([label]) => label !== setup?.[0]);
-    print(failureLines(about, { ...one.record, facts }, layout, context));
+    print(failureLines(about, one.record, layout, context));
   }
   const cpuMs = results === null ? ran.cpuMs : null;
   const done = { ...ran, cpuMs, isInterrupted: ran.isInterrupted || isInterrupted() };

@@ -18,22 +18,24 @@ import { openFile, wrongKind } from '../../files/inputFile.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import type { Paint } from '../../terminal/paint.ts';
 import { fullName } from '../../output/propertyText.ts';
-import { knownBugLabel, knownBugTexts } from '../../output/releaseText.ts';
-import { knownBugOfReplay } from '../../files/brokenRun.ts';
+import { brokenRecord } from '../../output/brokenRecord.ts';
+import { reportEntry } from '../../output/report/inquiry.ts';
+import { failureLines } from '../../output/report/text.ts';
+import { brokenRunOfCapsule, knownBugOfReplay } from '../../files/brokenRun.ts';
 import { capsuleIn, findStory, isKnownInput } from '../../files/storySource.ts';
 import { table } from '../../terminal/table.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
 import type { Account } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { accountOfStory } from '../../files/prepareRun.ts';
-import { runRemark } from '../../output/report/record.ts';
+import { type FailureRecord, runRemark } from '../../output/report/record.ts';
 import { informed } from '../../output/strict.ts';
 import { replayCommand } from './declaration.ts';
 import { replayMessage } from './texts.ts';
 
 type ReplayOptions = OptionsOf<typeof replayCommand>;
 
-type Replayed = Replay & { readonly knownBug: KnownBug | null };
+type Replayed = Replay & { readonly knownBug: KnownBug | null; readonly record: FailureRecord | null };
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
@@ -47,14 +49,20 @@ export function replay([word]: Words, options: ReplayOptions, context: Context):
   const capsule = capsuleIn(openFile(word, takes, io));
   try {
     const played = replayCapsule(capsule);
-    const replayed = { ...played, knownBug: knownBugOfReplay(capsule, played) };
+    const knownBug = knownBugOfReplay(capsule, played);
+    const broken = played.breaks
+      ? brokenRunOfCapsule(capsule, { fallbackName: 'capsule', path: word }, played)
+      : null;
+    const opened = { words: [word], ways: ['shrink', 'explain', 'view'], knownBug, isBrief: true } as const;
+    const record = broken && brokenRecord(broken, opened, context);
+    const replayed = { ...played, knownBug, record };
     const output = options.json === true ? io.stderr : io.stdout;
     const columns = Math.min(output.columns, COLUMNS_MAX);
     output.write(
       `${replayLines(word, capsule, replayed, columns, context, context.paint(output)).join('\n')}\n`,
     );
     if (options.json === true)
-      io.stdout.write(`${JSON.stringify(replayDocument(capsule, replayed), null, 2)}\n`);
+      io.stdout.write(`${JSON.stringify(replayDocument(capsule, replayed, context), null, 2)}\n`);
     if (options.strict !== true) return replayed.breaks ? EXIT.ok : EXIT.broken;
     const { failure } = replayed;
     return informed(
@@ -85,7 +93,7 @@ function replayLines(
   context: Context,
   paint: Paint,
 ): readonly string[] {
-  const { failure, seed, zablab: version } = capsule;
+  const { seed, zablab: version } = capsule;
   const heading = context.text(
     replayMessage('capsule.heading', { name: basename(word, extname(word)), seed, version }),
   );
@@ -96,13 +104,14 @@ function replayLines(
   const outcome = outcomeText(capsule, replayed, context);
   const mark = replayed.breaks ? paint.green('✓') : paint.red('✗');
   return [
-    paint.bold(fullName(failure.property, context)),
     ...wrap(oneLine(heading), columns).map((line) => paint.dim(line)),
+    ...(replayed.record === null
+      ? []
+      : failureLines({ shown: word }, replayed.record, { columns, paint }, context)),
     '',
     ...wrap(`${mark} ${outcome}`, columns, '  '),
     ...table(
       [
-        [knownBugLabel(context), knownBugTexts(replayed.knownBug, context)],
         [context.text(replayMessage('capsule.fidelity')), [fidelityText]],
         [context.text(replayMessage('capsule.difference')), differenceTexts(capsule, replayed, context)],
       ],
@@ -156,7 +165,7 @@ function decisionText(decision: RecordedDecision | null, capsule: Capsule): stri
   return unbroken(oneLine(isFault ? `${meaning} @${duration(atUs)}` : decisionLine(decision, capsule)));
 }
 
-function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Replayed) {
+function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Replayed, context: Context) {
   return {
     version: ownVersion(),
     capsule: { version: zablab, seed, digest, failure },
@@ -168,6 +177,7 @@ function replayDocument({ zablab, failure, seed, digest }: Capsule, replayed: Re
     parting: replayed.parting,
     failure: replayed.failure,
     knownBug: replayed.knownBug,
+    report: replayed.record && reportEntry(replayed.record, context),
     ok: replayed.breaks,
   };
 }

@@ -13,7 +13,10 @@ import type { MergedResults } from './mergedResults.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { fullName } from '../../output/propertyText.ts';
 import { placedText, placeOf, problemsOf } from '../../output/report/problems.ts';
-import type { Judged } from '../../output/report/record.ts';
+import { markedText } from '../../output/report/causes.ts';
+import { headlinesOf } from '../../output/report/inquiry.ts';
+import type { FailureRecord, Judged } from '../../output/report/record.ts';
+import { factBlocks } from '../../output/report/text.ts';
 import { heldSummary, resultText } from '../../output/verdicts.ts';
 import { verdictsOf } from '../../search/summary.ts';
 import { repeatOf } from './resultsRecord.ts';
@@ -44,7 +47,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
     heading('report.found'),
     ...(found.length === 0
       ? [paragraph(text(runs === 0 ? 'report.noRuns' : 'report.nothing'))]
-      : found.map((one) => foundPart(one, context))),
+      : found.map((one, at) => foundPart(one, checked.failures[at], context))),
     ...(found.some(({ failure }) => failure?.link?.startsWith(LOCAL_PAGE) === true)
       ? [paragraph(text('report.needsPage'))]
       : []),
@@ -138,10 +141,13 @@ function overlapPart(
   });
 }
 
+/** In the order of every report. */
 function foundPart(
   { property, runs, first, options, failure }: MergedResults['found'][number],
+  record: FailureRecord | undefined,
   context: Context,
 ): string {
+  const { language } = context;
   const again = repeatOf({ first, options, failure });
   const link = failure?.link ?? null;
   const damage = failure?.damage;
@@ -152,15 +158,36 @@ function foundPart(
     link === null
       ? null
       : element('a', { href: link }, escapeMarkup(context.text({ id: 'check.view', params: {} })));
+  const told = record?.inquiry === undefined ? null : record;
+  const headlines = told && headlinesOf({ ...told, sentence: damage?.headline[language] ?? name }, context);
+  const facts =
+    told === null
+      ? [damage?.bug ? bugText(damage.bug, language) : []].flat()
+      : factBlocks(told, context).flatMap(([what, texts]) =>
+          texts.map((text) => context.text(reportMessage('report.fact', { what, text }))),
+        );
+  const causes = (damage?.causes ?? []).map(({ atUs, text, role }) =>
+    element(
+      'li',
+      {},
+      escapeMarkup(role === 'note' ? text[language] : `${moment(atUs)}: ${markedText(text[language], role)}`),
+    ),
+  );
   return element(
     'section',
     {},
     [
-      element('h3', {}, escapeMarkup(damage?.headline[context.language] ?? name)),
-      ...(damage === undefined ? [] : damagePart(damage, context)),
+      ...(headlines ?? [damage?.headline[language] ?? name]).map((text) =>
+        element('h3', {}, escapeMarkup(text)),
+      ),
       element('p', {}, escapeMarkup(damage === undefined ? times : `${name}: ${times}`)),
       ...(place === null ? [] : [element('p', {}, element('code', {}, escapeMarkup(place)))]),
-      ...(failure === null ? [] : [element('pre', {}, escapeMarkup(failure.steps.join('\n')))]),
+      ...(damage === undefined ? [] : [evidenceTable(damage, context)]),
+      ...facts.map((text) => element('p', {}, escapeMarkup(text))),
+      ...(failure === null
+        ? []
+        : [element('pre', {}, escapeMarkup((damage?.inquiry?.story ?? failure.steps).join('\n')))]),
+      ...(damage === undefined ? [] : [element('ol', {}, causes.join(''))]),
       element(
         'p',
         {},
@@ -170,24 +197,15 @@ function foundPart(
   );
 }
 
-/** As on the page: the logs or trees, the bug, and the causes. */
-function damagePart({ evidence, bug, causes }: StoredDamage, { language }: Context): readonly string[] {
-  const table = evidenceView<{ readonly html: string }>(evidence, language, (tag, attributes, ...inside) => ({
+/** As on the page: the logs or trees. */
+const evidenceTable = ({ evidence }: StoredDamage, { language }: Context): string =>
+  evidenceView<{ readonly html: string }>(evidence, language, (tag, attributes, ...inside) => ({
     html: element(
       tag,
       attributes,
       inside.map((one) => (typeof one === 'string' ? escapeMarkup(one) : one.html)).join(''),
     ),
-  }));
-  const items = causes.map(({ atUs, text }) =>
-    element('li', {}, escapeMarkup(`${moment(atUs)}: ${text[language]}`)),
-  );
-  return [
-    table.html,
-    ...(bug === null ? [] : [element('p', {}, escapeMarkup(bugText(bug, language)))]),
-    element('ol', {}, items.join('')),
-  ];
-}
+  })).html;
 
 interface LineChart {
   /** Sorted by x; at least one. */

@@ -77,10 +77,13 @@ function failureOf(
   const { damage = null, steps = [], capsule = null, replay = null, link = null } = failure ?? {};
   const file = fileIn(options);
   const kind = badIn(account).find((entry) => entry.name === property)?.kind ?? 'property';
+  const { inquiry } = damage ?? {};
   const headline = damage?.headline[language] ?? null;
   // That of a program is its error, of which the name has only the general form.
   const [name, condition] =
-    kind === 'program' ? [headline ?? property, null] : [fullName(property, context), headline];
+    kind === 'program'
+      ? [headline ?? property, null]
+      : [fullName(property, context), inquiry?.damage ? null : headline];
   const times = context.text(reportMessage('report.runs', { runs, first }));
   return {
     kind,
@@ -89,14 +92,19 @@ function failureOf(
     ...(file !== null && { file }),
     ...failure?.place,
     condition,
+    ...(inquiry && { inquiry }),
     run: first,
     runs,
     steps,
     explanation: damage && {
-      causes: damage.causes.map(({ atUs, text }) => ({ atUs, text: text[language] })),
+      causes: damage.causes.map((cause) => ({ ...cause, text: cause.text[language] })),
     },
     saved: capsule,
-    commands: { repeat: repeatOf({ first, options, failure }), replay },
+    commands: {
+      repeat: repeatOf({ first, options, failure }),
+      replay,
+      view: damage && capsule && shellWords(['zablab', 'view', capsule]),
+    },
     link,
   };
 }

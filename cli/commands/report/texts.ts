@@ -36,6 +36,7 @@ export const english = {
   'report.needsPage': () => 'These links open while "zablab view" runs on this machine.',
   'report.failure': (p: { name: string; times: string; isOfProgram: boolean }) =>
     `${p.name}: ${p.isOfProgram ? 'failed' : 'violated'} ${p.times}`,
+  'report.fact': (p: { what: string; text: string }) => `${p.what}: ${p.text}`,
   'report.runs': (p: { runs: number; first: number }) => `in ${runs(p.runs)}; first in run ${p.first}`,
   'report.saturation': () => 'Different situations seen, by number of runs',
   'report.unseen': (p: { seenOnce: number; runs: number }) =>

@@ -27,10 +27,11 @@ import { prepareRun, type PreparedRun } from '../../files/prepareRun.ts';
 import { findAdvice, networkNoteOf, remedyDocument } from '../../output/remedy.ts';
 import { pageAddress } from '../../files/link.ts';
 import { guarded } from '../../output/report/github.ts';
-import { type FailureRecord, INTERRUPTED, type Judged } from '../../output/report/record.ts';
+import { INTERRUPTED, type Judged } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import { layoutOf, recordLines } from '../../output/report/text.ts';
-import { storyRecord } from '../../output/storyRecord.ts';
+import { reportEntry } from '../../output/report/inquiry.ts';
+import { failureLines, layoutOf, missedLines } from '../../output/report/text.ts';
+import { type MainFailure, mainFailureOf, storyRecord } from '../../output/storyRecord.ts';
 import { RunOutput } from '../../output/runOutput.ts';
 import { TraceFile } from '../../files/traceFile.ts';
 import { runCommand } from './declaration.ts';
@@ -69,18 +70,18 @@ export async function run([word]: Words, options: RunOptions, context: Context):
       found,
       isInterrupted: () => interrupted,
     };
-    const { result, isOver, fields } = await execute(word, prepared, options, watching, lines);
+    const { result, isOver, fields, main } = await execute(word, prepared, options, watching, lines);
     // What an interrupted run has not reached is not missing from the story.
     const account = isOver ? result.account : [...badIn(result.account), INTERRUPTED];
     const page = result.verdict === 'failed' ? pageOf(io) : null;
     const checked = storyRecord(
       { subject: 'story', shown: word, folder: input.kind === 'builtIn' ? null : word },
-      { input, found, prepared, changes: options, page, result: { ...result, account } },
+      { input, found, prepared, changes: options, page, result: { ...result, account }, main },
       context,
     );
     const report = { command: 'run', checked: [checked] };
     if (isOver) {
-      printRest(checked, lines);
+      printRest(checked, main, options, lines);
       if (found.recorded !== undefined && wordsOf(options).length === 0)
         warnOfDifference(found.recorded, result, lines);
       reports.write(report);
@@ -114,19 +115,24 @@ function pageOf({ env }: Io): string | null {
   }
 }
 
-/** Ends the output with what the table has no row for: other failures, and what was missed. */
-function printRest(checked: Judged, context: Context): void {
+/** Ends the output with what the table has no row for: other failures and what was missed. The report comes last, so that it stays on the screen. */
+function printRest(
+  checked: Judged,
+  main: MainFailure | null,
+  { detail }: RunOptions,
+  context: Context,
+): void {
   const { stdout } = context.io;
-  const isInTable = ({ kind }: FailureRecord): boolean => kind === 'property' || kind === 'expectation';
+  const layout = layoutOf(stdout, context, detail);
+  const first = checked.failures.find(({ inquiry }) => inquiry !== undefined);
   const failures = checked.failures
-    .map((one) => ({ ...one, commands: {}, link: null }))
-    .sort((a, b) => Number(isInTable(b)) - Number(isInTable(a)));
-  const lines = recordLines(
-    { ...checked, failures },
-    layoutOf(stdout, context),
-    context,
-    failures.filter(isInTable).length,
-  );
+    .filter((one) => one !== first && one.kind !== 'property' && one.kind !== 'expectation')
+    .map((one) => ({ ...one, commands: {}, link: null }));
+  const lines = [
+    ...failures.flatMap((one) => failureLines(checked, one, layout, context)),
+    ...missedLines(checked, layout, context),
+    ...(first === undefined ? [] : failureLines(checked, { ...first, ...main?.record }, layout, context)),
+  ];
   for (const line of lines) stdout.write(`${line}\n`);
 }
 
@@ -156,11 +162,17 @@ interface Watching {
 /** Prints what happens, also if the run is interrupted. @returns With the fields that only the document of `run` has. */
 async function execute(
   word: string,
-  { scenario, resolved, begin, accepts, warnedAt }: PreparedRun,
+  prepared: PreparedRun,
   options: RunOptions,
   { trace, history, found, isInterrupted }: Watching,
   context: Context,
-): Promise<{ readonly result: RunResult; readonly isOver: boolean; readonly fields: object }> {
+): Promise<{
+  readonly result: RunResult;
+  readonly isOver: boolean;
+  readonly fields: object;
+  readonly main: MainFailure | null;
+}> {
+  const { scenario, resolved, begin, accepts, warnedAt } = prepared;
   const { io, language } = context;
   const output = io.stdout;
   const about = {
@@ -204,19 +216,21 @@ async function execute(
     trace?.finish({ digest: result.digest, events: result.events, endedAtMs: result.endedAtUs / 1_000 });
   if (isOver) history?.finish();
   const changes = [...about.settings, ...about.seed];
-  const advice = isOver ? findAdvice(word, changes, scenario, result, context) : null;
+  const main = isOver ? mainFailureOf(word, { found, prepared, changes: options, result }, context) : null;
+  const advice = isOver ? findAdvice(word, changes, scenario, result, context, main?.record) : null;
   const networkNote = isOver ? networkNoteOf({ ...found, scenario }, context) : null;
-  narrator.end(result, !isOver, advice, networkNote);
+  narrator.end(result, !isOver, advice, networkNote, main);
   for (const warning of isOver ? result.warnings.slice(resolved.warnings.length) : [])
     io.stderr.write(`${oneLine(tellWarning(warning, language, word))}\n`);
   const fields = {
     ...resultDocument(result, language, warnedAt),
     ...narrator.staleReads.document(resolved),
     remedy: remedyDocument(advice),
+    ...(main !== null && { report: reportEntry(main.record, context) }),
     ...(networkNote === null ? {} : { networkNote }),
     ...(isOver ? {} : { interrupted: true }),
   };
-  return { result, isOver, fields };
+  return { result, isOver, fields, main };
 }
 
 class HistoryFile {

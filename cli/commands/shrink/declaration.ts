@@ -1,5 +1,5 @@
 import { type Declaration, valued } from '../arguments/declaration.ts';
-import { json, storyOptions, strict } from '../arguments/sharedOptions.ts';
+import { findOrProperty, json, storyOptions, strict } from '../arguments/sharedOptions.ts';
 import { STORY_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 
 export const shrinkCommand = {
@@ -14,6 +14,7 @@ export const shrinkCommand = {
   },
   options: {
     ...storyOptions,
+    find: findOrProperty,
     out: valued('FILE', 'story.yaml', 'output file: a capsule (.zsim) or a story (.yaml, .json)'),
     strict,
     json,

@@ -2,8 +2,7 @@
 import { basename, dirname, extname } from 'node:path';
 import {
   capsuleOf,
-  type KnownBug,
-  knownBugBehind,
+  beginRun,
   resolveScenario,
   type Scenario,
   type Shrunk,
@@ -18,15 +17,18 @@ import { wordsOf } from '../../files/changes.ts';
 import { accountOfStory, withChanges } from '../../files/prepareRun.ts';
 import { openInput, storyIn } from '../../files/storySource.ts';
 import { FailureFolder, outWriter } from '../../search/failureFolder.ts';
-import { commandLines } from '../../output/report/text.ts';
-import { stepsOf } from '../../search/fuzzOutput.ts';
-import { oneLine, shellWords } from '../../terminal/oneLine.ts';
+import { notFound, soughtBy } from '../../files/findOption.ts';
+import { brokenRecord } from '../../output/brokenRecord.ts';
+import { reportEntry } from '../../output/report/inquiry.ts';
+import type { FailureRecord } from '../../output/report/record.ts';
+import { failureLines, layoutOf } from '../../output/report/text.ts';
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
+import { playStory } from '../../../scenarios/run/play.ts';
+import { oneLine } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
-import { fullName } from '../../output/propertyText.ts';
-import { knownBugLines } from '../../output/releaseText.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
-import { clipped, wrap } from '../../terminal/width.ts';
+import { clipped, unbroken, wrap } from '../../terminal/width.ts';
 import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { informed } from '../../output/strict.ts';
@@ -35,8 +37,6 @@ import { shrinkMessage } from './texts.ts';
 
 type ShrinkOptions = OptionsOf<typeof shrinkCommand>;
 
-/** Wider lines are hard to read. */
-const COLUMNS_MAX = 100;
 /** File extensions that the result can be written as. */
 const KNOWN = /\.(?:zsim|ya?ml|json)$/i;
 /** Limit of executions. It is higher than in a campaign, because only one story is shrunk. */
@@ -45,7 +45,10 @@ const ATTEMPTS_MAX = 20_000;
 export async function shrink([word]: Words, options: ShrinkOptions, context: Context): Promise<number> {
   const { io, language } = context;
   const found = storyIn(openInput(word, shrinkCommand.argument.takes, io));
-  const broken = brokenRunOf(withChanges(found, options));
+  const sought = soughtBy(options.find);
+  const broken = brokenRunOf(withChanges(found, options), sought.property);
+  if (broken === null && options.find !== undefined)
+    throw notFound(sought, [word, ...wordsOf(options)], 'fuzz');
   if (broken === null && options.strict === true)
     return informed(options, () => accountOfStory(found, options), context);
   if (broken === null) throw new InputError({ id: 'wrong.nothingBreaks', params: { word } });
@@ -62,7 +65,9 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
   const pool = startPool(1);
   const progress = new Progress(io.stderr, false);
   try {
-    const shrunk = await waitForShrinking(startShrinking(pool, story, property, ATTEMPTS_MAX), {
+    // A property that was asked for gets its shortest story, whatever might follow.
+    const find = sought.property === undefined ? (sought.harm ?? 'any') : undefined;
+    const shrunk = await waitForShrinking(startShrinking(pool, story, property, ATTEMPTS_MAX, find), {
       msMax: Number.POSITIVE_INFINITY,
       isInterrupted: () => interrupted,
       onProgress: (soFar) => {
@@ -73,9 +78,15 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     progress.clear();
     if (shrunk === null) return EXIT.interrupted;
     const file = keep(shrunk.story);
-    const knownBug = interrupted ? null : knownBugBehind(resolveScenario(shrunk.story), property);
-    printShrunk(broken, { ...shrunk, knownBug }, file, interrupted, forLines(context, options));
-    if (options.json === true) printJson({ property, file, ...shrunk, knownBug, interrupted }, context);
+    const asked = { file, property, harm: sought.harm, isInterrupted: interrupted };
+    const record = shrunkRecord(story, shrunk, asked, context);
+    printShrunk(broken, record, interrupted, forLines(context, options));
+    const { knownBug = null } = record;
+    if (options.json === true)
+      printJson(
+        { property, file, ...shrunk, knownBug, report: reportEntry(record, context), interrupted },
+        context,
+      );
     return interrupted ? EXIT.interrupted : informed(options, () => [failureEntry(broken.failure)], context);
   } catch (error) {
     if (inputErrorLine(error, language) !== null) throw error;
@@ -118,51 +129,66 @@ function textOf(story: Scenario, property: string, extension: string): string {
   return writeCapsule(capsule);
 }
 
+interface Written {
+  readonly file: string;
+  readonly property: string;
+  readonly harm: HarmName | undefined;
+  readonly isInterrupted: boolean;
+}
+
+function shrunkRecord(
+  before: Scenario,
+  shrunk: Shrunk,
+  { file, property, harm, isInterrupted }: Written,
+  context: Context,
+): FailureRecord {
+  const { story, steps: after, attempts, eventsBefore, eventsAfter } = shrunk;
+  const resolved = resolveScenario(story);
+  const { failure } = playStory(resolved, { property });
+  if (failure === null) throw new Error('what was shrunk breaks no more');
+  const record = brokenRecord(
+    { story, resolved, failure, begin: () => beginRun(resolved) },
+    {
+      words: [file],
+      ways: extname(file) === '.zsim' ? ['replay', 'explain', 'view'] : ['explain', 'view'],
+      shrunk,
+      harm,
+      depth: isInterrupted ? 'causes' : 'all',
+      isBrief: true,
+    },
+    context,
+  );
+  const done = shrinkMessage('shrink.done', {
+    before: before.steps.length,
+    after,
+    attempts,
+    eventsBefore,
+    eventsAfter,
+  });
+  return {
+    ...record,
+    facts: [
+      [context.text(shrinkMessage('fuzz.shrunk')), [context.text(done)]],
+      [context.text(shrinkMessage('shrink.written')), [unbroken(oneLine(file))]],
+    ],
+  };
+}
+
 function printShrunk(
-  { story, resolved, failure, path }: BrokenRun,
-  shrunk: Shrunk & { readonly knownBug: KnownBug | null },
-  written: string,
+  { resolved, path }: BrokenRun,
+  record: FailureRecord,
   isInterrupted: boolean,
   context: Context,
 ): void {
   const { stdout } = context.io;
-  const paint = context.paint(stdout);
-  const columns = Math.min(stdout.columns, COLUMNS_MAX);
-  const heading = context.text({
-    id: 'run.heading',
-    params: {
-      story: path === null ? resolved.name : basename(path, extname(path)),
-      seed: resolved.run.seed,
-    },
-  });
-  const done = context.text(
-    shrinkMessage('shrink.done', {
-      before: story.steps.length,
-      after: shrunk.steps,
-      attempts: shrunk.attempts,
-      eventsBefore: shrunk.eventsBefore,
-      eventsAfter: shrunk.eventsAfter,
-    }),
-  );
-  const label = (id: 'shrink.written' | 'fuzz.replay' | 'shrink.explain'): string =>
-    context.text(shrinkMessage(id));
-  const isCapsule = extname(written) === '.zsim';
+  const layout = layoutOf(stdout, context);
+  const { columns, paint } = layout;
+  const story = path === null ? resolved.name : basename(path, extname(path));
+  const heading = context.text({ id: 'run.heading', params: { story, seed: resolved.run.seed } });
   const lines = [
-    paint.bold(fullName(failure.property, context)),
     ...wrap(oneLine(heading), columns).map((line) => paint.dim(line)),
     ...(isInterrupted ? [paint.yellow(context.text(shrinkMessage('shrink.interrupted')))] : []),
-    ...stepsOf(shrunk.story),
-    '',
-    ...[done, ...knownBugLines(shrunk.knownBug, context)].flatMap((line) => wrap(line, columns)),
-    '',
-    ...commandLines(
-      [
-        [label('shrink.written'), oneLine(written)],
-        ...(isCapsule ? [[label('fuzz.replay'), shellWords(['zablab', 'replay', written])] as const] : []),
-        [label('shrink.explain'), shellWords(['zablab', 'explain', written])],
-      ],
-      paint,
-    ),
+    ...failureLines({ shown: story }, record, layout, context),
   ];
   stdout.write(`${lines.join('\n')}\n`);
 }

@@ -17,7 +17,7 @@ export const english = {
     eventsBefore: number;
     eventsAfter: number;
   }) =>
-    `From ${count(p.before, 'step')} to ${p.after}, from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}, in ${count(p.attempts, 'attempt')}.`,
+    `from ${count(p.before, 'step')} to ${p.after}, from ${grouped(p.eventsBefore)} events to ${grouped(p.eventsAfter)}, in ${count(p.attempts, 'attempt')}`,
   'shrink.interrupted': () => 'Interrupted. The shortest story so far:',
   'shrink.written': () => 'written',
 };

@@ -1,14 +1,13 @@
 /** One story as an assertion. */
 import { basename } from 'node:path';
 import {
-  explainFailure,
   playStory,
   resolveScenario,
   type Scenario,
   ScenarioError,
   writeSteps,
 } from '../../../scenarios/index.ts';
-import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
+import { inquire } from '../../../scenarios/analysis/damage/inquiry.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
 import { failureEntry } from '../../../scenarios/run/account/accountOf.ts';
 import { remarkText } from '../../../scenarios/run/account/remarkText.ts';
@@ -21,6 +20,7 @@ import {
   requireVerdict,
 } from '../../../scenarios/search/arbitraries/judgeAlone.ts';
 import { castOf } from '../../../scenarios/story/resolve/resolve.ts';
+import { inquiryPart } from '../../output/report/inquiry.ts';
 import { type Invariant, invariantRules, propertyOf, storyOf } from '../../search/code/invariant.ts';
 import { InputError } from '../../terminal/errors.ts';
 import { fileOfCaller, framesOfCaller, isInProperty } from './caller.ts';
@@ -96,10 +96,12 @@ function errorOf({ story, account, failure }: JudgedAlone, report: TestReport): 
   const message = bad?.outcome === 'bad' ? remarkText(bad, testContext().language) : failure.message;
   const sentence = report.sentenceOf({ ...failure, message }, resolved.run.seed);
   const whole = (): string => {
-    const explanation = explainFailure(resolved, failure);
     const { kind, name } = bad ?? failureEntry(failure);
-    const values = serverLines(explanation.servers, report.context.language);
-    const shown = { steps: writeSteps(story), explanation, values };
+    const inquiry = inquire(resolved, failure, { isBrief: true });
+    const shown = {
+      steps: writeSteps(story),
+      ...inquiryPart(inquiry, { story, failure, isWhole: true }, report.context),
+    };
     return report.textOf(account, [{ kind, name, sentence, ...shown, ...report.save({ story, failure }) }]);
   };
   const frames = framesOfCaller().slice(0, Error.stackTraceLimit);

@@ -3,6 +3,7 @@ import type { Context } from '../../terminal/context.ts';
 import type { Output } from '../../terminal/io.ts';
 import { isInFile, problemsOf, repeatText, repositoryPath, subjectText } from './problems.ts';
 import type { Report } from './record.ts';
+import { plainDetails } from './text.ts';
 
 export const isOnGitHub = (env: Context['io']['env']): boolean => env['GITHUB_ACTIONS'] === 'true';
 
@@ -15,10 +16,11 @@ export function annotations({ checked: done }: Report, context: Context): readon
       const { level, text, position, file: own, failure } = problem;
       const file = isInFile(checked, problem) ? { file: repositoryPath(own, context.io) } : {};
       const place = position === null ? {} : { line: String(position.line), col: String(position.column) };
+      const details = failure?.inquiry === undefined ? [] : plainDetails(failure, context);
       return command(
         level,
         { ...file, ...place, title },
-        level === 'error' ? `${text}\n${repeatText(checked, failure, context)}` : text,
+        level === 'error' ? [text, ...details, repeatText(checked, failure, context)].join('\n') : text,
       );
     });
   });

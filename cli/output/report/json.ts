@@ -1,6 +1,8 @@
 /** The record as JSON: the fields that the documents of all commands that check have in common. */
 import { type Language, moment, say, tell } from '../../../scenarios/index.ts';
 import { verdictOf } from '../../../scenarios/run/account/account.ts';
+import type { Context } from '../../terminal/context.ts';
+import { reportEntry } from './inquiry.ts';
 import { linkOf } from './problems.ts';
 import {
   accountOfAll,
@@ -14,14 +16,14 @@ import {
 } from './record.ts';
 
 /** Each entry has all its fields; what is not known is null or empty. */
-export function jsonFields(all: readonly Checked[], language: Language) {
+export function jsonFields(all: readonly Checked[], context: Context) {
   const verdict = verdictOf(accountOfAll(all));
-  return { ok: verdict === 'passed', verdict, checked: all.map((one) => checkedEntry(one, language)) };
+  return { ok: verdict === 'passed', verdict, checked: all.map((one) => checkedEntry(one, context)) };
 }
 
 const STATUSES = { wrong: 'invalid', fault: 'internalError' } as const;
 
-function checkedEntry(checked: Checked, language: Language) {
+function checkedEntry(checked: Checked, context: Context) {
   const status = statusOf(checked);
   const { failures = [], missed = [], warnings = [] } = checked.kind === 'judged' ? checked : {};
   return {
@@ -31,7 +33,7 @@ function checkedEntry(checked: Checked, language: Language) {
     verdict: status === 'wrong' || status === 'fault' ? STATUSES[status] : status,
     summary: summaryOf(checked),
     command: checked.kind === 'skipped' ? null : ['zablab', ...commandOf(checked)],
-    failures: failures.map((one) => failureEntry(checked, one, language)),
+    failures: failures.map((one) => failureEntry(checked, one, context)),
     missed: missed.map((one) => namedEntry(checked, one)),
     warnings: warnings.map((one) => noteEntry(checked, one)),
   };
@@ -57,7 +59,7 @@ const namedEntry = (checked: Checked, note: NamedNote) => ({
   ...noteEntry(checked, note),
 });
 
-function failureEntry(checked: Checked, failure: FailureRecord, language: Language) {
+function failureEntry(checked: Checked, failure: FailureRecord, context: Context) {
   const { atUs, explanation = null, commands = {} } = failure;
   return {
     ...namedEntry(checked, failure),
@@ -67,9 +69,10 @@ function failureEntry(checked: Checked, failure: FailureRecord, language: Langua
     runs: failure.runs ?? 1,
     atMs: atUs === undefined ? null : atUs / 1_000,
     steps: failure.steps ?? [],
-    explanation: explanation === null ? null : explanationEntry(explanation, language),
+    explanation: explanation === null ? null : explanationEntry(explanation, context.language),
     values: failure.values ?? [],
     knownBug: failure.knownBug ?? null,
+    report: reportEntry(failure, context),
     saved: failure.saved ?? null,
     output: failure.output ?? null,
     commands: Object.fromEntries(WAYS.map((way) => [way, commands[way] ?? null])),
@@ -79,7 +82,9 @@ function failureEntry(checked: Checked, failure: FailureRecord, language: Langua
 
 export function explanationEntry(explanation: NonNullable<FailureRecord['explanation']>, language: Language) {
   if ('causes' in explanation) {
-    const lines = explanation.causes.map(({ atUs, text }) => ({ at: moment(atUs), server: null, text }));
+    const lines = explanation.causes
+      .filter(({ role = 'step' }) => role === 'step' || role === 'bug')
+      .map(({ atUs, text }) => ({ at: moment(atUs), server: null, text }));
     return { lines, sentence: null, values: null, at: null };
   }
   const { lines, sentence, values, atUs } = explanation;

@@ -4,10 +4,11 @@ import type { Context } from '../../terminal/context.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
 import { summaryOf } from './json.ts';
 import { errorsOf, linkOf, placedText, repeatOf } from './problems.ts';
-import { accountOfAll, type Checked, countOf, isRed, type Report } from './record.ts';
+import { accountOfAll, type Checked, countOf, type FailureRecord, isRed, type Report } from './record.ts';
+import { plainDetails } from './text.ts';
 import { recordMessage } from './texts.ts';
 
-/** @returns The summary, and an item for each failure with its steps, a command and a link. Ends with a newline. */
+/** @returns The summary, and an item for each failure with its report, a command and a link. Ends with a newline. */
 export function markdownReport({ command, checked, summary, notes = [] }: Report, context: Context): string {
   const items = [
     ...checked.filter(isRed).flatMap((one) => itemLines(one, context)),
@@ -46,11 +47,25 @@ function itemLines(checked: Checked, context: Context): readonly string[] {
     `- ${markOf([checked])} ${code(checked.shown)}`,
     ...errors.flatMap((error) => [
       `  - ${code(placedText(checked, error))}`,
-      ...(error.failure?.steps ?? []).map((step) => `    - ${code(step.replace(/^- /, ''))}`),
+      ...(error.failure === null ? [] : detailLines(error.failure, context)),
     ]),
     ...(checked.kind === 'judged' ? [...new Set(ways)].map((way) => `  - ${way}`) : []),
   ];
 }
+
+/** In a block of code nothing has a meaning either, and the story can be copied. */
+function detailLines(failure: FailureRecord, context: Context): readonly string[] {
+  if (failure.inquiry === undefined)
+    return (failure.steps ?? []).map((step) => `    - ${code(step.replace(/^- /, ''))}`);
+  const text = plainDetails(failure, context)
+    .join('\n')
+    .replace(/^\n+|\n+$/g, '');
+  const fence = fenceFor(text, 3);
+  return [`${fence}text`, ...text.split('\n'), fence].map((line) => `    ${line}`.trimEnd());
+}
+
+const fenceFor = (text: string, least: number): string =>
+  '`'.repeat(Math.max(least, ...[...text.matchAll(/`+/g)].map(([run]) => run.length + 1)));
 
 /** @returns A heading and its items, as paragraphs of `notes`. */
 export const listNotes = (lines: readonly string[]): readonly string[] =>
@@ -59,8 +74,7 @@ export const listNotes = (lines: readonly string[]): readonly string[] =>
 /** In a code span nothing has a meaning: no link, no HTML, no mention, no emoji. */
 function code(text: string): string {
   const line = oneLine(text);
-  const longest = Math.max(0, ...[...line.matchAll(/`+/g)].map(([run]) => run.length));
-  const fence = '`'.repeat(longest + 1);
+  const fence = fenceFor(line, 1);
   const space = /^`|`$|^ .* $/.test(line) ? ' ' : '';
   return `${fence}${space}${line}${space}${fence}`;
 }

@@ -5,6 +5,7 @@ import { LINK_CHARACTERS_MAX } from '../../files/link.ts';
 import type { Context } from '../../terminal/context.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
 import { withKnownBugText } from '../releaseText.ts';
+import { headlinesOf } from './inquiry.ts';
 import {
   type About,
   type Checked,
@@ -62,8 +63,16 @@ export function problemsOf(checked: Checked, context: Context, marks: Marks = 'f
   }
 }
 
-const lineOf = ({ sentence, condition = null, knownBug = null }: FailureRecord, context: Context): string =>
-  withKnownBugText(condition === null ? sentence : `${sentence} · ${condition}`, knownBug, context);
+/** The details of a failure with an inquiry name its bug. */
+function lineOf(failure: FailureRecord, context: Context): string {
+  const { sentence, condition = null, knownBug = null, inquiry } = failure;
+  const parts = new Set([
+    ...headlinesOf(failure, context),
+    sentence,
+    ...(condition === null ? [] : [condition]),
+  ]);
+  return withKnownBugText([...parts].join(' · '), inquiry === undefined ? knownBug : null, context);
+}
 
 export const errorsOf = (checked: Checked, context: Context, marks?: Marks): readonly Problem[] =>
   problemsOf(checked, context, marks).filter(({ level }) => level === 'error');

@@ -21,6 +21,8 @@
  * For a failure that a search has found, see cli/search: `firstFailure`, `examineFirst`, then `failureOf`.
  * All texts in a record are in the language of the command, and not yet escaped.
  */
+import type { Inquiry } from '../../../scenarios/analysis/damage/inquiry.ts';
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import type { Explanation, KnownBug, LocalText, Path, Position } from '../../../scenarios/index.ts';
 import {
   type Account,
@@ -68,14 +70,32 @@ export interface NamedNote extends Note {
 }
 
 /** `repeat`: the run as it was found. `shortest`: with only the faults that it needs. */
-export const WAYS = ['repeat', 'shortest', 'replay', 'view', 'explain'] as const;
+export const WAYS = ['repeat', 'shortest', 'replay', 'shrink', 'explain', 'view'] as const;
 
-interface Cause {
+export interface Cause {
   readonly atUs: number;
   readonly text: string;
+  /** `bug`: the step at which the bug acts. `note`: about the step before it. By default, `step`. */
+  readonly role?: (typeof CAUSE_ROLES)[number];
+}
+
+export const CAUSE_ROLES = ['step', 'bug', 'note', 'loop', 'violation', 'harm'] as const;
+
+/** What playing the story of a failure again has shown. `inquiry.ts` makes it. */
+export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'needs'> {
+  /** The violation with its values; null: a claim of the user has failed. */
+  readonly damage: Required<LocalText> | null;
+  /** The lines of a file that fails in the same way; null: it would be too long. */
+  readonly story: readonly string[] | null;
+  /** How many continuations of the run were tried for a harm. */
+  readonly continuations?: number;
+  readonly sought?: HarmName;
 }
 
 export interface FailureRecord extends NamedNote {
+  readonly inquiry?: InquiryRecord;
+  /** Other properties that its run violates. They have records of their own, which a terminal leaves out. */
+  readonly alsoViolated?: readonly string[];
   /** Under which faults it fails. */
   readonly condition?: string | null;
   /** The first run of a search that failed like this, its seed, and how many runs did. */
@@ -84,7 +104,7 @@ export interface FailureRecord extends NamedNote {
   readonly runs?: number;
   /** Virtual time; in the short story, if there is one. */
   readonly atUs?: number;
-  /** What else a reader needs, as rows of a table: the setup, how far it was shrunk. */
+  /** What else a reader needs, as rows of a table: its program, how far it was shrunk. */
   readonly facts?: readonly Block[];
   /** Of the short story, as a file or `--do` has them. */
   readonly steps?: readonly string[];

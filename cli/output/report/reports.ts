@@ -57,7 +57,7 @@ export class Reports {
   /** Prints the document if `--json` asks for it. @param own - The fields that only this command has. */
   printJson({ checked }: Report, own: object): void {
     if (this.options.json !== true) return;
-    printJson({ ...own, ...jsonFields(checked, this.context.language) }, this.context);
+    printJson({ ...own, ...jsonFields(checked, this.context) }, this.context);
     this.context.reported.add('json');
   }
 

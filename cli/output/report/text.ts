@@ -4,23 +4,27 @@ import { oneLine } from '../../terminal/oneLine.ts';
 import { type Paint, paintFor } from '../../terminal/paint.ts';
 import { type Block, table } from '../../terminal/table.ts';
 import { unbroken, wrap } from '../../terminal/width.ts';
-import { outputLines, sentenceLines } from '../outputLine.ts';
-import { knownBugTexts } from '../releaseText.ts';
+import { fullName } from '../propertyText.ts';
+import { causeLines, causesOf } from './causes.ts';
+import { harmlessTexts, headlinesOf, mistakeTexts, needTexts } from './inquiry.ts';
 import { linkOf, placeOf } from './problems.ts';
 import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
-import { type Explanation, moment, say } from '../../../scenarios/index.ts';
-import { runMessage } from '../runTexts.ts';
+import { list, say } from '../../../scenarios/index.ts';
+import { LOCAL_PAGE } from '../../files/link.ts';
 
 export interface Layout {
   readonly columns: number;
   readonly paint: Paint;
+  /** Adds the sentence of the property, the values of the servers, and the whole link. */
+  readonly isDetailed?: boolean;
 }
 
 /** Wider lines are hard to read. */
 const COLUMNS_MAX = 100;
 
-export const layoutOf = (output: Context['io']['stdout'], context: Context): Layout => ({
+export const layoutOf = (output: Context['io']['stdout'], context: Context, isDetailed = false): Layout => ({
+  isDetailed,
   columns: Math.min(output.columns, COLUMNS_MAX),
   paint: context.paint(output),
 });
@@ -34,15 +38,39 @@ const PLAIN: Layout = {
  * @param printed - How many failures have been printed already.
  * @returns Each failure, and what was missed; nothing if it has passed. Each part begins with an empty line.
  */
-export const recordLines = (
+export function recordLines(
   checked: Judged,
   layout: Layout,
   context: Context,
   printed = 0,
-): readonly string[] => [
-  ...checked.failures.slice(printed).flatMap((failure) => failureLines(checked, failure, layout, context)),
-  ...missedLines(checked, layout, context),
-];
+): readonly string[] {
+  const { failures } = checked;
+  const isReported = failures.some(({ inquiry }) => inquiry !== undefined);
+  // One event often violates several properties. The report is about the first.
+  const isOnlyNamed = ({ kind, name, sentence, inquiry, run }: FailureRecord): boolean =>
+    isReported &&
+    kind === 'property' &&
+    (inquiry ?? run) === undefined &&
+    sentence === say({ id: 'account.violated', params: { name, message: null } }, context.language);
+  const rest = failures.slice(printed);
+  const named = failures.flatMap(({ alsoViolated = [] }) => alsoViolated);
+  const others = rest.filter(isOnlyNamed).flatMap(({ name }) => (named.includes(name) ? [] : [name]));
+  return [
+    ...rest.flatMap((failure) =>
+      isOnlyNamed(failure) ? [] : failureLines(checked, failure, layout, context),
+    ),
+    ...paragraph(headlineLines(alsoTexts(others, context), layout)),
+    ...missedLines(checked, layout, context),
+  ];
+}
+
+function alsoTexts(properties: readonly string[], context: Context): readonly string[] {
+  const names = list(
+    properties.map((name) => fullName(name, context)),
+    context.language,
+  );
+  return properties.length === 0 ? [] : [context.text(recordMessage('record.alsoViolated', { names }))];
+}
 
 /** @returns The same without colours, for the message of an error. No sentence is broken, so that a test can look for it. */
 export const recordText = (checked: Judged, context: Context): string =>
@@ -50,74 +78,127 @@ export const recordText = (checked: Judged, context: Context): string =>
     .join('\n')
     .trim();
 
-export function failureLines(
+/** The report of a failure: the harm, the mistake, the story, the causes, and the commands (docs/decisions/0046-the-report-of-a-failure.md). */
+export const failureLines = (
+  about: Pick<About, 'shown'>,
+  failure: FailureRecord,
+  layout: Layout,
+  context: Context,
+): readonly string[] => [
+  '',
+  ...headlineLines(headlinesOf(failure, context), layout),
+  ...belowHeadlines(about, failure, layout, context),
+];
+
+export const headlineLines = (headlines: readonly string[], { columns, paint }: Layout): readonly string[] =>
+  headlines.flatMap((text) => wrap(`✗ ${oneLine(text)}`, columns, '  ')).map(paint.red);
+
+export function belowHeadlines(
   about: Pick<About, 'shown'>,
   failure: FailureRecord,
   layout: Layout,
   context: Context,
 ): readonly string[] {
   const { columns, paint } = layout;
-  const { sentence, condition = null, knownBug = null, facts = [] } = failure;
+  const { condition = null } = failure;
   const place = placeOf(about, failure);
   const rows: readonly Block[] = [
     [context.text(recordMessage('record.place')), place === null ? [] : [oneLine(place)]],
-    ...facts,
-    [context.text({ id: 'fuzz.bug', params: {} }), knownBugTexts(knownBug, context)],
+    ...ruleBlocks(failure, context),
+    ...factBlocks(failure, context),
   ];
-  const ways = wayLines(failure, paint, context);
   return [
-    '',
-    ...wrap(`✗ ${oneLine(sentence)}`, columns, '  ').map(paint.red),
     ...(condition === null ? [] : wrap(`  ${oneLine(condition)}`, columns, '  ').map(paint.bold)),
     ...table(rows, columns, paint),
     ...storyLines(failure, layout, context),
-    ...(ways.length === 0 ? [] : ['', ...ways]),
+    ...paragraph(wayLines(failure, layout, context)),
   ];
 }
 
-/** @returns The steps, the explanation and the values of the servers, each after an empty line. */
-export function storyLines(
-  { steps = [], explanation = null, values = [] }: Partial<FailureRecord>,
-  { columns, paint }: Layout,
+const paragraph = (lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : ['', ...lines]);
+
+/** @returns The violated rule, unless it is the headline. */
+export function ruleBlocks(
+  { sentence, inquiry, alsoViolated = [] }: FailureRecord,
+  context: Context,
+): readonly Block[] {
+  if (inquiry === undefined || inquiry.damage === null) return [];
+  return [
+    [context.text(recordMessage('record.rule')), [oneLine(sentence), ...alsoTexts(alsoViolated, context)]],
+  ];
+}
+
+export const factBlocks = (failure: FailureRecord, context: Context): readonly Block[] => [
+  [context.text(recordMessage('record.harm')), harmlessTexts(failure, context).map(oneLine)],
+  [context.text(recordMessage('record.mistake')), mistakeTexts(failure, context).map(oneLine)],
+  ...(failure.facts ?? []),
+  [context.text(recordMessage('record.needs')), needTexts(failure, context).map(oneLine)],
+];
+
+/** @returns The story, the causes and the values of the servers, each after an empty line. */
+function storyLines(
+  { inquiry, steps = [], explanation = null, values = [] }: FailureRecord,
+  { columns, paint, isDetailed = false }: Layout,
   context: Context,
 ): readonly string[] {
-  const parts = [
-    steps.map((line) => `  ${oneLine(line)}`),
-    explanation === null
-      ? []
-      : 'causes' in explanation
-        ? explanation.causes.flatMap(({ atUs, text }) =>
-            sentenceLines(atUs, oneLine(text), columns, paint, String),
-          )
-        : explanationLines(explanation, columns, context, paint),
-    table([[context.text(recordMessage('record.servers')), values.map(oneLine)]], columns, paint),
-  ];
-  return parts.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+  const causes = explanation === null ? [] : causesOf(explanation, inquiry, context, isDetailed);
+  // An invariant has read them.
+  const shown = isDetailed || (inquiry?.damage ?? null) === null ? values : [];
+  return [
+    (inquiry?.story ?? steps).map((line) => `  ${oneLine(line)}`),
+    causeLines(causes, columns, paint, context),
+    table([[context.text(recordMessage('record.servers')), shown.map(oneLine)]], columns, paint),
+  ].flatMap(paragraph);
 }
 
 /** @returns All that follows the line of a failure in a file, but the command that repeats it. */
 export function plainDetails(failure: FailureRecord, context: Context): readonly string[] {
   const others = { ...failure, commands: { ...failure.commands, repeat: null }, link: null };
-  const ways = wayLines(others, PLAIN.paint, context);
-  const lines = [...storyLines(failure, PLAIN, context), ...(ways.length === 0 ? [] : ['', ...ways])];
+  const ways = wayLines(others, PLAIN, context);
+  const facts =
+    failure.inquiry === undefined ? [] : table(factBlocks(failure, context), PLAIN.columns, PLAIN.paint);
+  const lines = [...facts, ...storyLines(failure, PLAIN, context), ...paragraph(ways)];
   return lines.length === 0 || ways.length > 0 ? lines : [...lines, ''];
 }
 
 /** @returns The commands, files and links that show more. */
-function wayLines(failure: FailureRecord, paint: Paint, context: Context): readonly string[] {
-  const { commands = {}, output = null, link = null } = failure;
-  const tooLong = link === null ? null : recordMessage('record.linkTooLong', { characters: link.length });
-  const all = [
-    ...WAYS.map((way) => [way, commands[way] ?? null] as const),
-    ['output', output],
-    ['link', linkOf(failure) ?? (tooLong && context.text(tooLong))],
-  ] as const;
+function wayLines(failure: FailureRecord, layout: Layout, context: Context): readonly string[] {
+  const { commands = {}, output = null } = failure;
+  const isSaid = (typed: string): boolean =>
+    harmlessTexts(failure, context).some((text) => text.includes(unbroken(typed)));
+  const all = [...WAYS.map((way) => [way, commands[way] ?? null] as const), ['output', output] as const];
+  const link = linkText(failure, layout, context);
   return commandLines(
-    all.flatMap(([way, typed]) =>
-      typed === null ? [] : [[context.text(recordMessage(`record.${way}`)), oneLine(typed)] as const],
-    ),
-    paint,
+    [
+      ...all.flatMap(([way, typed]) =>
+        typed === null || isSaid(typed)
+          ? []
+          : [[context.text(recordMessage(`record.${way}`)), oneLine(typed)] as const],
+      ),
+      ...(link === null ? [] : [[context.text(recordMessage('record.link')), link] as const]),
+    ],
+    layout.paint,
   );
+}
+
+/**
+ * A link to the local page takes a fifth of a screen, and works only while `zablab view` runs, which prints it anyway. So it is
+ * only behind a few words, for terminals that can open those. The error of a test may be all that is left of a run, so it has all of it.
+ */
+function linkText(
+  failure: FailureRecord,
+  { columns, paint, isDetailed }: Layout,
+  context: Context,
+): string | null {
+  const { link = null, commands } = failure;
+  if (link === null) return null;
+  const characters = link.length;
+  if (linkOf(failure) === null) return context.text(recordMessage('record.linkTooLong', { characters }));
+  const isWhole =
+    isDetailed === true || characters <= columns || !link.startsWith(LOCAL_PAGE) || !commands?.view;
+  if (isWhole) return oneLine(link);
+  const words = context.text(recordMessage('record.linkByView', { characters }));
+  return paint.isColorSupported ? `\u001b]8;;${oneLine(link)}\u001b\\${words}\u001b]8;;\u001b\\` : words;
 }
 
 /** Commands are never wrapped, so that they can be copied. */
@@ -149,31 +230,3 @@ export function missedLines(
     }),
   ];
 }
-
-/** Prints a causal chain from a fault to a violated property, then what the property says. */
-function explanationLines(
-  { lines, sentence, values, atUs, loop }: Explanation,
-  columns: number,
-  context: Context,
-  paint: Paint,
-): readonly string[] {
-  const { language } = context;
-  const shown = values === null ? '' : aside(say(values, language), context);
-  const claim = withoutStop(say(sentence, language)) + shown;
-  const broken = context.text({ id: 'fuzz.brokenAt', params: { sentence: claim } });
-  return [
-    ...lines.flatMap((line) => outputLines(line, columns, context, paint)),
-    ...(loop === null
-      ? []
-      : sentenceLines(loop.untilUs, loopText(loop, context), columns, paint, paint.yellow)),
-    ...sentenceLines(atUs, broken, columns, paint, paint.red),
-  ];
-}
-
-const loopText = ({ fromUs, times }: NonNullable<Explanation['loop']>, context: Context): string =>
-  context.text(runMessage('explained.loop', { from: unbroken(moment(fromUs)), times }));
-
-const withoutStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
-
-const aside = (text: string, context: Context): string =>
-  context.text({ id: 'text.aside', params: { text } });

@@ -1,9 +1,14 @@
 /** Texts of the reports. */
 import { count, grouped } from '../../../scenarios/index.ts';
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 
 const runs = (amount: number): string => `${grouped(amount)} ${amount === 1 ? 'run' : 'runs'}`;
+
+/** @param harm - Null: any. */
+const harmWords = (harm: HarmName | null): string =>
+  harm?.replace('-', ' ') ?? 'split brain, lost write, different data or outage';
 
 export const english = {
   'record.subject.story': () => 'story',
@@ -34,6 +39,21 @@ export const english = {
   'record.identity': (p: { seed: string; digest: string; events: number }) =>
     `seed ${p.seed}, digest ${p.digest}, ${grouped(p.events)} events`,
   'record.place': () => 'place',
+  'record.rule': () => 'rule',
+  'record.violatedAt': (p: { property: string; at: string; isExpected: boolean }) =>
+    `${p.property}: violated at ${p.at}${p.isExpected ? ', as this story expects' : ''}`,
+  'record.alsoViolated': (p: { names: string }) => `also violated: ${p.names}`,
+  'record.harm': () => 'harm',
+  'record.harmless': (p: { sought: HarmName | null; command: string | null }) =>
+    `${p.sought === null ? 'none' : `no ${harmWords(p.sought)}`} seen before the story ends${p.command === null ? '' : `; to look for one: ${p.command}`}`,
+  'record.notReached': (p: { continuations: number; sought: HarmName | null }) =>
+    `${p.continuations === 1 ? 'the one continuation of this run reached no' : `none of ${grouped(p.continuations)} continuations of this run reached any`} ${harmWords(p.sought)}`,
+  'record.mistake': () => 'mistake',
+  'record.sparesHarm': () => 'With its fix the rule holds, but the harm remains.',
+  'record.needs': () => 'needs',
+  'record.shrink': () => 'shrink',
+  'record.linkByView': (p: { characters: number }) =>
+    `the command above prints it (${grouped(p.characters)} characters), and serves the page`,
   'record.servers': () => 'servers',
   'record.repeat': () => 'repeat',
   'record.shortest': () => 'shortest',

@@ -23,7 +23,7 @@ export function reportUnfinished(
   ending: Ending,
   context: Context,
 ): void {
-  const { io, language, reported } = context;
+  const { io, reported } = context;
   const typed = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : argv.length);
   const report = { command, checked: [recordOf(argv, ending, context)] };
   const mayCreate = ending.how === 'thrown' && !isAboutOutput(ending.error);
@@ -36,7 +36,7 @@ export function reportUnfinished(
   if (ending.how === 'interrupted') return;
   if (!reported.has('github')) unlessRefused(() => writeForGitHub(report, context));
   if (typed.includes('--json') && !reported.has('json'))
-    printJson(jsonFields(report.checked, language), context);
+    printJson(jsonFields(report.checked, context), context);
 }
 
 function recordOf(argv: readonly string[], ending: Ending, context: Context): Checked {

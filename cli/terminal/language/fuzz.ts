@@ -115,7 +115,6 @@ export const fuzzInEnglish = {
   'fuzz.shrunkTo': (p: { before: number; after: number; events: number; isDone: boolean }) =>
     `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (time ran out)'}`,
   'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' }) => notShrunk[p.why],
-  'fuzz.bug': () => 'cause',
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,
   'fuzz.program': () => 'clients',

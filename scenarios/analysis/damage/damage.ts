@@ -44,23 +44,32 @@ export function damageOf(scenario: ResolvedScenario, failure: Failure, begin?: (
     [numberAt('zxid'), numberAt('found'), numberAt('acked'), numberAt('lastProcessedZxid')].find(
       (one) => one !== null && one > 0,
     ) ?? null;
-  const label = zxid === null ? '' : labelOf(rows, zxid);
+  const record = zxid === null ? undefined : recordOf(rows, zxid);
+  const label = record === undefined ? '' : logEntryOf(record).label;
   const focus: Focus = {
     kind: isAbout(property, 'trees') ? 'trees' : 'logs',
     servers: breach.length === 0 ? ids : [...new Set([server, other])],
     marked: zxid === null ? null : { zxid, label, isRemoved: isAbout(property, 'removal') },
   };
-  const facts: Omit<Facts, 'list'> = {
+  const entryIn = (language: Language): string => {
+    if (zxid === null) return '';
+    const words = wordsIn(language);
+    const type = record?.txn.type === 'service' ? record.txn.body.type : record?.txn.type;
+    const what = label === '' && (type === 'createSession' || type === 'closeSession') ? words[type] : label;
+    return what === '' ? zxidAsPair(zxid) : `${zxidAsPair(zxid)} (${what})`;
+  };
+  const factsIn = (language: Language): Facts => ({
     value: (key) => String(values[key]),
     server,
     other,
     leader: leader ?? other,
-    entry: zxid === null ? '' : `${zxidAsPair(zxid)}${label === '' ? '' : ` (${label})`}`,
+    entry: entryIn(language),
     lagging: laggingIn(run, ids),
-  };
+    list: (servers) => list(servers, language),
+  });
   return {
     harm: claimNamed(property)?.harm ?? 'stuck',
-    headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, facts),
+    headline: isOfInvariant(failure) ? headlineOfInvariant(failure) : sentenceOf(failure, factsIn),
     focus,
     evidence: isOfInvariant(failure)
       ? evidenceOfValues(run, serverValuesOf(scenario, failure, run))
@@ -80,9 +89,12 @@ function headlineOfInvariant({ property, message, atUs }: Failure): Damage['head
 }
 
 /** A user's own property, or an assertion of the model, has only its own message. */
-function sentenceOf({ property, message }: Failure, facts: Omit<Facts, 'list'>): Damage['headline'] {
+function sentenceOf(
+  { property, message }: Failure,
+  factsIn: (language: Language) => Facts,
+): Damage['headline'] {
   const said = (language: Language, damage: DamageSentence = message ?? property): string =>
-    typeof damage === 'string' ? damage : damage({ ...facts, list: (servers) => list(servers, language) });
+    typeof damage === 'string' ? damage : damage(factsIn(language));
   return {
     en: said('en', claimNamed(property)?.damage),
     'zh-CN': said('zh-CN', translatedProperty(property)?.damage),
@@ -108,10 +120,9 @@ function laggingIn({ world }: ZabRun, ids: readonly ProcessId[]): readonly Proce
     .map(({ id }) => id);
 }
 
-function labelOf(rows: readonly TraceRow[], zxid: Zxid): string {
+function recordOf(rows: readonly TraceRow[], zxid: Zxid): LogRecord | undefined {
   const records = rows.flatMap(({ kind, data }) =>
     kind === 'proposed' ? (data as { readonly record: LogRecord }).record : [],
   );
-  const record = records.findLast((one) => one.zxid === zxid);
-  return record === undefined ? '' : logEntryOf(record).label;
+  return records.findLast((one) => one.zxid === zxid);
 }

@@ -2,6 +2,8 @@
 import type { Language } from '../../text/language.ts';
 import { readingName, readingValue } from '../../text/readings.ts';
 import { type BugBehind, damageInEnglish } from './damageWords.ts';
+import type { Line } from '../../run/narration/line.ts';
+import type { BugLines } from '../explain/bugLines.ts';
 import type { Evidence, EvidenceCell } from './evidence.ts';
 import { damageInChinese } from './zh-CN/damageWords.ts';
 
@@ -18,6 +20,20 @@ export const wordsIn = (language: Language): typeof damageInEnglish =>
   language === 'en' ? damageInEnglish : damageInChinese;
 
 export const bugText = (bug: BugBehind, language: Language): string => wordsIn(language).bug(bug);
+
+/** @returns What to add to a line of the causes: that the bug acts there, and what happens with its fix. Empty for the others. */
+export function bugNote(
+  bug: BugLines | null,
+  { row }: Line,
+  language: Language,
+  tell: (line: Line) => string,
+): string {
+  const words = wordsIn(language);
+  return [
+    ...(row === bug?.acts.row ? [words.bugActs] : []),
+    ...(row === bug?.withFix?.beside.row ? [words.withFix(tell(bug.withFix.line))] : []),
+  ].join(language === 'en' ? ' ' : '');
+}
 
 export function evidenceView<Node>(
   { kind, servers, rows }: Evidence,

@@ -1,5 +1,6 @@
 /** The words of the view of damage: English. */
 import { list } from '../../text/format.ts';
+import type { NeededSetting } from './neededSettings.ts';
 
 /** The bug behind a violation. */
 export interface BugBehind {
@@ -28,7 +29,15 @@ export const damageInEnglish = {
   },
   standings: { applied: '', logged: 'in the log only', removed: 'removed', missing: 'missing', read: '' },
   noChange: 'not a write',
+  createSession: 'the opening of a session',
+  closeSession: 'the end of a session',
   marked: 'marked',
+  story: (needs: readonly string[]) =>
+    `The story${needs.length === 0 ? '' : `, which needs ${list(needs, 'en')}`}`,
+  bugActs: 'Here the bug acts.',
+  withFix: (text: string) => `With the fix: ${text}`,
+  usual: ({ name, value, usual, isTiming }: NeededSetting) =>
+    `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,
   empty: 'All logs are empty.',
   bug: ({ names, release, fix }: BugBehind): string =>
     `${list(names, 'en')}, ${fix === 'switchedOn' ? `switched on in ZooKeeper ${release}` : `in ZooKeeper ${release}; ${fix === 'open' ? 'open in every release' : `fixed in ${fix.release}`}`}`,

@@ -1,8 +1,8 @@
 /** The bug behind a violation, and the settings with which the same story runs without it. */
 import { bugRecords } from '../../../model/index.ts';
-import { knownBugBehind } from '../../run/knownBug.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { BugBehind } from './damageView.ts';
+import type { Mistake } from './mistake.ts';
 
 export interface Fix {
   readonly bug: BugBehind;
@@ -10,26 +10,26 @@ export interface Fix {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** @returns Null if no bug is switched on, and no known fix helps. */
-export function fixOf(scenario: ResolvedScenario, property: string): Fix | null {
-  const { variants, release, servers } = scenario.run.ensemble;
-  const names = variants.flatMap((name) => {
-    const ids = bugRecords.find((bug) => bug.name === name)?.jiraIds ?? [];
-    return ids.length === 0 ? [name] : ids;
-  });
-  const switchedOn: Fix | null =
-    variants.length === 0 ? null : { bug: { names, release, fix: 'switchedOn' }, settings: { variants: '' } };
-  if (variants.some((name) => name.startsWith('ZOOKEEPER-'))) return switchedOn;
-  const known = knownBugBehind(scenario, property);
-  if (known === null) return switchedOn;
+export function fixOf({ run }: ResolvedScenario, mistake: Mistake | null): Fix | null {
+  if (mistake === null) return null;
+  const { variants, release, servers } = run.ensemble;
+  const { known, switchedOn } = mistake;
+  const off = known === null ? switchedOn : known.fixedIn === null ? known.names : [];
+  const left = { variants: variants.filter((name) => !off.includes(name)).join() };
+  if (known === null) {
+    const names = switchedOn.flatMap((name) => {
+      const ids = bugRecords.find((bug) => bug.name === name)?.jiraIds ?? [];
+      return ids.length === 0 ? [name] : ids;
+    });
+    return { bug: { names, release, fix: 'switchedOn' }, settings: left };
+  }
   const own = servers.find((server) => server.release !== undefined)?.release ?? release;
-  const { fixedIn } = known;
+  const { names, fixedIn } = known;
   if (fixedIn !== null)
-    return {
-      bug: { names: known.names, release: own, fix: { release: fixedIn } },
-      settings: { release: fixedIn },
-    };
-  return (
-    switchedOn ?? { bug: { names: known.names, release: own, fix: 'open' }, settings: { bugs: 'fixed' } }
-  );
+    return { bug: { names, release: own, fix: { release: fixedIn } }, settings: { release: fixedIn } };
+  const settings = {
+    ...(variants.some((name) => off.includes(name)) && left),
+    ...(run.ensemble.bugs === 'as-released' && { bugs: 'fixed' }),
+  };
+  return { bug: { names, release: own, fix: 'open' }, settings };
 }

@@ -2,6 +2,9 @@
  * From the problems of a run to a remedy: a setting or an action. Each answer comes from runs of the same story with one change, and no
  * remedy loses what the run kept (`harm.ts`).
  */
+import { claimNamed } from '../../../model/properties/all.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { mistakeBehind } from '../damage/mistake.ts';
 import { asScenario, type PlainStory } from '../../story/authored/plainStory.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import type { Message } from '../../text/message.ts';
@@ -42,6 +45,8 @@ const EVENTS_MAX = 1_000_000;
 export interface DiagnoseOptions {
   /** Takes the first setting that helps, and tries no other release; by default the one that helps most. */
   readonly isQuick?: boolean;
+  /** Whether a bug is behind a violation of the run; by default, fixes are tried to find that out. */
+  readonly hasBug?: boolean;
   /** Whether a problem needs a remedy; by default each does. */
   readonly matters?: (problem: Problem, run: Measured) => boolean;
 }
@@ -57,8 +62,13 @@ export function diagnose(
   const before = measure(story, budget);
   if (before === null) return null;
   const problems = problemsOf(before).filter((problem) => options.matters?.(problem, before) ?? true);
-  const found = remedyOf(story, before, problems, budget, options);
+  const { hasBug = problems.length > 0 && isOfBug(story, before) } = options;
+  const found = remedyOf(story, before, problems, budget, { ...options, hasBug });
   return { before, problems, ...found, hasProblem: problems.length > 0, isComplete: budget.events > 0 };
+}
+
+function isOfBug(story: Scenario, { violations: [first] }: Measured): boolean {
+  return first !== undefined && mistakeBehind(resolveScenario(story).run, first.property) !== null;
 }
 
 function remedyOf(
@@ -81,7 +91,7 @@ function remedyOf(
   return { remedy: null, declined: null };
 }
 
-function search(trials: Trials, { isQuick = false }: DiagnoseOptions): Remedy | null {
+function search(trials: Trials, { isQuick = false, hasBug = false }: DiagnoseOptions): Remedy | null {
   const { problem, before } = trials;
   const bySetting = () => settingRemedy(trials, isQuick ? 'first' : 'best');
   const byAction = () => actionRemedy(trials);
@@ -100,7 +110,10 @@ function search(trials: Trials, { isQuick = false }: DiagnoseOptions): Remedy | 
         : [bySetting, byServers, byRelease, byAction];
   // No setting makes a server look a name up again.
   const isMoved = trials.story.steps.some((step) => 'newAddress' in step);
-  for (const way of isMoved ? [byRelease, ...ways.filter((other) => other !== byRelease)] : ways) {
+  const usual = isMoved ? [byRelease, ...ways.filter((other) => other !== byRelease)] : ways;
+  // Another setting moves a bug to another moment. What helps is its fix, or an action that frees servers which it has left stuck.
+  const isStuck = before.violations.every(({ property }) => claimNamed(property)?.mood === 'eventually');
+  for (const way of hasBug ? [byRelease, ...(isStuck ? [byAction] : [])] : usual) {
     const found = way();
     if (found !== null) return { ...found, problem, price: priceOf(trials, found) };
     if (trials.wasStoppedByExpectation && before.events > LOOP_EVENTS) break;

@@ -6,6 +6,7 @@ import { properties } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { type Failure, isOwn, LEADERLESS } from '../../run/failure.ts';
 import { staysLeaderless } from '../../run/account/leaderless.ts';
+import type { HarmName, HarmSeen } from '../../run/harm/harm.ts';
 import { accountInChinese } from '../../text/zh-CN/account.ts';
 import { propertySentence } from '../../text/property.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
@@ -15,11 +16,13 @@ import { narrateAll } from '../../run/narration/narrate.ts';
 import { isOutside, type TraceRow } from '../../../sim/index.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { pastOf, wayBack } from './causes.ts';
-import { selectRows } from './selectRows.ts';
-import { traceToBreach, type PathToBreach } from './traceToBreach.ts';
-import { lastTurn, type Loop } from './loop.ts';
+import type { BugEvent } from './bugEvent.ts';
+import { type BugLines, bugLinesOf } from './bugLines.ts';
+import { type Selection, selectRows } from './selectRows.ts';
+import { traceOn, traceToBreach, type PathToBreach } from './traceToBreach.ts';
+import { lastTurn, type Loop, type Turn } from './loop.ts';
 import { type ServerValues, serverValuesOf } from './serverValues.ts';
-import { stateOrigins, syncOnWays } from './stateOrigins.ts';
+import { aboutMembers, memberOrigins, stateOrigins, syncOnWays } from './stateOrigins.ts';
 import { missingEventRows } from './missingEvent.ts';
 import { isAboutAnswers, rowsAbout } from './subject.ts';
 
@@ -38,6 +41,8 @@ export interface Explanation {
   readonly values: TellingMessage | null;
   /** What the servers have at the breach: for an invariant, what it has read. */
   readonly servers: ServerValues;
+  /** Where a bug acts, if that was looked for and found. Its lines are among `lines`. */
+  readonly bug?: BugLines;
 }
 
 /** A longer chain is hard to read. */
@@ -51,14 +56,81 @@ const LINES_WITH_LOOP_MAX = 30;
  * @param failure - The failure that `playStory` returned for `scenario`.
  * @param begin - Creates the run if it is not the story's own: the replay of a capsule.
  */
-export function explainFailure(
+export const explainFailure = (
   scenario: ResolvedScenario,
   failure: Failure,
   begin?: () => ZabRun,
-): Explanation {
+): Explanation => explainUpTo(scenario, failure, { begin });
+
+export interface Reach {
+  readonly begin?: (() => ZabRun) | undefined;
+  /** The chain continues up to these. */
+  readonly harms?: readonly HarmSeen[];
+  readonly bugEvent?: BugEvent | null;
+  /** A turn of a loop gets no more lines than any other chain. */
+  readonly isBrief?: boolean;
+}
+
+export function explainUpTo(scenario: ResolvedScenario, failure: Failure, reach: Reach): Explanation {
+  const { begin, harms = [], bugEvent = null, isBrief = false } = reach;
   const retraced = traceToBreach(scenario, failure, begin);
-  const { rows, values } = retraced;
+  const atBreach = {
+    property: failure.property,
+    sentence: sentenceOf(scenario, failure, retraced.run),
+    atUs: failure.atUs,
+    values: valuesText(retraced.values),
+    servers: serverValuesOf(scenario, failure, retraced.run),
+  };
+  const rows = harms.length === 0 ? retraced.rows : traceOn(retraced.run, harms);
   const lines = linesByRow(scenario, rows);
+  const bug = bugEvent && bugLinesOf(scenario, rows, lines.values(), bugEvent);
+  const toBreach = chainTo(scenario, failure, retraced, lines);
+  const chains = [
+    // The write that a client has lost says more than the first transaction that is missing.
+    harms.some(({ name }) => name === 'lost-write') ? { ...toBreach, about: [] } : toBreach,
+    ...harms.map((harm) => chainToHarm(scenario, harm, rows, lines)),
+  ];
+  const turn = chains.findLast((chain) => chain.turn !== null)?.turn ?? null;
+  const all = (key: 'ends' | 'origins' | 'about'): readonly number[] =>
+    chains.flatMap((chain) => chain[key]).map((row) => aboutMembers(rows, lines, row));
+  const marked = bug === null ? [] : [bug.acts, ...(bug.withFix === null ? [] : [bug.withFix.beside])];
+  const choice = {
+    rows,
+    lines: new Map([...lines, ...marked.map((line) => [line.row, line] as const)]),
+    ways: [
+      ...chains.flatMap(({ ways }) => ways),
+      ...(bug && turn === null ? [wayBack(rows, bug.acts.row)] : []),
+    ],
+    turn: turn?.rows ?? [],
+    ends: all('ends'),
+    marked: marked.map(({ row }) => row),
+    origins: all('origins'),
+    about: all('about'),
+    isAboutClients: chains.some(({ isAboutClients }) => isAboutClients),
+  };
+  return {
+    lines: selectRows(choice, turn === null || isBrief ? LINES_MAX : LINES_WITH_LOOP_MAX),
+    loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
+    ...atBreach,
+    ...(bug !== null && { bug }),
+  };
+}
+
+type Chain = Pick<Selection, 'ways' | 'ends' | 'origins' | 'about' | 'isAboutClients'> & {
+  readonly turn: Turn | null;
+};
+
+type Retraced = Omit<PathToBreach, 'run'>;
+
+/** @param told - It may have lines of later rows. */
+function chainTo(
+  scenario: ResolvedScenario,
+  failure: Failure,
+  retraced: Retraced,
+  told: ReadonlyMap<number, Line>,
+): Chain {
+  const { rows, values } = retraced;
+  const lines = new Map([...told].filter(([row]) => row < rows.length));
   const ends = endsOf(retraced, failure, lines);
   const { property } = failure;
   const { about, removals, syncs } = rowsAbout({ property, values }, rows, pastOf(rows, ends));
@@ -69,28 +141,48 @@ export function explainFailure(
   // In a loop, each server that takes part decides the same again and again.
   const decisions =
     turn === null ? [...ends.slice(-1), ...syncOnWays(rows, [...ways.flat(), ...syncs])] : turn.rows;
-  const choice = {
-    rows,
-    lines,
+  return {
     ways: turn === null ? ways : [],
-    turn: turn?.rows ?? [],
+    turn,
     ends: last.length > 0 ? last.filter((row) => row < (turn?.rows[0] ?? rows.length)) : ends,
-    origins: stateOrigins(rows, decisions),
+    origins: [...stateOrigins(rows, decisions), ...(turn === null ? memberOrigins(lines, ends) : [])],
     about: [...about, ...removals, ...syncs, ...rowsAboutPaths(failure, lines)],
     isAboutClients:
       isAboutAnswers(property) ||
       (isOwn(failure) && 'zxid' in values) ||
       ends.some((end) => isOfClient(scenario, rows[end])),
   };
-  return {
-    lines: selectRows(choice, turn === null ? LINES_MAX : LINES_WITH_LOOP_MAX),
-    loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
-    property: failure.property,
-    sentence: sentenceOf(scenario, failure, retraced.run),
-    atUs: failure.atUs,
-    values: valuesText(values),
-    servers: serverValuesOf(scenario, failure, retraced.run),
-  };
+}
+
+/** A harm is explained as the violation of the property that is closest to it. */
+const CLOSEST: Readonly<Record<HarmName, string>> = {
+  'split-brain': 'leadership uniqueness',
+  'lost-write': 'nothing answered is lost',
+  'different-data': 'equal trees',
+  outage: 'a leader is established',
+};
+
+function chainToHarm(
+  scenario: ResolvedScenario,
+  harm: HarmSeen,
+  all: readonly TraceRow[],
+  lines: ReadonlyMap<number, Line>,
+): Chain {
+  const { name, event, atUs } = harm;
+  const rows = all.slice(0, all.findLastIndex((row) => row.event <= event) + 1);
+  const values =
+    harm.name === 'lost-write'
+      ? { zxid: harm.write.zxid, server: harm.leader.server }
+      : harm.name === 'split-brain'
+        ? { zxid: harm.zxid }
+        : {};
+  const breach = harm.rows.filter((row) => row >= 0 && row < rows.length);
+  return chainTo(
+    scenario,
+    { property: CLOSEST[name], event, atUs, message: null },
+    { rows, breach, values },
+    lines,
+  );
 }
 
 function sentenceOf(
@@ -131,7 +223,7 @@ function linesByRow(scenario: ResolvedScenario, rows: readonly TraceRow[]): Read
 
 /** The rows to explain: those of the breach, or else the last row that has a sentence. */
 function endsOf(
-  { rows, breach }: PathToBreach,
+  { rows, breach }: Retraced,
   { event, property }: Failure,
   lines: ReadonlyMap<number, Line>,
 ): readonly number[] {

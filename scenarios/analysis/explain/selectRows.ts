@@ -11,6 +11,8 @@ export interface Selection {
   readonly ways: readonly (readonly number[])[];
   /** Rows of the breach. */
   readonly ends: readonly number[];
+  /** Rows at which a bug acts. They are never dropped. */
+  readonly marked: readonly number[];
   /** Rows of one turn of a loop. */
   readonly turn: readonly number[];
   /** Rows that produced the state which the fatal decision read. */
@@ -22,7 +24,7 @@ export interface Selection {
 }
 
 /** Which lines are dropped first if there are too many: those with the highest number. */
-const RANK = { end: 0, fault: 1, origin: 1, about: 2, key: 3, routine: 4, packet: 5 } as const;
+const RANK = { marked: -1, end: 0, fault: 1, origin: 1, about: 2, key: 3, routine: 4, packet: 5 } as const;
 
 /** Steps of every election and recovery: dropped when there are too many lines. */
 const ROUTINE: ReadonlySet<string> = new Set([
@@ -58,6 +60,7 @@ export function selectRows(choice: Selection, most: number): readonly Line[] {
   for (const row of choice.origins) add(row, RANK.origin);
   for (const row of choice.about) add(row, RANK.about);
   for (const row of choice.ends) add(row, RANK.end);
+  for (const row of choice.marked) add(row, RANK.marked);
   for (const { line } of ranked.values()) addReason(choice, line, add);
   const all = withoutEchoes([...ranked.values()].sort((a, b) => a.line.row - b.line.row));
   const withoutPackets = all.filter(({ rank }) => rank !== RANK.packet);
@@ -133,14 +136,16 @@ const isRoutine = (line: Line): boolean =>
  */
 function withoutEchoes(ranked: readonly Ranked[]): readonly Ranked[] {
   const seen = new Set<string>();
-  const different = ranked.filter(({ line }) => {
+  const different = ranked.filter(({ line, rank }) => {
     const key = `${line.node} ${line.atUs} ${line.id}`;
-    const isNew = !seen.has(key) || line.node === 0;
+    const isNew = !seen.has(key) || line.node === 0 || rank === RANK.marked;
     seen.add(key);
     return isNew;
   });
   const last = new Map(different.map((one) => [saidBy(one), one]));
-  return different.filter((one) => one.line.node === 0 || last.get(saidBy(one)) === one);
+  return different.filter(
+    (one) => one.line.node === 0 || one.rank === RANK.marked || last.get(saidBy(one)) === one,
+  );
 }
 
 /** Process and words: messages with equal parameters have the same words in every language. */

@@ -4,6 +4,7 @@
  */
 import type { ZabObservation } from '../../../model/index.ts';
 import type { TraceRow } from '../../../sim/index.ts';
+import type { Line } from '../../run/narration/line.ts';
 
 /**
  * @param decisions - Rows in which a server acted on its own history.
@@ -22,6 +23,45 @@ export function stateOrigins(rows: readonly TraceRow[], decisions: readonly numb
         .at(-1)?.i ?? -1;
     return [rewrite, restart > rewrite ? restart : -1].filter((row) => row >= 0);
   });
+}
+
+const isOfMembers = ({ id, weight }: Line): boolean =>
+  weight === 'key' && id.startsWith('line.configuration');
+
+/** @returns For each decision the row from which its server has its list of members, if that has ever changed. */
+export function memberOrigins(
+  lines: ReadonlyMap<number, Line>,
+  decisions: readonly number[],
+): readonly number[] {
+  const changes = [...lines.values()].filter(
+    (line) =>
+      isOfMembers(line) &&
+      (line.id === 'line.configurationLoaded' || line.id === 'line.configurationActivated'),
+  );
+  return decisions.flatMap(
+    (decision) =>
+      changes.findLast(({ row, node }) => row < decision && node === lines.get(decision)?.node)?.row ?? [],
+  );
+}
+
+/** @returns In place of a row about the file or the znode of a configuration, the nearest one of its server that lists the members. */
+export function aboutMembers(
+  rows: readonly TraceRow[],
+  lines: ReadonlyMap<number, Line>,
+  row: number,
+): number {
+  const own = rows[row];
+  if (own === undefined || !isOfConfiguration(own)) return row;
+  const [nearest] = [...lines.values()]
+    .filter((line) => line.node === own.node && isOfMembers(line))
+    .toSorted((a, b) => Math.abs(a.atUs - own.t) - Math.abs(b.atUs - own.t));
+  return nearest?.row ?? row;
+}
+
+function isOfConfiguration({ kind, data }: TraceRow): boolean {
+  if (kind !== 'proposed') return kind === 'configurationWritten';
+  const { txn } = (data as Extract<ZabObservation, { readonly kind: typeof kind }>).record;
+  return txn.type === 'service' && txn.body.type === 'reconfig';
 }
 
 /** @returns The row of the last synchronisation on the paths: there a leader read its own history, to decide that of another server. */

@@ -34,6 +34,15 @@ export function traceToBreach(
   return { rows, breach, values: failure.finding?.values ?? finding?.values ?? {}, run };
 }
 
+/** Continues a run of `traceToBreach` up to the last of these moments. @returns All its rows. */
+export function traceOn(
+  run: ZabRun,
+  moments: readonly Pick<Failure, 'event' | 'atUs'>[],
+): readonly TraceRow[] {
+  for (const { event, atUs } of moments) while (run.world.eventCount < event && run.step(atUs));
+  return [...(run.world.trace?.rows() ?? [])];
+}
+
 /**
  * @returns Whether the property broke. False if an assertion of the model failed, or if this is another run.
  */

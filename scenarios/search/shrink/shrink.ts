@@ -2,13 +2,13 @@
  * Shrinks a story that breaks a property: fewer servers, fewer steps, smaller numbers, and the same property
  * still breaks. Each candidate is run; nothing is inferred.
  */
-import { properties as builtIn, type ZabProcess } from '../../../model/index.ts';
+import type { ZabProcess } from '../../../model/index.ts';
 import { AssertionError, type Property } from '../../../sim/index.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { beginRun } from '../../run/run.ts';
 import { playStory } from '../../run/play.ts';
-import type { RunParts } from '../../run/runWith.ts';
+import { checkingOnly } from '../../run/checkingOnly.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { type ObservedRun, observeRun } from './observedRun.ts';
 import { simplifyConfiguration } from './configuration.ts';
@@ -21,7 +21,6 @@ import { type Attempt, type Progress, Search, type Trying } from './search.ts';
 import { simplerFaults } from './simplerFaults.ts';
 import { simplifyMoments } from './simplerMoments.ts';
 import type { HarmName } from '../../run/harm/harm.ts';
-import { harmMonitors } from '../../run/harm/monitors.ts';
 
 export interface ShrinkOptions {
   /** Maximum number of runs; 5,000 by default. */
@@ -35,6 +34,8 @@ export interface ShrinkOptions {
   readonly kept?: number;
   /** The story must also keep these harms, and ends after the last of them. */
   readonly harms?: readonly HarmName[];
+  /** A subject continues from the violation until it reaches this harm. */
+  readonly find?: HarmName | 'any';
 }
 
 export interface Shrunk {
@@ -48,6 +49,10 @@ export interface Shrunk {
   readonly eventsAfter: number;
   /** Whether all candidates were tried. Shrinking the result again would change nothing. */
   readonly isDone: boolean;
+  /** The harms that the story was shrunk for. */
+  readonly harms?: readonly HarmName[];
+  /** How many continuations of the run were tried for a harm. */
+  readonly continuations?: number;
 }
 
 const ATTEMPTS_MAX = 5_000;
@@ -60,7 +65,7 @@ const ATTEMPTS_MAX = 5_000;
  */
 export function shrinkStory(story: Scenario, property: string, options: ShrinkOptions = {}): Shrunk | null {
   const { harms = [] } = options;
-  const parts = partsOf(property, options.properties ?? []);
+  const parts = checkingOnly(property, options.properties);
   // With harms, the run continues after the violation.
   const observe = (best: Scenario): ObservedRun =>
     observeRun(best, harms.length === 0 ? property : '', micros(best.until ?? '0s'), parts);
@@ -76,13 +81,6 @@ export function shrinkStory(story: Scenario, property: string, options: ShrinkOp
   return shrunk === null ? null : { ...shrunk, story: ending(shrunk.story, property) };
 }
 
-/** Candidates run without a digest and with this property alone, which saves a third of the time. An assertion may be in any property. */
-function partsOf(property: string, own: readonly Property<ZabProcess>[]): RunParts {
-  const wanted = [...builtIn, ...harmMonitors, ...own].filter(({ name }) => name === property);
-  if (wanted.length === 0) return { properties: own };
-  return { properties: wanted, isUnchecked: true, skipsOutages: true, isIncomparable: true };
-}
-
 /** The shrinker itself. It yields each candidate, and the caller runs it: as a story, or with a program. */
 export function* shrinking(
   story: Scenario,
@@ -96,7 +94,7 @@ export function* shrinking(
     harms = [],
   }: ShrinkOptions,
 ): Trying<Shrunk | null> {
-  const search = yield* Search.begin(beginning(story), property, {
+  const search = yield* Search.begin(withoutClaims(story), property, {
     attemptsMax,
     isOver,
     onProgress,
@@ -117,8 +115,8 @@ export function* shrinking(
   };
 }
 
-/** The story without its texts, and each step with its own time. */
-function beginning(story: Scenario): Scenario {
+/** The story without its texts and expectations, and each step with its own time. */
+export function withoutClaims(story: Scenario): Scenario {
   const none = {
     title: undefined,
     asks: undefined,

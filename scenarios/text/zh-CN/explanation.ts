@@ -77,4 +77,5 @@ export const explanationInChinese: Translation<typeof explanationInEnglish> = {
     Object.entries(p.values)
       .map(([key, value]) => labelled(labels[key] ?? key, valueText(key, value)))
       .join('，'),
+  'explained.silent': (p) => `服务器 ${p.server} ${p.isIdle ? '照旧继续' : '的一个线程执行下一步'}`,
 };

@@ -12,9 +12,10 @@ interface MomentButtonProps {
   readonly lab: Lab;
   readonly line: Line;
   readonly isCurrent?: boolean;
+  readonly note?: string | undefined;
 }
 
-export function MomentButton({ lab, line, isCurrent = false }: MomentButtonProps): JSX.Element {
+export function MomentButton({ lab, line, isCurrent = false, note = '' }: MomentButtonProps): JSX.Element {
   const { kind, label } = momentOf(line);
   return (
     <button
@@ -26,7 +27,10 @@ export function MomentButton({ lab, line, isCurrent = false }: MomentButtonProps
       <i class={`tick ${kind}`} aria-hidden="true">
         {label}
       </i>
-      <span class="sentence">{momentText(line, lab.speech.value)}</span>
+      <span class="sentence">
+        {momentText(line, lab.speech.value)}
+        {note === '' ? null : <b> ◀ {note}</b>}
+      </span>
     </button>
   );
 }
@@ -39,10 +43,11 @@ interface MomentListProps {
   readonly i: number;
   /** What it is a list of, for those who hear it. */
   readonly label: string;
+  readonly noteOf?: (line: Line) => string;
 }
 
 /** Of thousands only those around the cursor are there. */
-export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Element {
+export function MomentList({ lab, lines, i, label, noteOf }: MomentListProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const current = lines.findLastIndex(({ row }) => row <= i);
   const { first, end } = shownMoments(lines.length, current);
@@ -65,7 +70,7 @@ export function MomentList({ lab, lines, i, label }: MomentListProps): JSX.Eleme
       )}
       {lines.slice(first, end).map((line, index) => (
         <li key={`${line.row} ${line.id}`}>
-          <MomentButton lab={lab} line={line} isCurrent={first + index === current} />
+          <MomentButton lab={lab} line={line} isCurrent={first + index === current} note={noteOf?.(line)} />
         </li>
       ))}
       {behind === undefined ? null : (

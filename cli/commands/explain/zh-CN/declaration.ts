@@ -1,11 +1,11 @@
 import type { Help } from '../../arguments/declaration.ts';
-import { json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import { findOrProperty, json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
 import type { explainCommand } from '../declaration.ts';
 
 export const explainHelp: Help<typeof explainCommand> = {
   title: '从故障到性质被破坏的最短因果链',
   argument: { usage: '<胶囊或故事>' },
-  options: { ...storyOptions, strict, json },
+  options: { ...storyOptions, find: findOrProperty, strict, json },
   examples: {
     'zablab explain ack-outlives-log': '自带的、会破坏性质的故事',
     'zablab explain failure.zsim': '由 “fuzz” 写出的胶囊',

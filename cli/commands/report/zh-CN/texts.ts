@@ -25,6 +25,7 @@ export const chinese: Translation<typeof english> = {
   'report.nothing': () => '没有性质被破坏。',
   'report.needsPage': () => '在本机运行 “zablab view” 时，这些链接才能打开。',
   'report.failure': (p) => `${p.name}：${p.isOfProgram ? '失败' : '被破坏'}，${p.times}`,
+  'report.fact': (p) => `${p.what}：${p.text}`,
   'report.runs': (p) => `共 ${grouped(p.runs)} 次运行；首次为运行 ${p.first}`,
   'report.saturation': () => '随运行次数增加而见到的不同情形',
   'report.unseen': (p) =>

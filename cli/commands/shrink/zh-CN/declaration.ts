@@ -1,11 +1,17 @@
 import type { Help } from '../../arguments/declaration.ts';
-import { json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
+import { findOrProperty, json, storyOptions, strict } from '../../arguments/zh-CN/sharedOptions.ts';
 import type { shrinkCommand } from '../declaration.ts';
 
 export const shrinkHelp: Help<typeof shrinkCommand> = {
   title: '把会破坏性质的故事缩到最短，而仍被破坏',
   argument: { usage: '<胶囊或故事>' },
-  options: { ...storyOptions, out: '胶囊（.zsim）或故事（.yaml、.json）', strict, json },
+  options: {
+    ...storyOptions,
+    find: findOrProperty,
+    out: '胶囊（.zsim）或故事（.yaml、.json）',
+    strict,
+    json,
+  },
   examples: {
     'zablab shrink failure.zsim': '写出 failure.short.zsim',
     'zablab shrink my-story.yaml --out short.yaml': '写成可以编辑的故事',

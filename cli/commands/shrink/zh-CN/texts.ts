@@ -7,7 +7,7 @@ export const chinese: Translation<typeof english> = {
   'wrong.onlyByPlaces': (p) =>
     `${p.path}：其中的故事本身已不再破坏性质，加上记录的决定也不会，只有各故障落在记录的位置时才会：没有可缩短的故事（“zablab explain” 仍可解释）`,
   'shrink.done': (p) =>
-    `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次。`,
+    `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次`,
   'shrink.interrupted': () => '被中断：这是目前最短的结果。',
   'shrink.written': () => '写入',
 };

@@ -1,5 +1,10 @@
 import { grouped, type Translation } from '../../../../scenarios/index.ts';
+import { harmsInChinese } from '../../../../scenarios/analysis/damage/zh-CN/harmWords.ts';
+import type { HarmName } from '../../../../scenarios/run/harm/harm.ts';
 import type { english } from '../texts.ts';
+
+const harmWords = (harm: HarmName | null): string =>
+  harm === null ? '脑裂、写入丢失、数据不一致或服务中断' : harmsInChinese.names[harm];
 
 export const chinese: Translation<typeof english> = {
   'record.subject.story': () => '故事',
@@ -27,6 +32,19 @@ export const chinese: Translation<typeof english> = {
   'record.notRecovered': (p) => `${grouped(p.runs)} 次运行没有恢复`,
   'record.identity': (p) => `种子 ${p.seed}，摘要 ${p.digest}，${grouped(p.events)} 个事件`,
   'record.place': () => '位置',
+  'record.rule': () => '规则',
+  'record.violatedAt': (p) => `${p.property}：在 ${p.at} 被破坏${p.isExpected ? '，正如本故事所预期' : ''}`,
+  'record.alsoViolated': (p) => `同时被破坏：${p.names}`,
+  'record.harm': () => '危害',
+  'record.harmless': (p) =>
+    `到故事结束为止，没有见到${p.sought === null ? '危害' : harmWords(p.sought)}${p.command === null ? '' : `；继续寻找：${p.command}`}`,
+  'record.notReached': (p) =>
+    `这次运行的 ${grouped(p.continuations)} 种后续中，都没有出现${harmWords(p.sought)}`,
+  'record.mistake': () => '缺陷',
+  'record.sparesHarm': () => '修复它之后规则成立，但危害仍在。',
+  'record.needs': () => '需要',
+  'record.shrink': () => '缩短',
+  'record.linkByView': (p) => `上面的命令会给出链接（${grouped(p.characters)} 个字符），并提供页面`,
   'record.servers': () => '服务器',
   'record.repeat': () => '再现',
   'record.shortest': () => '最短',

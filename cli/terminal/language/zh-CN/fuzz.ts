@@ -73,7 +73,6 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
   'fuzz.shrunkTo': (p) =>
     `从 ${p.before} 步到 ${p.after} 步，${grouped(p.events)} 个事件${p.isDone ? '' : '；时间所限，到此为止'}`,
   'fuzz.notShrunk': (p) => notShrunk[p.why],
-  'fuzz.bug': () => '原因',
   'fuzz.noKnownBug': (p) => `未知：${p.release} 之后的修复都不能避免它`,
   'fuzz.brokenAt': (p) => `被破坏：${p.sentence}`,
   'fuzz.program': () => '客户端',

@@ -20,7 +20,14 @@ export const damageInChinese: typeof damageInEnglish = {
   },
   standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
   noChange: '不改数据',
+  createSession: '建立会话',
+  closeSession: '结束会话',
   marked: '已标出',
+  story: (needs) => `完整的故事${needs.length === 0 ? '' : `，需要 ${list(needs, 'zh-CN')}`}`,
+  bugActs: '缺陷在这里起作用。',
+  withFix: (text) => `若已修复：${text}`,
+  usual: ({ name, value, usual, isTiming }) =>
+    `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,
   empty: '所有日志都是空的。',
   bug: ({ names, release, fix }) =>
     `${list(names, 'zh-CN')}，${fix === 'switchedOn' ? `在 ZooKeeper ${release} 中手动开启` : `出现在 ZooKeeper ${release}；${fix === 'open' ? '所有版本均未修复' : `已在 ${fix.release} 中修复`}`}`,

@@ -1,0 +1,66 @@
+/** The record of the failure of one story or capsule, for the commands that open it. */
+import { type Asked, inquire, isBuiltIn } from '../../scenarios/analysis/damage/inquiry.ts';
+import { type Failure, moment } from '../../scenarios/index.ts';
+import { failureEntry } from '../../scenarios/run/account/accountOf.ts';
+import type { BrokenRun } from '../files/brokenRun.ts';
+import type { Context } from '../terminal/context.ts';
+import { shellWords } from '../terminal/oneLine.ts';
+import { unbroken } from '../terminal/width.ts';
+import { fullName } from './propertyText.ts';
+import { inquiryPart } from './report/inquiry.ts';
+import type { FailureRecord } from './report/record.ts';
+import { recordMessage } from './report/texts.ts';
+
+interface Opened extends Asked {
+  /** The file or the story with its options, as typed. */
+  readonly words: readonly string[];
+  /** The commands that the report offers. */
+  readonly ways: readonly ('replay' | 'shrink' | 'explain' | 'view')[];
+  /** The word for `--find`, if the commands would not choose this failure by themselves. */
+  readonly find?: string | undefined;
+  /** Of a story that has just been shrunk. */
+  readonly shrunk?: { readonly continuations?: number };
+}
+
+export function brokenRecord(
+  { story, resolved, failure, begin }: Pick<BrokenRun, 'story' | 'resolved' | 'failure' | 'begin'>,
+  { words, ways, find, shrunk, ...asked }: Opened,
+  context: Context,
+): FailureRecord & ReturnType<typeof inquiryPart> {
+  const { kind, name } = failureEntry(failure);
+  const inquiry = inquire(resolved, failure, { begin, ...asked });
+  const told = {
+    story,
+    failure,
+    isWhole: shrunk !== undefined,
+    continuations: shrunk?.continuations,
+    sought: asked.harm,
+  };
+  const commands = ways
+    // Only the code of the user can tell whether a shorter story still fails.
+    .filter((way) => way !== 'shrink' || isBuiltIn(failure))
+    .map((way) => {
+      const takesFind = find !== undefined && (way === 'shrink' || way === 'explain');
+      return [way, shellWords(['zablab', way, ...words, ...(takesFind ? ['--find', find] : [])])] as const;
+    });
+  return {
+    kind,
+    name,
+    sentence: ruleSentence(failure, 'unexpected', context),
+    atUs: failure.atUs,
+    ...inquiryPart(inquiry, told, context),
+    commands: Object.fromEntries(commands),
+  };
+}
+
+export function ruleSentence(failure: Failure, how: 'expected' | 'unexpected', context: Context): string {
+  const { property, atUs, message } = failure;
+  const params = {
+    property: fullName(property, context),
+    at: unbroken(moment(atUs)),
+    isExpected: how === 'expected',
+  };
+  const text = isBuiltIn(failure) ? null : message;
+  const aside = text === null ? '' : context.text({ id: 'text.aside', params: { text } });
+  return context.text(recordMessage('record.violatedAt', params)) + aside;
+}

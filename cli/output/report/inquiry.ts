@@ -1,0 +1,126 @@
+/** What an inquiry adds to the record of a failure, and its sentences. It is plain data in each language, so a file of results can keep it. */
+import { wordsIn } from '../../../scenarios/analysis/damage/damageView.ts';
+import { type Inquiry, isBuiltIn } from '../../../scenarios/analysis/damage/inquiry.ts';
+import { serverLines } from '../../../scenarios/analysis/explain/serverValues.ts';
+import { type Failure, type LocalText, say, type Scenario } from '../../../scenarios/index.ts';
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
+import { storyToPaste } from '../../../scenarios/search/shrink/storyToPaste.ts';
+import { inEachLanguage } from '../../../scenarios/text/translated.ts';
+import type { Context } from '../../terminal/context.ts';
+import { tell } from '../../terminal/language/message.ts';
+import { unbroken } from '../../terminal/width.ts';
+import { knownBugTexts } from '../releaseText.ts';
+import { causesOf } from './causes.ts';
+import type { FailureRecord } from './record.ts';
+import { recordMessage } from './texts.ts';
+
+interface Told {
+  readonly story: Scenario;
+  readonly failure: Failure;
+  /** By default a story is left out unless it is short. */
+  readonly isWhole?: boolean;
+  /** How many of its first steps are the user's. */
+  readonly kept?: number;
+  readonly continuations?: number | undefined;
+  readonly sought?: HarmName | undefined;
+}
+
+/** With more, the report does not fit on a screen. */
+const STORY_LINES_MAX = 28;
+
+export function inquiryPart(
+  { harms, damage, mistake, knownBug, needs, explanation }: Inquiry,
+  { story, failure, isWhole = false, kept = 0, continuations, sought }: Told,
+  { language }: Pick<Context, 'language'>,
+): Pick<Inquiry, 'explanation' | 'knownBug'> & Required<Pick<FailureRecord, 'inquiry' | 'values'>> {
+  // The requests of a program are no story to read.
+  const linesMax = isWhole && story.recorded === undefined ? Number.POSITIVE_INFINITY : STORY_LINES_MAX;
+  const isPasted =
+    (isWhole || harms !== null) &&
+    (story.recorded === undefined || isBuiltIn(failure)) &&
+    story.steps.length + (story.recorded?.length ?? 0) <= linesMax;
+  const lines = isPasted ? storyToPaste(story, failure, kept) : null;
+  const { values } = explanation;
+  // Some sentences have no value but the server.
+  const withValues = (each: keyof LocalText): string =>
+    values === null || /\d\D+\d/.test(damage.headline.en)
+      ? damage.headline[each]
+      : withAside(each, damage.headline[each], say(values, each));
+  return {
+    inquiry: {
+      harms,
+      damage: isBuiltIn(failure) ? inEachLanguage(withValues) : null,
+      mistake,
+      needs,
+      story: lines !== null && lines.length <= linesMax ? lines : null,
+      ...(continuations !== undefined && { continuations }),
+      ...(sought !== undefined && { sought }),
+    },
+    explanation,
+    values: serverLines(explanation.servers, language),
+    knownBug,
+  };
+}
+
+const withAside = (language: keyof LocalText, sentence: string, text: string): string =>
+  sentence + tell({ id: 'text.aside', params: { text } }, language);
+
+type Failed = Pick<FailureRecord, 'sentence' | 'inquiry' | 'knownBug' | 'commands'>;
+
+/** @returns The first lines of a report: the harms; without one, the damage. A claim of the user is its own harm. */
+export function headlinesOf(
+  { sentence, inquiry }: Failed,
+  { language }: Pick<Context, 'language'>,
+): readonly string[] {
+  const harms = (inquiry?.harms ?? []).map(({ text }) => text[language]);
+  const damage = inquiry?.damage ?? null;
+  if (damage === null) return [sentence, ...harms];
+  return harms.length > 0 ? harms : [damage[language]];
+}
+
+/** @returns Whether the harm that was asked for, or any, is missing, and how hard it was looked for. */
+export function harmlessTexts({ inquiry, commands }: Failed, context: Context): readonly string[] {
+  if (inquiry === undefined || inquiry.damage === null || inquiry.harms === null) return [];
+  const { harms, continuations = 0, sought = null } = inquiry;
+  if (harms.some(({ name }) => sought === null || name === sought)) return [];
+  const command = commands?.shrink ?? null;
+  return [
+    context.text(
+      continuations > 0
+        ? recordMessage('record.notReached', { continuations, sought })
+        : recordMessage('record.harmless', { sought, command: command && unbroken(command) }),
+    ),
+  ];
+}
+
+export function mistakeTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
+  const { known = knownBug, switchedOn = [], sparesHarm = false } = inquiry?.mistake ?? {};
+  return [
+    ...knownBugTexts(known, context, switchedOn),
+    ...(sparesHarm ? [context.text(recordMessage('record.sparesHarm'))] : []),
+  ];
+}
+
+export const needTexts = ({ inquiry }: Failed, { language }: Context): readonly string[] =>
+  (inquiry?.needs ?? []).map(wordsIn(language).usual);
+
+/** @returns The field `report` of JSON documents. */
+export function reportEntry(failure: Failed & Pick<FailureRecord, 'explanation'>, context: Context) {
+  const { inquiry, explanation = null } = failure;
+  if (inquiry === undefined) return null;
+  const { language } = context;
+  const { harms, damage, mistake, needs, story, continuations = null } = inquiry;
+  const causes = explanation === null ? [] : causesOf(explanation, inquiry, context);
+  return {
+    harms: harms?.map(({ name, atUs, text }) => ({ name, atMs: atUs / 1_000, text: text[language] })) ?? null,
+    continuations,
+    damage: damage?.[language] ?? null,
+    mistake: mistake && {
+      names: mistake.known?.names ?? mistake.switchedOn,
+      text: mistakeTexts(failure, context).join('\n'),
+    },
+    story: story && `${story.join('\n')}\n`,
+    needs,
+    causes: causes.map(({ atUs, text, role }) => ({ atMs: atUs / 1_000, role, text })),
+  };
+}

@@ -1,0 +1,95 @@
+/**
+ * The event in which a bug acts. The run is repeated with a fix that takes effect from some event on. If a fix from event N on prevents the
+ * failure, and one from N + 1 on does not, then the bug has made the difference in event N. The first difference between the runs with and
+ * without the bug would not do: most bugs act many times without harm (docs/decisions/0046-the-report-of-a-failure.md).
+ */
+import { zab } from '../../../model/index.ts';
+import { configurationOf } from '../../../model/configuration/configuration.ts';
+import { AssertionError, Trace, type TraceRow } from '../../../sim/index.ts';
+import { leaderlessIn } from '../../run/account/leaderless.ts';
+import { type Failure, failureOf, LEADERLESS } from '../../run/failure.ts';
+import { checkingOnly } from '../../run/checkingOnly.ts';
+import { beginRun } from '../../run/run.ts';
+import type { ZabRun } from '../../run/runWith.ts';
+import type { RunDescription } from '../../story/resolve/resolved.ts';
+
+export interface BugEvent {
+  readonly event: number;
+  /** The run in which the fix takes effect in that event, until shortly after it. */
+  readonly fixedRows: readonly TraceRow[];
+}
+
+/** What a server does instead may take a few more events. */
+const EVENTS_AFTER = 300;
+/** A run with a late fix may take this many times the events up to the failure, and this many more. */
+const EVENTS_TIMES = 3;
+const EVENTS_MORE = 20_000;
+
+/**
+ * @param run - It fails, and ends some time after that.
+ * @param fixed - The same with the fix.
+ * @returns Null if the fix does not help, even from the first event on.
+ */
+export function bugEventOf(run: RunDescription, fixed: RunDescription, failure: Failure): BugEvent | null {
+  const fix = { isOn: false };
+  const parts = { ...checkingOnly(failure.property), protocol: () => switchable(run, fixed, fix) };
+  const stepTo = (running: ZabRun, event: number, isOn: boolean): ZabRun => {
+    fix.isOn = isOn;
+    while (running.world.eventCount < event && running.step(run.untilUs));
+    return running;
+  };
+  const isPreventedAfter = (before: ZabRun): boolean => {
+    fix.isOn = true;
+    return staysFree(before.fork(), run, failure);
+  };
+  let early = beginRun({ run }, parts);
+  if (!isPreventedAfter(early)) return null;
+  let [last, late] = [0, failure.event];
+  while (late - last > 1) {
+    const middle = (last + late) >> 1;
+    const next = stepTo(early.fork(), middle, false);
+    if (isPreventedAfter(next)) [early, last] = [next, middle];
+    else late = middle;
+  }
+  const [shown, trace] = [beginRun({ run }, parts), new Trace()];
+  shown.world.trace = trace;
+  stepTo(stepTo(shown, last, false), late + EVENTS_AFTER, true);
+  return { event: late, fixedRows: [...trace.rows()] };
+}
+
+/** The protocol of a run, whose servers get the rules of the other one while the fix is on. */
+function switchable(
+  { ensemble }: RunDescription,
+  { ensemble: fixed }: RunDescription,
+  fix: { readonly isOn: boolean },
+): ReturnType<typeof zab> {
+  const [before, after] = [zab(ensemble), zab(fixed)];
+  const { variants, rules } = configurationOf(fixed);
+  return {
+    ...before,
+    handle(self, input, out) {
+      if (!fix.isOn) return before.handle(self, input, out);
+      if (self.kind === 'server' && (self.config.variants !== variants || self.config.rules !== rules)) {
+        self.config = { ...self.config, variants, rules };
+        self.release = { ...self.release, ...rules };
+      }
+      return after.handle(self, input, out);
+    },
+  };
+}
+
+function staysFree(running: ZabRun, run: RunDescription, { property, event }: Failure): boolean {
+  const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
+  try {
+    for (let breaches = -1; running.step(run.untilUs); breaches = running.breachCount) {
+      if (running.world.eventCount > eventsMax) return false;
+      if (running.breachCount > breaches && failureOf(running, property) !== null) return false;
+    }
+    running.advance(run.untilUs);
+    return (property === LEADERLESS ? leaderlessIn(run, running) : failureOf(running, property)) === null;
+  } catch (error) {
+    // The fix has come in the middle of something that it does in another way.
+    if (error instanceof AssertionError) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,89 @@
+/** The report of a failure: the harm, the mistake, the story, the causes and the commands. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { folderWith, zablab } from './terminal.ts';
+
+const columns = 100;
+const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+/** 3 cannot write its log, and is elected although it lacks the answered write. The steps are out of order. */
+const LOST = `zablab: 2
+ensemble: { servers: 3, variants: [vote-ignores-zxid, no-rollover] }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+steps:
+  - { at: 1s, write: { through: 1, path: /job, value: seven } }
+  - { at: 0s, start: all }
+  - { after: stateChanged, failDisk: 3, operations: [append] }
+until: 2s
+`;
+
+const { path: directory, remove } = folderWith({ 'lost.yaml': LOST });
+afterAll(remove);
+
+it('the parts come in order on one screen, and the story fails again in the same way when it is pasted', async () => {
+  const { code, out } = await zablab(['run', 'lost.yaml'], { directory, columns });
+  const report = out.slice(out.indexOf('\n✗ ') + 1);
+  expect(code).toBe(1);
+  expect(unwrapped(report)).toMatch(
+    new RegExp(
+      [
+        '^✗ Lost write: /job = seven was answered at 1.016 s, and is gone: leader 3 of epoch 2 has no /job',
+        'rule truncation durability: violated at 1.428 s',
+        'mistake ',
+        'zablab: 2',
+        'start: all.*failDisk: 3.*write:',
+        '▶ 3 sends 2 a TRUNC .* Here the bug acts. With the fix: 3 rejects 2',
+        'explain zablab explain lost.yaml',
+      ].join('.*'),
+    ),
+  );
+  expect(report.split('\n').length).toBeLessThanOrEqual(45);
+  // No setting is a remedy for a bug.
+  expect(out).not.toMatch(/^remedy/m);
+  writeFileSync(join(directory, 'pasted.yaml'), /^ {2}zablab:.*?\n\n/ms.exec(report)?.[0] ?? '');
+  const again = await zablab(['run', 'pasted.yaml', '--json'], { directory });
+  expect([again.code, JSON.parse(again.out).checked[0].failures[0].report]).toMatchObject([
+    1,
+    {
+      harms: [{ name: 'lost-write', atMs: expect.closeTo(1_431, 0) }],
+      mistake: { names: ['vote-ignores-zxid'] },
+    },
+  ]);
+});
+
+it('the mark is where the bug does its harm, not where it first acts', async () => {
+  // Each of its synchronisations stores the epoch too early; only the one of epoch 3 is followed by a power failure.
+  const { report } = JSON.parse((await zablab(['explain', 'zookeeper-4643', '--json'])).out);
+  expect(report.causes.filter(({ role }: { role: string }) => role === 'bug')).toMatchObject([
+    { text: '3 ← 1: NEWLEADER 3.0' },
+  ]);
+});
+
+it('a setting is pointed out if the story does not fail with its default', async () => {
+  const { out } = await zablab(['explain', 'child-lost-in-replay', '--set', 'cnxTimeout=4000'], { columns });
+  expect(out).toMatch(/^needs +snapCount = 8 \(default: 100000\)\n\n/m);
+});
+
+it('without a harm, the damage comes first, and the report says how to look for one', async () => {
+  const { code, out } = await zablab(['run', 'ack-before-sync'], { columns });
+  expect(code).toBe(0);
+  expect(unwrapped(out)).toMatch(
+    /✗ Server 1 .* 1\.1 \(the opening of a session\).* to look for one: zablab shrink ack-before-sync/,
+  );
+  expect(out.match(/as this story expects|is violated/g)).toHaveLength(1);
+});
+
+it('explain --find chooses a property, and names the command that looks for a harm which the story lacks', async () => {
+  const explained = (find: string) => zablab(['explain', 'lost.yaml', '--find', find], { directory });
+  expect((await explained('leader completeness')).out).toMatch(
+    /^rule +leader completeness: violated at 1\.431 s/m,
+  );
+  expect(await explained('outage')).toMatchObject({
+    code: 2,
+    err: 'zablab: lost.yaml: this story has no outage; to look for one: zablab shrink lost.yaml --find outage\n',
+  });
+  expect((await explained('lost-writes')).err).toContain('did you mean "lost-write"?');
+  expect((await explained('equal trees')).err).toContain('"equal trees" is not violated in this run');
+});

@@ -1,3 +1,4 @@
+export { hasBug } from './bugs/affected.ts';
 export { type Bug, bugNamed, bugNames, bugRecords } from './bugs/lookup.ts';
 export {
   type BugMode,

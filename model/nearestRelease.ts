@@ -47,6 +47,10 @@ export function releaseNamed(name: string): Release | null {
   return isRelease(wanted) ? wanted : (nearestRelease(wanted)?.release ?? null);
 }
 
+/** @returns The release that a story names, modelled or not: 3.5.10 for `~3.5.10`. For a line, the one that the model runs. */
+export const releaseAsked = (name: NamedRelease = DEFAULT_RELEASE): string =>
+  /^~(\d+\.\d+\.\d+)$/.exec(name)?.[1] ?? releaseMeant(name);
+
 /** @param name - Of a release that is known, or has a near one: stories are checked before. */
 export const releaseMeant = (name: NamedRelease = DEFAULT_RELEASE): Release =>
   releaseNamed(name) ?? DEFAULT_RELEASE;

@@ -117,7 +117,7 @@ export interface ReleaseRules {
   readonly heedsLookingVoters: boolean;
   /** Whether the snapshot that a learner was sent is synced before NEWLEADER is acknowledged (ZOOKEEPER-2872; 3.5.10, 3.6.0). */
   readonly snapshotSynced: boolean;
-  /** Whether a learner that has acknowledged NEWLEADER waits for UPTODATE syncLimit ticks at most; before, initLimit (3.5.10, 3.6.0). */
+  /** Whether a learner that has acknowledged NEWLEADER waits for UPTODATE syncLimit ticks at most; before, initLimit (3.5.10, 3.6.3). */
   readonly syncLimitAtNewLeader: boolean;
   /** Whether a leader writes a snapshot as it begins to lead, and a standalone server as it starts (not from 3.4.6 to 3.4.14). */
   readonly snapshotAsItLeads: boolean;
@@ -125,13 +125,13 @@ export interface ReleaseRules {
   readonly startsWithSnapshot: boolean;
   /** Whether `snapshot.trust.empty` makes a start accept a log without a snapshot (ZOOKEEPER-3056; 3.5.6). */
   readonly knowsTrustEmpty: boolean;
-  /** Whether a learner that has started so writes a snapshot after its first DIFF (ZOOKEEPER-3781; 3.5.10, 3.6.4). */
+  /** Whether a learner that has started so writes a snapshot after its first DIFF (ZOOKEEPER-3781; 3.5.10, 3.6.4, 3.7.0). */
   readonly snapshotAfterTrustEmpty: boolean;
-  /** Whether a learner gives up on connecting to its leader when initLimit is over; before, only after five tries (3.5.0). */
+  /** Whether a learner gives up on connecting to its leader when initLimit is over; before, only after five tries (3.5.1). */
   readonly connectLimited: boolean;
   /** Whether a learner whose last zxid only begins an epoch is sent a TRUNC like any other; since 3.5.0 it is sent a DIFF. */
   readonly truncatesEpochOnly: boolean;
-  /** Whether observers count towards the quorums that fix and accept a new epoch (until ZOOKEEPER-2959; 3.4.12). */
+  /** Whether observers count towards the quorums that fix and accept a new epoch (until ZOOKEEPER-2959; 3.4.13, 3.5.4). */
   readonly observersJoinEpoch: boolean;
   /** Whether observers count towards the quorum that has the leader's history (until 3.4.6). */
   readonly observersAckHistory: boolean;

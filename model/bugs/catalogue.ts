@@ -1,11 +1,14 @@
-/** The records of bugs without their texts. Every run loads this module, so bundles have only its values (`tools/build/asData.ts`). */
+/** The records of bugs without their texts and histories. Every run loads this module, so bundles have only its values (`tools/build/asData.ts`). */
 import { type VariantName, variantRecords } from './all.ts';
 import { ofReleases } from './ofReleases.ts';
 import type { BugRecord, DescribedBug, VariantRecord } from './record.ts';
 
 function withoutTexts<Name extends string>(records: Readonly<Record<Name, DescribedBug>>) {
   const bare = Object.entries<Partial<VariantRecord>>(records).map(
-    ([name, { title: _title, sentence: _sentence, harmless: _harmless, ...rest }]) => [name, rest],
+    ([name, { title: _title, sentence: _sentence, harmless: _harmless, history: _history, ...rest }]) => [
+      name,
+      rest,
+    ],
   );
   return Object.fromEntries(bare) as Readonly<Record<Name, BugRecord<VariantName>>>;
 }

@@ -1,5 +1,6 @@
 /** A run of an old release can be repeated with one later fix alone, which shows whether that bug is the cause. */
 import { DEFAULT_RELEASE, type Release, releases, rulesOf } from '../release.ts';
+import { hasBug, originOf } from './affected.ts';
 import type { Fix, Rules } from './record.ts';
 import { bugRecords } from './lookup.ts';
 
@@ -12,31 +13,51 @@ const known: readonly NamedFix[] = bugRecords
   .flatMap(({ name, jiraIds, fix }) => (fix === undefined ? [] : [{ ...fix, name: jiraIds[0] ?? name }]))
   .toSorted((a, b) => a.order - b.order);
 
-const unnamed: readonly NamedFix[] = Object.keys(rulesOf(DEFAULT_RELEASE))
+const ofEachRule: readonly NamedFix[] = Object.keys(rulesOf(DEFAULT_RELEASE))
   .filter((rule): rule is keyof Rules => rule !== 'name')
-  .filter((rule) => !known.some(({ rules }) => rules.includes(rule)))
   .map((rule) => ({ name: rule, rules: [rule] }));
 
-const missingIn = (release: Release): readonly NamedFix[] =>
-  [...known, ...unnamed].filter(({ rules, from = [release], to = DEFAULT_RELEASE }) => {
+const unnamed = ofEachRule.filter(
+  ({ name }) => !known.some(({ rules }) => rules.some((rule) => rule === name)),
+);
+
+const missingIn = (release: Release, fixes: readonly NamedFix[]): readonly NamedFix[] =>
+  fixes.filter(({ rules, from = [release], to = DEFAULT_RELEASE }) => {
     const isLike = (other: Release): boolean =>
       rules.every((rule) => String(rulesOf(release)[rule]) === String(rulesOf(other)[rule]));
     return from.some(isLike) && !isLike(to);
   });
 
+const named = (names: readonly string[]): readonly NamedFix[] =>
+  [...known, ...ofEachRule].filter(({ name }) => names.includes(name));
+
 /** @returns The names of fixes that came after a release. */
-export const fixesAfter = (release: Release): readonly string[] => missingIn(release).map(({ name }) => name);
+export const fixesAfter = (release: Release): readonly string[] =>
+  missingIn(release, [...known, ...unnamed]).map(({ name }) => name);
+
+/**
+ * A later fix can also change a release that never had its bug. What it changes there is named by its rules.
+ *
+ * @param beside - The releases of the other servers.
+ * @returns The bugs and rules of a release that later ones fixed.
+ */
+export const suspectsIn = (release: Release, beside: readonly Release[] = []): readonly string[] =>
+  missingIn(release, [...known, ...unnamed]).flatMap(({ name, rules }) =>
+    [release, ...beside].every((one) => hasBug(name, one) === false)
+      ? missingIn(release, named(rules)).flatMap((rule) => (originOf(rule.name) === null ? [] : rule.name))
+      : name,
+  );
 
 /** @returns The rules that some fixes change in a release. */
 export const rulesOfFixes = (names: readonly string[], release: Release): Partial<Rules> =>
   Object.fromEntries(
-    missingIn(release)
-      .filter(({ name }) => names.includes(name))
-      .flatMap(({ rules, to = DEFAULT_RELEASE }) => rules.map((rule) => [rule, rulesOf(to)[rule]])),
+    missingIn(release, named(names)).flatMap(({ rules, to = DEFAULT_RELEASE }) =>
+      rules.map((rule) => [rule, rulesOf(to)[rule]]),
+    ),
   );
 
 /** @returns The first modelled release after this one that has all of these fixes; null: none, so a name is unknown. */
 export const fixedIn = (names: readonly string[], release: Release): Release | null =>
   releases
     .slice(releases.indexOf(release) + 1)
-    .find((later) => !fixesAfter(later).some((name) => names.includes(name))) ?? null;
+    .find((later) => missingIn(later, named(names)).length === 0) ?? null;

@@ -11,22 +11,26 @@ export const ofElection = {
   'ZOOKEEPER-1419': {
     title: 'votes can beat each other in a circle',
     sentence:
-      'The higher server id wins between two votes with the same zxid, whatever their epochs, so the order of votes has a cycle (3.4.0–3.4.3).',
+      'Of two votes with the same zxid the higher server id wins, whatever their epochs, so two votes can beat each other and the election never ends.',
+    history: { introduced: ['3.4.0'], fixed: ['3.4.4', '3.5.0'] },
   },
   'ZOOKEEPER-975': {
     title: 'decides once all have voted, even if votes differ',
     sentence:
-      'A server that has a vote from each voter decides for its own proposal, even if the votes differ (3.3).',
+      'A server that has a vote from each voter decides for its own proposal, even if the votes differ.',
+    history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-1514': {
     title: 'votes of an earlier round make a leader',
     sentence:
-      'A server that others name as leader does not compare the round, so votes of an earlier election make it lead (3.4.0–3.4.3).',
+      'A server that others name as leader does not compare the round, so votes of an earlier election make it lead.',
+    history: { seenIn: '3.4.0', fixed: ['3.4.4', '3.5.0'] },
   },
   'ZOOKEEPER-480': {
     title: 'an elected server waits for its own word',
     sentence:
-      'A server that a quorum already follows waits for a vote in which the leader says that it leads, although it is that leader (3.2.0).',
+      'A server that a quorum already follows waits for the leader to confirm that it leads, although it is that leader itself.',
+    history: { seenIn: '3.2.0', fixed: ['3.2.1', '3.3.0'] },
   },
   'half-is-a-quorum': {
     title: 'half of the voters count as a quorum',
@@ -68,39 +72,46 @@ export const ofElection = {
   'ZOOKEEPER-335': {
     title: 'accepted epochs are not remembered',
     sentence:
-      'A new epoch is one higher than that of the last transaction, and servers do not remember which epoch they accepted (until 3.3).',
+      'A leader derives its epoch from its last transaction, and servers do not remember which epoch they accepted, so two leaders can use the same epoch.',
+    history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
     ids: [1081, 1082],
   },
   'ZOOKEEPER-1343': {
     title: 'two leaders can propose the same epoch',
     sentence:
-      'A learner that has already accepted the epoch about to be proposed does not raise it (3.4.0–3.4.2).',
+      'A new leader can propose an epoch that one of its followers has already accepted from another leader.',
+    history: { introduced: ['3.4.0'], fixed: ['3.4.3', '3.5.0'] },
   },
   'ZOOKEEPER-1192': {
     title: 'leads although its epoch was not accepted',
-    sentence:
-      'A leader whose wait for a quorum to accept its epoch timed out carries on anyway (before 3.4.0).',
+    sentence: 'A new leader continues although its wait for a quorum to accept its epoch has timed out.',
+    history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-2959': {
     title: "observers count towards the epoch's quorum",
-    sentence: 'Observers count towards the quorums that choose and accept a new epoch (until 3.4.12).',
+    sentence:
+      'Observers count towards the quorums that choose and accept a new epoch, although they have no vote.',
+    history: { introduced: ['3.4.0'], fixed: ['3.4.13', '3.5.4', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 14, rules: ['observersJoinEpoch', 'observersAckHistory'] },
   },
   'ZOOKEEPER-1144': {
     title: "the leader's own ACK does not start it",
     sentence:
-      'A leader does not begin to serve if its own acknowledgement of NEWLEADER is the one that completes the quorum (before 3.4.0).',
+      'A leader does not begin to serve if its own acknowledgement of NEWLEADER is the one that completes the quorum.',
+    history: { seenIn: '3.3.0', fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-1270': {
     title: 'the epoch is chosen without the leader',
     sentence:
-      'A quorum of learners that connect early chooses the new epoch before the leader has added the one that it accepted (before 3.4.0).',
+      'Followers that connect early choose the new epoch without the leader, so it can be one that the leader has already accepted.',
+    history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-596': {
     title: 'a torn record counts as logged',
     sentence:
-      'A server whose log ends with a torn record votes and registers with the zxid of that record, which it cannot load (before 3.3.0).',
+      'A server whose log ends with a half-written record votes with the zxid of that record, although it cannot load it.',
+    history: { seenIn: '3.2.2', fixed: ['3.3.0'] },
     profile: 'disk',
   },
   'forget-accepted-epoch': {
@@ -119,7 +130,8 @@ export const ofElection = {
   'bump-zxid-before-quorum': {
     title: 'the zxid gets the new epoch too early',
     sentence:
-      'A leader puts the new epoch into its last zxid before a quorum has accepted it (ZOOKEEPER-790).',
+      'A leader puts the new epoch into its last zxid before a quorum has accepted it, so its next vote beats servers that have more transactions.',
+    history: { seenIn: '3.3.0', fixed: ['3.3.2', '3.4.0'] },
     ids: [790],
   },
   'vote-ignores-zxid': {

@@ -5,7 +5,7 @@ export const ofReconfiguration = {
   'restart-forgets-pending': {
     title: 'a second restart forgets a pending reconfiguration',
     sentence:
-      'A server deletes zoo.cfg.dynamic.next as it starts. After another restart it can lead the old members, although the new ones have taken over.',
+      'A server deletes the file of a pending reconfiguration (zoo.cfg.dynamic.next) as it starts, so after a second restart it can lead the old members beside the leader of the new ones.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -19,7 +19,7 @@ export const ofReconfiguration = {
   'activated-before-commit': {
     title: 'a learner activates a configuration that is not committed',
     sentence:
-      'A learner that joins a leader during a reconfiguration activates the pending configuration at UPTODATE.',
+      'A server that joins a leader during a reconfiguration activates the new configuration, although it is not yet committed.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -82,7 +82,7 @@ export const ofReconfiguration = {
   'observer-acks-without-log': {
     title: 'an observer that is being promoted acknowledges what it has not logged',
     sentence:
-      'A new leader counts the ACK of an observer that is a pending voter. The observer has not logged its DIFF, and drops it when it changes its role.',
+      'A new leader counts an observer that is being promoted among those that have its history, but the observer has not logged it, and drops it when it changes its role.',
     isOpen: true,
     profile: 'reconfig',
   },
@@ -90,34 +90,41 @@ export const ofReconfiguration = {
     title: 'a leader stays without the new quorum',
     sentence:
       'During a reconfiguration a leader checks only the old quorum, so it stays although it can commit nothing.',
+    history: { introduced: ['3.5.0'], fixed: ['3.5.0'] },
     profile: 'reconfig',
   },
   'ZOOKEEPER-1783': {
     title: 'the first configuration gets no version',
-    sentence: 'The first leader leaves its configuration at version 0, so a joiner keeps its own list.',
+    sentence:
+      'The first leader leaves its configuration at version 0, so a joining server keeps its own list of members.',
+    history: { introduced: ['3.5.0'], fixed: ['3.5.0'] },
     profile: 'reconfig',
   },
   'ZOOKEEPER-1807': {
     title: 'an election counts only the old quorum',
-    sentence: 'A server with a pending configuration ends its election with a quorum of the active one.',
+    sentence: 'During a reconfiguration a server ends its election with a quorum of the old members alone.',
+    history: { introduced: ['3.5.0'], fixed: ['3.5.0'] },
     profile: 'reconfig',
   },
   'ZOOKEEPER-2172': {
     title: 'a synchronising learner misses a reconfiguration',
     sentence:
-      'A learner takes COMMITANDACTIVATE before UPTODATE for a COMMIT, and keeps the old configuration.',
+      'A joining follower keeps the old configuration if a reconfiguration is committed while it synchronises.',
+    history: { introduced: ['3.5.0'], fixed: ['3.5.3', '3.6.0'] },
     profile: 'reconfig',
   },
   'ZOOKEEPER-2212': {
     title: 'a vote changes the configuration of a learner',
     sentence:
       'A server that already follows or observes activates the configuration of a vote, and keeps a role that it no longer has.',
+    history: { introduced: ['3.5.0'], fixed: ['3.5.1', '3.6.0'] },
     profile: 'reconfig',
   },
   'ZOOKEEPER-2819': {
     title: 'an edited list of servers is replaced by the old one',
     sentence:
       'With reconfiguration off, a server that restarts with an edited list still takes the configuration of its peers.',
+    history: { introduced: ['3.5.3'], fixed: ['3.5.4', '3.6.0'] },
     profile: 'reconfig',
   },
   'commit-with-old-quorum': {

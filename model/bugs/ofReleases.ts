@@ -1,82 +1,109 @@
 /** Bugs that are rules of old releases. Those without `release` are not searched for; their fixes only explain failures. */
 import type { DescribedBug } from './record.ts';
 
-export const ofReleases: Readonly<Record<string, DescribedBug>> = {
+export const ofReleases = {
   'ZOOKEEPER-1653': {
     sentence:
-      'A server refuses to start if its snapshot was written and its epoch was not. Only 3.4.6 to 3.4.14 have the marker that prevents this.',
+      "A follower that crashes after it has stored a new leader's snapshot, and before it has stored that leader's epoch, refuses to start.",
+    history: { introduced: ['3.4.0'], fixed: ['3.4.6'], unfixedFrom: '3.5.0' },
     release: '3.4.5',
   },
   'ZOOKEEPER-1732': {
-    sentence: 'A new server never joins, because the running servers send different votes.',
+    sentence:
+      'A starting server never joins the running leader if the running servers report different votes for that leader.',
+    history: { seenIn: '3.4.0', fixed: ['3.4.6', '3.5.0'] },
     release: '3.4.5',
     fix: { order: 15, rules: ['votesOfEpoch', 'votesHaveVersion', 'wholeVotesCompared'] },
     isScored: true,
   },
   'ZOOKEEPER-3104': {
-    sentence: 'Transactions are applied again after a SNAP.',
+    sentence:
+      'A leader does not make a follower wait for the transactions that run while its snapshot is being sent, so the follower stores an incomplete snapshot or applies them twice.',
+    history: { seenIn: '3.4.0', fixed: ['3.5.5', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 2, rules: ['newLeaderBeforeSnapshot'] },
     isScored: true,
   },
   'ZOOKEEPER-2418': {
-    sentence: 'A leader sends a DIFF across a gap in its log.',
+    sentence:
+      'A leader synchronises a follower from its log on disk and then from memory, without checking for a gap between the two, so the follower misses transactions.',
+    history: { introduced: ['3.5.0'], fixed: ['3.6.0'] },
     release: '3.5.9',
     fix: { order: 4, rules: ['diskSync'], from: ['3.5.9'] },
   },
   'ZOOKEEPER-4785': {
-    sentence: 'A learner stores the new epoch and acknowledges NEWLEADER before the history is on its disk.',
+    sentence:
+      "A follower does not wait for the thread that logs a new leader's history, so it can confirm that history before it is on disk, or send its acknowledgements in the wrong order.",
+    history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.8.5', '3.9.2'] },
     release: '3.8.0',
     fix: { order: 8, rules: ['newLeaderSteps'], from: ['3.8.0'], to: '3.8.5' },
   },
   'ZOOKEEPER-4925': {
     sentence:
-      'A DIFF is applied without entering the committed log. As a leader, that server truncates acknowledged transactions, or sends a DIFF without them.',
+      'A follower leaves the transactions that it catches up on out of its list of recent commits, so as leader it makes other servers skip or truncate them.',
+    history: { introduced: ['3.9.3'], fixed: ['3.9.4'] },
     release: '3.9.3',
     fix: { order: 11, rules: ['committedLogFilledInSync', 'gapsRefused', 'committedLogExtra'] },
   },
+  // In 3.4.11 as part of ZOOKEEPER-2774.
   'ZOOKEEPER-1366': {
-    sentence: 'A leader whose clock is set back waits that much longer for followers.',
+    sentence:
+      'A new leader measures its wait for followers by the wall clock, so it waits that much longer if the clock is set back.',
+    history: { seenIn: '3.4.0', fixed: ['3.4.11', '3.5.1', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 16, rules: ['waitsByWallClock'] },
   },
   'ZOOKEEPER-2872': {
-    sentence: 'A power failure within 30 s loses the snapshot that a learner has received.',
+    sentence:
+      "A follower confirms a leader's snapshot without syncing it to disk, so a power failure soon after loses it.",
+    history: { seenIn: '3.4.0', fixed: ['3.5.10', '3.6.0'] },
     release: '3.5.9',
     fix: { order: 6, rules: ['snapshotSynced'] },
   },
   'ZOOKEEPER-3756': {
-    sentence: 'A dial to a silent host holds up all votes.',
+    sentence:
+      'A server that connects to a host which does not answer holds up its votes to all other servers until that attempt times out.',
+    history: { seenIn: '3.2.0', fixed: ['3.5.8', '3.6.1', '3.7.0'] },
     release: '3.5.7',
     fix: { order: 20, rules: ['dialBlocks'] },
   },
   'ZOOKEEPER-3829': {
     sentence:
-      'With reconfiguration off, a server that was added by a rolling restart is elected, designates another leader for the old list, and commits nothing.',
+      'With reconfiguration off, a server that was added by a rolling restart still uses the old list of members when it is elected, and commits nothing.',
+    history: { introduced: ['3.5.3'], fixed: ['3.5.9', '3.6.2', '3.7.0'] },
     ids: [3814, 3830, 3842],
     release: '3.5.8',
     profile: 'reconfig',
     fix: { order: 22, rules: ['seesWhenDisabled'] },
   },
   'ZOOKEEPER-4846': {
-    sentence: 'The replay after a snapshot does not look for a znode that has lost its parent.',
+    sentence:
+      'A restarting server that replays a create on a snapshot does not notice that the znode exists already, if its parent does not list it.',
+    history: { seenIn: '3.3.0', fixed: ['3.8.5', '3.9.4'] },
     fix: { order: 12, rules: ['findsOrphans'] },
   },
   'ZOOKEEPER-1506': {
-    sentence: 'A server keeps dialling the former address of a host name.',
+    sentence:
+      'A server looks up the host names of the others only as it starts, so it keeps connecting to an address that has changed.',
+    history: { seenIn: '3.3.0', fixed: ['3.4.7', '3.5.1', '3.6.0'] },
     fix: { order: 17, rules: ['looksUpNames'] },
   },
   'ZOOKEEPER-2164': {
-    sentence: 'A server that calls itself 0.0.0.0 is dialled back at that address.',
+    sentence:
+      'A server that lists itself as 0.0.0.0 gives that address to the others, which then cannot connect back to it.',
+    history: { introduced: ['3.5.0'], fixed: ['3.5.8', '3.6.1', '3.7.0'] },
     fix: { order: 18, rules: ['skipsWildcards'] },
   },
   'ZOOKEEPER-1633': {
-    sentence: 'A server closes election connections from 3.5, whose first message it cannot read.',
+    sentence: 'A server closes election connections from servers of 3.5, whose first message it cannot read.',
+    history: { seenIn: '3.4.0', fixed: ['3.4.6', '3.5.0'] },
     fix: { order: 19, rules: ['handshake'], from: ['3.4.5'], to: '3.4.9' },
   },
+  // That issue added a feature, and shortened the wait with it.
   'ZOOKEEPER-3140': {
     sentence:
-      'A refused learner sleeps for a second. If initLimit × tickTime is no longer, no leader is ever established.',
+      'A follower whose leader does not listen yet waits a second before it tries again, so no leader is established if initLimit × tickTime is a second or less.',
+    history: { seenIn: '3.3.0', fixed: ['3.6.0'] },
     fix: { order: 21, rules: ['connectRetryMs', 'connectWithinSyncLimit'] },
   },
-};
+} as const satisfies Record<string, DescribedBug>;

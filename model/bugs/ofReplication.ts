@@ -6,18 +6,22 @@ export const ofReplication = {
   'ZOOKEEPER-2845': {
     title: 'memory and log differ after an election',
     sentence:
-      'A server that looks for a leader again keeps its memory as it is, even if its log has more (3.4.10, 3.4.11, 3.5.3).',
+      'A server that has lost its leader votes with the last transaction in its memory, even if its log has later ones.',
+    history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.4.12', '3.5.4', '3.6.0'] },
   },
   'ZOOKEEPER-3911': {
     title: 'NEWLEADER is acknowledged before the history is logged',
     sentence:
-      'A learner acknowledges NEWLEADER while the history is only in memory, and logs it after UPTODATE (3.5.3–3.5.9).',
+      "A follower tells a new leader that it has the leader's history before it has logged that history, so a crash can lose committed transactions.",
+    history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 7, rules: ['newLeaderSteps'], from: ['3.4.14', '3.5.9'] },
   },
   'ZOOKEEPER-4643': {
     title: 'the epoch is stored before its history',
-    sentence: 'At NEWLEADER, a learner stores the epoch before the history that belongs to it (until 3.8.4).',
+    sentence:
+      "A follower stores a new leader's epoch before that leader's history, so after a crash between the two it can win an election without committed transactions.",
+    history: { introduced: ['3.4.10', '3.5.3'], fixed: ['3.8.5', '3.9.2'] },
     ids: [4785],
     release: '3.8.0',
     fixedWith: 'ZOOKEEPER-4785',
@@ -25,18 +29,22 @@ export const ofReplication = {
   'ZOOKEEPER-4646': {
     title: 'NEWLEADER is acknowledged while the history is being logged',
     sentence:
-      'A learner acknowledges NEWLEADER while the history is still on its way to the log (until 3.8.4).',
+      "A follower tells a new leader that it has the leader's history while another thread is still logging it, so a crash can lose committed transactions.",
+    history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.8.5', '3.9.2'] },
     release: '3.8.0',
     fixedWith: 'ZOOKEEPER-4785',
   },
   'ZOOKEEPER-1282': {
     title: 'the epoch is stored only at UPTODATE',
-    sentence: 'A learner stores the epoch at UPTODATE, after it has acknowledged NEWLEADER (before 3.4.0).',
+    sentence:
+      "A follower accepts a new leader's history before it stores that leader's epoch, so after a crash an older history can beat it in an election.",
+    history: { introduced: ['3.4.0'], fixed: ['3.4.0'] },
   },
   'log-writer-first': {
     title: 'a transaction is acknowledged before NEWLEADER',
     sentence:
-      "Where a release leaves the order to chance, a learner's log writer acknowledges a transaction before the learner acknowledges NEWLEADER (ZOOKEEPER-4685; 3.5.10–3.9.1).",
+      'A follower can acknowledge a transaction before it acknowledges its new leader (NEWLEADER), and the leader then does not count that follower.',
+    history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.8.5', '3.9.2'] },
     ids: [4685],
     release: '3.8.0',
     needsRelease: true,
@@ -44,19 +52,24 @@ export const ofReplication = {
   'ZOOKEEPER-4394': {
     title: 'a COMMIT before UPTODATE finds nothing to commit',
     sentence:
-      'At NEWLEADER, a learner logs all proposals and forgets them, so a COMMIT before UPTODATE finds nothing to commit (until 3.8.5).',
+      'A joining follower forgets the open proposals once it has logged them, so it fails if the leader commits one of them before the synchronisation ends.',
+    history: { introduced: ['3.5.10', '3.6.3'], fixed: ['3.9.3'] },
     release: '3.8.5',
     fix: { order: 9, rules: ['newLeaderSteps'], from: ['3.8.0', '3.8.5'] },
   },
+  // No commit has its id. That of ZOOKEEPER-4394 applies the transactions first.
   'ZOOKEEPER-3023': {
     title: 'a follower serves before it has applied its history',
     sentence:
-      'A follower logs a DIFF at NEWLEADER, and leaves it to another thread to apply it after UPTODATE (until 3.8.5).',
+      'A joining follower begins to serve while another thread is still applying the transactions that it has missed.',
+    history: { seenIn: '3.6.3', fixed: ['3.9.3'] },
   },
+  // At first the log was read before the thread had stopped; since 3.5.10 and 3.6.3 the thread was not stopped at all.
   'ZOOKEEPER-4712': {
     title: 'the log writer outlives its role',
     sentence:
-      "The thread that writes the log keeps running after the learner's role ends, and logs more after the vote (until 3.8.5).",
+      'A follower that loses its leader does not wait for the thread that writes its log, so the log gets transactions that its vote and the next leader do not know of.',
+    history: { introduced: ['3.4.12', '3.5.4'], fixed: ['3.9.3'] },
     ids: [4541],
     release: '3.8.5',
     fix: { order: 10, rules: ['databaseAtEnd'] },
@@ -64,40 +77,46 @@ export const ofReplication = {
   'ZOOKEEPER-3642': {
     title: 'an interrupted SNAP leaves memory ahead of the disk',
     sentence:
-      'A learner that loses its leader in the middle of a SNAP keeps in memory what its disk does not have (3.5.3–3.5.9).',
+      'A follower that loses its leader after it has received a snapshot, and before it has stored it, continues with data that its disk lacks.',
+    history: { introduced: ['3.4.7', '3.5.1'], fixed: ['3.5.10', '3.6.3', '3.7.0'] },
     release: '3.5.9',
     fix: { order: 5, rules: ['halfSnapshotKept'] },
   },
   'ZOOKEEPER-2355': {
     title: "the leader's zxid is taken before the DIFF ends",
-    sentence: "A learner uses the leader's zxid as its own as soon as a DIFF begins (until 3.4.10).",
+    sentence:
+      "A joining follower takes the leader's zxid as its own before the missing transactions have arrived, so it never gets them if the connection fails then.",
+    history: { seenIn: '3.4.3', fixed: ['3.4.11', '3.5.4', '3.6.0'] },
     release: '3.4.9',
     fix: { order: 1, rules: ['zxidSetAtDiff'] },
   },
   'ZOOKEEPER-962': {
     title: 'transactions in flight are not sent to a joining learner',
     sentence:
-      'A leader does not send a joining learner the transactions that are being committed at that moment (until 3.3.2).',
+      'A leader does not send a joining follower the transactions that are being committed at that moment.',
+    history: { seenIn: '3.3.0', fixed: ['3.3.3', '3.4.0'] },
   },
   'ZOOKEEPER-1154': {
     title: "DIFF although the learner's history differs",
     sentence:
-      'A learner whose last zxid is within the range of the committed log gets a DIFF, even if its last transaction is not in that log (until 3.3.3).',
+      "A leader does not check that it has a joining follower's last transaction, so the follower keeps one that was never committed.",
+    history: { seenIn: '3.3.3', fixed: ['3.3.4', '3.4.0'] },
   },
   'ZOOKEEPER-1156': {
     title: 'TRUNC removes one transaction too many',
-    sentence: 'TRUNC removes one transaction more than it should (until 3.3.3).',
+    sentence: 'A follower that must truncate its log removes one transaction too many.',
+    history: { seenIn: '3.2.1', fixed: ['3.3.4', '3.4.0'] },
   },
   'ack-outlives-log': {
     title: 'an ACK counts after its transaction was truncated',
     sentence:
-      'An acknowledgement still counts after the learner has removed the transaction from its log (all releases so far).',
+      'A leader still counts an acknowledgement after the follower has truncated that transaction from its log, so it can commit without a quorum.',
     isOpen: true,
   },
   'ZOOKEEPER-4882': {
     title: 'memory ahead of a log that cannot be written',
     sentence:
-      'A server that cannot write its log keeps the transactions in memory, and votes with them, although its disk lacks them (all releases so far).',
+      'A server that cannot write its log keeps the transactions in memory, and votes with them, although its disk lacks them.',
     isOpen: true,
   },
   'ZOOKEEPER-4541': {
@@ -108,55 +127,62 @@ export const ofReplication = {
   'ZOOKEEPER-5094': {
     title: 'an interrupted TRUNC leaves memory ahead of the log',
     sentence:
-      'A learner that loses its leader between TRUNC and NEWLEADER keeps in memory what its log no longer has (all releases so far).',
+      'A follower that has truncated its log and loses its leader before the synchronisation ends keeps transactions in memory that its log lacks.',
     isOpen: true,
     needs: 'trunc-of-committed',
   },
   'trunc-of-committed': {
     title: 'a committed transaction is truncated and sent again',
     sentence:
-      'A leader makes a learner remove a transaction that is committed but not yet applied, and sends it again (all releases so far).',
+      'A leader makes a joining follower truncate a transaction that is committed but not yet applied, and only then sends it again.',
     isOpen: true,
   },
   'ZOOKEEPER-1549': {
     title: 'a snapshot brings back truncated transactions',
     sentence:
-      'After TRUNC, a server still loads a snapshot newer than the cut, which brings back what was never committed (all releases so far).',
+      'A server that has truncated its log still loads a snapshot from after the cut, which brings back transactions that were never committed.',
     ids: [4837, 1558],
     isOpen: true,
   },
   'trunc-keeps-next': {
     title: 'TRUNC leaves one record',
     sentence:
-      'TRUNC to a zxid that is not in the log, because it only marks the start of an epoch, leaves the record after it (all releases so far).',
+      'A follower that must truncate its log to the start of an epoch keeps the next transaction, which was never committed.',
     isOpen: true,
   },
   'ZOOKEEPER-1319': {
     title: 'an empty learner counts as up to date',
-    sentence: 'An empty learner counts as up to date as long as the leader has proposed nothing (3.4.0).',
+    sentence:
+      'A leader that has not yet proposed anything takes an empty follower for up to date, and sends it no data.',
+    history: { introduced: ['3.4.0'], fixed: ['3.4.1', '3.5.0'] },
   },
   'ZOOKEEPER-2099': {
     title: 'history with a gap is sent from the log',
     sentence:
-      'A leader sends what its log on disk has, without checking for the gap that a SNAP left (all releases since 3.5.0).',
+      'A leader synchronises a follower from its log on disk, without noticing that the log lacks what it once received as a snapshot.',
+    history: { introduced: ['3.5.0'] },
     isOpen: true,
   },
-  // Only the form that 3.4 has is fixed: a SNAP to a server that has logged more.
+  // Only the form that 3.4 has is fixed: a SNAP to a server that has logged more (ZOOKEEPER-1413).
   'snap-keeps-log': {
     title: 'discarded transactions stay in the log',
     sentence:
-      'Transactions that a SNAP discarded from memory stay in the log, and are later sent from there as committed (all releases so far).',
+      'A follower that is sent a snapshot keeps its own uncommitted transactions in its log, from where they later come back as committed.',
+    history: { partlyFixed: ['3.5.0'] },
     ids: [2832, 2846],
     isOpen: true,
     fix: { order: 3, rules: ['diskSync'], from: ['3.4.14'] },
   },
   'ZOOKEEPER-1136': {
     title: 'NEWLEADER overtakes the history',
-    sentence: 'NEWLEADER is sent before the history that is queued ahead of it (before 3.4.0).',
+    sentence:
+      'A leader asks a follower to confirm its history (NEWLEADER) before it has sent all of that history.',
+    history: { fixed: ['3.4.0'] },
   },
   'ZOOKEEPER-1551': {
     title: 'an observer misses commits while it synchronises',
-    sentence: 'An observer drops what is committed while it synchronises (until 3.4.5).',
+    sentence: 'An observer drops the transactions that are committed while it synchronises with the leader.',
+    history: { seenIn: '3.4.3', fixed: ['3.4.6', '3.5.0'] },
     needsRelease: true,
     release: '3.4.5',
     fix: { order: 13, rules: ['observersMissCommits'] },
@@ -192,6 +218,7 @@ export const ofReplication = {
     title: 'the leader stays when the counter is used up',
     sentence:
       'The leader does not step down at the last counter of its epoch, but continues with the first zxid of the next epoch.',
+    history: { seenIn: '3.0.0', fixed: ['3.3.5', '3.4.4', '3.5.0'] },
     ids: [1277],
   },
   'epoch-not-in-zxid': {
@@ -204,7 +231,8 @@ export const ofReplication = {
   },
   'ZOOKEEPER-2247': {
     title: 'a leader that cannot write its log keeps leading',
-    sentence: 'A leader that can no longer write its log keeps leading (3.5.1, 3.5.2).',
+    sentence: 'A leader that can no longer write its log keeps leading.',
+    history: { introduced: ['3.5.1'], fixed: ['3.4.9', '3.5.3', '3.6.0'] },
     profile: 'disk',
   },
   'deliver-at-proposal': {

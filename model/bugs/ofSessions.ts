@@ -5,43 +5,50 @@ export const ofSessions = {
   'ZOOKEEPER-1208': {
     title: 'a closing session can still create ephemerals',
     sentence:
-      'A leader accepts requests of a session whose end it has already proposed, so an ephemeral znode created then is never deleted (3.3.3).',
+      'A leader accepts requests of a session whose end it has already proposed, so an ephemeral znode created then is never deleted.',
+    history: { seenIn: '3.3.3', fixed: ['3.3.4', '3.4.0'] },
     profile: 'sessions',
   },
   'ZOOKEEPER-1367': {
     title: 'sessions are missed during synchronisation',
     sentence:
-      'Sessions whose creation a learner applies while it synchronises do not reach its table of sessions, so as leader it never expires them (until 3.4.2).',
+      'A follower does not track the sessions that it learns of while it synchronises, so as leader it never expires them.',
+    history: { seenIn: '3.3.3', fixed: ['3.3.5', '3.4.3', '3.5.0'] },
     profile: 'sessions',
   },
   'ZOOKEEPER-1412': {
     title: 'answers to reads have no zxid',
     sentence:
-      'A server answers a read with zxid −1, so the client does not learn how new the state is that it has seen (until 3.4.3).',
+      'A server answers a read with zxid −1, so the client does not learn how new the state is that it has seen.',
+    history: { seenIn: '3.3.0', fixed: ['3.3.5', '3.4.4', '3.5.0'] },
     profile: 'sessions',
   },
   'ZOOKEEPER-1496': {
     title: 'an expired session comes back',
     sentence:
-      'A leader forgets a session as it expires. If the creation of that session is applied only then, it is open again and can create ephemerals (until 3.4.3).',
+      'A leader forgets a session as it expires. If the creation of that session is applied only then, it is open again and can create ephemerals.',
+    history: { seenIn: '3.2.0', fixed: ['3.4.4', '3.5.0'] },
     profile: 'sessions',
   },
   'ZOOKEEPER-3125': {
     title: 'a replayed delete skips the parent',
     sentence:
-      'A delete that is replayed on a snapshot that already lacks the znode leaves the pzxid of its parent as it was (before 3.5.5).',
+      "A restarting server that replays a delete on a snapshot that already lacks the znode does not update the parent's pzxid, the zxid of the last change of its children.",
+    history: { seenIn: '3.4.7', fixed: ['3.5.5', '3.6.0'] },
     profile: 'sessions',
   },
   'ZOOKEEPER-3145': {
     title: 'the end of a session does not list its ephemerals',
     sentence:
-      'The end of a session deletes the ephemerals that a server has at that moment, so a replay on a snapshot without them skips their parents (before 3.6.0).',
+      'The transaction that ends a session does not list its ephemeral znodes, so a server that replays it on a snapshot without them does not update their parents.',
+    history: { seenIn: '3.1.0', fixed: ['3.6.0'] },
     profile: 'sessions',
   },
   'replay-one-more': {
     title: 'the last transaction of a snapshot is replayed',
     sentence:
-      'A server that loads a snapshot replays its log from the zxid of that snapshot, instead of the next one (ZOOKEEPER-882).',
+      'A server that loads a snapshot replays its log from the zxid of that snapshot, instead of the next one.',
+    history: { seenIn: '3.0.0', fixed: ['3.3.3', '3.4.0'] },
     ids: [882],
     profile: 'sessions',
     harmless: 'Replaying a transaction that the snapshot already has changes nothing.',
@@ -131,7 +138,8 @@ export const ofSessions = {
   'child-lost-in-replay': {
     title: 'a restart can lose a child of its parent',
     sentence:
-      'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent (3.8.5, 3.9.4 and later).',
+      'A server that starts from a snapshot written during transactions can have a znode that is missing among the children of its parent.',
+    history: { introduced: ['3.8.5', '3.9.4'] },
     isOpen: true,
     profile: 'sessions',
   },

@@ -5,7 +5,7 @@ export const ofSnapshots = {
   'trunc-after-snap': {
     title: 'a TRUNC after a SNAP ends the process',
     sentence:
-      'A learner that got an uncommitted transaction in a snapshot has no log to cut it from. It exits at the TRUNC of the next leader, after each start (all releases so far).',
+      'A follower that got an uncommitted transaction in a snapshot has no log to cut it from, so it exits each time the next leader tells it to truncate.',
     isOpen: true,
   },
 } as const satisfies Record<string, VariantRecord>;

@@ -44,9 +44,29 @@ export interface BugRecord<Name extends string> {
   readonly never?: string;
 }
 
+/**
+ * The releases of ZooKeeper that have a bug, whether they are modelled or not. A list names the first release of each line
+ * (3.5 of 3.5.10) that has a change, oldest first. Lines after the last one have the change, too.
+ *
+ * Source: the commits and tags of Apache's repository, up to 3.8.6 and 3.9.5.
+ */
+export interface History {
+  /** Equal to `fixed` if the bug came and went between two releases. */
+  readonly introduced?: readonly string[];
+  /** Where the history does not show when it was introduced: the oldest release that is known to have it. */
+  readonly seenIn?: string;
+  readonly fixed?: readonly string[];
+  /** Of an open bug: releases in which one form of it no longer occurs. */
+  readonly partlyFixed?: readonly string[];
+  /** The fix never reached this release and later ones. */
+  readonly unfixedFrom?: string;
+}
+
 export interface DescribedBug extends BugRecord<string> {
-  /** What a server does differently. */
+  /** The mistake, for a reader who does not know the code. It names no release: `history` does. */
   readonly sentence: string;
+  /** A bug of ZooKeeper has one, or is open. The others are invented. */
+  readonly history?: History;
 }
 
 /** A bug that a story can switch on. A property names it in `violatedBy`, unless it has `never` or `harmless`. */

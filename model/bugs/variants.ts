@@ -26,6 +26,10 @@ function openByName(): readonly VariantName[] {
 export const isOn = (context: { readonly variants: Variants }, name: VariantName): boolean =>
   context.variants !== NONE && context.variants[name] === true;
 
+/** @returns The name that a variant has today. */
+export const variantMeant = (name: string): string =>
+  variantNames.flatMap((known) => (known === name ? (variantBugs[known].renamedTo ?? []) : []))[0] ?? name;
+
 /** Most often no variant is on, and rules ask for one at every step. */
 const NONE: Variants = {};
 

@@ -8,6 +8,8 @@ import { normalizePath, type Plugin } from 'vite';
 
 const COMPUTED = [
   'model/bugs/catalogue.ts',
+  'model/bugs/histories.ts',
+  'model/bugs/sentences.ts',
   'model/bugs/texts.ts',
   'model/properties/catalogue.ts',
   'model/properties/ownTitles.ts',

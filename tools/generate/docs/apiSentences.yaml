@@ -325,6 +325,7 @@ vote: casts the vote of a site, which must then be able to commit and to abort.
 
 # The model
 zab: returns ZooKeeper's protocol as an actor for the simulator.
+hasBug: returns whether a release of ZooKeeper, modelled or not, has a bug; null if that is not known.
 bugNamed: returns a bug by its name or JIRA id, or null.
 bugNames: lists the names that `bugNamed` knows, variants first.
 BugMode: says whether the open bugs are fixed.

@@ -1,0 +1,52 @@
+/** Which releases of ZooKeeper have a bug, and which fix it. They need not be modelled. */
+import { DEFAULT_RELEASE } from '../release.ts';
+import { type Origin, origins } from './histories.ts';
+
+/** @param word - The name of a record or a JIRA id; capitals do not matter. @returns Null for an unknown one. */
+export function originOf(word: string): Origin | null {
+  const isWord = (name: string): boolean => name.toLowerCase() === word.toLowerCase();
+  return (
+    origins.find(({ name }) => isWord(name)) ?? origins.find(({ jiraIds }) => jiraIds.some(isWord)) ?? null
+  );
+}
+
+const VERSION = /^\d{1,3}\.\d{1,3}\.\d{1,3}$/;
+
+const rankOf = (release: string): number =>
+  release.split('.').reduce((rank, part) => rank * 1_000 + Number(part), 0);
+
+export const isSameLine = (a: string, b: string): boolean =>
+  Math.floor(rankOf(a) / 1_000) === Math.floor(rankOf(b) / 1_000);
+
+/** @param firsts - The first release of each line with a change. */
+function hasChange(firsts: readonly string[], release: string): boolean {
+  const first = firsts.find((one) => isSameLine(one, release)) ?? firsts.at(-1);
+  return first !== undefined && rankOf(release) >= rankOf(first);
+}
+
+/**
+ * @param bug - A name of docs/bugs.md, or a JIRA id such as `ZOOKEEPER-2872`.
+ * @param release - Any release, such as `3.6.3`.
+ * @returns Null if Apache's history does not show it, or if the bug or the release is unknown.
+ */
+export function hasBug(bug: string, release: string): boolean | null {
+  const origin = originOf(bug);
+  if (origin === null || !VERSION.test(release)) return null;
+  const { kind, introduced, seenIn = DEFAULT_RELEASE, fixed = [], unfixedFrom } = origin;
+  if (unfixedFrom !== undefined && rankOf(release) >= rankOf(unfixedFrom)) return true;
+  if (kind === 'invented' || hasChange(fixed, release)) return false;
+  if (introduced !== undefined) return hasChange(introduced, release);
+  return rankOf(release) >= rankOf(seenIn) ? true : null;
+}
+
+/** @returns The first release of each line that has the fixes of all these bugs, oldest first; none if one has no fix. */
+export function releasesFixing(bugs: readonly string[]): readonly string[] {
+  const lists = bugs.map(originOf).map((origin) => origin?.fixed ?? origin?.partlyFixed ?? []);
+  return [...new Set(lists.flat())]
+    .filter((release) => lists.every((firsts) => hasChange(firsts, release)))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** @returns The first release after this one with the fixes of all these bugs: of its own line, if that has one. */
+export const nextFixing = (bugs: readonly string[], release: string): string | null =>
+  releasesFixing(bugs).find((one) => rankOf(one) > rankOf(release)) ?? null;

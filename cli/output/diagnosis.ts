@@ -32,7 +32,7 @@ import type { FoundStory } from '../files/storySource.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
 import { outageTexts } from './outages.ts';
-import { ensembleText, knownBugLabel, knownBugTexts } from './releaseText.ts';
+import { ensembleText, knownBugLabel, ownBug, ownBugTexts } from './releaseText.ts';
 import { type Advice, adviceOf, lossBlocks, networkNoteOf, remedyBlocks } from './remedy.ts';
 import { finding } from './strict.ts';
 import { type Block, table } from '../terminal/table.ts';
@@ -227,7 +227,7 @@ export function problemBlocks(
 }
 
 export const adviceBlocks = (
-  { advice, text, violated, knownBug }: Diagnosed,
+  { advice, text, violated, knownBug, story }: Diagnosed,
   context: Context,
 ): readonly Block[] => [
   ...remedyBlocks(advice, context, context.paint(context.io.stdout).bold(text)),
@@ -237,7 +237,7 @@ export const adviceBlocks = (
       ? []
       : [context.text({ id: 'check.broken', params: { name: fullName(violated, context) } })],
   ],
-  [knownBugLabel(context), knownBugTexts(knownBug, context)],
+  [knownBugLabel(context), ownBugTexts(knownBug, story.ensemble.release, context)],
 ];
 
 /** What `diagnose` prints of any input. */
@@ -270,7 +270,8 @@ export function diagnosisDocument({
   ...said
 }: Diagnosed): Readonly<Record<string, unknown>> {
   const { remedy = null, before = null, problems = [] } = diagnosis ?? {};
-  const { violated, knownBug, networkNote } = said;
+  const { violated, networkNote } = said;
+  const knownBug = ownBug(said.knownBug, said.story.ensemble.release);
   const ms = (us: number | null): number | null => (us === null ? null : us / 1_000);
   return {
     story: resolved.name,

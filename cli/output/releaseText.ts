@@ -1,22 +1,25 @@
 /** What the output says about a release: which open bugs the model has fixed, and the known bug behind a violation. */
 import { type EnsembleConfig, openBugs } from '../../model/index.ts';
-import { type KnownBug, list, say } from '../../scenarios/index.ts';
+import { originOf } from '../../model/bugs/affected.ts';
+import { variantMeant } from '../../model/bugs/variants.ts';
+import { type NamedRelease, releaseAsked, releaseMeant } from '../../model/nearestRelease.ts';
+import type { KnownBug, ResolvedScenario } from '../../scenarios/index.ts';
+import { isSpared } from '../../scenarios/run/knownBug.ts';
+import { historyText, mistakeText, shortBugText } from '../../scenarios/text/bugs.ts';
 import type { Context } from '../terminal/context.ts';
 import { messagesOf } from '../terminal/language/message.ts';
 import { unbroken } from '../terminal/width.ts';
 import { chinese } from './zh-CN/releaseText.ts';
 
-const isIssue = (name: string): boolean => name.startsWith('ZOOKEEPER-');
-
 export const english = {
   'release.fixed': () => 'open bugs fixed',
   'release.othersFixed': () => 'other open bugs fixed',
-  'release.knownBug': ({ names, fixedIn }: KnownBug) => {
-    const named = names.map((name) =>
-      isIssue(name) || fixedIn === null ? name : `rule ${name} of docs/releases.md`,
-    );
-    return `${list(named, 'en')}, ${fixedIn === null ? 'open in every release' : `fixed in ${fixedIn}`}`;
-  },
+  'release.spared': (p: { own: string; modelled: string; bug: string }) =>
+    `none in ${p.own}: the model ran ${p.modelled} for it, where the cause is ${p.bug}`,
+  'release.ofStory': (p: { name: string; history: string }) => `${p.name}: ${p.history}`,
+  'release.stillOn': (p: { option: string }) =>
+    `--bugs fixed leaves on what the story names under variants. To run with the fix, add ${p.option}`,
+  'release.several': (p: { bugs: readonly string[] }) => p.bugs.join('; '),
   'release.label': () => 'known bug',
   'release.labelled': (p: { bug: string }) => `known bug: ${p.bug}`,
 };
@@ -54,16 +57,66 @@ export const knownBugTexts = (
   switchedOn: readonly string[] = [],
 ): readonly string[] =>
   bug === null
-    ? switchedOn.map((name) => say({ id: 'variant.title', params: { name } }, context.language))
-    : [context.text(releaseMessage('release.knownBug', bug))];
+    ? switchedOn.map((name) => mistakeText(variantMeant(name), context.language, 'switchedOn'))
+    : bug.names.map((name) => mistakeText(name, context.language));
+
+/** @param release - As the story names it. The model may have run another one, with a bug that this one lacks. */
+export function ownBugTexts(
+  bug: KnownBug | null,
+  release: NamedRelease | undefined,
+  context: Context,
+): readonly string[] {
+  const [own, modelled] = [releaseAsked(release), releaseMeant(release)];
+  if (bug === null || ownBug(bug, release) !== null) return knownBugTexts(bug, context);
+  return [context.text(releaseMessage('release.spared', { own, modelled, bug: shortText(bug, context) }))];
+}
+
+/** @returns Null if only the release that the model ran has the bug, and not the one that the story names. */
+export const ownBug = (bug: KnownBug | null, release: NamedRelease | undefined): KnownBug | null =>
+  bug !== null && isSpared(release, bug) ? null : bug;
+
+const shortText = ({ names }: KnownBug, context: Context): string =>
+  context.text(
+    releaseMessage('release.several', { bugs: names.map((name) => shortBugText(name, context.language)) }),
+  );
 
 /** @returns The same with its label, for output that is not a table. */
 export const knownBugLines = (known: KnownBug | null, context: Context): readonly string[] =>
   knownBugTexts(known, context).map((bug) => context.text(releaseMessage('release.labelled', { bug })));
 
-/** @returns A line about a violation, followed by its known bug in brackets. */
-export const withKnownBugText = (line: string, known: KnownBug | null, context: Context): string =>
-  line +
-  knownBugLines(known, context)
-    .map((text) => context.text({ id: 'text.aside', params: { text } }))
-    .join('');
+/** @returns A line about a violation, followed by the name of its known bug and the fixing releases in brackets. */
+export function withKnownBugText(line: string, known: KnownBug | null, context: Context): string {
+  if (known === null) return line;
+  const text = context.text(releaseMessage('release.labelled', { bug: shortText(known, context) }));
+  return line + context.text({ id: 'text.aside', params: { text } });
+}
+
+/** @returns For the heading of a run: the releases of each real bug that is switched on, or after which the story is named. */
+export function storyBugTexts({ name: story, run }: ResolvedScenario, context: Context): readonly string[] {
+  const { variants } = run.ensemble;
+  const ofStory = /^zookeeper-\d+$/.test(story) ? [story.toUpperCase()] : [];
+  const names = variants.length > 0 ? variants.map(variantMeant) : ofStory;
+  return names.flatMap((name) => {
+    const history = originOf(name)?.kind === 'invented' ? null : historyText(name, context.language);
+    return history === null ? [] : context.text(releaseMessage('release.ofStory', { name, history }));
+  });
+}
+
+/** @param settings - As they were typed. @returns What to type if `--bugs fixed` has not switched off an open bug. */
+export function stillOnTexts(
+  { variants }: Pick<EnsembleConfig, 'variants'>,
+  settings: readonly string[],
+  context: Context,
+): readonly string[] {
+  const isAsked = settings.some(
+    (word, at) => word === 'bugs=fixed' || (word === 'fixed' && settings[at - 1] === '--bugs'),
+  );
+  const others = variants.filter((name) => !openBugs.some((bug) => bug === variantMeant(name)));
+  if (!isAsked || others.length === variants.length || settings.some((word) => word.startsWith('variants=')))
+    return [];
+  return [
+    context.text(
+      releaseMessage('release.stillOn', { option: unbroken(`--set variants=${others.join(',')}`) }),
+    ),
+  ];
+}

@@ -16,7 +16,7 @@ import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { outcomeLines } from './outcome.ts';
 import { outputLines, sentenceLines } from './outputLine.ts';
-import { ensembleText } from './releaseText.ts';
+import { ensembleText, stillOnTexts, storyBugTexts } from './releaseText.ts';
 import type { Advice } from './remedy.ts';
 import { type Repeated, Repeats } from './repeats.ts';
 import { StaleReadLog } from './staleReads.ts';
@@ -76,6 +76,8 @@ export class RunOutput {
       );
       for (const line of wrap(bug, this.columns())) this.print(paint.yellow(line));
     }
+    for (const line of storyBugTexts(scenario, context).flatMap((text) => wrap(text, this.columns())))
+      this.print(paint.dim(line));
     // The question is about the unchanged story. After a change it may ask why 3 leads when 2 does.
     if (settings.length > 0) {
       const changed = context.text(
@@ -85,8 +87,8 @@ export class RunOutput {
       );
       const dropped =
         scenario.asked?.background === undefined ? [] : [context.text(runMessage('run.dropped'))];
-      for (const line of [changed, ...dropped].flatMap((text) => wrap(text, this.columns())))
-        this.print(paint.yellow(line));
+      const notes = [changed, ...dropped, ...stillOnTexts(ensemble, settings, context)];
+      for (const line of notes.flatMap((text) => wrap(text, this.columns()))) this.print(paint.yellow(line));
     } else if (asks !== null)
       for (const line of wrap(context.explainTerms(textIn(asks, context.language)), this.columns()))
         this.print(line);

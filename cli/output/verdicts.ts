@@ -42,6 +42,8 @@ export function expectationText(
       : `${NEUTRAL} ${claim}${because(met ? doesNotApply(why, context) : why, context)}`;
   }
   if (met) return `${paint.green(YES)} ${claim}`;
+  if ('id' in text && text.id === 'expect.broken')
+    return `${paint.red(NO)} ${say({ id: 'expect.notBroken', params: text.params }, language)}`;
   const params = { found: found === null ? null : say(found, language) };
   const why = context.text(runMessage('run.unmet', params));
   return `${paint.red(NO)} ${claim}${paint.red(because(why, context))}`;

@@ -1,13 +1,18 @@
 /** Names the known bug, fixed since or still open, that makes a release violate a property: with its fix alone, the same story holds. */
+import { releasesFixing } from '../../model/bugs/affected.ts';
+import { suspectsIn } from '../../model/bugs/fixes.ts';
 import {
   DEFAULT_RELEASE,
   fixedIn,
   fixesAfter,
+  hasBug,
   openBugs,
   type Release,
   rulesOfFixes,
   type VariantName,
 } from '../../model/index.ts';
+import { type NamedRelease, releaseAsked } from '../../model/nearestRelease.ts';
+import { isRelease } from '../../model/release.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
@@ -61,7 +66,7 @@ function withOpenBugsFixed(run: Story, names: readonly string[]): Story {
 
 function fixedBugBehind(run: Story, property: string): KnownBug | null {
   const release = oldestOf(run);
-  const fixes = fixesAfter(release);
+  const fixes = suspectsIn(release, [...releasesOf(run), ...laterReleasesOf(run)]);
   const holdsWithFixes = (names: readonly string[], story = run): boolean =>
     holds(withFixes(story, names), property);
   const sufficient = fixes.filter((name) => holdsWithFixes([name]));
@@ -76,10 +81,21 @@ function fixedBugBehind(run: Story, property: string): KnownBug | null {
     return candidates[held.indexOf(Math.max(...held))];
   };
   const name = candidates.length < 2 ? candidates[0] : (candidates.find(isNecessary) ?? safest());
-  if (name !== undefined) return { names: [name], fixedIn: fixedIn([name], release) };
+  if (name !== undefined) return fixedBug([name], release);
   if (fixes.length === 0 || !holdsWithFixes(fixes)) return null;
-  const names = needed(fixes, holdsWithFixes);
-  return { names, fixedIn: fixedIn(names, release) };
+  return fixedBug(needed(fixes, holdsWithFixes), release);
+}
+
+const fixedBug = (names: readonly string[], release: Release): KnownBug => ({
+  names,
+  fixedIn: fixedIn(names, release),
+  fixedInReleases: releasesFixing(names),
+});
+
+/** @returns Whether the release that a story names, such as `~3.5.10`, lacks a bug of the one that the model runs for it. */
+export function isSpared(named: NamedRelease | undefined, { names }: KnownBug): boolean {
+  const own = releaseAsked(named);
+  return !isRelease(own) && names.some((name) => hasBug(name, own) === false);
 }
 
 /** @returns Of fixes that are enough together, those that cannot be left out. */
@@ -116,8 +132,19 @@ const withOtherDelays = (run: Story): readonly Story[] =>
   }));
 
 /** Servers may run different releases. */
-function oldestOf(run: Story): Release {
-  const own = run.ensemble.servers.flatMap(({ release }) => release ?? []);
-  const all = [run.ensemble.release ?? DEFAULT_RELEASE, ...own];
-  return all.toSorted((a, b) => fixesAfter(b).length - fixesAfter(a).length)[0] ?? DEFAULT_RELEASE;
-}
+const releasesOf = ({ ensemble }: Story): readonly Release[] => [
+  ensemble.release ?? DEFAULT_RELEASE,
+  ...ensemble.servers.flatMap(({ release }) => release ?? []),
+];
+
+/** Those with which steps start a server. */
+const laterReleasesOf = ({ steps }: Story): readonly Release[] =>
+  steps.flatMap(({ action }) => {
+    const argument = action.do === 'fault' && 'argument' in action.fault ? action.fault.argument : null;
+    const release =
+      typeof argument === 'object' && argument !== null && 'release' in argument && argument['release'];
+    return isRelease(release) ? [release] : [];
+  });
+
+const oldestOf = (run: Story): Release =>
+  releasesOf(run).toSorted((a, b) => fixesAfter(b).length - fixesAfter(a).length)[0] ?? DEFAULT_RELEASE;

@@ -64,8 +64,10 @@ export interface KnownBug {
    * help.
    */
   readonly names: readonly string[];
-  /** The first modelled release with all of these fixes; null: none has them. */
+  /** The first modelled release with all of these fixes, as `--release` takes it; null: none has them. */
   readonly fixedIn: Release | null;
+  /** The first release of each line of ZooKeeper with these fixes, modelled or not: 3.5.10 and 3.6.0. Absent for open bugs. */
+  readonly fixedInReleases?: readonly string[];
 }
 
 /** Bugs that are open in every release of ZooKeeper. */

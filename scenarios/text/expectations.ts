@@ -175,6 +175,8 @@ export const expectationsInEnglish = {
   'expect.holds': (p: { properties: readonly string[] }) =>
     `${quoted(p.properties)} ${p.properties.length === 1 ? 'holds' : 'hold'}`,
   'expect.broken': (p: { property: string }) => `"${propertyTitle(p.property)}" is violated`,
+  'expect.notBroken': (p: { property: string }) =>
+    `the story expects a violation of "${propertyTitle(p.property)}", but none occurred in this run`,
 
   'found.outage': (p: { longestUs: number }) =>
     p.longestUs === 0 ? 'no outage' : `an outage of ${moment(p.longestUs)}`,

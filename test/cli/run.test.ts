@@ -78,7 +78,14 @@ describe('zablab list', () => {
   ] as const)('%j --json prints an array of {name, title, group} in %s', async (words, lang, listed) => {
     const { out } = await zablab(['list', ...words, '--json', '--lang', lang]);
     expect(JSON.parse(out)).toEqual(
-      listed.map(({ name, title, group }) => ({ name, title: title[lang], group })),
+      listed.map(({ name, title, group }) => ({
+        name,
+        title: title[lang],
+        group,
+        ...(group === 'fixedBugs' && {
+          fixedInReleases: expect.arrayContaining([expect.stringMatching(/^3\./)]) as unknown,
+        }),
+      })),
     );
   });
 });

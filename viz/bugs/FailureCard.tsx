@@ -155,9 +155,6 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
           {text}
         </a>
       )}
-      {typeof exhibit?.affects === 'string' && fix.bug.fix === 'switchedOn' ? (
-        <span>{own.hadIt({ releases: exhibit.affects })}</span>
-      ) : null}
       <button type="button" class="strong" onClick={runFixed}>
         {own.withFix}
       </button>

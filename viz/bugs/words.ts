@@ -14,8 +14,6 @@ export const museumInEnglish = {
     clients: 'Clients see something wrong',
   },
   invented: 'Invented: a rule is left out',
-  affects: (p: { releases: string }) => `ZooKeeper ${p.releases}`,
-  hadIt: (p: { releases: string }) => `Affects ZooKeeper ${p.releases}`,
   withFix: 'Run with the fix',
   before: 'What happened before',
   lostSession: (p: { client: string; time: string }) => `${p.client} lost its session at ${p.time}`,

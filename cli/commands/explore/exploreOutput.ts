@@ -20,6 +20,7 @@ import { fullName } from '../../output/propertyText.ts';
 import { knownBugLines } from '../../output/releaseText.ts';
 import { heldTexts } from '../../output/verdicts.ts';
 import { table } from '../../terminal/table.ts';
+import { wrap } from '../../terminal/width.ts';
 import { type LeftOut, leftOutTexts } from './leftOut.ts';
 import { exploreMessage } from './texts.ts';
 
@@ -94,7 +95,8 @@ export function exploredLines(
     const params = { property: fullName(name, context), steps: found.depth, isShortest };
     lines.push(paint.red(context.text(exploreMessage('explore.found', params))));
   }
-  lines.push(...knownBugLines(explored.knownBug, context));
+  const columns = Math.min(context.io.stdout.columns, COLUMNS_MAX);
+  lines.push(...knownBugLines(explored.knownBug, context).flatMap((line) => wrap(line, columns)));
   if (file === null) return [...lines, context.text(exploreMessage('explore.noCapsule'))];
   const label = (id: 'fuzz.replay' | 'shrink.explain'): string => context.text(exploreMessage(id));
   return [

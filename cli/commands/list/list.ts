@@ -1,5 +1,6 @@
 /** `zablab list`: prints the built-in stories. */
 import { bugStories, stories, type Story, type StoryGroup, textIn } from '../../../scenarios/index.ts';
+import { fixText } from '../../../scenarios/text/bugs.ts';
 import type { OptionsOf } from '../arguments/declaration.ts';
 import { storyFolder } from '../../files/storyFolder.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -7,6 +8,7 @@ import { EXIT, InputError } from '../../terminal/errors.ts';
 import { padEnd, widthOf, wrap } from '../../terminal/width.ts';
 import type { listCommand } from './declaration.ts';
 import { listMessage } from './texts.ts';
+import { releasesFixing } from '../../../model/bugs/affected.ts';
 import { openBugs } from '../../../model/bugs/variants.ts';
 
 /** If titles would get fewer columns than this, they are printed below the names. */
@@ -35,6 +37,7 @@ export function list(
       name,
       title: textIn(title, language),
       group,
+      ...(group === 'fixedBugs' && { fixedInReleases: releasesFixing([name]) }),
     }));
     io.stdout.write(`${JSON.stringify(listed, null, 2)}\n`);
     return EXIT.ok;
@@ -82,8 +85,10 @@ function withTitles(chosen: readonly Story[], context: Context): readonly string
   const { cyan } = context.paint(stdout);
   const nameWidth = Math.max(...chosen.map(({ name }) => widthOf(name)));
   const titleWidth = stdout.columns - nameWidth - 2 * GAP.length;
-  const linesOf = ({ name, title }: Story): readonly string[] => {
-    const text = textIn(title, context.language);
+  const linesOf = ({ name, title, group }: Story): readonly string[] => {
+    const fix = group === 'fixedBugs' ? fixText([name], context.language) : null;
+    const aside = fix === null ? '' : context.text({ id: 'text.aside', params: { text: fix } });
+    const text = textIn(title, context.language) + aside;
     if (titleWidth < TITLE_COLUMNS_MIN)
       return [cyan(name), ...wrap(text, stdout.columns - 2 * GAP.length).map((line) => GAP + line)];
     return wrap(text, titleWidth).map(

@@ -1,17 +1,14 @@
-import { list, type Translation } from '../../../scenarios/index.ts';
+import type { Translation } from '../../../scenarios/index.ts';
 import type { english } from '../releaseText.ts';
-
-const isIssue = (name: string): boolean => name.startsWith('ZOOKEEPER-');
 
 export const chinese: Translation<typeof english> = {
   'release.fixed': () => '遗留缺陷已在模型中修复',
   'release.othersFixed': () => '其余遗留缺陷已在模型中修复',
-  'release.knownBug': ({ names, fixedIn }) => {
-    const named = names.map((name) =>
-      isIssue(name) || fixedIn === null ? name : `docs/releases.md 中的规则 ${name}`,
-    );
-    return `${list(named, 'zh-CN')}，${fixedIn === null ? '所有版本均未修复' : `已在 ${fixedIn} 中修复`}`;
-  },
+  'release.spared': (p) => `${p.own} 没有：模型用 ${p.modelled} 代替它运行，在那个版本中原因是 ${p.bug}`,
+  'release.ofStory': (p) => `${p.name}：${p.history}`,
+  'release.stillOn': (p) =>
+    `--bugs fixed 不会关闭故事在 variants 中列出的缺陷。要运行修复后的情形，请加上 ${p.option}`,
+  'release.several': (p) => p.bugs.join('；'),
   'release.label': () => '已知缺陷',
   'release.labelled': (p) => `已知缺陷：${p.bug}`,
 };

@@ -1,4 +1,5 @@
 /** The view of damage that the page and the report of a campaign share: plain elements, made by the caller's function. */
+import { fixText } from '../../text/bugs.ts';
 import type { Language } from '../../text/language.ts';
 import { readingName, readingValue } from '../../text/readings.ts';
 import { type BugBehind, damageInEnglish } from './damageWords.ts';
@@ -19,7 +20,13 @@ export type Make<Node> = (
 export const wordsIn = (language: Language): typeof damageInEnglish =>
   language === 'en' ? damageInEnglish : damageInChinese;
 
-export const bugText = (bug: BugBehind, language: Language): string => wordsIn(language).bug(bug);
+export const bugText = ({ names, release, fix }: BugBehind, language: Language): string =>
+  wordsIn(language).bug({
+    names,
+    release,
+    isSwitchedOn: fix === 'switchedOn',
+    fix: fixText(names, language),
+  });
 
 /** @returns What to add to a line of the causes: that the bug acts there, and what happens with its fix. Empty for the others. */
 export function bugNote(

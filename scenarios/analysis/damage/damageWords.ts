@@ -7,7 +7,7 @@ export interface BugBehind {
   readonly names: readonly string[];
   /** In which it ran. */
   readonly release: string;
-  /** `switchedOn`: the story puts it back. `open`: no release has a fix. */
+  /** `switchedOn`: the story puts it back. `open`: no release has a fix. `release`: a modelled one with the fix. */
   readonly fix: { readonly release: string } | 'switchedOn' | 'open';
 }
 
@@ -39,6 +39,11 @@ export const damageInEnglish = {
   usual: ({ name, value, usual, isTiming }: NeededSetting) =>
     `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,
   empty: 'All logs are empty.',
-  bug: ({ names, release, fix }: BugBehind): string =>
-    `${list(names, 'en')}, ${fix === 'switchedOn' ? `switched on in ZooKeeper ${release}` : `in ZooKeeper ${release}; ${fix === 'open' ? 'open in every release' : `fixed in ${fix.release}`}`}`,
+  bug: (p: {
+    names: readonly string[];
+    release: string;
+    isSwitchedOn: boolean;
+    fix: string | null;
+  }): string =>
+    `${list(p.names, 'en')}, ${p.isSwitchedOn ? 'switched on in' : 'in'} ZooKeeper ${p.release}${p.fix === null ? '' : `; ${p.fix}`}`,
 };

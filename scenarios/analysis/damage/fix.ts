@@ -1,4 +1,5 @@
 /** The bug behind a violation, and the settings with which the same story runs without it. */
+import { variantMeant } from '../../../model/bugs/variants.ts';
 import { bugRecords } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import type { BugBehind } from './damageView.ts';
@@ -17,7 +18,7 @@ export function fixOf({ run }: ResolvedScenario, mistake: Mistake | null): Fix |
   const off = known === null ? switchedOn : known.fixedIn === null ? known.names : [];
   const left = { variants: variants.filter((name) => !off.includes(name)).join() };
   if (known === null) {
-    const names = switchedOn.flatMap((name) => {
+    const names = switchedOn.map(variantMeant).flatMap((name) => {
       const ids = bugRecords.find((bug) => bug.name === name)?.jiraIds ?? [];
       return ids.length === 0 ? [name] : ids;
     });

@@ -1,6 +1,8 @@
 /** An old release may be the reason for a problem: finds the first later one in which the same story goes well. */
 import { DEFAULT_RELEASE, fixesAfter, type Release, releaseMeant, releases } from '../../../model/index.ts';
-import { knownBugBehind } from '../../run/knownBug.ts';
+import { isSameLine, nextFixing } from '../../../model/bugs/affected.ts';
+import { releaseAsked } from '../../../model/nearestRelease.ts';
+import { isSpared, knownBugBehind } from '../../run/knownBug.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { type Change, changed, type Tried, type Trials } from './trials.ts';
 
@@ -8,6 +10,10 @@ interface ReleaseChange extends Change {
   readonly kind: 'release';
   readonly release: Release;
   readonly better: Release;
+  /** The release that the story names, if the model runs another one for it. */
+  readonly own?: string;
+  /** The first release of that line with the fix, if `better` stands for it because it is not modelled. */
+  readonly nearest?: string;
 }
 
 export type ReleaseRemedy = Tried<ReleaseChange>;
@@ -28,8 +34,13 @@ export function releaseRemedy(trials: Trials): ReleaseRemedy | null {
   const [violation] = problem === 'violation' || problem === 'safety' ? before.violations : [];
   if (violation !== undefined) {
     // A release before the fix may hide the bug by chance.
-    const fixedIn = knownBugBehind(resolveScenario(story), violation.property)?.fixedIn ?? null;
-    return fixedIn === null ? null : trials.first([fixedIn, DEFAULT_RELEASE].map(changeTo));
+    const bug = knownBugBehind(resolveScenario(story), violation.property);
+    if (bug === null || bug.fixedIn === null || isSpared(story.ensemble.release, bug)) return null;
+    const remedy = trials.first([bug.fixedIn, DEFAULT_RELEASE].map(changeTo));
+    const own = releaseAsked(story.ensemble.release);
+    const nearest = remedy?.better === bug.fixedIn ? nextFixing(bug.names, own) : null;
+    const isNearer = nearest !== null && nearest !== bug.fixedIn && isSameLine(nearest, own);
+    return remedy && { ...remedy, ...(own !== release && { own }), ...(isNearer && { nearest }) };
   }
   const newest = trials.first([changeTo(DEFAULT_RELEASE)]);
   if (newest === null) return null;

@@ -4,7 +4,7 @@ import type { Reign } from './reigns.ts';
 import { isId } from './roles.ts';
 import { clockOf, seconds, type Statement, stated, type Texts } from './statement.ts';
 import type { Timeline } from './timeline.ts';
-import { knownBugsOf, troublesOf } from './troubles.ts';
+import { knownBugsOf, troublesOf, unexplainedOf } from './troubles.ts';
 import { lastedMs, LONG_WAIT_MS, type Wait, waitsOf } from './waits.ts';
 import { logText } from './texts.ts';
 
@@ -63,7 +63,7 @@ export function reportOf(timeline: Timeline): LogReport {
     outages: outages.map((outage) => outageOf(outage, timeline, clock)),
     troubles,
     knownBugs,
-    notes: notesOf(timeline, clock),
+    notes: [...unexplainedOf(timeline), ...notesOf(timeline, clock)],
     advice: [
       ...fetchAdvice(fetch, isHealthy, timeline),
       ...advice.filter(({ en }, index) => advice.findIndex((other) => other.en === en) === index),

@@ -1,6 +1,6 @@
 /** Sentences about logs. */
 import { sayInEach } from '../../text/translated.ts';
-import { count, list } from '../../text/format.ts';
+import { alternatives, count, list } from '../../text/format.ts';
 import type { LogOutage } from './outages.ts';
 import type { Reign } from './reigns.ts';
 import type { LogServer } from './servers.ts';
@@ -138,10 +138,12 @@ export const english = {
     `looks for a leader, and too few votes arrive for ${seconds(p.ms)}${p.wasCut ? ': a partition, and after its repair TCP retransmits only at long intervals' : ''}`,
   'fewVotes.advice': () =>
     'Check the network between the servers. If a server still waits after the repair, restart it: new connections work at once',
-  knownBug: (p: { name: keyof typeof bugs; fixedIn: string }) =>
-    `${p.name}, fixed in ${p.fixedIn}: ${bugs[p.name]}`,
-  'knownBug.advice': (p: { name: string; fixedIn: string }) =>
-    `Upgrade to ${p.fixedIn} or later for ${p.name}`,
+  knownBug: (p: { name: keyof typeof bugs; fixed: readonly string[] }) =>
+    `${p.name}, fixed in ${list(p.fixed, 'en')}: ${bugs[p.name]}`,
+  noKnownBug: (p: { name: keyof typeof bugs; release: string }) =>
+    `No known bug of ${p.release} explains this: ${bugs[p.name]}`,
+  'knownBug.advice': (p: { name: string; fixed: readonly string[] }) =>
+    `Upgrade to ${alternatives(p.fixed, 'en')}, or a later release of that line, for ${p.name}`,
   cited: (p: { said: Texts; basis: 'shown' | 'inferred'; places: string }) =>
     `${p.said.en} (${p.basis}: ${p.places})`,
   disagreeingTitle: () => 'Reconstruction from logs that does not agree with them',

@@ -1,4 +1,5 @@
 /** What single servers report that needs an explanation or an action, with the known bugs among it. */
+import { hasBug, nextFixing, releasesFixing } from '../../../model/bugs/affected.ts';
 import type { LogEvent } from './logReader.ts';
 import { isId, type Stint } from './roles.ts';
 import { clockOf, type Statement, stated, type Texts } from './statement.ts';
@@ -174,18 +175,34 @@ function quietHindrance(wait: Wait, timeline: Timeline, events: readonly LogEven
   return stated('inferred', [silence], said, { advice: logText('fewVotes.advice') });
 }
 
-/** They cost a server one try to join, or the ensemble an epoch. */
-export function knownBugsOf({ servers }: Timeline): readonly Statement[] {
+/** What two known bugs leave in a log. They cost a server one try to join, or the ensemble an epoch. */
+function symptomsOf({ servers }: Timeline) {
   const events = servers.flatMap((server) => server.events);
+  // During an upgrade the logs name several.
+  const releases = events.flatMap(({ kind, word }) => (kind === 'release' && word ? word : []));
   const known = [
-    ['ZOOKEEPER-4394', '3.9.3', events.find(({ reason }) => reason === 'bug4394')],
-    ['ZOOKEEPER-4685', '3.8.5', events.find(({ kind }) => kind === 'wrongAck')],
+    ['ZOOKEEPER-4394', events.find(({ reason }) => reason === 'bug4394')],
+    ['ZOOKEEPER-4685', events.find(({ kind }) => kind === 'wrongAck')],
   ] as const;
-  return known.flatMap(([name, fixedIn, event]) =>
-    event === undefined
-      ? []
-      : stated('inferred', [event], logText('knownBug', { name, fixedIn }), {
-          advice: logText('knownBug.advice', { name, fixedIn }),
-        }),
-  );
+  return known.flatMap(([name, event]) => {
+    const affected = releases.findLast((release) => hasBug(name, release) === true);
+    const spared = affected === undefined ? releases.at(-1) : undefined;
+    return event === undefined ? [] : [{ name, event, affected, spared }];
+  });
 }
+
+export const knownBugsOf = (timeline: Timeline): readonly Statement[] =>
+  symptomsOf(timeline).flatMap(({ name, event, affected, spared }) => {
+    if (spared !== undefined) return [];
+    const fixed = releasesFixing([name]);
+    const next = affected === undefined ? null : nextFixing([name], affected);
+    return stated('inferred', [event], logText('knownBug', { name, fixed }), {
+      advice: logText('knownBug.advice', { name, fixed: next === null ? fixed : [next] }),
+    });
+  });
+
+/** The same symptoms in a release that does not have their bug. */
+export const unexplainedOf = (timeline: Timeline): readonly Statement[] =>
+  symptomsOf(timeline).flatMap(({ name, event, spared }) =>
+    spared === undefined ? [] : stated('inferred', [event], logText('noKnownBug', { name, release: spared })),
+  );

@@ -6,6 +6,8 @@ import type { Remark } from './account.ts';
 export function remarkText({ kind, outcome, text, because }: Remark, language: Language): string {
   const claim = say(text, language);
   if (kind !== 'expectation') return claim;
+  if (outcome === 'bad' && 'id' in text && text.id === 'expect.broken')
+    return say({ id: 'expect.notBroken', params: text.params }, language);
   const params = { claim, because: because === undefined ? null : say(because, language) };
   return say({ id: outcome === 'bad' ? 'account.unmet' : 'account.unjudged', params }, language);
 }

@@ -129,6 +129,7 @@ export const expectationsInChinese: Translation<typeof expectationsInEnglish> = 
   'expect.breaks': (p) => `性质${quoted(p.properties)}被破坏`,
   'expect.holds': (p) => `性质${quoted(p.properties)}成立`,
   'expect.broken': (p) => `性质“${propertyInChinese(p.property)}”被破坏`,
+  'expect.notBroken': (p) => `故事预期性质“${propertyInChinese(p.property)}”被破坏，但本次运行中没有发生`,
 
   'found.outage': (p) => (p.longestUs === 0 ? '没有中断' : `中断 ${moment(p.longestUs)}`),
   'found.noSync': (p) => `服务器 ${p.learner} 没有同步过`,

@@ -95,7 +95,7 @@ it('explore says what it left out', async () => {
 });
 
 describe('a violation that comes from a known bug', () => {
-  const knownBug = { names: ['ZOOKEEPER-4394'], fixedIn: '3.9.3' };
+  const knownBug = { names: ['ZOOKEEPER-4394'], fixedIn: '3.9.3', fixedInReleases: ['3.9.3'] };
   const text = 'ZOOKEEPER-4394, fixed in 3.9.3';
 
   it('is named by each command, in text and JSON', async () => {
@@ -132,7 +132,9 @@ describe('a violation that comes from a known bug', () => {
     const { out, err } = await zablab(['shrink', 'ack-overtakes-newleader', '--json'], {
       directory: folderOf({}),
     });
-    expect(oneLine(err)).toContain('known bug: ZOOKEEPER-4785, fixed in 3.8.5');
+    expect(oneLine(err)).toMatch(
+      /known bug: A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
+    );
     expect(JSON.parse(out)).toMatchObject({ knownBug: { names: ['ZOOKEEPER-4785'] } });
   });
 
@@ -146,10 +148,10 @@ describe('a violation that comes from a known bug', () => {
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.'], directory)).toMatch(
-      /\(known bug: snap-keeps-log\b[^)]*, open in every release\)/,
+      /\(known bug: snap-keeps-log\b[^)]*, not fixed in any release[^)]*\)/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(
-      'ack-outlives-log, open in every release',
+      'ack-outlives-log, not fixed in any release',
     );
   });
 

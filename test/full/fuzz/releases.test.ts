@@ -75,18 +75,22 @@ describe('bugs of releases', () => {
   });
 
   it.each([
-    ['zookeeper-2355', 'ZOOKEEPER-2355', '3.4.14'],
-    ['zookeeper-2959', 'ZOOKEEPER-2959', '3.4.14'],
-    ['zookeeper-3104', 'ZOOKEEPER-3104', '3.5.5'],
-    ['zookeeper-3642', 'ZOOKEEPER-3642', '3.6.4'],
-    ['zookeeper-3911', 'ZOOKEEPER-3911', '3.6.4'],
-    ['zookeeper-4646', 'ZOOKEEPER-4785', '3.8.5'],
-    ['zookeeper-4394', 'ZOOKEEPER-4394', '3.9.3'],
-    ['zookeeper-4712-in-3-5', 'ZOOKEEPER-4712', '3.9.3'],
-    ['zookeeper-4925', 'ZOOKEEPER-4925', '3.9.4'],
-  ])('the cause of %s is %s, fixed in %s', (name, bug, fixedIn) => {
+    ['zookeeper-2355', 'ZOOKEEPER-2355', '3.4.14', ['3.4.11', '3.5.4', '3.6.0']],
+    ['zookeeper-2959', 'ZOOKEEPER-2959', '3.4.14', ['3.4.13', '3.5.4', '3.6.0']],
+    ['zookeeper-3104', 'ZOOKEEPER-3104', '3.5.5', ['3.5.5', '3.6.0']],
+    ['zookeeper-3642', 'ZOOKEEPER-3642', '3.6.4', ['3.5.10', '3.6.3', '3.7.0']],
+    ['zookeeper-3911', 'ZOOKEEPER-3911', '3.6.4', ['3.5.10', '3.6.3', '3.7.0']],
+    ['zookeeper-4646', 'ZOOKEEPER-4785', '3.8.5', ['3.8.5', '3.9.2']],
+    ['zookeeper-4394', 'ZOOKEEPER-4394', '3.9.3', ['3.9.3']],
+    ['zookeeper-4712-in-3-5', 'ZOOKEEPER-4712', '3.9.3', ['3.9.3']],
+    ['zookeeper-4925', 'ZOOKEEPER-4925', '3.9.4', ['3.9.4']],
+  ])('the cause of %s is %s, first modelled as fixed in %s', (name, bug, fixedIn, fixedInReleases) => {
     const { breaks, ...story } = storyNamed(name);
-    expect(knownBugBehind(resolveScenario(story), breaks?.[0] ?? '')).toEqual({ names: [bug], fixedIn });
+    expect(knownBugBehind(resolveScenario(story), breaks?.[0] ?? '')).toEqual({
+      names: [bug],
+      fixedIn,
+      fixedInReleases,
+    });
   });
 
   it('each story of the folder is tested here', () => {

@@ -28,7 +28,7 @@ export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
 }
 
 function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }): JSX.Element {
-  const { story, title, asks, isInvented, affects, fix } = exhibit;
+  const { story, title, asks, isInvented, history, fix } = exhibit;
   const { tell, words } = lab.speech.value;
   const own = words.rooms.museum;
   const open = (): void =>
@@ -39,10 +39,7 @@ function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }
         {tell(title)}
       </button>
       <p>{tell(asks)}</p>
-      <p class="quiet">
-        {isInvented ? own.invented : fix.bug.names.join(', ')}
-        {affects === null ? '' : ` · ${own.affects({ releases: affects })}`}
-      </p>
+      <p class="quiet">{isInvented ? own.invented : `${fix.bug.names.join(', ')} · ${tell(history)}`}</p>
     </li>
   );
 }

@@ -10,8 +10,8 @@ export interface Exhibit {
   readonly asks: Required<LocalText>;
   readonly isInvented: boolean;
   readonly harm: Harm;
-  /** The releases that had it, as far as they are known; null: none did, or they are not known. */
-  readonly affects: string | null;
+  /** The releases that fixed and introduced it. */
+  readonly history: Required<LocalText>;
   /** With its settings the same story goes well. */
   readonly fix: Fix;
 }

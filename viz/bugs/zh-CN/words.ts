@@ -14,8 +14,6 @@ export const museumInChinese: typeof museumInEnglish = {
     clients: '客户端看到错误的结果',
   },
   invented: '虚构：去掉了一条规则',
-  affects: ({ releases }) => `ZooKeeper ${releases}`,
-  hadIt: ({ releases }) => `影响 ZooKeeper ${releases}`,
   withFix: '修复后再运行',
   before: '此前发生的事',
   lostSession: ({ client, time }) => `${client} 在 ${time} 失去了会话`,

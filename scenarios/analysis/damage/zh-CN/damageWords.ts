@@ -29,6 +29,6 @@ export const damageInChinese: typeof damageInEnglish = {
   usual: ({ name, value, usual, isTiming }) =>
     `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,
   empty: '所有日志都是空的。',
-  bug: ({ names, release, fix }) =>
-    `${list(names, 'zh-CN')}，${fix === 'switchedOn' ? `在 ZooKeeper ${release} 中手动开启` : `出现在 ZooKeeper ${release}；${fix === 'open' ? '所有版本均未修复' : `已在 ${fix.release} 中修复`}`}`,
+  bug: ({ names, release, isSwitchedOn, fix }) =>
+    `${list(names, 'zh-CN')}，${isSwitchedOn ? `在 ZooKeeper ${release} 中手动开启` : `出现在 ZooKeeper ${release}`}${fix === null ? '' : `；${fix}`}`,
 };

@@ -1,5 +1,5 @@
 import type { Translation } from '../../../text/catalogue.ts';
-import { list } from '../../../text/format.ts';
+import { alternatives, list } from '../../../text/format.ts';
 import type { LogServer } from '../servers.ts';
 import { seconds } from '../statement.ts';
 import type { Wait } from '../waits.ts';
@@ -106,8 +106,10 @@ export const chinese: Translation<typeof english> = {
   fewVotes: (p) =>
     `在寻找领导者，${seconds(p.ms)} 内收到的选票太少${p.wasCut ? '：网络分区；修复之后 TCP 也要隔很久才重传' : ''}`,
   'fewVotes.advice': () => '检查服务器之间的网络。修复后若仍有服务器在等待，请重启它：新连接会立即生效',
-  knownBug: (p) => `${p.name}，已在 ${p.fixedIn} 中修复：${bugs[p.name]}`,
-  'knownBug.advice': (p) => `升级到 ${p.fixedIn} 或更高版本以修复 ${p.name}`,
+  knownBug: (p) => `${p.name}，已在 ${list(p.fixed, 'zh-CN')} 中修复：${bugs[p.name]}`,
+  noKnownBug: (p) => `${p.release} 的已知缺陷都不能解释这一点：${bugs[p.name]}`,
+  'knownBug.advice': (p) =>
+    `升级到 ${alternatives(p.fixed, 'zh-CN')}（或同一系列的更高版本）以修复 ${p.name}`,
   cited: (p) => `${p.said['zh-CN']}（${p.basis === 'shown' ? '日志所示' : '推断'}：${p.places}）`,
   disagreeingTitle: () => '根据日志重建，但与日志不符',
   title: () => '根据日志重建：故障为推断所得，消息为模拟所得',

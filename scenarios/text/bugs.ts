@@ -1,0 +1,82 @@
+/** A bug in words: its mistake, its name, and the releases of ZooKeeper that introduced and fixed it. */
+import { originOf, releasesFixing } from '../../model/bugs/affected.ts';
+import { mistakeSentences } from '../../model/bugs/sentences.ts';
+import { list } from './format.ts';
+import type { Language } from './language.ts';
+import { bugsInChinese } from './zh-CN/bugs.ts';
+import { mistakeSentences as mistakesInChinese } from './zh-CN/records/mistakes.ts';
+
+type Releases = readonly string[];
+
+export const bugsInEnglish = {
+  fixed: (releases: Releases) => `fixed in ${list(releases, 'en')}`,
+  neverReleased: (release: string) => `fixed before ${release} was released`,
+  unfixedFrom: (p: { fixed: Releases; from: string }) =>
+    `fixed in ${list(p.fixed, 'en')}, but not in ${p.from} or later`,
+  open: () => 'not fixed in any release',
+  partlyFixed: (releases: Releases) => `not fixed in any release, except one form in ${list(releases, 'en')}`,
+  invented: () => 'invented, not a bug of ZooKeeper',
+  changed: (releases: Releases) => `changed in ${list(releases, 'en')}`,
+  introduced: (p: { text: string; releases: Releases }) =>
+    `${p.text}; introduced in ${list(p.releases, 'en')}`,
+  rule: (name: string) => `rule ${name} of docs/releases.md`,
+  aside: (p: { name: string; notes: readonly string[] }) => `${p.name} (${p.notes.join(', ')})`,
+  switchedOn: () => 'switched on',
+  named: (p: { name: string; fix: string }) => `${p.name}, ${p.fix}`,
+  mistake: (p: { sentence: string; bug: string }) => `${p.sentence} This is ${p.bug}`,
+};
+
+const wordsIn = (language: Language): typeof bugsInEnglish =>
+  language === 'en' ? bugsInEnglish : bugsInChinese;
+
+/** @returns "fixed in 3.5.10 and 3.6.0", of all these bugs together; null if there is no such thing to say of them all. */
+export function fixText(names: readonly string[], language: Language): string | null {
+  const words = wordsIn(language);
+  const origins = [...new Set(names.map(originOf))];
+  const areAll = (kind: string): boolean => origins.length > 0 && origins.every((one) => one?.kind === kind);
+  const only = origins.length === 1 ? origins[0] : null;
+  if (areAll('invented')) return words.invented();
+  if (areAll('open')) return only?.partlyFixed ? words.partlyFixed(only.partlyFixed) : words.open();
+  const fixed = releasesFixing(names);
+  const [first] = fixed;
+  if (first === undefined || origins.some((one) => one?.kind === 'open')) return null;
+  if (areAll('rule')) return words.changed(fixed);
+  if (only?.unfixedFrom !== undefined) return words.unfixedFrom({ fixed, from: only.unfixedFrom });
+  return only?.introduced?.[0] === first ? words.neverReleased(first) : words.fixed(fixed);
+}
+
+/** @returns "fixed in 3.9.3; introduced in 3.5.10 and 3.6.3"; null for an unknown name. */
+export function historyText(name: string, language: Language): string | null {
+  const text = fixText([name], language);
+  const { introduced, fixed } = originOf(name) ?? {};
+  if (text === null || introduced === undefined || introduced[0] === fixed?.[0]) return text;
+  return wordsIn(language).introduced({ text, releases: introduced });
+}
+
+/** `switchedOn`: the run has it as a variant. */
+export type BugSource = 'release' | 'switchedOn';
+
+function labelled(name: string, fix: string | null, language: Language, source: BugSource): string {
+  const words = wordsIn(language);
+  const { kind, jiraIds = [] } = originOf(name) ?? {};
+  const notes = [
+    ...(kind === 'fixed' && !jiraIds.includes(name) ? jiraIds.slice(0, 1) : []),
+    ...(source === 'switchedOn' ? [words.switchedOn()] : []),
+  ];
+  const plain = kind === 'rule' ? words.rule(name) : name;
+  const whole = notes.length === 0 ? plain : words.aside({ name: plain, notes });
+  return fix === null ? whole : words.named({ name: whole, fix });
+}
+
+/** @returns "ZOOKEEPER-4394, fixed in 3.9.3". */
+export const shortBugText = (name: string, language: Language): string =>
+  labelled(name, fixText([name], language), language, 'release');
+
+/** @returns The mistake in a sentence, then the name of the bug and its releases; of an unknown bug, the name. */
+export function mistakeText(name: string, language: Language, source: BugSource = 'release'): string {
+  const bug = labelled(name, historyText(name, language), language, source);
+  const sentences: Readonly<Record<string, string>> =
+    language === 'en' ? mistakeSentences : mistakesInChinese;
+  const sentence = sentences[originOf(name)?.name ?? ''];
+  return sentence === undefined ? bug : wordsIn(language).mistake({ sentence, bug });
+}

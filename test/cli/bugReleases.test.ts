@@ -1,0 +1,93 @@
+/** What the commands say of a bug: its mistake, and the releases that fixed it. */
+import { readFileSync } from 'node:fs';
+import { afterAll, describe, expect, it } from 'vitest';
+import { bugText } from '../../scenarios/analysis/damage/damageView.ts';
+import { mistakeText } from '../../scenarios/text/bugs.ts';
+import { folderWith, zablab } from './terminal.ts';
+
+const story = (name: string): string =>
+  readFileSync(new URL(`../fuzz/releases/${name}.yaml`, import.meta.url), 'utf8').replace(
+    /^breaks:\n.*\n/m,
+    '',
+  );
+
+const logOf = (release: string): string =>
+  [
+    `2024-05-01 10:00:00,000 [myid:2] - INFO  [main:Environment@98] - Server environment:zookeeper.version=${release}-abc`,
+    '2024-05-01 10:00:01,000 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - LEADING',
+    '2024-05-01 10:00:02,000 [myid:2] - ERROR [LearnerHandler:Leader@1] - NEWLEADER ACK from sid: 1 is from a different epoch - current 0x200000000 received 0x100000002',
+    '',
+  ].join('\n');
+
+const folder = folderWith({
+  'old.yaml': story('zookeeper-3911'),
+  '3.9.0.log': logOf('3.9.0'),
+  '3.9.2.log': logOf('3.9.2'),
+});
+afterAll(() => folder.remove());
+
+const printed = async (...argv: string[]): Promise<string> =>
+  (await zablab(argv, { directory: folder.path })).out.replaceAll(/\s+/g, ' ');
+
+it.each([
+  ['ZOOKEEPER-2872', 'release', 'loses it. This is ZOOKEEPER-2872, fixed in 3.5.10 and 3.6.0'],
+  ['ZOOKEEPER-4925', 'release', 'ZOOKEEPER-4925, fixed in 3.9.4; introduced in 3.9.3'],
+  ['ZOOKEEPER-1653', 'release', 'fixed in 3.4.6, but not in 3.5.0 or later; introduced in 3.4.0'],
+  ['ZOOKEEPER-2832', 'release', 'ZOOKEEPER-2832, not fixed in any release, except one form in 3.5.0'],
+  ['gapsRefused', 'release', 'missing. This is rule gapsRefused of docs/releases.md, changed in 3.9.4'],
+  ['ZOOKEEPER-1699', 'switchedOn', 'ZOOKEEPER-1699 (switched on), fixed before 3.5.0 was released'],
+  ['no-rollover', 'switchedOn', 'no-rollover (ZOOKEEPER-1277, switched on), fixed in 3.3.5, 3.4.4 and 3.5.0'],
+  ['ZOOKEEPER-4882', 'switchedOn', 'ZOOKEEPER-4882 (switched on), not fixed in any release'],
+  ['no-trunc', 'switchedOn', 'no-trunc (switched on), invented, not a bug of ZooKeeper'],
+] as const)('the text of %s (%s) ends with: %s', (name, source, end) => {
+  expect(mistakeText(name, 'en', source).slice(-end.length)).toBe(end);
+  expect(mistakeText(name, 'zh-CN', source)).toMatch(new RegExp(`^[^A-Za-z].+。.*${name}`));
+});
+
+it('the page names the releases with the fix, and not the one that it runs for them', () => {
+  expect(bugText({ names: ['ZOOKEEPER-2418'], release: '3.5.9', fix: { release: '3.6.4' } }, 'en')).toBe(
+    'ZOOKEEPER-2418, in ZooKeeper 3.5.9; fixed in 3.6.0',
+  );
+});
+
+describe('diagnose', () => {
+  it('advises the next release of the same line', async () => {
+    const text = await printed('diagnose', 'old.yaml');
+    expect(text).toContain(
+      'Upgrade from 3.5.9 to 3.5.10, the next release with the fix (the model ran 3.6.4',
+    );
+    expect(text).toContain('ZOOKEEPER-3911, fixed in 3.5.10, 3.6.3 and 3.7.0');
+  });
+
+  it('does not blame a release for a bug of the nearest modelled one', async () => {
+    const argv = ['diagnose', 'old.yaml', '--release', '~3.5.10'];
+    const text = await printed(...argv);
+    expect(text).toContain('known bug none in 3.5.10: the model ran 3.5.9 for it');
+    expect(text).not.toContain('Upgrade');
+    expect(JSON.parse(await printed(...argv, '--json'))).toMatchObject({ knownBug: null });
+  });
+
+  it('heeds the release that a log names', async () => {
+    expect(await printed('diagnose', '3.9.0.log')).toMatch(
+      /4685, fixed in 3.8.5 and 3.9.2.*Upgrade to 3.9.2,/,
+    );
+    const spared = await printed('diagnose', '3.9.2.log');
+    expect(spared).toContain('No known bug of 3.9.2 explains this');
+    expect(spared).not.toContain('4685');
+  });
+});
+
+describe('the story of a bug', () => {
+  it('names its releases in the list, and when it runs', async () => {
+    expect(await printed('list', 'fixedBugs')).toContain('a received snapshot (fixed in 3.5.10 and 3.6.0)');
+    expect(await printed('run', 'zookeeper-2872')).toContain('ZOOKEEPER-2872: fixed in 3.5.10 and 3.6.0');
+  });
+
+  it('says how to run it with the fix, if --bugs fixed leaves the bug on', async () => {
+    const run = ['run', 'trunc-keeps-next', '--bugs', 'fixed'];
+    expect(await printed(...run)).toContain('To run with the fix, add --set variants= ');
+    const fixed = await printed(...run, '--set', 'variants=');
+    expect(fixed).not.toContain('To run with the fix');
+    expect(fixed).toMatch(/✗ the story expects a violation of "[^"]+", but none occurred in this run/);
+  });
+});

@@ -162,6 +162,11 @@ export class Run<State, V extends Vocabulary, Expectation> {
     return next < 0 ? this.world.nextUs : Math.min(this.world.nextUs, nextUs);
   }
 
+  /** The earliest deadline of an `eventually` property; Infinity while nothing is owed. */
+  get owedUntilUs(): number {
+    return this.monitors.deadlineUs;
+  }
+
   verdicts(): readonly PropertyVerdict[] {
     return this.monitors.verdicts();
   }

@@ -1,6 +1,7 @@
 /** Prints a campaign: its options and its summary. */
 import { DEFAULT_RELEASE } from '../../model/index.ts';
 import { list, moment, propertyName, say } from '../../scenarios/index.ts';
+import { LOOP } from '../../scenarios/run/account/accountOf.ts';
 import { hasExpectations } from '../../scenarios/search/subjects/expectations.ts';
 import type { CampaignResult } from './campaign.ts';
 import type { Context } from '../terminal/context.ts';
@@ -124,6 +125,12 @@ function verdictTexts(
     ...(cutShort === 0
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.cutShort', params: { runs: cutShort } })}`]),
+    // In a search of the model. Otherwise the verdict names it.
+    ...summary.account.flatMap((one) =>
+      one.name === LOOP && one.outcome === 'missed' && one.isOptional === true
+        ? [`${NEUTRAL} ${say(one.text, context.language)}`]
+        : [],
+    ),
     ...(undecided === 0
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.undecided', params: { runs: undecided } })}`]),

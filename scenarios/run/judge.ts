@@ -4,20 +4,32 @@ import { type Account, badIn } from './account/account.ts';
 import { type AccountOptions, accountOf } from './account/accountOf.ts';
 import { remarkText } from './account/remarkText.ts';
 import { breachesOf, EXPECTED, type Failure } from './failure.ts';
+import { awaitOwed, isOwed } from './owed.ts';
 import { type Played, type PlayOptions, playStory } from './play.ts';
 
 export interface Judged extends Played {
   readonly account: Account;
 }
 
+interface JudgeOptions extends Omit<PlayOptions, 'property'>, Pick<AccountOptions, 'kept' | 'isOfModel'> {
+  /**
+   * After `isOver`, the run continues while an `eventually` property is owed something. `aside`: a copy does, which takes its place only if
+   * it fails, so that the digest stays.
+   */
+  readonly awaitsOwed?: 'itself' | 'aside';
+}
+
 /** @returns The failure is the first thing that is bad in the account: also an expectation, or an ensemble without a leader. */
-export function judgeStory(
-  scenario: ResolvedScenario,
-  options: Omit<PlayOptions, 'property'> & Pick<AccountOptions, 'kept'> = {},
-): Judged {
-  const { kept, expected = breachesOf(scenario.run) } = options;
-  const played = playStory(scenario, { ...options, expected });
-  const account = accountOf(scenario, played.run, { ...played, kept, expected });
+export function judgeStory(scenario: ResolvedScenario, options: JudgeOptions = {}): Judged {
+  const { kept, expected = breachesOf(scenario.run), isOfModel = false, awaitsOwed } = options;
+  let played = playStory(scenario, { ...options, expected });
+  const { run, failure, isCutShort } = played;
+  if (awaitsOwed !== undefined && failure === null && !isCutShort && isOwed(run)) {
+    const later = awaitsOwed === 'aside' ? run.fork() : run;
+    const found = awaitOwed(later, scenario.run.untilUs, expected);
+    if (found !== null) played = { run: later, failure: found, isCutShort };
+  }
+  const account = accountOf(scenario, played.run, { ...played, kept, expected, isOfModel });
   // A finding is about the files, so there is no run to shrink or explain.
   const ofRun = account.filter(({ kind }) => kind !== 'finding');
   return { ...played, account, failure: played.failure ?? failureIn(ofRun, played) };

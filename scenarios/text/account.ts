@@ -1,7 +1,7 @@
 /** What was asked of a run and did not happen, or went wrong: English. */
 import { propertyTitle } from '../../model/properties/titles.ts';
 import type { BootRefusal } from '../../model/index.ts';
-import { list, moment } from './format.ts';
+import { grouped, list, moment } from './format.ts';
 import { refusals } from './fuzz.ts';
 
 export const NO_LEADER = '"expect: [{ leader: none }]"';
@@ -13,8 +13,19 @@ export interface Leaderless {
   readonly exited: readonly { readonly server: number; readonly refusal: BootRefusal | null }[];
   /** Those whose `zoo.cfg` has a wrong address or port for another. */
   readonly misaddressing: readonly number[];
+  /** The voters of a pending configuration. */
+  readonly pending?: readonly number[];
   /** One that does not hinder the quorum, such as a dead observer. */
   readonly isFaultLeft: boolean;
+}
+
+/** What the servers of a run repeat when it has used up its events. */
+export interface Loop {
+  readonly servers: readonly number[];
+  /** The type of message that they send each other. Null: they take a role and lose it again. */
+  readonly message: string | null;
+  /** In virtual time, to one digit. */
+  readonly eventsPerSecond: number;
 }
 
 /** Why a step has not happened. */
@@ -98,6 +109,12 @@ export const accountInEnglish = {
     `"${p.name}" was not checked: this is not the recorded run, and only its own test can check it`,
   'account.asWritten': (p: { sentence: string }) => `in the story as it is written: ${p.sentence}`,
   'account.cutShort': () => 'the run used up its events before its end',
+  'account.loop': (p: Loop & { seed: string }) =>
+    `the run with the seed ${p.seed} was stopped in a loop of ${grouped(p.eventsPerSecond)} events per virtual second: ${list(p.servers, 'en')} ${
+      p.message === null
+        ? `${p.servers.length === 1 ? 'takes a role and loses' : 'take roles and lose'} ${p.servers.length === 1 ? 'it' : 'them'} again`
+        : `${p.servers.length === 1 ? 'sends' : 'send'} one ${p.message} after another`
+    }, without a pause`,
   'account.noStart': () => 'no server was started',
   'account.allDown': () => `no server runs at the end; if that is meant, the story needs ${NO_LEADER}`,
   'account.neverServed': (p: { atUs: number; tooFew: readonly number[] | null }) =>
@@ -112,6 +129,16 @@ export const accountInEnglish = {
       ...p.exited.map(({ server, refusal }) =>
         refusal === null ? `${server} exited` : `${server} does not start: ${refusals[refusal]}`,
       ),
+      ...(p.pending === undefined
+        ? []
+        : [
+            `a change to the voters ${list(p.pending, 'en')} is pending, and a leader needs a quorum of them, too`,
+          ]),
+      ...(p.exited.some(({ refusal }) => refusal === 'notAMember')
+        ? [
+            'ZooKeeper exits with "My id … not in the peer list" until an operator corrects that configuration',
+          ]
+        : []),
       ...(p.misaddressing.length === 0
         ? []
         : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),

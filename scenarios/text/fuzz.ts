@@ -62,6 +62,9 @@ const disturbances = {
   comeback: 'a leader that is replaced, comes back and leads again',
   movingClients: 'clients with watches that move',
   changesDuringSnapshots: 'changes during slow snapshots',
+  readOnlyServer: 'clients of a read-only server',
+  interruptedElections: 'elections that are interrupted one after another',
+  neededDisk: 'damage to a disk that the next leader needs',
   reconfiguration: 'reconfigurations',
   reconfigurationRounds: 'rounds of reconfigurations, faults and restarts',
   growByRestarts: 'one more server by a rolling restart',
@@ -81,6 +84,8 @@ export const fuzzInEnglish = {
     ),
   'fuzz.missingMembers': (p: { server: number; servers: readonly number[] }) =>
     `server ${p.server} has no quorum in its active or its pending configuration without ${p.servers.join(', ')}`,
+  'fuzz.lostMember': () =>
+    'no leader although all faults have ended, as in ZooKeeper: a voter that the quorum needs was restarted before it had learnt that it is a member, and refuses to start',
   'fuzz.exited': (p: { servers: readonly number[] }) =>
     `${list(p.servers, 'en')} exited and ${p.servers.length === 1 ? 'is' : 'are'} not restarted`,
   'fuzz.untrusted': (p: { servers: readonly number[] }) =>

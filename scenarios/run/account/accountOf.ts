@@ -7,7 +7,8 @@ import { idleIn } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
 import { conditionsOf } from './conditions.ts';
-import { expectsNoLeader, hasQuorum, staysLeaderless } from './leaderless.ts';
+import { expectsNoLeader, hasQuorum, lostMembersOf, staysLeaderless } from './leaderless.ts';
+import { loopIn } from './loop.ts';
 import { type GivenVerb, stepEntries } from './steps.ts';
 
 export interface AccountOptions {
@@ -19,6 +20,8 @@ export interface AccountOptions {
   readonly kept?: number | undefined;
   /** Properties that may be violated, and `LEADERLESS`; by default the `breaks` of the story. */
   readonly expected?: readonly string[];
+  /** The whole story was drawn. An outage or a loop that ZooKeeper itself has is then counted by the search, and does not fail it. */
+  readonly isOfModel?: boolean;
   readonly verbs?: readonly GivenVerb[];
   /** A live ensemble does not judge expectations. */
   readonly skipsExpectations?: boolean;
@@ -32,17 +35,31 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
       judged.filter(({ outcome }) => outcome !== 'missed'),
       [failureEntry(failure)],
     );
-  if (isCutShort) return [{ ...END, outcome: 'missed', text: { id: 'account.cutShort', params: {} } }];
+  const { isOfModel = false } = options;
+  if (isCutShort) return cutShortEntries(scenario, run, isOfModel);
+  const isExcused = isOfModel && lostMembersOf(run).length > 0;
   const skips = options.skipsExpectations === true || scenario.asked?.background !== undefined;
   return [
     { ...END, outcome: 'seen' },
-    ...ensembleEntries(scenario, run, expected),
+    ...ensembleEntries(scenario, run, isExcused ? [...expected, LEADERLESS] : expected),
     ...stepEntries(scenario, run, kept, options.verbs),
     ...(skips ? [] : expectationEntries(scenario, run)),
     ...judged,
     ...claimEntries(scenario),
     ...portEntries(scenario),
   ];
+}
+
+/** The name of the entry that says what the servers of a run have repeated. No other run of a search makes up for it. */
+export const LOOP = 'loop';
+
+function cutShortEntries(scenario: ResolvedScenario, run: ZabRun, isOptional: boolean): Account {
+  const end: Entry = { ...END, outcome: 'missed', text: { id: 'account.cutShort', params: {} } };
+  const loop = loopIn(run);
+  if (loop === null) return [end];
+  const text = { id: 'account.loop', params: { ...loop, seed: scenario.run.seed } } as const;
+  const atUs = run.world.nowUs;
+  return [{ kind: 'run', name: LOOP, outcome: 'missed', text, atUs, ...(isOptional && { isOptional }) }, end];
 }
 
 /** The model lets two servers listen on one port. Real ones cannot. */

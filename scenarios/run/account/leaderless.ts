@@ -4,7 +4,7 @@
  * before its deadline.
  */
 import { isVoter, recoveryBoundMs, type Server } from '../../../model/index.ts';
-import { hasBothQuorums } from '../../../model/server/roles/reconfigState.ts';
+import { hasBothQuorums, pendingOf } from '../../../model/server/roles/reconfigState.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Expectation, RunDescription, Whose } from '../../story/resolve/resolved.ts';
 import { accountInEnglish, type Leaderless } from '../../text/account.ts';
@@ -38,7 +38,6 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
   if (group === undefined || group.some((id) => [...known.damaged, ...known.wrongClocks].includes(id)))
     return null;
   const running = serversOf(group, run.world.states());
-  if (running.some(({ config }) => config.reconfigEnabled) && hasLostMember(run)) return null;
   const untilUs =
     run.world.states().underWayUntilUs() +
     Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
@@ -56,8 +55,9 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
   const isVoterAway = started.some(
     (id) => !group.includes(id) && running.every(({ config }) => isVoter(config.quorum, id)),
   );
-  if (isVoterAway && exited.length + misaddressing.length > 0) return null;
+  if (isVoterAway && exited.length + misaddressing.length > 0 && lostMembersOf(run).length === 0) return null;
   const { exits } = chronicleOf(run);
+  const pending = running.map(pendingOf).find((one) => one !== null)?.quorum.voters;
   return {
     untilUs: world.nextUs > untilUs ? untilUs : world.nowUs,
     exited: exited.map((server) => ({
@@ -65,6 +65,7 @@ export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Lead
       refusal: exits.findLast((exit) => exit.server === server)?.refusal ?? null,
     })),
     misaddressing,
+    ...(pending !== undefined && { pending }),
     isFaultLeft: group.length < started.length || known.slowing.length > 0,
   };
 }
@@ -107,9 +108,25 @@ export function leaderlessIn(description: RunDescription, run: ZabRun): Failure 
   };
 }
 
-/** A server that is restarted before it has learnt that it is a member exits, until an operator gives it the configuration. */
-const hasLostMember = (run: ZabRun): boolean =>
-  chronicleOf(run).exits.some(({ server, refusal }) => refusal === 'notAMember' && !run.world.isUp(server));
+/**
+ * A server that is restarted before it has learnt that it is a member exits, until an operator gives it the configuration.
+ *
+ * @returns Those that a running server counts as voters, now or after its pending change.
+ *
+ * Source: `QuorumPeer.start`.
+ */
+export function lostMembersOf(run: ZabRun): readonly ProcessId[] {
+  const { world } = run;
+  const voters = serversOf(world.ids, world.states()).flatMap((server) =>
+    server.config.reconfigEnabled
+      ? [...server.config.quorum.voters, ...(pendingOf(server)?.quorum.voters ?? [])]
+      : [],
+  );
+  const { exits } = chronicleOf(run);
+  const refuses = (id: ProcessId): boolean =>
+    !world.isUp(id) && exits.findLast(({ server }) => server === id)?.refusal === 'notAMember';
+  return world.ids.filter((id) => voters.includes(id) && refuses(id));
+}
 
 const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Readonly<Server>[] =>
   ids.flatMap((id) => serverAt(states, id) ?? []);

@@ -9,7 +9,7 @@ import { serverAt } from '../../run/serverFacts.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
-import type { RunDescription } from '../../story/resolve/resolved.ts';
+import type { Expectation, RunDescription } from '../../story/resolve/resolved.ts';
 import { resolveSteps } from '../../story/resolve/resolveSteps.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import { hasConverged } from '../fuzz/convergence.ts';
@@ -28,6 +28,8 @@ export interface Frame extends Timeline {
   readonly story: Scenario;
   /** The failures that its `breaks` and expectations allow. */
   readonly expected: readonly string[];
+  /** The same where the ensemble must recover. Only `leader: none` says that it need not; the states of servers describe one run. */
+  readonly expectedInRecovery: readonly string[];
   /** How many clients it has. */
   readonly clients: number;
   readonly lastWriter: ReturnType<typeof lastWriterOf>;
@@ -101,7 +103,8 @@ export function frameOf(own: Scenario): Frame {
   });
   const frame = {
     story,
-    expected: [...breachesOf(run), ...(endsWithoutLeader(run) ? [LEADERLESS] : [])],
+    expected: expectedOf(run, expectsNoLeader),
+    expectedInRecovery: expectedOf(run, (one) => 'leader' in one && one.leader === 'none'),
     clients,
     lastWriter: lastWriterOf(run.ensemble, ids),
     ids,
@@ -135,12 +138,14 @@ export function frameOf(own: Scenario): Frame {
   };
 }
 
-/** Whether an expectation after its last fault says so. */
-function endsWithoutLeader({ steps }: RunDescription): boolean {
+/** @param meansNoLeader - Asked of each expectation after the last fault. */
+function expectedOf(run: RunDescription, meansNoLeader: (one: Expectation) => boolean): readonly string[] {
+  const { steps } = run;
   const last = steps.findLastIndex(({ action }) => action.do === 'fault' && action.fault.kind !== 'command');
-  return steps
+  const isMeant = steps
     .slice(last + 1)
-    .some(({ action }) => action.do === 'expect' && expectsNoLeader(action.expectation));
+    .some(({ action }) => action.do === 'expect' && meansNoLeader(action.expectation));
+  return [...breachesOf(run), ...(isMeant ? [LEADERLESS] : [])];
 }
 
 /** @returns The story of one run: the frame with this seed, and what is added to it. */

@@ -8,7 +8,9 @@ import {
   readTree,
   type Server,
 } from '../../../model/index.ts';
+import { hasBothQuorums } from '../../../model/server/roles/reconfigState.ts';
 import { equalValues, type ProcessId } from '../../../sim/index.ts';
+import { lostMembersOf } from '../../run/account/leaderless.ts';
 import { chronicleOf } from '../../run/chronicle.ts';
 import type { Message } from '../../text/message.ts';
 import type { ZabRun } from '../../run/runWith.ts';
@@ -55,13 +57,33 @@ export function settledIn({ steps }: Scenario, { busyMs, core }: Settled): Settl
 /** A client that has lost its server takes this long to find another. */
 const AUDIT_US_MAX = 3_000_000;
 
+/** Servers that reach each other have exchanged their configurations by then. */
+const HOPELESS_US = 2_000_000;
+
 /** Ends a run when the last write has reached all servers, and the clients have the replies to their last reads. */
 export class Audit {
   private readonly settled: Settled;
   private convergedUs: number | null = null;
 
+  /** Since when none of the settled servers has a quorum. */
+  private hopelessUs: number | null = null;
+
   constructor(settled: Settled) {
     this.settled = settled;
+  }
+
+  /** Whether the second act can end, because too few servers run. Nothing starts the others. */
+  isHopeless({ world }: ZabRun): boolean {
+    if (world.nowUs <= this.settled.busyMs * 1_000) return false;
+    const running = this.settled.core.flatMap((id) => serverAt(world.states(), id) ?? []);
+    const ids = running.map(({ id }) => id);
+    // One that lacks a quorum ends no election, so the others cannot count on it.
+    const able = running.filter((server) => hasBothQuorums(server, ids));
+    const ableIds = able.map(({ id }) => id);
+    if (running.some(isServing) || able.some((server) => hasBothQuorums(server, ableIds)))
+      this.hopelessUs = null;
+    else this.hopelessUs ??= world.nowUs;
+    return world.nowUs - (this.hopelessUs ?? world.nowUs) > HOPELESS_US;
   }
 
   isOver(run: ZabRun): boolean {
@@ -113,6 +135,7 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
   const states = run.world.states();
   const running = core.filter((id) => serverAt(states, id) !== null);
   return (
+    lostMember(run, core, running) ??
     missingMembers(running, states) ??
     missingQuorum(run, core, running) ??
     untrustedQuorum(running, states) ??
@@ -121,6 +144,16 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
     differentVotes(running, states) ??
     lateLeader(running, states) ?? { id: 'fuzz.unexplained', params: {} }
   );
+}
+
+/** No fault is left, and nothing but that server is missing. Such runs are counted together, so the message names no server. */
+function lostMember(run: ZabRun, core: readonly ProcessId[], running: readonly ProcessId[]): Message | null {
+  const states = run.world.states();
+  const lost = lostMembersOf(run).filter((id) => core.includes(id));
+  if (leaderOf(running, states) !== null || missingMembers(running, states) === null) return null;
+  return missingMembers([...running, ...lost], states) === null
+    ? { id: 'fuzz.lostMember', params: {} }
+    : null;
 }
 
 /** After a change of the members, a server may need others than those that run: of a pending configuration, or of an old one. */

@@ -6,6 +6,7 @@ import type { Scenario } from '../../story/authored/scenario.ts';
 import { Audit, type Convergence, hasConverged, settledIn } from './convergence.ts';
 import { EarlyEnd, lastFault } from './earlyEnd.ts';
 import { drawStory } from './drawStory.ts';
+import { type DrawnCase, withLiveCore } from './liveCore.ts';
 import { faultCount } from '../../run/faultCount.ts';
 import { type Judged, judgeStory } from '../../run/judge.ts';
 import type { PlayOptions } from '../../run/play.ts';
@@ -42,16 +43,42 @@ export interface CaseOptions extends Pick<PlayOptions, 'eventsMax'> {
 
 /** Draws and runs the story of a seed. The same options and seed give the same run everywhere. */
 export function fuzzCase(options: FuzzOptions, seed: string, playing: CaseOptions = {}): FuzzCase {
-  const swarm = drawSwarm(options, seed);
-  return playDrawn({ seed, swarm, story: drawStory(swarm, seed) }, options, playing);
+  return playDrawn({ seed, ...drawCase(options, seed) }, options, playing);
 }
 
-/** Runs a story that was drawn for this configuration, and judges the result. @param watchers - They only record something. */
+export function drawCase(options: FuzzOptions, seed: string): DrawnCase {
+  const swarm = drawSwarm(options, seed);
+  const drawn = { swarm, story: drawStory(swarm, seed) };
+  return (options.profile === 'all' ? withLiveCore(drawn) : null) ?? drawn;
+}
+
+type Judging = Pick<FuzzOptions, 'profile' | 'stopsEarly' | 'isFull'>;
+
+/**
+ * Runs a story that was drawn for this configuration, and judges the result. The profile `reconfig` keeps its stories, although some settle
+ * too few servers: their recovery is judged in a second story, which is the result if it fails.
+ *
+ * @param watchers - They only record something.
+ */
 export function playDrawn(
-  { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
-  { stopsEarly, isFull }: Pick<FuzzOptions, 'stopsEarly' | 'isFull'>,
+  drawn: DrawnCase & Pick<FuzzCase, 'seed'>,
+  options: Judging,
   playing: CaseOptions,
   watchers: RunParts['properties'] = [],
+): FuzzCase {
+  const first = playOnce(drawn, options, playing, watchers);
+  const isDoubtful = options.profile === 'reconfig' && first.verdict?.kind === 'unrecoverable';
+  const live = isDoubtful ? withLiveCore(drawn) : null;
+  if (live === null) return first;
+  const second = playOnce({ ...drawn, ...live }, { profile: 'all' }, playing, watchers);
+  return second.verdict === null ? second : { ...first, verdict: second.verdict };
+}
+
+function playOnce(
+  { seed, swarm, story }: Pick<FuzzCase, 'seed' | 'swarm' | 'story'>,
+  { profile, stopsEarly, isFull }: Judging,
+  playing: CaseOptions,
+  watchers: NonNullable<RunParts['properties']>,
 ): FuzzCase {
   const { onLook, rules, isIncomparable = false, ...limits } = playing;
   const plain = resolveScenario(story);
@@ -65,6 +92,8 @@ export function playDrawn(
   const audit = new Audit(settled);
   const played = judgeStory(resolved, {
     kept: 0,
+    isOfModel: true,
+    awaitsOwed: profile === 'all' ? 'itself' : 'aside',
     ...(isAudited && { eventsMax: AUDITED_EVENTS_MAX }),
     ...limits,
     ...(early === null && !isAudited ? {} : { everyUs: EARLY_EVERY_US }),
@@ -76,7 +105,7 @@ export function playDrawn(
     isOver(run) {
       onLook?.(run);
       return isAudited
-        ? audit.isOver(run) && isFull !== true
+        ? (audit.isOver(run) || (profile === 'all' && audit.isHopeless(run))) && isFull !== true
         : (early?.verdictOf(run) ?? null) !== null || hasConverged(run, swarm);
     },
   });

@@ -16,9 +16,9 @@ import type { Language, LocalText } from '../../text/language.ts';
 import { say } from '../../text/message.ts';
 import { addTo, closingOf, frameOf } from '../added/frame.ts';
 import { Audit, type Convergence } from '../fuzz/convergence.ts';
-import { drawStory } from '../fuzz/drawStory.ts';
-import { type CaseOptions, playDrawn } from '../fuzz/fuzzCase.ts';
-import { drawSwarm, type FuzzOptions } from '../fuzz/swarm.ts';
+import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
+import { withLiveCore } from '../fuzz/liveCore.ts';
+import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
 import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
 
@@ -47,13 +47,20 @@ export const ofStories = (parts: RunParts = {}): Pick<Subject, 'shrink' | 'exhib
   },
 });
 
+/** @returns The story in which a run has failed. In the profile `reconfig` that can be the second one of `playDrawn`. */
+function failingOf(drawn: Drawn, property: string, { profile }: FuzzOptions): Drawn {
+  const { story, swarm } = drawn;
+  if (profile !== 'reconfig' || swarm === undefined) return drawn;
+  if (playStory(resolveScenario(story), { property }).failure !== null) return drawn;
+  return { ...drawn, ...withLiveCore({ story, swarm }) };
+}
+
 /** Ensemble, workload and faults are drawn. */
 export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): Subject => ({
-  ...ofStories(),
-  draw(seed) {
-    const swarm = drawSwarm(options, seed);
-    return { story: drawStory(swarm, seed), kept: 0, swarm };
-  },
+  shrink: (drawn, property, shrinking) =>
+    ofStories().shrink(failingOf(drawn, property, options), property, shrinking),
+  exhibit: (drawn, property) => ofStories().exhibit(failingOf(drawn, property, options), property),
+  draw: (seed) => ({ ...drawCase(options, seed), kept: 0 }),
   play({ story, swarm }, watching) {
     if (swarm === undefined) throw new TypeError('a run of the model has a configuration');
     const drawn = { seed: story.seed ?? '1', swarm, story };
@@ -77,7 +84,7 @@ function inStoryAsWritten(remark: Remark): LocalText {
  */
 export function storySubject(own: Scenario, { isFull = false, isAdapted = false } = {}): Subject {
   const frame = frameOf(own);
-  const { expected, eventsMax } = frame;
+  const { expectedInRecovery: expected, eventsMax } = frame;
   const asWritten = judgeStory(resolveScenario(own), { eventsMax }).account.flatMap((entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [entry];
     // What is added may hide a failure of the story.
@@ -94,6 +101,7 @@ export function storySubject(own: Scenario, { isFull = false, isAdapted = false 
         expected,
         eventsMax,
         kept: frame.story.steps.length,
+        awaitsOwed: 'aside',
         parts: {
           skipsOutages: true,
           properties: [effectsProperty, faultCount, ...(watching?.properties ?? [])],

@@ -1,7 +1,7 @@
 /** What was asked of a run and did not happen, or went wrong: Simplified Chinese. */
 import { type accountInEnglish, type Miss, NO_LEADER } from '../account.ts';
 import type { Translation } from '../catalogue.ts';
-import { list, moment } from '../format.ts';
+import { grouped, list, moment } from '../format.ts';
 import { refusals } from './fuzz.ts';
 import { propertyInChinese } from './properties.ts';
 
@@ -48,6 +48,8 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
   'account.otherRun': (p) => `“${p.name}”没有得到检查：这不是记录的那次运行，只有它自己的测试才能检查`,
   'account.asWritten': (p) => `在未加改动的故事中：${p.sentence}`,
   'account.cutShort': () => '运行在结束之前就用完了事件数',
+  'account.loop': (p) =>
+    `种子为 ${p.seed} 的运行因陷入循环而被停止（每虚拟秒 ${grouped(p.eventsPerSecond)} 个事件）：服务器 ${list(p.servers, 'zh-CN')} 不停地${p.message === null ? '取得角色又失去角色' : `发送 ${p.message}`}`,
   'account.noStart': () => '没有启动任何服务器',
   'account.allDown': () => `结束时没有服务器在运行；如果本意如此，故事中需要写 ${NO_LEADER}`,
   'account.neverServed': (p) =>
@@ -62,6 +64,12 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
       ...p.exited.map(({ server, refusal }) =>
         refusal === null ? `服务器 ${server} 已退出` : `服务器 ${server} 无法启动：${refusals[refusal]}`,
       ),
+      ...(p.pending === undefined
+        ? []
+        : [`把投票者改为 ${list(p.pending, 'zh-CN')} 的变更尚未完成，领导者还需要其中的法定人数`]),
+      ...(p.exited.some(({ refusal }) => refusal === 'notAMember')
+        ? ['在运维人员改正该配置之前，ZooKeeper 每次启动都会报 “My id … not in the peer list” 并退出']
+        : []),
       ...(p.misaddressing.length === 0
         ? []
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),

@@ -56,6 +56,9 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   comeback: '领导者被取代、归队并再次当选',
   movingClients: '带着监听迁移的客户端',
   changesDuringSnapshots: '缓慢快照期间的变更',
+  readOnlyServer: '只读服务器上的客户端',
+  interruptedElections: '接连被打断的选举',
+  neededDisk: '下一任领导者所需的磁盘受损',
   reconfiguration: '重配置',
   reconfigurationRounds: '多轮重配置、故障和重启',
   growByRestarts: '以滚动重启增加一台服务器',
@@ -72,6 +75,8 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     p.refusing.map(({ server, refusal }) => `服务器 ${server} 拒绝启动（${refusals[refusal]}）`).join('，'),
   'fuzz.missingMembers': (p) =>
     `缺少 ${p.servers.join('、')}，服务器 ${p.server} 在当前配置或未完成的配置中达不到法定人数`,
+  'fuzz.lostMember': () =>
+    '故障都已结束却没有领导者，ZooKeeper 也是如此：法定人数所需的某个投票者在得知自己是成员之前被重启，因而拒绝启动',
   'fuzz.exited': (p) => `服务器 ${list(p.servers, 'zh-CN')} 已退出，且没有重新启动`,
   'fuzz.untrusted': (p) => `服务器 ${list(p.servers, 'zh-CN')} 的空数据库不可信，其余服务器不足法定人数`,
   'fuzz.laterEpoch': (p) =>

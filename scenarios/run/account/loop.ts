@@ -1,0 +1,41 @@
+/** What the servers of a run repeat when it has used up its events. */
+import type { Loop } from '../../text/account.ts';
+import type { ZabRun } from '../runWith.ts';
+import { serverAt } from '../serverFacts.ts';
+
+/** Many turns of any loop. */
+const EVENTS = 2_000;
+/** An ensemble that only pings has a tenth of this. */
+const EVENTS_PER_SECOND_MIN = 1_000;
+/** What has happened less often in those events is no part of the loop. */
+const TIMES_MIN = 4;
+
+/** Continues a copy of the run. @returns Null if its servers repeat nothing without a pause. */
+export function loopIn(run: ZabRun): Loop | null {
+  const world = run.world.fork();
+  const servers = world.ids.filter((id) => serverAt(world.states(), id) !== null);
+  const roles = new Map<number, string | undefined>();
+  const changing: number[] = [];
+  const sent = new Map<string, { readonly type: string; readonly from: number }>();
+  let events = 0;
+  for (; events < EVENTS && world.step(); events++) {
+    for (const id of servers) {
+      const role = serverAt(world.states(), id)?.role.kind;
+      if (roles.has(id) && roles.get(id) !== role) changing.push(id);
+      roles.set(id, role);
+    }
+    for (const { kind, atUs, process, peer: from, payload } of world.inFlight())
+      if (kind === 'message' && servers.includes(from) && servers.includes(process))
+        sent.set(`${from} ${process} ${atUs}`, { type: (payload as { readonly type: string }).type, from });
+  }
+  const rate = Math.floor((events * 1_000_000) / Math.max(1, world.nowUs - run.world.nowUs));
+  if (rate < EVENTS_PER_SECOND_MIN) return null;
+  const eventsPerSecond = Number(String(rate).replace(/(?<=.)./g, '0'));
+  const among = (ids: readonly number[]): readonly number[] =>
+    servers.filter((id) => ids.filter((one) => one === id).length >= TIMES_MIN);
+  if (among(changing).length > 0) return { servers: among(changing), message: null, eventsPerSecond };
+  const senders = new Map<string, number[]>();
+  for (const { type, from } of sent.values()) senders.set(type, [...(senders.get(type) ?? []), from]);
+  const [message, ids] = [...senders].toSorted((a, b) => b[1].length - a[1].length)[0] ?? [null, []];
+  return among(ids).length === 0 ? null : { servers: among(ids), message, eventsPerSecond };
+}

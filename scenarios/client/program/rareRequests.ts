@@ -14,7 +14,7 @@ const OPEN = [{ perms: 31, scheme: 'world', id: 'anyone' }] as const;
 const QUOTA = [
   ['/zookeeper/quota', ''],
   ['/zookeeper/quota/a', ''],
-  ['/zookeeper/quota/a/zookeeper_limits', 'count=2,bytes=-1'],
+  ['/zookeeper/quota/a/zookeeper_limits', 'count=2,bytes=-1=;countHardLimit=2'],
   ['/zookeeper/quota/a/zookeeper_stats', 'count=0,bytes=0'],
 ] as const;
 

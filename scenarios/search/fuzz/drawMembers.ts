@@ -7,7 +7,7 @@ import { OF_ROUNDS } from './drawParts.ts';
 import type { SwarmSettings } from './swarmSettings.ts';
 
 /** Of 100 runs of the profile `all`. */
-const SHARE = 10;
+const SHARE = 7;
 
 /** A stream of its own, so that the other runs of the profile `all` stay as they are. */
 export const changesMembers = (

@@ -29,6 +29,24 @@ const SIZES = [...Array<number>(38).fill(3), 1, 2, 4, 4, 4, 5, 5, 5, 5, 5, 5, 7]
 
 /** Of 100 runs: faults at drawn times and after events, in each phase of a recovery, or in rounds that build on each other. */
 const SHARES = {
+  timed: 16,
+  phases: 6,
+  comeback: 23,
+  changingMajorities: 12,
+  rejoinsDuringWrites: 10,
+  changesDuringSnapshots: 10,
+  movingClients: 6,
+  shortSessions: 5,
+  clientAheadOfServer: 2,
+  interruptedElections: 4,
+  neededDisk: 4,
+  readOnlyServer: 2,
+} as const;
+
+type Schedule = keyof typeof SHARES;
+
+/** A run whose members change gets another schedule, and keeps limits and requests of this one. The seeds of the profile `reconfig` mean these. */
+const SHARES_BEFORE_CHANGES = {
   timed: 20,
   phases: 8,
   comeback: 24,
@@ -40,29 +58,35 @@ const SHARES = {
   clientAheadOfServer: 3,
 } as const;
 
-type Schedule = keyof typeof SHARES;
+const schedulesOf = (shares: Partial<Record<Schedule, number>>): readonly Schedule[] =>
+  Object.entries(shares).flatMap(([name, share]) => Array<Schedule>(share).fill(name as Schedule));
 
-const SCHEDULES = Object.entries(SHARES).flatMap(([name, share]) =>
-  Array<Schedule>(share).fill(name as Schedule),
-);
+const SCHEDULES = { fixed: schedulesOf(SHARES), changing: schedulesOf(SHARES_BEFORE_CHANGES) };
 const OF_CLIENTS: readonly Schedule[] = [
   'changesDuringSnapshots',
   'movingClients',
   'shortSessions',
   'clientAheadOfServer',
+  'readOnlyServer',
 ];
 
 /** @param drawn - Its latencies, limits and kinds of faults are kept. @param given - The number of voters, if it is not drawn. */
-export function drawParts(drawn: Parts, given: number | undefined, seed: string): Parts {
+export function drawParts(
+  drawn: Parts,
+  given: number | undefined,
+  seed: string,
+  members: keyof typeof SCHEDULES,
+): Parts {
   const choices = new RandomChoices(seed, 'parts');
-  const servers =
-    given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(SIZES));
-  const isSame = servers === drawn.servers;
-  const way = servers < 3 ? 'timed' : choices.pick(SCHEDULES);
+  const size = given ?? (drawn.groups !== null && choices.chance(30) ? drawn.servers : choices.pick(SIZES));
+  const way = size < 3 ? 'timed' : choices.pick(SCHEDULES[members]);
   const isOfClients = OF_CLIENTS.includes(way);
+  const isSmall = members === 'fixed' && given === undefined && isOfClients;
+  const servers = isSmall ? 3 : size;
+  const isSame = servers === drawn.servers;
   const observers = servers > 1 && choices.chance(isOfClients ? 10 : way === 'comeback' ? 75 : 30) ? 1 : 0;
   const hasZnodes = isOfClients || choices.chance(way === 'timed' ? 55 : way === 'phases' ? 35 : 10);
-  const schedule = drawSchedule(choices, drawn, servers, way);
+  const schedule = drawSchedule(choices, drawn, servers, way, members);
   const ids = upTo(servers + observers);
   const isWeighted = isSame && schedule.search === undefined && drawn.groups !== null;
   return {
@@ -79,13 +103,21 @@ export function drawParts(drawn: Parts, given: number | undefined, seed: string)
       ...(hasZnodes ? drawSessionSettings(choices) : {}),
     },
     ...schedule,
+    // Each rollover is an election, which ends what the clients of these schedules have begun.
+    ...(members === 'fixed' && isOfClients && { counterMax: null }),
   };
 }
 
 const others = (ids: readonly number[], without: number): readonly number[] =>
   ids.filter((id) => id !== without);
 
-function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way: Schedule): Partial<Parts> {
+function drawSchedule(
+  choices: RandomChoices,
+  drawn: Parts,
+  servers: number,
+  way: Schedule,
+  members: keyof typeof SCHEDULES,
+): Partial<Parts> {
   // With fewer than three servers, no quorum has what a damaged log has lost.
   const kinds = drawn.kinds.filter((kind) => servers > 2 || (kind !== 'flipByte' && kind !== 'loseDisk'));
   const brief = {
@@ -118,7 +150,9 @@ function drawSchedule(choices: RandomChoices, drawn: Parts, servers: number, way
     ...(typeof drawn.disk.sync === 'object' && { disk: { ...OF_ROUNDS.disk, sync: drawn.disk.sync } }),
     kinds: [way],
     ...(OF_CLIENTS.includes(way) && { snapCount: choices.pick([2, 6, 15]), busyMs: 8_000 }),
-    ...(way === 'changesDuringSnapshots' && { snapCount: choices.pick([4, 8, 12]) }),
+    ...(way === 'changesDuringSnapshots' && {
+      snapCount: choices.pick(members === 'fixed' ? [2, 2, 4] : [4, 8, 12]),
+    }),
     ...(way === 'comeback' && {
       snapCount: choices.pick([null, null, null, 6]),
       counterMax: null,
@@ -148,18 +182,27 @@ function drawSettings(
   servers: number,
   isFresh: boolean,
 ): Partial<AuthoredServerList> {
-  // What a quorum has logged before the run is committed; a single server may have more.
-  // A leader keeps 500 transactions in memory.
-  const logged = choices.between(1, 5) + (choices.chance(5) ? 495 : 0);
-  const ahead = choices.pick(ids);
-  const disks = ids.map((id) => ({
-    id,
-    zxid: `1.${logged + (id === ahead && id <= servers ? choices.below(3) : 0)}`,
-  }));
+  const disks = drawDisks(choices, ids, servers);
   return {
     ...(ids.length === 1 && choices.chance(70) && { standalone: true }),
     ...(servers > 1 && !isFresh && choices.chance(12) && { servers: disks }),
     ...(servers > 2 && choices.chance(4) && { leaderServes: false }),
     ...(choices.chance(8) && { startup: choices.pick(['20ms', '300ms']) }),
   };
+}
+
+/** Disks with a history. */
+export function drawDisks(
+  choices: RandomChoices,
+  ids: readonly number[],
+  servers: number,
+): AuthoredServerList['servers'] {
+  // What a quorum has logged before the run is committed; a single server may have more.
+  // A leader keeps 500 transactions in memory.
+  const logged = choices.between(1, 5) + (choices.chance(5) ? 495 : 0);
+  const ahead = choices.pick(ids);
+  return ids.map((id) => ({
+    id,
+    zxid: `1.${logged + (id === ahead && id <= servers ? choices.below(3) : 0)}`,
+  }));
 }

@@ -15,6 +15,7 @@ import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
 import { drawFormat } from './drawFormat.ts';
 import { drawLostConnections } from './drawLostConnections.ts';
+import { drawRareSteps } from './drawRareSteps.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
 import { drawStalls } from './disturbances/rounds.ts';
@@ -83,7 +84,8 @@ function ensembleOf(swarm: Swarm, ids: readonly number[], choices: RandomChoices
     ...(swarm.profile === 'sessions' ? drawSessionSettings(choices) : {}),
     ...swarm.ensemble,
     variants,
-    clients: swarm.clients + (swarm.profile === 'all' ? 1 : freshWriters(swarm).length),
+    clients:
+      swarm.clients + (swarm.profile === 'all' ? 1 + (swarm.idleClients ?? 0) : freshWriters(swarm).length),
   };
 }
 
@@ -170,7 +172,9 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm, seed: string): 
   return [
     ...firstAct,
     // Runs with spare servers are also those of the profile `reconfig`, which keeps its seeds.
-    ...(swarm.spare === undefined ? drawLostConnections(firstAct, busyMs, seed) : []),
+    ...(swarm.spare === undefined
+      ? [...drawLostConnections(firstAct, busyMs, seed), ...drawRareSteps(context, drawMs, busyMs)]
+      : []),
     { at: ms(busyMs), settle: core },
     {
       every: ms(everyMs),
@@ -187,7 +191,7 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm, seed: string): 
       },
     },
     ...(znodes === null
-      ? ids.map(
+      ? (swarm.spare === undefined ? [choices.pick(ids)] : ids).map(
           (through): AuthoredStep => ({
             after: `clientAnswered by ${clients + 1}`,
             read: { path: '/a', through, client: 1 + (through % clients) },

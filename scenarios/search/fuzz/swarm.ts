@@ -3,16 +3,11 @@
  * many of each, rather than a few of every kind: a fault that hides a bug in one run is missing in another
  * (swarm testing).
  */
-import {
-  type Bug,
-  type BugMode,
-  containsQuorum,
-  DEFAULT_RELEASE,
-  quorumSystemOf,
-  type Release,
-} from '../../../model/index.ts';
+import { type Bug, type BugMode, DEFAULT_RELEASE, type Release } from '../../../model/index.ts';
 import type { AuthoredDisk, AuthoredLatency } from '../../story/authored/scenario.ts';
 import { applySettings } from '../../story/settings.ts';
+import { drawHierarchy } from './drawHierarchy.ts';
+import { drawRareSettings } from './drawRareSettings.ts';
 import { changesMembers, drawMembers } from './drawMembers.ts';
 import { drawParts, OF_ROUNDS } from './drawParts.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
@@ -48,7 +43,6 @@ export interface FuzzOptions {
 /** The configuration of one run. Plain data, frozen. */
 export interface Swarm extends SwarmSettings {
   readonly kinds: readonly DisturbanceName[];
-  readonly settings?: readonly string[];
 }
 
 /** @returns The configuration of the run with this seed: the same for the same options. */
@@ -85,11 +79,12 @@ export function drawSwarm(options: FuzzOptions, seed: string): Swarm {
   };
   const { search = 'swarm' } = options;
   if (profile === 'all') {
-    const parts = drawParts(drawn, options.servers, seed);
-    const isChanging = options.profile === 'reconfig' || changesMembers(parts, seed);
-    return deepFreeze(
-      withSettings(isChanging ? drawMembers(parts, drawn.kinds, options.servers, seed) : parts, options),
-    );
+    const isChanging = options.profile === 'reconfig' || changesMembers(drawn, seed);
+    const parts = drawParts(drawn, options.servers, seed, isChanging ? 'changing' : 'fixed');
+    const whole = isChanging
+      ? drawMembers(parts, drawn.kinds, options.servers, seed)
+      : drawRareSettings(parts, seed);
+    return deepFreeze(withSettings(whole, options));
   }
   if (search === 'swarm') return deepFreeze(withSettings(drawn, options));
   const everyKind = { kinds: [...new Set(disturbancesOf(profile))], aimedPercent: 0 };
@@ -174,22 +169,6 @@ function drawPhases(options: FuzzOptions, drawn: Swarm, seed: string): Partial<S
 }
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
-
-/**
- * Two or three groups with weights 0 to 3. If that leaves no server with a vote, or gives one server all
- * votes, all weigh the same.
- */
-function drawHierarchy(choices: RandomChoices, voters: readonly number[]): Pick<Swarm, 'groups' | 'weights'> {
-  const count = voters.length > 5 && choices.chance(60) ? 3 : choices.between(1, 2);
-  const groups = upTo(count).map((group) => voters.filter((id) => id % count === group - 1));
-  const weights = Object.fromEntries(voters.map((id) => [id, choices.pick([1, 1, 1, 2, 3, 0])] as const));
-  const quorum = quorumSystemOf(
-    voters.map((id) => ({ id, role: 'participant', group: 1 + (id % count), weight: weights[id] ?? 1 })),
-  );
-  const isFair = groups.every((group) => group.some((id) => (weights[id] ?? 0) > 0));
-  const isLonely = voters.some((id) => containsQuorum(quorum, [id]));
-  return { groups, weights: isFair && !isLonely ? weights : null };
-}
 
 /**
  * Short times, so that a run of a few seconds reaches every time-out, and the time allowed for recovery is

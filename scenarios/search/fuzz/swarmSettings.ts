@@ -69,8 +69,12 @@ export interface SwarmSettings {
     readonly kinds: readonly number[];
     readonly visits: number;
   } | null;
+  /** Only in the profile `all`: how many further clients open a session and then only ping. */
+  readonly idleClients?: number;
   /** Only in the profile `all`: further settings of the ensemble. */
   readonly ensemble?: Partial<AuthoredServerList>;
+  /** What `--set` has changed. */
+  readonly settings?: readonly string[];
   /** The quorum of servers that gets no faults in the second act. */
   readonly core: readonly number[];
 }

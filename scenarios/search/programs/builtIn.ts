@@ -1,7 +1,6 @@
 /** zablab's own programs as a subject: a recipe or random requests, and the check of what their clients saw. */
 import { checkHistory } from '../../analysis/history/checkHistory.ts';
 import type { Main, Played, ProgramEnd, ProgramRunOptions } from '../../client/program/programRun.ts';
-import { rareRequests } from '../../client/program/rareRequests.ts';
 import { workload } from '../../client/program/workload.ts';
 import { trials } from '../../client/recipes/trials/all.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
@@ -14,6 +13,7 @@ import { modelSubject } from '../subjects/stories.ts';
 import { listServers } from '../../story/resolve/listServers.ts';
 import { drawClientFaults } from './drawClientFaults.ts';
 import { drawFaults, hasAllKinds, seedOfAllKinds } from './drawFaults.ts';
+import { drawRareProgram, rarePrograms } from './drawRarePrograms.ts';
 import { programSubject } from './programSubject.ts';
 import { RunRecorder } from './runRecorder.ts';
 
@@ -27,7 +27,6 @@ export type PlayMain = (
 export type ClientsOptions = Omit<FuzzOptions, 'profile'>;
 
 const WORKLOAD = 'random requests';
-const RARE = 'rare requests';
 /** Random requests are more different from each other than the runs of a recipe. */
 const names = [...Object.keys(trials), WORKLOAD, WORKLOAD, WORKLOAD, WORKLOAD];
 
@@ -61,7 +60,7 @@ export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Sub
   programSubject({
     draw: (seed) => drawProgram(options, seed),
     async play({ story, program = WORKLOAD }, purpose) {
-      const trial = program === RARE ? rareRequests : trials[program];
+      const trial = rarePrograms[program] ?? trials[program];
       const choices = new RandomChoices(story.seed ?? '1', trial === undefined ? 'program: run' : 'trial');
       const recorder = purpose === 'exhibit' ? new RunRecorder() : null;
       const playing = recorder === null ? { isIncomparable: purpose === 'shrink' } : { recorder };
@@ -76,7 +75,7 @@ export const clientsSubject = (options: ClientsOptions, playMain: PlayMain): Sub
 
 function judge({ history, end }: Played<ProgramEnd>, program: string): string | null {
   // The check of histories does not know these requests; the reference server does.
-  const findings = program === RARE ? [] : checkHistory(history.history()).findings;
+  const findings = program in rarePrograms ? [] : checkHistory(history.history()).findings;
   const finding = findings.find(({ verdict, isExpected }) => verdict === 'broken' && isExpected);
   if (finding !== undefined) return GUARANTEE + finding.guarantee;
   if (end.type === 'finished') return null;
@@ -84,7 +83,7 @@ function judge({ history, end }: Played<ProgramEnd>, program: string): string | 
 }
 
 /** Of the runs of the profile `all`. A program costs as much as several stories. */
-const PROGRAMS_PERCENT = 5;
+const PROGRAMS_PERCENT = 6;
 
 /** The model, by profile. In the profile `all` some runs are programs. */
 export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing: CaseOptions = {}): Subject {
@@ -96,7 +95,7 @@ export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing
     draw(seed) {
       const choices = new RandomChoices(seed, 'workload');
       if (!choices.chance(PROGRAMS_PERCENT)) return model.draw(seed);
-      return { ...clients.draw(seedOfAllKinds(seed)), ...(choices.chance(40) && { program: RARE }) };
+      return drawRareProgram(clients.draw(seedOfAllKinds(seed)), options, seed);
     },
     play: (drawn, watching) => of(drawn).play(drawn, watching),
     shrink: (drawn, ...rest) => of(drawn).shrink(drawn, ...rest),

@@ -36,9 +36,16 @@ export function movingClients(context: DisturbanceContext): readonly AuthoredSte
   return inRounds(context, 500, (at) => {
     const by = choices.between(1, swarm.clients);
     const other = 1 + (by % swarm.clients);
-    const [from = 1, to = 1] = choices.shuffled(ids);
+    const [from = 1, next = 1] = choices.shuffled(ids);
+    const to = choices.chance(30) ? from : next;
     const read = (through: number, watch: boolean): AuthoredAction => {
-      const asked = { path: choices.pick(PATHS), by, through, watch, sync: choices.chance(40) };
+      const asked = {
+        path: choices.pick(PATHS),
+        by,
+        through,
+        watch,
+        sync: choices.chance(to === from ? 80 : 40),
+      };
       return choices.pick<AuthoredAction>([{ get: asked }, { exists: asked }, { children: asked }]);
     };
     const slow = choices.pick([from, to]);
@@ -59,35 +66,47 @@ export function movingClients(context: DisturbanceContext): readonly AuthoredSte
       ...(choices.chance(60) ? lags : []),
       thenAfter(choices.below(10), drawChange(context, { by: choices.pick([by, other]) })),
       thenAfter(choices.below(10), drawChange(context, { by: other })),
-      ...(choices.chance(30) ? [thenAfter(choices.below(3), { restart: from })] : []),
+      ...(choices.chance(to === from ? 0 : 30) ? [thenAfter(choices.below(3), { restart: from })] : []),
+      // It leaves a write behind, and sends the next one elsewhere.
+      ...(choices.chance(to === from ? 0 : 40)
+        ? [
+            thenAfter(0, { set: { path: PATHS[0], data: 'first', by } }),
+            thenAfter(3, { moveClient: by, to }),
+            thenAfter(3, { set: { path: PATHS[0], data: 'second', by } }),
+          ]
+        : []),
+      ...(to === from
+        ? [thenAfter(0, { set: { path: PATHS[0], data: 'other', by: other, through: next } })]
+        : []),
       ...Array.from({ length: 3 }, () => thenAfter(choices.below(20), read(to, choices.chance(30)))),
     ];
   });
 }
 
-/** Znodes and sessions come and go while servers write their snapshots slowly. Then servers start from these snapshots. */
-export function changesDuringSnapshots(context: DisturbanceContext): readonly AuthoredStep[] {
+/** A server without a leader answers reads after two seconds. */
+const READ_ONLY_MS = 2_800;
+
+/** A server is cut off until it is read-only. Clients of before and new ones use it, and some are still there when it joins the others. */
+export function readOnlyServer(context: DisturbanceContext): readonly AuthoredStep[] {
   const { choices, ids, swarm } = context;
-  return inRounds(context, 800, (at) => {
-    const slow = choices.shuffled(ids).slice(0, choices.between(1, 2));
-    const through = choices.pick(others(ids, slow));
-    const latency = choices.pick([10, 30, 80]);
-    const changes = Array.from({ length: choices.between(4, 12) }, (): AuthoredAction => {
-      const by = choices.between(1, swarm.clients);
-      return choices.chance(15) ? { closeSession: { by } } : drawChange(context, { by, through });
-    });
-    return [
-      ...slow.map(
-        (id): AuthoredStep => ({
-          at,
-          slowDisk: id,
-          latency: ms(latency),
-          operations: ['save'],
-          for: '300ms',
-        }),
-      ),
-      ...changes.map((change) => thenAfter(choices.below(15), change)),
-      thenAfter(2 * latency + choices.below(100), { restart: choices.chance(50) ? slow : ids }),
-    ];
-  });
+  const alone = choices.pick(ids);
+  const drawRequest = (): AuthoredAction => {
+    const by = choices.between(1, swarm.clients);
+    const asked = { path: choices.pick(PATHS), by, through: alone };
+    return choices.pick<AuthoredAction>([
+      { get: { ...asked, watch: true, readOnly: choices.chance(80) } },
+      { children: { ...asked, sync: choices.chance(30) } },
+      drawChange(context, { by, through: alone }),
+      { closeSession: { by } },
+    ]);
+  };
+  return [
+    { at: '450ms', create: { path: PATHS[0], by: 1, through: alone } },
+    thenAfter(20, { create: { path: PATHS[1], by: 1, ephemeral: true } }),
+    thenAfter(100, { partition: [[alone], others(ids, [alone])] }),
+    thenAfter(1, drawChange(context, { by: 1 })),
+    thenAfter(READ_ONLY_MS, drawRequest()),
+    ...Array.from({ length: choices.between(6, 12) }, () => thenAfter(choices.below(60), drawRequest())),
+    thenAfter(choices.pick([50, 600]), { heal: 'all' }),
+  ];
 }

@@ -24,7 +24,10 @@ import { faultInPhase, fork } from './phases.ts';
 import { single, crashAgain, crashNewLeader, allDown, swizzle, privateWrites } from './processes.ts';
 import { growByRestarts, reconfiguration, reconfigurationRounds } from './reconfigurations.ts';
 import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSessions } from './rounds.ts';
-import { changesDuringSnapshots, movingClients } from './clientRounds.ts';
+import { movingClients, readOnlyServer } from './clientRounds.ts';
+import { changesDuringSnapshots } from './slowSnapshots.ts';
+import { interruptedElections } from './elections.ts';
+import { neededDisk } from './neededDisk.ts';
 import { comeback } from './comeback.ts';
 import type { FaultVerb } from '../../../story/verbs/faults.ts';
 import { formsOf, otherVerbs } from '../../drawFault.ts';
@@ -67,6 +70,9 @@ const disturbances = {
   comeback,
   movingClients,
   changesDuringSnapshots,
+  readOnlyServer,
+  interruptedElections,
+  neededDisk,
   reconfiguration,
   reconfigurationRounds,
   growByRestarts,

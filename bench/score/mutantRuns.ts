@@ -1,24 +1,64 @@
-/** The entry of a thread that plays default runs with a changed model, and reports each. */
+/** The entry of a thread that plays default runs in a build that has all mutations, with one of them switched on. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { searches } from './exhibits.ts';
+
+export interface RunsTask {
+  /** Its place in the sample; -1: none. */
+  readonly mutation: number;
+  readonly runs: readonly number[];
+}
 
 export interface RunReport {
+  /** -1: the loading of the model. */
   readonly run: number;
   readonly digest: string;
   /** The violated property, or the error. */
   readonly failure: string | null;
-  /** The marked places that it has executed. */
-  readonly reached: readonly string[];
+  /** The mutations that would have made a difference to a statement or a value. */
+  readonly reached: readonly number[];
 }
 
-const reached = new Set<string>();
-Object.assign(globalThis, { reachedPlaces: reached });
+const reached = new Set<number>();
+let current = workerData as number;
 
-const subject = searches.default({});
-for (const run of workerData as readonly number[]) {
-  const { digest, failure } = await subject.play(subject.draw(`1/${run}`));
-  const report: RunReport = { run, digest, failure: failure?.property ?? null, reached: [...reached] };
+Object.assign(globalThis, {
+  isMutated(mutation: number): boolean {
+    if (current < 0) reached.add(mutation);
+    return mutation === current;
+  },
+  mutatedField(
+    mutation: number,
+    object: Record<string, unknown> | undefined,
+    field: string,
+    other: string,
+  ): unknown {
+    const value = object?.[field];
+    if (current < 0 && value !== object?.[other]) reached.add(mutation);
+    return mutation === current ? object?.[other] : value;
+  },
+});
+
+function report(run: number, digest: string, failure: string | null): void {
+  parentPort?.postMessage({ run, digest, failure, reached: [...reached] } satisfies RunReport);
   reached.clear();
-  parentPort?.postMessage(report);
-  if (failure !== null) break;
 }
+
+const { searches } = await import('./exhibits.ts');
+report(-1, '', null);
+
+async function play({ mutation, runs }: RunsTask): Promise<void> {
+  current = mutation;
+  const subject = searches.default({});
+  for (const run of runs) {
+    try {
+      const { digest, failure } = await subject.play(subject.draw(`1/${run}`));
+      report(run, digest, failure?.property ?? null);
+      if (failure !== null) break;
+    } catch (error) {
+      report(run, '', `internal error: ${error instanceof Error ? error.message : String(error)}`);
+      break;
+    }
+  }
+  parentPort?.postMessage(null);
+}
+
+parentPort?.on('message', (task: RunsTask) => void play(task));

@@ -1,8 +1,10 @@
 /**
  * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug, and how soon a plain rotation of the named profiles does.
  * `npm run score -- --once`: only the search that a user gets, with seed 1 and 1,000 runs.
- * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds. Without names, both write `bench/score/README.md`.
+ * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds; `--seed` and `--count` choose the sample, `--runs` and
+ * `--workers` what it gets. Without names, both write `bench/score/README.md`.
  */
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Tinypool } from 'tinypool';
 import { exhibits } from './exhibits.ts';
@@ -13,6 +15,10 @@ import type { Task, Trial } from './trial.ts';
 const { values, positionals } = parseArgs({
   options: {
     mutations: { type: 'boolean' },
+    seed: { type: 'string', default: '1' },
+    count: { type: 'string', default: '200' },
+    runs: { type: 'string', default: String(RUNS) },
+    workers: { type: 'string', default: String(availableParallelism()) },
     once: { type: 'boolean' },
     seconds: { type: 'string', default: '10' },
   },
@@ -72,7 +78,19 @@ async function scoreBugs(): Promise<string> {
   }
 }
 
-const text = values.mutations === true ? await scoreMutations(positionals) : await scoreBugs();
+function countOf(option: 'count' | 'runs' | 'workers'): number {
+  if (!/^[1-9]\d*$/.test(values[option]))
+    throw new Error(`--${option}: expected 1, 2, 3 …, found ${values[option]}`);
+  return Number(values[option]);
+}
+
+const sample = {
+  seed: values.seed,
+  count: countOf('count'),
+  runs: countOf('runs'),
+  workers: countOf('workers'),
+};
+const text = values.mutations === true ? await scoreMutations(sample, positionals) : await scoreBugs();
 console.log(text);
 if (positionals.length === 0 && values.once !== true)
   writePart(values.mutations === true ? 'mutations' : 'score', text);

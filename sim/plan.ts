@@ -113,6 +113,30 @@ export class PlanProgress {
     return fork;
   }
 
+  /** @param more - The first has a time of its own, which has not come yet. @returns The progress of a plan that ends with these steps. */
+  extended(more: Plan<unknown>): PlanProgress {
+    const { plan, timed, waiting } = this.outline;
+    const added = PlanProgress.begin(more);
+    assert(
+      more[0]?.moment.kind === 'at' && added.outline.waiting.size === 0,
+      'added steps wait for no event',
+    );
+    const shifted = (indices: readonly number[]): number[] => indices.map((index) => index + plan.length);
+    const joined = (key: keyof Counts): number[] => this.counts[key].concat(added.counts[key]);
+    const counts = {
+      dueUs: joined('dueUs'),
+      left: joined('left'),
+      taken: joined('taken'),
+      seen: joined('seen'),
+    };
+    const due = timed.slice(this.timedOver).filter((index) => counts.dueUs[index] !== NEVER);
+    const outline = { plan: plan.concat(more), timed: due.concat(shifted(added.outline.timed)), waiting };
+    const progress = new PlanProgress(outline, counts, this.armed.concat(shifted(added.armed)));
+    outline.timed.sort((a, b) => progress.compare(a, b));
+    progress.findNext();
+    return progress;
+  }
+
   stepHappened(index: number, nowUs: number): void {
     const { plan } = this.outline;
     const { left, taken } = this.ownCounts();

@@ -53,11 +53,11 @@ export interface RunSetting<State, V extends Vocabulary, Expectation> {
 
 export class Run<State, V extends Vocabulary, Expectation> {
   readonly world: World<State, V>;
-  private readonly setting: RunSetting<State, V, Expectation>;
+  private setting: RunSetting<State, V, Expectation>;
   /** @internal */
   monitors: Monitors<State>;
   private readonly anchored: AnchoredSteps | null;
-  private readonly progress: PlanProgress;
+  private progress: PlanProgress;
   /** Events of the current instant so far: with the time, the moment of an intervention. */
   private instantUs = 0;
   private instantEvents = 0;
@@ -156,10 +156,22 @@ export class Run<State, V extends Vocabulary, Expectation> {
     this.noteEvent();
   }
 
+  /** Adds steps to the plan of this run, and not of its forks. It continues as if they had been there from the start. */
+  addSteps(more: Plan<Expectation>): void {
+    assert((more[0]?.moment.us ?? 0) > this.world.nowUs, 'added steps are in the future');
+    this.setting = { ...this.setting, plan: this.setting.plan.concat(more) };
+    this.progress = this.progress.extended(more);
+  }
+
   /** Earliest time at which an event or a step of the plan is still to happen; Infinity if nothing is. */
   get nextUs(): number {
     const { next, nextUs } = this.progress;
     return next < 0 ? this.world.nextUs : Math.min(this.world.nextUs, nextUs);
+  }
+
+  /** Whether a step of the plan is to happen until this time, as far as that is known. */
+  isStepDue(untilUs: number): boolean {
+    return this.progress.next >= 0 && this.progress.nextUs <= untilUs;
   }
 
   /** The earliest deadline of an `eventually` property; Infinity while nothing is owed. */

@@ -1,7 +1,7 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
 import { performance } from 'node:perf_hooks';
-import { STUCK } from '../../scenarios/search/subject.ts';
-import { type ChunkResult, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
+import type { Subject } from '../../scenarios/search/subject.ts';
+import { type ChunkResult, isLast, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
 import { type FailureGroup, type Summary, SummaryBuilder } from './summary.ts';
@@ -18,6 +18,8 @@ export interface Campaign {
   readonly forMs: number;
   /** Runs in each chunk; by default as many as fit into a moment. Constant chunks can be found again in a file of results. */
   readonly chunkRuns?: number;
+  /** The guided runs of a span are one chunk, so that none is played twice. */
+  readonly spanFrom?: Subject['spanFrom'];
   /** Milliseconds between two reports of progress. Runs that mostly wait would cost less than frequent ones. */
   readonly pollMs?: number;
   /** Distributes no more runs once one has failed. The first failure is the same with any number of threads. */
@@ -80,6 +82,8 @@ class CampaignRun {
   private readonly underWay = new Set<Promise<void>>();
   /** Finished chunks that wait for earlier ones, by the number of their first run. */
   private readonly finished = new Map<number, ChunkResult>();
+  /** How far the chunks are that have not been counted, by the number of their first run. */
+  private readonly uncounted = new Map<number, Int32Array>();
   /** Numbers of the next run to distribute, and of the next to count. */
   private next: number;
   private counted: number;
@@ -103,6 +107,9 @@ class CampaignRun {
       if (this.underWay.size === 0 || this.hasEnded) break;
       if (this.isInterrupted || this.fault !== null || this.elapsedMs() >= this.setting.forMs)
         this.pool.withdraw?.();
+      // A span of guided runs takes seconds.
+      if (this.elapsedMs() >= this.setting.forMs + STOP_TIMEOUT_MS && this.setting.spanFrom !== undefined)
+        requestStop(this.stop);
       if (this.isInterrupted) {
         await Promise.race([Promise.all(this.underWay), later(STOP_TIMEOUT_MS)]);
         break;
@@ -126,7 +133,12 @@ class CampaignRun {
   /** Checks for an interruption, and reports the progress. */
   poll(): void {
     this.checkInterruption();
-    if (!this.isInterrupted) this.listeners.onProgress(this.builder.summary(), this.elapsedMs());
+    if (this.isInterrupted) return;
+    const counted = this.builder.summary();
+    const sum = (at: number): number =>
+      [...this.uncounted.values()].reduce((all, one) => all + (one[at] ?? 0), 0);
+    const done = { ...counted, runs: counted.runs + sum(0), events: counted.events + sum(1) };
+    this.listeners.onProgress(done, this.elapsedMs());
   }
 
   private checkInterruption(): void {
@@ -151,8 +163,15 @@ class CampaignRun {
     const { options, seed: from, first, runs, chunkRuns } = this.setting;
     const left = first + runs - this.next;
     const fitting = Math.max(1, Math.min(CHUNK_RUNS_MAX, Math.round(CHUNK_MS / this.msPerRun)));
-    const count = Math.min(left, chunkRuns ?? fitting);
-    const task = { options, campaign: from, from: this.next, count, stop: this.stop };
+    const span = this.setting.spanFrom?.(this.next) ?? { from: Infinity, to: Infinity };
+    const isGuided = span.from <= this.next;
+    const count = Math.min(
+      left,
+      isGuided ? span.to - this.next : Math.min(chunkRuns ?? fitting, span.from - this.next),
+    );
+    const played = new Int32Array(new SharedArrayBuffer(8));
+    this.uncounted.set(this.next, played);
+    const task = { options, campaign: from, from: this.next, count, stop: this.stop, played };
     this.next += count;
     const beganMs = performance.now();
     const done = this.pool.runChunk(task).then((chunk) => {
@@ -176,13 +195,12 @@ class CampaignRun {
 
   private count(chunk: ChunkResult): void {
     this.finished.delete(chunk.from);
+    this.uncounted.delete(chunk.from);
     if (this.hasEnded) return;
     this.hasGaps ||= chunk.runs > 0 && chunk.from !== this.counted;
     if (chunk.runs > 0) this.counted = chunk.from + chunk.runs;
     this.fault ??= chunk.fault;
-    this.hasEnded = chunk.failures.some(
-      ({ failure }) => this.setting.endsAtFailure === true || failure.property === STUCK,
-    );
+    this.hasEnded = chunk.failures.some((found) => this.setting.endsAtFailure === true || isLast(found));
     if (this.hasEnded) requestStop(this.stop);
     for (const group of this.builder.add(chunk)) this.listeners.onBroken(group);
   }

@@ -88,7 +88,7 @@ export function briefFailure(
   const { kind, name } = kindOf(first.failure);
   const { message, atUs } = first.failure;
   const isOfProgram = kind === 'program' || kind === 'guarantee';
-  const seed = drawn.story.seed ?? '1';
+  const seed = drawn.branchOf ?? drawn.story.seed ?? '1';
   const said =
     kind === 'invariant' && message !== null
       ? context.text({ id: 'text.aside', params: { text: message } })

@@ -10,6 +10,7 @@ import { programStory, untilOf } from '../live/programs/programStory.ts';
 import { InputError } from '../terminal/errors.ts';
 import { bugOf, type CampaignOptions, type FuzzSetting, limitsOf } from './fuzzOptions.ts';
 import { OwnCode } from './code/ownCode.ts';
+import { harmToFind } from '../files/findOption.ts';
 
 /** @throws An input error about the file, or about the first wrong option. */
 export async function fileSetting(
@@ -18,13 +19,18 @@ export async function fileSetting(
   place: Place,
 ): Promise<FuzzSetting> {
   const typed = forGeneratedStory(options);
-  const other = (['profile', 'search', input.kind === 'program' ? 'full' : 'until'] as const).find(
-    (name) => typed[name] !== undefined,
-  );
+  const other = (
+    [
+      'profile',
+      'search',
+      ...(input.kind === 'program' ? (['full', 'find'] as const) : (['until'] as const)),
+    ] as const
+  ).find((name) => typed[name] !== undefined);
   if (other !== undefined)
     throw new InputError({ id: 'wrong.together', params: { one: input.shown, other: `--${other}` } });
   refuseServers(input.kind, typed);
   const bug = typed.bug === undefined ? null : bugOf(typed.bug);
+  const find = typed.find === undefined ? null : harmToFind(typed.find);
   const limits = limitsOf(typed);
   const { servers, release, bugs, until, set = [] } = typed;
   untilOf(until);
@@ -47,11 +53,13 @@ export async function fileSetting(
       : {
           options: {
             story,
+            ...(find !== null && { find }),
             ...(typed.full === true && { isFull: true }),
             ...(input.kind === 'builtIn' && wordsOf(changes).length > 0 && { isAdapted: true }),
           },
         }),
     profile: null,
+    find,
     file: input.shown,
     story,
     ...(input.kind === 'configuration' && story !== null && { objections: objectionsTo(story) }),
@@ -63,6 +71,7 @@ export async function fileSetting(
     servers: story === null && servers === undefined ? null : ensemble.servers.length,
     drawOptions: [
       input.shown,
+      ...(find === null ? [] : ['--find', find]),
       ...(bug === null ? [] : ['--bug', bug.name]),
       ...(typed.full === true ? ['--full'] : []),
       ...wordsOf({ servers, release, bugs, until, set, seed: limits.seed }),

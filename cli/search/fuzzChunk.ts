@@ -3,14 +3,16 @@ import { properties } from '../../model/index.ts';
 import { type Account, type Message, seedOfCase, type Shrunk, together } from '../../scenarios/index.ts';
 import { isUneventful } from '../../scenarios/search/overlap/facts.ts';
 import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
-import { type Outcome, STUCK, type Subject } from '../../scenarios/search/subject.ts';
+import type { GuidedCounts, Outcome, Subject } from '../../scenarios/search/subject.ts';
 import { inputErrorLine } from '../terminal/errors.ts';
 import {
   type ChunkResult,
   type ChunkTask,
   type FoundFailure,
   Interruption,
+  isLast,
   isStopped,
+  withGuided,
   type ShrinkTask,
   type WorkerError,
   writeProgress,
@@ -35,6 +37,7 @@ interface Counts {
   faults: number;
   runsWithFaults: number;
   overlaps?: RunOverlaps[];
+  guided?: GuidedCounts;
   readonly failures: FoundFailure[];
 }
 
@@ -62,10 +65,11 @@ export async function runChunk(
   // Its error is reported with the first run, if there is one.
   Promise.resolve(given).catch(() => {});
   for (let index = task.from; index < task.from + task.count; index++) {
-    if (isStopped(task.stop) || counts.failures.at(-1)?.failure.property === STUCK) break;
+    if (isStopped(task.stop) || counts.failures.slice(-1).some(isLast)) break;
     try {
       const subject = await given;
       count(counts, index, await subject.play(subject.draw(seedOfCase(task.campaign, index))));
+      task.played?.set([counts.digests.length, counts.events]);
     } catch (error) {
       if (!(error instanceof Interruption)) fault = faultOf(index, error);
       break;
@@ -93,14 +97,25 @@ export const shrinkFailure = async (
   });
 
 function count(counts: Counts, index: number, outcome: Outcome): void {
-  const { failure, failed, overlap, isCutShort, convergence: verdict } = outcome;
+  const { failure, failed, harm, guided, overlap, isCutShort, convergence: verdict } = outcome;
   counts.account = together(counts.account, outcome.account);
   counts.events += outcome.events;
   counts.requests += outcome.requests;
   counts.faults += outcome.faults;
   if (outcome.faults > 0) counts.runsWithFaults++;
   counts.digests.push(outcome.digest);
-  if (failure !== null) counts.failures.push({ index, failure, ...(failed && { drawn: failed }) });
+  if (failure !== null) {
+    // Only the first of each property is shrunk.
+    const isNew =
+      harm !== undefined || !counts.failures.some((one) => one.failure.property === failure.property);
+    counts.failures.push({
+      index,
+      failure,
+      ...(failed && isNew && { drawn: failed }),
+      ...(harm && { harm }),
+    });
+  }
+  if (guided !== undefined) counts.guided = withGuided(counts.guided, guided);
   if (overlap !== undefined)
     (counts.overlaps ??= []).push(...(isUneventful(overlap) ? [] : [{ index, ...overlap }]));
   if (isCutShort) counts.cutShort++;

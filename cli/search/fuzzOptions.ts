@@ -30,10 +30,21 @@ import { defaultWorkers } from './pool.ts';
 import { type Changes, forGeneratedStory, keyAndValue, numberOf, wordsOf } from '../files/changes.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import { partOf, type Shard, shardOf, WHOLE } from './shard.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { harmToFind } from '../files/findOption.ts';
 
 /** The options that determine a campaign, as typed. */
 export type CampaignOptions = Changes & {
-  readonly [Key in 'profile' | 'runs' | 'for' | 'only' | 'shard' | 'workers' | 'bug' | 'search']?: string;
+  readonly [Key in
+    | 'profile'
+    | 'runs'
+    | 'for'
+    | 'only'
+    | 'shard'
+    | 'workers'
+    | 'bug'
+    | 'search'
+    | 'find']?: string;
 } & { readonly full?: boolean };
 
 /** The runs that all shards of a campaign are to do together. */
@@ -56,6 +67,8 @@ export interface FuzzSetting {
   readonly objections?: Account;
   /** The file is a module that exports an invariant. */
   readonly isInvariant?: boolean;
+  /** The harm that is aimed at. */
+  readonly find: HarmName | null;
   readonly seed: string;
   readonly bug: Bug | null;
   readonly release: Release;
@@ -77,6 +90,8 @@ export interface FuzzSetting {
 }
 
 const DEFAULT_RUNS = 1_000;
+/** A search for a harm ends when it has found it. */
+const RUNS_TO_FIND = 5_000;
 export const RUNS_MAX = 1_000_000_000;
 /** The limit of `FuzzOptions`. */
 const SERVERS_MAX = 9;
@@ -100,8 +115,13 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
       params: { one: `--profile ${profile}`, other: '--search' },
     });
   if (typed.until !== undefined) throw new InputError({ id: 'wrong.untilOfPrograms', params: {} });
-  if (typed.full === true && profile === 'clients')
-    throw new InputError({ id: 'wrong.together', params: { one: '--profile clients', other: '--full' } });
+  const ofStories = (['full', 'find'] as const).find((name) => typed[name] !== undefined);
+  if (ofStories !== undefined && profile === 'clients')
+    throw new InputError({
+      id: 'wrong.together',
+      params: { one: '--profile clients', other: `--${ofStories}` },
+    });
+  const find = typed.find === undefined ? null : harmToFind(typed.find);
   const release = typed.release === undefined ? bug?.release : releaseOf(typed.release);
   const servers = numberOf('--servers', typed.servers, 1, SERVERS_MAX);
   const limits = limitsOf(typed);
@@ -123,7 +143,9 @@ export function fuzzSetting(options: CampaignOptions): FuzzSetting {
   };
   return {
     ...limits,
-    options: profile === 'clients' ? { profile, ...drawn } : { profile, ...drawn },
+    options:
+      profile === 'clients' ? { profile, ...drawn } : { profile, ...drawn, ...(find !== null && { find }) },
+    find,
     profile,
     file: null,
     story: null,
@@ -217,7 +239,9 @@ function runLimitsOf(
     const { first } = partOf(RUNS_MAX, shard);
     return { first, runs: Number.POSITIVE_INFINITY, forMs, plan: { from: 0, runs: null, shard } };
   }
-  const runs = numberOf('--runs', typed.runs, shard.count, RUNS_MAX) ?? DEFAULT_RUNS;
+  const runs =
+    numberOf('--runs', typed.runs, shard.count, RUNS_MAX) ??
+    (typed.find === undefined ? DEFAULT_RUNS : RUNS_TO_FIND);
   return { ...partOf(runs, shard), forMs: Number.POSITIVE_INFINITY, plan: { from: 0, runs, shard } };
 }
 
@@ -250,6 +274,7 @@ function drawOptions(
   return [
     '--profile',
     profile,
+    ...(typed.find === undefined ? [] : ['--find', typed.find]),
     ...(typed.servers === undefined ? [] : ['--servers', typed.servers]),
     ...(bug === null ? [] : ['--bug', bug.name]),
     ...(typed.release === undefined ? [] : ['--release', typed.release]),

@@ -15,6 +15,7 @@ import { heldTexts } from '../output/verdicts.ts';
 import { verdictsOf } from './summary.ts';
 import { table } from '../terminal/table.ts';
 import { unbroken, wrap } from '../terminal/width.ts';
+import { guidedMessage } from './guidedTexts.ts';
 
 const NO = '✗';
 const NEUTRAL = '·';
@@ -30,7 +31,9 @@ export function headingLines(
   const { profile, file, story, bug, release, seed, servers, workers, settings } = setting;
   const params = { profile, file, bug: bug?.name ?? null, release, seed, servers, workers };
   const parts = oneLine(context.text({ id: 'fuzz.heading', params })).split(SEPARATOR);
-  const all = [...parts, ...settings, ...openBugsFixedTexts(setting, context)];
+  const aim =
+    setting.find === null ? [] : [context.text(guidedMessage('guided.heading', { harm: setting.find }))];
+  const all = [...aim, ...parts, ...settings, ...openBugsFixedTexts(setting, context)];
   const expects = story !== null && 'isAdapted' in setting.options && hasExpectations(story);
   return [
     all.map(unbroken).join(SEPARATOR),
@@ -71,6 +74,7 @@ export function summaryLines(
   // Runs of programs and invariants have no second part.
   const hasRecovery =
     summary.recoverable + summary.unrecoverable.length + summary.cutShort > 0 ||
+    summary.guided !== undefined ||
     (isOfModel && summary.requests === 0 && summary.runs > 0);
   const sizes = [
     ...(runs > 0 || reused.runs === 0 ? [size] : []),
@@ -106,7 +110,13 @@ function verdictTexts(
   context: Context,
 ): readonly string[] {
   const { recoverable, slowestMs, unrecoverable, cutShort, groups } = summary;
-  const undecided = groups.reduce((sum, group) => sum + group.runs, 0);
+  const failed = groups.reduce((sum, group) => sum + group.runs, 0);
+  // A guided run that has failed is counted with the guided ones.
+  const known = unrecoverable.reduce(
+    (sum, one) => sum + one.runs,
+    recoverable + cutShort + (summary.guided?.runs ?? 0),
+  );
+  const undecided = summary.guided === undefined ? failed : Math.min(failed, summary.runs - known);
   const listed =
     isDetailed || unrecoverable.length <= REASONS_MAX + 1
       ? unrecoverable
@@ -122,6 +132,9 @@ function verdictTexts(
     ...(others === 0
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.otherReasons', params: { runs: others } })}`]),
+    ...(summary.guided === undefined
+      ? []
+      : [`${NEUTRAL} ${context.text(guidedMessage('guided.runs', summary.guided))}`]),
     ...(cutShort === 0
       ? []
       : [`${NEUTRAL} ${context.text({ id: 'fuzz.cutShort', params: { runs: cutShort } })}`]),

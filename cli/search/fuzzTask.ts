@@ -1,11 +1,11 @@
 /** Tasks of a campaign's threads and their results: plain data, because threads exchange copies. */
 import type { Account, Failure, Message } from '../../scenarios/index.ts';
 import type { RunOverlaps } from '../../scenarios/search/overlap/tally.ts';
-import type { HarmName } from '../../scenarios/run/harm/harm.ts';
-import type { Drawn } from '../../scenarios/search/subject.ts';
+import { type Drawn, type GuidedCounts, STUCK } from '../../scenarios/search/subject.ts';
 import { InputError } from '../terminal/errors.ts';
 import type { CliMessage } from '../terminal/language/message.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 
 /** Consecutive runs of a campaign. */
 export interface ChunkTask {
@@ -18,6 +18,8 @@ export interface ChunkTask {
   readonly count: number;
   /** Its first element becomes 1 when the thread should stop. Shared between threads. */
   readonly stop: Int32Array;
+  /** The runs and events of this chunk so far. Shared between threads. */
+  readonly played?: Int32Array;
 }
 
 export interface FoundFailure {
@@ -26,7 +28,19 @@ export interface FoundFailure {
   readonly failure: Failure;
   /** The run that has failed, if the seed does not draw it. */
   readonly drawn?: Drawn;
+  /** In a search for a harm: it has led to that harm. */
+  readonly harm?: HarmName;
 }
+
+/** No run after it is wanted. */
+export const isLast = ({ failure, harm }: FoundFailure): boolean =>
+  harm !== undefined || failure.property === STUCK;
+
+export const withGuided = (sum: GuidedCounts | undefined, more: GuidedCounts): GuidedCounts => ({
+  runs: (sum?.runs ?? 0) + more.runs,
+  branches: (sum?.branches ?? 0) + more.branches,
+  loops: (sum?.loops ?? 0) + more.loops,
+});
 
 /** Runs that cannot recover, for the same reason. */
 export interface Unrecoverable {
@@ -81,6 +95,8 @@ export interface ChunkResult {
   readonly account?: Account;
   /** Only of a search for split brain. The runs that it does not list had one leader at a time. */
   readonly overlaps?: readonly RunOverlaps[];
+  /** Absent if none of its runs is guided. */
+  readonly guided?: GuidedCounts;
   /** It was read from a file of results, and not run now. */
   readonly isReused?: true;
   readonly failures: readonly FoundFailure[];

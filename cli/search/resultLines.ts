@@ -211,6 +211,7 @@ function isWhole(line: ResultLine): boolean {
         line.failures.every(({ drawn }) => drawn === undefined || Array.isArray(drawn.story.steps)) &&
         (line.overlaps ?? []).every(areOverlaps) &&
         areCounts(line.reached) &&
+        areCounts(line.guided ?? {}) &&
         areCounts(line.exercised ?? {}) &&
         line.failures.every(({ index, failure }) => isCount(index) && isText(failure.property)) &&
         line.unrecoverable.every(({ because, runs }) => isCount(runs) && isText(because.id))

@@ -11,6 +11,7 @@ import { Interruption, type ShrinkProgress } from './fuzzTask.ts';
 import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
 import { subjectOf } from './subjects.ts';
+import type { FailureGroup, Summary } from './summary.ts';
 
 /** Limits for one failure: executions, and milliseconds for slow machines or long stories. */
 export const SHRINK_ATTEMPTS_MAX = 3_000;
@@ -28,14 +29,22 @@ export interface ShortenedFailure extends FailureReport {
   readonly fault: unknown;
 }
 
+/** A search for a harm shows only that harm, unless the user has chosen a run without it. */
+function groupsToShow({ find, isChosen }: FuzzSetting, { groups, harmed }: Summary): readonly FailureGroup[] {
+  if (harmed !== undefined)
+    return [{ property: harmed.failure.property, first: harmed, runs: 1, others: [] }];
+  return find === null || isChosen === true ? groups : [];
+}
+
 /** All are shrunk in parallel. @returns One report for each property, in the order of their first runs. */
 export async function* shortenFailures(
   setting: FuzzSetting,
-  { summary: { groups }, isInterrupted: isStopped }: Pick<CampaignResult, 'summary' | 'isInterrupted'>,
+  { summary, isInterrupted: isStopped }: Pick<CampaignResult, 'summary' | 'isInterrupted'>,
   { pool, kept, progress }: Means,
   isInterrupted: () => boolean,
   context: Context,
 ): AsyncGenerator<ShortenedFailure> {
+  const groups = groupsToShow(setting, summary);
   if (groups.length === 0) return;
   const { options, seed } = setting;
   const subject = await subjectOf(options);
@@ -43,7 +52,13 @@ export async function* shortenFailures(
     const drawn = group.first.drawn ?? subject.draw(seedOfCase(seed, group.first.index));
     const shrinking = isStopped
       ? null
-      : startShrinking(pool, { options, drawn }, group.property, SHRINK_ATTEMPTS_MAX);
+      : startShrinking(
+          pool,
+          { options, drawn },
+          group.property,
+          SHRINK_ATTEMPTS_MAX,
+          group.first.harm ?? 'any',
+        );
     return { group, drawn, shrinking };
   });
   for (const [index, { group, drawn, shrinking }] of searches.entries()) {

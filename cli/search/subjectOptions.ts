@@ -1,6 +1,7 @@
 /** What a campaign searches, as plain data for threads and queues. */
-import type { FuzzOptions, Scenario } from '../../scenarios/index.ts';
-import type { ClientsOptions } from '../../scenarios/search/programs/builtIn.ts';
+import type { Scenario } from '../../scenarios/index.ts';
+import type { ClientsOptions, ProfileOptions } from '../../scenarios/search/programs/builtIn.ts';
+import type { StoryOptions } from '../../scenarios/search/subjects/stories.ts';
 import type { Changes } from '../files/changes.ts';
 import type { Program } from '../live/programs/bundle.ts';
 
@@ -13,7 +14,7 @@ interface CodeOptions {
 }
 
 export type SubjectOptions =
-  | FuzzOptions
+  | ProfileOptions
   | (ClientsOptions & { readonly profile: 'clients' })
-  | { readonly story: Scenario; readonly isFull?: boolean; readonly isAdapted?: boolean }
+  | (StoryOptions & { readonly story: Scenario })
   | CodeOptions;

@@ -26,7 +26,8 @@ export function subjectOf(options: SubjectOptions): Promise<Subject> {
 }
 
 const isForSplitBrain = (options: SubjectOptions): boolean =>
-  'profile' in options && options.profile === 'split-brain';
+  ('profile' in options && options.profile === 'split-brain') ||
+  ('find' in options && options.find === 'split-brain');
 
 async function newSubject(options: SubjectOptions): Promise<Subject> {
   const subject = await plainSubject(options);

@@ -8,7 +8,8 @@ import { type Account, type CountedVerdict, together } from '../../scenarios/ind
 import { failureEntry, PROPERTIES_JUDGED } from '../../scenarios/run/account/accountOf.ts';
 import { ADDED_SEEN } from '../../scenarios/run/account/steps.ts';
 import { type OverlapTally, withRuns } from '../../scenarios/search/overlap/tally.ts';
-import type { ChunkResult, FoundFailure, Unrecoverable } from './fuzzTask.ts';
+import type { GuidedCounts } from '../../scenarios/search/subject.ts';
+import { type ChunkResult, type FoundFailure, type Unrecoverable, withGuided } from './fuzzTask.ts';
 
 /** Failures of one property. */
 export interface FailureGroup {
@@ -43,6 +44,10 @@ export interface Summary {
   readonly reused: { readonly runs: number; readonly events: number };
   /** Only of a search for split brain. */
   readonly overlaps?: OverlapTally;
+  /** Absent if no run was guided. */
+  readonly guided?: GuidedCounts;
+  /** In a search for a harm: the run that has reached it. */
+  readonly harmed?: FoundFailure;
   /** In the order of their first runs. */
   readonly groups: readonly FailureGroup[];
   /** 16 hexadecimal digits, computed from the digests of all runs. */
@@ -97,6 +102,8 @@ export class SummaryBuilder {
   private faults = 0;
   private runsWithFaults = 0;
   private readonly reused = { runs: 0, events: 0 };
+  private guided: GuidedCounts | undefined;
+  private harmed: FoundFailure | undefined;
   private overlaps: OverlapTally | null = null;
   private readonly groups = new Map<string, FailureGroup>();
   private readonly hash = createHash('sha256');
@@ -126,6 +133,8 @@ export class SummaryBuilder {
     this.faults += chunk.faults ?? 0;
     this.runsWithFaults += chunk.runsWithFaults ?? 0;
     if (chunk.overlaps !== undefined) this.overlaps = withRuns(this.overlaps, chunk.runs, chunk.overlaps);
+    if (chunk.guided !== undefined) this.guided = withGuided(this.guided, chunk.guided);
+    this.harmed ??= chunk.failures.find(({ harm }) => harm !== undefined);
     if (chunk.isReused === true) {
       this.reused.runs += chunk.runs;
       this.reused.events += chunk.events;
@@ -165,6 +174,8 @@ export class SummaryBuilder {
       runsWithFaults: this.runsWithFaults,
       reused: { ...this.reused },
       ...(this.overlaps !== null && { overlaps: this.overlaps }),
+      ...(this.guided && { guided: this.guided }),
+      ...(this.harmed && { harmed: this.harmed }),
       unrecoverable: [...this.unrecoverable.values()].sort((a, b) => b.runs - a.runs),
       groups: [...this.groups.values()],
       digest: this.hash.copy().digest('hex').slice(0, 16),

@@ -9,6 +9,8 @@ import type { Convergence } from './fuzz/convergence.ts';
 import type { Swarm } from './fuzz/swarm.ts';
 import type { OverlapFacts } from './overlap/facts.ts';
 import type { ShrinkOptions, Shrunk } from './shrink/shrink.ts';
+import type { HarmName } from '../run/harm/harm.ts';
+import type { Span } from './guided/spans.ts';
 
 /** One run, before it is played. Plain data. */
 export interface Drawn {
@@ -19,6 +21,17 @@ export interface Drawn {
   readonly swarm?: Swarm;
   /** The built-in program that runs in the story. */
   readonly program?: string;
+  /** The seed of a guided run. Its branches are drawn while it is played, and one that fails is `Outcome.failed`. */
+  readonly guided?: string;
+  /** The seed of the run of which this story is a branch. */
+  readonly branchOf?: string;
+}
+
+export interface GuidedCounts {
+  readonly runs: number;
+  readonly branches: number;
+  /** Branches whose servers were in a loop while a property was owed something. */
+  readonly loops: number;
 }
 
 export interface Outcome {
@@ -37,6 +50,10 @@ export interface Outcome {
   readonly isCutShort: boolean;
   /** The run that has the failure, if it is not the one that was drawn. */
   readonly failed?: Drawn;
+  /** In a search for a harm: the failure has led to it. */
+  readonly harm?: HarmName;
+  /** Only of a guided run. */
+  readonly guided?: GuidedCounts;
   /** Only in a search for split brain. */
   readonly overlap?: OverlapFacts;
 }
@@ -61,6 +78,8 @@ export interface Exhibit {
 export interface Subject {
   /** The same seed gives the same run everywhere. */
   draw(seed: string): Drawn;
+  /** @returns The guided runs that have this one, or else the next ones. A thread that has not played the earlier of them does so first. */
+  readonly spanFrom?: (run: number) => Span;
   /** @param watching - Only runs that are plain stories follow it. */
   play(drawn: Drawn, watching?: Watching): Outcome | Promise<Outcome>;
   /** @returns Null if the run does not fail in this way. */

@@ -1,5 +1,12 @@
 import { type Declaration, flag, repeated, unlisted, valued } from '../arguments/declaration.ts';
-import { ensembleOptions, page, programLimit, reportOptions, workers } from '../arguments/sharedOptions.ts';
+import {
+  ensembleOptions,
+  find,
+  page,
+  programLimit,
+  reportOptions,
+  workers,
+} from '../arguments/sharedOptions.ts';
 import { ENSEMBLE_KINDS } from '../../../scenarios/story/syntax/fileKinds.ts';
 import { bugNames } from '../../../model/index.ts';
 
@@ -63,6 +70,7 @@ export const fuzzCommand = {
       'split-brain',
       'only one kind of run: split-brain, elections, recovery, disk, network, sessions, clients, reconfig or writes (default: all)',
     ),
+    find: { ...find, text: `${find.text}. The search ends at the first` },
     search: unlisted(
       valued(
         'NAME',
@@ -83,7 +91,7 @@ export const fuzzCommand = {
       ...ensembleOptions.bugs,
       text: 'with the bugs that are open in every release of ZooKeeper; fixed by default',
     },
-    runs: valued('N', '1000', 'number of runs (default: 1000)'),
+    runs: valued('N', '1000', 'number of runs (default: 1000; with --find 5000)'),
     for: valued('TIME', '60s', 'run for this time instead: 60s, 5m, 2h'),
     only: valued('K', '17', 'run only the run with this number'),
     full: flag(
@@ -124,6 +132,7 @@ export const fuzzCommand = {
     'zablab fuzz upgrade.yaml': 'your steps, with faults between them',
     'zablab fuzz lock.ts': 'your client program or invariant',
     'zablab fuzz --exec "pytest test_lock.py"': 'your client code, in any language',
+    'zablab fuzz --find split-brain --bugs as-released': 'a split brain that ZooKeeper still has',
     'zablab fuzz --profile split-brain --for 60s': 'one minute of partitions',
     'zablab fuzz --bug ZOOKEEPER-4643': 'a known bug of ZooKeeper, in a release that has it',
     'zablab fuzz --release 3.5.9': 'search an old release',
@@ -135,7 +144,11 @@ export const fuzzCommand = {
       rows: [
         ['first part', 'random faults and writes; no safety property may be violated'],
         ['second part', 'the faults of a quorum end; it must recover in time'],
-        ['a failure', 'the first one of each property is minimised, explained and saved as a capsule'],
+        ['guided runs', 'some runs continue the rare states of those before them'],
+        [
+          'a failure',
+          'the first one of each property is continued until it harms, minimised, explained and saved as a capsule',
+        ],
         ['probes', 'situations a good search reaches; if it misses them, it proves little'],
       ],
     },

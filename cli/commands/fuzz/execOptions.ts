@@ -60,6 +60,7 @@ export interface ExecSetting {
 const OF_STORIES = [
   'profile',
   'search',
+  'find',
   'bug',
   'only',
   'full',

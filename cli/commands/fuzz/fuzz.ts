@@ -20,14 +20,15 @@ import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
-import { fuzzSetting } from '../../search/fuzzOptions.ts';
+import { besidesLines, notFoundLines } from '../../search/findOutput.ts';
+import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
 import { splitBrainLines } from '../../search/overlap/splitBrainLines.ts';
 import { guarded } from '../../output/report/github.ts';
 import { type About, INTERRUPTED, type Note } from '../../output/report/record.ts';
 import { Reports } from '../../output/report/reports.ts';
-import { failureLines, layoutOf, recordLines } from '../../output/report/text.ts';
+import { failureLines, layoutOf, missedLines } from '../../output/report/text.ts';
 import { recordMessage } from '../../output/report/texts.ts';
 import { searchRecord } from '../../search/searchRecord.ts';
 import { table } from '../../terminal/table.ts';
@@ -139,7 +140,13 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   print([...headingLines(setting, columns, context, paint), ...sourceLines(queue, results, context)]);
   const progress = new FuzzProgress(setting, context);
   const chunks = results === null ? {} : { chunkRuns: CHUNK_RUNS };
-  const ran = await run({ ...setting, ...chunks }, pool, progress, isInterrupted, context);
+  const ran = await run(
+    { ...setting, ...chunks, spanFrom: subject.spanFrom },
+    pool,
+    progress,
+    isInterrupted,
+    context,
+  );
   if (ran.fault?.problem !== undefined) throw errorOf(ran.fault);
   // The story of a failure says what is left of the setup.
   const isSetupShown = setting.runs === 1 && (isDetailed || ran.summary.groups.length === 0);
@@ -161,9 +168,18 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   ];
   const summary = { ...ran.summary, account };
   const checked = searchRecord(about, { setting, summary, reports: found, warnings, positionOf }, context);
-  print(await splitBrainLines(what, summary, layout, context));
+  if (summary.harmed === undefined) print(await splitBrainLines(what, summary, layout, context));
+  print(notFoundLines(setting, summary, layout, context));
+  print(besidesLines(setting, summary, { ...layout, isDetailed }, context));
   print(summaryLines(done, { isDetailed, isOfModel: setting.file === null }, columns, context, paint));
-  if (!done.isInterrupted) print(recordLines(checked, layout, context, found.length));
+  const isListed = ({ name }: { readonly name: string }): boolean =>
+    setting.find !== null && summary.groups.some(({ property }) => property === name);
+  const rest = checked.failures.slice(found.length).filter((one) => !isListed(one));
+  if (!done.isInterrupted)
+    print([
+      ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
+      ...missedLines(checked, layout, context),
+    ]);
   if (results !== null) {
     const command = shellWords(['zablab', 'report', results.shown]);
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);
@@ -217,7 +233,7 @@ async function openPool(
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 async function run(
-  setting: Campaign,
+  setting: Campaign & Pick<FuzzSetting, 'find'>,
   pool: WorkerPool,
   progress: FuzzProgress,
   isInterrupted: () => boolean,
@@ -226,6 +242,7 @@ async function run(
   const done = await campaign(setting, pool, {
     onProgress: (soFar, elapsedMs) => progress.show(soFar, elapsedMs),
     onBroken: ({ property, first }) => {
+      if (setting.find !== null) return;
       const params = { property: fullName(property, context), run: first.index };
       progress.say(context.text(fuzzMessage('fuzz.brokenNow', params)));
     },

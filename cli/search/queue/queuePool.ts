@@ -20,7 +20,7 @@ export const queueName = (): string => `zablab-${ownBuild()}`;
 export const WORKER_KEY = 'zablab:build-of-a-worker';
 
 /** Without what threads of one process share. */
-export type JobData = Omit<ChunkTask, 'stop'>;
+export type JobData = Omit<ChunkTask, 'stop' | 'played'>;
 
 const POLL_MS = 200;
 /** Chunks that wait at least, so that a new worker finds some. */
@@ -85,7 +85,7 @@ class QueuePool implements WorkerPool {
     return Math.max(WAITING_MIN, this.active);
   }
 
-  runChunk({ stop: _stop, ...data }: ChunkTask): Promise<ChunkResult> {
+  runChunk({ stop: _stop, played: _played, ...data }: ChunkTask): Promise<ChunkResult> {
     return new Promise((resolve, reject) => {
       this.jobs.add({ data, id: null, isActive: false, failures: 0, resolve, reject });
       if (this.error !== null) this.fail(this.error);

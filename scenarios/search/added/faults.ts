@@ -5,7 +5,7 @@
 import type { ProcessId } from '../../../sim/index.ts';
 import type { RandomChoices } from '../../run/randomChoices.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
-import { drawables, drawFault } from '../drawFault.ts';
+import { type Drawable, drawables, drawFault } from '../drawFault.ts';
 import { ms } from '../fuzz/disturbances/context.ts';
 import { drawWindow } from '../fuzz/disturbances/windows.ts';
 import { familyOf, type OwnFault } from './ownFaults.ts';
@@ -63,27 +63,50 @@ const all = drawables(
 
 /** @returns One to six faults, of one to three kinds. */
 export function drawAddedFaults(timeline: Timeline, choices: RandomChoices): readonly AddedFault[] {
-  const possible = all.filter(({ isOfLinks }) => !isOfLinks || timeline.ids.length > 1);
-  const kinds = choices.shuffled(possible).slice(0, choices.between(1, 3));
-  return Array.from({ length: choices.between(1, 6) }, (_, number): readonly AddedFault[] => {
-    const draw = choices.pick(kinds);
-    const lastingMs = Math.min(drawLastingMs(timeline, choices), draw.msMax ?? Infinity);
-    const atMs = drawTimeMs(timeline, lastingMs, choices);
-    const untilMs = atMs + lastingMs + 1;
-    const up = timeline.ids.filter((id) => isUpThroughout(timeline, id, atMs, untilMs));
-    if (up.length === 0 && !draw.isOfLinks) return [];
-    const lasting = () => ({ for: ms(lastingMs) });
-    const [fault, last] = drawFault(draw, { ...timeline, choices, up, lasting, number });
-    const families = [fault, last ?? fault].map((action) => familyOf({ at: '0s', ...action }));
-    const related = (timeline.ownFaults ?? []).filter(({ family }) => families.includes(family));
-    if (related.some(({ fromMs, toMs }) => fromMs <= untilMs && toMs >= atMs)) return [];
-    // The time of an event is not known, so neither is which servers run then.
-    const isAlwaysUp = timeline.ups.every(({ atMs: changeMs }) => changeMs === 0) && up.length > 0;
-    const mayFollowEvent = last === undefined && related.length === 0 && (isAlwaysUp || draw.isOfLinks);
-    const moment = mayFollowEvent && choices.chance(25) ? drawEvent(choices) : { at: ms(atMs) };
-    const steps = [{ ...moment, ...fault }, ...(last === undefined ? [] : [{ at: ms(untilMs), ...last }])];
-    return [{ steps, atMs, untilMs }];
-  }).flat();
+  const kinds = choices.shuffled(possibleIn(timeline)).slice(0, choices.between(1, 3));
+  return Array.from({ length: choices.between(1, 6) }, (_, number) =>
+    drawAdded(timeline, choices.pick(kinds), { number }, choices),
+  ).flat();
+}
+
+/** @param aim - The server that it hits, if that runs long enough. @returns A fault at this time; none if the story forbids the one that was drawn. */
+export const drawAddedAt = (
+  timeline: Timeline,
+  given: { readonly atMs: number; readonly aim: ProcessId | null },
+  choices: RandomChoices,
+): readonly AuthoredStep[] => {
+  // The name of a held message depends on the steps before it.
+  const draw = choices.pick(possibleIn(timeline).filter(({ verb }) => verb !== 'hold'));
+  return drawAdded(timeline, draw, { number: 0, ...given }, choices).flatMap(({ steps }) => steps);
+};
+
+const possibleIn = ({ ids }: Timeline): readonly Drawable[] =>
+  all.filter(({ isOfLinks }) => !isOfLinks || ids.length > 1);
+
+function drawAdded(
+  timeline: Timeline,
+  draw: Drawable,
+  given: { readonly number: number; readonly atMs?: number; readonly aim?: ProcessId | null },
+  choices: RandomChoices,
+): readonly AddedFault[] {
+  const lastingMs = Math.min(drawLastingMs(timeline, choices), draw.msMax ?? Infinity);
+  const { number, aim, atMs = drawTimeMs(timeline, lastingMs, choices) } = given;
+  const untilMs = atMs + lastingMs + 1;
+  const running = timeline.ids.filter((id) => isUpThroughout(timeline, id, atMs, untilMs));
+  if (running.length === 0 && !draw.isOfLinks) return [];
+  const up = running.some((id) => id === aim) ? running.filter((id) => id === aim) : running;
+  const lasting = () => ({ for: ms(lastingMs) });
+  const [fault, last] = drawFault(draw, { ...timeline, choices, up, lasting, number });
+  const families = [fault, last ?? fault].map((action) => familyOf({ at: '0s', ...action }));
+  const related = (timeline.ownFaults ?? []).filter(({ family }) => families.includes(family));
+  if (related.some(({ fromMs, toMs }) => fromMs <= untilMs && toMs >= atMs)) return [];
+  // The time of an event is not known, so neither is which servers run then.
+  const isAlwaysUp = timeline.ups.every(({ atMs: changeMs }) => changeMs === 0) && up.length > 0;
+  const mayFollowEvent =
+    given.atMs === undefined && last === undefined && related.length === 0 && (isAlwaysUp || draw.isOfLinks);
+  const moment = mayFollowEvent && choices.chance(25) ? drawEvent(choices) : { at: ms(atMs) };
+  const steps = [{ ...moment, ...fault }, ...(last === undefined ? [] : [{ at: ms(untilMs), ...last }])];
+  return [{ steps, atMs, untilMs }];
 }
 
 function drawLastingMs({ timeoutsMs }: Timeline, choices: RandomChoices): number {

@@ -40,6 +40,8 @@ export interface Frame extends Timeline {
   readonly boundMs: number;
   /** Whether the servers that run after its last step agree, without added faults. */
   readonly recovers: boolean;
+  /** Of a run to which nothing is added. */
+  readonly events: number;
   /** A run with more events is stopped: its servers are in a loop that takes almost no time. */
   readonly eventsMax: number;
 }
@@ -134,6 +136,7 @@ export function frameOf(own: Scenario): Frame {
     ...frame,
     memberships: known.length > 0 ? known : [ids],
     recovers: hasConverged(plain, settled),
+    events: plain.world.eventCount,
     eventsMax: 100_000 + 10 * plain.world.eventCount,
   };
 }

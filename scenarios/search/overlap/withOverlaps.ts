@@ -91,11 +91,14 @@ function outcomeOf(drawn: Drawn, inspected: Inspected): Outcome {
 }
 
 function factsOf({ outcome, leaders, variation }: Inspected): OverlapFacts {
+  const isFound = outcome.harm === 'split-brain';
+  // Guided runs have the monitor of split brain, and none of overlaps.
+  if (outcome.guided !== undefined) return { splitBrain: isFound ? 'seen' : 'none', longestUs: {} };
   if (leaders === null) return { splitBrain: 'unknown', longestUs: {} };
   const longestUs: Partial<Record<OverlapKind, number>> = {};
   for (const overlap of leaders.overlaps)
     longestUs[overlap.kind] = Math.max(longestUs[overlap.kind] ?? 0, lengthOf(overlap, leaders));
-  const isSplit = leaders.isSplit || variation?.leaders.isSplit === true;
+  const isSplit = isFound || leaders.isSplit || variation?.leaders.isSplit === true;
   const isWhole = [outcome, variation].every(
     (one) => one === null || (one.failure === null && !one.isCutShort),
   );

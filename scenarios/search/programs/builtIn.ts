@@ -16,6 +16,11 @@ import { drawFaults, hasAllKinds, seedOfAllKinds } from './drawFaults.ts';
 import { drawRareProgram, rarePrograms } from './drawRarePrograms.ts';
 import { programSubject } from './programSubject.ts';
 import { RunRecorder } from './runRecorder.ts';
+import type { HarmName } from '../../run/harm/harm.ts';
+import { aimedAt } from '../guided/aimedAt.ts';
+import { anyFaults } from '../guided/anyFaults.ts';
+import { withGuidedRuns } from '../guided/guidedRuns.ts';
+import { modelSpace } from '../guided/modelSpace.ts';
 
 /** Runs a program that waits for nothing but its clients. */
 export type PlayMain = (
@@ -85,10 +90,29 @@ function judge({ history, end }: Played<ProgramEnd>, program: string): string | 
 /** Of the runs of the profile `all`. A program costs as much as several stories. */
 const PROGRAMS_PERCENT = 6;
 
-/** The model, by profile. In the profile `all` some runs are programs. */
-export function profileSubject(options: FuzzOptions, playMain: PlayMain, playing: CaseOptions = {}): Subject {
-  const model = modelSubject(options, playing);
+/** A guided run has few idle events, so these cost what another run does. */
+const GUIDED_EVENTS = 1_000;
+
+export interface ProfileOptions extends FuzzOptions {
+  /** The harm that is aimed at. */
+  readonly find?: HarmName;
+}
+
+/** The model, by profile. In the profile `all` some runs are guided, and some are programs, unless a harm is aimed at. */
+export function profileSubject(
+  options: ProfileOptions,
+  playMain: PlayMain,
+  playing: CaseOptions = {},
+): Subject {
+  const { find } = options;
+  const plain = modelSubject(options, playing);
+  const model = find === undefined ? plain : aimedAt(plain, find, anyFaults);
   if (options.profile !== 'all') return model;
+  const guide = { space: modelSpace(options, find !== undefined), events: GUIDED_EVENTS, find };
+  return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
+}
+
+function withPrograms(model: Subject, options: FuzzOptions, playMain: PlayMain): Subject {
   const clients = clientsSubject(options, playMain);
   const of = ({ program }: Drawn): Subject => (program === undefined ? model : clients);
   return {

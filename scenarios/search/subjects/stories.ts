@@ -21,6 +21,13 @@ import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
 import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
+import type { HarmName } from '../../run/harm/harm.ts';
+import { aimedAt } from '../guided/aimedAt.ts';
+import { anyFaults } from '../guided/anyFaults.ts';
+import { withGuidedRuns } from '../guided/guidedRuns.ts';
+import { shrinkToHarm } from '../guided/shrinkToHarm.ts';
+import { storySpace } from '../guided/storySpace.ts';
+import type { Pursuit } from '../guided/toHarm.ts';
 
 const outcomeOf = (
   { run, account, failure, isCutShort }: Judged,
@@ -37,10 +44,15 @@ const outcomeOf = (
   isCutShort,
 });
 
-/** Shrinks and exhibits any story. */
-export const ofStories = (parts: RunParts = {}): Pick<Subject, 'shrink' | 'exhibit'> => ({
-  shrink: ({ story, kept }, property, options) =>
-    shrinkStory(story, property, { ...options, kept, properties: parts.properties ?? [] }),
+/** Shrinks and exhibits any story. @param moves - What may be added to it on the way to a harm. */
+export const ofStories = (
+  parts: RunParts = {},
+  moves: Pursuit['moves'] = anyFaults,
+): Pick<Subject, 'shrink' | 'exhibit'> => ({
+  shrink: (drawn, property, options) =>
+    parts.properties === undefined
+      ? shrinkToHarm(drawn, property, options, moves)
+      : shrinkStory(drawn.story, property, { ...options, kept: drawn.kept, properties: parts.properties }),
   exhibit({ story }, property) {
     const { failure } = playStory(resolveScenario(story), { property, parts });
     return failure === null ? null : { story, failure, parts };
@@ -70,6 +82,13 @@ export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): S
   },
 });
 
+export interface StoryOptions {
+  readonly isFull?: boolean;
+  /** An option has changed a built-in story, so its expectations are left out. */
+  readonly isAdapted?: boolean;
+  readonly find?: HarmName;
+}
+
 function inStoryAsWritten(remark: Remark): LocalText {
   const sentenceIn = (language: Language): string =>
     say({ id: 'account.asWritten', params: { sentence: remarkText(remark, language) } }, language);
@@ -79,10 +98,11 @@ function inStoryAsWritten(remark: Remark): LocalText {
 /**
  * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
  * of each run includes that of the story as it is written.
- *
- * @param options - `isAdapted`: an option has changed a built-in story, so its expectations are left out.
  */
-export function storySubject(own: Scenario, { isFull = false, isAdapted = false } = {}): Subject {
+export function storySubject(
+  own: Scenario,
+  { isFull = false, isAdapted = false, find }: StoryOptions = {},
+): Subject {
   const frame = frameOf(own);
   const { expectedInRecovery: expected, eventsMax } = frame;
   const asWritten = judgeStory(resolveScenario(own), { eventsMax }).account.flatMap((entry): Account => {
@@ -91,8 +111,9 @@ export function storySubject(own: Scenario, { isFull = false, isAdapted = false 
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
     return entry.kind === 'step' || entry.name === ENSEMBLE ? [entry] : [];
   });
-  return {
-    ...ofStories(),
+  const space = storySpace(frame, find !== undefined);
+  const independent: Subject = {
+    ...ofStories({}, space),
     draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),
     play({ story }, watching) {
       const audit = new Audit({ busyMs: closingOf(story), core: frame.ids });
@@ -120,6 +141,8 @@ export function storySubject(own: Scenario, { isFull = false, isAdapted = false 
       );
     },
   };
+  const aimed = find === undefined ? independent : aimedAt(independent, find, space);
+  return withGuidedRuns(aimed, { space, events: frame.events, find, account: asWritten });
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Help } from '../../arguments/declaration.ts';
 import {
   ensembleOptions,
+  find,
   page,
   programLimit,
   reportOptions,
@@ -15,12 +16,13 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     ...ensembleOptions,
     profile:
       '只做一类运行：split-brain、elections、recovery、disk、network、sessions、clients、reconfig 或 writes（默认：all）',
+    find: `${find}。找到第一个即停止`,
     search: '故障的抽取方式：swarm（默认）、phases（针对恢复各阶段）、priorities 或 random',
     servers: '有投票权的服务器台数，1 到 9；不写则每次运行各自抽取',
     bug: '打开一个缺陷：模型的变体名，或 JIRA 编号，例如 4643',
     release: '版本，如 3.5.9；不写则为缺陷所属的版本，或最新版本',
     bugs: '包含 ZooKeeper 所有版本都未修复的缺陷；默认已修复',
-    runs: '运行的次数；不写则为 1000',
+    runs: '运行的次数；不写则为 1000，有 --find 时为 5000',
     for: '或在这段时间内尽量多地运行：60s、5m、2h',
     only: '或只运行这个序号的一次',
     full: '每个故事都运行到底，而不是在故障全部结束且所有服务器一致时停止；不用于程序',
@@ -51,6 +53,7 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
     'zablab fuzz upgrade.yaml': '你的步骤，其间加入故障',
     'zablab fuzz lock.ts': '你的客户端程序或不变式',
     'zablab fuzz --exec "pytest test_lock.py"': '你的客户端代码，任何语言均可',
+    'zablab fuzz --find split-brain --bugs as-released': 'ZooKeeper 至今仍有的脑裂',
     'zablab fuzz --profile split-brain --for 60s': '一分钟的网络分区',
     'zablab fuzz --bug ZOOKEEPER-4643': 'ZooKeeper 的一个缺陷，在它自己的版本中',
     'zablab fuzz --release 3.5.9': '旧版本中尚未修复的问题',
@@ -62,7 +65,8 @@ export const fuzzHelp: Help<typeof fuzzCommand> = {
       rows: [
         ['第一幕', '为本次运行抽取的几种故障，加上写入：不得有任何自相矛盾'],
         ['第二幕', '让一个法定人数不再受扰：应按时恢复，否则要有原因'],
-        ['失败', '每条性质的第一次失败会被缩短、解释并存为胶囊'],
+        ['引导式运行', '一部分运行从此前运行的罕见状态继续'],
+        ['失败', '每条性质的第一次失败会继续运行到造成危害，再被缩短、解释并存为胶囊'],
         ['路标', '搜索应当到过的地方：没有到过，说明不了什么'],
       ],
     },

@@ -1,0 +1,37 @@
+/** What a search says about its guided runs, and about the harm that it aims at. */
+import { grouped } from '../../scenarios/index.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import type { GuidedCounts } from '../../scenarios/search/subject.ts';
+import { messagesOf } from '../terminal/language/message.ts';
+import { chinese } from './zh-CN/guidedTexts.ts';
+
+const counted = (amount: number, one: string, many = `${one}s`): string =>
+  `${grouped(amount)} ${amount === 1 ? one : many}`;
+
+const harms: Readonly<Record<HarmName, string>> = {
+  'split-brain': 'split brain',
+  'lost-write': 'answered write that is lost',
+  'different-data': 'two servers that keep serving different data',
+  outage: 'outage after all faults have ended',
+};
+
+export const english = {
+  'guided.runs': (p: GuidedCounts) =>
+    `${grouped(p.runs)} ${p.runs === 1 ? 'was' : 'were'} guided, with ${counted(p.branches, 'branch', 'branches')} from rare states${
+      p.loops === 0 ? '' : `; ${grouped(p.loops)} of these ended in a loop, before recovery was checked`
+    }`,
+  'guided.heading': (p: { harm: HarmName }) => `find ${p.harm}`,
+  'guided.notFound': (p: { harm: HarmName; runs: number }) =>
+    `No ${harms[p.harm]} was found in ${counted(p.runs, 'run')}.`,
+  'guided.overlapsOf': (p: { runs: number }) =>
+    `Leaders at the same time were counted in the ${counted(p.runs, 'run')} that ${p.runs === 1 ? 'was' : 'were'} not guided.`,
+  'guided.openBugs': () => 'The bugs that ZooKeeper still has were fixed in these runs. To search with them:',
+  'guided.others': (p: { properties: number }) =>
+    `${counted(p.properties, 'property was', 'properties were')} violated without leading to this harm. To see the first run of one:`,
+  'guided.other': (p: { property: string; runs: number; first: number }) =>
+    `${p.property}: ${p.runs === 1 ? `run ${p.first}` : `${counted(p.runs, 'run')}, first ${p.first}`}`,
+  'guided.othersBrief': (p: { runs: number }) =>
+    `${counted(p.runs, 'earlier run')} violated a property without leading to this harm; --detail lists them.`,
+};
+
+export const guidedMessage = messagesOf(english, chinese);

@@ -1,0 +1,46 @@
+/** Branches of a user's story: its steps stay, and what is added is what any search adds to it. */
+import { servesClients } from '../../../model/index.ts';
+import { serverAt } from '../../run/serverFacts.ts';
+import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
+import { drawAddedAt } from '../added/faults.ts';
+import type { Frame } from '../added/frame.ts';
+import { startOf } from './branch.ts';
+import { QUIET_US, type Space } from './guidedSearch.ts';
+import { drawClient, writeLast } from './requests.ts';
+
+const WRITE_PERCENT = 40;
+
+export const storySpace = (frame: Frame, watchesHarms: boolean): Space => ({
+  plain: (seed) => ({ story: { ...frame.story, seed }, kept: frame.story.steps.length }),
+  begin: (seed) =>
+    startOf(
+      { ...frame.story, seed },
+      { kept: frame.story.steps.length, expected: frame.expected, clients: 3, watchesHarms },
+    ),
+  open: (branch) => branch.playUntil(frame.endMs * 1_000, frame.eventsMax),
+  disturb(branch, choices) {
+    branch.add((at): readonly AuthoredStep[] => {
+      const { world } = branch.run;
+      const serving = frame.ids.filter((id) => {
+        const server = serverAt(world.states(), id);
+        return server !== null && servesClients(server);
+      });
+      if (serving.length > 0 && branch.root.clients.length > 0 && choices.chance(WRITE_PERCENT)) {
+        const asked = { through: choices.pick(serving), client: drawClient(branch, choices) };
+        return [{ at, write: { path: '/added', value: branch.depth + 1, ...asked } }];
+      }
+      const aim = choices.chance(50) ? branch.actor : null;
+      const [fault, ...ends] = drawAddedAt(
+        frame,
+        { atMs: Math.ceil((world.nowUs + 1) / 1_000), aim },
+        choices,
+      );
+      return fault === undefined ? [] : [{ ...fault, at } as AuthoredStep, ...ends];
+    });
+  },
+  close(branch) {
+    branch.playUntil(Math.max(frame.endMs * 1_000, branch.overUs), frame.eventsMax);
+    branch.play({ quietUs: QUIET_US.brief, awaitsOwed: true });
+    writeLast(branch);
+  },
+});

@@ -29,22 +29,22 @@ function found({ path, shown, verb }: StaleRead): string {
 function change({ type, path, data }: NewerWrite): string {
   switch (type) {
     case 'create':
-      return `created ${path}${data === null || data === '' ? '' : ` = ${dataText(data)}`}`;
+      return `create ${path}${data === null || data === '' ? '' : ` = ${dataText(data)}`}`;
     case 'set':
       return `set ${path} = ${dataText(data ?? '')}`;
     case 'delete':
-      return `deleted ${path}`;
+      return `delete ${path}`;
     case 'closeSession':
-      return `closed the session that owned ${path}`;
+      return `close the session that owns ${path}`;
     case 'reconfig':
-      return `changed the members to ${list(memberIdsIn(data), 'en')}`;
+      return `change the members to ${list(memberIdsIn(data), 'en')}`;
   }
 }
 
 export const english = {
   'stale.label': () => 'stale reads',
   'stale.read': (p: StaleRead & { reader: number | string; writer: number | string }) =>
-    `${clientText(p.reader)} asked server ${p.server} at ${at(p.askedUs)}${p.isAfterSync ? ', after sync,' : ''} and got ${found(p)}. At ${at(p.missed.answeredUs)} server ${p.missed.server} had told ${clientText(p.writer)} that it had ${change(p.missed)}.`,
+    `${clientText(p.reader)} asked server ${p.server} at ${at(p.askedUs)}${p.isAfterSync ? ', after sync,' : ''} and got ${found(p)}. Server ${p.missed.server} had answered ${clientText(p.writer)} at ${at(p.missed.answeredUs)}: ${change(p.missed)}.`,
   'stale.more': (p: { reads: number }) => `${count(p.reads, 'more read was', 'more reads were')} stale.`,
   'stale.allowed': (p: { isAfterSync: boolean }) =>
     `ZooKeeper allows this: each server answers reads from its own copy${p.isAfterSync ? ', and a leader answers sync without asking a quorum' : ''}.`,

@@ -23,7 +23,7 @@ export interface NewerWrite {
 }
 
 /** What a read has returned. A `read` step shows no version. */
-export type Shown =
+type Shown =
   | { readonly kind: 'absent' }
   | { readonly kind: 'exists'; readonly version: number }
   | { readonly kind: 'data'; readonly data: string | null; readonly version: number | null }

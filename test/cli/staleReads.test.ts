@@ -96,7 +96,7 @@ it('lists each kind of read at a follower that is cut off, with the write that i
 it('says in the summary what an old leader has answered after sync, and that this is allowed', async () => {
   const text = (await run('sync.yaml')).out.replaceAll(/\s+/g, ' ');
   expect(text).toMatch(
-    /stale reads ann asked server 3 at 5\.000 s, after sync, and got the children \[a\] of \/jobs\. At 4\.0\d\d s server 2 had told eve that it had deleted \/jobs\/a\. ZooKeeper allows this/,
+    /stale reads ann asked server 3 at 5\.000 s, after sync, and got the children \[a\] of \/jobs\. Server 2 had answered eve at 4\.0\d\d s: delete \/jobs\/a\. ZooKeeper allows this/,
   );
   expect((await run('sync.yaml', '--lang', 'zh-CN')).out).toContain('读到旧数据');
 });

@@ -173,7 +173,9 @@ function waysToOpen(
     link === null ? [] : [context.text(overlapMessage('overlap.view')), `  ${paint.cyan(link)}`];
   if (!isSaving) return [...viewing, context.text(overlapMessage('overlap.toSave'))];
   const name = [...originOf(setting, kept).words, String(setting.first), 'overlap'].map(fileWord).join('-');
-  const command = shellWords(['zablab', 'run', kept.folder.keep(name, writeStory(story), '.yaml')]);
+  // A drawn step may find nothing to act on, which would leave `run` without a verdict.
+  const text = writeStory({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) });
+  const command = shellWords(['zablab', 'run', kept.folder.keep(name, text, '.yaml')]);
   return [...viewing, context.text(overlapMessage('overlap.saved')), `  ${paint.cyan(oneLine(command))}`];
 }
 

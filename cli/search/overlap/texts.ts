@@ -33,7 +33,9 @@ export const english = {
   'overlap.noSplit': (p: { runs: number }) =>
     `No split brain in ${runs(p.runs)}: no two leaders of one epoch, and none that committed different histories.`,
   'overlap.partly': (p: { runs: number; unknown: number }) =>
-    `Not checked to the end for split brain: ${runs(p.unknown)}. Checked, and without one: ${runs(p.runs)}.`,
+    p.runs === 0
+      ? 'Split brain was not ruled out: no run was checked to its end.'
+      : `No split brain in ${grouped(p.runs)} of ${runs(p.runs + p.unknown)}: no two leaders of one epoch, and none that committed different histories. ${runs(p.unknown)} ${p.unknown === 1 ? 'was' : 'were'} not checked to the end.`,
   'overlap.split': (p: { runs: number; of: number }) =>
     `Split brain in ${grouped(p.runs)} of ${runs(p.of)}: two leaders of one epoch, or two that committed different histories.`,
   'overlap.first': (p: { run: number }) => `first in run ${p.run}`,

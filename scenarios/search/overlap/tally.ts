@@ -12,7 +12,7 @@ export interface RunOverlaps extends OverlapFacts {
   readonly index: number;
 }
 
-export interface Count {
+interface Count {
   readonly runs: number;
   /** The number of the run to open: the first, or that with the longest overlap. Null if there is none. */
   readonly run: number | null;

@@ -15,7 +15,8 @@ import { duration } from '../../text/format.ts';
 import type { Drawn } from '../subject.ts';
 import { type Leaders, lengthOf, type Overlap, type Rivals } from './leaders.ts';
 
-export const [READER, HOLDER, WRITER] = ['old-reader', 'old-holder', 'new-writer'] as const;
+const READER = 'old-reader';
+export const [HOLDER, WRITER] = ['old-holder', 'new-writer'] as const;
 export const [DATA, LOCK] = ['/overlap', '/overlap-lock'] as const;
 
 export interface Variation {

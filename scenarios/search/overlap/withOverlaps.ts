@@ -6,7 +6,7 @@ import type { PropertyVerdict } from '../../../sim/index.ts';
 import { type Played, playStory } from '../../run/play.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
-import type { Drawn, Outcome, Subject } from '../subject.ts';
+import type { Drawn, Outcome, Subject, Watching } from '../subject.ts';
 import { type OverlapFacts, type OverlapKind, sightingKinds } from './facts.ts';
 import { type Leaders, leadersIn, leadersWatch, lengthOf } from './leaders.ts';
 import { type Sighting, Sightings } from './sightings.ts';
@@ -33,7 +33,7 @@ export interface Inspected {
 
 export interface OverlapSubject extends Subject {
   /** Plays a run as `play` does. */
-  readonly inspect: (drawn: Drawn) => Promise<Inspected>;
+  readonly inspect: (drawn: Drawn) => Inspected | Promise<Inspected>;
 }
 
 export const hasOverlaps = (subject: Subject): subject is OverlapSubject => 'inspect' in subject;
@@ -42,31 +42,46 @@ export const hasOverlaps = (subject: Subject): subject is OverlapSubject => 'ins
 export const withOverlaps = (subject: Subject, options: OverlapOptions = {}): OverlapSubject => ({
   ...subject,
   inspect: (drawn) => inspect(subject, drawn, options),
-  play: async (drawn) => outcomeOf(drawn, await inspect(subject, drawn, options)),
+  play: (drawn) => mapped(inspect(subject, drawn, options), (inspected) => outcomeOf(drawn, inspected)),
 });
 
 /** A variation may take this many times the events of its run. */
 const EVENTS_FACTOR = 10;
 const EVERY_US = 100_000;
 
-async function inspect(
+/** Only the run of a program comes later. */
+const mapped = <Value, Result>(
+  value: Value | Promise<Value>,
+  change: (value: Value) => Result,
+): Result | Promise<Result> => (value instanceof Promise ? value.then(change) : change(value));
+
+type Watched = Pick<Inspected, 'leaders'> & { readonly variation: Variation | null };
+
+function inspect(
   subject: Subject,
   drawn: Drawn,
   { expected = [] }: OverlapOptions,
-): Promise<Inspected> {
-  const watched: { leaders: Leaders | null; variation: Variation | null } = {
-    leaders: null,
-    variation: null,
-  };
-  const outcome = await subject.play(drawn, {
+): Inspected | Promise<Inspected> {
+  let watched: Watched = { leaders: null, variation: null };
+  const watching: Watching = {
     properties: [leadersWatch],
     onEnd(run, ensemble) {
-      watched.leaders = leadersIn(run);
-      watched.variation =
-        watched.leaders.overlaps.length === 0 ? null : variationOf(drawn, watched.leaders, ensemble);
+      const leaders = leadersIn(run);
+      watched = {
+        leaders,
+        variation: leaders.overlaps.length === 0 ? null : variationOf(drawn, leaders, ensemble),
+      };
     },
-  });
-  const { leaders, variation } = watched;
+  };
+  return mapped(subject.play(drawn, watching), (outcome) => withVariation(drawn, outcome, watched, expected));
+}
+
+function withVariation(
+  drawn: Drawn,
+  outcome: Outcome,
+  { leaders, variation }: Watched,
+  expected: readonly string[],
+): Inspected {
   const plain = { story: drawn.story, outcome, leaders, variation: null };
   if (variation === null || outcome.failure !== null || outcome.isCutShort) return plain;
   const resolved = resolveScenario(variation.story);

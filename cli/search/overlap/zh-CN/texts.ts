@@ -23,7 +23,9 @@ export const chinese: Translation<typeof english> = {
   'overlap.noSplit': (p) =>
     `${grouped(p.runs)} 次运行中没有脑裂：没有同一纪元的两个领导者，也没有领导者提交不同的历史。`,
   'overlap.partly': (p) =>
-    `${grouped(p.unknown)} 次运行未能全程检查脑裂；${grouped(p.runs)} 次已检查，没有脑裂。`,
+    p.runs === 0
+      ? '未能排除脑裂：没有一次运行得到全程检查。'
+      : `${grouped(p.runs)} 次运行中没有脑裂：没有同一纪元的两个领导者，也没有领导者提交不同的历史。另有 ${grouped(p.unknown)} 次未能全程检查。`,
   'overlap.split': (p) =>
     `${grouped(p.of)} 次运行中有 ${grouped(p.runs)} 次脑裂：同一纪元有两个领导者，或两个领导者提交了不同的历史。`,
   'overlap.first': (p) => `首次为运行 ${p.run}`,

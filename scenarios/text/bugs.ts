@@ -72,11 +72,16 @@ function labelled(name: string, fix: string | null, language: Language, source: 
 export const shortBugText = (name: string, language: Language): string =>
   labelled(name, fixText([name], language), language, 'release');
 
+/** @returns The mistake in a sentence; null for an unknown bug. */
+export function mistakeOf(name: string, language: Language): string | null {
+  const sentences: Readonly<Record<string, string>> =
+    language === 'en' ? mistakeSentences : mistakesInChinese;
+  return sentences[originOf(name)?.name ?? ''] ?? null;
+}
+
 /** @returns The mistake in a sentence, then the name of the bug and its releases; of an unknown bug, the name. */
 export function mistakeText(name: string, language: Language, source: BugSource = 'release'): string {
   const bug = labelled(name, historyText(name, language), language, source);
-  const sentences: Readonly<Record<string, string>> =
-    language === 'en' ? mistakeSentences : mistakesInChinese;
-  const sentence = sentences[originOf(name)?.name ?? ''];
-  return sentence === undefined ? bug : wordsIn(language).mistake({ sentence, bug });
+  const sentence = mistakeOf(name, language);
+  return sentence === null ? bug : wordsIn(language).mistake({ sentence, bug });
 }

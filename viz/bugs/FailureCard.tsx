@@ -1,6 +1,7 @@
 /** A failure, from its damage to its cause: what was lost, where that is seen, the bug, and the steps that led there. */
 import type { JSX } from 'preact';
 import { bugNote, bugText, wordsIn } from '../../scenarios/analysis/damage/damageView.ts';
+import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
 import type { Line } from '../../scenarios/index.ts';
 import { moment } from '../../scenarios/text/format.ts';
@@ -146,8 +147,14 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
     });
   const [issue] = fix.bug.names.filter((name) => /^ZOOKEEPER-\d+$/.test(name));
   const text = bugText(fix.bug, lab.language.value);
+  // A variant can have several JIRA ids.
+  const named = fix.bug.fix === 'switchedOn' ? fix.bug.names.slice(0, 1) : fix.bug.names;
+  const mistakes = new Set(named.flatMap((name) => mistakeOf(name, lab.language.value) ?? []));
   return (
     <p class="bug">
+      {[...mistakes].map((sentence) => (
+        <span key={sentence}>{sentence}</span>
+      ))}
       {issue === undefined ? (
         <span>{text}</span>
       ) : (

@@ -133,7 +133,7 @@ describe('a violation that comes from a known bug', () => {
       directory: folderOf({}),
     });
     expect(oneLine(err)).toMatch(
-      /known bug: A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
+      /mistake A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
     );
     expect(JSON.parse(out)).toMatchObject({ knownBug: { names: ['ZOOKEEPER-4785'] } });
   });
@@ -148,7 +148,7 @@ describe('a violation that comes from a known bug', () => {
       .replace(/breaks:[^]*(?=until:)/, 'bugs: as-released\n');
     const directory = folderOf({ 'open.yaml': story });
     expect(await printed(['check', '.'], directory)).toMatch(
-      /\(known bug: snap-keeps-log\b[^)]*, not fixed in any release[^)]*\)/,
+      /mistake A follower .+\. This is snap-keeps-log, not fixed in any release/,
     );
     expect(await printed(['explain', 'ack-outlives-log'])).toContain(
       'ack-outlives-log, not fixed in any release',

@@ -17,8 +17,8 @@ import { observeRun } from './observedRun.ts';
 import { changed, withEnsemble, withSteps } from './parts.ts';
 import { withoutClaims } from './shrink.ts';
 
-/** A report indents the story by two columns. */
-const LINE_WIDTH = 98;
+/** A report indents the story by two columns, in a terminal of 80. */
+const LINE_WIDTH = 78;
 
 /**
  * @param kept - How many steps at the beginning are the user's. If any are, the others are marked as added.

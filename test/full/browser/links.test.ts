@@ -55,7 +55,10 @@ describe('a link to a failure', () => {
       expect(await page.locator('#breachRule').textContent()).toContain('Violated: quorum behind a decision');
       expect(await items.count()).toBe(chain.length);
       const text = chain.filter(({ id }) => id !== 'line.propertyBroken').map((line) => tell(line));
-      expect(await items.allTextContents()).toEqual(expect.arrayContaining(text));
+      const shownText = await items.allTextContents();
+      expect(shownText.map((one) => one.replace(/ ◀ .*/, ''))).toEqual(expect.arrayContaining(text));
+      expect(shownText.filter((one) => one.includes('◀ Here the bug acts'))).toHaveLength(1);
+      expect(await page.locator('.breach pre').textContent()).toMatch(/^zablab: .*^steps:/ms);
       const picture = await pictureOn(page);
       const steps = chain.map(({ row }) => row).filter((row) => row < breach.row);
       for (const row of [...new Set(steps)].toReversed()) {

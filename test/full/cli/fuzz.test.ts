@@ -36,21 +36,21 @@ describe('zablab fuzz, with a failure', () => {
     expect(found.out).toMatch(
       /^profile all · bug half-is-a-quorum · ZooKeeper 3\.9\.5 · 4 servers · seed a b ·\n\d+ workers? · open bugs fixed\n/,
     );
-    expect(found.out).toMatch(/✗ quorum behind a decision: violated in run \d+/);
-    expect(found.out).toMatch(/setup {3}· 4 servers/);
-    expect(found.out).not.toMatch(/busyMs|privateWrites|bimodal|[{]append/);
-    expect(found.out).toMatch(/shrunk {2}from \d+ steps to \d+, \d+ events/);
     expect(found.out).toMatch(
-      /\d\.\d{3} s {2}Violated: A server becomes leader only with the votes of a quorum/,
+      /^✗ (?:Split brain|Server \d leads).*^rule +quorum behind a decision: violated in run \d+/ms,
     );
-    const lines = found.out.match(/^ +\d+\.\d{3} s {2}/gm) ?? [];
+    expect(found.out).not.toMatch(/^setup/m);
+    expect(found.out).not.toMatch(/busyMs|privateWrites|bimodal|[{]append/);
+    expect(found.out).toMatch(/shrunk +from \d+ steps to \d+, [\d,]+ events/);
+    expect(found.out).toMatch(/\d\.\d{3} s {2}Violated: quorum behind a decision \(leader/);
+    const lines = found.out.match(/^ +\d+\.\d{3} s {2}(?!✗)/gm) ?? [];
     expect(lines.length).toBeGreaterThan(2);
     expect(lines.length).toBeLessThanOrEqual(13);
   });
 
   it('prints the steps of the shrunk story', () => {
-    const steps = found.out.match(/^ {2}- [{] (?:at|after|every|when): .*[}]$/gm) ?? [];
-    const [, left = ''] = /shrunk {2}from \d+ steps to (\d+)/.exec(found.out) ?? [];
+    const steps = found.out.match(/^ {4}- [{] (?:at|after|every|when): .*[}]$/gm) ?? [];
+    const [, left = ''] = /shrunk +from \d+ steps to (\d+)/.exec(found.out) ?? [];
     expect(steps.length).toBe(Number(left));
   });
 
@@ -65,7 +65,7 @@ describe('zablab fuzz, with a failure', () => {
 
   it('fits 80 columns, except for commands and links', () => {
     const wide = found.out.split('\n').filter((line) => widthOf(line) > 80);
-    expect(wide.filter((line) => !/^(repeat|replay|link| {2}- [{]) /.test(line))).toEqual([]);
+    expect(wide.filter((line) => !/^(repeat|replay|view| {4}- [{]) |zablab shrink/.test(line))).toEqual([]);
   });
 
   it('prints a violated property to standard error at once, and no progress without a terminal', () => {
@@ -83,11 +83,12 @@ describe('zablab fuzz, with a failure', () => {
     const again = behind('repeat', found.out);
     expect(again).toMatch(/^zablab fuzz .* --seed "a b" --only \d+$/);
     const words = again.replace('"a b"', 'a_b').split(' ').slice(1);
-    const { code, out } = await type(words.map((word) => (word === 'a_b' ? 'a b' : word)));
+    const { code, out } = await type([...words.map((word) => (word === 'a_b' ? 'a b' : word)), '--detail']);
     expect(code).toBe(1);
     expect(out).toContain('quorum behind a decision');
-    // For a single run, the configuration is printed once.
+    // In detail, a single run has its configuration, and the link is whole.
     expect(out.match(/^setup/gm)?.length).toBe(1);
+    expect(behind('link', out)).toMatch(/#run=[\w-]+$/);
     expect(behind('replay', out)).toBe(behind('replay', found.out));
   });
 
@@ -138,7 +139,7 @@ describe('zablab fuzz, with a failure', () => {
   it('prints Chinese only with --lang zh-CN', async () => {
     const { code, out } = await type(typed, { ZABLAB_LANG: 'zh-CN' });
     expect(code).toBe(1);
-    expect(out).toMatch(/✗ .*（quorum behind a decision）：在运行 \d 中被破坏/);
+    expect(out).toMatch(/^规则 .*（quorum behind a decision）：在运行 \d 中被破坏/m);
     expect(
       out
         .split('\n')
@@ -162,10 +163,11 @@ describe('a capsule file', () => {
     ).toEqual([]);
   });
 
-  it('contains the same failure as the link', () => {
+  it('contains the same failure as the link', async () => {
     const path = behind('replay', found.out).split(' ').at(-1) ?? '';
     const kept = readCapsule(readFileSync(join(folder.path, path), 'utf8'));
-    const link = behind('link', found.out);
+    expect(behind('link', found.out)).toMatch(/^the command above prints it/);
+    const link = (await type(['view', path, '--page', 'http://127.0.0.1:4173/'])).out.trim();
     expect(link).toMatch(/^http:\/\/127\.0\.0\.1:4173\/#run=[\w-]+$/);
     const linked = capsuleFromLink(link.split('#run=')[1] ?? '');
     expect(linked.failure).toEqual(kept.failure);
@@ -201,7 +203,7 @@ describe('a capsule file', () => {
     const path = behind('replay', found.out).split(' ').at(-1) ?? '';
     const { code, out } = await type(['explain', path]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^quorum behind a decision\n/);
+    expect(out).toMatch(/^rule +quorum behind a decision: violated at /m);
     expect(out).toMatch(/a variant\s+accepts\s+as\s+a\s+quorum/);
   });
 });
@@ -210,15 +212,15 @@ describe('explain and shrink', () => {
   it('explain accepts the name of a built-in story', async () => {
     const { code, out, err } = await type(['explain', 'ack-outlives-log']);
     expect({ code, err }).toEqual({ code: 0, err: '' });
-    expect(out).toMatch(/^nothing answered is lost\nack-outlives-log · seed 1\n/);
+    expect(out).toMatch(/^ack-outlives-log · seed 1\n\n✗ Lost write: \/x = 1 was answered at 2\.502 s/);
     expect(out).toContain('1 truncates 1.3 from its log');
   });
 
   it('shrink writes a story that violates the same property', async () => {
     const { code, out } = await type(['shrink', 'half-is-a-quorum', '--out', 'short.yaml']);
     expect(code).toBe(0);
-    expect(out).toMatch(/^ {2}- \{ at: /m);
-    expect(out).toMatch(/From \d+ steps to \d/);
+    expect(out).toMatch(/^ {4}- \{ at: /m);
+    expect(out).toMatch(/from \d+ steps to \d/);
     const { scenario } = readStory(readFileSync(join(folder.path, 'short.yaml'), 'utf8'));
     expect(scenario.breaks?.length).toBeGreaterThan(0);
     expect((await type(['explain', 'short.yaml'])).code).toBe(0);
@@ -249,7 +251,7 @@ describe('a capsule as a story', () => {
     const { code, out, err } = await type(['run', capsule()]);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect(out).toMatch(/a variant\s+accepts\s+as\s+a\s+quorum/);
-    expect(out).toMatch(/✓ .*quorum behind a decision/);
+    expect(out).toMatch(/^rule +quorum behind a decision: violated at .*, as this story\s+expects/m);
   });
 
   it('can be checked: the recorded failure happens again', async () => {
@@ -273,7 +275,7 @@ describe('a capsule as a story', () => {
     expect((await type(['replay', `${name}.zsim`])).out).toMatch(/^fidelity {2}100 %/m);
     const { code, out } = await type(['shrink', `${name}.zsim`]);
     expect(code).toBe(0);
-    expect(out).toContain(`${property}\n${name} · seed other\n`);
+    expect(out).toMatch(new RegExp(`^${name} · seed other\\n.*^rule +${property}: violated`, 'ms'));
     expect(behind('written', out)).toBe(`${name}.short.zsim`);
     expect((await type(['replay', `${name}.short.zsim`])).code).toBe(0);
   });
@@ -290,7 +292,7 @@ it('shrinks a story that ends earlier after steps are removed', async () => {
     '47',
   ]);
   expect(code).toBe(1);
-  expect(out).toMatch(/^shrunk {2}from \d+ steps to \d/m);
+  expect(out).toMatch(/^shrunk +from \d+ steps to \d/m);
 });
 
 it.runIf(process.platform === 'linux')(

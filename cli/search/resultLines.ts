@@ -249,6 +249,7 @@ function textsOfInquiry({
   mistake,
   needs,
   story,
+  release = '',
   sought = 'outage',
 }: InquiryRecord): readonly unknown[] {
   return [
@@ -264,6 +265,7 @@ function textsOfInquiry({
         ]),
     ...needs.flatMap(({ name, value, usual }) => [name, value, usual]),
     ...(story === null ? [] : story.slice()),
+    release,
     harmNames.find((known) => known === sought),
   ];
 }

@@ -83,7 +83,7 @@ export async function* shortenFailures(
     progress.clear();
     const isInTime = shrinking !== null && !isInterrupted();
     const why = fault !== null ? 'fault' : isInTime ? 'late' : 'interrupted';
-    const examined = await examine(subject, { group, drawn, shrunk });
+    const examined = await examine(subject, { group, drawn, shrunk, sought: group.first.harm });
     if (examined === null) throw new Error('what broke once breaks again');
     yield { ...failureReport(originOf(setting, kept), examined, context, why), fault };
   }

@@ -139,6 +139,7 @@ const values: Readonly<Record<string, readonly string[]>> = {
   bugs: ['as-released', 'fixed'],
   story: ['sound.yaml'],
   fuzz: ['2'],
+  find: ['split-brain', 'equal trees'],
   runs: ['3'],
   exec: ['exit 0'],
   client: ['2'],

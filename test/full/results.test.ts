@@ -62,9 +62,9 @@ it('the page has each failure with a command and a link; foreign text stays text
   );
   expect(page).toContain('<a href="http://127.0.0.1:4173/#run=');
   expect(page).toMatch(
-    /<h3>Server \d leads without the votes of a quorum[^<]*<\/h3>\n<table class="evidence">/,
+    /<h3>(?:Split brain|Server \d leads without the votes).*<table class="evidence">.*mistake: .*<pre>zablab: .*▶.*<a href/s,
   );
-  expect(page).toContain('half-is-a-quorum, switched on in ZooKeeper');
+  expect(page).toContain('half-is-a-quorum (switched on)');
   expect(page).not.toContain('<script');
   expect(page.match(/<svg /g)).toHaveLength(2);
 });

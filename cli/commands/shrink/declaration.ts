@@ -21,12 +21,14 @@ export const shrinkCommand = {
   },
   examples: {
     'zablab shrink failure.zsim': 'writes failure.short.zsim',
+    'zablab shrink failure.zsim --find lost-write': 'continue the run until it loses a write, then shrink it',
     'zablab shrink my-story.yaml --out short.yaml': 'write a story that you can edit',
   },
   notes: [
     {
       heading: 'How it works',
       rows: [
+        ['first', 'continues the run after the violation until it does harm, unless --find names a property'],
         [
           'each step',
           'tries fewer servers, fewer steps, simpler faults and constant delays, and keeps each change with which the same property is still violated',

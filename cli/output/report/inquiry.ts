@@ -9,7 +9,7 @@ import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Context } from '../../terminal/context.ts';
 import { tell } from '../../terminal/language/message.ts';
 import { unbroken } from '../../terminal/width.ts';
-import { knownBugTexts } from '../releaseText.ts';
+import { knownBugTexts, ownBugTexts } from '../releaseText.ts';
 import { causesOf } from './causes.ts';
 import type { FailureRecord } from './record.ts';
 import { recordMessage } from './texts.ts';
@@ -53,6 +53,7 @@ export function inquiryPart(
       mistake,
       needs,
       story: lines !== null && lines.length <= linesMax ? lines : null,
+      ...(story.ensemble.release !== undefined && { release: story.ensemble.release }),
       ...(continuations !== undefined && { continuations }),
       ...(sought !== undefined && { sought }),
     },
@@ -96,7 +97,9 @@ export function harmlessTexts({ inquiry, commands }: Failed, context: Context): 
 export function mistakeTexts({ inquiry, knownBug = null }: Failed, context: Context): readonly string[] {
   const { known = knownBug, switchedOn = [], sparesHarm = false } = inquiry?.mistake ?? {};
   return [
-    ...knownBugTexts(known, context, switchedOn),
+    ...(known === null
+      ? knownBugTexts(null, context, switchedOn)
+      : ownBugTexts(known, inquiry?.release, context)),
     ...(sparesHarm ? [context.text(recordMessage('record.sparesHarm'))] : []),
   ];
 }

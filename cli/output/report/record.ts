@@ -23,7 +23,7 @@
  */
 import type { Inquiry } from '../../../scenarios/analysis/damage/inquiry.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
-import type { Explanation, KnownBug, LocalText, Path, Position } from '../../../scenarios/index.ts';
+import type { Explanation, KnownBug, LocalText, Path, Position, Scenario } from '../../../scenarios/index.ts';
 import {
   type Account,
   badIn,
@@ -87,6 +87,8 @@ export interface InquiryRecord extends Pick<Inquiry, 'harms' | 'mistake' | 'need
   readonly damage: Required<LocalText> | null;
   /** The lines of a file that fails in the same way; null: it would be too long. */
   readonly story: readonly string[] | null;
+  /** As the story names it. */
+  readonly release?: Scenario['ensemble']['release'];
   /** How many continuations of the run were tried for a harm. */
   readonly continuations?: number;
   readonly sought?: HarmName;

@@ -54,6 +54,7 @@ export const whyInEnglish = {
     tooOld: 'It needs older transactions than any log of the leader has. It is sent everything.',
     promoted:
       'It is an observer that is about to vote. It would not log a DIFF in time, so it gets everything.',
+    requested: 'It cannot cut what a snapshot has brought, so it has asked for everything.',
     epochOnly:
       'Its zxid is the start of an epoch after everything committed. There is no transaction to remove, so it is sent everything.',
   },

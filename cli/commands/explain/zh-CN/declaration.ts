@@ -3,13 +3,14 @@ import { findOrProperty, json, storyOptions, strict } from '../../arguments/zh-C
 import type { explainCommand } from '../declaration.ts';
 
 export const explainHelp: Help<typeof explainCommand> = {
-  title: '从故障到性质被破坏的最短因果链',
+  title: '失败的危害、背后的缺陷，以及最短的因果链',
   argument: { usage: '<胶囊或故事>' },
   options: { ...storyOptions, find: findOrProperty, strict, json },
   examples: {
     'zablab explain ack-outlives-log': '自带的、会破坏性质的故事',
     'zablab explain failure.zsim': '由 “fuzz” 写出的胶囊',
     'zablab explain my-story.yaml': '您自己的故事',
+    'zablab explain my-story.yaml --find lost-write': '该危害的原因',
   },
   notes: [
     {
@@ -17,13 +18,14 @@ export const explainHelp: Help<typeof explainCommand> = {
       rows: [
         ['因果链', '每一行导致下一行，或使本应发生的没有发生'],
         ['旁边', '若与某个事务有关，则是该事务的经过'],
-        ['最后一行', '性质的内容，以及表明它被破坏的数值'],
+        ['▶', '缺陷在这里起作用：直到这个事件，修复都还能避免危害'],
+        ['被破坏', '性质的内容，以及表明它被破坏的数值'],
       ],
     },
   ],
   exitCodes: [
     ['0, 1, 3', '使用 --strict 时：该运行通过、失败或没有结论'],
     ['0', '已经解释'],
-    ['2', '文件有误，或其中没有性质被破坏'],
+    ['2', '文件有误，其中没有性质被破坏，或没有 --find 要找的失败'],
   ],
 };

@@ -14,12 +14,14 @@ export const shrinkHelp: Help<typeof shrinkCommand> = {
   },
   examples: {
     'zablab shrink failure.zsim': '写出 failure.short.zsim',
+    'zablab shrink failure.zsim --find lost-write': '让运行继续到丢失写入，再缩短',
     'zablab shrink my-story.yaml --out short.yaml': '写成可以编辑的故事',
   },
   notes: [
     {
       heading: '如何缩短',
       rows: [
+        ['首先', '在性质被破坏之后让运行继续，直到出现危害；--find 给出性质时除外'],
         [
           '每一步',
           '更少的服务器、更少的步骤、更简单的故障、固定的延迟：只要仍破坏同一条性质，每次都实际执行',

@@ -48,6 +48,7 @@ export const whyInChinese: typeof whyInEnglish = {
     gap: '磁盘上的日志与已提交日志的开头之间有缺口：把全部内容发给它。',
     tooOld: '它落后得比领导者的任何日志都远：把全部内容发给它。',
     promoted: '它是即将获得投票权的观察者，不会及时把 DIFF 写入日志，于是把全部内容发给它。',
+    requested: '快照带来的事务无法截断，于是它请求了全部内容。',
     epochOnly: '它的 zxid 是某个纪元的开端，超出已提交的一切：没有可截去的事务，于是把全部内容发给它。',
   },
   syncBounds: '比较了什么',

@@ -12,6 +12,7 @@ import {
   writeStory,
 } from '../../scenarios/index.ts';
 import { fixOf } from '../../scenarios/analysis/damage/fix.ts';
+import { isBuiltIn } from '../../scenarios/analysis/damage/inquiry.ts';
 import { answerFor } from '../../scenarios/search/added/answer.ts';
 import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import type { Exhibit } from '../../scenarios/search/subject.ts';
@@ -89,11 +90,14 @@ export function failureReport(
   const program = exhibit.story.recorded === undefined ? null : origin.file;
   const faults =
     program === null ? [] : ['--story', folder.keep(name, writeStory(savedStory(story)), '.yaml')];
+  const isOpen = shrunk === null || (shrunk.continuations === undefined && examined.harms?.length === 0);
+  const mayGoOn = isOpen && exhibit.story.recorded === undefined && isBuiltIn(exhibit.failure);
   const commands = {
     repeat: shellWords(['zablab', ...origin.again(first.index, drawn.story.seed ?? '1')]),
     shortest:
       program === null ? null : shellWords(['zablab', 'run', program, ...faults, ...wordsOf({ until })]),
     replay: shellWords(['zablab', 'replay', saved]),
+    shrink: mayGoOn ? shellWords(['zablab', 'shrink', saved]) : null,
     view: shellWords(['zablab', 'view', saved]),
   };
   const answer = origin.story === null || shrunk === null ? null : answerFor(origin.story, story, property);

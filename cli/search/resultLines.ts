@@ -249,7 +249,7 @@ function textsOfInquiry({
   mistake,
   needs,
   story,
-  release = '',
+  release,
   sought = 'outage',
 }: InquiryRecord): readonly unknown[] {
   return [
@@ -265,7 +265,7 @@ function textsOfInquiry({
         ]),
     ...needs.flatMap(({ name, value, usual }) => [name, value, usual]),
     ...(story === null ? [] : story.slice()),
-    release,
+    release ?? '',
     harmNames.find((known) => known === sought),
   ];
 }

@@ -231,6 +231,11 @@ export interface ProcessStates<State> {
   isHindered(a: ProcessId, b: ProcessId, connection?: ConnectionId): boolean;
   /** The longest that a message from one to the other can take now, in microseconds, if nothing holds it up: for time-outs of properties. */
   latencyBoundUs(from: ProcessId, to: ProcessId): number;
+  /**
+   * The longest that a process can need now to finish what its disk is doing, do each kind of disk operation once, append `records` more, and
+   * hand the work from thread to thread; in microseconds. It includes the longest delay that a given decision has caused so far.
+   */
+  workBoundUs(id: ProcessId, records?: number): number;
   /** When the last message or disk operation that is under way now arrives, whatever was slow when it began; in virtual microseconds. */
   underWayUntilUs(): number;
   /** The disk of a process, running or not: what it sees, and what of that would survive any power failure. */

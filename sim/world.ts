@@ -30,6 +30,7 @@ import { renewScratch, settingOf, type WorldOptions, type WorldSetting } from '.
 import type { SharedLog } from './data/sharedLog.ts';
 import { Streams } from './randomness/streams.ts';
 import { permuteOrder } from './kernel/tieOrder.ts';
+import { workBoundUs } from './kernel/workBound.ts';
 import { isOutside } from './outside.ts';
 import type { Trace } from './trace.ts';
 import { dispatch } from './kernel/dispatch.ts';
@@ -238,6 +239,10 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   latencyBoundUs(from: ProcessId, to: ProcessId): number {
     return longestUs(this.network.latencyOf(from, to));
+  }
+
+  workBoundUs(id: ProcessId, records = 0): number {
+    return workBoundUs(this, id, records);
   }
 
   underWayUntilUs(): number {

@@ -1,4 +1,5 @@
 /** The records of all variants, in the order in which they are shown. */
+import { ofConnections } from './ofConnections.ts';
 import { ofElection } from './ofElection.ts';
 import { ofReconfiguration } from './ofReconfiguration.ts';
 import { ofReplication } from './ofReplication.ts';
@@ -11,6 +12,7 @@ export type WrittenVariants = typeof ofElection &
   typeof ofReplication &
   typeof ofSnapshots &
   typeof ofReconfiguration &
+  typeof ofConnections &
   typeof ofSessions;
 
 export type VariantName = keyof WrittenVariants;
@@ -21,4 +23,5 @@ export const variantRecords: Readonly<Record<VariantName, VariantRecord & BugRec
   ...ofSnapshots,
   ...ofReconfiguration,
   ...ofSessions,
+  ...ofConnections,
 };

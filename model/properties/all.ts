@@ -6,6 +6,7 @@ import { agreement } from './agreement.ts';
 import { eventsAsPredicted, repliesAsPredicted, writesInClientOrder } from './asPredicted.ts';
 import { noBadState } from './badStates.ts';
 import { noOlderState } from './clientOrder.ts';
+import { connectionsEndForAReason } from './clientConnections.ts';
 import { committedOnDisks } from './committedOnDisks.ts';
 import {
   changeEnds,
@@ -46,7 +47,9 @@ import { restartEqualsMemory } from './restartEqualsMemory.ts';
 import { onlyOpenSessionsResume } from './resumedSessions.ts';
 import { leaderExpires, noOrphans, timeoutsRestart } from './sessionEnds.ts';
 import { silentSessionsEnd } from './silentSessions.ts';
+import { timeoutsKept } from './timeouts/timeoutsKept.ts';
 import { totalOrder } from './totalOrder.ts';
+import { treeUpkeep } from './treeUpkeep.ts';
 import { truncationDurability } from './truncationDurability.ts';
 import { watchFires } from './watchFires.ts';
 import { writeAnswered } from './writeAnswered.ts';
@@ -97,6 +100,8 @@ const records = [
   repliesAsPredicted,
   eventsAsPredicted,
   writesInClientOrder,
+  connectionsEndForAReason,
+  treeUpkeep,
   // Reconfiguration
   oneConfigurationAVersion,
   configurationNeverGoesBack,
@@ -112,6 +117,7 @@ const records = [
   writeReachesAll,
   watchFires,
   silentSessionsEnd,
+  timeoutsKept,
   ...situationsOfElection,
   ...situationsOfHistory,
 ] as const;

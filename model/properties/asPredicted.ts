@@ -17,7 +17,7 @@ export const repliesAsPredicted = {
   harm: 'clients',
   damage: 'A client gets a reply that a single server would not give',
   violatedBy: ['version-of-applied-znode'],
-  check: comparing(['clientAnswered', 'requestAnswered', 'relayed'], 'reply'),
+  check: comparing(['clientAnswered', 'requestAnswered', 'relayed', 'proposed'], 'reply'),
 } as const satisfies PropertyRecord;
 
 export const eventsAsPredicted = {

@@ -6,7 +6,7 @@ import type { ProcessId, ProcessStates } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import type { Tree } from '../server/database/tree.ts';
 import { priorRecord } from '../server/initialDisk.ts';
-import { containsQuorum } from '../configuration/quorum.ts';
+import { isQuorum } from './reference/quorums.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
 import { epochOf, type Zxid } from '../zxid.ts';
 import { isSameRecord } from './chain.ts';
@@ -37,7 +37,7 @@ export function committedBefore(
   const shared = logs
     .flatMap(({ zxids }) => zxids.slice(-1))
     .filter((last) =>
-      containsQuorum(
+      isQuorum(
         quorum,
         logs
           .filter(({ zxids }) => zxids.includes(last) || (emptyDisks === 'held' && zxids.length === 0))

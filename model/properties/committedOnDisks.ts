@@ -1,10 +1,10 @@
 import { type Disk, type DiskFault, HELD, type ProcessId, type ProcessStates } from '../../sim/index.ts';
 import type { Snapshot, StoredRecord } from '../server/database/database.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { containsQuorum } from '../configuration/quorum.ts';
-import { asServer, type ZabProcess } from '../server/server.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { Zxid } from '../zxid.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { isJointQuorum, isQuorum } from './reference/quorums.ts';
 import { diskHindranceOf } from '../../sim/faults/fault.ts';
 
 interface Ghost {
@@ -25,6 +25,12 @@ function areInLogs(servers: readonly ProcessId[], zxid: Zxid, states: ProcessSta
   return true;
 }
 
+/** From a change of configuration on, a proposal needs the new quorum too. */
+const mayCommit = (leader: Readonly<Server>, zxid: Zxid, servers: readonly ProcessId[]): boolean =>
+  zxid >= leader.reconfig.seen.version
+    ? isJointQuorum(leader, servers)
+    : isQuorum(leader.config.membership.quorum, servers);
+
 /** Reads the disks, and does not trust the acknowledgements that the leader has counted. Source: step l.3.2 of the Zab paper. */
 export const committedOnDisks = {
   name: 'committed is on a quorum of disks',
@@ -38,24 +44,25 @@ export const committedOnDisks = {
     init: () => ({ exempt: [] }),
     copy: ({ exempt }) => ({ exempt }),
     observe(ghost, { kind, process, row, data }, states) {
-      const config = asServer(states.stateOf(process))?.config;
+      const server = asServer(states.stateOf(process));
       const { exempt } = ghost;
       if (kind !== 'committed') {
         const isExempt =
-          kind === 'recovered' ? config?.forceSync === false : diskHindranceOf(data as DiskFault) === 'data';
+          kind === 'recovered'
+            ? server?.config.forceSync === false
+            : diskHindranceOf(data as DiskFault) === 'data';
         if (isExempt && !exempt.includes(process)) ghost.exempt = [...exempt, process];
         return null;
       }
-      if (config === undefined) return null;
+      if (server === null) return null;
       const { zxid, voters } = data as Extract<ZabObservation, { readonly kind: 'committed' }>;
-      const { quorum } = config;
       // Nearly always the logs of those that the leader has counted are enough.
-      if (areInLogs(voters, zxid, states) && containsQuorum(quorum, voters)) return HELD;
+      if (areInLogs(voters, zxid, states) && mayCommit(server, zxid, voters)) return HELD;
       const synced = states.ids.filter(
         (id) => isInLog(states.diskOf(id), zxid) || isInSnapshot(states.diskOf(id), zxid),
       );
-      if (containsQuorum(quorum, synced)) return HELD;
-      if (containsQuorum(quorum, [...new Set([...synced, ...exempt])])) return null;
+      if (mayCommit(server, zxid, synced)) return HELD;
+      if (mayCommit(server, zxid, [...synced, ...exempt])) return null;
       return { rows: [row], values: { server: process, zxid, voters: synced } };
     },
   }),

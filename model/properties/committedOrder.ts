@@ -13,6 +13,7 @@ import { serviceRulesOf } from '../znodes/requests/serviceRules.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { bytesOf } from '../znodes/wire/utf8.ts';
 import type { Zxid } from '../zxid.ts';
+import { anonymous, askerOf, type Identities, noteRules } from './identities.ts';
 import {
   type Asked,
   firstSteps,
@@ -24,7 +25,7 @@ import {
 } from './reference/order.ts';
 import type { Write } from './reference/writes.ts';
 
-export interface CommittedOrder {
+export interface CommittedOrder extends Identities {
   /** Empty before the first leader, and once the order is broken. */
   steps: Steps;
   isBroken: boolean;
@@ -76,14 +77,17 @@ function noteApplied(order: CommittedOrder, record: LogRecord | undefined, lengt
   else if (zxid > order.committedZxid) order.committedZxid = zxid;
 }
 
-function noteServing(order: CommittedOrder, { id, role, release, database }: Readonly<Server>): void {
+function noteServing(order: CommittedOrder, server: Readonly<Server>): void {
+  const { id, role, release, database } = server;
+  noteRules(order, server);
   const { history } = database.tree;
   order.modesCoexist &&= serviceRulesOf(release.name).watchModesCoexist;
   const epoch = role.kind === 'leading' ? role.epoch : order.epoch;
   const leads = role.kind === 'standalone' || epoch > order.epoch;
   if (leads && order.steps.length === 0) {
     order.steps = firstSteps();
-    for (const record of history) order.steps = withProposal(order.steps, record, askedInRecord(record));
+    for (const record of history)
+      order.steps = withProposal(order.steps, record, askedInRecord(record, null, false));
   }
   noteApplied(order, history.last(), history.length);
   if (!leads || order.isBroken) return;
@@ -105,13 +109,20 @@ function noteProposal(
 ): void {
   const { zxid, cxid, txn } = record;
   if (zxid <= (order.steps.last()?.zxid ?? Number.POSITIVE_INFINITY)) return breakOrder(order);
-  let asked = askedInRecord(record);
+  const isSettled = leader.database.lastProcessedZxid >= (order.steps.last() as Step).zxid;
+  let asked = askedInRecord(record, txn.type === 'set' ? anonymous(order) : null, isSettled);
   if (txn.type === 'service') {
     const sent = cxid === 0 ? null : sentAs(txn.session, cxid, view, order.lostWrites, states);
     const write = sent === null ? null : writeIn(sent.request);
     const isUnsure = leader.config.localSessionsEnabled || order.expiring.includes(txn.session);
     if (sent !== null && write !== null)
-      asked = { write, session: isUnsure ? 'unsure' : 'global', isNumbered: sent.isNumbered };
+      asked = {
+        write,
+        session: isUnsure ? 'unsure' : 'global',
+        isNumbered: sent.isNumbered,
+        asker: sent.isLost && order.hasProofs ? null : askerOf(order, sent.caller),
+        isSettled,
+      };
     if (txn.body.type === 'closeSession')
       order.expiring = order.expiring.filter((one) => one !== txn.session);
   }
@@ -119,12 +130,14 @@ function noteProposal(
 }
 
 /** The record of a `write` step holds its request unchanged. Its session is not tracked. */
-const askedInRecord = ({ txn }: LogRecord): Asked | null =>
+const askedInRecord = ({ txn }: LogRecord, asker: Asked['asker'], isSettled: boolean): Asked | null =>
   txn.type === 'set'
     ? {
         write: { type: 'put', path: txn.path, data: bytesOf(txn.value) },
         session: 'unsure',
         isNumbered: false,
+        asker,
+        isSettled,
       }
     : null;
 

@@ -6,13 +6,12 @@
 import { type DiskFault, HELD, type Knowledge } from '../../sim/index.ts';
 import { keepsFiles } from '../protocol/membership/files.ts';
 import { hasSameMembers, type Membership } from '../configuration/membership.ts';
-import { pendingOf } from '../server/roles/reconfigState.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { containsQuorum } from '../configuration/quorum.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import { counterOf, type Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail, recoveryBoundMs } from './quietTail.ts';
+import { isQuorum, pendingAt } from './reference/quorums.ts';
 import { check, type PropertyRecord, statelessCheck } from './record.ts';
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
@@ -162,9 +161,7 @@ export const configurationsFormAChain = {
       const { membership, previous, acks } = newest;
       if (before !== undefined && !hasSameMembers(before.membership, previous))
         return { ...finding, rows: [before.row, row] };
-      return containsQuorum(previous.quorum, acks) && containsQuorum(membership.quorum, acks)
-        ? HELD
-        : finding;
+      return isQuorum(previous.quorum, acks) && isQuorum(membership.quorum, acks) ? HELD : finding;
     },
   }),
 } as const satisfies PropertyRecord;
@@ -319,7 +316,7 @@ export const changeEnds = {
       ghost.deadlineUs = Number.POSITIVE_INFINITY;
       for (const id of states.ids) {
         const server = asServer(states.stateOf(id));
-        if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingOf(server) === null)
+        if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast' || pendingAt(server) === null)
           continue;
         if (!keepsFiles(server) || states.isPaused(id) || slow.length + held.length > 0) continue;
         ghost.deadlineUs = Math.max(sinceUs, seen.atUs) + recoveryBoundMs(server.config) * 1_000;

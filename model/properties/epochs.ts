@@ -31,9 +31,11 @@ const NONE: Epochs = { accepted: 0, current: 0, acceptedRow: -1, currentRow: -1 
 export const epochsNeverDecrease = {
   name: 'epochs never decrease',
   mood: 'always',
-  sentence: 'The accepted epoch and the current epoch of a server never decrease, even after a crash.',
+  sentence:
+    'The accepted epoch and the current epoch of a server never decrease, even after a crash: each is on disk before the server relies on it.',
   harm: 'election',
-  damage: (p) => `Server ${p.server} goes back from epoch ${p.value('before')} to ${p.value('after')}`,
+  damage: (p) =>
+    `Server ${p.server} ${p.value('why') === 'unstored' ? 'would go' : 'goes'} back from epoch ${p.value('before')} to ${p.value('after')}${p.value('why') === 'unstored' ? ' after a power failure' : ''}`,
   violatedBy: ['forget-accepted-epoch', 'forget-current-epoch', 'ZOOKEEPER-1282'],
   check: check<Ghost>({
     watches: ['recovered', 'epochAccepted', 'newLeaderAccepted', 'epochEstablished', 'diskFault'],
@@ -61,17 +63,38 @@ export const epochsNeverDecrease = {
             raiseToDurable(ghost, process, row, states);
             return null;
           }
-          return rise(ghost, process, row, observation.epoch, null);
+          return (
+            unstored(process, row, 'accepted', observation.epoch, states) ??
+            rise(ghost, process, row, observation.epoch, null)
+          );
         case 'newLeaderAccepted':
           return rise(ghost, process, row, null, observation.epoch);
         case 'epochEstablished':
-          return rise(ghost, process, row, observation.epoch, observation.epoch);
+          return (
+            unstored(process, row, 'accepted', observation.epoch, states) ??
+            unstored(process, row, 'current', observation.epoch, states) ??
+            rise(ghost, process, row, observation.epoch, observation.epoch)
+          );
         default:
           return null;
       }
     },
   }),
 } as const satisfies PropertyRecord;
+
+/** Otherwise only a crash before the next write of this epoch would show it. */
+function unstored(
+  server: number,
+  row: number,
+  epoch: 'accepted' | 'current',
+  before: number,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const after = epochOfCell(states.diskOf(server).durable.cells[`${epoch}Epoch`]);
+  return after === null || after >= before
+    ? null
+    : { rows: [row], values: { server, epoch, before, after, why: 'unstored' } };
+}
 
 /** What a kill left behind may be gone with the power. */
 function raiseToDurable(ghost: Ghost, server: number, row: number, states: ProcessStates<ZabProcess>): void {

@@ -2,11 +2,10 @@
 import { type Finding, HELD, SharedMap } from '../../sim/index.ts';
 import type { Answered, ClientRequest } from '../client/outcomes/replies.ts';
 import { OF_SESSIONS, type RequestEvent, type Requests, requests } from '../client/outcomes/requests.ts';
-import { permissions } from '../znodes/requests/accessControl.ts';
 import type { WatchEvent } from '../znodes/watches/watches.ts';
 import type { Zxid } from '../zxid.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
-import { allowsAll } from './reference/writes.ts';
+import { listFor, permits, READ } from './reference/permissions.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** What an answer says of the data or the children at a path. */
@@ -95,7 +94,9 @@ function watchedAfter({ watched, former }: Watching, request: ClientRequest): Wa
 
 function hidesZnode(request: ClientRequest): boolean {
   if (request.type === 'multi') return request.parts.some(hidesZnode);
-  return 'acl' in request && !allowsAll(request.acl, permissions.read);
+  if (!('acl' in request)) return false;
+  const list = listFor(request.acl, null);
+  return list === null || list === 'invalid' || permits(list, READ, null) !== true;
 }
 
 function onAnswered(

@@ -1,12 +1,13 @@
-import { HELD } from '../../sim/index.ts';
-import type { StateChanged } from '../server/electionObservation.ts';
+import { type Finding, HELD } from '../../sim/index.ts';
+import type { StateChanged, VoteCompared } from '../server/electionObservation.ts';
 import { hasSameMembers } from '../configuration/membership.ts';
 import type { ZabObservation } from '../server/observation.ts';
-import { isVoter, type QuorumSystem } from '../configuration/quorum.ts';
-import { asServer } from '../server/server.ts';
+import type { QuorumSystem } from '../configuration/quorum.ts';
+import { asServer, type Server } from '../server/server.ts';
 import { isSameVote, type Vote } from '../server/vote.ts';
 import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { isJointQuorum } from './reference/quorums.ts';
 
 /** One vote that a server really proposed or decided, linked to the one before. It survives the server's crashes. */
 interface Cast {
@@ -30,9 +31,12 @@ export const honestTally = {
   mood: 'always',
   title: 'counted votes were cast',
   sentence:
-    'Each vote that decides an election was really cast by its voter; a voter that was looking too cast it in the same round.',
+    'Each vote that decides an election was really cast by its voter; a voter that was looking too cast it in the same round. A server counts only the latest vote of each voter, and overlooks no quorum and no better vote.',
   harm: 'election',
-  damage: (p) => `A vote is counted that server ${p.value('voter')} did not cast`,
+  damage: (p) =>
+    p.value('why') === 'miscounted'
+      ? `Server ${p.server} miscounts the vote of ${p.value('voter')}`
+      : `A vote is counted that server ${p.value('voter')} did not cast`,
   violatedBy: ['count-any-round'],
   check: check<Ghost>({
     watches: [
@@ -40,6 +44,7 @@ export const honestTally = {
       'roundStart',
       'voteCompared',
       'voteChanged',
+      'voteRecorded',
       'stateChanged',
       'leaderActive',
       'learnerActive',
@@ -60,8 +65,15 @@ export const honestTally = {
           if (!hasSameMembers(observation.previous, observation.active))
             setFor(ghost.quorums, process, NO_VOTERS);
           return null;
+        case 'voteRecorded':
+          return isCounted(asServer(states.stateOf(process)), observation)
+            ? null
+            : miscounted(process, observation.from, row);
         case 'voteCompared': {
-          if (observation.against === 'proposal') return null;
+          if (observation.against === 'proposal')
+            return observation.accepted && isOverlooked(asServer(states.stateOf(process)), observation)
+              ? miscounted(process, observation.from, row)
+              : null;
           const { accepted, mine, theirs, logicalClock } = observation; // The first proposal in an adopted round.
           noteCast(ghost, process, accepted ? theirs : mine, logicalClock);
           return null;
@@ -91,10 +103,37 @@ export const honestTally = {
   }),
 } as const satisfies PropertyRecord;
 
+const miscounted = (server: number, voter: number, row: number): Finding => ({
+  rows: [row],
+  values: { server, voter, why: 'miscounted' },
+});
+
+/** @returns Whether the tally has this vote and no other of its voter, and the server has seen a quorum if that completes one. */
+function isCounted(
+  server: Readonly<Server> | null,
+  { from, set, vote, state }: Extract<ZabObservation, { readonly kind: 'voteRecorded' }>,
+): boolean {
+  if (server?.role.kind !== 'looking' || server.role.election === null) return true;
+  const { recvset, outOfElection, finalizing } = server.role.election;
+  const agreeing: number[] = [];
+  let own = 0;
+  for (const one of set === 'recvset' ? recvset : outOfElection) {
+    if (one.sid === from) own += isSameVote(one.vote, vote) ? 1 : 2;
+    if (one.round === server.logicalClock && isSameVote(one.vote, server.proposal)) agreeing.push(one.sid);
+  }
+  return own === 1 && (state !== 'LOOKING' || finalizing !== null || !isJointQuorum(server, agreeing));
+}
+
+/** A better vote is adopted, or ends the last wait. */
+const isOverlooked = (server: Readonly<Server> | null, { theirs }: VoteCompared): boolean =>
+  server?.role.kind === 'looking' &&
+  (server.role.election?.finalizing ?? null) !== null &&
+  !isSameVote(server.proposal, theirs);
+
 const NO_VOTERS: QuorumSystem = { kind: 'majority', voters: [] };
 
 const isKnown = (id: number, quorum: QuorumSystem | undefined): boolean =>
-  quorum === undefined || isVoter(quorum, id);
+  quorum === undefined || quorum.voters.includes(id);
 
 function noteCast(ghost: Ghost, sid: number, vote: Vote | null, round: number): void {
   const before = ghost.casts[sid];

@@ -1,8 +1,8 @@
 import { HELD } from '../../sim/index.ts';
-import { hasBothQuorums } from '../server/roles/reconfigState.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer } from '../server/server.ts';
 import { type PropertyRecord, statelessCheck } from './record.ts';
+import { isJointQuorum } from './reference/quorums.ts';
 
 /**
  * A server that overlooks its quorum waits until a timeout, and the next election mostly succeeds. `a leader is established` allows for that.
@@ -35,7 +35,7 @@ export const leaderCountsItself = {
           : role.kind === 'leading' &&
             role.step === 'newLeaderAck' &&
             !role.isQuorumFormed &&
-            hasBothQuorums(server, role.newLeaderAcks);
+            isJointQuorum(server, role.newLeaderAcks);
       if (waits || seen.kind === 'epochProposed') return { rows: [row], values: { server: process } };
       return seen.kind === 'newLeaderAcked' ? HELD : null;
     },

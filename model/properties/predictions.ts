@@ -1,6 +1,7 @@
 /** What the reference server predicts, compared with what clients receive in each row. Several properties read the result. */
 import {
   Backlog,
+  SharedMap,
   type Finding,
   HELD,
   type Knowledge,
@@ -17,17 +18,25 @@ import {
   requests,
 } from '../client/outcomes/requests.ts';
 import { withLost } from '../client/outcomes/sent.ts';
+import type { Reply } from '../znodes/requests/reply.ts';
 import type { Request } from '../znodes/requests/request.ts';
-import type { ZabProcess } from '../server/server.ts';
+import type { ClientCommand } from '../client/command.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import { asServer, type ZabProcess } from '../server/server.ts';
+import { epochOf } from '../zxid.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { textOf } from '../znodes/wire/utf8.ts';
 import { type CommittedOrder, noteOrder, ORDERING } from './committedOrder.ts';
+import { anonymous, askerOf, noteProofs } from './identities.ts';
+import { refusalIn } from './reference/abstentions.ts';
+import { permits, READ } from './reference/permissions.ts';
 import { indexAfter, type Step, stepAt } from './reference/order.ts';
-import { type Judgement, judgeRead, judgeWrite } from './reference/replies.ts';
+import { type Judgement, judgeAuth, judgeRead, judgeWrite } from './reference/replies.ts';
 import { isOrdinary } from './reference/state.ts';
 import {
   advanced,
   type Judged,
+  judgeSecrecy,
   newWatcher,
   onEvent,
   onReply,
@@ -52,6 +61,8 @@ export interface Predictions extends CommittedOrder {
   /** Of znode requests. One knowledge cannot read another, so this is a second instance of the view. */
   readonly view: Requests;
   watching: readonly Watching[];
+  /** Sessions that may have had more than one connection. */
+  moved: SharedMap<true>;
   /** The results of the last row: a violation, `HELD`, or null. */
   readonly latest: { reply: Finding | null; event: Finding | null; order: Finding | null };
 }
@@ -71,6 +82,11 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
     lostWrites: Backlog.empty(),
     view: requests.init(),
     watching: [],
+    moved: SharedMap.empty(),
+    rules: undefined,
+    hosts: [],
+    proofs: [],
+    hasProofs: false,
     latest: { reply: null, event: null, order: null },
   }),
   copy: (known) => ({ ...known, view: requests.copy(known.view), latest: { ...known.latest } }),
@@ -89,12 +105,43 @@ export const predictions: Knowledge<Predictions, ZabProcess> = {
         return onStepAnswered(known, answeredIn(seen) as Answered, seen);
       default:
         noteRequests(view, seen);
-        if (seen.kind === 'kill' || seen.kind === 'powerOff')
-          known.watching = known.watching.filter(({ caller }) => caller.process !== seen.process);
-        if (!known.isBroken) for (const event of view.latest) onRequestEvent(known, event, seen);
+        if (seen.kind === 'kill' || seen.kind === 'powerOff') forgetProcess(known, seen.process);
+        else if (seen.kind === 'command')
+          noteResumption(known, (seen.data as { command: ClientCommand }).command);
+        for (const event of view.latest) {
+          if (!known.isBroken) onRequestEvent(known, event, seen);
+          noteProofs(known, event, view);
+          if (event.kind === 'session' && event.state === 'disconnected')
+            noteMoved(known, event.caller.session);
+        }
     }
   },
 };
+
+function forgetProcess(known: Predictions, process: number): void {
+  const { watching, proofs, view } = known;
+  known.watching = watching.filter(({ caller }) => caller.process !== process);
+  known.proofs = proofs.filter((proof) => view.queues.some(({ caller }) => caller.id === proof.caller));
+}
+
+function noteResumption(known: Predictions, command: ClientCommand): void {
+  if (command.do === 'relay' && command.message !== 'close' && command.message.type === 'openSession')
+    noteMoved(known, command.message.asked.session?.id ?? null);
+}
+
+function noteMoved(known: Predictions, session: string | null): void {
+  if (session !== null) known.moved = known.moved.set(session, true);
+}
+
+/** The reference server takes the time from the transaction, and leaves SESSIONMOVED to the leader. Both are judged here. */
+function judgeProposal({ moved }: Predictions, { cxid, txn }: LogRecord, clockUs: number): Judgement {
+  if ((txn.type !== 'set' && txn.type !== 'service') || txn.body === undefined) return null;
+  // A `reconfig` is proposed after its file is written.
+  const timeMs = txn.body.type === 'reconfig' ? txn.timeMs : Math.floor(clockUs / 1_000);
+  if (txn.timeMs !== timeMs) return { expected: `time ${timeMs}`, got: `time ${txn.timeMs}` };
+  const hasMoved = cxid !== 0 && refusalIn(txn.body) === 'SESSIONMOVED';
+  return hasMoved && moved.get(txn.session) === undefined ? { expected: 'OK', got: 'SESSIONMOVED' } : null;
+}
 
 function findingOf(judgement: Judgement, client: number, zxid: number, row: number): Finding | null {
   if (judgement === null) return null;
@@ -106,6 +153,18 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
   noteOrder(known, seen, known.view, states);
   const { steps, committedZxid, latest, watching } = known;
   if (known.isBroken) known.watching = [];
+  else if (seen.kind === 'proposed') {
+    const { record } = seen.data as { readonly record: LogRecord };
+    const leader = asServer(states.stateOf(seen.process));
+    const judgement = leader === null ? null : judgeProposal(known, record, leader.clockUs);
+    if (judgement !== null)
+      latest.reply = findingOf(
+        judgement,
+        known.view.clients.get(record.txn.session) ?? 0,
+        record.zxid,
+        seen.row,
+      );
+  }
   if (known.isBroken || (committedZxid === before && known.modesCoexist === modesCoexist)) return;
   for (let index = indexAfter(steps, before); index < steps.length; index++) {
     const { zxid, record, changes, isOvertaken } = steps.at(index) as Step;
@@ -132,11 +191,8 @@ const withWatcher = (
 });
 
 /** The reply to a `write` or `read` step. */
-function onStepAnswered(
-  { steps, latest }: Predictions,
-  answered: Answered,
-  { process, row }: SeenObservation,
-): void {
+function onStepAnswered(known: Predictions, answered: Answered, { process, row }: SeenObservation): void {
+  const { steps, latest } = known;
   const { request, reply, xid, value } = answered;
   const step = request.type === 'set' || request.type === 'get' ? stepAt(steps, reply.zxid) : null;
   if (step === null) return;
@@ -147,12 +203,15 @@ function onStepAnswered(
     judgement = isOwn
       ? judgeWrite(step, null, xid, reply)
       : { expected: 'its own zxid', got: String(reply.zxid) };
-  } else if (request.type === 'get' && reply.error === 'OK' && isOrdinary(request.path)) {
-    const data = step.state.nodes.get(request.path)?.data ?? null;
-    const expected = data === null ? null : textOf(data);
-    judgement = expected === value ? 'held' : { expected: String(expected), got: String(value) };
-  } else if (reply.error === 'NOAUTH' && step.state.access !== 'restricted')
-    judgement = { expected: 'OK', got: reply.error };
+  } else if (request.type === 'get' && isOrdinary(request.path)) {
+    const node = step.state.nodes.get(request.path);
+    const may = node === undefined || permits(node.acl, READ, anonymous(known));
+    const data = node?.data ?? null;
+    const expected = may === false ? 'NOAUTH' : data === null ? null : textOf(data);
+    const got = reply.error === 'OK' ? value : reply.error;
+    if (may !== null)
+      judgement = expected === got ? 'held' : { expected: String(expected), got: String(got) };
+  }
   latest.reply = findingOf(judgement, process, reply.zxid, row);
 }
 
@@ -163,8 +222,11 @@ function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObser
   switch (event.kind) {
     case 'asked': {
       const { request } = event.pending;
+      // Events that are due may be sent before or after it.
+      if (request.type === 'auth' && watcher !== null && watcher.watches.size > 0)
+        return keep(known, caller, { ...watcher, asker: null }, seen);
       if (watcher === null || (request.type !== 'setWatches' && request.type !== 'setWatches2')) return;
-      const next = caller.id < 0 ? null : resumed(watcher, request);
+      const next = caller.id < 0 ? null : resumed({ ...watcher, asker: askerOf(known, caller) }, request);
       return keep(known, caller, next === null ? null : advanced(next, known), seen);
     }
     case 'lost':
@@ -172,10 +234,13 @@ function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObser
       return caller.id < 0 ? undefined : forget(known, caller);
     case 'session':
       return onSession(known, event, watching, seen);
-    case 'notified':
-      if (watcher !== null)
-        judged(known, caller, onEvent(watcher, event.event, known), event.event.zxid, seen);
+    case 'notified': {
+      const { zxid } = event.event;
+      if (watcher !== null) return judged(known, caller, onEvent(watcher, event.event, known), zxid, seen);
+      const leak = judgeSecrecy(known.steps, event.event, askerOf(known, caller));
+      known.latest.event = findingOf(leak, caller.client, zxid, seen.row);
       return;
+    }
     case 'answered':
       if (watching?.isReadOnly !== true) onAnswered(known, caller, event.answered, watcher, seen);
   }
@@ -209,22 +274,39 @@ function onAnswered(
   const { xid, reply } = answered;
   const request = answered.request as Request;
   // The connection answers these at once, without a zxid.
+  if (request.type === 'auth')
+    known.latest.reply = findingOf(judgeAuth(request, reply), caller.client, 0, seen.row);
   if (request.type === 'auth' || request.type === 'sasl' || request.type === 'unknown') return;
   const step = stepAt(known.steps, reply.zxid);
+  const asker = askerOf(known, caller);
   if (step !== null && request.type !== 'closeSession' && request.type !== 'createSession') {
     const judgement = takesZxid(request)
       ? judgeWrite(step, caller.session, xid, reply)
-      : judgeRead(step, caller.session ?? '', request, reply);
+      : (judgeExpiry(known, caller, reply) ?? judgeRead(step, caller.session ?? '', request, reply, asker));
     known.latest.reply = findingOf(judgement, caller.client, reply.zxid, seen.row);
   }
   if (watcher === null) return;
   const setsWatch = kindSetBy(request, reply.error) !== 0;
-  if (watcher === newWatcher && !setsWatch) return;
+  const namesWatches = request.type === 'checkWatches' || request.type === 'removeWatches';
+  if (watcher === newWatcher && !setsWatch && !namesWatches) return;
   // It was sent before a `setWatches` that is still unanswered.
   const isEarly =
     caller.id >= 0 && watcher.resuming > 0 && request.type !== 'setWatches' && request.type !== 'setWatches2';
   if (step === null || isEarly) return keep(known, caller, null, seen);
-  judged(known, caller, onReply(watcher, request, reply, step, known), reply.zxid, seen);
+  judged(known, caller, onReply({ ...watcher, asker }, request, reply, step, known), reply.zxid, seen);
+}
+
+/** A leader refuses a read only once it has decided to end the session. */
+function judgeExpiry(
+  { steps, expiring, epoch }: Predictions,
+  { session }: Caller,
+  { error, zxid }: Reply,
+): Judgement {
+  if (error !== 'SESSIONEXPIRED' || session === null || epochOf(zxid) !== epoch || expiring.includes(session))
+    return null;
+  const isOpenAt = (step: Step | null | undefined): boolean =>
+    step?.state.sessions.get(session) !== undefined;
+  return isOpenAt(steps.last()) && isOpenAt(stepAt(steps, zxid)) ? { expected: 'OK', got: error } : null;
 }
 
 function judged(

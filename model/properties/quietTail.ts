@@ -9,9 +9,8 @@ import { hindranceOf, isEnd, placeOf } from '../../sim/faults/fault.ts';
 import { targetsIn } from '../../sim/faults/targets.ts';
 import { disturbanceIn, type StallCommand } from '../client/faults/clientFault.ts';
 import type { Configuration } from '../configuration/configuration.ts';
-import { hasBothQuorums } from '../server/roles/reconfigState.ts';
-import { containsQuorum, isVoter } from '../configuration/quorum.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { isJointQuorum, isQuorum } from './reference/quorums.ts';
 import { bearableUs, slowedBy } from './slowServers.ts';
 import { isLag } from '../server/vocabulary.ts';
 import { mapped } from '../../sim/data/mapped.ts';
@@ -182,7 +181,7 @@ function hasQuorum(servers: Group): boolean {
     servers.filter(({ isUntrusted }) => !isUntrusted),
     ({ id }) => id,
   );
-  return servers.every((server) => hasBothQuorums(server, trusted));
+  return servers.every((server) => isJointQuorum(server, trusted));
 }
 
 /**
@@ -222,10 +221,8 @@ export function establishedLeader(
     const server = asServer(states.stateOf(id));
     if (server?.role.kind !== 'leading' || server.role.step !== 'broadcast') continue;
     const { quorum } = server.config;
-    const upToDate = (calm ?? []).filter(
-      (other) => isVoter(quorum, other) && (other === id || serves(other, id, states)),
-    );
-    if (containsQuorum(quorum, upToDate)) return server;
+    const upToDate = (calm ?? []).filter((other) => other === id || serves(other, id, states));
+    if (isQuorum(quorum, upToDate)) return server;
   }
   return null;
 }

@@ -1,8 +1,8 @@
 import { HELD } from '../../sim/index.ts';
-import { hasBothQuorums } from '../server/roles/reconfigState.ts';
 import type { ZabObservation } from '../server/observation.ts';
 import { asServer } from '../server/server.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { isJointQuorum } from './reference/quorums.ts';
 
 interface Ghost {
   /** The round in which each server is; index: sid. */
@@ -44,7 +44,7 @@ export const quorumBehindDecision = {
       const server = asServer(states.stateOf(process));
       if (server === null) return null;
       const ownRound = ghost.rounds[process];
-      if (round === ownRound && hasBothQuorums(server, voters)) return HELD;
+      if (round === ownRound && isJointQuorum(server, voters)) return HELD;
       return { rows: [row], values: { leader: process, round, ownRound, voters } };
     },
   }),

@@ -62,6 +62,8 @@ export class Decisions {
   /** Meaning of the last event that was not a fault; null before the first, and where nothing is kept. */
   lastEvent: string | null = null;
   lastEventUs = 0;
+  /** The longest delay so far that was given, and longer than what was drawn. */
+  longestGivenUs = 0;
   /** How often each meaning was counted, without its number. */
   private readonly counts: Map<string, number>;
   private instantUs = -1;
@@ -83,6 +85,7 @@ export class Decisions {
     fork.faults = this.faults;
     fork.lastEvent = this.lastEvent;
     fork.lastEventUs = this.lastEventUs;
+    fork.longestGivenUs = this.longestGivenUs;
     fork.instantUs = this.instantUs;
     fork.instantEvents = this.instantEvents;
     return fork;
@@ -102,6 +105,8 @@ export class Decisions {
     const meaning = this.nextMeaning(subject);
     const given = this.given.get(meaning);
     const value = given ?? drawn;
+    if (value > drawn && !subject.startsWith('random'))
+      this.longestGivenUs = Math.max(this.longestGivenUs, value);
     if (this.isKept && (given !== undefined || !isConstant))
       this.kept = this.kept.append({ meaning, value, atUs: nowUs, isGiven: given !== undefined });
     return value;

@@ -120,6 +120,13 @@ const planted: readonly (readonly [Check, path: string, text: string, because: s
     "export { four } from '../../index.ts';\n",
     'only types and sim/data',
   ],
+  ['imports', 'model/configuration/quorum.ts', "export * from '../index.ts';\n", 'lower layers'],
+  [
+    'imports',
+    'model/properties/planted.ts',
+    "export * from '../configuration/quorum.ts';\n",
+    'count quorums',
+  ],
   ['imports', 'model/plantedNode.ts', "export { readFileSync } from 'node:fs';\n", 'no node module'],
 
   ['lint', 'sim/plantedDate.ts', 'export const now = (): number => Date.now();\n', 'no-restricted-globals'],

@@ -96,6 +96,15 @@ const forbidden: IForbiddenRuleType[] = [
     from: { path: '^model/properties/reference/' },
     to: { pathNot: '^(model/properties/reference|sim/data)/', dependencyTypesNot: ['type-only'] },
   },
+  {
+    name: 'properties count quorums with reference/quorums.ts',
+    severity: 'error',
+    from: { path: '^model/properties/' },
+    to: {
+      path: '^model/(configuration/quorum\\.ts|server/roles/reconfigState\\.ts|protocol/(election|leading)/)',
+      dependencyTypesNot: ['type-only'],
+    },
+  },
   // Types too: files that import each other's types load one by one, but no reader can understand one without the other.
   { name: 'no cycles', severity: 'error', from: {}, to: { circular: true, viaOnly: { pathNot: '/zh-CN/' } } },
   // But a translation has the type of its original, which may import it.

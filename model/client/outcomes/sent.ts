@@ -12,6 +12,9 @@ export interface Sent {
   /** A client of a story numbers its requests across connections. Others may begin again, or share a session. */
   readonly isNumbered: boolean;
   readonly server: ProcessId;
+  readonly caller: Caller;
+  /** Its connection has ended. */
+  readonly isLost: boolean;
 }
 
 const LOST_KEPT = 1_000;
@@ -19,13 +22,22 @@ const LOST_KEPT = 1_000;
 /** @returns The lost writes with one more, if the request that is lost in this row is one and was sent. */
 export function withLost(
   lost: Backlog<Sent>,
-  { session, id, server }: Caller,
+  caller: Caller,
   pending: Pending,
   row: SeenObservation,
 ): Backlog<Sent> {
+  const { session, id, server } = caller;
   const xid = row.kind === 'requestLost' ? (row.data as { readonly xid: number }).xid : (pending.xid ?? 0);
   if (session === null || xid === 0 || !takesZxid(pending.request)) return lost;
-  const sent = { session, xid, request: pending.request as Request, isNumbered: id < 0, server };
+  const sent = {
+    session,
+    xid,
+    request: pending.request as Request,
+    isNumbered: id < 0,
+    server,
+    caller,
+    isLost: true,
+  };
   return (lost.length < LOST_KEPT ? lost : lost.rest()).push(sent);
 }
 
@@ -47,7 +59,15 @@ export function sentAs(
     for (let index = 0; index < unanswered.length; index++) {
       const one = unanswered.at(index);
       if (one?.xid !== xid || !takesZxid(one.request)) continue;
-      found.push({ session, xid, request: one.request as Request, isNumbered, server: caller.server });
+      found.push({
+        session,
+        xid,
+        request: one.request as Request,
+        isNumbered,
+        server: caller.server,
+        caller,
+        isLost: false,
+      });
       if (isNumbered) return found[0] ?? null;
     }
   }

@@ -5,8 +5,9 @@
 import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
 import type { PartRequest } from '../../znodes/requests/request.ts';
 import type { TransactionBody } from '../../znodes/tree/transaction.ts';
-import { isOrdinary, parentOf, SEQUENCE_MAX, type State } from './state.ts';
-import { allowsAll, type Write } from './writes.ts';
+import { type AccessRules, isIncomplete } from './permissions.ts';
+import { isMalformed, isOrdinary, parentOf, SEQUENCE_MAX, type State } from './state.ts';
+import type { Write } from './writes.ts';
 
 /** @returns Whether paths and flags are such that every release treats them alike. */
 export function isPredictable(write: Write): boolean {
@@ -36,22 +37,33 @@ export function refusalIn(body: TransactionBody): ErrorCode | null {
   return body.type === 'multi' ? (body.bodies.find((part) => part.type === 'error')?.error ?? null) : null;
 }
 
-/** @returns Whether a refusal can depend on what the reference server does not know: identities, settings, quotas and connections. */
-export function mayBeRefused(state: State, write: Write, error: ErrorCode): boolean {
+/** @returns Whether each release refuses the path of a write that it would otherwise carry out. */
+export function hasMalformedPath(write: Write): boolean {
+  if (!('path' in write) || write.type === 'put') return false;
+  return isMalformed('flags' in write && [2, 3, 6].includes(write.flags) ? `${write.path}0` : write.path);
+}
+
+/**
+ * @param rules - Null if they are unknown.
+ * @returns Whether a refusal can depend on what the reference server does not know: quotas, connections and pending changes.
+ */
+export function mayBeRefused(
+  state: State,
+  write: Write,
+  error: ErrorCode,
+  rules: AccessRules | null,
+): boolean {
   const parts = write.type === 'multi' ? write.parts : [write];
   switch (error) {
     case 'SESSIONMOVED':
     case 'EPHEMERALONLOCALSESSION':
-    case 'QUOTAEXCEEDED':
       return true;
-    case 'NOAUTH':
-      return state.access !== 'open' || parts.some(hasOwnAcl);
-    case 'INVALIDACL':
+    case 'QUOTAEXCEEDED':
+      return rules?.enforcesQuotas !== false;
     case 'MARSHALLINGERROR':
-      return parts.some(hasOwnAcl);
-    case 'BADARGUMENTS':
+      return parts.some((part) => 'acl' in part && isIncomplete(part.acl));
     case 'UNIMPLEMENTED':
-      return parts.some(({ type }) => type === 'createTTL');
+      return rules?.knowsTtl !== true && parts.some(({ type }) => type === 'createTTL');
     // A leader counts the ephemerals of a closed session as children until it has applied all pending changes of their parent.
     case 'NOTEMPTY':
       return parts.some(
@@ -61,9 +73,6 @@ export function mayBeRefused(state: State, write: Write, error: ErrorCode): bool
       return false;
   }
 }
-
-const hasOwnAcl = (write: Write): boolean =>
-  'acl' in write && !(write.acl?.length === 1 && allowsAll(write.acl, 31));
 
 const NOTHING: Write = { type: 'multi', parts: [] };
 

@@ -4,9 +4,17 @@
  */
 import { Backlog } from '../../../sim/data/backlog.ts';
 import type { LogRecord } from '../../server/database/record.ts';
-import { isPredictable, mayBeRefused, mayOverflow, refusalIn, writeOf } from './abstentions.ts';
+import {
+  hasMalformedPath,
+  isPredictable,
+  mayBeRefused,
+  mayOverflow,
+  refusalIn,
+  writeOf,
+} from './abstentions.ts';
 import { initialState, type State } from './state.ts';
-import { type Change, type Expected, execute, refusal, type Write } from './writes.ts';
+import type { Asker } from './permissions.ts';
+import { type Effect, type Expected, execute, refusal, type Write } from './writes.ts';
 
 export interface Step {
   /** That of its record, or the one with which an epoch begins. */
@@ -17,7 +25,7 @@ export interface Step {
   readonly state: State;
   /** Null: not predicted. */
   readonly reply: Expected | null;
-  readonly changes: readonly Change[];
+  readonly changes: readonly Effect[];
   /** Whether it succeeds after a write that its client sent later. */
   readonly isOvertaken: boolean;
 }
@@ -28,7 +36,7 @@ export type Steps = Backlog<Step>;
 /** Nothing is predicted for a server that is further behind the leader's last proposal. */
 const STEPS_KEPT = 2_000;
 
-const NO_CHANGES: readonly Change[] = [];
+const NO_CHANGES: readonly Effect[] = [];
 
 const unchanged = (
   { length, state }: Pick<Step, 'length' | 'state'>,
@@ -82,6 +90,10 @@ export interface Asked {
   readonly session: 'global' | 'unsure';
   /** Whether the numbers of its client's requests rise across connections. */
   readonly isNumbered: boolean;
+  /** Null if it is not known who the client is. */
+  readonly asker: Asker | null;
+  /** Whether the leader has applied all writes before this one. */
+  readonly isSettled: boolean;
 }
 
 /** @param asked - Null if no client asked, or the request is unknown. */
@@ -93,20 +105,28 @@ export function withProposal(steps: Steps, record: LogRecord, asked: Asked | nul
   if (txn.type !== 'set' && txn.type !== 'service') return pushed(steps, skipped);
   const { session, body, timeMs = 0 } = txn;
   const known = last.state.sessions.get(session);
-  const isDecided =
-    asked !== null && decides(last.state, asked, body === undefined ? null : refusalIn(body), session);
-  const write = isDecided ? asked.write : body === undefined ? null : writeOf(body);
-  if (write === null) return pushed(steps, skipped);
+  const error = body === undefined ? null : refusalIn(body);
+  const isDecided = asked !== null && decides(last.state, asked, error, session);
   if (isDecided && asked.session === 'global' && known === undefined)
-    return pushed(steps, { ...skipped, reply: write.type === 'multi' ? null : refusal('SESSIONEXPIRED') });
-  const { state, reply, changes } = execute(last.state, write, session, { zxid, timeMs });
+    return pushed(steps, {
+      ...skipped,
+      reply: asked.write.type === 'multi' ? null : refusal('SESSIONEXPIRED'),
+    });
+  if (!isDecided && asked !== null && error === null && hasMalformedPath(asked.write))
+    return pushed(steps, { ...skipped, reply: refusal('BADARGUMENTS') });
+  const stamp = { zxid, timeMs };
+  const own = isDecided ? execute(last.state, asked.write, session, stamp, asked) : null;
+  const executed =
+    own?.isUnsure === false || body === undefined ? own : execute(last.state, writeOf(body), session, stamp);
+  if (executed === null) return pushed(steps, skipped);
+  const { state, reply, changes } = executed;
   const isNumbered = asked?.isNumbered === true && known !== undefined && changes.length > 0;
   return pushed(steps, {
     zxid,
     length,
     record,
     state: isNumbered ? withXid(state, session, cxid) : state,
-    reply: isDecided ? reply : null,
+    reply: executed === own ? reply : null,
     changes,
     isOvertaken: isNumbered && cxid <= known.xid,
   });
@@ -117,13 +137,13 @@ function decides(state: State, asked: Asked, error: Expected['error'] | null, se
   if (!isPredictable(write) || mayOverflow(state, write)) return false;
   if (error === 'SESSIONEXPIRED')
     return asked.session === 'global' && state.sessions.get(session) !== undefined;
-  return error === null || !mayBeRefused(state, write, error);
+  return error === null || !mayBeRefused(state, write, error, asked.asker?.rules ?? null);
 }
 
 function withXid(state: State, session: string, xid: number): State {
-  const { nodes, sessions, access } = state;
+  const { nodes, sessions, isRestricted } = state;
   const known = sessions.get(session);
   if (known === undefined) return state;
   const { timeoutMs, ephemerals } = known;
-  return { nodes, sessions: sessions.replace(session, { timeoutMs, ephemerals, xid }), access };
+  return { nodes, sessions: sessions.replace(session, { timeoutMs, ephemerals, xid }), isRestricted };
 }

@@ -2,8 +2,9 @@
 import { equalValues } from '../../../sim/data/equalValues.ts';
 import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
 import type { PartResult, Reply, ReplyBody } from '../../znodes/requests/reply.ts';
-import type { Request } from '../../znodes/requests/request.ts';
+import type { AuthRequest, Request } from '../../znodes/requests/request.ts';
 import type { Step } from './order.ts';
+import { type Asker, entryText } from './permissions.ts';
 import { read } from './reads.ts';
 import type { Expected } from './writes.ts';
 
@@ -18,6 +19,8 @@ const OF_TRANSACTIONS: readonly ErrorCode[] = [
   'BADVERSION',
   'NOTEMPTY',
   'NOCHILDRENFOREPHEMERALS',
+  'NOAUTH',
+  'INVALIDACL',
 ];
 
 /** @param step - At the zxid of the reply. @param session - Null if it is unknown. */
@@ -31,16 +34,24 @@ export function judgeWrite(step: Step, session: string | null, xid: number, repl
   return step.reply === null ? null : compared(step.reply, reply);
 }
 
-export function judgeRead({ state }: Step, session: string, request: Request, reply: Reply): Judgement {
-  const { error, body } = reply;
-  if (error === 'SESSIONEXPIRED' || error === 'NOTREADONLY') return null;
-  const isDenied = error === 'NOAUTH' || (body?.type === 'results' && body.results.some(isDeniedPart));
-  if (isDenied && state.access === 'restricted') return null;
-  const expected = read(state, request, session);
+/** @param asker - Null if it is not known who the client is. */
+export function judgeRead(
+  { state }: Step,
+  session: string,
+  request: Request,
+  reply: Reply,
+  asker: Asker | null,
+): Judgement {
+  if (reply.error === 'SESSIONEXPIRED' || reply.error === 'NOTREADONLY') return null;
+  const expected = read(state, request, session, asker);
   return expected === null ? null : compared(expected, reply);
 }
 
-const isDeniedPart = (part: PartResult): boolean => part.type === 'error' && part.error === 'NOAUTH';
+/** A server knows the schemes `digest` and `ip`, and takes any password: a wrong one proves another identity. */
+export function judgeAuth({ scheme, auth }: AuthRequest, reply: Reply): Judgement {
+  if (auth === null) return null;
+  return compared({ error: scheme === 'digest' || scheme === 'ip' ? 'OK' : 'AUTHFAILED', body: null }, reply);
+}
 
 function compared(expected: Expected, { error, body }: Reply): Judgement {
   if (expected.error !== error) return { expected: expected.error, got: error };
@@ -49,7 +60,13 @@ function compared(expected: Expected, { error, body }: Reply): Judgement {
 }
 
 function isSameBody(expected: ReplyBody | null, got: ReplyBody | null): boolean {
-  if (expected?.type === 'acl' && got?.type === 'acl') return equalValues(expected.stat, got.stat);
+  if (expected?.type === 'acl' && got?.type === 'acl')
+    return (
+      isSameSet(expected.acl.map(entryText).sort(), got.acl.map(entryText)) &&
+      equalValues(expected.stat, got.stat)
+    );
+  if (expected?.type === 'who' && got?.type === 'who')
+    return isSameSet(expected.users.map(userText).sort(), got.users.map(userText));
   if (expected?.type === 'children' && got?.type === 'children')
     return isSameSet(expected.children, got.children) && equalValues(expected.stat, got.stat);
   if (expected?.type === 'ephemerals' && got?.type === 'ephemerals')
@@ -61,6 +78,9 @@ function isSameBody(expected: ReplyBody | null, got: ReplyBody | null): boolean 
     expected.results.every((part, index) => isSamePart(part, results[index]))
   );
 }
+
+const userText = (one: { readonly scheme: string; readonly user: string }): string =>
+  `${one.scheme}:${one.user}`;
 
 /** ZooKeeper promises no order. */
 const isSameSet = (sorted: readonly string[], got: readonly string[]): boolean =>

@@ -5,7 +5,7 @@
  * Source: "Data Model" of ZooKeeper's Programmer's Guide.
  */
 import { SharedMap } from '../../../sim/data/sharedMap.ts';
-import type { Counters, Stat } from '../../znodes/tree/znode.ts';
+import type { Acl, Counters, Stat } from '../../znodes/tree/znode.ts';
 
 /** The place of a write in the order, and the leader's clock at that moment. */
 export interface Stamp {
@@ -19,6 +19,7 @@ export interface Node {
   readonly modified: Stamp;
   readonly version: number;
   readonly aversion: number;
+  readonly acl: readonly Acl[];
   /** Of an ephemeral znode. */
   readonly session: string | null;
   readonly children: Children;
@@ -44,15 +45,18 @@ export interface Session {
 export interface State {
   readonly nodes: SharedMap<Node>;
   readonly sessions: SharedMap<Session>;
-  /** Whether every ACL so far has allowed everything to every client, at least reading, or less. */
-  readonly access: 'open' | 'readable' | 'restricted';
+  /** Whether any ACL so far has kept some clients from reading. */
+  readonly isRestricted: boolean;
 }
 
 /** The counter of sequential children stays here once it has reached it. */
 export const SEQUENCE_MAX = 2_147_483_647;
 
+export const OPEN: readonly Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
+
 export const newNode = (
   data: string | null,
+  acl: readonly Acl[],
   stamp: Stamp,
   session: string | null,
   counters?: Counters,
@@ -62,6 +66,7 @@ export const newNode = (
   modified: stamp,
   version: counters?.version ?? 0,
   aversion: 0,
+  acl,
   session,
   children: {
     names: SharedMap.empty(),
@@ -74,7 +79,7 @@ export const newNode = (
 
 /** The children that a server starts with were never created, and `cversion` is lower by their number. */
 function builtIn(...names: readonly string[]): Node {
-  const node = newNode('', { zxid: 0, timeMs: 0 }, null);
+  const node = newNode('', OPEN, { zxid: 0, timeMs: 0 }, null);
   const all = names.reduce((some, name) => some.set(name, true), node.children.names);
   return { ...node, children: { ...node.children, names: all, cversion: 0 - names.length } };
 }
@@ -86,7 +91,7 @@ export const initialState: State = {
     .set('/zookeeper/config', builtIn())
     .set('/zookeeper/quota', builtIn()),
   sessions: SharedMap.empty(),
-  access: 'open',
+  isRestricted: false,
 };
 
 export const statOf = ({ data, created, modified, version, aversion, session, children }: Node): Stat => ({
@@ -106,6 +111,9 @@ export const statOf = ({ data, created, modified, version, aversion, session, ch
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 const ORDINARY = /^(?!\/zookeeper\/)(?:\/(?!\.\.?(?:\/|$))[ -.0-~\u00a0-\ud7ff]+)+$/;
+
+/** @returns Whether a path is invalid by its slashes and dots alone. */
+export const isMalformed = (path: string): boolean => path !== '/' && /^(?!\/)|\/\.{0,2}(?:\/|$)/.test(path);
 
 /** @returns Whether a path is valid and not below `/zookeeper`, where servers write by themselves. Nothing is predicted for other paths. */
 export const isOrdinary = (path: string): boolean => path === '/' || ORDINARY.test(path);

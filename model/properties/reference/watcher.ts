@@ -8,6 +8,7 @@ import type { Reply } from '../../znodes/requests/reply.ts';
 import type { Request, SetWatchesRequest } from '../../znodes/requests/request.ts';
 import type { WatchEvent } from '../../znodes/watches/watches.ts';
 import { indexAfter, type Step, type Steps, stepAt } from './order.ts';
+import { type Asker, permits, READ } from './permissions.ts';
 import type { Judgement } from './replies.ts';
 import { isOrdinary } from './state.ts';
 import {
@@ -27,7 +28,7 @@ import {
   type Watches,
   withKinds,
 } from './watches.ts';
-import type { Change } from './writes.ts';
+import type { Change, Effect } from './writes.ts';
 
 /** What is committed, and whether all servers so far keep watches of several modes on one path (3.9.0). */
 export interface Committed {
@@ -50,6 +51,8 @@ export interface Watcher {
   readonly deletedTwice: readonly string[];
   /** Whether it has done something that releases before 3.9.0 treat differently. */
   readonly mixesModes: boolean;
+  /** Null if it is not known who the client is. */
+  readonly asker: Asker | null;
 }
 
 /** A watcher of null: its events are no longer predicted. */
@@ -65,10 +68,22 @@ export const newWatcher: Watcher = {
   resuming: 0,
   deletedTwice: [],
   mixesModes: false,
+  asker: null,
 };
 
 const textOf = ({ type, path }: Change): string => `${type} ${path}`;
 const isSame = (a: Change, b: Change): boolean => a.type === b.type && a.path === b.path;
+
+const mayHear = ({ acl }: Effect, asker: Asker | null): boolean | null =>
+  asker?.rules.eventsNeedRead === false || permits(acl, READ, asker);
+
+/** @returns A violation if an event shows a client what it may not read (CVE-2024-23944). */
+export function judgeSecrecy(steps: Steps, event: WatchEvent, asker: Asker | null): Judgement {
+  const causes =
+    event.zxid > 0 ? (stepAt(steps, event.zxid)?.changes.filter((one) => isSame(one, event)) ?? []) : [];
+  const isSecret = causes.length > 0 && causes.every((one) => mayHear(one, asker) === false);
+  return isSecret ? { expected: 'no event', got: textOf(event) } : null;
+}
 
 /** @returns The watcher with the events that it must receive next, of what is committed. */
 export function advanced(
@@ -77,17 +92,17 @@ export function advanced(
 ): Watcher | null {
   const { watches, seen, checked, resuming } = watcher;
   const last = stepAt(steps, committedZxid);
-  // A watch ends without an event if its client may not read the znode.
-  if (last === null || last.state.access === 'restricted' || (watcher.mixesModes && !modesCoexist))
-    return null;
+  if (last === null || (watcher.mixesModes && !modesCoexist)) return null;
   if (watches.size === 0) return watcher.due.length === 0 ? watcher : { ...watcher, due: [] };
   if (stepAt(steps, resuming > 0 ? seen : checked) === null) return null;
-  if (resuming > 0) return withDue(watcher, checked, missed(watcher, last));
+  if (resuming > 0) return last.state.isRestricted ? null : withDue(watcher, checked, missed(watcher, last));
   if (watcher.due.length > 0) return watcher;
   for (let index = indexAfter(steps, checked); index < steps.length; index++) {
     const { zxid, changes } = steps.at(index) as Step;
     if (zxid > committedZxid) break;
     const due = eventsOf(watches, changes);
+    // A watch ends without an event if its client may not read the znode, at a moment that the client does not learn.
+    if (due.some((one) => mayHear(one, watcher.asker) !== true)) return null;
     if (due.length > 0) return withDue(watcher, zxid, due);
   }
   return committedZxid > checked ? withDue(watcher, committedZxid, watcher.due) : watcher;
@@ -95,8 +110,8 @@ export function advanced(
 
 /** Tuned: this runs for each client at each commit, and a spread is several times slower than a literal. */
 function withDue(watcher: Watcher, checked: number, due: readonly Change[]): Watcher {
-  const { watches, seen, resuming, deletedTwice, mixesModes } = watcher;
-  return { watches, seen, checked, due, resuming, deletedTwice, mixesModes };
+  const { watches, seen, resuming, deletedTwice, mixesModes, asker } = watcher;
+  return { watches, seen, checked, due, resuming, deletedTwice, mixesModes, asker };
 }
 
 const missed = ({ watches, seen }: Watcher, { state }: Step): readonly Change[] =>
@@ -199,6 +214,7 @@ export function onReply(
     resuming: 0,
     deletedTwice: [],
     mixesModes: watcher.mixesModes,
+    asker: watcher.asker,
   };
   const held = watches.size > 0 ? 'held' : null;
   if (!('path' in request) || !isOrdinary(request.path)) return [advanced(next, committed), held];
@@ -209,8 +225,8 @@ export function onReply(
   const kinds = kindsAt(watches, request.path);
   const selected = kinds & (selectedBy[request.kind] ?? 0);
   const expected = selected === 0 ? 'NOWATCHER' : 'OK';
-  if (committed.modesCoexist && (error === 'OK' || error === 'NOWATCHER') && error !== expected)
-    return [null, { expected, got: error }];
+  const isKnown = request.kind >= 1 && request.kind < selectedBy.length;
+  if (committed.modesCoexist && isKnown && error !== expected) return [null, { expected, got: error }];
   if (request.type === 'checkWatches' || error !== 'OK') return [advanced(next, committed), held];
   const left = withKinds(watches, request.path, kinds & ~selected);
   const mixesModes = next.mixesModes || (kinds & LASTING) !== 0;

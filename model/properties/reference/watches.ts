@@ -3,7 +3,7 @@ import type { SharedMap } from '../../../sim/data/sharedMap.ts';
 import type { ErrorCode } from '../../znodes/requests/errorCode.ts';
 import type { Request } from '../../znodes/requests/request.ts';
 import { isOrdinary, parentOf, type State } from './state.ts';
-import type { Change } from './writes.ts';
+import type { Change, Effect } from './writes.ts';
 
 /** By path: one bit for each kind. */
 export type Watches = SharedMap<number>;
@@ -60,8 +60,8 @@ export const afterEvent = (watches: Watches, { type, path }: Change): Watches =>
   withKinds(watches, path, kindsAt(watches, path) & ~endedBy[type]);
 
 /** @returns The events of one transaction. Several watches of a client share one event. */
-export function eventsOf(watches: Watches, changes: readonly Change[]): readonly Change[] {
-  const events: Change[] = [];
+export function eventsOf(watches: Watches, changes: readonly Effect[]): readonly Effect[] {
+  const events: Effect[] = [];
   let left = watches;
   for (const change of changes) {
     if (!reports(left, change)) continue;

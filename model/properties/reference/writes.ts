@@ -9,9 +9,12 @@ import type {
   WriteRequest,
 } from '../../znodes/requests/request.ts';
 import type { WatchEvent } from '../../znodes/watches/watches.ts';
+import type { Acl } from '../../znodes/tree/znode.ts';
+import { ADMIN, type Asker, CREATE, DELETE, listFor, permits, READ, WRITE } from './permissions.ts';
 import {
   type Node,
   newNode,
+  OPEN,
   parentOf,
   SEQUENCE_MAX,
   type Session,
@@ -29,10 +32,26 @@ export type Write =
 export type Expected = Omit<Reply, 'zxid'>;
 export type Change = Omit<WatchEvent, 'zxid'>;
 
+/** With the list that decides who may hear of it. */
+export interface Effect extends Change {
+  readonly acl: readonly Acl[];
+}
+
+/** Whose permissions count. `leader`: none, for the write repeats what the leader has allowed. */
+export type Author =
+  | 'leader'
+  | {
+      readonly asker: Asker | null;
+      /** Whether the leader has applied all earlier writes. Until then it may check against the list before a `setACL`. */
+      readonly isSettled: boolean;
+    };
+
 export interface Executed {
   readonly state: State;
   readonly reply: Expected;
-  readonly changes: readonly Change[];
+  readonly changes: readonly Effect[];
+  /** The outcome depends on an identity or a list that is not known. */
+  readonly isUnsure: boolean;
 }
 
 const DONE: Expected = { error: 'OK', body: null };
@@ -41,33 +60,42 @@ export const refusal = (error: ErrorCode): Expected => ({ error, body: null });
 export const success = (body: ReplyBody): Expected => ({ error: 'OK', body });
 
 /** A write that fails, as a whole or in a part, changes nothing. */
-export function execute(state: State, write: Write, session: string, stamp: Stamp): Executed {
-  const execution = new Execution(state, session, stamp);
+export function execute(
+  state: State,
+  write: Write,
+  session: string,
+  stamp: Stamp,
+  author: Author = 'leader',
+): Executed {
+  const execution = new Execution(state, session, stamp, author);
   const reply = execution.write(write);
-  const { nodes, sessions, access, changes, hasFailed } = execution;
-  return hasFailed ? { state, reply, changes: [] } : { state: { nodes, sessions, access }, reply, changes };
+  const { nodes, sessions, isRestricted, changes, hasFailed, isUnsure } = execution;
+  return hasFailed
+    ? { state, reply, changes: [], isUnsure }
+    : { state: { nodes, sessions, isRestricted }, reply, changes, isUnsure };
 }
 
-export const allowsAll = (acl: readonly RequestedAcl[] | null, perms: number): boolean =>
-  acl?.some((one) => one.scheme === 'world' && one.id === 'anyone' && (one.perms & perms) === perms) === true;
-
-const OPEN: readonly RequestedAcl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
+/** Five bytes of `ephemeralOwner` hold it. */
+const TTL_MAX_MS = 1_099_511_627_775;
 
 const isVersion = (actual: number, wanted: number): boolean => wanted === -1 || wanted === actual;
 
 class Execution {
   nodes: State['nodes'];
   sessions: State['sessions'];
-  access: State['access'];
+  isRestricted: boolean;
   hasFailed = false;
-  readonly changes: Change[] = [];
+  isUnsure = false;
+  readonly changes: Effect[] = [];
+  private readonly author: Author;
   private readonly session: string;
   private readonly stamp: Stamp;
 
-  constructor({ nodes, sessions, access }: State, session: string, stamp: Stamp) {
+  constructor({ nodes, sessions, isRestricted }: State, session: string, stamp: Stamp, author: Author) {
     this.nodes = nodes;
     this.sessions = sessions;
-    this.access = access;
+    this.isRestricted = isRestricted;
+    this.author = author;
     this.session = session;
     this.stamp = stamp;
   }
@@ -112,7 +140,8 @@ class Execution {
 
   private put(path: string, data: string | null): PartResult {
     const node = this.nodes.get(path);
-    if (node !== undefined) return this.setData(path, node, data);
+    if (node !== undefined)
+      return this.may(WRITE, node) ? this.setData(path, node, data) : this.fail('NOAUTH');
     const parent = parentOf(path);
     const above = this.nodes.get(parent) === undefined ? this.put(parent, null) : null;
     return above?.type === 'error' ? above : this.create({ type: 'create', path, data, acl: OPEN, flags: 0 });
@@ -122,7 +151,10 @@ class Execution {
     if ('flags' in part) return this.create(part);
     const { path } = part;
     const node = this.nodes.get(path);
+    if (part.type === 'delete' && !this.mayDelete(path, node)) return this.fail('NOAUTH');
     if (node === undefined) return this.fail('NONODE');
+    if (part.type !== 'delete' && !this.may(part.type === 'check' ? READ : WRITE, node))
+      return this.fail('NOAUTH');
     if (!isVersion(node.version, part.version)) return this.fail('BADVERSION');
     if (part.type === 'check') return { type: 'check' };
     if (part.type === 'delete') {
@@ -136,7 +168,7 @@ class Execution {
   /** Tuned: here and in `changeParent` a literal makes the copy. A spread is several times slower. */
   private setData(
     path: string,
-    { created, version, aversion, session, children }: Node,
+    { created, version, aversion, acl, session, children }: Node,
     data: string | null,
   ): PartResult {
     const changed = {
@@ -145,42 +177,53 @@ class Execution {
       modified: this.stamp,
       version: (version + 1) | 0,
       aversion,
+      acl,
       session,
       children,
     };
     this.nodes = this.nodes.replace(path, changed);
-    this.changes.push({ type: 'NodeDataChanged', path });
+    this.changes.push({ type: 'NodeDataChanged', path, acl });
     return { type: 'setData', stat: statOf(changed) };
   }
 
-  private create({ type, path: prefix, data, acl, flags, counters }: CreateRequest): PartResult {
+  private create(request: CreateRequest): PartResult {
+    const { type, path: prefix, data, flags, counters } = request;
+    if (request.type === 'createTTL' && (request.ttlMs < 1 || request.ttlMs > TTL_MAX_MS))
+      return this.fail('BADARGUMENTS');
+    const acl = this.listOf(request.acl);
+    if (acl === 'invalid') return this.fail('INVALIDACL');
     const parent = this.nodes.get(parentOf(prefix));
     if (parent === undefined) return this.fail('NONODE');
+    if (!this.may(CREATE, parent)) return this.fail('NOAUTH');
     const isSequential = flags === 2 || flags === 3 || flags === 6;
     const path = isSequential ? prefix + String(parent.children.sequence).padStart(10, '0') : prefix;
     if (this.nodes.get(path) !== undefined) return this.fail('NODEEXISTS');
     if (parent.session !== null) return this.fail('NOCHILDRENFOREPHEMERALS');
-    const node = newNode(data, this.stamp, flags === 1 || flags === 3 ? this.session : null, counters);
+    const node = newNode(data, acl, this.stamp, flags === 1 || flags === 3 ? this.session : null, counters);
     this.nodes = this.nodes.replace(path, node);
     this.changeEphemerals(node, (paths) => paths.set(path, true));
     this.noteAcl(acl);
-    this.changes.push({ type: 'NodeCreated', path });
+    this.changes.push({ type: 'NodeCreated', path, acl });
     this.changeParent(path, 'create');
     return type === 'create' ? { type, path } : { type: 'create2', path, stat: statOf(node) };
   }
 
   private remove(path: string, cause: 'delete' | 'close'): void {
-    this.changeEphemerals(this.nodes.get(path) as Node, (paths) => paths.delete(path));
+    const node = this.nodes.get(path) as Node;
+    this.changeEphemerals(node, (paths) => paths.delete(path));
     this.nodes = this.nodes.delete(path);
-    this.changes.push({ type: 'NodeDeleted', path });
+    this.changes.push({ type: 'NodeDeleted', path, acl: node.acl });
     this.changeParent(path, cause);
   }
 
-  private setAcl({ path, acl, version }: Extract<Write, { readonly type: 'setACL' }>): Expected {
+  private setAcl({ path, acl: asked, version }: Extract<Write, { readonly type: 'setACL' }>): Expected {
+    const acl = this.listOf(asked);
+    if (acl === 'invalid') return replyOf(this.fail('INVALIDACL'));
     const node = this.nodes.get(path);
     if (node === undefined) return replyOf(this.fail('NONODE'));
+    if (!this.may(ADMIN, node)) return replyOf(this.fail('NOAUTH'));
     if (!isVersion(node.aversion, version)) return replyOf(this.fail('BADVERSION'));
-    const changed = { ...node, aversion: node.aversion + 1 };
+    const changed = { ...node, acl, aversion: node.aversion + 1 };
     this.nodes = this.nodes.replace(path, changed);
     this.noteAcl(acl);
     return success({ type: 'stat', stat: statOf(changed) });
@@ -199,9 +242,18 @@ class Execution {
       sequence: cause === 'create' && !isUncounted ? sequence + 1 : sequence,
       hasLostEphemeral: hasLostEphemeral || cause === 'close',
     };
-    const { data, created, modified, version, aversion, session } = parent;
-    this.nodes = this.nodes.replace(path, { data, created, modified, version, aversion, session, children });
-    this.changes.push({ type: 'NodeChildrenChanged', path });
+    const { data, created, modified, version, aversion, acl, session } = parent;
+    this.nodes = this.nodes.replace(path, {
+      data,
+      created,
+      modified,
+      version,
+      aversion,
+      acl,
+      session,
+      children,
+    });
+    this.changes.push({ type: 'NodeChildrenChanged', path, acl });
   }
 
   private changeEphemerals({ session }: Node, change: (paths: SharedMap<true>) => SharedMap<true>): void {
@@ -211,9 +263,31 @@ class Execution {
       this.sessions = this.sessions.replace(session, { ...owner, ephemerals: change(owner.ephemerals) });
   }
 
-  private noteAcl(acl: readonly RequestedAcl[] | null): void {
-    if (this.access === 'restricted' || allowsAll(acl, 31)) return;
-    this.access = allowsAll(acl, 1) ? 'readable' : 'restricted';
+  private may(permission: number, { acl, aversion }: Node): boolean {
+    const { author } = this;
+    if (author === 'leader') return true;
+    const verdict = permits(acl, permission, author.asker);
+    if (verdict === null || (aversion > 0 && !author.isSettled)) this.isUnsure = true;
+    return verdict !== false;
+  }
+
+  /** Before 3.6.0 a missing znode is reported first. */
+  private mayDelete(path: string, node: Node | undefined): boolean {
+    const { author } = this;
+    const parent = this.nodes.get(parentOf(path));
+    if (author === 'leader' || parent === undefined || this.may(DELETE, parent)) return true;
+    return node === undefined && author.asker?.rules.deleteLooksFirst === true;
+  }
+
+  private listOf(asked: readonly RequestedAcl[] | null): readonly Acl[] | 'invalid' {
+    const { author } = this;
+    const list = author === 'leader' ? (asked as readonly Acl[]) : listFor(asked, author.asker);
+    if (list === null) this.isUnsure = true;
+    return list ?? OPEN;
+  }
+
+  private noteAcl(acl: readonly Acl[]): void {
+    if (permits(acl, READ, null) === null) this.isRestricted = true;
   }
 
   private fail(error: ErrorCode): PartResult {

@@ -138,7 +138,7 @@ function readServingPacket(
   const { sid, connection } = handler;
   switch (packet.type) {
     case 'ack':
-      noteAck(self, handler, packet.zxid);
+      if (!isOn(self.config, 'acked-proposal-times-out')) noteAck(self, handler, packet.zxid);
       return isSuperseded(self, handler) ? undefined : processAck(self, sid, packet.zxid, out);
     case 'ping':
       return packet.touched === undefined ? undefined : touchAll(self, packet.touched, out);

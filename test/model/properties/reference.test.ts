@@ -23,7 +23,8 @@ const created = (path: string, isEphemeral = false): TransactionBody => ({
 });
 const record = (zxid: number, body: TransactionBody) =>
   recordOf(zxid, zxid, { type: 'service', session: 's', timeMs: 0, body });
-const asked = (write: Write) => ({ write, session: 'unsure', isNumbered: false }) as const;
+const asked = (write: Write) =>
+  ({ write, session: 'unsure', isNumbered: false, asker: null, isSettled: true }) as const;
 
 function stepOf(steps: ReturnType<typeof firstSteps>, zxid: number) {
   const step = stepAt(steps, zxid);
@@ -61,7 +62,7 @@ describe('the reference server', () => {
     const step = stepOf(withProposal(firstSteps(), record(1, created('/a')), null), 1);
     const missing = { zxid: 1, error: 'NONODE', body: null } as const;
     expect(judgeWrite(step, 's', 1, { zxid: 1, ...ok })).toBe(null);
-    expect(judgeRead(step, 's', { type: 'exists', path: '/a', watch: false }, missing)).toEqual({
+    expect(judgeRead(step, 's', { type: 'exists', path: '/a', watch: false }, missing, null)).toEqual({
       expected: 'OK',
       got: 'NONODE',
     });

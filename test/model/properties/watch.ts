@@ -262,6 +262,7 @@ export class Watch {
       isPaused: () => false,
       isLinked: () => true,
       latencyBoundUs: () => 2_000,
+      workBoundUs: () => 2_000,
       isHindered: () => false,
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
       diskOf: this.diskOf,

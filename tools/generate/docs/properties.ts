@@ -98,7 +98,7 @@ A story may name a property by its title or by its name: \`breaks: [counted vote
 that zablab writes (capsules, links, \`--json\`) use the name, which never changes.
 
 The tests break each property of the first two kinds with a bug made for it: a property that nothing
-can break would check nothing.
+can break would check nothing. Properties count quorums with code of their own, which the servers do not use.
 
 ## Always true
 
@@ -111,6 +111,20 @@ ${table(head, rows('always'))}
 These are judged when a run continues long enough after its last fault.
 
 ${table(head, rows('eventually'))}
+
+"Timeouts are kept" judges each wait when it ends, also between faults:
+
+| wait | it is a violation if |
+|---|---|
+| a learner connects to a leader that has its quorum | it serves only after 12 times the slowest message and disk operation (30 with reconfiguration enabled) |
+| a leader and a learner reach each other | a timeout ends their connection, or the leader steps down although such learners are a quorum |
+| one of them falls silent, or a follower logs nothing | the other does not give it up after syncLimit ticks |
+| a leader waits for its quorum, or a learner dials | it gives up earlier or later than its settings say |
+| all voters run and reach each other; a majority decides, and the members are fixed | each resends its vote four times, or one does beside an established leader |
+| a session of a story is silent | it does not expire in the tick after its timeout |
+
+It says nothing of a server with a slow disk, a wrong clock or held messages. An election can cost a timeout in ZooKeeper
+itself, when a server follows one that does not lead; "a leader is established" bounds that.
 
 ## Promises to clients
 
@@ -130,22 +144,23 @@ connections is judged for clients of stories too.
 
 \`model/properties/reference/\` is a sequential ZooKeeper that imports only types from the rest of
 the model. It executes the requests that clients sent, in the order of their zxids, and predicts
-each reply (error, path, data, stat, children, results of a multi) and each event. From the leader it
-takes the order and the time of each write. This covers \`write\` and \`read\` steps, znode steps,
+each reply (error, path, data, stat, ACL, children, results of a multi) and each event. It decides permissions itself, for the
+schemes \`world\`, \`auth\`, \`digest\` and \`ip\`. From the leader it takes the order of the writes, and from the leader's clock their times. This covers \`write\` and \`read\` steps, znode steps,
 programs and real clients.
 
 Where it cannot predict, it abstains, and the reply or event does not count as a case:
 
 | situation | what it does |
 |---|---|
-| a write is refused because of an ACL, a quota, a TTL setting, or a session that is local, has moved or is expiring | accepts the refusal; it does not check permissions or the lists that \`getACL\` returns |
+| a write is refused because of an enforced quota, TTLs that are not enabled, or a session that is local, has had another connection or is expiring | accepts the refusal |
+| a permission depends on an \`auth\` that overtakes the request or whose connection has ended, on a \`setACL\` that may still be pending, or on settings in which servers differ | repeats what the transaction does; predicts no such read |
 | NOTEMPTY for a znode that has lost an ephemeral child with its session | accepts it: a leader counts such a child while changes of the parent are pending |
-| invalid paths or flags, paths below \`/zookeeper\`, \`reconfig\`, the start and end of sessions, the deletion of containers and TTL znodes | repeats what the transaction does, and predicts later requests |
+| invalid paths (which must be refused) or flags, paths below \`/zookeeper\`, \`reconfig\`, the start and end of sessions, the deletion of containers and TTL znodes | repeats what the transaction does, and predicts later requests |
 | the request of a transaction is unknown: its client was killed, or used the number twice | the same |
 | disks have transactions before the run | starts from the history of the first leader |
 | servers disagree about the order, or a committed write is lost | predicts nothing more; other properties report this |
 | a server is read-only, or more than 2,000 transactions behind | predicts nothing for its replies, and no more events for that client |
-| an ACL has kept a znode from some readers | predicts no more events, and accepts NOAUTH for reads |
+| a watch meets a znode that its client may not read, or is set again after an ACL has hidden any znode | predicts no more events for that client, and checks that none shows what it may not read |
 | a client sets its watches again on a new connection | until the next reply, each event needs a watch and a change; persistent watches, and watches for a znode that came and went, may miss changes |
 | before 3.9.0, a client mixes kinds of watches on one path, or removes a persistent watch | predicts no more events for that client |
 

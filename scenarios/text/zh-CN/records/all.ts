@@ -1,4 +1,5 @@
 /** The records of properties and variants: Chinese. Each is in one of the files beside this one, or this file does not compile. */
+import * as connections from './connections.ts';
 import * as election from './election.ts';
 import * as reconfiguration from './reconfiguration.ts';
 import * as replication from './replication.ts';
@@ -10,6 +11,7 @@ export const propertyTexts: Readonly<Record<string, Partial<PropertyTexts>>> = {
   ...replication.properties,
   ...reconfiguration.properties,
   ...sessions.properties,
+  ...connections.properties,
 } satisfies PropertyTranslations;
 
 export const variantTexts: VariantTranslations = {
@@ -17,6 +19,7 @@ export const variantTexts: VariantTranslations = {
   ...replication.variants,
   ...reconfiguration.variants,
   ...sessions.variants,
+  ...connections.variants,
 };
 
 export const translatedProperty = (name: string): Partial<PropertyTexts> | undefined =>

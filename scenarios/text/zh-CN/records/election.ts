@@ -10,8 +10,10 @@ export const properties = {
   },
   'epochs never decrease': {
     title: '纪元不减',
-    sentence: '服务器承诺过的纪元，以及它承认其领导者的纪元，无论怎样崩溃都不会减小。',
-    damage: (p) => `服务器 ${p.server} 从 epoch ${p.value('before')} 退回到 ${p.value('after')}`,
+    sentence:
+      '服务器承诺过的纪元，以及它承认其领导者的纪元，无论怎样崩溃都不会减小：服务器依赖它们之前，它们已经落盘。',
+    damage: (p) =>
+      `服务器 ${p.server} ${p.value('why') === 'unstored' ? '断电后会' : ''}从 epoch ${p.value('before')} 退回到 ${p.value('after')}`,
   },
   'new epoch is later': {
     title: '新纪元更高',
@@ -26,8 +28,12 @@ export const properties = {
   },
   'honest tally': {
     title: '计票属实',
-    sentence: '参与者据以作出决定的每一票，都确由其投票者投出；若投票者当时也在寻找领导者，则是在该轮投出。',
-    damage: (p) => `计入了一张服务器 ${p.value('voter')} 没有投过的选票`,
+    sentence:
+      '参与者据以作出决定的每一票，都确由其投票者投出；若投票者当时也在寻找领导者，则是在该轮投出。服务器只计每个投票者最新的一票，不会漏掉法定人数或更优的选票。',
+    damage: (p) =>
+      p.value('why') === 'miscounted'
+        ? `服务器 ${p.server} 算错了 ${p.value('voter')} 的选票`
+        : `计入了一张服务器 ${p.value('voter')} 没有投过的选票`,
   },
   'quorum behind a decision': {
     title: '领导者由法定人数选出',

@@ -1,0 +1,15 @@
+/** The variants of the connections of learners and clients. */
+import type { VariantRecord } from './record.ts';
+
+export const ofConnections = {
+  'acked-proposal-times-out': {
+    title: 'a follower is dropped for a proposal that it has acknowledged',
+    sentence:
+      'A leader does not note that a follower has acknowledged a proposal, and closes its connection syncLimit ticks later.',
+  },
+  'ended-session-stays-connected': {
+    title: 'the client of an expired session stays connected',
+    sentence: 'A server that applies the expiry of a session leaves the connection of its client open.',
+    profile: 'sessions',
+  },
+} as const satisfies Record<string, VariantRecord>;

@@ -1,0 +1,176 @@
+import {
+  type Fault,
+  type Finding,
+  HELD,
+  type ProcessId,
+  type ProcessStates,
+  type SeenObservation,
+  SharedMap,
+} from '../../sim/index.ts';
+import { hindranceOf } from '../../sim/faults/fault.ts';
+import { targetsIn } from '../../sim/faults/targets.ts';
+import { disturbanceIn } from '../client/faults/clientFault.ts';
+import type { ClientCommand } from '../client/command.ts';
+import { type Requests, requests } from '../client/outcomes/requests.ts';
+import { znodesOf } from '../server/database/tree.ts';
+import type { ZabObservation } from '../server/observation.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import { isServing } from '../server/serving.ts';
+import { serviceRulesOf } from '../znodes/requests/serviceRules.ts';
+import type { Request } from '../znodes/requests/request.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
+import { check, type PropertyRecord } from './record.ts';
+
+interface Ghost {
+  /** How often each server has begun to serve: 1, or 2 for more. */
+  readonly roles: ByProcess<number>;
+  /** Sessions that have had another connection, and processes of stories that have sent a request that ends one. */
+  excused: SharedMap<true>;
+  /** A fault has hit the connections of clients, or a size limit one of them. Nothing is said about lost connections from then on. */
+  isDisturbed: boolean;
+}
+
+/**
+ * A client must accept the loss of any connection, so no other property notices a server that closes them all. Clients outside are not judged
+ * for it: several of them can share a session.
+ *
+ * Source: `FinalRequestProcessor.processRequest`, `ZooKeeperServer.processPacket`.
+ */
+export const connectionsEndForAReason = {
+  name: 'client connections end for a reason',
+  mood: 'always',
+  sentence:
+    "A server closes a client's connection when the session ends. While it serves and the session is open, it does so only for a request that it refuses.",
+  harm: 'clients',
+  damage: (p) =>
+    p.value('why') === 'kept'
+      ? `Server ${p.server} keeps the connection of a session that has ended`
+      : `Server ${p.server} disconnects a client without a reason`,
+  violatedBy: ['ended-session-stays-connected'],
+  check: check<Ghost, Requests>({
+    watches: [
+      'phaseChanged',
+      'treeChanged',
+      'sessionExpired',
+      'sessionChanged',
+      'clientFails',
+      'limitExceeded',
+      'fault',
+      'linkCut',
+    ],
+    init: () => ({ roles: [], excused: SharedMap.empty(), isDisturbed: false }),
+    copy: ({ roles, excused, isDisturbed }) => ({ roles: roles.slice(), excused, isDisturbed }),
+    knows: requests,
+    observe(ghost, seen, states, view) {
+      const { kind, process, data } = seen;
+      switch (kind) {
+        case 'treeChanged':
+        case 'sessionExpired':
+          return judgeEnd(seen, states);
+        case 'phaseChanged':
+          if ((data as Of<'phaseChanged'>).phase === 'broadcast')
+            setFor(ghost.roles, process, Math.min(2, (ghost.roles[process] ?? 0) + 1));
+          return null;
+        case 'sessionChanged':
+          return onSessionChanged(ghost, seen, states);
+        case 'clientFails':
+          // Without a lost request, it may never have been connected.
+          return view.latest.length === 0
+            ? null
+            : judgeLoss(ghost, (data as Of<'clientFails'>).server, null, seen, states);
+        case 'fault':
+          if (!ghost.isDisturbed) noteFault(ghost, data as Fault, states);
+          return null;
+        case 'linkCut': {
+          const { from, to } = data as { readonly from: ProcessId; readonly to: ProcessId };
+          ghost.isDisturbed ||= isClient(from, states) || isClient(to, states);
+          return null;
+        }
+        default:
+          ghost.isDisturbed = true;
+          return null;
+      }
+    },
+  }),
+} as const satisfies PropertyRecord;
+
+type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
+
+const isClient = (id: ProcessId, states: ProcessStates<ZabProcess>): boolean =>
+  states.stateOf(id)?.kind === 'client';
+
+/** Its own client gets the reply to `closeSession` first, which may wait for earlier requests. */
+function judgeEnd(
+  { process, row, data }: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const seen = data as Of<'treeChanged' | 'sessionExpired'>;
+  const server = asServer(states.stateOf(process));
+  if (server === null) return null;
+  const result = server.database.tree.service?.result;
+  const hasEnded = seen.kind === 'treeChanged' ? result?.type === 'closeSession' : seen.isLocal === true;
+  if (!hasEnded || isOpen(seen.session, server)) return null;
+  if (server.clients.every(({ session }) => session !== seen.session)) return HELD;
+  const awaitsReply = server.pipeline.waiting
+    .toJSON()
+    .some(
+      ({ session, operation }) =>
+        session === seen.session && operation.type === 'service' && operation.request.type === 'closeSession',
+    );
+  return awaitsReply ? null : { rows: [row], values: { server: process, why: 'kept' } };
+}
+
+const isOpen = (session: string, { database, service }: Readonly<Server>): boolean =>
+  (znodesOf(database.tree).sessions.get(session) ?? service.local?.sessions.get(session)) !== undefined;
+
+const CLOSING: readonly Request['type'][] = ['closeSession', 'auth', 'sasl', 'unknown', 'check'];
+
+function noteFault(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>): void {
+  if (fault.kind === 'command') {
+    const command = fault.command as ClientCommand;
+    if (command.do === 'ask' && command.requests.some(({ type }) => CLOSING.includes(type)))
+      ghost.excused = ghost.excused.set(String(fault.process), true);
+    ghost.isDisturbed ||= command.do === 'relay' || disturbanceIn(fault) !== null;
+    return;
+  }
+  if (fault.kind === 'move') ghost.isDisturbed = true;
+  // Cuts have rows of their own.
+  else if (['messages', 'connections', 'speed'].includes(hindranceOf(fault)) || 'port' in fault)
+    ghost.isDisturbed ||= targetsIn(fault).some(
+      (target) => typeof target === 'number' && isClient(target, states),
+    );
+}
+
+function onSessionChanged(
+  ghost: Ghost,
+  seen: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const { state, server, session, isReadOnly } = seen.data as Of<'sessionChanged'>;
+  if (session === null || (state !== 'disconnected' && isReadOnly !== true)) return null;
+  const { excused } = ghost;
+  // The leader may hear of an earlier try later, and then refuses what the next connection sends.
+  ghost.excused = excused.set(session, true);
+  const isExcused = isReadOnly ?? excused.get(session) ?? excused.get(String(seen.process)) ?? false;
+  return isExcused ? null : judgeLoss(ghost, server, session, seen, states);
+}
+
+/** @param session - Null for `write` and `read` steps. */
+function judgeLoss(
+  { isDisturbed, roles }: Ghost,
+  id: ProcessId,
+  session: string | null,
+  { process, row }: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const server = asServer(states.stateOf(id));
+  if (isDisturbed || server === null) return null;
+  // A role ends with all its connections, and a client can learn that much later.
+  if (!isServing(server) || roles[id] !== 1) return HELD;
+  // Then the client has left by itself.
+  if (server.clients.some((one) => one.client === process && (one.holder === null) === (session === null)))
+    return null;
+  if (session !== null && !isOpen(session, server)) return HELD;
+  if (session !== null && serviceRulesOf(server.release.name).unknown.length > 0) return null;
+  return { rows: [row], values: { server: id, client: process, why: 'closed' } };
+}

@@ -1,0 +1,204 @@
+import type { Fault, Finding, ProcessId } from '../../../sim/index.ts';
+import { TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
+import type { ZabObservation } from '../../server/observation.ts';
+import { asServer } from '../../server/server.ts';
+import { DISTURBING, isDisturbance, type QuietTail, quietTail } from '../quietTail.ts';
+import { check, type PropertyRecord } from '../record.ts';
+import {
+  type Connections,
+  onDisturbance,
+  onEnded,
+  onEpochAccepted,
+  onLeaderStarts,
+  onLearnerActive,
+  onProposed,
+  onQuorumLost,
+  onRegistered,
+  onWaitEnded,
+  overdue,
+} from './connections.ts';
+import type { Scene } from './pace.ts';
+import {
+  beginWait,
+  forgetUnsteady,
+  noteTry,
+  onBackOff,
+  onExpired,
+  onGivenUp,
+  onNotConnected,
+  type Waits,
+} from './waits.ts';
+
+interface Ghost extends Connections, Waits {
+  wrongClocks: readonly ProcessId[];
+  hasBlockedPorts: boolean;
+  /** The number of the event of the last disturbance. */
+  lookedIn: number;
+}
+
+const OF_DISTURBANCES: ReadonlySet<string> = new Set(DISTURBING);
+const NONE: readonly never[] = [];
+
+/**
+ * The other properties of liveness allow for several timeouts in a row, so a mistake that costs one goes unnoticed. This one asks for the
+ * reason of each, and for its length. It needs time to pass, but sets no deadline: it judges a wait when it ends, or with any later row.
+ *
+ * Source: initLimit, syncLimit and session timeouts in ZooKeeper's Administrator's Guide.
+ */
+export const timeoutsKept = {
+  name: 'timeouts are kept',
+  mood: 'eventually',
+  sentence:
+    'Servers that reach each other elect and synchronise without waiting for a timeout, and stay connected. A silent server or session is given up when its timeout ends.',
+  harm: 'stuck',
+  damage: (p) =>
+    ({
+      needless: `Server ${p.server} gives up a server that answers`,
+      early: `A timeout of server ${p.server} ends too early, after ${p.value('waitedMs')} ms`,
+      late: `A timeout of server ${p.server} has not ended after ${p.value('waitedMs')} ms`,
+    })[p.value('why')] ??
+    `Server ${p.server} waits for ${p.value('waitedMs')} ms, although nothing holds it up`,
+  violatedBy: ['acked-proposal-times-out'],
+  check: check<Ghost, QuietTail>({
+    watches: [
+      ...DISTURBING,
+      'clockChange',
+      'stateChanged',
+      'backOff',
+      'connectFailed',
+      'learnerRegistered',
+      'epochProposed',
+      'epochAccepted',
+      'epochEstablished',
+      'leaderActive',
+      'learnerActive',
+      'proposed',
+      'learnerDropped',
+      'leaderLost',
+      'steppedDown',
+      'sessionExpired',
+    ],
+    init: () => ({
+      lines: NONE,
+      silences: NONE,
+      leaders: [],
+      proposal: null,
+      waits: [],
+      resends: NONE,
+      changedUs: 0,
+      hasOwnSettings: false,
+      wrongClocks: NONE,
+      hasBlockedPorts: false,
+      lookedIn: -1,
+    }),
+    copy: (ghost) => ({ ...ghost, leaders: ghost.leaders.slice(), waits: ghost.waits.slice() }),
+    knows: quietTail,
+    observe(ghost, seen, states, quiet) {
+      if (seen.kind === 'fault') {
+        if (!isDisturbance(seen)) return null;
+        ghost.hasBlockedPorts ||= 'port' in (seen.data as Fault);
+      }
+      const { wrongClocks, hasBlockedPorts } = ghost;
+      const scene = { seen, states, quiet, wrongClocks, hasBlockedPorts };
+      return overdue(ghost, scene) ?? judge(ghost, scene);
+    },
+  }),
+} as const satisfies PropertyRecord;
+
+function judge(ghost: Ghost, scene: Scene): Finding | null {
+  const { kind, data } = scene.seen;
+  if (kind === 'clockChange') noteClock(ghost, scene);
+  else if (OF_DISTURBANCES.has(kind)) noteDisturbance(ghost, scene);
+  else return judgeProtocol(ghost, data as ZabObservation, scene);
+  return null;
+}
+
+function judgeProtocol(ghost: Ghost, observation: ZabObservation, scene: Scene): Finding | null {
+  const { process, atUs } = scene.seen;
+  switch (observation.kind) {
+    case 'backOff':
+      return onBackOff(ghost, scene);
+    case 'sessionExpired':
+      return onExpired(ghost, observation, scene);
+    case 'leaderActive':
+      noteChange(ghost, atUs);
+      return onWaitEnded(ghost, scene);
+    case 'learnerActive':
+      noteChange(ghost, atUs);
+      return onLearnerActive(ghost, scene);
+    case 'learnerDropped':
+      return onEnded(ghost, observation.learner, observation.reason.endsWith('Timeout'), scene);
+    case 'leaderLost': {
+      const ended = onEnded(ghost, observation.leader, observation.reason === 'timeout', scene);
+      return observation.reason === 'cannotConnect' ? onNotConnected(ghost, scene) : ended;
+    }
+    case 'steppedDown':
+      ghost.proposal = null;
+      return onSteppedDown(ghost, observation, scene);
+    case 'stateChanged':
+      noteChange(ghost, atUs);
+      if (observation.to === 'LEADING') onLeaderStarts(ghost, process);
+      if (observation.to !== 'LOOKING') beginWait(ghost, scene);
+      break;
+    case 'epochProposed':
+    case 'epochEstablished':
+      beginWait(ghost, scene);
+      break;
+    case 'proposed':
+      onProposed(ghost, observation, scene);
+      break;
+    case 'connectFailed':
+      noteTry(ghost, process, observation.triesLeft);
+      break;
+    case 'learnerRegistered':
+      onRegistered(ghost, observation, scene);
+      break;
+    case 'epochAccepted':
+      onEpochAccepted(ghost, observation, scene);
+      break;
+    default:
+      break;
+  }
+  return null;
+}
+
+function onSteppedDown(
+  ghost: Ghost,
+  observation: Extract<ZabObservation, { readonly kind: 'steppedDown' }>,
+  scene: Scene,
+): Finding | null {
+  const { reason } = observation;
+  if (reason === 'notSufficientFollowers') return onQuorumLost(ghost, scene);
+  if (reason === 'internalError' || reason === 'zxidRolledOver') return null;
+  const needless = onWaitEnded(ghost, scene);
+  return needless === null || needless.isHeld ? onGivenUp(ghost, observation, scene) : needless;
+}
+
+function noteChange(ghost: Ghost, atUs: number): void {
+  ghost.resends = NONE;
+  ghost.changedUs = atUs;
+}
+
+function noteDisturbance(ghost: Ghost, scene: Scene): void {
+  const { seen, states, quiet } = scene;
+  if (seen.kind === 'recovered' && asServer(states.stateOf(seen.process))?.config.isOwn)
+    ghost.hasOwnSettings = true;
+  // A partition has a row for each link, and all rows of an event come with the same states.
+  if (seen.kind !== 'fault' && ghost.lookedIn === quiet.disturbedIn) return;
+  ghost.lookedIn = quiet.disturbedIn;
+  noteChange(ghost, seen.atUs);
+  forgetUnsteady(ghost, scene);
+  onDisturbance(ghost, seen.kind === 'fault' ? (seen.data as Fault).kind : null, scene);
+}
+
+/** A jump of the wall clock changes the timeouts only of old releases. */
+function noteClock(ghost: Ghost, scene: Scene): void {
+  const { process, data } = scene.seen;
+  const { ratePpm = TRUE_RATE_PPM } = data as { readonly ratePpm?: number };
+  const mindsJump = asServer(scene.states.stateOf(process))?.release.waitsByWallClock === true;
+  if (ghost.wrongClocks.includes(process) || (ratePpm === TRUE_RATE_PPM && !mindsJump)) return;
+  ghost.wrongClocks = [...ghost.wrongClocks, process];
+  const now = { ...scene, wrongClocks: ghost.wrongClocks };
+  forgetUnsteady(ghost, now);
+  onDisturbance(ghost, null, now);
+}

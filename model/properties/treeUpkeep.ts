@@ -1,0 +1,157 @@
+/** What servers do with a tree by themselves: they index it, count what is below quotas, and delete containers and TTL znodes. */
+import {
+  type Finding,
+  HELD,
+  type ProcessId,
+  type ProcessStates,
+  type SeenObservation,
+} from '../../sim/index.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import { znodesOf } from '../server/database/tree.ts';
+import { asServer, type Server, type ZabProcess } from '../server/server.ts';
+import type { DataTree } from '../znodes/tree/dataTree.ts';
+import type { Znode } from '../znodes/tree/znode.ts';
+import { type QuietTail, quietTail } from './quietTail.ts';
+import { check, type PropertyRecord } from './record.ts';
+
+/** A container or a TTL znode of the leader, and since when it has been as it is. */
+interface Candidate {
+  readonly path: string;
+  readonly node: Znode;
+  readonly sinceUs: number;
+}
+
+interface Ghost {
+  leader: ProcessId;
+  candidates: readonly Candidate[];
+  /** The most that there have been at once. */
+  most: number;
+}
+
+/** Larger trees are not read as a whole. */
+const NODES_MAX = 200;
+const NONE: readonly never[] = [];
+
+/** Source: "Container Nodes" and "TTL Nodes" of the Programmer's Guide; the Quota's Guide. */
+export const treeUpkeep = {
+  name: 'the tree is kept in order',
+  mood: 'always',
+  sentence:
+    'The indexes of a tree and the counts of its quotas match its znodes. The leader deletes the containers and TTL znodes that are due, and no others.',
+  harm: 'clients',
+  damage: (p) =>
+    ({
+      kept: `Leader ${p.server} does not delete ${p.value('path')}, which is due`,
+      deleted: `Leader ${p.server} deletes ${p.value('path')}, which is not due`,
+    })[p.value('why')] ?? `Server ${p.server} has a wrong index or count for ${p.value('path')}`,
+  about: ['trees'],
+  violatedBy: ['ephemerals-not-indexed'],
+  check: check<Ghost, QuietTail>({
+    watches: ['treeChanged', 'recovered', 'leaderActive', 'proposed'],
+    init: () => ({ leader: 0, candidates: NONE, most: 0 }),
+    copy: ({ leader, candidates, most }) => ({ leader, candidates, most }),
+    knows: quietTail,
+    observe(ghost, seen, states, quiet) {
+      const { kind, process, row } = seen;
+      if (kind === 'proposed' && (ghost.candidates.length === 0 || process !== ghost.leader)) return null;
+      const server = asServer(states.stateOf(process));
+      if (server === null) return null;
+      if (kind === 'proposed') return judgeCandidates(ghost, server, seen, states, quiet);
+      // Other servers hold the same tree, unless they have loaded it.
+      if (kind === 'treeChanged' && 'stage' in server.role) return null;
+      const { tree } = server.database;
+      const znodes = znodesOf(tree);
+      if (server.role.kind === 'leading') noteCandidates(ghost, znodes, seen);
+      const changed = tree.service?.changes.map(({ path }) => path) ?? NONE;
+      const paths = kind === 'recovered' && znodes.nodes.size <= NODES_MAX ? znodes.nodes.keys() : changed;
+      const path =
+        paths.find((one) => !isIndexed(znodes, one)) ?? (tree.isLoaded ? undefined : miscounted(znodes));
+      if (path !== undefined) return { rows: [row], values: { server: process, path, why: 'index' } };
+      return kind === 'treeChanged' && paths.length > 0 ? HELD : null;
+    },
+  }),
+} as const satisfies PropertyRecord;
+
+const QUOTAS = '/zookeeper/quota';
+const LIMITS = '/zookeeper_limits';
+
+function isIndexed({ nodes, ephemerals, containers, ttls, quotas }: DataTree, path: string): boolean {
+  const lifetime = nodes.get(path)?.lifetime;
+  if (lifetime?.type === 'ephemeral' && ephemerals.get(lifetime.session)?.get(path) === undefined)
+    return false;
+  if (path.startsWith(`${QUOTAS}/`) && path.endsWith(LIMITS) && path !== QUOTAS + LIMITS)
+    if (quotas.get(path.slice(QUOTAS.length, -LIMITS.length)) !== (lifetime && true)) return false;
+  return (
+    (containers.get(path) === true) === (lifetime?.type === 'container') &&
+    (ttls.get(path) === true) === (lifetime?.type === 'ttl')
+  );
+}
+
+/** Counts drift if a client writes them, or if a quota is set again or has had another below it. */
+function miscounted({ nodes, quotas }: DataTree): string | undefined {
+  if (quotas.size === 0 || nodes.size > NODES_MAX) return undefined;
+  return quotas.keys().find((path) => {
+    const [own, limits, stats] = ['', LIMITS, '/zookeeper_stats'].map((end) =>
+      nodes.get(QUOTAS + path + end),
+    );
+    if (own?.creations !== 2 || stats?.version !== 0 || (limits?.czxid ?? 0) >= stats.czxid) return false;
+    const below = nodes.toJSON().filter(([one]) => `${one}/`.startsWith(`${path}/`));
+    const bytes = below.reduce((sum, [, { data }]) => sum + (data?.length ?? 0), 0);
+    return !path.startsWith('/zookeeper') && stats.data !== `count=${below.length},bytes=${bytes}`;
+  });
+}
+
+function noteCandidates(
+  ghost: Ghost,
+  { nodes, containers, ttls }: DataTree,
+  { kind, process, atUs }: SeenObservation,
+): void {
+  const count = containers.size + ttls.size;
+  if (count + ghost.candidates.length === 0) return;
+  const before = kind === 'treeChanged' && process === ghost.leader ? ghost.candidates : NONE;
+  ghost.leader = process;
+  ghost.most = Math.max(ghost.most, count);
+  ghost.candidates = (count > NODES_MAX ? NONE : [...containers.keys(), ...ttls.keys()]).flatMap((path) => {
+    const node = nodes.get(path);
+    return node === undefined
+      ? []
+      : (before.find((one) => one.node === node) ?? { path, node, sinceUs: atUs });
+  });
+}
+
+/** @returns For how long a znode has been due; negative if it is not. */
+function dueUs({ lifetime, children, creations, mtimeMs }: Znode, clockUs: number): number {
+  if (children.size > 0) return -1;
+  if (lifetime.type === 'ttl') return clockUs - (mtimeMs + lifetime.ttlMs + 1) * 1_000;
+  return creations > 0 ? Number.POSITIVE_INFINITY : -1;
+}
+
+/** A leader deletes one znode each 6 ms. */
+const DELETION_US = 6_000;
+
+function judgeCandidates(
+  { candidates, most }: Ghost,
+  leader: Readonly<Server>,
+  { atUs, row, data }: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+  quiet: Readonly<QuietTail>,
+): Finding | null {
+  const { id, role, config, clockUs } = leader;
+  if (role.kind !== 'leading' || quiet.calm?.includes(id) !== true) return null;
+  const { txn } = (data as { readonly record: LogRecord }).record;
+  const deleted = txn.type === 'service' && txn.body.type === 'deleteContainer' ? txn.body.path : null;
+  // What the last check has found may wait for other deletions, and for the files of a `reconfig`.
+  const slackUs = (most + 1) * DELETION_US + 8 * states.workBoundUs(id);
+  const isSettled = role.proposals.outstanding.length + role.proposals.toBeApplied.length <= 1;
+  for (const { path, node, sinceUs } of candidates) {
+    const sameUs = atUs - Math.max(sinceUs, quiet.sinceUs);
+    const lateUs = Math.min(sameUs, dueUs(node, clockUs));
+    const isWrong =
+      path === deleted
+        ? lateUs < 0 && sameUs > slackUs
+        : isSettled && lateUs > config.process.containerCheckIntervalMs * 1_000 + 2 * slackUs;
+    if (isWrong)
+      return { rows: [row], values: { server: id, path, why: path === deleted ? 'deleted' : 'kept' } };
+  }
+  return deleted === null ? null : HELD;
+}

@@ -22,7 +22,7 @@ for (const file of readdirSync('model', { recursive: true, encoding: 'utf8' }).f
   name.endsWith('.ts'),
 ))
   await import(new URL(file.replaceAll(sep, '/').replace(/ts$/, 'js'), model).href);
-const subject = (await import('./exhibits.ts')).searches.default({});
+const subject = (await import('./exhibits.ts')).defaultSearch({});
 for (let run = 0; run < RUNS; run++) await subject.play(subject.draw(`1/${run}`));
 
 const { result } = await session.post('Profiler.takePreciseCoverage');

@@ -42,12 +42,12 @@ function report(run: number, digest: string, failure: string | null): void {
   reached.clear();
 }
 
-const { searches } = await import('./exhibits.ts');
+const { defaultSearch } = await import('./exhibits.ts');
 report(-1, '', null);
 
 async function play({ mutation, runs }: RunsTask): Promise<void> {
   current = mutation;
-  const subject = searches.default({});
+  const subject = defaultSearch({});
   for (const run of runs) {
     try {
       const { digest, failure } = await subject.play(subject.draw(`1/${run}`));

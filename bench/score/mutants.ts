@@ -1,6 +1,7 @@
 /** Plays the runs of plain `zablab fuzz` with each mutation of the model, until one fails. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { spanFrom } from '../../scenarios/search/guided/spans.ts';
 import type { RunReport } from './mutantRuns.ts';
 import { MutantThread, writeMutants } from './mutantThread.ts';
 import { type Mutation, sampleMutations } from './mutations.ts';
@@ -63,8 +64,9 @@ async function survivorsOf(
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const [number, mutation] = next;
       const reaches = (run: number): boolean => sound.get(run)?.reached.includes(number) === true;
-      // Any other run is the same with the mutation, and need not be played.
-      const runs = reaches(-1) ? all : all.filter(reaches);
+      // Any other run is the same with the mutation, and need not be played. A guided run depends on those before it.
+      const follows = (run: number): boolean => all.slice(spanFrom(run, undefined).from, run).some(reaches);
+      const runs = reaches(-1) ? all : all.filter((run) => reaches(run) || follows(run));
       const reports = await thread.play({ mutation: number, runs }, reaches(-1) ? number : -1);
       const { failure = null, run = -1 } = reports.at(-1) ?? {};
       // A mutation can damage what all runs of a thread share.

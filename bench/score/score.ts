@@ -1,16 +1,17 @@
 /**
- * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug, and how soon a plain rotation of the named profiles does.
- * `npm run score -- --once`: only the search that a user gets, with seed 1 and 1,000 runs.
+ * `npm run score [-- BUG…]`: how soon `zablab fuzz --bug NAME` finds each bug; a seed gets `--seconds` of CPU time, and at least 1,000 runs.
+ * `npm run score -- --once`: only seed 1, with 1,000 runs.
+ * `npm run score -- --split-brain`: how soon `zablab fuzz --find split-brain` has a shrunk story.
  * `npm run score -- --mutations [ID…]`: how many generated mutations of the model it finds; `--seed` and `--count` choose the sample, `--runs` and
- * `--workers` what it gets. Without names, both write `bench/score/README.md`.
+ * `--workers` what it gets. Without names, all but `--once` write `bench/score/README.md`.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Tinypool } from 'tinypool';
 import { exhibits } from './exhibits.ts';
 import { scoreMutations } from './mutants.ts';
-import { bugTables, isFound, RUNS, type Scored, SEEDS, writePart } from './tables.ts';
-import type { Task, Trial } from './trial.ts';
+import { bugTables, isFound, RUNS, type Scored, SEEDS, splitTable, writePart } from './tables.ts';
+import type { SplitTask, SplitTrial, Task, Trial } from './trial.ts';
 
 const { values, positionals } = parseArgs({
   options: {
@@ -20,62 +21,82 @@ const { values, positionals } = parseArgs({
     runs: { type: 'string', default: String(RUNS) },
     workers: { type: 'string', default: String(availableParallelism()) },
     once: { type: 'boolean' },
-    seconds: { type: 'string', default: '10' },
+    seconds: { type: 'string', default: '120' },
+    'split-brain': { type: 'boolean' },
   },
   allowPositionals: true,
 });
-/** The CPU time that the rotation gets for one bug. */
-const rotationMs = Number(values.seconds) * 1_000;
-if (!(rotationMs > 0)) throw new Error(`--seconds: expected a number, found ${values.seconds}`);
+/** The CPU time that one seed gets for one bug. */
+const longMs = Number(values.seconds) * 1_000;
+if (!(longMs >= 0)) throw new Error(`--seconds: expected a number, found ${values.seconds}`);
 const unknown = positionals.filter((word) => !exhibits.some(({ name }) => name === word));
 if (unknown.length > 0 && values.mutations !== true) throw new Error(`unknown: ${unknown.join(', ')}`);
 
-const RUNS_MAX = 20_000;
-
-async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promise<Scored> {
-  const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);
-  const own = await Promise.all(
-    seeds.map((seed) => run({ bug, search: 'default', seed, from: 0, runsMax: RUNS })),
-  );
-  const canFailAlone = exhibits.some(({ name, needs }) => name === bug && needs === undefined);
-  for (
-    let runsMax = 2 * RUNS;
-    canFailAlone && runsMax <= RUNS_MAX && !isFound(own, RUNS_MAX);
-    runsMax += RUNS
-  )
-    for (const [index, before] of own.entries()) {
-      if (before.property !== null || isFound(own, RUNS_MAX)) continue;
-      const more = await run({ ...before, from: before.runs, runsMax });
-      own[index] = { ...more, cpuMs: before.cpuMs + more.cpuMs };
-    }
-  const rotation: Trial[] = [];
-  for (const seed of seeds) {
-    const cpuMsMax = rotation.reduce((left, { cpuMs }) => left - cpuMs, rotationMs);
-    if (cpuMsMax > 0)
-      rotation.push(await run({ bug, search: 'rotation', seed, from: 0, runsMax: RUNS_MAX, cpuMsMax }));
+/** Processes, because each measures its own CPU time. */
+async function inPool<Result>(work: (pool: Tinypool) => Promise<Result>): Promise<Result> {
+  const filename = new URL('./trial.js', import.meta.url).href;
+  const workers = countOf('workers');
+  const pool = new Tinypool({
+    filename,
+    name: 'trial',
+    runtime: 'child_process',
+    minThreads: workers,
+    maxThreads: workers,
+  });
+  try {
+    return await work(pool);
+  } finally {
+    await pool.destroy();
   }
-  console.error(`${bug}: ${own.map(({ runs, property }) => (property === null ? '-' : runs)).join(' ')}`);
-  return { bug, own, rotation };
 }
 
-async function scoreBugs(): Promise<string> {
-  // Processes, because each measures its own CPU time.
-  const filename = new URL('./trial.js', import.meta.url).href;
-  const pool = new Tinypool({ filename, name: 'trial', runtime: 'child_process', idleTimeout: 60_000 });
+/** A seed is only played while most seeds may still go either way. */
+async function scoreBug(bug: string, run: (task: Task) => Promise<Trial>): Promise<Scored> {
+  const trials: Trial[] = [];
+  const first = (seed: number): Promise<Trial> => run({ bug, seed, from: 0, runsMax: RUNS });
+  const missed = (some: readonly Trial[]): number => some.filter(({ property }) => property === null).length;
+  while (!isFound(trials) && missed(trials) < SEEDS / 2) trials.push(await first(trials.length + 1));
+  for (let index = 0; longMs > 0 && !isFound(trials) && missed(trials.slice(0, index)) < SEEDS / 2; index++) {
+    const before = (trials[index] ??= await first(index + 1));
+    if (before.property !== null) continue;
+    const more = await run({
+      ...before,
+      from: RUNS,
+      runsMax: Number.MAX_SAFE_INTEGER,
+      cpuMsMax: longMs - before.cpuMs,
+    });
+    trials[index] = { ...more, cpuMs: before.cpuMs + more.cpuMs };
+  }
+  console.error(`${bug}: ${trials.map(({ runs, property }) => (property === null ? '-' : runs)).join(' ')}`);
+  return { bug, trials };
+}
+
+async function scoreBugs(pool: Tinypool): Promise<string> {
   const names = exhibits
     .map(({ name }) => name)
     .filter((name) => positionals.length === 0 || positionals.includes(name));
   const run = (task: Task): Promise<Trial> => pool.run(task) as Promise<Trial>;
-  try {
-    if (values.once !== true) return bugTables(await Promise.all(names.map((name) => scoreBug(name, run))));
-    const trials = await Promise.all(
-      names.map((bug) => run({ bug, search: 'default', seed: 1, from: 0, runsMax: RUNS })),
-    );
-    const missed = trials.filter(({ property }) => property === null).map(({ bug }) => bug);
-    return `found ${names.length - missed.length} of ${names.length}; missed: ${missed.join(', ')}`;
-  } finally {
-    await pool.destroy();
-  }
+  if (values.once !== true)
+    return bugTables(await Promise.all(names.map((name) => scoreBug(name, run))), longMs > 0 ? longMs : null);
+  const trials = await Promise.all(names.map((bug) => run({ bug, seed: 1, from: 0, runsMax: RUNS })));
+  const missed = trials.filter(({ property }) => property === null).map(({ bug }) => bug);
+  return `found ${names.length - missed.length} of ${names.length}; missed: ${missed.join(', ')}`;
+}
+
+const SPLIT_SEEDS = 10;
+const SPLIT_SEARCHES = [
+  { bug: 'restart-forgets-pending', cpuMsMax: 30_000 },
+  { bug: null, cpuMsMax: 60_000 },
+] as const;
+
+async function scoreSplitBrain(pool: Tinypool): Promise<string> {
+  const run = (task: SplitTask) => pool.run(task, { name: 'splitTrial' }) as Promise<SplitTrial>;
+  const seeds = Array.from({ length: SPLIT_SEEDS }, (_, index) => index + 1);
+  return splitTable(
+    await Promise.all(
+      SPLIT_SEARCHES.map((search) => Promise.all(seeds.map((seed) => run({ ...search, seed })))),
+    ),
+  );
 }
 
 function countOf(option: 'count' | 'runs' | 'workers'): number {
@@ -90,7 +111,11 @@ const sample = {
   runs: countOf('runs'),
   workers: countOf('workers'),
 };
-const text = values.mutations === true ? await scoreMutations(sample, positionals) : await scoreBugs();
+const part =
+  values.mutations === true ? 'mutations' : values['split-brain'] === true ? 'split brain' : 'score';
+const text =
+  part === 'mutations'
+    ? await scoreMutations(sample, positionals)
+    : await inPool(part === 'score' ? scoreBugs : scoreSplitBrain);
 console.log(text);
-if (positionals.length === 0 && values.once !== true)
-  writePart(values.mutations === true ? 'mutations' : 'score', text);
+if (positionals.length === 0 && values.once !== true) writePart(part, text);

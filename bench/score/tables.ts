@@ -1,17 +1,18 @@
 /** Writes the generated parts of `bench/score/README.md`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { propertyTitle } from '../../model/index.ts';
-import type { Trial } from './trial.ts';
+import type { SplitTrial, Trial } from './trial.ts';
 
-export const SEEDS = 10;
+export const SEEDS = 5;
 /** As many as `zablab fuzz` does by default. */
 export const RUNS = 1_000;
-const HARDEST = 20;
+/** Easier bugs are only counted. */
+const LISTED_FROM_MS = 2_000;
 
 export interface Scored {
   readonly bug: string;
-  readonly own: readonly Trial[];
-  readonly rotation: readonly Trial[];
+  /** One for each seed that was needed to decide. */
+  readonly trials: readonly Trial[];
 }
 
 export function writePart(name: string, part: string): void {
@@ -30,51 +31,65 @@ const findsIn = (trials: readonly Trial[], runsMax = Number.POSITIVE_INFINITY): 
   trials.filter(({ property, runs }) => property !== null && runs <= runsMax);
 
 /** By most seeds. */
-export const isFound = (trials: readonly Trial[], runsMax: number): boolean =>
+export const isFound = (trials: readonly Trial[], runsMax?: number): boolean =>
   findsIn(trials, runsMax).length > SEEDS / 2;
 
 /** All CPU time, divided by the finds. Without a find it is only a lower bound. */
-const secondsPerFind = (trials: readonly Trial[]): number =>
-  Math.max(
-    1,
-    trials.reduce((sum, { cpuMs }) => sum + cpuMs, 0),
-  ) /
-  1_000 /
-  Math.max(1, findsIn(trials).length);
+const msPerFind = ({ trials }: Scored): number =>
+  trials.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / Math.max(1, findsIn(trials).length);
 
-const secondsText = (trials: readonly Trial[]): string =>
-  `${findsIn(trials).length === 0 ? 'over ' : ''}${secondsPerFind(trials).toFixed(2)} s`;
+const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-export function bugTables(scored: readonly Scored[]): string {
-  // Both searches decide what is hard, so that the luck of neither does.
-  const hardness = ({ own, rotation }: Scored): number => secondsPerFind(own) * secondsPerFind(rotation);
-  const sorted = scored.toSorted((a, b) => hardness(b) - hardness(a));
-  const hardest = sorted.slice(0, HARDEST);
-  const logs = hardest.map(({ own, rotation }) => Math.log(secondsPerFind(own) / secondsPerFind(rotation)));
-  const ratio = Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length);
-  const found = (runsMax: number): string =>
-    `${scored.filter(({ own }) => isFound(own, runsMax)).length} of ${scored.length}`;
+/** @param longMs - What a seed got in all; null: only the default runs. */
+export function bugTables(scored: readonly Scored[], longMs: number | null): string {
+  const found = (runsMax?: number): string =>
+    `${scored.filter(({ trials }) => isFound(trials, runsMax)).length} of ${scored.length}`;
+  const hard = scored
+    .filter((one) => msPerFind(one) >= LISTED_FROM_MS)
+    .toSorted((a, b) => msPerFind(b) - msPerFind(a));
+  const yes = (is: boolean): string => (is ? 'yes' : 'no');
   return [
     table(
-      ['', 'result'],
+      ['found by most of five seeds', 'bugs'],
       [
-        ['bugs found within 1,000 runs, by most seeds', found(RUNS)],
-        ['within 20,000 runs', found(20_000)],
-        [
-          `CPU time for the ${hardest.length} hardest, against the rotation (geometric mean)`,
-          ratio.toFixed(2),
-        ],
+        ['within 1,000 runs', found(RUNS)],
+        ...(longMs === null ? [] : [[`within ${longMs / 1_000} CPU s`, found()]]),
       ],
     ),
+    `${scored.length - hard.length} bugs take less than ${LISTED_FROM_MS / 1_000} CPU s for each find.`,
     table(
-      ['bug', 'seeds of 10 within 1,000 runs', 'CPU time per find', 'with the rotation', 'violates'],
-      sorted.map(({ bug, own, rotation }) => [
-        bug,
-        String(findsIn(own, RUNS).length),
-        secondsText(own),
-        secondsText(rotation),
-        propertyTitle(findsIn(own)[0]?.property ?? '–'),
+      ['bug', 'within 1,000 runs', 'at all', 'CPU time per find', 'violates'],
+      hard.map((one) => [
+        one.bug,
+        yes(isFound(one.trials, RUNS)),
+        yes(isFound(one.trials)),
+        `${findsIn(one.trials).length === 0 ? 'over ' : ''}${seconds(msPerFind(one))}`,
+        propertyTitle(findsIn(one.trials)[0]?.property ?? '–'),
       ]),
     ),
   ].join('\n\n');
 }
+
+export const splitTable = (rows: readonly (readonly SplitTrial[])[]): string =>
+  table(
+    [
+      '`zablab fuzz --find split-brain`',
+      'limit',
+      'seeds with two leaders and a lost write',
+      'CPU time of each seed',
+      'steps',
+    ],
+    rows.map((trials) => {
+      const { bug, cpuMsMax } = trials[0] as SplitTrial;
+      const isWhole = ({ harms }: SplitTrial): boolean =>
+        harms.includes('split-brain') && harms.includes('lost-write');
+      const steps = trials.filter(isWhole).map((one) => one.steps);
+      return [
+        bug === null ? '`--bugs as-released`' : `\`--bug ${bug}\``,
+        `${cpuMsMax / 1_000} CPU s`,
+        `${trials.filter((one) => isWhole(one) && one.cpuMs <= cpuMsMax).length} of ${trials.length}`,
+        trials.map((one) => (isWhole(one) ? Math.ceil(one.cpuMs / 1_000) : '–')).join(', '),
+        steps.length === 0 ? '–' : `${Math.min(...steps)} to ${Math.max(...steps)}`,
+      ];
+    }),
+  );

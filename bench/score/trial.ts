@@ -1,13 +1,14 @@
-/** Searches for one bug from one seed, in a process of the pool. */
+/** Searches for one bug, or for a split brain, from one seed, in a process of the pool. */
 import { fixesAfter, releaseMeant, rulesOfFixes } from '../../model/index.ts';
 import { playStory, resolveScenario, seedOfCase } from '../../scenarios/index.ts';
 import { optionsOfBug } from '../../scenarios/search/fuzz/swarm.ts';
 import type { Drawn, Subject } from '../../scenarios/search/subject.ts';
-import { type Exhibit, exhibits, searches, type SearchName } from './exhibits.ts';
+import { type Exhibit, defaultSearch, exhibits } from './exhibits.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { SHRINK_ATTEMPTS_MAX } from '../../scenarios/search/subject.ts';
 
 export interface Task {
   readonly bug: string;
-  readonly search: SearchName;
   readonly seed: number;
   /** Number of the first run, and of the first that is not done. */
   readonly from: number;
@@ -27,27 +28,70 @@ function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-const WARM_UP_RUNS = 200;
+const WARM_UP_RUNS = 400;
 let isWarm = false;
 
-export async function trial(task: Task): Promise<Trial> {
-  const exhibit = exhibits.find(({ name }) => name === task.bug) as Exhibit;
-  const subject = searches[task.search](optionsOfBug(exhibit));
-  // The first runs of a process are slow: the engine compiles what they use.
+/** The first runs of a process are slow: the engine compiles what they use. */
+async function warmUp(): Promise<void> {
+  const subject = defaultSearch({});
   for (let run = 0; run < WARM_UP_RUNS && !isWarm; run++)
     await subject.play(subject.draw(seedOfCase('warm-up', run)));
   isWarm = true;
+}
+
+export async function trial(task: Task): Promise<Trial> {
+  const exhibit = exhibits.find(({ name }) => name === task.bug) as Exhibit;
+  const subject = defaultSearch(optionsOfBug(exhibit));
+  await warmUp();
   let spentMs = 0;
   let runs = task.from;
   while (runs < task.runsMax && spentMs < (task.cpuMsMax ?? Number.POSITIVE_INFINITY)) {
     const beganMs = cpuMs();
     const drawn = subject.draw(seedOfCase(String(task.seed), runs++));
-    const { failure } = await subject.play(drawn);
+    const { failure, failed = drawn } = await subject.play(drawn);
     spentMs += cpuMs() - beganMs;
-    if (failure !== null && (await passesWithout(exhibit, subject, drawn, failure.property)))
+    if (failure !== null && (await passesWithout(exhibit, subject, failed, failure.property)))
       return { ...task, runs, cpuMs: Math.round(spentMs), property: failure.property };
   }
   return { ...task, runs, cpuMs: Math.round(spentMs), property: null };
+}
+
+export interface SplitTask {
+  /** Null: all bugs that ZooKeeper still has. */
+  readonly bug: string | null;
+  readonly seed: number;
+  readonly cpuMsMax: number;
+}
+
+export interface SplitTrial extends SplitTask {
+  /** With the shrinking. */
+  readonly cpuMs: number;
+  /** Of the shrunk story; none if there is none. */
+  readonly harms: readonly string[];
+  readonly steps: number;
+}
+
+/** As `zablab fuzz --find split-brain`. */
+export async function splitTrial(task: SplitTask): Promise<SplitTrial> {
+  const exhibit = exhibits.find(({ name }) => name === task.bug);
+  const find = 'split-brain';
+  const subject = defaultSearch({
+    find,
+    ...(exhibit === undefined ? { bugs: 'as-released' } : optionsOfBug(exhibit)),
+  });
+  await warmUp();
+  const beganMs = cpuMs();
+  const spent = () => ({ ...task, cpuMs: Math.round(cpuMs() - beganMs) });
+  for (let run = 0; spent().cpuMs < task.cpuMsMax; run++) {
+    const drawn = subject.draw(seedOfCase(String(task.seed), run));
+    const { failure, failed = drawn, harm } = await subject.play(drawn);
+    if (failure === null || harm === undefined) continue;
+    const shrunk = await subject.shrink(failed, failure.property, { find, attemptsMax: SHRINK_ATTEMPTS_MAX });
+    const done = spent();
+    const harms = shrunk === null ? [] : harmsOf(resolveScenario(shrunk.story)).map(({ name }) => name);
+    return { ...done, harms, steps: shrunk?.steps ?? 0 };
+  }
+  return { ...spent(), harms: [], steps: 0 };
 }
 
 /** An old release has other bugs, too. */
@@ -61,6 +105,8 @@ async function passesWithout(
   const release = releaseMeant(drawn.story.ensemble.release);
   const fixes = fixesAfter(release).filter((fix) => fix === name || fix === fixedWith);
   const story = { ...drawn.story, ensemble: { ...drawn.story.ensemble, variants: others } };
+  if (fixes.length === 0 && drawn.branchOf !== undefined)
+    return playStory(resolveScenario(story)).failure === null;
   if (fixes.length === 0) return (await subject.play({ ...drawn, story })).failure === null;
   // A story cannot name single fixes, so a program is replayed from its recording.
   const exhibit = await subject.exhibit(drawn, property);

@@ -1,11 +1,10 @@
 /** A campaign from this thread that ends at its first failure: for `run --fuzz`, `check` and invariants in tests. */
 import { type Failure, seedOfCase } from '../../scenarios/index.ts';
-import type { Drawn, Subject } from '../../scenarios/search/subject.ts';
+import { type Drawn, SHRINK_ATTEMPTS_MAX, type Subject } from '../../scenarios/search/subject.ts';
 import { type Campaign, campaign } from './campaign.ts';
 import { examine, type Examined } from './failureRecord.ts';
 import { errorOf } from './fuzzTask.ts';
 import { poolOfThisThread } from './pool.ts';
-import { SHRINK_ATTEMPTS_MAX } from './shortenFailures.ts';
 import type { FailureGroup, Summary } from './summary.ts';
 
 export interface FirstFailure {
@@ -53,7 +52,7 @@ export async function firstFailure(
   if (group === undefined)
     return { runs: summary.runs, summary, found: null, isInterrupted: done.isInterrupted };
   const { index: run, failure } = group.first;
-  const drawn = subject.draw(seedOfCase(limits.seed, run));
+  const drawn = group.first.drawn ?? subject.draw(seedOfCase(limits.seed, run));
   return {
     runs: run - first + 1,
     summary,

@@ -12,9 +12,9 @@ import type { WorkerPool } from './pool.ts';
 import { startShrinking, waitForShrinking } from './shrinking.ts';
 import { subjectOf } from './subjects.ts';
 import type { FailureGroup, Summary } from './summary.ts';
+import { SHRINK_ATTEMPTS_MAX } from '../../scenarios/search/subject.ts';
 
-/** Limits for one failure: executions, and milliseconds for slow machines or long stories. */
-export const SHRINK_ATTEMPTS_MAX = 3_000;
+/** The limit for one failure on slow machines, or with long stories. */
 const SHRINK_MS_MAX = 60_000;
 
 interface Means {

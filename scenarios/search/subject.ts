@@ -97,3 +97,6 @@ export const numberIn = (seed: string): number => Number(seed.slice(seed.lastInd
 
 /** Stands in place of a property's name when code of the user never returned, or never stopped making requests. Such a run takes seconds, so a search ends with it. */
 export const STUCK = 'endless loop';
+
+/** How many candidates the shrinking of one failure of a search may play. */
+export const SHRINK_ATTEMPTS_MAX = 3_000;

@@ -79,6 +79,7 @@ function optionsIn(branch: Branch, choices: RandomChoices): readonly Option[] {
   return [
     [10, () => ({ kill: one() })],
     [3, () => ({ powerOff: one(), unsynced: 'lost' })],
+    [2, () => ({ powerOff: choices.chance(50) ? ids : some(2), unsynced: 'lost' })],
     [14, () => ({ restart: one() })],
     [3, () => ({ restart: some(2) })],
     [8 * links, () => apart([one()])],
@@ -89,7 +90,7 @@ function optionsIn(branch: Branch, choices: RandomChoices): readonly Option[] {
     [2, () => ({ slowDisk: one(), latency: '150ms' })],
     [2, () => ({ failDisk: one(), operations: ['write'], failures: 1 })],
     [4 * links, () => ({ settle: choices.chance(50) ? ids : others(ids, [choices.pick(ids)]) })],
-    [9 * down.length, () => ({ restart: choices.pick(down) })],
+    [9 * down.length, () => ({ restart: choices.chance(75) ? choices.pick(down) : down })],
     [10 * paused.length, () => ({ resume: choices.pick(paused) })],
     [isCut ? 10 : 0, () => ({ heal: 'all' })],
     [

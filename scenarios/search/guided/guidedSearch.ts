@@ -39,7 +39,7 @@ const TACTICS: Record<HarmName | 'violation', Tactics> = {
   'split-brain': { sources: shares({ ...GENERAL, quorums: 30, rivals: 30, violated: 4 }), closedPercent: 0 },
   'lost-write': {
     sources: shares({ ...GENERAL, quorums: 4, rivals: 4, copies: 4, violated: 12 }),
-    closedPercent: 10,
+    closedPercent: 50,
   },
   'different-data': { sources: shares({ ...GENERAL, copies: 1, violated: 12 }), closedPercent: 40 },
   outage: { sources: shares({ ...GENERAL, quorums: 1 }), closedPercent: 60 },

@@ -1,0 +1,78 @@
+/** The search with feedback: its branches are plain stories, and its runs do not depend on the thread that plays them. */
+import { expect, it } from 'vitest';
+import { playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { frameOf } from '../../scenarios/search/added/frame.ts';
+import { GuidedSearch, type Space } from '../../scenarios/search/guided/guidedSearch.ts';
+import { modelSpace } from '../../scenarios/search/guided/modelSpace.ts';
+import { spanFrom } from '../../scenarios/search/guided/spans.ts';
+import { storySpace } from '../../scenarios/search/guided/storySpace.ts';
+import { profileSubject } from '../../scenarios/search/programs/builtIn.ts';
+import { storySubject } from '../../scenarios/search/subjects/stories.ts';
+import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+
+const noPrograms = () => Promise.reject(new Error('no run here is a program'));
+
+const procedure: Scenario = {
+  zablab: 2,
+  ensemble: { servers: 3, tickTime: 100 },
+  steps: [
+    { at: '0s', start: 'all' },
+    { at: '500ms', create: { path: '/x', by: 'alice' } },
+    { at: '1s', kill: 'leader', for: '1s' },
+    { after: '2nd leaderEstablished', write: { path: '/y', value: 1 } },
+  ],
+};
+
+it.each<[string, () => Space]>([
+  ['the model', () => modelSpace({ bugs: 'as-released' }, false)],
+  [
+    'a story with a named client, a lasting fault and a step after an event',
+    () => storySpace(frameOf(procedure), false),
+  ],
+])('a branch of %s has the events of its story', (_name, spaceOf) => {
+  const search = new GuidedSearch(spaceOf(), 'replays', []);
+  const branches = Array.from({ length: 60 }, () => search.next().branch).slice(-8);
+  expect(Math.max(...branches.map(({ depth }) => depth))).toBeGreaterThan(4);
+  for (const branch of branches.filter(({ isOver }) => !isOver)) {
+    const story = branch.story();
+    branch.playUntil(micros(story.until), Number.POSITIVE_INFINITY);
+    const { world } = playStory(resolveScenario(story)).run;
+    expect([world.eventCount, world.rowCount]).toEqual([
+      branch.run.world.eventCount,
+      branch.run.world.rowCount,
+    ]);
+  }
+});
+
+it('a guided run is the same alone, after the runs before it, and after later ones', async () => {
+  const { from } = spanFrom(0, undefined);
+  const digestsOf = async (...runs: number[]) => {
+    const subject = profileSubject({ profile: 'all' }, noPrograms);
+    const digests = [];
+    for (const run of runs) digests.push((await subject.play(subject.draw(`order/${from + run}`))).digest);
+    return digests;
+  };
+  const [first, second, third] = await digestsOf(0, 1, 2);
+  expect(new Set([first, second, third]).size).toBe(3);
+  expect(await digestsOf(2, 1, 2)).toEqual([third, second, third]);
+});
+
+it('only the default profile and the stories of users have guided runs', () => {
+  const { from, to } = spanFrom(0, undefined);
+  const guidedIn = (subject) =>
+    [from - 1, from, to - 1, to].map((run) => subject.draw(`1/${run}`).guided !== undefined);
+  expect(guidedIn(profileSubject({ profile: 'all' }, noPrograms))).toEqual([false, true, true, false]);
+  expect(guidedIn(storySubject(procedure))).toEqual([false, true, true, false]);
+  expect(guidedIn(profileSubject({ profile: 'reconfig' }, noPrograms))).not.toContain(true);
+});
+
+it('a guided run that fails has a story that fails in the same event, and passes without the bug', async () => {
+  const subject = profileSubject({ profile: 'all', variants: ['two-changes-at-once'] }, noPrograms);
+  let outcome;
+  for (let run = spanFrom(0, undefined).from; !outcome?.failure && run < spanFrom(0, undefined).to; run++)
+    outcome = await subject.play(subject.draw(`1/${run}`));
+  const { story } = outcome.failed;
+  expect(playStory(resolveScenario(story)).failure).toEqual(outcome.failure);
+  const fixed = { ...story, ensemble: { ...story.ensemble, variants: [] } };
+  expect(playStory(resolveScenario(fixed)).failure).toBeNull();
+});

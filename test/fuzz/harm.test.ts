@@ -1,0 +1,125 @@
+/** The four harms, and the way to them from a violated rule. */
+import { expect, it } from 'vitest';
+import { playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
+import { ofStories } from '../../scenarios/search/subjects/stories.ts';
+
+const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({
+  zablab: 2,
+  ensemble: { servers: 3, tickTime: 200, ...ensemble },
+  network: { latency: '1ms' },
+  disk: { sync: '1ms' },
+  steps: [{ at: '0s', start: 'all' }, ...steps],
+  until,
+});
+const harmsIn = (story: Scenario) => harmsOf(resolveScenario(story));
+const write = (at: string, value: string, through: number, client = 1) => ({
+  at,
+  write: { path: '/x', value, through, client },
+});
+
+const halves = (variants: string[]) =>
+  storyOf(
+    { servers: 4, variants, syncLimit: 50 },
+    '4s',
+    {
+      at: '1s',
+      partition: [
+        [1, 2],
+        [3, 4],
+      ],
+    },
+    { at: '1s', restart: [1, 2] },
+    write('3s', 'red', 4),
+  );
+
+it('a leader that commits what its successor lacks is a split brain, and its answer is lost', () => {
+  const story = halves(['half-is-a-quorum']);
+  const [split, lost] = harmsIn({
+    ...story,
+    steps: [{ at: '0s', start: [3, 4] }, { at: '500ms', start: [1, 2] }, ...story.steps.slice(1)],
+  });
+  expect(split).toMatchObject({
+    name: 'split-brain',
+    isAtOnce: true,
+    leaders: [
+      { server: 4, epoch: 1 },
+      { server: 2, epoch: 2 },
+    ],
+  });
+  expect(lost).toMatchObject({
+    name: 'lost-write',
+    write: { path: '/x', data: 'red' },
+    through: 4,
+    leader: { server: 2 },
+    found: null,
+  });
+});
+
+it('a replaced leader that does not know it, and a follower that lags, harm nothing', () => {
+  const steps = [
+    { at: '1s', partition: [[1, 2], [3]] },
+    { at: '1s', restart: [1, 2] },
+    write('2s', 'old', 3),
+    write('2s', 'new', 2, 2),
+  ];
+  expect(harmsIn(storyOf({ syncLimit: 50 }, '5s', ...steps))).toEqual([]);
+});
+
+const electsByIds = (second: string) =>
+  storyOf(
+    { variants: ['vote-ignores-zxid'] },
+    '5s',
+    write('1s', 'a', 3),
+    { at: '1.5s', kill: 2 },
+    write('2s', second, 3),
+    { at: '2.5s', kill: 3 },
+    { at: '2.5s', start: 2 },
+  );
+
+it('a write is lost only if a client can tell', () => {
+  expect(harmsIn(electsByIds('b'))[0]).toMatchObject({
+    name: 'lost-write',
+    write: { data: 'b' },
+    found: { data: 'a' },
+  });
+  expect(
+    playStory(resolveScenario(electsByIds('a')), { property: 'nothing answered is lost' }).failure,
+  ).not.toBeNull();
+  expect(harmsIn(electsByIds('a')).map(({ name }) => name)).not.toContain('lost-write');
+});
+
+const shrunkOf = async (story: Scenario, find: 'any' | 'lost-write') => {
+  const { failure } = playStory(resolveScenario(story));
+  return await ofStories().shrink({ story, kept: 0 }, failure.property, { find, attemptsMax: 150 });
+};
+
+it('a story that only violates a rule is continued until it harms', async () => {
+  const story = storyOf({ variants: ['ack-before-sync'] }, '1.1s', write('1s', 'a', 3));
+  expect(harmsIn(story)).toEqual([]);
+  const shrunk = await shrunkOf(
+    {
+      ...story,
+      ensemble: { ...story.ensemble, variants: ['own-ack-at-proposal', 'ack-before-sync'] },
+      disk: { sync: '20ms' },
+    },
+    'lost-write',
+  );
+  expect(shrunk).toMatchObject({ harms: ['lost-write'] });
+  expect(shrunk.continuations).toBeGreaterThan(0);
+  expect(harmsIn(shrunk.story).map(({ name }) => name)).toContain('lost-write');
+});
+
+it('a violation from which no harm follows says how often that was tried', async () => {
+  const shrunk = await shrunkOf(
+    storyOf(
+      { variants: ['learners-expire'] },
+      '8s',
+      { at: '1s', create: { path: '/x', through: 1, timeout: '400ms' } },
+      { at: '1.2s', killClient: { by: 1 } },
+    ),
+    'any',
+  );
+  expect(shrunk.harms).toEqual([]);
+  expect(shrunk.continuations).toBeGreaterThan(50);
+});

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
+import { bugStories } from '../../scenarios/story/builtIn/bugStories.ts';
 
 const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({
   zablab: 2,
@@ -89,25 +90,19 @@ it('a write is lost only if a client can tell', () => {
   expect(harmsIn(electsByIds('a')).map(({ name }) => name)).not.toContain('lost-write');
 });
 
-const shrunkOf = async (story: Scenario, find: 'any' | 'lost-write') => {
+const shrunkOf = async (story: Scenario, find: 'any' | 'different-data') => {
   const { failure } = playStory(resolveScenario(story));
-  return await ofStories().shrink({ story, kept: 0 }, failure.property, { find, attemptsMax: 150 });
+  return await ofStories().shrink({ story, kept: 0 }, failure.property, { find, attemptsMax: 60 });
 };
 
 it('a story that only violates a rule is continued until it harms', async () => {
-  const story = storyOf({ variants: ['ack-before-sync'] }, '1.1s', write('1s', 'a', 3));
+  const story = bugStories.find(({ name }) => name === 'zookeeper-4712');
   expect(harmsIn(story)).toEqual([]);
-  const shrunk = await shrunkOf(
-    {
-      ...story,
-      ensemble: { ...story.ensemble, variants: ['own-ack-at-proposal', 'ack-before-sync'] },
-      disk: { sync: '20ms' },
-    },
-    'lost-write',
-  );
-  expect(shrunk).toMatchObject({ harms: ['lost-write'] });
+  const shrunk = await shrunkOf(story, 'different-data');
+  expect(shrunk).toMatchObject({ harms: ['different-data'] });
   expect(shrunk.continuations).toBeGreaterThan(0);
-  expect(harmsIn(shrunk.story).map(({ name }) => name)).toContain('lost-write');
+  expect(harmsIn(shrunk.story).map(({ name }) => name)).toContain('different-data');
+  expect(shrunk.story.breaks[0]).toBe(story.breaks[0]);
 });
 
 it('a violation from which no harm follows says how often that was tried', async () => {

@@ -9,7 +9,7 @@ import { others } from '../fuzz/disturbances/context.ts';
 import type { Branch } from './branch.ts';
 import { QUIET_US, type Space } from './guidedSearch.ts';
 import { hasQuorums, standingOf } from './standing.ts';
-import { drawClient, writeLast } from './requests.ts';
+import { drawClient, drawWrite, writeLast } from './requests.ts';
 
 type Option = readonly [weight: number, draw: () => AuthoredAction];
 
@@ -93,13 +93,7 @@ function optionsIn(branch: Branch, choices: RandomChoices): readonly Option[] {
     [9 * down.length, () => ({ restart: choices.chance(75) ? choices.pick(down) : down })],
     [10 * paused.length, () => ({ resume: choices.pick(paused) })],
     [isCut ? 10 : 0, () => ({ heal: 'all' })],
-    [
-      serving.length > 0 ? 16 * requests : 0,
-      () => {
-        const { id: through } = choices.pick(leaders.length > 0 && choices.chance(60) ? leaders : serving);
-        return { write: { path: '/a', value: branch.depth + 1, through, client: client(), session: 'kept' } };
-      },
-    ],
+    [serving.length > 0 ? 16 * requests : 0, () => drawWrite(branch, choices) ?? { restart: one() }],
     [changing.length > 0 ? 24 * requests : 0, reconfig],
     [12 * links, narrow],
   ];

@@ -8,12 +8,12 @@ import type { HarmName } from '../../run/harm/harm.ts';
 import { harmsIn } from '../../run/harm/monitors.ts';
 import { numberIn, type Outcome, type Subject } from '../subject.ts';
 import { type Branch, HARMS, type Point } from './branch.ts';
-import { GuidedSearch, type Space } from './guidedSearch.ts';
+import { GuidedSearch, type SpaceOfRuns } from './guidedSearch.ts';
 import { spanFrom } from './spans.ts';
 import { failureOfHarm } from './toHarm.ts';
 
 export interface Guide {
-  readonly space: Space;
+  readonly space: SpaceOfRuns;
   /** A guided run ends with the branch that exceeds these. It should cost what another run does. */
   readonly events: number;
   /** The harm that is aimed at. Other violations do not end a branch. */

@@ -10,16 +10,21 @@ import type { Drawn } from '../subject.ts';
 
 /** What is searched: the model, a story of the user, or what can follow a violation. */
 export interface Space {
-  /** @returns The story of a branch to which nothing is added. */
-  plain(seed: string): Drawn;
+  /** Of the branches, so many continue no other; 3 by default. */
+  readonly newPercent?: number;
   /** @returns Where a branch begins that continues no other. */
-  begin(seed: string): Point;
+  begin(seed: string, choices: RandomChoices): Point;
   /** Plays such a branch until it is worth disturbing. */
   open(branch: Branch, choices: RandomChoices): void;
   /** Adds a fault, its end, or a request. */
   disturb(branch: Branch, choices: RandomChoices): void;
   /** Ends the faults, and has a client write. */
   close(branch: Branch, choices: RandomChoices): void;
+}
+
+export interface SpaceOfRuns extends Space {
+  /** @returns The story of a branch to which nothing is added. */
+  plain(seed: string): Drawn;
 }
 
 interface Tactics {
@@ -45,8 +50,6 @@ const TACTICS: Record<HarmName | 'violation', Tactics> = {
   outage: { sources: shares({ ...GENERAL, quorums: 1 }), closedPercent: 60 },
 };
 
-/** Of the branches, so many continue no other. */
-const NEW_PERCENT = 3;
 /** A short seed is easy to read in a story. */
 const ROOT_SEEDS = 1_000_000_000;
 /** What a branch costs besides its events. */
@@ -84,8 +87,8 @@ export class GuidedSearch {
   next(): { readonly from: Point; readonly branch: Branch } {
     const { space, choices, tactics } = this;
     this.branches++;
-    const known = choices.chance(NEW_PERCENT) ? null : this.states.pick(tactics.sources);
-    const from = known ?? space.begin(String(choices.below(ROOT_SEEDS)));
+    const known = choices.chance(space.newPercent ?? 3) ? null : this.states.pick(tactics.sources);
+    const from = known ?? space.begin(String(choices.below(ROOT_SEEDS)), choices);
     const branch = new Branch(from, this.watcher);
     if (known === null) space.open(branch, choices);
     const quiets = [QUIET_US.brief, QUIET_US.brief, QUIET_US.election, from.root.timeoutUs + 50_000];

@@ -6,7 +6,7 @@ import { applySettings } from '../../story/settings.ts';
 import { type FuzzOptions, releaseOf } from '../fuzz/swarm.ts';
 import { anyFaults } from './anyFaults.ts';
 import { startOf } from './branch.ts';
-import { QUIET_US, type Space } from './guidedSearch.ts';
+import { QUIET_US, type SpaceOfRuns } from './guidedSearch.ts';
 import { establishedLeader } from '../../run/serverFacts.ts';
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
@@ -56,7 +56,7 @@ function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string): Scenario
   return settings === undefined ? story : applySettings(story, settings);
 }
 
-export const modelSpace = (options: Omit<FuzzOptions, 'profile'>, watchesHarms: boolean): Space => ({
+export const modelSpace = (options: Omit<FuzzOptions, 'profile'>, watchesHarms: boolean): SpaceOfRuns => ({
   ...anyFaults,
   plain: (seed) => ({ story: drawRoot(options, seed), kept: 0 }),
   begin: (seed) => startOf(drawRoot(options, seed), { clients: 4, watchesHarms }),

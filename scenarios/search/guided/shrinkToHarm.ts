@@ -11,7 +11,7 @@ import type { Drawn } from '../subject.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
 
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
-const EVENTS = { any: 40_000, named: 1_000_000, loss: 60_000 } as const;
+const EVENTS = { any: 50_000, named: 1_000_000, loss: 60_000 } as const;
 
 /** @returns Without `find`, or if no harm is reached, the story that is shrunk for the property alone. */
 export function shrinkToHarm(

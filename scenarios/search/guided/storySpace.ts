@@ -1,16 +1,14 @@
 /** Branches of a user's story: its steps stay, and what is added is what any search adds to it. */
-import { servesClients } from '../../../model/index.ts';
-import { serverAt } from '../../run/serverFacts.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { drawAddedAt } from '../added/faults.ts';
 import type { Frame } from '../added/frame.ts';
 import { startOf } from './branch.ts';
-import { QUIET_US, type Space } from './guidedSearch.ts';
-import { drawClient, writeLast } from './requests.ts';
+import { QUIET_US, type SpaceOfRuns } from './guidedSearch.ts';
+import { drawWrite, writeLast } from './requests.ts';
 
 const WRITE_PERCENT = 40;
 
-export const storySpace = (frame: Frame, watchesHarms: boolean): Space => ({
+export const storySpace = (frame: Frame, watchesHarms: boolean): SpaceOfRuns => ({
   plain: (seed) => ({ story: { ...frame.story, seed }, kept: frame.story.steps.length }),
   begin: (seed) =>
     startOf(
@@ -21,14 +19,8 @@ export const storySpace = (frame: Frame, watchesHarms: boolean): Space => ({
   disturb(branch, choices) {
     branch.add((at): readonly AuthoredStep[] => {
       const { world } = branch.run;
-      const serving = frame.ids.filter((id) => {
-        const server = serverAt(world.states(), id);
-        return server !== null && servesClients(server);
-      });
-      if (serving.length > 0 && branch.root.clients.length > 0 && choices.chance(WRITE_PERCENT)) {
-        const asked = { through: choices.pick(serving), client: drawClient(branch, choices) };
-        return [{ at, write: { path: '/added', value: branch.depth + 1, ...asked } }];
-      }
+      const write = choices.chance(WRITE_PERCENT) ? drawWrite(branch, choices) : null;
+      if (write !== null) return [{ at, ...write }];
       const aim = choices.chance(50) ? branch.actor : null;
       const [fault, ...ends] = drawAddedAt(
         frame,

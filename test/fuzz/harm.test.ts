@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
-import { bugStories } from '../../scenarios/story/builtIn/bugStories.ts';
+import { bugStories } from '../../scenarios/story/builtIn/generated/bugStories.ts';
 
 const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({
   zablab: 2,

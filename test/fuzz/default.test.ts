@@ -27,7 +27,8 @@ it('draws each schedule, programs, znodes and single servers', async () => {
     program,
     ...(swarm?.kinds ?? []),
     swarm?.znodes && 'znodes',
-    'standalone' in story.ensemble && 'standalone',
+    ...Object.keys(story.ensemble),
+    ...story.steps.flatMap((step) => Object.keys(step)),
   ]);
   const schedules = [
     'comeback',
@@ -36,16 +37,21 @@ it('draws each schedule, programs, znodes and single servers', async () => {
     'movingClients',
     'changesDuringSnapshots',
     'fork',
+    'interruptedElections',
+    'neededDisk',
+    'readOnlyServer',
   ];
   const others = ['flipByte', 'dropPackets', 'znodes', 'standalone', 'random requests', 'rare requests'];
-  expect([...schedules, ...others].filter((name) => !seen.includes(name))).toEqual([]);
+  const rare = ['known answers', 'maxTimeToWaitForEpoch', 'containerCheckIntervalMs', 'expire', 'moveClient'];
+  expect([...schedules, ...others, ...rare].filter((name) => !seen.includes(name))).toEqual([]);
+  expect(drawn.filter(({ story }) => 'groups' in story.ensemble).length).toBeGreaterThan(40);
 });
 
 it.each([
-  ['1208', 'replies match the reference'],
+  ['1208', 'no ephemeral outlives its session'],
   ['4394', 'no bad state'],
 ])('--bug %s needs no other option', async (bug, property) => {
-  expect((await chunkOf({ bug }, 25)).failures.map(({ failure }) => failure.property)).toContain(property);
+  expect((await chunkOf({ bug }, 50)).failures.map(({ failure }) => failure.property)).toContain(property);
 });
 
 it('searches for the variant of an old release in the newest release, too, unless a release is given', async () => {

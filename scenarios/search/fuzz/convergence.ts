@@ -65,14 +65,14 @@ export class Audit {
   private readonly settled: Settled;
   private convergedUs: number | null = null;
 
-  /** Since when none of the settled servers has a quorum. */
+  /** Since when the settled servers cannot all recover. */
   private hopelessUs: number | null = null;
 
   constructor(settled: Settled) {
     this.settled = settled;
   }
 
-  /** Whether the second act can end, because too few servers run. Nothing starts the others. */
+  /** Whether the second act can end, because too few servers run, or one refuses the leader. Nothing changes that. */
   isHopeless({ world }: ZabRun): boolean {
     if (world.nowUs <= this.settled.busyMs * 1_000) return false;
     const running = this.settled.core.flatMap((id) => serverAt(world.states(), id) ?? []);
@@ -80,8 +80,8 @@ export class Audit {
     // One that lacks a quorum ends no election, so the others cannot count on it.
     const able = running.filter((server) => hasBothQuorums(server, ids));
     const ableIds = able.map(({ id }) => id);
-    if (running.some(isServing) || able.some((server) => hasBothQuorums(server, ableIds)))
-      this.hopelessUs = null;
+    const mayServe = running.some(isServing) || able.some((server) => hasBothQuorums(server, ableIds));
+    if (mayServe && laterEpoch(ids, world.states()) === null) this.hopelessUs = null;
     else this.hopelessUs ??= world.nowUs;
     return world.nowUs - (this.hopelessUs ?? world.nowUs) > HOPELESS_US;
   }

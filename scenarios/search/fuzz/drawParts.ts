@@ -37,10 +37,10 @@ const SHARES = {
   changesDuringSnapshots: 10,
   movingClients: 6,
   shortSessions: 5,
-  clientAheadOfServer: 2,
+  clientAheadOfServer: 3,
   interruptedElections: 4,
   neededDisk: 4,
-  readOnlyServer: 2,
+  readOnlyServer: 1,
 } as const;
 
 type Schedule = keyof typeof SHARES;

@@ -19,7 +19,7 @@ export function drawRareSteps(
     if (!choices.chance(percent)) return [];
     const at = ms(Math.min(drawMs(), endMs - 300));
     return draw(choices.between(1, clients)).map((action, index) =>
-      index === 0 ? { at, ...action } : thenAfter(choices.pick([0, 0, 20]), action),
+      index === 0 ? { at, ...action } : thenAfter(choices.pick([0, 20]), action),
     );
   };
   const lag = inTurn(ids.length > 1 ? 3 : 0, () => [
@@ -40,14 +40,18 @@ export function drawRareSteps(
       exists: { ...idle, by: clients + 2 + index },
     })),
     ...inTurn(ensemble.servers === undefined ? 0 : 40, () => [{ restart: drawServer(context) }]),
-    ...inTurn(12, (by) => [{ expire: choices.chance(50) ? by : 'all' }]),
+    ...inTurn(ensemble.localSessionsEnabled === true ? 30 : 10, (by) => [
+      { exists: { path: '/a', by } },
+      { expire: choices.chance(30) ? by : 'all' },
+    ]),
+    ...inTurn(6, (client) => [{ write: { path: choices.pick(['/a/a/a', '/p/a/a']), value: 1, client } }]),
     ...inTurn(8, (by) => [{ moveClient: by, to: choices.pick(ids) }]),
     ...inTurn(ensemble.localSessionsEnabled === true ? 40 : 0, (by) => [
       { exists: { path: '/a', by, timeout: ms(2 * swarm.tickTime) } },
       { pauseClient: { by }, for: ms(4 * swarm.tickTime) },
     ]),
     ...inTurn(5, (by) => [
-      { create: { path: '/full', by, nextSequence: INT_MAX - 1, firstVersion: INT_MAX - 1 } },
+      { create: { path: '/full', by, nextSequence: INT_MAX - 1, firstVersion: INT_MAX - 2 } },
       ...[1, 2, 3].flatMap(() => [
         { create: { path: '/full/a', by, sequential: true } },
         { set: { path: '/full', by, data: '1' } },

@@ -88,7 +88,7 @@ function judge({ history, end }: Played<ProgramEnd>, program: string): string | 
 }
 
 /** Of the runs of the profile `all`. A program costs as much as several stories. */
-const PROGRAMS_PERCENT = 6;
+const PROGRAMS_PERCENT = 7;
 
 /** A guided run has few idle events, so these cost what another run does. */
 const GUIDED_EVENTS = 1_000;

@@ -87,6 +87,7 @@ export async function addresses(exam: Examination): Promise<void> {
     await exam.expect(getData(pathOf(index)), isIn ? 'OK' : 'NOAUTH');
   await exam.expect({ type: 'auth', scheme: 'ip', auth: bytesOf('127.0.0.2') });
   await exam.expect(getData(pathOf(1)), 'NOAUTH');
+  await exam.expect({ type: 'sasl' });
   await exam.expect({ type: 'auth', scheme: 'x', auth: bytesOf('a:b') }, 'AUTHFAILED');
 }
 

@@ -4,7 +4,7 @@ import type { RequestedAcl } from '../../../../model/znodes/requests/request.ts'
 import { bytesOf } from '../../../../model/znodes/wire/utf8.ts';
 import { equalValues } from '../../../../sim/index.ts';
 import type { Session } from '../../session/session.ts';
-import type { ProgramClient } from '../programClient.ts';
+import type { ConnectOptions, ProgramClient } from '../programClient.ts';
 import { ProgramZooKeeper } from '../programZooKeeper.ts';
 
 export type Asked = Parameters<Session['ask']>[0];
@@ -41,8 +41,20 @@ export class Examination {
     this.root = root;
   }
 
-  static async begin(client: ProgramClient, root: string): Promise<Examination> {
-    return new Examination(client, await client.connect({ timeout: 20_000, readOnly: false }), root);
+  static async begin(
+    client: ProgramClient,
+    root: string,
+    options: ConnectOptions = {},
+  ): Promise<Examination> {
+    return new Examination(
+      client,
+      await client.connect({ timeout: 20_000, readOnly: false, ...options }),
+      root,
+    );
+  }
+
+  get isConnected(): boolean {
+    return this.zk.state === 'CONNECTED';
   }
 
   /** @returns Another session, which sees all that this one has written. */

@@ -11,7 +11,7 @@ const ROUND_MS = 900;
 export function changesDuringSnapshots(context: DisturbanceContext): readonly AuthoredStep[] {
   const { choices, ids } = context;
   const through = choices.pick(ids);
-  return Array.from({ length: choices.between(2, 3) }, (_, round): readonly AuthoredStep[] => {
+  const rounds = Array.from({ length: choices.between(2, 3) }, (_, round): readonly AuthoredStep[] => {
     const slow = choices.shuffled(others(ids, [through])).slice(0, choices.between(1, 2));
     const latency = choices.pick([20, 80, 80]);
     const parents = ['a', 'b', 'c'].slice(0, choices.between(1, 3)).map((name) => `/${name}${round}`);
@@ -22,7 +22,9 @@ export function changesDuringSnapshots(context: DisturbanceContext): readonly Au
       ...changes.map((change) => thenAfter(choices.between(4, 12), change)),
       thenAfter(2 * latency + choices.below(60), { restart: choices.chance(60) ? slow : ids }),
     ];
-  }).flat();
+  });
+  // Its ephemerals are then known only from a snapshot.
+  return [...rounds.flat(), ...(choices.chance(60) ? [thenAfter(600, { closeSession: { by: 1 } })] : [])];
 }
 
 /** Each change succeeds if those before it have, and does the same to all trees. The first creates them. */

@@ -142,14 +142,6 @@ describe('the ensemble', () => {
 });
 
 describe('a run', () => {
-  it.each(['1/2220', '1/5377'])(
-    '%s has no leader because a new member was restarted too early, which is a fault',
-    (seed) => {
-      const { played, verdict } = fuzzCase({ profile: 'all' }, seed);
-      expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.missingMembers' } }]);
-    },
-  );
-
   it('has no leader because most disks are empty and not trusted, which is a fault', () => {
     const { played, verdict } = fuzzCase({ profile: 'disk' }, 'campaign/36');
     expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.untrusted' } }]);

@@ -1,0 +1,131 @@
+/** How runs end that do not recover, or still owe something when their servers agree. */
+import { describe, expect, it } from 'vitest';
+import {
+  badIn,
+  drawSwarm,
+  fuzzCase,
+  playStory,
+  remarkText,
+  resolveScenario,
+  type Scenario,
+  together,
+  verdictOf,
+} from '../../scenarios/index.ts';
+import { missedIn } from '../../scenarios/run/account/account.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
+import { judgeStory } from '../../scenarios/run/judge.ts';
+import { withLiveCore } from '../../scenarios/search/fuzz/liveCore.ts';
+import { modelSubject, storySubject } from '../../scenarios/search/subjects/stories.ts';
+
+const ensemble = { servers: 3, spare: [4], tickTime: 200, maxNotificationInterval: 400 } as const;
+const storyOf = (steps: Scenario['steps'], rest: Partial<Scenario> = {}): Scenario => ({
+  zablab: 2,
+  ensemble,
+  steps: [{ at: '0s', start: [1, 2, 3, 4] }, ...steps],
+  until: '4s',
+  ...rest,
+});
+
+describe('a joiner that is restarted while the change that needs it is pending', () => {
+  const change = { at: '1s', reconfig: { members: [3, 4], through: 3 } } as const;
+  const steps: Scenario['steps'] = [
+    change,
+    { after: 'configurationSeen by 3 with version 1.2', kill: 4 },
+    { at: '2s', start: 4 },
+  ];
+
+  it('fails the story, which says why no leader comes', () => {
+    const texts = badIn(judgeStory(resolveScenario(storyOf(steps))).account).map((one) =>
+      remarkText(one, 'en'),
+    );
+    expect(texts).toEqual([
+      expect.stringMatching(/no fault is left; 4 does not start: .* the voters 3 and 4 is pending/),
+    ]);
+    expect(judgeStory(resolveScenario(storyOf([change, { at: '2s', restart: 4 }]))).failure).toBeNull();
+  });
+
+  it('fails a search, unless the story expects no leader', async () => {
+    const failureOf = async (expectation: NonNullable<Scenario['expect']>[number]) => {
+      const story = storyOf(steps, { expect: [expectation] });
+      const subject = storySubject(story);
+      // A run whose added faults come after the change.
+      const drawn = subject.draw('1/0');
+      const own = [...drawn.story.steps.slice(0, drawn.kept), ...drawn.story.steps.slice(-1)];
+      return (await subject.play({ ...drawn, story: { ...drawn.story, steps: own } })).failure?.property;
+    };
+    expect(await failureOf({ state: { 3: 'LOOKING' } })).toBe(LEADERLESS);
+    expect(await failureOf({ leader: 'none' })).toBeUndefined();
+  });
+
+  it('is counted by name in a search of the model', () => {
+    const { played, verdict } = fuzzCase({ profile: 'reconfig' }, '1/126');
+    expect([played.failure, verdict]).toMatchObject([null, { because: { id: 'fuzz.lostMember' } }]);
+  });
+});
+
+describe('a settle that leaves out a voter of the quorum', () => {
+  const options = { profile: 'reconfig' } as const;
+
+  it('keeps its run in the profile reconfig, whose recovery is judged with that voter', () => {
+    const { swarm, story, played, verdict } = fuzzCase(options, '1/120');
+    expect(verdict?.kind).toBe('recoverable');
+    expect(played.run.world.digest()).toBe(playStory(resolveScenario(story)).run.world.digest());
+    expect(withLiveCore({ swarm, story })?.swarm.core.length).toBeGreaterThan(swarm.core.length);
+  });
+
+  it('shows a failure of that recovery as a plain story', async () => {
+    const swarm = { ...drawSwarm(options, '1/0'), servers: 3, observers: 0, spare: 1, core: [1, 4] };
+    const story = storyOf([], {
+      ensemble: { ...ensemble, variants: ['ack-before-sync'] },
+      steps: [
+        { at: '1ms', settle: [1, 4] },
+        { at: '1s', write: { path: '/fresh', value: 1, through: 1 } },
+      ],
+      until: '2s',
+    });
+    const subject = modelSubject(options);
+    const drawn = { story, swarm, kept: 0 };
+    const { failure } = await subject.play(drawn);
+    const exhibit = await subject.exhibit(drawn, failure?.property ?? '');
+    expect(exhibit?.story.steps[0]).toEqual({ at: '1ms', settle: [1, 2, 3, 4] });
+    expect(playStory(resolveScenario(story)).failure).toBeNull();
+  });
+});
+
+it('a loop is named, and no other run of a story makes up for it', () => {
+  const steps: Scenario['steps'] = [
+    { at: '1s', pause: 3, for: '2s' },
+    { at: '2.9s', kill: [1, 2] },
+  ];
+  const looping = resolveScenario(storyOf(steps, { until: '1m' }));
+  const passed = judgeStory(resolveScenario(storyOf([]))).account;
+  const account = together(passed, judgeStory(looping, { eventsMax: 3_000 }).account);
+  expect(missedIn(account).map((one) => remarkText(one, 'en'))).toEqual([
+    expect.stringMatching(/in a loop .*: 3 and 4 send one notification after another/),
+  ]);
+  const ofModel = judgeStory(looping, { eventsMax: 3_000, isOfModel: true }).account;
+  expect([ofModel, together(passed, ofModel)].map(verdictOf)).toEqual(['noVerdict', 'passed']);
+});
+
+it('a run does not end while the end of a session is owed', () => {
+  const failureOf = (variants: readonly string[], awaitsOwed?: 'itself' | 'aside') => {
+    const steps: Scenario['steps'] = [
+      { at: '500ms', create: { path: '/a', ephemeral: true, timeout: '2s' } },
+      { at: '600ms', killClient: {} },
+      { at: '600ms', restart: [1, 2, 3] },
+    ];
+    const story = storyOf(steps, { ensemble: { ...ensemble, variants }, until: '1m' });
+    const { failure, run } = judgeStory(resolveScenario(story), {
+      expected: ['a new leader restarts each session timeout', 'a new leader restarts every timeout'],
+      isOver: ({ world }) => world.nowUs >= 2_000_000,
+      ...(awaitsOwed && { awaitsOwed }),
+    });
+    return failure?.property ?? run.world.nowUs;
+  };
+  const bug = ['sessions-not-taken-over'];
+  expect([failureOf(bug), failureOf([], 'aside')]).toEqual([2_000_000, 2_000_000]);
+  expect([failureOf(bug, 'aside'), failureOf(bug, 'itself')]).toEqual(
+    Array(2).fill('a silent session expires'),
+  );
+  expect(failureOf([], 'itself')).toBeLessThan(4_000_000);
+});

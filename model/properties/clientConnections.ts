@@ -86,9 +86,11 @@ export const connectionsEndForAReason = {
           ghost.isDisturbed ||= isClient(from, states) || isClient(to, states);
           return null;
         }
-        default:
+        default: {
+          const { size, max } = data as Of<'limitExceeded'>;
           ghost.isDisturbed = true;
-          return null;
+          return size > max ? null : { rows: [seen.row], values: { server: process, why: 'closed' } };
+        }
       }
     },
   }),

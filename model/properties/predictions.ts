@@ -14,21 +14,18 @@ import {
   noteRequests,
   OF_SESSIONS,
   type RequestEvent,
-  type Requests,
   requests,
 } from '../client/outcomes/requests.ts';
 import { withLost } from '../client/outcomes/sent.ts';
-import type { Reply } from '../znodes/requests/reply.ts';
 import type { Request } from '../znodes/requests/request.ts';
 import type { ClientCommand } from '../client/command.ts';
 import type { LogRecord } from '../server/database/record.ts';
 import { asServer, type ZabProcess } from '../server/server.ts';
-import { epochOf } from '../zxid.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import { textOf } from '../znodes/wire/utf8.ts';
-import { type CommittedOrder, noteOrder, ORDERING } from './committedOrder.ts';
+import { noteOrder, ORDERING } from './committedOrder.ts';
 import { anonymous, askerOf, noteProofs } from './identities.ts';
-import { refusalIn } from './reference/abstentions.ts';
+import { judgeExpiry, judgeProposal, judgeReadOnly, type Refusing } from './refusals.ts';
 import { permits, READ } from './reference/permissions.ts';
 import { indexAfter, type Step, stepAt } from './reference/order.ts';
 import { type Judgement, judgeAuth, judgeRead, judgeWrite } from './reference/replies.ts';
@@ -57,12 +54,8 @@ interface Watching {
   readonly dueUs: number;
 }
 
-export interface Predictions extends CommittedOrder {
-  /** Of znode requests. One knowledge cannot read another, so this is a second instance of the view. */
-  readonly view: Requests;
+export interface Predictions extends Refusing {
   watching: readonly Watching[];
-  /** Sessions that may have had more than one connection. */
-  moved: SharedMap<true>;
   /** The results of the last row: a violation, `HELD`, or null. */
   readonly latest: { reply: Finding | null; event: Finding | null; order: Finding | null };
 }
@@ -133,16 +126,6 @@ function noteMoved(known: Predictions, session: string | null): void {
   if (session !== null) known.moved = known.moved.set(session, true);
 }
 
-/** The reference server takes the time from the transaction, and leaves SESSIONMOVED to the leader. Both are judged here. */
-function judgeProposal({ moved }: Predictions, { cxid, txn }: LogRecord, clockUs: number): Judgement {
-  if ((txn.type !== 'set' && txn.type !== 'service') || txn.body === undefined) return null;
-  // A `reconfig` is proposed after its file is written.
-  const timeMs = txn.body.type === 'reconfig' ? txn.timeMs : Math.floor(clockUs / 1_000);
-  if (txn.timeMs !== timeMs) return { expected: `time ${timeMs}`, got: `time ${txn.timeMs}` };
-  const hasMoved = cxid !== 0 && refusalIn(txn.body) === 'SESSIONMOVED';
-  return hasMoved && moved.get(txn.session) === undefined ? { expected: 'OK', got: 'SESSIONMOVED' } : null;
-}
-
 function findingOf(judgement: Judgement, client: number, zxid: number, row: number): Finding | null {
   if (judgement === null) return null;
   return judgement === 'held' ? HELD : { rows: [row], values: { client, zxid, ...judgement } };
@@ -156,7 +139,7 @@ function onOrdering(known: Predictions, seen: SeenObservation, states: ProcessSt
   else if (seen.kind === 'proposed') {
     const { record } = seen.data as { readonly record: LogRecord };
     const leader = asServer(states.stateOf(seen.process));
-    const judgement = leader === null ? null : judgeProposal(known, record, leader.clockUs);
+    const judgement = leader === null ? null : judgeProposal(known, record, leader, states);
     if (judgement !== null)
       latest.reply = findingOf(
         judgement,
@@ -243,6 +226,7 @@ function onRequestEvent(known: Predictions, event: RequestEvent, seen: SeenObser
     }
     case 'answered':
       if (watching?.isReadOnly !== true) onAnswered(known, caller, event.answered, watcher, seen);
+      else known.latest.reply = findingOf(judgeReadOnly(event.answered), caller.client, 0, seen.row);
   }
 }
 
@@ -294,19 +278,6 @@ function onAnswered(
     caller.id >= 0 && watcher.resuming > 0 && request.type !== 'setWatches' && request.type !== 'setWatches2';
   if (step === null || isEarly) return keep(known, caller, null, seen);
   judged(known, caller, onReply({ ...watcher, asker }, request, reply, step, known), reply.zxid, seen);
-}
-
-/** A leader refuses a read only once it has decided to end the session. */
-function judgeExpiry(
-  { steps, expiring, epoch }: Predictions,
-  { session }: Caller,
-  { error, zxid }: Reply,
-): Judgement {
-  if (error !== 'SESSIONEXPIRED' || session === null || epochOf(zxid) !== epoch || expiring.includes(session))
-    return null;
-  const isOpenAt = (step: Step | null | undefined): boolean =>
-    step?.state.sessions.get(session) !== undefined;
-  return isOpenAt(steps.last()) && isOpenAt(stepAt(steps, zxid)) ? { expected: 'OK', got: error } : null;
 }
 
 function judged(

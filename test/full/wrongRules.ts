@@ -40,7 +40,19 @@ const ACCESS = 'znodes/requests/accessControl.ts';
 const FROM_LEARNER = 'protocol/leading/packetsFromLearner.ts';
 const SESSIONS = 'server/sessions/leaderSessions.ts';
 
+const change = (joining: string | null, leaving: string) =>
+  ({ type: 'reconfig', joining, leaving, members: null, from: -1, isSuperuser: true }) as const;
+const twoObserves = 'server.2=localhost:2889:3889:observer;localhost:2182';
+
 export const groups: readonly Group[] = [
+  {
+    property: 'replies match the reference',
+    story: story(5, 0, [asks(1_000, 1, 3, change(twoObserves, '1'))], { ...short, reconfigEnabled: true }),
+    mistakes: {
+      'a server that leaves stays': ['znodes/requests/reconfig.ts', '!leavers.includes(id)', 'true'],
+      'a joiner is refused': ['znodes/requests/reconfig.ts', 'line.client === null', 'true'],
+    },
+  },
   {
     property: 'quorum behind a decision',
     story: story(4, 0, [atMs(1, parts([1, 2], [3, 4]))], short),
@@ -171,6 +183,7 @@ export const groups: readonly Group[] = [
     property: 'timeouts are kept',
     story: story(3, 0, [asks(1_000, 1, 3, get('/')), atMs(1_100, pause(CLIENT + 1))], short),
     mistakes: {
+      'a session gets the longest timeout': ['server/sessions/connecting.ts', 'Math.max(«askedMs»', '1e9'],
       'sessions expire late': [
         'server/sessions/expiryQueue.ts',
         'nowMs + «timeoutMs»',

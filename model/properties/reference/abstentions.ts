@@ -13,7 +13,7 @@ import type { Write } from './writes.ts';
 export function isPredictable(write: Write): boolean {
   if (write.type === 'multi') return write.parts.every(isPredictable);
   if (!('path' in write)) return true;
-  if (write.type === 'delete' && (write.path === '/' || write.path === '/zookeeper')) return false;
+  if (write.type === 'delete' && write.path === '/') return false;
   if (!('flags' in write)) return isOrdinary(write.path);
   const { type, path, flags } = write;
   const known = type === 'createTTL' ? [5, 6] : type === 'createContainer' ? [4] : [0, 1, 2, 3];

@@ -110,10 +110,10 @@ export const statOf = ({ data, created, modified, version, aversion, session, ch
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-const ORDINARY = /^(?!\/zookeeper\/)(?:\/(?!\.\.?(?:\/|$))[ -.0-~\u00a0-\ud7ff]+)+$/;
+const ORDINARY = /^(?!\/zookeeper(?:\/|$))(?:\/(?!\.\.?(?:\/|$))[ -.0-~\u00a0-\ud7ff]+)+$/;
 
 /** @returns Whether a path is invalid by its slashes and dots alone. */
 export const isMalformed = (path: string): boolean => path !== '/' && /^(?!\/)|\/\.{0,2}(?:\/|$)/.test(path);
 
-/** @returns Whether a path is valid and not below `/zookeeper`, where servers write by themselves. Nothing is predicted for other paths. */
+/** @returns Whether a path is valid and outside `/zookeeper`, which servers fill by themselves, each release in its own way. Nothing is predicted for other paths. */
 export const isOrdinary = (path: string): boolean => path === '/' || ORDINARY.test(path);

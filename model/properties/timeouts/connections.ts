@@ -115,7 +115,7 @@ function looked(line: Line, mayBeSlower: boolean, scene: Scene): Line {
     return clearUs === NEVER ? line : changed(line, { clearUs: NEVER });
   if (clearUs === NEVER)
     return changed(line, {
-      clearUs: Math.max(seen.atUs, quiet.sinceUs),
+      clearUs: Math.max(seen.atUs, quiet.sinceUs, scene.flowsUs),
       allowedUs: allowedUs(leader, learner, scene),
     });
   return mayBeSlower ? changed(line, { allowedUs: mostAllowedUs(line, scene) }) : line;

@@ -11,6 +11,8 @@ export interface Scene {
   /** Servers whose timeouts have ever run at another speed than those of the others. */
   readonly wrongClocks: readonly ProcessId[];
   readonly hasBlockedPorts: boolean;
+  /** When the last packet arrives that was sent before a loss or a delay ended. */
+  readonly flowsUs: number;
 }
 
 export const NEVER = Number.POSITIVE_INFINITY;

@@ -1,7 +1,8 @@
-import type { Fault, Finding, ProcessId } from '../../../sim/index.ts';
+import type { Fault, Finding, ProcessId, ProcessStates } from '../../../sim/index.ts';
 import { TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
+import type { ClientCommand } from '../../client/command.ts';
 import type { ZabObservation } from '../../server/observation.ts';
-import { asServer } from '../../server/server.ts';
+import { asServer, type ZabProcess } from '../../server/server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from '../quietTail.ts';
 import { check, type PropertyRecord } from '../record.ts';
 import {
@@ -26,12 +27,14 @@ import {
   onExpired,
   onGivenUp,
   onNotConnected,
+  onOpened,
   type Waits,
 } from './waits.ts';
 
 interface Ghost extends Connections, Waits {
   wrongClocks: readonly ProcessId[];
   hasBlockedPorts: boolean;
+  flowsUs: number;
   /** The number of the event of the last disturbance. */
   lookedIn: number;
 }
@@ -76,6 +79,7 @@ export const timeoutsKept = {
       'learnerDropped',
       'leaderLost',
       'steppedDown',
+      'sessionChanged',
       'sessionExpired',
     ],
     init: () => ({
@@ -89,21 +93,32 @@ export const timeoutsKept = {
       hasOwnSettings: false,
       wrongClocks: NONE,
       hasBlockedPorts: false,
+      flowsUs: 0,
+      askedMs: NONE,
       lookedIn: -1,
     }),
     copy: (ghost) => ({ ...ghost, leaders: ghost.leaders.slice(), waits: ghost.waits.slice() }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
       if (seen.kind === 'fault') {
+        noteFault(ghost, seen.data as Fault, states);
         if (!isDisturbance(seen)) return null;
-        ghost.hasBlockedPorts ||= 'port' in (seen.data as Fault);
       }
-      const { wrongClocks, hasBlockedPorts } = ghost;
-      const scene = { seen, states, quiet, wrongClocks, hasBlockedPorts };
+      const { wrongClocks, hasBlockedPorts, flowsUs } = ghost;
+      const scene = { seen, states, quiet, wrongClocks, hasBlockedPorts, flowsUs };
       return overdue(ghost, scene) ?? judge(ghost, scene);
     },
   }),
 } as const satisfies PropertyRecord;
+
+function noteFault(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>): void {
+  if (fault.kind === 'command') {
+    const command = fault.command as ClientCommand;
+    if (command.do === 'ask' && !ghost.askedMs.includes(command.timeoutMs))
+      ghost.askedMs = [...ghost.askedMs, command.timeoutMs];
+  } else if (fault.kind === 'loss' || fault.kind === 'delay') ghost.flowsUs = states.underWayUntilUs();
+  else if ('port' in fault) ghost.hasBlockedPorts = true;
+}
 
 function judge(ghost: Ghost, scene: Scene): Finding | null {
   const { kind, data } = scene.seen;
@@ -118,6 +133,8 @@ function judgeProtocol(ghost: Ghost, observation: ZabObservation, scene: Scene):
   switch (observation.kind) {
     case 'backOff':
       return onBackOff(ghost, scene);
+    case 'sessionChanged':
+      return onOpened(ghost, observation, scene);
     case 'sessionExpired':
       return onExpired(ghost, observation, scene);
     case 'leaderActive':

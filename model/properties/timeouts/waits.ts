@@ -22,6 +22,8 @@ export interface Waits {
   changedUs: number;
   /** Whether servers may have given one session different timeouts. */
   hasOwnSettings: boolean;
+  /** The session timeouts that clients of the story have asked for. */
+  askedMs: readonly number[];
 }
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
@@ -93,7 +95,7 @@ export function onBackOff(known: Waits, scene: Scene): Finding | null {
   if (server === null || quiet.calm === null || !isPlainElection(server, scene)) return null;
   const { voters } = server.config.quorum;
   const mostUs = Math.max(...voters.map((id) => (id === process ? 0 : allowedUs(id, process, scene))));
-  const sinceUs = Math.max(known.changedUs, quiet.sinceUs);
+  const sinceUs = Math.max(known.changedUs, quiet.sinceUs, scene.flowsUs);
   const pollUs = server.config.minNotificationInterval * 1_000;
   if (seen.atUs - sinceUs < mostUs || mostUs > pollUs) return null;
   const resends = [...known.resends, process];
@@ -114,6 +116,24 @@ function isPlainElection({ id, config, release }: Readonly<Server>, scene: Scene
     if (one !== id && !areClear(one, id, scene)) return false;
     return other.release.name === release.name && !other.config.isOwn && !other.config.reconfigEnabled;
   });
+}
+
+/** A session gets the timeout that its client has asked for, within the limits of the server. */
+export function onOpened(
+  { hasOwnSettings, askedMs }: Waits,
+  opened: Of<'sessionChanged'>,
+  scene: Scene,
+): Finding | null {
+  const config = asServer(scene.states.stateOf(opened.server))?.config;
+  if (opened.state !== 'connected' || config === undefined || hasOwnSettings || askedMs.length === 0)
+    return null;
+  const leastMs = config.minSessionTimeout ?? 2 * config.tickTime;
+  const mostMs = config.maxSessionTimeout ?? 20 * config.tickTime;
+  const { timeoutMs } = opened;
+  const granted = askedMs.map((ms) => (ms > mostMs || leastMs > mostMs ? mostMs : Math.max(ms, leastMs)));
+  if (granted.includes(timeoutMs)) return null;
+  const why = granted.every((ms) => ms < timeoutMs) ? 'late' : 'early';
+  return blame(scene, why, opened.server, scene.seen.atUs - timeoutMs * 1_000);
 }
 
 /** A session ends at the first full tick after its timeout, by the clock of its server. */

@@ -8,7 +8,7 @@ import { newWatcher, onEvent, onReply } from '../../../model/properties/referenc
 import { execute, type Write } from '../../../model/properties/reference/writes.ts';
 import type { TransactionBody } from '../../../model/znodes/tree/transaction.ts';
 import { SharedMap } from '../../../sim/index.ts';
-import { runOf } from './playedStory.ts';
+import { outcomeOf, runOf } from './playedStory.ts';
 import { randomRequests } from './randomRequests.ts';
 
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
@@ -126,6 +126,13 @@ it('all kinds of requests under faults violate nothing, and give each promise ca
       true,
     ]);
   }
+});
+
+it.each([
+  ['lost packets still arrive late after the loss has ended', randomRequests(256), 3_000],
+  ['3.4 has no /zookeeper/config', randomRequests(309, '3.4.14'), 1_200],
+])('no false alarm because %s', (_, story, untilMs) => {
+  expect(outcomeOf({ ...story, untilMs }).broken).toEqual([]);
 });
 
 it('servers share equal trees, but not one that was loaded from a snapshot', () => {

@@ -121,7 +121,7 @@ ${table(head, rows('eventually'))}
 | one of them falls silent, or a follower logs nothing | the other does not give it up after syncLimit ticks |
 | a leader waits for its quorum, or a learner dials | it gives up earlier or later than its settings say |
 | all voters run and reach each other; a majority decides, and the members are fixed | each resends its vote four times, or one does beside an established leader |
-| a session of a story is silent | it does not expire in the tick after its timeout |
+| a session of a story is silent | it does not expire in the tick after its timeout, or has another timeout than it asked for and the limits allow |
 
 It says nothing of a server with a slow disk, a wrong clock or held messages. An election can cost a timeout in ZooKeeper
 itself, when a server follows one that does not lead; "a leader is established" bounds that.
@@ -155,11 +155,12 @@ Where it cannot predict, it abstains, and the reply or event does not count as a
 | a write is refused because of an enforced quota, TTLs that are not enabled, or a session that is local, has had another connection or is expiring | accepts the refusal |
 | a permission depends on an \`auth\` that overtakes the request or whose connection has ended, on a \`setACL\` that may still be pending, or on settings in which servers differ | repeats what the transaction does; predicts no such read |
 | NOTEMPTY for a znode that has lost an ephemeral child with its session | accepts it: a leader counts such a child while changes of the parent are pending |
-| invalid paths (which must be refused) or flags, paths below \`/zookeeper\`, \`reconfig\`, the start and end of sessions, the deletion of containers and TTL znodes | repeats what the transaction does, and predicts later requests |
+| invalid paths (which must be refused) or flags, \`/zookeeper\` and the paths below it, the start and end of sessions, the deletion of containers and TTL znodes | repeats what the transaction does, and predicts later requests |
+| \`reconfig\` | checks the refusal or the new members for steps of stories with the usual addresses, and accepts NEWCONFIGNOQUORUM |
 | the request of a transaction is unknown: its client was killed, or used the number twice | the same |
 | disks have transactions before the run | starts from the history of the first leader |
 | servers disagree about the order, or a committed write is lost | predicts nothing more; other properties report this |
-| a server is read-only, or more than 2,000 transactions behind | predicts nothing for its replies, and no more events for that client |
+| a server is read-only, or more than 2,000 transactions behind | predicts of its replies only that a read-only server refuses writes, and no more events for that client |
 | a watch meets a znode that its client may not read, or is set again after an ACL has hidden any znode | predicts no more events for that client, and checks that none shows what it may not read |
 | a client sets its watches again on a new connection | until the next reply, each event needs a watch and a change; persistent watches, and watches for a znode that came and went, may miss changes |
 | before 3.9.0, a client mixes kinds of watches on one path, or removes a persistent watch | predicts no more events for that client |

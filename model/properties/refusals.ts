@@ -1,0 +1,62 @@
+/** What the reference server takes from the servers, and is judged by its reason instead: times, and the refusals of sessions and changes. */
+import type { ProcessStates, SharedMap } from '../../sim/index.ts';
+import { type Answered, takesZxid } from '../client/outcomes/replies.ts';
+import type { Caller, Requests } from '../client/outcomes/requests.ts';
+import { sentAs } from '../client/outcomes/sent.ts';
+import type { LogRecord } from '../server/database/record.ts';
+import type { Server, ZabProcess } from '../server/server.ts';
+import type { Reply } from '../znodes/requests/reply.ts';
+import { epochOf } from '../zxid.ts';
+import type { CommittedOrder } from './committedOrder.ts';
+import { refusalIn } from './reference/abstentions.ts';
+import { judgeChange } from './reference/changes.ts';
+import { type Step, stepAt } from './reference/order.ts';
+import type { Judgement } from './reference/replies.ts';
+
+export interface Refusing extends CommittedOrder {
+  /** Of znode requests. One knowledge cannot read another, so this is a second instance of the view. */
+  readonly view: Requests;
+  /** Sessions that may have had more than one connection. */
+  moved: SharedMap<true>;
+}
+
+export function judgeProposal(
+  { moved, view, lostWrites }: Refusing,
+  { cxid, txn }: LogRecord,
+  leader: Readonly<Server>,
+  states: ProcessStates<ZabProcess>,
+): Judgement {
+  if ((txn.type !== 'set' && txn.type !== 'service') || txn.body === undefined) return null;
+  const { session, body, timeMs } = txn;
+  // A `reconfig` is proposed after its file is written.
+  const nowMs = body.type === 'reconfig' ? timeMs : Math.floor(leader.clockUs / 1_000);
+  if (timeMs !== nowMs) return { expected: `time ${nowMs}`, got: `time ${timeMs}` };
+  const error = refusalIn(body);
+  if (cxid === 0 || (error === null && body.type !== 'reconfig')) return null;
+  if (error === 'SESSIONMOVED' && moved.get(session) === undefined) return { expected: 'OK', got: error };
+  const request = leader.config.reconfigEnabled
+    ? sentAs(session, cxid, view, lostWrites, states)?.request
+    : undefined;
+  return request?.type === 'reconfig' ? judgeChange(request, error, leader) : null;
+}
+
+/** A leader refuses a read only once it has decided to end the session. */
+export function judgeExpiry(
+  { steps, expiring, epoch }: Refusing,
+  { session }: Caller,
+  { error, zxid }: Reply,
+): Judgement {
+  if (error !== 'SESSIONEXPIRED' || session === null || epochOf(zxid) !== epoch || expiring.includes(session))
+    return null;
+  const isOpenAt = (step: Step | null | undefined): boolean =>
+    step?.state.sessions.get(session) !== undefined;
+  return isOpenAt(steps.last()) && isOpenAt(stepAt(steps, zxid)) ? { expected: 'OK', got: error } : null;
+}
+
+/** A server without a leader refuses each write and `sync`, and no other request. It can close a session that only it knows. */
+export function judgeReadOnly({ request, reply: { error } }: Answered): Judgement {
+  if (request.type === 'closeSession' || error === 'UNIMPLEMENTED') return null;
+  const isRefused = takesZxid(request) || request.type === 'sync';
+  if (isRefused === (error === 'NOTREADONLY')) return null;
+  return { expected: isRefused ? 'NOTREADONLY' : 'OK', got: error };
+}

@@ -95,7 +95,7 @@ function search(trials: Trials, { isQuick = false, hasBug = false }: DiagnoseOpt
   const { problem, before } = trials;
   const bySetting = () => settingRemedy(trials, isQuick ? 'first' : 'best');
   const byAction = () => actionRemedy(trials);
-  const byRelease = () => (isQuick ? null : releaseRemedy(trials));
+  const byRelease = () => (isQuick ? null : releaseRemedy(trials, { hasBug }));
   const byServers = () =>
     problem === 'outage' && before.withoutQuorumUs >= NOTICEABLE_US
       ? (restartRemedy(trials) ?? serverRemedy(trials))

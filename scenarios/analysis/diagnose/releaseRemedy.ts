@@ -18,7 +18,8 @@ interface ReleaseChange extends Change {
 
 export type ReleaseRemedy = Tried<ReleaseChange>;
 
-export function releaseRemedy(trials: Trials): ReleaseRemedy | null {
+/** @param hasBug - A bug is behind a violation of the run, so only its fix counts, whatever the problem. */
+export function releaseRemedy(trials: Trials, { hasBug = false } = {}): ReleaseRemedy | null {
   const { story, problem, before } = trials;
   const release = releaseMeant(story.ensemble.release);
   // A story about an upgrade has releases of its own.
@@ -31,7 +32,7 @@ export function releaseRemedy(trials: Trials): ReleaseRemedy | null {
     const change = changed(story, ['--set', `release=${better}`]);
     return change && { ...change, kind: 'release', release, better };
   };
-  const [violation] = problem === 'violation' || problem === 'safety' ? before.violations : [];
+  const [violation] = hasBug || problem === 'violation' || problem === 'safety' ? before.violations : [];
   if (violation !== undefined) {
     // A release before the fix may hide the bug by chance.
     const bug = knownBugBehind(resolveScenario(story), violation.property);

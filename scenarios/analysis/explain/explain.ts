@@ -56,11 +56,13 @@ const LINES_WITH_LOOP_MAX = 30;
  * @param failure - The failure that `playStory` returned for `scenario`.
  * @param begin - Creates the run if it is not the story's own: the replay of a capsule.
  */
-export const explainFailure = (
+export function explainFailure(
   scenario: ResolvedScenario,
   failure: Failure,
   begin?: () => ZabRun,
-): Explanation => explainUpTo(scenario, failure, { begin });
+): Explanation {
+  return explainUpTo(scenario, failure, { begin });
+}
 
 export interface Reach {
   readonly begin?: (() => ZabRun) | undefined;

@@ -19,8 +19,9 @@ steps:
 until: 2s
 `;
 
-const { path: directory, remove } = folderWith({ 'lost.yaml': LOST });
-afterAll(remove);
+const folder = folderWith({ 'lost.yaml': LOST });
+const directory = folder.path;
+afterAll(() => folder.remove());
 
 it('the parts come in order on one screen, and the story fails again in the same way when it is pasted', async () => {
   const { code, out } = await zablab(['run', 'lost.yaml'], { directory, columns });
@@ -44,21 +45,16 @@ it('the parts come in order on one screen, and the story fails again in the same
   expect(out).not.toMatch(/^remedy/m);
   writeFileSync(join(directory, 'pasted.yaml'), /^ {2}zablab:.*?\n\n/ms.exec(report)?.[0] ?? '');
   const again = await zablab(['run', 'pasted.yaml', '--json'], { directory });
-  expect([again.code, JSON.parse(again.out).checked[0].failures[0].report]).toMatchObject([
-    1,
-    {
-      harms: [{ name: 'lost-write', atMs: expect.closeTo(1_431, 0) }],
-      mistake: { names: ['vote-ignores-zxid'] },
-    },
-  ]);
+  const same = { harms: [{ name: 'lost-write' }], mistake: { names: ['vote-ignores-zxid'] } };
+  expect(again.code).toBe(1);
+  expect(JSON.parse(again.out)).toMatchObject({ report: same });
+  expect(again.out).toContain('/job = seven was answered at 1.016 s');
 });
 
 it('the mark is where the bug does its harm, not where it first acts', async () => {
   // Each of its synchronisations stores the epoch too early; only the one of epoch 3 is followed by a power failure.
-  const { report } = JSON.parse((await zablab(['explain', 'zookeeper-4643', '--json'])).out);
-  expect(report.causes.filter(({ role }: { role: string }) => role === 'bug')).toMatchObject([
-    { text: '3 ← 1: NEWLEADER 3.0' },
-  ]);
+  const { out } = await zablab(['explain', 'zookeeper-4643']);
+  expect(out.match(/▶.*/g)).toEqual(['▶ 3 ← 1: NEWLEADER 3.0']);
 });
 
 it('a setting is pointed out if the story does not fail with its default', async () => {

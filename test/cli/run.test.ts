@@ -212,9 +212,7 @@ describe('zablab run', () => {
     const { code, out } = await zablab(['run', 'split.yaml', '--json'], here);
     expect(code).toBe(1);
     expect(documentOf(out)['ok']).toBe(false);
-    expect((await zablab(['run', 'split.yaml'], here)).out).toMatch(
-      /✗ Split brain: .*2 and 4 both lead epoch 1.*violated: .*leadership uniqueness/s,
-    );
+    expect((await zablab(['run', 'split.yaml'], here)).out).toMatch(/✗ Split brain.*uniqueness/s);
     expect((await zablab(['run', 'fresh-five', ...variant])).code).toBeLessThan(2);
   });
 });

@@ -8,12 +8,12 @@ import {
   propertyName,
   propertySentence,
   type ResolvedScenario,
+  type Scenario,
   type ZabRun,
 } from '../../scenarios/index.ts';
 import type { AssertionError } from '../../sim/index.ts';
 import type { Breach, Explained } from '../app/protocol.ts';
 import { type Columns, timeAt } from '../trace/columns.ts';
-import type { ExecutedRun } from './executeWith.ts';
 
 interface Happened {
   readonly run: ZabRun;
@@ -80,7 +80,11 @@ function rowOf({ property, atUs }: Failure, { run, columns }: Where): number {
 
 /** Runs it again to find what led to the breach. Its code is loaded when it is first needed. */
 export async function explainBreach(
-  { scenario, story, begin }: Pick<ExecutedRun, 'scenario' | 'story' | 'begin'>,
+  {
+    scenario,
+    story,
+    begin,
+  }: { readonly scenario: ResolvedScenario; readonly story?: Scenario; readonly begin: () => ZabRun },
   { failure, isExpected }: Breach,
 ): Promise<Explained> {
   const [{ inquire, isBuiltIn }, { fixOf }, { storyToPaste }] = await Promise.all([

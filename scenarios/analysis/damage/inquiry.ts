@@ -21,7 +21,7 @@ import { EVENTS_MAX, type Mistake, mistakeBehind, withoutMistake } from './mista
 import { type NeededSetting, neededSettings } from './neededSettings.ts';
 import { harmsInChinese } from './zh-CN/harmWords.ts';
 
-export interface ToldHarm {
+interface ToldHarm {
   readonly name: HarmName;
   readonly atUs: number;
   readonly text: Required<LocalText>;

@@ -108,7 +108,9 @@ function fieldLines(fields: Readonly<Record<string, unknown>>): readonly string[
         .split('\n');
     const items = Array.isArray(value)
       ? value.map((item: unknown) => flow([item]))
-      : Object.entries(value).flatMap(([name, item]) => (item === undefined ? [] : flow({ [name]: item })));
+      : Object.entries<unknown>({ ...value }).flatMap(([name, item]) =>
+          item === undefined ? [] : flow({ [name]: item }),
+        );
     // The text of a zoo.cfg has lines of its own.
     if (items.some((item) => item.includes('\n')) || items.length === 0)
       return stringify({ [key]: value }, { lineWidth: 0, aliasDuplicateObjects: false })

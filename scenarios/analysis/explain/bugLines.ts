@@ -12,6 +12,7 @@ export interface BugLines {
 }
 
 const HAND_OVER_US = 1_000;
+const EFFECT_LINES_MAX = 10;
 
 const isSame = (one: Line, other: Line | undefined): boolean =>
   one.id === other?.id && equalValues(one.params, other.params);
@@ -49,7 +50,8 @@ export function bugLinesOf(
   const others = only(fixedNow, ownNow);
   const instead = others.find(({ id }) => id === now?.id) ?? mostTelling(others);
   const params = { server: node, isIdle: instead !== undefined };
-  const acts: Line = now ?? { id: 'explained.silent', params, row, atUs, node, weight: 'key' };
+  const effect = instead === undefined ? firstEffect(rows, first, own) : undefined;
+  const acts: Line = now ?? effect ?? { id: 'explained.silent', params, row, atUs, node, weight: 'key' };
   if (instead !== undefined) return { acts, withFix: { line: instead, beside: acts } };
   const at = own.findIndex((line, index) => !isSame(line, fixed[index]));
   const [beside, line] = [own[at], fixed[at]];
@@ -59,4 +61,17 @@ export function bugLinesOf(
     acts: now === undefined && beside.atUs - atUs <= HAND_OVER_US ? beside : acts,
     withFix: { line, beside },
   };
+}
+
+/** @returns The first of these lines that the event of this row has caused, as when one thread hands something to the next. */
+function firstEffect(
+  rows: readonly TraceRow[],
+  { i, event }: TraceRow,
+  lines: readonly Line[],
+): Line | undefined {
+  return lines.slice(0, EFFECT_LINES_MAX).find(({ row }) => {
+    let cause = rows[row];
+    while (cause !== undefined && cause.event > event) cause = rows[cause.cause];
+    return cause !== undefined && cause.i >= i;
+  });
 }

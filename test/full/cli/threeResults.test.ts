@@ -133,7 +133,7 @@ describe('a violation that comes from a known bug', () => {
       directory: folderOf({}),
     });
     expect(oneLine(err)).toMatch(
-      /mistake A follower does not wait .+\. This is ZOOKEEPER-4785, fixed in 3\.8\.5 and 3\.9\.2/,
+      /mistake A follower can acknowledge .+\. This is log-writer-first \(ZOOKEEPER-4685, switched on\), fixed in 3\.8\.5 and 3\.9\.2/,
     );
     expect(JSON.parse(out)).toMatchObject({ knownBug: { names: ['ZOOKEEPER-4785'] } });
   });

@@ -58,6 +58,7 @@ export function interruptedElections(context: DisturbanceContext): readonly Auth
     { at: '450ms', ...drawWrite(context, 'leader') },
     { at: ms(BEGIN_MS), restart: choices.chance(50) ? 'leader' : ids },
     ...rounds.flat(),
-    { at: ms(BEGIN_MS + count * ELECTION_MS), start: ids },
+    // The first act ends after its last step with a time.
+    { at: ms(BEGIN_MS + count * ELECTION_MS), heal: 'all' },
   ];
 }

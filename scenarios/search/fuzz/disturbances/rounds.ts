@@ -197,7 +197,7 @@ export function drawStalls({ choices, ids, swarm }: DisturbanceContext): readonl
   );
   // What a leader sends in a synchronisation is then overtaken by what it commits.
   const senders = swarm.profile === 'all' && choices.chance(40) ? ids.slice(0, swarm.servers) : [];
-  const nth = choices.between(1, 3);
+  const nth = senders.length === 0 ? 0 : choices.between(1, 3);
   const ofSenders = senders.flatMap((from) =>
     others(ids, [from]).map((to) => `queue ${from} toLearner→${to} #${nth}`),
   );

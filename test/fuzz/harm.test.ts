@@ -1,9 +1,8 @@
 /** The four harms, and the way to them from a violated rule. */
 import { expect, it } from 'vitest';
-import { playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { bugStories, playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
-import { bugStories } from '../../scenarios/story/builtIn/generated/bugStories.ts';
 
 const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({
   zablab: 2,

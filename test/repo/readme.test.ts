@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { documentsWithOutput, withOutput } from '../../tools/generate/docs/shownOutput.ts';
+import { folderWith, zablab } from '../cli/terminal.ts';
 
 const tour = readFileSync('docs/tour.md', 'utf8');
 
@@ -12,6 +13,32 @@ it.each(documentsWithOutput)('%s shows what the program prints (npm run docs wri
   const text = readFileSync(name, 'utf8');
   expect(text).toContain('<!-- prints');
   expect(withOutput(text)).toBe(text);
+});
+
+describe('the README', () => {
+  const blocks = [...readFileSync('README.md', 'utf8').matchAll(/```(?:text|js)\n([^]*?)```/g)].map(([, text]) => text);
+  const blockWith = (words: string): string => blocks.find((text) => text.includes(words)) ?? '';
+
+  async function typed(files: Record<string, string>, ...words: string[]) {
+    const folder = folderWith(files);
+    onTestFinished(() => folder.remove());
+    const { code, out } = await zablab(words, { directory: folder.path });
+    return { code, out: out.replaceAll(/\s+/g, ' ') };
+  }
+
+  it('has a story with the harms and the mistake that it shows', async () => {
+    const [report, story] = blockWith('Split brain').split('\n\n');
+    const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
+    expect(code).toBe(1);
+    for (const part of report.split('\nmistake')) expect(out).toContain(part.replaceAll(/\s+/g, ' ').trim());
+  });
+
+  it('has an invariant that holds', async () => {
+    const files = { 'durable.mjs': blockWith('export default') };
+    const { code, out } = await typed(files, 'check', '.', '--no-built-in', '--fuzz', '4');
+    expect(code).toBe(0);
+    expect(out).toMatch(/durable.mjs held in 5 runs; \d+ faults happened/);
+  });
 });
 
 describe('the tour', () => {

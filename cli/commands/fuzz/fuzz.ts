@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import {
   describeSwarm,
   say,
+  badIn,
   type Language,
   type Path,
   resolveScenario,
@@ -172,8 +173,10 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   print(notFoundLines(setting, summary, layout, context));
   print(besidesLines(setting, summary, { ...layout, isDetailed }, context));
   print(summaryLines(done, { isDetailed, isOfModel: setting.file === null }, columns, context, paint));
+  // The run of a failure may have violated more properties in the same event.
   const isListed = ({ name }: { readonly name: string }): boolean =>
-    setting.find !== null && summary.groups.some(({ property }) => property === name);
+    summary.groups.some(({ property }) => property === name) ||
+    badIn(account).some((entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated');
   const rest = checked.failures.slice(found.length).filter((one) => !isListed(one));
   if (!done.isInterrupted)
     print([

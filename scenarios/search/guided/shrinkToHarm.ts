@@ -9,6 +9,7 @@ import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { type ShrinkOptions, type Shrunk, shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
+import { changed, withEnsemble } from '../shrink/parts.ts';
 
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
 const EVENTS = { any: 50_000, named: 1_000_000, loss: 60_000 } as const;
@@ -71,7 +72,21 @@ export function shrinkToHarm(
   };
   const short = withLoss(reached.story) ?? withoutLoss();
   if (short === null || !accepts(short.story, harm)) return alone();
-  return { ...short, eventsBefore: (first ?? short).eventsBefore, continuations };
+  const { eventsBefore } = first ?? short;
+  return { ...short, story: kept === 0 ? short.story : tidied(short, property), eventsBefore, continuations };
+}
+
+/** The shrinker leaves the ensemble and the end of a user's story alone, but a branch has changed them. */
+function tidied({ story, harms = [] }: Shrunk, property: string): Scenario {
+  const without = [
+    (one: Scenario) => withEnsemble(one, { clients: undefined }),
+    (one: Scenario) => changed(one, { until: undefined }),
+  ];
+  return without.reduce((best, simpler) => {
+    const [before, after] = [resolveScenario(best), resolveScenario(simpler(best))];
+    const isShorter = after.run.untilUs <= before.run.untilUs;
+    return isShorter && playStory(after, { property, harms }).failure !== null ? simpler(best) : best;
+  }, story);
 }
 
 /** A rule about data does not lead to an outage. One that is reached anyway has another cause. */

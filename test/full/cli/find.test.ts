@@ -1,0 +1,60 @@
+/** `fuzz --find`, and guided runs on several threads, in shards and in a file of results. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { folderWith, zablab } from '../../cli/terminal.ts';
+
+function inFolder(files = {}) {
+  const folder = folderWith(files);
+  onTestFinished(() => folder.remove());
+  const type = (...argv: readonly string[]) => zablab(argv, { directory: folder.path });
+  const json = async (...argv: readonly string[]) => JSON.parse((await type(...argv, '--json')).out);
+  return { type, json, path: folder.path };
+}
+
+/** A longer list of servers is rolled out by restarts. */
+const TWO_LISTS = `zablab: 2
+ensemble:
+  servers: [{ id: 1, members: [1, 2, 3] }, { id: 2, members: [1, 2, 3] }, { id: 3, members: [1, 2, 3] }, 4, 5]
+  tickTime: 200
+steps:
+  - { at: 0s, start: [1, 2, 3] }
+  - { at: 1s, start: [4, 5] }
+  - { at: 2s, restart: 1, members: [1, 2, 3, 4, 5] }
+`;
+
+it('finds two leaders and a lost write in a procedure, ends there, and its story has both', async () => {
+  const { type, json, path } = inFolder({ 'grow.yaml': TWO_LISTS });
+  const { found, runs, failures } = await json('fuzz', 'grow.yaml', '--find', 'split-brain', '--workers', '2');
+  expect({ found, runs, reports: failures.length }).toEqual({ found: true, runs: failures[0].run + 1, reports: 1 });
+  writeFileSync(join(path, 'found.json'), JSON.stringify({ ...failures[0].story, breaks: undefined }));
+  const { code, out } = await type('run', 'found.json');
+  expect(code).toBe(1);
+  expect(out).toMatch(/✗ Split brain: [^]*✗ Lost write: /);
+});
+
+it('says that it has found none, and fails for the violations that it has met', async () => {
+  const { type } = inFolder();
+  const search = ['fuzz', '--find', 'outage', '--profile', 'writes', '--runs', '3', '--workers', '1'];
+  const sound = await type(...search);
+  expect(sound.code).toBe(0);
+  expect(sound.out).toContain('No outage after all faults have ended was found in 3 runs.');
+  const violated = await type(...search, '--bug', 'ack-before-sync');
+  expect(violated.code).toBe(1);
+  expect(violated.out).toMatch(/without leading to this harm[^]*--only \d\n✗ proposals are synced before their ACK/);
+});
+
+it('guided runs are the same on two threads, in shards that divide their span, and in a file of results', async () => {
+  const { json } = inFolder({
+    'alone.yaml': 'zablab: 2\nensemble: { servers: 1, standalone: true }\nsteps: [{ at: 0s, start: all }]\n',
+  });
+  const search = ['fuzz', 'alone.yaml', '--runs', '240'];
+  const whole = await json(...search, '--workers', '2');
+  expect(whole.guided.runs).toBe(140);
+  const parts = [];
+  for (const shard of ['1/2', '2/2']) parts.push(await json(...search, '--shard', shard, '--workers', '1', '--results', 'parts.ndjson'));
+  expect(parts[0].events + parts[1].events).toBe(whole.events);
+  expect(parts[0].guided.branches + parts[1].guided.branches).toBe(whole.guided.branches);
+  const resumed = await json(...search, '--workers', '1', '--results', 'parts.ndjson');
+  expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 100 });
+});

@@ -16,7 +16,9 @@ it.each(documentsWithOutput)('%s shows what the program prints (npm run docs wri
 });
 
 describe('the README', () => {
-  const blocks = [...readFileSync('README.md', 'utf8').matchAll(/```(?:text|js)\n([^]*?)```/g)].map(([, text]) => text);
+  const blocks = [...readFileSync('README.md', 'utf8').matchAll(/```(?:text|js)\n([^]*?)```/g)].map(
+    ([, text]) => text,
+  );
   const blockWith = (words: string): string => blocks.find((text) => text.includes(words)) ?? '';
 
   async function typed(files: Record<string, string>, ...words: string[]) {

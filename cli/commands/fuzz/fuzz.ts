@@ -176,7 +176,9 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   // The run of a failure may have violated more properties in the same event.
   const isListed = ({ name }: { readonly name: string }): boolean =>
     summary.groups.some(({ property }) => property === name) ||
-    badIn(account).some((entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated');
+    badIn(account).some(
+      (entry) => entry.name === name && 'id' in entry.text && entry.text.id === 'account.violated',
+    );
   const rest = checked.failures.slice(found.length).filter((one) => !isListed(one));
   if (!done.isInterrupted)
     print([

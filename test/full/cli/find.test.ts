@@ -25,8 +25,19 @@ steps:
 
 it('finds two leaders and a lost write in a procedure, ends there, and its story has both', async () => {
   const { type, json, path } = inFolder({ 'grow.yaml': TWO_LISTS });
-  const { found, runs, failures } = await json('fuzz', 'grow.yaml', '--find', 'split-brain', '--workers', '2');
-  expect({ found, runs, reports: failures.length }).toEqual({ found: true, runs: failures[0].run + 1, reports: 1 });
+  const { found, runs, failures } = await json(
+    'fuzz',
+    'grow.yaml',
+    '--find',
+    'split-brain',
+    '--workers',
+    '2',
+  );
+  expect({ found, runs, reports: failures.length }).toEqual({
+    found: true,
+    runs: failures[0].run + 1,
+    reports: 1,
+  });
   writeFileSync(join(path, 'found.json'), JSON.stringify({ ...failures[0].story, breaks: undefined }));
   const { code, out } = await type('run', 'found.json');
   expect(code).toBe(1);
@@ -41,7 +52,9 @@ it('says that it has found none, and fails for the violations that it has met', 
   expect(sound.out).toContain('No outage after all faults have ended was found in 3 runs.');
   const violated = await type(...search, '--bug', 'ack-before-sync');
   expect(violated.code).toBe(1);
-  expect(violated.out).toMatch(/without leading to this harm[^]*--only \d\n✗ proposals are synced before their ACK/);
+  expect(violated.out).toMatch(
+    /without leading to this harm[^]*--only \d\n✗ proposals are synced before their ACK/,
+  );
 });
 
 it('guided runs are the same on two threads, in shards that divide their span, and in a file of results', async () => {
@@ -52,7 +65,8 @@ it('guided runs are the same on two threads, in shards that divide their span, a
   const whole = await json(...search, '--workers', '2');
   expect(whole.guided.runs).toBe(140);
   const parts = [];
-  for (const shard of ['1/2', '2/2']) parts.push(await json(...search, '--shard', shard, '--workers', '1', '--results', 'parts.ndjson'));
+  for (const shard of ['1/2', '2/2'])
+    parts.push(await json(...search, '--shard', shard, '--workers', '1', '--results', 'parts.ndjson'));
   expect(parts[0].events + parts[1].events).toBe(whole.events);
   expect(parts[0].guided.branches + parts[1].guided.branches).toBe(whole.guided.branches);
   const resumed = await json(...search, '--workers', '1', '--results', 'parts.ndjson');

@@ -77,7 +77,7 @@ export function playStory(scenario: Pick<ResolvedScenario, 'run'>, options: Play
 }
 
 /** @returns The parts with the monitors of the harms among these names. */
-export function withMonitors(parts: RunParts, names: readonly string[]): RunParts {
+function withMonitors(parts: RunParts, names: readonly string[]): RunParts {
   const { properties = [] } = parts;
   const more = harmMonitors.filter((one) => names.includes(one.name) && !properties.includes(one));
   return more.length === 0 ? parts : { ...parts, properties: [...properties, ...more] };

@@ -9,6 +9,7 @@ import { storySpace } from '../../scenarios/search/guided/storySpace.ts';
 import { profileSubject } from '../../scenarios/search/programs/builtIn.ts';
 import { storySubject } from '../../scenarios/search/subjects/stories.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
+import type { Drawn, Outcome, Subject } from '../../scenarios/search/subject.ts';
 
 const noPrograms = () => Promise.reject(new Error('no run here is a program'));
 
@@ -35,7 +36,7 @@ it.each<[string, () => Space]>([
   expect(Math.max(...branches.map(({ depth }) => depth))).toBeGreaterThan(4);
   for (const branch of branches.filter(({ isOver }) => !isOver)) {
     const story = branch.story();
-    branch.playUntil(micros(story.until), Number.POSITIVE_INFINITY);
+    branch.playUntil(micros(story.until ?? '0s'), Number.POSITIVE_INFINITY);
     const { world } = playStory(resolveScenario(story)).run;
     expect([world.eventCount, world.rowCount]).toEqual([
       branch.run.world.eventCount,
@@ -59,7 +60,7 @@ it('a guided run is the same alone, after the runs before it, and after later on
 
 it('only the default profile and the stories of users have guided runs', () => {
   const { from, to } = spanFrom(0, undefined);
-  const guidedIn = (subject) =>
+  const guidedIn = (subject: Subject) =>
     [from - 1, from, to - 1, to].map((run) => subject.draw(`1/${run}`).guided !== undefined);
   expect(guidedIn(profileSubject({ profile: 'all' }, noPrograms))).toEqual([false, true, true, false]);
   expect(guidedIn(storySubject(procedure))).toEqual([false, true, true, false]);
@@ -68,11 +69,11 @@ it('only the default profile and the stories of users have guided runs', () => {
 
 it('a guided run that fails has a story that fails in the same event, and passes without the bug', async () => {
   const subject = profileSubject({ profile: 'all', variants: ['two-changes-at-once'] }, noPrograms);
-  let outcome;
+  let outcome: Outcome | undefined;
   for (let run = spanFrom(0, undefined).from; !outcome?.failure && run < spanFrom(0, undefined).to; run++)
     outcome = await subject.play(subject.draw(`1/${run}`));
-  const { story } = outcome.failed;
-  expect(playStory(resolveScenario(story)).failure).toEqual(outcome.failure);
+  const { story } = outcome?.failed as Drawn;
+  expect(playStory(resolveScenario(story)).failure).toEqual(outcome?.failure);
   const fixed = { ...story, ensemble: { ...story.ensemble, variants: [] } };
   expect(playStory(resolveScenario(fixed)).failure).toBeNull();
 });

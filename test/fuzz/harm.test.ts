@@ -1,6 +1,6 @@
 /** The four harms, and the way to them from a violated rule. */
 import { expect, it } from 'vitest';
-import { bugStories, playStory, resolveScenario, type Scenario } from '../../scenarios/index.ts';
+import { bugStories, playStory, resolveScenario, type Scenario, type Shrunk } from '../../scenarios/index.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
 
@@ -89,23 +89,23 @@ it('a write is lost only if a client can tell', () => {
   expect(harmsIn(electsByIds('a')).map(({ name }) => name)).not.toContain('lost-write');
 });
 
-const shrunkOf = async (story: Scenario, find: 'any' | 'different-data') => {
+const shrunkOf = (story: Scenario, find: 'any' | 'different-data') => {
   const { failure } = playStory(resolveScenario(story));
-  return await ofStories().shrink({ story, kept: 0 }, failure.property, { find, attemptsMax: 60 });
+  return ofStories().shrink({ story, kept: 0 }, failure?.property ?? '', { find, attemptsMax: 60 }) as Shrunk;
 };
 
-it('a story that only violates a rule is continued until it harms', async () => {
-  const story = bugStories.find(({ name }) => name === 'zookeeper-4712');
+it('a story that only violates a rule is continued until it harms', () => {
+  const story = bugStories.find(({ name }) => name === 'zookeeper-4712') as Scenario;
   expect(harmsIn(story)).toEqual([]);
-  const shrunk = await shrunkOf(story, 'different-data');
+  const shrunk = shrunkOf(story, 'different-data');
   expect(shrunk).toMatchObject({ harms: ['different-data'] });
   expect(shrunk.continuations).toBeGreaterThan(0);
   expect(harmsIn(shrunk.story).map(({ name }) => name)).toContain('different-data');
-  expect(shrunk.story.breaks[0]).toBe(story.breaks[0]);
+  expect(shrunk.story.breaks?.[0]).toBe('history consistency');
 });
 
-it('a violation from which no harm follows says how often that was tried', async () => {
-  const shrunk = await shrunkOf(
+it('a violation from which no harm follows says how often that was tried', () => {
+  const shrunk = shrunkOf(
     storyOf(
       { variants: ['learners-expire'] },
       '8s',

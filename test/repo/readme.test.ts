@@ -17,7 +17,7 @@ it.each(documentsWithOutput)('%s shows what the program prints (npm run docs wri
 
 describe('the README', () => {
   const blocks = [...readFileSync('README.md', 'utf8').matchAll(/```(?:text|js)\n([^]*?)```/g)].map(
-    ([, text]) => text,
+    ([, text = '']) => text,
   );
   const blockWith = (words: string): string => blocks.find((text) => text.includes(words)) ?? '';
 
@@ -29,7 +29,7 @@ describe('the README', () => {
   }
 
   it('has a story with the harms and the mistake that it shows', async () => {
-    const [report, story] = blockWith('Split brain').split('\n\n');
+    const [report = '', story = ''] = blockWith('Split brain').split('\n\n');
     const { code, out } = await typed({ 'pasted.yaml': story }, 'run', 'pasted.yaml');
     expect(code).toBe(1);
     for (const part of report.split('\nmistake')) expect(out).toContain(part.replaceAll(/\s+/g, ' ').trim());

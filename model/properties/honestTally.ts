@@ -115,13 +115,14 @@ function isCounted(
 ): boolean {
   if (server?.role.kind !== 'looking' || server.role.election === null) return true;
   const { recvset, outOfElection, finalizing } = server.role.election;
-  const agreeing: number[] = [];
   let own = 0;
-  for (const one of set === 'recvset' ? recvset : outOfElection) {
+  for (const one of set === 'recvset' ? recvset : outOfElection)
     if (one.sid === from) own += isSameVote(one.vote, vote) ? 1 : 2;
+  if (own !== 1 || state !== 'LOOKING' || finalizing !== null) return own === 1;
+  const agreeing: number[] = [];
+  for (const one of recvset)
     if (one.round === server.logicalClock && isSameVote(one.vote, server.proposal)) agreeing.push(one.sid);
-  }
-  return own === 1 && (state !== 'LOOKING' || finalizing !== null || !isJointQuorum(server, agreeing));
+  return !isJointQuorum(server, agreeing);
 }
 
 /** A better vote is adopted, or ends the last wait. */

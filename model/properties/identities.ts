@@ -17,8 +17,9 @@ interface Proof {
 export interface Identities {
   /** Undefined before the first server serves; null once two of them differ. */
   rules: AccessRules | null | undefined;
-  /** Clients that share a machine. */
-  hosts: readonly (readonly number[])[];
+  /** Of the last server that began to serve. */
+  config: Server['config'] | null;
+  release: Server['release'] | null;
   /** Of the connections, and sessions of stories, that are open. */
   proofs: readonly Proof[];
   /** Whether any client has sent `auth`. */
@@ -26,7 +27,9 @@ export interface Identities {
 }
 
 export function noteRules(known: Identities, server: Readonly<Server>): void {
-  if (known.rules === null) return;
+  if (known.rules === null || (known.config === server.config && known.release === server.release)) return;
+  known.config = server.config;
+  known.release = server.release;
   const { rules, skipAcl, superDigest, extendedTypes, enforceQuota } = settingsOf(server);
   const own: AccessRules = {
     skipsAcl: skipAcl,
@@ -41,7 +44,6 @@ export function noteRules(known: Identities, server: Readonly<Server>): void {
     enforcesQuotas: enforceQuota,
   };
   known.rules ??= own;
-  known.hosts = server.config.process.clientHosts;
   if (!equalValues(known.rules, own)) known.rules = null;
 }
 
@@ -79,11 +81,11 @@ export const anonymous = ({ rules }: Identities): Asker | null =>
 
 /** @returns Null if it is not known who the client is. */
 export function askerOf(known: Identities, { id, process }: Pick<Caller, 'id' | 'process'>): Asker | null {
-  const { rules, hosts, proofs } = known;
+  const { rules, config, proofs } = known;
   if (rules === null || rules === undefined) return null;
-  const own = proofs.filter(({ caller }) => caller === id);
+  const own = proofs.length === 0 ? proofs : proofs.filter(({ caller }) => caller === id);
   if (own.some(({ user, isOvertaking }) => user === null || isOvertaking)) return null;
-  const machine = hosts.find((clients) => clients.includes(process))?.[0] ?? process;
+  const machine = config?.process.clientHosts.find((clients) => clients.includes(process))?.[0] ?? process;
   const address = rules.address ?? `10.0.${Math.floor(machine / 256)}.${machine % 256}`;
   return {
     rules,

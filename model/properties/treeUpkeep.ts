@@ -58,7 +58,8 @@ export const treeUpkeep = {
       if (server === null) return null;
       if (kind === 'proposed') return judgeCandidates(ghost, server, seen, states, quiet);
       // Other servers hold the same tree, unless they have loaded it.
-      if (kind === 'treeChanged' && 'stage' in server.role) return null;
+      if (kind === 'treeChanged' && (server.role.kind === 'following' || server.role.kind === 'observing'))
+        return null;
       const { tree } = server.database;
       const znodes = znodesOf(tree);
       if (server.role.kind === 'leading') noteCandidates(ghost, znodes, seen);

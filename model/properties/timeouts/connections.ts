@@ -43,13 +43,12 @@ export interface Connections {
   lines: readonly Line[];
   silences: readonly Silence[];
   readonly leaders: ByProcess<Leadership>;
-  /** The last proposal of a leader that has been steady since. */
-  proposal: {
-    readonly leader: ProcessId;
-    readonly zxid: Zxid;
-    readonly atUs: number;
-    readonly dueUs: number;
-  } | null;
+  /** The last proposal of the newest leader; its time is `NEVER` once the leader is unsteady. */
+  proposer: ProcessId;
+  proposedZxid: Zxid;
+  proposedUs: number;
+  /** How long that leader waits for an acknowledgement. */
+  patienceUs: number;
 }
 
 type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
@@ -63,7 +62,7 @@ function put(known: Connections, learner: ProcessId, line: Line | null): void {
 }
 
 const connectionOf = (server: Readonly<Server> | null): ConnectionId | null =>
-  server !== null && 'connection' in server.role ? server.role.connection : null;
+  server?.role.kind === 'following' || server?.role.kind === 'observing' ? server.role.connection : null;
 
 export function onRegistered(
   known: Connections,
@@ -73,11 +72,14 @@ export function onRegistered(
   const { seen, states } = scene;
   const { process: leader } = seen;
   const role = asServer(states.stateOf(leader))?.role;
-  const own = role?.kind === 'leading' ? role.handlers.filter(({ sid }) => sid === learner) : [];
   const connection = connectionOf(asServer(states.stateOf(learner)));
   const before = lineOf(known, learner);
+  let own = 0;
+  if (role?.kind === 'leading')
+    for (const handler of role.handlers)
+      if (handler.sid === learner) own += handler.connection === connection ? 1 : 2;
   // Rows do not say which of two connections of a learner has ended.
-  if (own.length !== 1 || connection === null || own[0]?.connection !== connection) {
+  if (own !== 1 || connection === null) {
     if (before?.leader === leader && before.state !== 'left') put(known, learner, null);
   } else {
     const state = learnerType === 'participant' ? 'counted' : 'uncounted';
@@ -134,14 +136,18 @@ function changed(line: Line, changes: Partial<Line>): Line {
 }
 
 function noteReady(known: Connections, leader: ProcessId, { seen, states }: Scene): void {
-  const server = asServer(states.stateOf(leader));
-  if (server === null || known.leaders[leader]?.establishedUs !== NEVER) return;
-  const lines = known.lines.filter(
-    (one) => one.leader === leader && one.state === 'counted' && one.clearUs < NEVER,
-  );
-  const isReady = lines.length > 0 && isJointQuorum(server, [leader, ...lines.map(({ learner }) => learner)]);
-  const readyUs = isReady ? Math.max(seen.atUs, ...lines.map(({ clearUs }) => clearUs)) : NEVER;
-  setFor(known.leaders, leader, { readyUs, establishedUs: NEVER });
+  const before = known.leaders[leader];
+  const server = before?.establishedUs === NEVER ? asServer(states.stateOf(leader)) : null;
+  if (server === null) return;
+  const ready = [leader];
+  let sinceUs = seen.atUs;
+  for (const line of known.lines) {
+    if (line.leader !== leader || line.state !== 'counted' || line.clearUs === NEVER) continue;
+    ready.push(line.learner);
+    sinceUs = Math.max(sinceUs, line.clearUs);
+  }
+  const readyUs = ready.length > 1 && isJointQuorum(server, ready) ? sinceUs : NEVER;
+  if (readyUs !== before?.readyUs) setFor(known.leaders, leader, { readyUs, establishedUs: NEVER });
 }
 
 export function onLeaderStarts(known: Connections, leader: ProcessId): void {
@@ -250,11 +256,12 @@ const BEFORE_TCP_US = 60_000_000;
 /** @param fault - The kind of the fault, if it is one. A command may stop a log writer, which its server does not know yet. */
 export function onDisturbance(known: Connections, fault: Fault['kind'] | null, scene: Scene): void {
   const { states } = scene;
-  if (known.proposal !== null && steadyServer(known.proposal.leader, scene) === null) known.proposal = null;
+  if (known.proposedUs < NEVER && steadyServer(known.proposer, scene) === null) known.proposedUs = NEVER;
   if (known.silences.length > 0)
     known.silences = known.silences.filter(({ peer, waiter, connection }) =>
       isSilent(peer, waiter, connection, scene),
     );
+  if (known.lines.length === 0) return;
   const lines: Line[] = [];
   for (const line of known.lines) {
     const now =
@@ -289,30 +296,34 @@ function beginSilences(known: Connections, line: Line, scene: Scene): void {
   }
 }
 
-export function onProposed(known: Connections, { record: { zxid } }: Of<'proposed'>, scene: Scene): void {
-  const { process: leader, atUs } = scene.seen;
-  const server = steadyServer(leader, scene);
-  const limitUs = server === null ? NEVER : ticksUs(server, server.config.syncLimit) + pingPauseUs(server);
-  known.proposal = { leader, zxid, atUs, dueUs: atUs + limitUs };
+export function onEstablished(known: Connections, { seen, states }: Scene): void {
+  const server = asServer(states.stateOf(seen.process));
+  known.proposer = seen.process;
+  known.proposedUs = NEVER;
+  known.patienceUs = server === null ? NEVER : ticksUs(server, server.config.syncLimit) + pingPauseUs(server);
 }
+
+/** @returns Whether `overdue` has anything to look at. */
+export const mayBeOverdue = ({ silences, proposedUs, patienceUs }: Connections, atUs: number): boolean =>
+  silences.length > 0 || atUs > proposedUs + patienceUs;
 
 /** Looked at with each row, so a run need not last until these timeouts end. */
 export function overdue(known: Connections, scene: Scene): Finding | null {
   const { seen, states } = scene;
-  for (const { latestUs, waiter, sinceUs } of known.silences)
+  const { silences, proposer, proposedZxid, proposedUs, patienceUs } = known;
+  for (const { latestUs, waiter, sinceUs } of silences)
     if (seen.atUs > latestUs) return blame(scene, 'late', waiter, sinceUs);
-  const { proposal } = known;
-  if (proposal === null || seen.atUs <= proposal.dueUs) return null;
-  const leader = asServer(states.stateOf(proposal.leader));
-  if (leader === null || seen.atUs <= proposal.dueUs + states.workBoundUs(leader.id)) return null;
-  known.proposal = null;
+  const lateUs = seen.atUs - proposedUs - patienceUs;
+  if (lateUs <= 0 || lateUs <= states.workBoundUs(proposer)) return null;
+  known.proposedUs = NEVER;
+  if (steadyServer(proposer, scene) === null) return null;
   // A follower that answers pings, and has not logged the last proposal.
   const isKept = known.lines.some((line) => {
     const learner = asServer(states.stateOf(line.learner));
-    if (line.leader !== leader.id || line.activeUs >= proposal.atUs || learner?.role.kind !== 'following')
+    if (line.leader !== proposer || line.activeUs >= proposedUs || learner?.role.kind !== 'following')
       return false;
     const logged = learner.log.at(learner.syncProcessor.soundLength - 1)?.record.zxid ?? 0;
-    return line.state !== 'left' && logged < proposal.zxid;
+    return line.state !== 'left' && logged < proposedZxid;
   });
-  return isKept ? blame(scene, 'late', leader.id, proposal.atUs) : null;
+  return isKept ? blame(scene, 'late', proposer, proposedUs) : null;
 }

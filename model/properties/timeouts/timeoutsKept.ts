@@ -1,4 +1,4 @@
-import type { Fault, Finding, ProcessId, ProcessStates } from '../../../sim/index.ts';
+import type { Fault, Finding, ProcessId, ProcessStates, SeenObservation } from '../../../sim/index.ts';
 import { TRUE_RATE_PPM } from '../../../sim/faults/fault.ts';
 import type { ClientCommand } from '../../client/command.ts';
 import type { ZabObservation } from '../../server/observation.ts';
@@ -12,13 +12,14 @@ import {
   onEpochAccepted,
   onLeaderStarts,
   onLearnerActive,
-  onProposed,
+  onEstablished,
+  mayBeOverdue,
   onQuorumLost,
   onRegistered,
   onWaitEnded,
   overdue,
 } from './connections.ts';
-import type { Scene } from './pace.ts';
+import { NEVER, type Scene } from './pace.ts';
 import {
   beginWait,
   forgetUnsteady,
@@ -39,7 +40,8 @@ interface Ghost extends Connections, Waits {
   lookedIn: number;
 }
 
-const OF_DISTURBANCES: ReadonlySet<string> = new Set(DISTURBING);
+type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
+
 const NONE: readonly never[] = [];
 
 /**
@@ -86,7 +88,10 @@ export const timeoutsKept = {
       lines: NONE,
       silences: NONE,
       leaders: [],
-      proposal: null,
+      proposer: 0,
+      proposedZxid: 0,
+      proposedUs: NEVER,
+      patienceUs: NEVER,
       waits: [],
       resends: NONE,
       changedUs: 0,
@@ -100,13 +105,20 @@ export const timeoutsKept = {
     copy: (ghost) => ({ ...ghost, leaders: ghost.leaders.slice(), waits: ghost.waits.slice() }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
-      if (seen.kind === 'fault') {
+      const { kind, atUs } = seen;
+      if (kind === 'fault') {
         noteFault(ghost, seen.data as Fault, states);
         if (!isDisturbance(seen)) return null;
       }
-      const { wrongClocks, hasBlockedPorts, flowsUs } = ghost;
-      const scene = { seen, states, quiet, wrongClocks, hasBlockedPorts, flowsUs };
-      return overdue(ghost, scene) ?? judge(ghost, scene);
+      const late = mayBeOverdue(ghost, atUs) ? overdue(ghost, sceneOf(ghost, seen, states, quiet)) : null;
+      if (late !== null) return late;
+      // Tuned: these are most of the rows, and most need nothing else.
+      if (kind === 'backOff' && quiet.calm === null) return null;
+      if (kind !== 'proposed') return judge(ghost, sceneOf(ghost, seen, states, quiet));
+      if (seen.process !== ghost.proposer) return null;
+      ghost.proposedZxid = (seen.data as Of<'proposed'>).record.zxid;
+      ghost.proposedUs = atUs;
+      return null;
     },
   }),
 } as const satisfies PropertyRecord;
@@ -120,70 +132,74 @@ function noteFault(ghost: Ghost, fault: Fault, states: ProcessStates<ZabProcess>
   else if ('port' in fault) ghost.hasBlockedPorts = true;
 }
 
-function judge(ghost: Ghost, scene: Scene): Finding | null {
-  const { kind, data } = scene.seen;
-  if (kind === 'clockChange') noteClock(ghost, scene);
-  else if (OF_DISTURBANCES.has(kind)) noteDisturbance(ghost, scene);
-  else return judgeProtocol(ghost, data as ZabObservation, scene);
-  return null;
-}
+const sceneOf = (
+  { wrongClocks, hasBlockedPorts, flowsUs }: Ghost,
+  seen: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+  quiet: Readonly<QuietTail>,
+): Scene => ({ seen, states, quiet, wrongClocks, hasBlockedPorts, flowsUs });
 
-function judgeProtocol(ghost: Ghost, observation: ZabObservation, scene: Scene): Finding | null {
-  const { process, atUs } = scene.seen;
-  switch (observation.kind) {
+/** Tuned: the kind of the row is read faster than that of its data, which has many shapes. */
+function judge(ghost: Ghost, scene: Scene): Finding | null {
+  const { kind, process, atUs, data } = scene.seen;
+  switch (kind) {
     case 'backOff':
       return onBackOff(ghost, scene);
     case 'sessionChanged':
-      return onOpened(ghost, observation, scene);
+      return onOpened(ghost, data as Of<typeof kind>, scene);
     case 'sessionExpired':
-      return onExpired(ghost, observation, scene);
+      return onExpired(ghost, data as Of<typeof kind>, scene);
     case 'leaderActive':
       noteChange(ghost, atUs);
+      onEstablished(ghost, scene);
       return onWaitEnded(ghost, scene);
     case 'learnerActive':
       noteChange(ghost, atUs);
       return onLearnerActive(ghost, scene);
-    case 'learnerDropped':
-      return onEnded(ghost, observation.learner, observation.reason.endsWith('Timeout'), scene);
+    case 'learnerDropped': {
+      const { learner, reason } = data as Of<typeof kind>;
+      return onEnded(ghost, learner, reason.endsWith('Timeout'), scene);
+    }
     case 'leaderLost': {
-      const ended = onEnded(ghost, observation.leader, observation.reason === 'timeout', scene);
-      return observation.reason === 'cannotConnect' ? onNotConnected(ghost, scene) : ended;
+      const { leader, reason } = data as Of<typeof kind>;
+      const ended = onEnded(ghost, leader, reason === 'timeout', scene);
+      return reason === 'cannotConnect' ? onNotConnected(ghost, scene) : ended;
     }
     case 'steppedDown':
-      ghost.proposal = null;
-      return onSteppedDown(ghost, observation, scene);
-    case 'stateChanged':
-      noteChange(ghost, atUs);
-      if (observation.to === 'LEADING') onLeaderStarts(ghost, process);
-      if (observation.to !== 'LOOKING') beginWait(ghost, scene);
-      break;
-    case 'epochProposed':
-    case 'epochEstablished':
-      beginWait(ghost, scene);
-      break;
-    case 'proposed':
-      onProposed(ghost, observation, scene);
-      break;
-    case 'connectFailed':
-      noteTry(ghost, process, observation.triesLeft);
-      break;
-    case 'learnerRegistered':
-      onRegistered(ghost, observation, scene);
-      break;
-    case 'epochAccepted':
-      onEpochAccepted(ghost, observation, scene);
-      break;
+      if (process === ghost.proposer) ghost.proposedUs = NEVER;
+      return onSteppedDown(ghost, data as Of<typeof kind>, scene);
     default:
-      break;
+      note(ghost, scene);
+      return null;
   }
-  return null;
 }
 
-function onSteppedDown(
-  ghost: Ghost,
-  observation: Extract<ZabObservation, { readonly kind: 'steppedDown' }>,
-  scene: Scene,
-): Finding | null {
+function note(ghost: Ghost, scene: Scene): void {
+  const { kind, process, atUs, data } = scene.seen;
+  switch (kind) {
+    case 'stateChanged': {
+      const { to } = data as Of<typeof kind>;
+      noteChange(ghost, atUs);
+      if (to === 'LEADING') onLeaderStarts(ghost, process);
+      return to === 'LOOKING' ? undefined : beginWait(ghost, scene);
+    }
+    case 'epochProposed':
+    case 'epochEstablished':
+      return beginWait(ghost, scene);
+    case 'connectFailed':
+      return noteTry(ghost, process, (data as Of<typeof kind>).triesLeft);
+    case 'learnerRegistered':
+      return onRegistered(ghost, data as Of<typeof kind>, scene);
+    case 'epochAccepted':
+      return onEpochAccepted(ghost, data as Of<typeof kind>, scene);
+    case 'clockChange':
+      return noteClock(ghost, scene);
+    default:
+      return noteDisturbance(ghost, scene);
+  }
+}
+
+function onSteppedDown(ghost: Ghost, observation: Of<'steppedDown'>, scene: Scene): Finding | null {
   const { reason } = observation;
   if (reason === 'notSufficientFollowers') return onQuorumLost(ghost, scene);
   if (reason === 'internalError' || reason === 'zxidRolledOver') return null;

@@ -39,7 +39,7 @@ const unexecuted = result
 function covers(place: string, name: string): boolean {
   const [files = '', wanted] = place.split(' ');
   const [file = '', found] = name.split(' ');
-  return file.startsWith(files.replace('*', '')) && (wanted === undefined || wanted === found);
+  return `/${file}`.includes(`/${files.replace('*', '')}`) && (wanted === undefined || wanted === found);
 }
 const reasonOf = (name: string): string | undefined =>
   reasons.find(([, places]) => places.some((place) => covers(place, name)))?.[0];

@@ -1,4 +1,4 @@
-/** The known answers of servers without a leader. Source: `ReadOnlyZooKeeperServer`, `ReadOnlyRequestProcessor`. */
+/** The known answers of servers without a leader, and of the step `expire`. Source: `ReadOnlyZooKeeperServer`, `ReadOnlyRequestProcessor`. */
 import type { AuthoredServerList } from '../../../story/authored/authoredEnsemble.ts';
 import type { AuthoredStep } from '../../../story/authored/authoredStep.ts';
 import type { RandomChoices } from '../../../run/randomChoices.ts';
@@ -18,10 +18,14 @@ export const READ_ONLY_SETTINGS: Partial<AuthoredServerList> = {
 export const READ_ONLY_STEPS: readonly AuthoredStep[] = [
   { at: '0s', start: 'all' },
   { at: '2s', partition: [[1], [2], [3]], for: '7s' },
+  { at: '12s', expire: 'all' },
 ];
 
 /** All servers are read-only between these times, and have a leader again at the last. */
 const [FROM_MS, UNTIL_MS, HEALED_MS] = [5_000, 9_000, 11_000];
+
+/** By then clients have heard of the step `expire`, and no timeout of theirs is over. */
+const EXPIRED_MS = 13_900;
 
 const SHORT_MS = 1_000;
 
@@ -50,8 +54,15 @@ export async function readOnlyAnswers(client: ProgramClient, choices: RandomChoi
     client.now() < UNTIL_MS,
     false,
   );
-  await writer.expect(create('/b'));
+  await writer.expect(create('/b', 1));
   await sleepUntil(HEALED_MS);
   // Its client has opened another session, or has learnt that the first is over.
   if (lasting.isConnected) await lasting.expect(create('/c'));
+  const local = await Examination.begin(client, path);
+  await sleepUntil(EXPIRED_MS);
+  requireEqual(
+    'a global and a local session after `expire`',
+    [writer.isConnected, local.isConnected],
+    [false, false],
+  );
 }

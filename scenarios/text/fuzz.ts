@@ -64,6 +64,7 @@ const disturbances = {
   changesDuringSnapshots: 'changes during slow snapshots',
   readOnlyServer: 'clients of a read-only server',
   interruptedElections: 'elections that are interrupted one after another',
+  lateJoiner: 'a server that joins during writes',
   neededDisk: 'damage to a disk that the next leader needs',
   reconfiguration: 'reconfigurations',
   reconfigurationRounds: 'rounds of reconfigurations, faults and restarts',

@@ -31,9 +31,9 @@ const SIZES = [...Array<number>(38).fill(3), 1, 2, 4, 4, 4, 5, 5, 5, 5, 5, 5, 7]
 const SHARES = {
   timed: 16,
   phases: 6,
-  comeback: 23,
+  comeback: 22,
   changingMajorities: 12,
-  rejoinsDuringWrites: 10,
+  rejoinsDuringWrites: 9,
   changesDuringSnapshots: 10,
   movingClients: 6,
   shortSessions: 5,
@@ -41,6 +41,7 @@ const SHARES = {
   interruptedElections: 4,
   neededDisk: 4,
   readOnlyServer: 1,
+  lateJoiner: 2,
 } as const;
 
 type Schedule = keyof typeof SHARES;

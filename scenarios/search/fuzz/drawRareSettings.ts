@@ -9,7 +9,7 @@ import type { SwarmSettings } from './swarmSettings.ts';
 type Settings = Partial<AuthoredServerList>;
 
 /** These schedules count on each majority being a quorum. */
-const OF_MAJORITIES = ['comeback', 'changingMajorities', 'rejoinsDuringWrites', 'neededDisk'];
+const OF_MAJORITIES = ['comeback', 'changingMajorities', 'rejoinsDuringWrites', 'neededDisk', 'lateJoiner'];
 
 /** A stream of its own, so that the runs whose members change stay as they are. */
 export function drawRareSettings<Drawn extends SwarmSettings>(drawn: Drawn, seed: string): Drawn {

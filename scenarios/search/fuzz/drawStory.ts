@@ -13,6 +13,7 @@ import { auditOf, drawSessions, drawSessionSettings, drawZnodeSteps } from './dr
 import { micros } from '../../story/syntax/latencyText.ts';
 import { knownUs, withoutThens } from '../shrink/moments.ts';
 import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.ts';
+import { drawSlowSender } from './disturbances/lateJoiner.ts';
 import { drawFormat } from './drawFormat.ts';
 import { drawLostConnections } from './drawLostConnections.ts';
 import { drawRareSteps } from './drawRareSteps.ts';
@@ -54,6 +55,7 @@ export function drawStory(swarm: Swarm, seed: string): Scenario {
             ...secondAct(swarm),
           ],
     ...(swarm.kinds.includes('rejoinsDuringWrites') ? { decisions: drawStalls(context) } : {}),
+    ...(swarm.kinds.includes('lateJoiner') ? { decisions: drawSlowSender(context) } : {}),
     until: ms(swarm.busyMs + secondActMs(swarm)),
   };
   return swarm.settings === undefined ? story : applySettings(story, swarm.settings);

@@ -58,6 +58,7 @@ const disturbances: Readonly<Record<DisturbanceName, string>> = {
   changesDuringSnapshots: '缓慢快照期间的变更',
   readOnlyServer: '只读服务器上的客户端',
   interruptedElections: '接连被打断的选举',
+  lateJoiner: '在写入期间加入的服务器',
   neededDisk: '下一任领导者所需的磁盘受损',
   reconfiguration: '重配置',
   reconfigurationRounds: '多轮重配置、故障和重启',

@@ -27,6 +27,7 @@ import { changingMajorities, clientAheadOfServer, rejoinsDuringWrites, shortSess
 import { movingClients, readOnlyServer } from './clientRounds.ts';
 import { changesDuringSnapshots } from './slowSnapshots.ts';
 import { interruptedElections } from './elections.ts';
+import { lateJoiner } from './lateJoiner.ts';
 import { neededDisk } from './neededDisk.ts';
 import { comeback } from './comeback.ts';
 import type { FaultVerb } from '../../../story/verbs/faults.ts';
@@ -73,6 +74,7 @@ const disturbances = {
   readOnlyServer,
   interruptedElections,
   neededDisk,
+  lateJoiner,
   reconfiguration,
   reconfigurationRounds,
   growByRestarts,

@@ -189,19 +189,11 @@ export function shortSessions(context: DisturbanceContext): readonly AuthoredSte
 }
 
 /** @returns Decisions by which the threads that apply and log stall now and then, while the rest of their server continues. */
-export function drawStalls({ choices, ids, swarm }: DisturbanceContext): readonly string[] {
+export function drawStalls({ choices, ids }: DisturbanceContext): readonly string[] {
   const places = Array.from(
     { length: choices.pick([0, 4, 12]) },
     () =>
       `queue ${choices.pick(ids)} ${choices.pick(['commit', 'commit', 'sync'])} #${choices.between(1, 20)}`,
   );
-  // What a leader sends in a synchronisation is then overtaken by what it commits.
-  const senders = swarm.profile === 'all' && choices.chance(40) ? ids.slice(0, swarm.servers) : [];
-  const nth = senders.length === 0 ? 0 : choices.between(1, 3);
-  const ofSenders = senders.flatMap((from) =>
-    others(ids, [from]).map((to) => `queue ${from} toLearner→${to} #${nth}`),
-  );
-  return [...new Set([...places, ...ofSenders])].map(
-    (place) => `${place}: ${ms(choices.pick([50, 200, 400]))}`,
-  );
+  return [...new Set(places)].map((place) => `${place}: ${ms(choices.pick([50, 200, 400]))}`);
 }

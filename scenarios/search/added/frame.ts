@@ -62,7 +62,7 @@ export function frameOf(own: Scenario): Frame {
   const { clients } = castOf(own);
   const steps = withoutThens(own).steps.filter((step) => !('expect' in step));
   const story = changed(own, { ...NO_TEXTS, steps, ensemble: changed(own.ensemble, { clients: undefined }) });
-  const { tickTime, initLimit, syncLimit, cnxTimeout } = run.ensemble;
+  const { tickTime, initLimit, syncLimit } = run.ensemble;
   const timeoutsMs = [syncLimit * tickTime, syncLimit * tickTime, initLimit * tickTime];
   const untilMs = Math.ceil(run.untilUs / 1_000);
   const timedMs = Math.max(
@@ -94,15 +94,7 @@ export function frameOf(own: Scenario): Frame {
   const times = steps.flatMap((step, index) =>
     'every' in step ? [] : (happened.steps[index]?.[0]?.atUs ?? []),
   );
-  const boundMs = recoveryBoundMs({
-    tickTime,
-    initLimit,
-    syncLimit,
-    cnxTimeout,
-    startupMs: run.ensemble.startupMs ?? 0,
-    connectToLearnerMasterLimit: run.ensemble.connectToLearnerMasterLimit ?? initLimit,
-    maxNotificationInterval: run.ensemble.maxNotificationInterval ?? 60_000,
-  });
+  const boundMs = boundMsOf(run.ensemble);
   const frame = {
     story,
     expected: expectedOf(run, expectsNoLeader),
@@ -139,6 +131,19 @@ export function frameOf(own: Scenario): Frame {
     events: plain.world.eventCount,
     eventsMax: 100_000 + 10 * plain.world.eventCount,
   };
+}
+
+function boundMsOf(ensemble: RunDescription['ensemble']): number {
+  const { tickTime, initLimit, syncLimit, cnxTimeout } = ensemble;
+  return recoveryBoundMs({
+    tickTime,
+    initLimit,
+    syncLimit,
+    cnxTimeout,
+    startupMs: ensemble.startupMs ?? 0,
+    connectToLearnerMasterLimit: ensemble.connectToLearnerMasterLimit ?? initLimit,
+    maxNotificationInterval: ensemble.maxNotificationInterval ?? 60_000,
+  });
 }
 
 /** @param meansNoLeader - Asked of each expectation after the last fault. */

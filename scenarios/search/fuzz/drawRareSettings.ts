@@ -48,7 +48,7 @@ function ofServers(choices: RandomChoices, { kinds, release, ensemble }: SwarmSe
     ...(choices.chance(3) && { leaderConnectDelayDuringRetryMs: choices.pick([10, 300]) }),
     ...(choices.chance(3) && { minNotificationInterval: choices.pick([50, 400]) }),
     ...(choices.chance(3) && { followerLag: choices.pick(['5ms', '50ms']) }),
-    ...(choices.chance(3) && { uptimeMs: choices.pick([60_000, 2 ** 40 - 1_000]) }),
+    ...(choices.chance(3) && { uptimeMs: choices.pick([60_000, 0xff_ffff_fc18]) }),
     ...(ensemble?.startup !== undefined && choices.chance(40) && { listening: '10ms' }),
     ...(mayLoseDisk && choices.chance(20) && { dbAutocreate: false }),
   };

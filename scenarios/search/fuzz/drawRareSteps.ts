@@ -2,7 +2,7 @@
 import type { AuthoredAction, AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { type DisturbanceContext, drawServer, ms, thenAfter } from './disturbances/context.ts';
 
-const INT_MAX = 2 ** 31 - 1;
+const INT_MAX = 0x7fff_ffff;
 
 /** @param drawMs - A time in the first act, which ends at `endMs`. */
 export function drawRareSteps(

@@ -47,7 +47,7 @@ export async function paths(exam: Examination): Promise<void> {
   });
 }
 
-const TTL_MAX_MS = 2 ** 40 - 1;
+const TTL_MAX_MS = 0xff_ffff_ffff;
 
 export async function modes(exam: Examination): Promise<void> {
   const path = `${exam.root}/a`;

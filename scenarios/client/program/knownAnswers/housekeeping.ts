@@ -64,10 +64,14 @@ export async function lifetimes(exam: Examination): Promise<void> {
     ...emptied('emptied', 4),
     createTtl(at('outlived'), 5, 1),
     create(at('unused'), 4),
-    ...[create(at('full'), 4), create(at('full/a'))],
-    ...[createTtl(at('parent'), 5, 1), create(at('parent/a'))],
+    create(at('full'), 4),
+    create(at('full/a')),
+    createTtl(at('parent'), 5, 1),
+    create(at('parent/a')),
     createTtl(at('young'), 5, 3_600_000),
-    ...[create(at('replaced'), 4), remove(at('replaced')), ...emptied('replaced', 0)],
+    create(at('replaced'), 4),
+    remove(at('replaced')),
+    ...emptied('replaced', 0),
   ];
   await exam.expect({ type: 'multi', parts });
   const staying = ['full', 'parent', 'replaced', 'unused', 'young'];

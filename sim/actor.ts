@@ -161,8 +161,12 @@ export interface Outbox<V extends Vocabulary> {
   append(record: V['stored']): Ticket;
   /** Cuts the log to its first `length` records. */
   truncate(length: number): Ticket;
-  /** Replaces the value of a named cell, atomically. */
-  write(cell: string, value: V['stored']): Ticket;
+  /**
+   * Replaces the value of a named cell, atomically.
+   *
+   * @param when - `afterSuccess`: it fails if an operation that is still under way does, as if the process had waited for those.
+   */
+  write(cell: string, value: V['stored'], when?: 'afterSuccess'): Ticket;
   /** Writes a snapshot file whole. */
   save(file: string, value: V['stored']): Ticket;
   /** Writes a snapshot file that no `sync` makes durable: it is so when the operating system writes it back, 30 s later. */

@@ -47,8 +47,18 @@ function countFailure(process: Process, operation: DiskOperationKind): boolean {
   return failsNow(condition, operation);
 }
 
+/** Whether an operation has failed, and the process does not know it yet. */
+export const isFailing = ({ failedDisks, queue }: AnyWorld, { id, incarnation }: Process): boolean =>
+  failedDisks.includes(id) &&
+  queue
+    .inOrder()
+    .some(
+      ({ kind, process, life, payload }) =>
+        kind === EVENT.disk && process === id && life === incarnation && payload === DISK_FAILED,
+    );
+
 /** A disk does one thing after the other; each takes its time, whether it fails or not. */
-function completeLater(
+export function completeLater(
   world: AnyWorld,
   process: Process,
   operation: DiskOperationKind,

@@ -111,9 +111,11 @@ function writeOne(self: Server, out: ZabOutbox): void {
   const { file, membership } = first;
   const name = file === 'dynamic' ? dynamicFileName(membership) : file === 'zooCfg' ? ZOO_CFG : NEXT;
   const isNeeded = file !== 'nextDeleted';
+  // `finishWrites` does not wait for the writes before. If one of them fails, a restart needs the pending configuration.
+  const isGuarded = self.reconfig.underWay.length > 0 && !isOn(self.config, 'config-write-may-fail');
   const tickets = isNeeded
     ? [out.write(name, { type: 'configFile', membership, source: self.config.source }), out.sync()]
-    : [out.write(name, 0)];
+    : [isGuarded ? out.write(name, 0, 'afterSuccess') : out.write(name, 0)];
   const underWay = [...self.reconfig.underWay, ...tickets.map((ticket) => ({ ticket, isNeeded }))];
   setReconfig(self, { writes, underWay });
   out.observe({ kind: 'configurationWritten', file, version: membership.version });

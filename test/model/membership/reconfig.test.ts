@@ -5,6 +5,7 @@ import { applySettings, readStory, resolveScenario, runScenario } from '../../..
 import { Host } from '../../../scenarios/live/host.ts';
 import { doReconfig, withSpare } from '../../../scenarios/live/members.ts';
 import { servingStory } from '../../../scenarios/live/servingStory.ts';
+import { Trace } from '../../../sim/index.ts';
 
 it('a second restart loses an answered write and gives the old members a leader, as released only', () => {
   const { scenario } = readStory(
@@ -43,4 +44,29 @@ it('a promoted observer loses a committed change with all rules of the release, 
   );
   const { properties } = runScenario(resolveScenario({ ...scenario, bugs: 'as-released' }));
   expect(properties.find(({ name }) => name === 'leader completeness')?.held).toBe(false);
+});
+
+it('a leader that cannot rewrite zoo.cfg while it commits keeps the pending configuration', () => {
+  const loadedWith = (variants: string) => {
+    const { scenario } = readStory(`
+zablab: 2
+ensemble: { servers: 3, tickTime: 200, variants: [${variants}] }
+network: { latency: 1ms }
+disk: { sync: 10ms }
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 3, path: /x, value: 1, client: 2, session: kept } }
+  - { at: 2s, reconfig: { observers: [1], through: 3 } }
+  - { after: configurationSeen by 3 with version 1.4, write: { through: 3, path: /x, value: 2, client: 2, session: kept } }
+  - { after: 2nd configurationWritten by 3 with version 1.4, failDisk: 3, operations: [write], failures: 1 }
+  - { at: 2.2s, restart: 3 }
+until: 2.21s`);
+    const trace = new Trace();
+    runScenario(resolveScenario(scenario), { trace });
+    return Array.from({ length: trace.length }, (_, index) => trace.row(index)).findLast(
+      ({ kind }) => kind === 'configurationLoaded',
+    )?.data;
+  };
+  expect(loadedWith('')).toMatchObject({ active: { version: 2 ** 32 }, pending: { version: 2 ** 32 + 4 } });
+  expect(loadedWith('config-write-may-fail')).toMatchObject({ active: { version: 2 ** 32 }, pending: null });
 });

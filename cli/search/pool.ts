@@ -74,6 +74,8 @@ export function startPool(workers: number): WorkerPool {
           name: 'runChunk',
           // Not the arguments of this process: a test runner has its own.
           execArgv: [],
+          // With a limit of 2 GB or more, V8 lets the heap grow to four times what is in use; below that, to twice.
+          resourceLimits: { maxOldGenerationSizeMb: 2_000 },
           minThreads: workers,
           maxThreads: workers,
           idleTimeout: Number.POSITIVE_INFINITY,

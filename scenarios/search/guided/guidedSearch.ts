@@ -62,7 +62,7 @@ export class GuidedSearch {
   /** So far. */
   events = 0;
   branches = 0;
-  readonly states: RareStates;
+  private readonly states: RareStates;
   private readonly space: Space;
   private readonly choices: RandomChoices;
   private readonly tactics: Tactics;

@@ -4,6 +4,7 @@ import { type Family, families } from './abstractStates.ts';
 import type { Point } from './branch.ts';
 
 interface Reached {
+  readonly key: number;
   /** How many branches have reached it, and which one last. */
   branches: number;
   lastBranch: number;
@@ -12,8 +13,8 @@ interface Reached {
   point: Point;
 }
 
-/** Bounds the memory. States that are reached after so many are not kept. */
-const STATES_MAX = 4_000;
+/** Bounds the memory: a fork holds about 30 kB. After so many states of a family, a new one takes the place of a frequent one. */
+const STATES_MAX = 400;
 /** The rarest of so many is continued. */
 const COMPARED = 6;
 /** A longer story is seldom continued: it is hard to shrink. */
@@ -25,9 +26,9 @@ const BREACHES_MAX = 3;
 export type Source = Family | 'violated';
 
 export class RareStates {
-  size = 0;
   private readonly choices: RandomChoices;
-  private readonly byKey = new Map(families.map((family) => [family, new Map<number, Reached>()]));
+  /** Null: it has made room for another, and is not kept again. */
+  private readonly byKey = new Map(families.map((family) => [family, new Map<number, Reached | null>()]));
   private readonly lists: Readonly<Record<Source, Reached[]>> = {
     server: [],
     pair: [],
@@ -50,19 +51,18 @@ export class RareStates {
     by: { readonly branch: number; readonly depth: number; readonly breaches: number },
     point: () => Point,
   ): void {
-    const known = this.byKey.get(family) as Map<number, Reached>;
+    const known = this.byKey.get(family) as Map<number, Reached | null>;
     const key = state * (BREACHES_MAX + 1) + Math.min(by.breaches, BREACHES_MAX);
     const reached = known.get(key);
     if (reached === undefined) {
-      if (this.size >= STATES_MAX) return;
-      const first = { branches: 1, lastBranch: by.branch, picks: 0, point: point() };
+      if (this.lists[family].length >= STATES_MAX) known.set(this.dropOne(family).key, null);
+      const first = { key, branches: 1, lastBranch: by.branch, picks: 0, point: point() };
       known.set(key, first);
       this.lists[family].push(first);
       if (by.breaches > 0) this.lists.violated.push(first);
-      this.size++;
       return;
     }
-    if (reached.lastBranch === by.branch) return;
+    if (reached === null || reached.lastBranch === by.branch) return;
     reached.lastBranch = by.branch;
     reached.branches++;
     const longer = by.depth - reached.point.depth;
@@ -73,14 +73,26 @@ export class RareStates {
   pick(sources: readonly Source[]): Point | null {
     const filled = sources.filter((source) => this.lists[source].length > 0);
     if (filled.length === 0) return null;
-    const list = this.lists[this.choices.pick(filled)];
-    let best = this.choices.pick(list);
-    for (let count = 1; count < COMPARED; count++) {
-      const other = this.choices.pick(list);
-      if (costOf(other) < costOf(best)) best = other;
-    }
+    const best = this.compared(this.choices.pick(filled), (one, other) => one < other);
     best.picks++;
     return best.point;
+  }
+
+  private dropOne(family: Family): Reached {
+    const worst = this.compared(family, (one, other) => one > other);
+    for (const list of [this.lists[family], this.lists.violated])
+      if (list.includes(worst)) list.splice(list.indexOf(worst), 1);
+    return worst;
+  }
+
+  /** @returns Of a few states, the one whose cost comes first. */
+  private compared(source: Source, comesFirst: (cost: number, other: number) => boolean): Reached {
+    let first = this.choices.pick(this.lists[source]);
+    for (let count = 1; count < COMPARED; count++) {
+      const other = this.choices.pick(this.lists[source]);
+      if (comesFirst(costOf(other), costOf(first))) first = other;
+    }
+    return first;
   }
 }
 

@@ -7,7 +7,7 @@ export const ofConnections = {
     sentence:
       'A leader does not note that a follower has acknowledged a proposal, and closes its connection syncLimit ticks later.',
   },
-  'ended-session-stays-connected': {
+  'ended-session-connected': {
     title: 'the client of an expired session stays connected',
     sentence: 'A server that applies the expiry of a session leaves the connection of its client open.',
     profile: 'sessions',

@@ -46,7 +46,7 @@ export const connectionsEndForAReason = {
     p.value('why') === 'kept'
       ? `Server ${p.server} keeps the connection of a session that has ended`
       : `Server ${p.server} disconnects a client without a reason`,
-  violatedBy: ['ended-session-stays-connected'],
+  violatedBy: ['ended-session-connected'],
   check: check<Ghost, Requests>({
     watches: [
       'phaseChanged',

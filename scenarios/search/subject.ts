@@ -92,6 +92,11 @@ export interface Subject {
   readonly exhibit: (drawn: Drawn, property: string) => Exhibit | null | Promise<Exhibit | null>;
 }
 
+/** All its runs are plain stories. */
+export interface SubjectOfStories extends Subject {
+  play(drawn: Drawn, watching?: Watching): Outcome;
+}
+
 /** @returns The number of a run, from its seed. */
 export const numberIn = (seed: string): number => Number(seed.slice(seed.lastIndexOf('/') + 1));
 

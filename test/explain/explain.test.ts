@@ -138,7 +138,7 @@ it('an event that never happened is explained by the last faults and the last st
 
 it('describes values in words', () => {
   expect(recorded('forget-accepted-epoch').values).toBe(
-    'server 1, the epoch it has promised, before 1, after 0',
+    'server 2, the epoch it has promised, before 1, after 0, not on its disk',
   );
   expect(recorded('apply-twice').values).toMatch(/, delivered again$/);
 });

@@ -6,7 +6,7 @@ import { repository, zablab } from '../cli/terminal.ts';
 
 function explained(story: Scenario) {
   const scenario = resolveScenario(story);
-  const { failure } = playStory(scenario);
+  const { failure } = playStory(scenario, { property: 'a leader is established' });
   if (failure === null) throw new Error('the story violates nothing');
   const { lines, loop } = explainFailure(scenario, failure);
   return { lines, loop, chain: lines.map((line) => tell(line, 'en')) };
@@ -15,7 +15,9 @@ function explained(story: Scenario) {
 it('shows the SNAP that left a stale log on a later leader, and the restart of its learner', async () => {
   const story = join(repository, 'scenarios/stories/openBugs/snap-keeps-log.yaml');
   const { out } = await zablab(['explain', story]);
-  expect(out).toMatch(/7\.012 s {2}3 replaces its database with 2's[^]*4 loads snapshot[^]*3 sends 4 a DIFF/);
+  expect(out).toMatch(
+    /7\.012 s {2}▶ 3 replaces its database with 2's[^]*4 loads snapshot[^]*3 sends 4 a DIFF/,
+  );
 });
 
 it('shows one whole turn of elections that fail, and the restart before them', () => {

@@ -9,7 +9,7 @@ import { storySpace } from '../../scenarios/search/guided/storySpace.ts';
 import { profileSubject } from '../../scenarios/search/programs/builtIn.ts';
 import { storySubject } from '../../scenarios/search/subjects/stories.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
-import type { Drawn, Outcome, Subject } from '../../scenarios/search/subject.ts';
+import type { Outcome, Subject } from '../../scenarios/search/subject.ts';
 
 const noPrograms = () => Promise.reject(new Error('no run here is a program'));
 
@@ -72,7 +72,7 @@ it('a guided run that fails has a story that fails in the same event, and passes
   let outcome: Outcome | undefined;
   for (let run = spanFrom(0, undefined).from; !outcome?.failure && run < spanFrom(0, undefined).to; run++)
     outcome = await subject.play(subject.draw(`1/${run}`));
-  const { story } = outcome?.failed as Drawn;
+  const story = outcome?.failed?.story as Scenario;
   expect(playStory(resolveScenario(story)).failure).toEqual(outcome?.failure);
   const fixed = { ...story, ensemble: { ...story.ensemble, variants: [] } };
   expect(playStory(resolveScenario(fixed)).failure).toBeNull();

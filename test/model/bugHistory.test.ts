@@ -26,7 +26,7 @@ it.each([
   ['restart-forgets-pending', '3.5.0'],
   ['ZOOKEEPER-2872', '3.5'],
   ['constructor', '3.5.9'],
-])('it is not known whether %s is in %s', (bug, release) => {
+])('history does not say whether %s is in %s', (bug, release) => {
   expect(hasBug(bug, release)).toBeNull();
 });
 

@@ -86,10 +86,14 @@ describe('the ensemble', () => {
   });
 
   it.each([
-    ['{ at: 10ms, expect: { leader: none } }', '', 'failed'],
-    ['{ at: 8s, expect: { leader: none } }', '', 'passed'],
+    ['{ at: 10ms, expect: { leader: none } }', 'breaks: [timeouts are kept],', 'failed'],
+    ['{ at: 8s, expect: { leader: none } }', 'breaks: [timeouts are kept],', 'passed'],
     ['{ at: 0s, kill: 3 }', 'expect: [{ state: { 3: down } }],', 'failed'],
-    ['{ at: 1s, write: { path: /x, value: a } }', 'expect: [{ unanswered: all }],', 'failed'],
+    [
+      '{ at: 1s, write: { path: /x, value: a } }',
+      'expect: [{ unanswered: all }], breaks: [timeouts are kept],',
+      'failed',
+    ],
   ])('without a leader, and with %s %s has %s', (steps, rest, verdict) => {
     expect(runScenario(stubborn('servers: 3', steps, rest)).verdict).toBe(verdict);
   });

@@ -3,7 +3,7 @@ import { buildFor } from './buildFor.ts';
 
 it.each([
   ['test/model/server.test.ts', 'modules'],
-  ['test/full/cli/fuzz.test.ts', 'without-page'],
+  ['test/full/cli/campaign.test.ts', 'without-page'],
   ['test/repo/readme.test.ts', 'without-page'],
   ['test/cli/view.test.ts', 'all'],
   ['test/full/compat/commands.test.ts', 'all'],
@@ -13,6 +13,6 @@ it.each([
 });
 
 it('several tests get what any of them needs, and unknown ones everything', () => {
-  expect(buildFor(['test/model/server.test.ts', 'test/full/cli/fuzz.test.ts'])).toBe('without-page');
+  expect(buildFor(['test/model/server.test.ts', 'test/full/cli/campaign.test.ts'])).toBe('without-page');
   expect(buildFor([])).toBe('all');
 });

@@ -72,7 +72,7 @@ function noteSession(self: Server, { cxid }: LogRecord, { session, body }: Servi
     tracker: tracker === null ? null : forget(tracker, session),
     touched: touched.delete(session),
   });
-  if (cxid === 0 && isOn(self.config, 'ended-session-stays-connected')) return;
+  if (cxid === 0 && isOn(self.config, 'ended-session-connected')) return;
   // It has expired, or was closed on another connection: a client that still holds it here is disconnected.
   const client = self.clients.find((other) => other.session === session);
   if (client !== undefined && (cxid === 0 || !awaitsAnswer(self, client, cxid)))

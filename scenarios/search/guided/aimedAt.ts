@@ -2,16 +2,16 @@
 import { failureEntry } from '../../run/account/accountOf.ts';
 import { LEADERLESS } from '../../run/failure.ts';
 import type { HarmName } from '../../run/harm/harm.ts';
-import type { Subject } from '../subject.ts';
+import type { Subject, SubjectOfStories } from '../subject.ts';
 import { failureOfHarm, pursue, type Pursuit } from './toHarm.ts';
 
 /** As much as some runs. Most violations cannot lead to the harm. */
 const EVENTS = 6_000;
 
-export const aimedAt = (subject: Subject, harm: HarmName, moves: Pursuit['moves']): Subject => ({
+export const aimedAt = (subject: SubjectOfStories, harm: HarmName, moves: Pursuit['moves']): Subject => ({
   ...subject,
-  async play(drawn, watching) {
-    const outcome = await subject.play(drawn, watching);
+  play(drawn, watching) {
+    const outcome = subject.play(drawn, watching);
     const { failure, failed = drawn } = outcome;
     if (failure === null) return outcome;
     if (failure.property === LEADERLESS) return harm === 'outage' ? { ...outcome, harm } : outcome;

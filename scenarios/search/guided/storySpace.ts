@@ -27,7 +27,7 @@ export const storySpace = (frame: Frame, watchesHarms: boolean): SpaceOfRuns => 
         { atMs: Math.ceil((world.nowUs + 1) / 1_000), aim },
         choices,
       );
-      return fault === undefined ? [] : [{ ...fault, at } as AuthoredStep, ...ends];
+      return fault === undefined ? [] : [{ ...fault, at }, ...ends];
     });
   },
   close(branch) {

@@ -20,7 +20,7 @@ import { type CaseOptions, drawCase, playDrawn } from '../fuzz/fuzzCase.ts';
 import { withLiveCore } from '../fuzz/liveCore.ts';
 import type { FuzzOptions } from '../fuzz/swarm.ts';
 import { shrinkStory } from '../shrink/shrink.ts';
-import { type Drawn, numberIn, type Outcome, type Subject } from '../subject.ts';
+import { type Drawn, numberIn, type Outcome, type Subject, type SubjectOfStories } from '../subject.ts';
 import type { HarmName } from '../../run/harm/harm.ts';
 import { aimedAt } from '../guided/aimedAt.ts';
 import { anyFaults } from '../guided/anyFaults.ts';
@@ -68,7 +68,7 @@ function failingOf(drawn: Drawn, property: string, { profile }: FuzzOptions): Dr
 }
 
 /** Ensemble, workload and faults are drawn. */
-export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): Subject => ({
+export const modelSubject = (options: FuzzOptions, playing: CaseOptions = {}): SubjectOfStories => ({
   shrink: (drawn, property, shrinking) =>
     ofStories().shrink(failingOf(drawn, property, options), property, shrinking),
   exhibit: (drawn, property) => ofStories().exhibit(failingOf(drawn, property, options), property),
@@ -112,7 +112,7 @@ export function storySubject(
     return entry.kind === 'step' || entry.name === ENSEMBLE ? [entry] : [];
   });
   const space = storySpace(frame, find !== undefined);
-  const independent: Subject = {
+  const independent: SubjectOfStories = {
     ...ofStories({}, space),
     draw: (seed) => ({ story: addTo(frame, seed, 'workload'), kept: frame.story.steps.length }),
     play({ story }, watching) {

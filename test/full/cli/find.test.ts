@@ -4,11 +4,21 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { folderWith, zablab } from '../../cli/terminal.ts';
 
+interface Document {
+  readonly found: boolean;
+  readonly runs: number;
+  readonly events: number;
+  readonly digest: string;
+  readonly guided: { readonly runs: number; readonly branches: number };
+  readonly failures: readonly [{ readonly run: number; readonly story: object }];
+}
+
 function inFolder(files = {}) {
   const folder = folderWith(files);
   onTestFinished(() => folder.remove());
   const type = (...argv: readonly string[]) => zablab(argv, { directory: folder.path });
-  const json = async (...argv: readonly string[]) => JSON.parse((await type(...argv, '--json')).out);
+  const json = async (...argv: readonly string[]) =>
+    JSON.parse((await type(...argv, '--json')).out) as Document;
   return { type, json, path: folder.path };
 }
 
@@ -64,11 +74,11 @@ it('guided runs are the same on two threads, in shards that divide their span, a
   const search = ['fuzz', 'alone.yaml', '--runs', '240'];
   const whole = await json(...search, '--workers', '2');
   expect(whole.guided.runs).toBe(140);
-  const parts = [];
-  for (const shard of ['1/2', '2/2'])
-    parts.push(await json(...search, '--shard', shard, '--workers', '1', '--results', 'parts.ndjson'));
-  expect(parts[0].events + parts[1].events).toBe(whole.events);
-  expect(parts[0].guided.branches + parts[1].guided.branches).toBe(whole.guided.branches);
+  const partOf = (shard: string) =>
+    json(...search, '--shard', shard, '--workers', '1', '--results', 'parts.ndjson');
+  const [one, other] = [await partOf('1/2'), await partOf('2/2')];
+  expect(one.events + other.events).toBe(whole.events);
+  expect(one.guided.branches + other.guided.branches).toBe(whole.guided.branches);
   const resumed = await json(...search, '--workers', '1', '--results', 'parts.ndjson');
   expect(resumed).toMatchObject({ digest: whole.digest, guided: whole.guided, reusedRuns: 100 });
 });

@@ -64,7 +64,7 @@ until: 2.21s`);
     const trace = new Trace();
     runScenario(resolveScenario(scenario), { trace });
     return Array.from({ length: trace.length }, (_, index) => trace.row(index)).findLast(
-      ({ kind }) => kind === 'configurationLoaded',
+      (row) => row?.kind === 'configurationLoaded',
     )?.data;
   };
   expect(loadedWith('')).toMatchObject({ active: { version: 2 ** 32 }, pending: { version: 2 ** 32 + 4 } });

@@ -35,5 +35,5 @@ export const properties = {
 
 export const variants = {
   'acked-proposal-times-out': '跟随者因已确认的提议而被断开',
-  'ended-session-stays-connected': '会话过期后客户端仍保持连接',
+  'ended-session-connected': '会话过期后客户端仍保持连接',
 } satisfies Partial<VariantTranslations>;

@@ -144,7 +144,7 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'child-lost-in-replay': '从事务进行期间写下的快照启动的服务器，可能有某个节点不在其父节点的子节点之列。',
   'acked-proposal-times-out':
     '领导者没有记下跟随者已经确认了提议，于是在 syncLimit 个 tick 之后关闭它的连接。',
-  'ended-session-stays-connected': '服务器执行会话过期的事务时，没有关闭该会话客户端的连接。',
+  'ended-session-connected': '服务器执行会话过期的事务时，没有关闭该会话客户端的连接。',
   'trunc-after-snap':
     '跟随者从快照中得到了未提交的事务，却没有可以截掉它的日志，于是每当下一任领导者要求截断，它就退出。',
   'ZOOKEEPER-1653': '跟随者存下新领导者的快照之后、存下其纪元之前崩溃，此后便拒绝启动。',

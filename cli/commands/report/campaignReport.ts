@@ -89,6 +89,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
       {},
       [
         [text('report.recovered'), recoverable] as const,
+        ...(results.guided === 0 ? [] : [[text('report.guided'), results.guided] as const]),
         ...unrecoverable.map(({ because, runs: times }) => [say(because, context.language), times] as const),
       ]
         .map(([what, times]) =>
@@ -114,6 +115,7 @@ type TextId =
   | 'report.speed'
   | 'report.outcomes'
   | 'report.recovered'
+  | 'report.guided'
   | 'check.view';
 
 function knownPart(results: MergedResults, context: Context): readonly string[] {

@@ -19,11 +19,14 @@ export interface Coverage {
   readonly isComplete: boolean | null;
 }
 
-/** @param lines - One for each time that the campaign or a shard of it was started. */
-export function coverageOf(lines: readonly CampaignLine[], done: RunRanges): Coverage {
+/**
+ * @param lines - One for each time that the campaign or a shard of it was started.
+ * @param isFound - It has reached the harm that it was to find, so it needs no more runs.
+ */
+export function coverageOf(lines: readonly CampaignLine[], done: RunRanges, isFound = false): Coverage {
   const plans = new Map(
     lines.flatMap(({ plan }) =>
-      plan === undefined ? [] : [[`${plan.from} ${plan.runs} ${plan.shard.count}`, plan] as const],
+      plan === undefined || isFound ? [] : [[`${plan.from} ${plan.runs} ${plan.shard.count}`, plan] as const],
     ),
   );
   const planned = new RunRanges();
@@ -50,6 +53,6 @@ export function coverageOf(lines: readonly CampaignLine[], done: RunRanges): Cov
     planned: planned.all.length === 0 ? null : sizeOf(planned.all),
     missing,
     missingShards: [...missingShards],
-    isComplete: isIncomplete ? false : plans.size === 0 ? null : true,
+    isComplete: isIncomplete ? false : plans.size === 0 && !isFound ? null : true,
   };
 }

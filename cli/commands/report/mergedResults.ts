@@ -54,6 +54,8 @@ export interface MergedResults {
   readonly runs: number;
   readonly events: number;
   readonly recoverable: number;
+  /** Number of guided runs. */
+  readonly guided: number;
   readonly unrecoverable: readonly { readonly because: Message; readonly runs: number }[];
   /** In how many runs each situation was reached, by name. */
   readonly reached: Readonly<Record<string, number>>;
@@ -79,9 +81,10 @@ export class ResultsMerger {
       account: Account;
       runs: number;
       tally: OverlapTally | null;
+      isFound: boolean;
     }
   >();
-  private readonly totals = { runs: 0, events: 0, recoverable: 0, damaged: 0 };
+  private readonly totals = { runs: 0, events: 0, recoverable: 0, guided: 0, damaged: 0 };
   private readonly reached = new Map<string, number>();
   private readonly exercised = new Map<string, number>();
   private readonly reasons = new Map<string, { readonly because: Message; runs: number }>();
@@ -132,7 +135,7 @@ export class ResultsMerger {
       overlaps: campaigns.flatMap(({ lines: [line], runs, tally }) =>
         tally === null ? [] : [{ options: line?.options ?? [], runs, tally }],
       ),
-      coverage: campaigns.map(({ lines, done }) => coverageOf(lines, done)),
+      coverage: campaigns.map(({ lines, done, isFound }) => coverageOf(lines, done, isFound)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
       reached: Object.fromEntries(this.reached),
       exercised: Object.fromEntries(this.exercised),
@@ -151,6 +154,7 @@ export class ResultsMerger {
       account: [],
       runs: 0,
       tally: null,
+      isFound: false,
     };
     this.campaigns.set(campaign, known);
     return known;
@@ -170,6 +174,8 @@ export class ResultsMerger {
     const isFresh = ({ index }: { readonly index: number }): boolean =>
       fresh.some(([from, to]) => index >= from && index < to);
     campaign.runs += sizeOf(fresh);
+    campaign.isFound ||= chunk.failures.some(({ harm }) => harm !== undefined);
+    this.totals.guided += Math.min(sizeOf(fresh), chunk.guided?.runs ?? 0);
     if (chunk.overlaps !== undefined)
       campaign.tally = withRuns(campaign.tally, sizeOf(fresh), chunk.overlaps.filter(isFresh));
     const atMs = Date.parse(chunk.at);

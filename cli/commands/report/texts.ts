@@ -47,6 +47,7 @@ export const english = {
   'report.properties': () => 'Properties',
   'report.speed': () => 'Runs per second',
   'report.outcomes': () => 'How the runs ended',
+  'report.guided': () => 'guided: their branches were checked one by one',
   'report.recovered': () => 'a quorum agreed again',
 };
 

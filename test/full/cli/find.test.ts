@@ -40,6 +40,8 @@ it('finds two leaders and a lost write in a procedure, ends there, and its story
     'grow.yaml',
     '--find',
     'split-brain',
+    '--results',
+    'all.ndjson',
     '--workers',
     '2',
   );
@@ -48,6 +50,7 @@ it('finds two leaders and a lost write in a procedure, ends there, and its story
     runs: failures[0].run + 1,
     reports: 1,
   });
+  expect((await type('report', 'all.ndjson')).code).toBe(0);
   writeFileSync(join(path, 'found.json'), JSON.stringify({ ...failures[0].story, breaks: undefined }));
   const { code, out } = await type('run', 'found.json');
   expect(code).toBe(1);

@@ -36,5 +36,6 @@ export const chinese: Translation<typeof english> = {
   'report.properties': () => '性质',
   'report.speed': () => '每秒运行次数',
   'report.outcomes': () => '各次运行的结局',
+  'report.guided': () => '引导式运行：逐个检查了其分支',
   'report.recovered': () => '多数派再次达成一致',
 };

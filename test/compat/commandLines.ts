@@ -39,7 +39,7 @@ export function testLines(commit: string, { directory, type }: ReturnType<typeof
     async ({ argv, interrupts = false, input, code, place = '', files = [], has = {}, shape = {} }) => {
       const answer =
         input === undefined ? await type(argv, { interrupts }) : withInput(argv, input, directory);
-      const { code: corrected = code, empty = [] } = correctionOf(argv.join(' '));
+      const { code: corrected = code, empty = [], hasOtherDigest } = correctionOf(argv.join(' '));
       expect(answer.code, answer.err).toBe(corrected);
       expect(answer.err).toContain(place);
       for (const file of files) expect(existsSync(join(directory, file)), file).toBe(true);
@@ -52,7 +52,9 @@ export function testLines(commit: string, { directory, type }: ReturnType<typeof
       );
       expect(lossesIn(shapeOf(document), Object.fromEntries(kept))).toEqual([]);
       for (const list of empty) expect(document).toHaveProperty(list, []);
-      expect(document).toMatchObject(corrected === code ? has : { ...has, ok: false });
+      const anyDigest: unknown = expect.stringMatching(/^[\da-f]{16}$/);
+      const now = { ...has, ...(hasOtherDigest && { digest: anyDigest }) };
+      expect(document).toMatchObject(corrected === code ? now : { ...now, ok: false });
     },
   );
 }

@@ -4,6 +4,8 @@ export interface Correction {
   readonly code?: number;
   /** Lists of the JSON document that are empty now. */
   readonly empty?: readonly string[];
+  /** It draws other runs now. */
+  readonly hasOtherDigest?: true;
 }
 
 /** By the beginning of the command line. */
@@ -14,6 +16,8 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
   [/^fuzz --exec node client\.cjs once .*--tolerate/, { code: 3 }],
   // `--do` drops the expectations of a built-in story.
   [/^run fresh-five .*--do /, { empty: ['expectations'] }],
+  // The seeds of the default profile were never promised: they change as the search improves.
+  [/^fuzz --json --runs 2 --set tickTime=500/, { hasOtherDigest: true }],
 ];
 
 export const correctionOf = (line: string): Correction =>

@@ -146,6 +146,8 @@ const values: Readonly<Record<string, readonly string[]>> = {
   for: ['0.001s'],
   only: ['1'],
   shard: ['2/2'],
+  // `shrink` would look for a split brain for a long time where there is none.
+  find: ['total order', 'split-brain'],
   states: ['1'],
   workers: ['1', '2'],
   reads: ['stale', 'linearizable'],

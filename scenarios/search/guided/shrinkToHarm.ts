@@ -10,9 +10,10 @@ import { type ShrinkOptions, type Shrunk, shrinkStory } from '../shrink/shrink.t
 import type { Drawn } from '../subject.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
 import { changed, withEnsemble } from '../shrink/parts.ts';
+import { duration } from '../../text/format.ts';
 
 /** The budgets, in events: for any harm, for one that the user has named, and from two leaders to a lost write. */
-const EVENTS = { any: 50_000, named: 1_000_000, loss: 60_000 } as const;
+const EVENTS = { any: 50_000, named: 500_000, loss: 60_000 } as const;
 
 /** @returns Without `find`, or if no harm is reached, the story that is shrunk for the property alone. */
 export function shrinkToHarm(
@@ -21,8 +22,12 @@ export function shrinkToHarm(
   { find, ...options }: ShrinkOptions,
   moves: Pursuit['moves'],
 ): Shrunk | null {
-  const shrink = (failing: Scenario, harms: readonly HarmName[]): Shrunk | null =>
-    shrinkStory(failing, property, { ...options, kept, harms });
+  let attempts = 0;
+  const shrink = (failing: Scenario, harms: readonly HarmName[]): Shrunk | null => {
+    const short = shrinkStory(failing, property, { ...options, kept, harms });
+    attempts += short?.attempts ?? 0;
+    return short;
+  };
   if (find === undefined) return shrink(story, []);
   // An assertion ends the run, and the invariant of a user says itself what is harmed.
   if (claimNamed(property) === undefined) {
@@ -53,7 +58,7 @@ export function shrinkToHarm(
   const reached = ofFirst ?? reach(story, aim);
   const alone = (): Shrunk | null => {
     const short = first ?? shrink(story, []);
-    return short && { ...short, harms: [], continuations };
+    return short && { ...short, harms: [], attempts, continuations };
   };
   if (reached === null) return alone();
   const { harm } = reached;
@@ -73,14 +78,23 @@ export function shrinkToHarm(
   const short = withLoss(reached.story) ?? withoutLoss();
   if (short === null || !accepts(short.story, harm)) return alone();
   const { eventsBefore } = first ?? short;
-  return { ...short, story: kept === 0 ? short.story : tidied(short, property), eventsBefore, continuations };
+  return {
+    ...short,
+    story: kept === 0 ? short.story : tidied(short, property),
+    eventsBefore,
+    attempts,
+    continuations,
+  };
 }
 
 /** The shrinker leaves the ensemble and the end of a user's story alone, but a branch has changed them. */
 function tidied({ story, harms = [] }: Shrunk, property: string): Scenario {
   const without = [
     (one: Scenario) => withEnsemble(one, { clients: undefined }),
-    (one: Scenario) => changed(one, { until: undefined }),
+    (one: Scenario) => ({
+      ...one,
+      until: duration(resolveScenario(changed(one, { until: undefined })).run.untilUs),
+    }),
   ];
   return without.reduce((best, simpler) => {
     const [before, after] = [resolveScenario(best), resolveScenario(simpler(best))];

@@ -117,3 +117,10 @@ it('a violation from which no harm follows says how often that was tried', () =>
   expect(shrunk.harms).toEqual([]);
   expect(shrunk.continuations).toBeGreaterThan(50);
 });
+
+it('a story is made longer for a harm that comes after its end', () => {
+  const story = bugStories.find(({ name }) => name === 'zookeeper-2099') as Scenario;
+  const shrunk = shrunkOf(story, 'any');
+  expect(shrunk.harms).toEqual(['different-data']);
+  expect(harmsIn(shrunk.story).map(({ name }) => name)).toEqual(['different-data']);
+});

@@ -85,7 +85,7 @@ describe('a settle that leaves out a voter of the quorum', () => {
     });
     const subject = modelSubject(options);
     const drawn = { story, swarm, kept: 0 };
-    const { failure } = await subject.play(drawn);
+    const { failure } = subject.play(drawn);
     const exhibit = await subject.exhibit(drawn, failure?.property ?? '');
     expect(exhibit?.story.steps[0]).toEqual({ at: '1ms', settle: [1, 2, 3, 4] });
     expect(playStory(resolveScenario(story)).failure).toBeNull();

@@ -55,14 +55,16 @@ export function shrinkToHarm(
       : { harms: [find], events: EVENTS.named }),
   };
   const ofFirst = first && reach(first.story, aim);
-  const reached = ofFirst ?? reach(story, aim);
+  const isLonger = story.steps.length > (first?.steps ?? 0);
+  const reached = ofFirst ?? (isLonger ? reach(story, aim) : null);
   const alone = (): Shrunk | null => {
     const short = first ?? shrink(story, []);
     return short && { ...short, harms: [], attempts, continuations };
   };
   if (reached === null) return alone();
   const { harm } = reached;
-  const isInFirst = ofFirst !== null && continuations === 0;
+  const isInFirst =
+    first !== null && playStory(resolveScenario(first.story), { property, harms: [harm] }).failure !== null;
   // Two leaders alone do not show what is at stake.
   const withLoss = (split: Scenario): Shrunk | null => {
     const pursuit = { property: propertyOfHarm(harm), harms: ['lost-write'], events: EVENTS.loss } as const;

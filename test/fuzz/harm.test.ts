@@ -1,6 +1,7 @@
 /** The four harms, and the way to them from a violated rule. */
 import { expect, it } from 'vitest';
 import { bugStories, playStory, resolveScenario, type Scenario, type Shrunk } from '../../scenarios/index.ts';
+import { harmWordsIn } from '../../scenarios/analysis/damage/inquiry.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
 
@@ -123,4 +124,22 @@ it('a story is made longer for a harm that comes after its end', () => {
   const shrunk = shrunkOf(story, 'any');
   expect(shrunk.harms).toEqual(['different-data']);
   expect(harmsIn(shrunk.story).map(({ name }) => name)).toEqual(['different-data']);
+});
+
+it.each(['ack-before-sync', 'own-ack-at-proposal'])(
+  'a write that %s leaves on too few disks is lost',
+  (bug) => {
+    const story = { ...storyOf({ variants: [bug] }, '2s', write('1s', 'a', 3)), disk: { sync: '1ms..9ms' } };
+    expect(harmsIn(story)).toEqual([]);
+    const shrunk = shrunkOf(story, 'any');
+    expect(harmsIn(shrunk.story)[0]).toMatchObject({ name: 'lost-write', found: null });
+  },
+);
+
+it('a stat that differs is different data', () => {
+  const story = bugStories.find(({ name }) => name === 'zookeeper-3125') as Scenario;
+  const [harm] = harmsIn({ ...story, until: '20s' });
+  expect(harmWordsIn('en').differentData(harm)).toMatch(
+    /the pzxid of \/\w* is 1\.\d+ on server \d and 1\.\d+ on server \d/,
+  );
 });

@@ -1,5 +1,5 @@
 /** Each harm in a sentence, with its values: English. */
-import { zxidAsPair } from '../../../model/index.ts';
+import { type Stat, zxidAsPair } from '../../../model/index.ts';
 import type {
   DifferentData,
   HarmName,
@@ -26,12 +26,28 @@ export const ownChildren = (one: ZnodeView, other: ZnodeView): readonly string[]
     .slice(0, 3)
     .map((child) => dataText(pathText(child)));
 
+/** By the names that clients see. */
+const STAT_FIELDS = { ctimeMs: 'ctime', mtimeMs: 'mtime' } as Readonly<Record<string, string>>;
+
+/** @returns The first field of the stat in which two znodes with the same children differ, and both values. */
+export function statDifference(one: ZnodeView, other: ZnodeView): readonly [string, string, string] | null {
+  if (ownChildren(one, other).length + ownChildren(other, one).length > 0) return null;
+  const fields = Object.keys(one.stat) as (keyof Stat)[];
+  const field = fields.find((each) => one.stat[each] !== other.stat[each]) ?? 'version';
+  const shown = ({ stat }: ZnodeView): string =>
+    field.endsWith('zxid') ? zxidAsPair(Number(stat[field])) : String(stat[field] ?? 0);
+  return [STAT_FIELDS[field] ?? field, shown(one), shown(other)];
+}
+
 function differenceText({ path: whole, servers: [a, b], znodes: [atA, atB] }: DifferentData): string {
   const path = pathText(whole);
   if (atA === null || atB === null)
     return `${path} exists on server ${atA === null ? b : a} and not on server ${atA === null ? a : b}`;
   if (atA.data !== atB.data)
     return `${path} is ${valueText(atA.data)} on server ${a} and ${valueText(atB.data)} on server ${b}`;
+  const stat = statDifference(atA, atB);
+  if (stat !== null)
+    return `the ${stat[0]} of ${path} is ${stat[1]} on server ${a} and ${stat[2]} on server ${b}`;
   const [has, lacks, children] =
     ownChildren(atA, atB).length > 0 ? [a, b, ownChildren(atA, atB)] : [b, a, ownChildren(atB, atA)];
   return `server ${has} lists ${list(children, 'en')} among the children of ${path}, and server ${lacks} does not`;

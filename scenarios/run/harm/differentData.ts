@@ -12,6 +12,7 @@ import {
   propertyOfHarm,
   type ZnodeView,
 } from './harm.ts';
+import { statOf } from '../../../model/znodes/tree/znode.ts';
 
 /** How long both must keep serving it. In old releases a follower begins to serve a moment before it has applied its history. */
 const KEPT_US = 1_000_000;
@@ -61,10 +62,15 @@ function differenceIn({ kind, process, row, atUs }: SeenObservation, states: Zab
     const [ours, theirs] = [znodesOf(one.database.tree), znodesOf(other.database.tree)];
     // The hash does not cover the lists of children, which a server builds again when it loads a snapshot.
     if (ours === theirs || (kind === 'delivered' && isSameHash(ours.hash, theirs.hash))) continue;
-    // A missing znode says more than the list of its parent.
-    const path = [...new Set([...ours.nodes.keys(), ...theirs.nodes.keys()])]
-      .toSorted((a, b) => b.split('/').length - a.split('/').length || b.length - a.length)
-      .find((each) => !each.startsWith('/zookeeper') && !equalValues(viewOf(one, each), viewOf(other, each)));
+    // A missing znode says more than the list of its parent, and either says more than a stat.
+    const paths = [...new Set([...ours.nodes.keys(), ...theirs.nodes.keys()])]
+      .filter(
+        (each) => !each.startsWith('/zookeeper') && !equalValues(viewOf(one, each), viewOf(other, each)),
+      )
+      .toSorted((a, b) => b.split('/').length - a.split('/').length || b.length - a.length);
+    const path =
+      paths.find((each) => !equalValues(contentOf(viewOf(one, each)), contentOf(viewOf(other, each)))) ??
+      paths[0];
     if (path === undefined) continue;
     const znodes = [viewOf(one, path), viewOf(other, path)] as const;
     return { name: 'different-data', path, servers: [process, id], znodes, sinceUs: atUs, zxid, rows: [row] };
@@ -72,11 +78,14 @@ function differenceIn({ kind, process, row, atUs }: SeenObservation, states: Zab
   return null;
 }
 
+const contentOf = (view: ZnodeView | null) => view && [view.data, view.children];
+
 function viewOf({ database }: Readonly<Server>, path: string): ZnodeView | null {
   const znode = znodesOf(database.tree).nodes.get(path);
   if (znode === undefined) return null;
   return {
     data: znode.data === null ? null : textOf(znode.data),
     children: znode.children.keys().toSorted(),
+    stat: statOf(znode),
   };
 }

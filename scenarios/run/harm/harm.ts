@@ -1,5 +1,5 @@
 /** The four harms that users of an ensemble notice. A violated property says which rule was broken; a harm says what that cost. */
-import type { ZabProcess, Zxid } from '../../../model/index.ts';
+import type { Stat, ZabProcess, Zxid } from '../../../model/index.ts';
 import type { ProcessId, Property } from '../../../sim/index.ts';
 import type { AnsweredWrite } from '../answeredWrites.ts';
 
@@ -39,6 +39,7 @@ export interface LostWrite {
 export interface ZnodeView {
   readonly data: string | null;
   readonly children: readonly string[];
+  readonly stat: Stat;
 }
 
 export interface DifferentData {

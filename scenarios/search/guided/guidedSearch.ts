@@ -20,6 +20,8 @@ export interface Space {
   disturb(branch: Branch, choices: RandomChoices): void;
   /** Ends the faults, and has a client write. */
   close(branch: Branch, choices: RandomChoices): void;
+  /** Has the servers with the shortest histories elect a leader, mostly after a write that reaches few disks. */
+  expose?(branch: Branch, choices: RandomChoices): void;
 }
 
 export interface SpaceOfRuns extends Space {
@@ -32,6 +34,8 @@ interface Tactics {
   readonly sources: readonly Source[];
   /** Of the branches, so many end with a recovery. */
   readonly closedPercent: number;
+  /** So many have at most one fault, and then try whether the last writes survive. */
+  readonly exposedPercent?: number;
 }
 
 const shares = (of: Readonly<Partial<Record<Source, number>>>): readonly Source[] =>
@@ -45,6 +49,7 @@ const TACTICS: Record<HarmName | 'violation', Tactics> = {
   'lost-write': {
     sources: shares({ ...GENERAL, quorums: 4, rivals: 4, copies: 4, violated: 12 }),
     closedPercent: 50,
+    exposedPercent: 35,
   },
   'different-data': { sources: shares({ ...GENERAL, copies: 1, violated: 12 }), closedPercent: 40 },
   outage: { sources: shares({ ...GENERAL, quorums: 1 }), closedPercent: 60 },
@@ -92,16 +97,25 @@ export class GuidedSearch {
     const branch = new Branch(from, this.watcher);
     if (known === null) space.open(branch, choices);
     const quiets = [QUIET_US.brief, QUIET_US.brief, QUIET_US.election, from.root.timeoutUs + 50_000];
-    for (let left = choices.pick([1, 2, 2, 3, 3, 4]); left > 0 && !branch.isOver; left--) {
+    const exposes =
+      tactics.exposedPercent !== undefined &&
+      space.expose !== undefined &&
+      choices.chance(tactics.exposedPercent);
+    for (
+      let left = choices.pick(exposes ? [0, 0, 1] : [1, 2, 2, 3, 3, 4]);
+      left > 0 && !branch.isOver;
+      left--
+    ) {
       space.disturb(branch, choices);
       const quietUs = choices.pick(quiets);
       branch.play(
-        left === 1
+        left === 1 && !exposes
           ? { quietUs, awaitsOwed: true }
           : { quietUs, count: choices.pick([0, 0, 1, 2, 4, 8, 16, 40]) },
       );
     }
-    if (choices.chance(tactics.closedPercent) && !branch.isOver) space.close(branch, choices);
+    if (exposes) space.expose?.(branch, choices);
+    else if (choices.chance(tactics.closedPercent) && !branch.isOver) space.close(branch, choices);
     this.events += branch.run.world.eventCount - from.run.world.eventCount + BRANCH_EVENTS;
     return { from, branch };
   }

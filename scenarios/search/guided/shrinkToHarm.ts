@@ -5,7 +5,7 @@ import { LEADERLESS } from '../../run/failure.ts';
 import { type HarmName, harmNames, propertyOfHarm } from '../../run/harm/harm.ts';
 import { playStory } from '../../run/play.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
-import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { castOf, resolveScenario } from '../../story/resolve/resolve.ts';
 import { type ShrinkOptions, type Shrunk, shrinkStory } from '../shrink/shrink.ts';
 import type { Drawn } from '../subject.ts';
 import { pursue, type Pursuit } from './toHarm.ts';
@@ -55,8 +55,11 @@ export function shrinkToHarm(
       : { harms: [find], events: EVENTS.named }),
   };
   const ofFirst = first && reach(first.story, aim);
-  const isLonger = story.steps.length > (first?.steps ?? 0);
-  const reached = ofFirst ?? (isLonger ? reach(story, aim) : null);
+  const isLarger =
+    first === null ||
+    story.steps.length > first.steps ||
+    castOf(story).servers.length > castOf(first.story).servers.length;
+  const reached = ofFirst ?? (isLarger ? reach(story, aim) : null);
   const alone = (): Shrunk | null => {
     const short = first ?? shrink(story, []);
     return short && { ...short, harms: [], attempts, continuations };

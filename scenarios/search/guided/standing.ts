@@ -39,6 +39,12 @@ export interface Standing {
 
 const NO_FILES = { dynamic: null, next: null };
 
+/** @returns The last transaction in the log of a server or a disk; 0 if there is none. */
+export function lastOn(holder: Pick<DiskContents<unknown>, 'log'> | null): Zxid {
+  const last = (holder as Pick<DiskContents<ZabStored>, 'log'> | null)?.log.last();
+  return typeof last === 'object' && last.type === 'stored' ? last.record.zxid : 0;
+}
+
 export function standingOf(states: ZabStates, id: ProcessId): Standing {
   const server = serverAt(states, id);
   // The disk of a process of this protocol holds what this protocol stores.
@@ -47,8 +53,7 @@ export function standingOf(states: ZabStates, id: ProcessId): Standing {
       ? (states.diskOf(id).contents as DiskContents<ZabStored>)
       : null;
   const { dynamic, next } = disk === null ? NO_FILES : configFilesOn(disk);
-  const last = (server ?? disk)?.log.last();
-  const logged = typeof last === 'object' && last.type === 'stored' ? last.record.zxid : 0;
+  const logged = lastOn(server ?? disk);
   const applied = server?.database.lastProcessedZxid ?? 0;
   const version = (server?.config ?? dynamic)?.membership.version ?? 0;
   const stored = next !== null && next.membership.version > version ? next.membership : null;

@@ -18,7 +18,7 @@ export interface Pursuit {
   /** Any of them is enough; the first is aimed at. */
   readonly harms: readonly HarmName[];
   /** What may be added. */
-  readonly moves: Pick<Space, 'disturb' | 'close'>;
+  readonly moves: Pick<Space, 'disturb' | 'close' | 'expose'>;
   /** The budget. */
   readonly events: number;
   /** Whether a story with a harm will do. */

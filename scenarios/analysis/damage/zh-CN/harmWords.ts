@@ -2,7 +2,7 @@
 import { zxidAsPair } from '../../../../model/index.ts';
 import type { DifferentData } from '../../../run/harm/harm.ts';
 import { list, moment } from '../../../text/format.ts';
-import { type harmsInEnglish, ownChildren, pathText, valueText } from '../harmWords.ts';
+import { type harmsInEnglish, ownChildren, pathText, statDifference, valueText } from '../harmWords.ts';
 
 function differenceText({ path: whole, servers: [a, b], znodes: [atA, atB] }: DifferentData): string {
   const path = pathText(whole);
@@ -10,6 +10,9 @@ function differenceText({ path: whole, servers: [a, b], znodes: [atA, atB] }: Di
     return `服务器 ${atA === null ? b : a} 上有 ${path}，服务器 ${atA === null ? a : b} 上却没有`;
   if (atA.data !== atB.data)
     return `${path} 在服务器 ${a} 上是 ${valueText(atA.data)}，在服务器 ${b} 上是 ${valueText(atB.data)}`;
+  const stat = statDifference(atA, atB);
+  if (stat !== null)
+    return `${path} 的 ${stat[0]} 在服务器 ${a} 上是 ${stat[1]}，在服务器 ${b} 上是 ${stat[2]}`;
   const [has, lacks, children] =
     ownChildren(atA, atB).length > 0 ? [a, b, ownChildren(atA, atB)] : [b, a, ownChildren(atB, atA)];
   return `服务器 ${has} 列出的 ${path} 的子节点中有 ${list(children, 'zh-CN')}，服务器 ${lacks} 却没有`;

@@ -1,6 +1,13 @@
 /** Failures that campaigns found, each as a story of a few steps, with its reason and its result today. */
 import { describe, expect, it } from 'vitest';
-import { beginRun, failureOf, resolveScenario, type Scenario, thenAfter } from '../../scenarios/index.ts';
+import {
+  beginRun,
+  failureOf,
+  playStory,
+  resolveScenario,
+  type Scenario,
+  thenAfter,
+} from '../../scenarios/index.ts';
 import type { ZabObservation } from '../../model/index.ts';
 import { Trace } from '../../sim/index.ts';
 
@@ -183,3 +190,19 @@ describe('found by fuzzing', () => {
     expect(seen.map(({ kind }) => kind)).toEqual(['recovered', 'appended']);
   });
 });
+
+it.each(['pause', 'powerOff'])(
+  'what a cut has held up may arrive after a %s, and restarts the timeout',
+  (verb) => {
+    const steps = [
+      { at: '0s', start: 'all' },
+      { at: '1s', write: { path: '/x', value: '1', through: 2 } },
+      { at: '1s', cut: [2, 3], for: '2s' },
+      { at: '3s', [verb]: 2 },
+    ];
+    const story = { zablab: 2, ensemble: { servers: 3 }, network: { latency: '1ms' }, steps, until: '20s' };
+    const { run, failure } = playStory(resolveScenario(story as Scenario));
+    expect(failure).toBeNull();
+    expect(run.verdicts().find(({ name }) => name === 'timeouts are kept')?.exercised).toBeGreaterThan(0);
+  },
+);

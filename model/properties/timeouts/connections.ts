@@ -31,6 +31,8 @@ interface Silence {
   readonly sinceUs: number;
   readonly earliestUs: number;
   readonly latestUs: number;
+  /** What `peer` has sent before may still arrive once the link is back, also if `peer` is paused by then. */
+  readonly wasCut: boolean;
 }
 
 interface Leadership {
@@ -258,9 +260,12 @@ export function onDisturbance(known: Connections, fault: Fault['kind'] | null, s
   const { states } = scene;
   if (known.proposedUs < NEVER && steadyServer(known.proposer, scene) === null) known.proposedUs = NEVER;
   if (known.silences.length > 0)
-    known.silences = known.silences.filter(({ peer, waiter, connection }) =>
-      isSilent(peer, waiter, connection, scene),
-    );
+    known.silences = known.silences.flatMap((silence) => {
+      const { peer, waiter, connection } = silence;
+      const wasCut = !states.isLinked(peer, waiter);
+      if (!isSilent(peer, waiter, connection, scene) || (silence.wasCut && !wasCut)) return [];
+      return [{ ...silence, wasCut }];
+    });
   if (known.lines.length === 0) return;
   const lines: Line[] = [];
   for (const line of known.lines) {
@@ -292,7 +297,8 @@ function beginSilences(known: Connections, line: Line, scene: Scene): void {
     const hasPinged = sinceUs - clearUs > pauseUs + slackUs;
     const earliestUs = hasPinged ? sinceUs + Math.min(limitUs, BEFORE_TCP_US) - pauseUs - slackUs : 0;
     const latestUs = sinceUs + limitUs + slackUs;
-    known.silences = [...known.silences, { waiter, peer, connection, sinceUs, earliestUs, latestUs }];
+    const wasCut = !states.isLinked(peer, waiter);
+    known.silences = [...known.silences, { waiter, peer, connection, sinceUs, earliestUs, latestUs, wasCut }];
   }
 }
 

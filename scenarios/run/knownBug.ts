@@ -16,6 +16,7 @@ import { isRelease } from '../../model/release.ts';
 import type { ResolvedScenario } from '../story/resolve/resolved.ts';
 import { type Played, playStory } from './play.ts';
 import type { KnownBug } from './runResult.ts';
+import { claimNamed } from '../../model/properties/all.ts';
 
 /** Longer runs take too long to try some twenty fixes. */
 const EVENTS_MAX = 300_000;
@@ -29,10 +30,28 @@ type Story = ResolvedScenario['run'];
 export function knownBugBehind({ run }: Pick<ResolvedScenario, 'run'>, property: string): KnownBug | null {
   const open = openBugsIn(run);
   if (open.length === 0 && fixesAfter(oldestOf(run)).length === 0) return null;
-  if (play(run, property).failure === null) return null;
+  const played = play(run, property);
+  if (played.failure === null) return null;
   const fixed = fixedBugBehind(run, property);
   if (fixed !== null || open.length === 0 || !holds(withOpenBugsFixed(run, open), property)) return fixed;
-  return { names: openBugsBehind(run, open, (story) => holds(story, property)), fixedIn: null };
+  const suspects = likeliestLast(open, played);
+  return { names: openBugsBehind(run, suspects, (story) => holds(story, property)), fixedIn: null };
+}
+
+/**
+ * The fix of another bug may prevent a failure, too, because it changes the timing.
+ * @returns The bugs, and last those that are known to violate what this run has violated, in the order of these violations.
+ */
+export function likeliestLast<Name extends string>(bugs: readonly Name[], { run }: Played): readonly Name[] {
+  const violated = run.verdicts().flatMap(({ name, found }) => {
+    const causes = claimNamed(name)?.violatedBy ?? [];
+    return found === null || 'none' in causes
+      ? []
+      : [{ causes: causes as readonly string[], event: found.event }];
+  });
+  const eventOf = (bug: Name): number =>
+    Math.max(-1, ...violated.flatMap(({ causes, event }) => (causes.includes(bug) ? [event] : [])));
+  return bugs.toSorted((a, b) => eventOf(a) - eventOf(b));
 }
 
 /** @returns The story with the fix of this bug alone. */
@@ -44,7 +63,7 @@ export const isBehind = (bug: KnownBug, run: Story, property: string): boolean =
   holds(withFixOf(bug, run), property);
 
 /**
- * @param suspects - Open bugs that are on in the story.
+ * @param suspects - Open bugs that are on in the story. Where the fix of either of two would do, the later one is named.
  * @param isAsIfFixed - Whether a story ends as it does with all of them fixed. With none of them fixed it does not.
  * @returns Those that must be fixed for that.
  */

@@ -83,3 +83,28 @@ it('explain --find chooses a property, and names the command that looks for a ha
   expect((await explained('lost-writes')).err).toContain('did you mean "lost-write"?');
   expect((await explained('equal trees')).err).toContain('"equal trees" is not violated in this run');
 });
+
+it('a bug whose fix only changes the timing is not blamed', async () => {
+  // The fix of stale-vote-for-joiner lets observer 4 join at another moment, and so also prevents this.
+  writeFileSync(
+    join(directory, 'joining.yaml'),
+    `zablab: 2
+ensemble: { servers: 4, observers: [4], spare: [5], reconfigEnabled: true, maxNotificationInterval: 400 }
+network: { latency: 1ms }
+disk: { sync: 1ms }
+bugs: as-released
+steps:
+  - { at: 0s, start: [1, 2, 3, 4, 5] }
+  - { at: 500ms, cut: [2, 3] }
+  - { at: 500ms, reconfig: { add: [5], remove: [3], through: 3, by: 3 } }
+decisions: ['1→3 dial election #1: 2ms', '4→1 NOTIFICATION #4: 1.3ms', '4→2 NOTIFICATION #4: 1.3ms']
+until: 1s
+`,
+  );
+  const blamed = async (...more: string[]) =>
+    JSON.parse((await zablab(['run', 'joining.yaml', '--json', ...more], { directory })).out).report?.mistake;
+  const only = (bugs: string) => ['--bugs', 'fixed', '--set', `variants=${bugs}`];
+  expect(await blamed(...only('activated-before-commit'))).toBeUndefined();
+  for (const more of [[], only('activated-before-commit,stale-vote-for-joiner')])
+    expect(await blamed(...more)).toMatchObject({ names: ['activated-before-commit'] });
+});

@@ -12,6 +12,7 @@ import { type About, type FailureRecord, type Judged, WAYS } from './record.ts';
 import { recordMessage } from './texts.ts';
 import { list, say } from '../../../scenarios/index.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
+import { moment } from '../../../scenarios/text/format.ts';
 
 export interface Layout {
   readonly columns: number;
@@ -143,7 +144,11 @@ function storyLines(
 ): readonly string[] {
   const causes = explanation === null ? [] : causesOf(explanation, inquiry, context, isDetailed);
   // An invariant has read them.
-  const shown = isDetailed || (inquiry?.damage ?? null) === null ? values : [];
+  const read = isDetailed || (inquiry?.damage ?? null) === null ? values : [];
+  // They are those of the violation, and the causes go on to a later harm.
+  const isEarlier =
+    explanation !== null && inquiry?.harms?.some(({ atUs }) => atUs > explanation.atUs) === true;
+  const shown = isEarlier && read.length > 0 ? [`(${moment(explanation.atUs)})`, ...read] : read;
   return [
     (inquiry?.story ?? steps).map((line) => `  ${oneLine(line)}`),
     causeLines(causes, columns, paint, context),

@@ -113,7 +113,7 @@ export const fuzzInEnglish = {
   'fuzz.swarm': () => 'setup',
   'fuzz.shrunk': () => 'shrunk',
   'fuzz.shrunkTo': (p: { before: number; after: number; events: number; isDone: boolean }) =>
-    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (time ran out)'}`,
+    `from ${count(p.before, 'step')} to ${p.after}, ${grouped(p.events)} events${p.isDone ? '' : ' (stopped at its limit)'}`,
   'fuzz.notShrunk': (p: { why: 'interrupted' | 'late' | 'fault' | 'stuck' }) => notShrunk[p.why],
   'fuzz.noKnownBug': (p: { release: string }) => `unknown: no fix made after ${p.release} prevents it`,
   'fuzz.brokenAt': (p: { sentence: string }) => `Violated: ${p.sentence}`,

@@ -37,7 +37,7 @@ export function bugNote(
 ): string {
   const words = wordsIn(language);
   return [
-    ...(row === bug?.acts.row ? [words.bugActs] : []),
+    ...(row === bug?.acts.row ? [bug.isInLoop === true ? words.bugActsInLoop : words.bugActs] : []),
     ...(row === bug?.withFix?.beside.row ? [words.withFix(tell(bug.withFix.line))] : []),
   ].join(language === 'en' ? ' ' : '');
 }

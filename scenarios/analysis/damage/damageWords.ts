@@ -35,6 +35,7 @@ export const damageInEnglish = {
   story: (needs: readonly string[]) =>
     `The story${needs.length === 0 ? '' : `, which needs ${list(needs, 'en')}`}`,
   bugActs: 'Here the bug acts.',
+  bugActsInLoop: 'Here the bug acts, in a late turn of the loop.',
   withFix: (text: string) => `With the fix: ${text}`,
   usual: ({ name, value, usual, isTiming }: NeededSetting) =>
     `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,

@@ -1,6 +1,6 @@
 /** The bug behind a failure or a harm: with its fix, and no other change, the same story does not have it. */
 import { openBugs } from '../../../model/index.ts';
-import { knownBugBehind, withFixOf } from '../../run/knownBug.ts';
+import { knownBugBehind, likeliestLast, withFixOf } from '../../run/knownBug.ts';
 import { checkingOnly } from '../../run/checkingOnly.ts';
 import { playStory } from '../../run/play.ts';
 import type { KnownBug } from '../../run/runResult.ts';
@@ -51,7 +51,9 @@ function variantsBehind(run: RunDescription, property: string): readonly string[
     return played.failure === null && !played.isCutShort;
   };
   if (!helps(variants)) return [];
-  return variants.reduce((left, each) => {
+  if (variants.length === 1) return variants;
+  const suspects = likeliestLast(variants, playStory({ run }, { property, eventsMax: EVENTS_MAX }));
+  return suspects.reduce<readonly string[]>((left, each) => {
     const fewer = left.filter((other) => other !== each);
     return helps(fewer) ? fewer : left;
   }, variants);

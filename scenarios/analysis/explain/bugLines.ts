@@ -9,6 +9,8 @@ export interface BugLines {
   readonly acts: Line;
   /** `beside` is `acts`, or the later line in which the difference first shows. Null: no line shows it. */
   readonly withFix: { readonly line: Line; readonly beside: Line } | null;
+  /** The servers have been in a loop for some turns by then. */
+  readonly isInLoop?: boolean;
 }
 
 const HAND_OVER_US = 1_000;

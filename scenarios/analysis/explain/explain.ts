@@ -22,7 +22,7 @@ import { type Selection, selectRows } from './selectRows.ts';
 import { traceOn, traceToBreach, type PathToBreach } from './traceToBreach.ts';
 import { lastTurn, type Loop, type Turn } from './loop.ts';
 import { type ServerValues, serverValuesOf } from './serverValues.ts';
-import { aboutMembers, memberOrigins, stateOrigins, syncOnWays } from './stateOrigins.ts';
+import { aboutMembers, lastChange, memberOrigins, stateOrigins, syncOnWays } from './stateOrigins.ts';
 import { missingEventRows } from './missingEvent.ts';
 import { isAboutAnswers, rowsAbout } from './subject.ts';
 
@@ -114,9 +114,12 @@ export function explainUpTo(scenario: ResolvedScenario, failure: Failure, reach:
     lines: selectRows(choice, turn === null || isBrief ? LINES_MAX : LINES_WITH_LOOP_MAX),
     loop: turn && { fromUs: turn.fromUs, untilUs: turn.untilUs, times: turn.times },
     ...atBreach,
-    ...(bug !== null && { bug }),
+    ...(bug !== null && { bug: { ...bug, isInLoop: turn !== null && isWithin(turn, bug.acts.atUs) } }),
   };
 }
+
+const isWithin = ({ fromUs, untilUs, times }: Loop, atUs: number): boolean =>
+  atUs > untilUs - (times - 1) * (untilUs - fromUs);
 
 type Chain = Pick<Selection, 'ways' | 'ends' | 'origins' | 'about' | 'isAboutClients'> & {
   readonly turn: Turn | null;
@@ -147,7 +150,11 @@ function chainTo(
     ways: turn === null ? ways : [],
     turn,
     ends: last.length > 0 ? last.filter((row) => row < (turn?.rows[0] ?? rows.length)) : ends,
-    origins: [...stateOrigins(rows, decisions), ...(turn === null ? memberOrigins(lines, ends) : [])],
+    origins: [
+      ...stateOrigins(rows, decisions),
+      ...(turn === null ? memberOrigins(lines, ends) : []),
+      ...(isMissing || memberOrigins(lines, ends).length > 0 ? lastChange(rows) : []),
+    ],
     about: [...about, ...removals, ...syncs, ...rowsAboutPaths(failure, lines)],
     isAboutClients:
       isAboutAnswers(property) ||

@@ -44,6 +44,10 @@ export function memberOrigins(
   );
 }
 
+/** @returns The row in which the last change of the members was proposed, if there is one. */
+export const lastChange = (rows: readonly TraceRow[]): readonly number[] =>
+  rows.flatMap((row) => (row.kind === 'proposed' && isOfConfiguration(row) ? [row.i] : [])).slice(-1);
+
 /** @returns In place of a row about the file or the znode of a configuration, the nearest one of its server that lists the members. */
 export function aboutMembers(
   rows: readonly TraceRow[],

@@ -99,6 +99,10 @@ function* lessSaid(action: Fields, verb: Verb): Iterable<Fields> {
     if (key === 'latency') for (const latency of ['10ms', '100ms', '1s']) yield { ...action, [key]: latency };
   }
   if (verb === 'clock') for (const rate of [2, 0.5]) yield { ...action, rate };
+  // A znode that goes by itself is a poor example of a loss.
+  if (verb === 'create' && typeof object === 'object' && object !== null)
+    for (const key of ['ttl', 'container'])
+      if (key in object) yield { ...action, create: changed(object, { [key]: undefined }) };
   if (typeof object === 'object' && object !== null && 'through' in object)
     for (const request of simplerRequest(object)) yield { ...action, [verb]: request };
 }

@@ -25,6 +25,7 @@ export const damageInChinese: typeof damageInEnglish = {
   marked: '已标出',
   story: (needs) => `完整的故事${needs.length === 0 ? '' : `，需要 ${list(needs, 'zh-CN')}`}`,
   bugActs: '缺陷在这里起作用。',
+  bugActsInLoop: '缺陷在这里起作用，此时循环已重复多轮。',
   withFix: (text) => `若已修复：${text}`,
   usual: ({ name, value, usual, isTiming }) =>
     `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,

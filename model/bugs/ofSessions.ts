@@ -130,6 +130,13 @@ export const ofSessions = {
       'A leader accepts a write that a server forwards after its client has moved, so it can take effect after a later write.',
     profile: 'sessions',
   },
+  'returned-session-writes': {
+    title: 'an old write takes effect when its client returns',
+    sentence:
+      'A leader checks the server of a session only when it prepares a write, so a delayed write takes effect after a later one if its client is back on the first server by then.',
+    isOpen: true,
+    profile: 'sessions',
+  },
   'ended-session-resumes': {
     title: 'a client can resume a session that has ended',
     sentence: 'A leader tells a returning client that its session is open, although it has expired.',

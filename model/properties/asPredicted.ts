@@ -39,6 +39,6 @@ export const writesInClientOrder = {
     'The writes of a session take effect in the order in which its client sent them, even across connections.',
   harm: 'clients',
   damage: 'The writes of a client take effect in the wrong order',
-  violatedBy: ['moved-session-writes'],
+  violatedBy: ['moved-session-writes', 'returned-session-writes'],
   check: comparing(['delivered', 'phaseChanged'], 'order'),
 } as const satisfies PropertyRecord;

@@ -121,17 +121,21 @@ describe('stories that it has found in the sound model', () => {
     );
   });
 
-  it('a write of a lost connection follows a newer one, if its client has come back to that server', () => {
+  it('a write of a lost connection follows a newer one only with the bug, if its client has come back to that server', () => {
     const steps: Scenario['steps'] = [
       start,
-      { at: '300ms', create: { path: '/a', through: 1 } },
-      { at: '500ms', delay: [1, 2], latency: '1s', for: '10ms' },
-      { at: '500ms', create: { path: '/b' } },
-      { at: '500ms', get: { path: '/a', through: 2 } },
-      { at: '500ms', create: { path: '/c' } },
-      { at: '1s', get: { path: '/a', through: 1 } },
+      { at: '1s', create: { path: '/a', through: 1 } },
+      { at: '2s', delay: [1, 2], latency: '1s', for: '10ms' },
+      { at: '2s', create: { path: '/b' } },
+      { at: '2.1s', get: { path: '/a', through: 2 } },
+      { at: '2.2s', create: { path: '/c' } },
+      { at: '2.3s', get: { path: '/a', through: 1 } },
     ];
-    expect(violatedBy({ ensemble: { servers: 2 }, steps, until: '10s' })).toBeNull();
+    const decisions = ['queue 2 prep #5: 20ms'];
+    const violatedWith = (...variants: string[]) =>
+      violatedBy({ ensemble: { servers: 2, variants }, steps, decisions, until: '10s' });
+    expect(violatedWith()).toBeNull();
+    expect(violatedWith('returned-session-writes')).toBe('writes keep their client order');
   });
 
   it('a late acknowledgement on an old connection does not count', () => {

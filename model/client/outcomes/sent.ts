@@ -1,5 +1,5 @@
 /** Finds the request that a transaction was made of. A transaction names only its session and the client's number of the request. */
-import type { Backlog, ProcessId, ProcessStates, SeenObservation } from '../../../sim/index.ts';
+import type { Backlog, ProcessStates, SeenObservation } from '../../../sim/index.ts';
 import type { Request } from '../../znodes/requests/request.ts';
 import type { ZabProcess } from '../../server/server.ts';
 import { takesZxid } from './replies.ts';
@@ -11,7 +11,6 @@ export interface Sent {
   readonly request: Request;
   /** A client of a story numbers its requests across connections. Others may begin again, or share a session. */
   readonly isNumbered: boolean;
-  readonly server: ProcessId;
   readonly caller: Caller;
   /** Its connection has ended. */
   readonly isLost: boolean;
@@ -26,7 +25,7 @@ export function withLost(
   pending: Pending,
   row: SeenObservation,
 ): Backlog<Sent> {
-  const { session, id, server } = caller;
+  const { session, id } = caller;
   const xid = row.kind === 'requestLost' ? (row.data as { readonly xid: number }).xid : (pending.xid ?? 0);
   if (session === null || xid === 0 || !takesZxid(pending.request)) return lost;
   const sent = {
@@ -34,7 +33,6 @@ export function withLost(
     xid,
     request: pending.request as Request,
     isNumbered: id < 0,
-    server,
     caller,
     isLost: true,
   };
@@ -64,7 +62,6 @@ export function sentAs(
         xid,
         request: one.request as Request,
         isNumbered,
-        server: caller.server,
         caller,
         isLost: false,
       });
@@ -73,13 +70,7 @@ export function sentAs(
   }
   for (let index = 0; index < lost.length; index++) {
     const one = lost.at(index);
-    if (one?.xid !== xid || one.session !== session) continue;
-    // A leader knows only which server has a session. If the client has come back to this one, its old write may follow newer ones.
-    const isBack = queues.some(({ caller }) => {
-      const client = caller.session === session ? states.stateOf(caller.process) : null;
-      return client?.kind === 'client' && client.handle?.server === one.server;
-    });
-    found.push(isBack ? { ...one, isNumbered: false } : one);
+    if (one?.xid === xid && one.session === session) found.push(one);
   }
   return found.length === 1 ? (found[0] ?? null) : null;
 }

@@ -39,6 +39,7 @@ import {
   setLeader,
 } from '../../server/roles/leaderState.ts';
 import { queuePacket } from './packetsToLearner.ts';
+import { noteIfLate } from '../../server/sessions/lateRequests.ts';
 
 export function onLearnerAccepted(
   self: Server,
@@ -148,6 +149,7 @@ function readServingPacket(
       return queuePacket(handler, { type: 'revalidated', session, isValid }, out);
     }
     case 'request':
+      noteIfLate(self, packet.request, sid);
       return out.post('prep', { type: 'submitted', request: packet.request, connection });
     default:
       return out.observe({

@@ -9,6 +9,7 @@ import { withoutWatcher } from '../../znodes/watches/watches.ts';
 import { refusesConnection } from './limits.ts';
 import { setService } from './serviceState.ts';
 import { mapped } from '../../../sim/data/mapped.ts';
+import { noteIfLate } from './lateRequests.ts';
 
 export function onClientAccepted(
   self: Server,
@@ -61,6 +62,7 @@ export function takeSessionId(self: Server): string {
  */
 export function submit(self: Server, request: Request, out: ZabOutbox): void {
   const { role } = self;
+  if (role.kind === 'leading') noteIfLate(self, request, self.id);
   if (role.kind === 'leading' || role.kind === 'standalone')
     return out.post('prep', { type: 'submitted', request, connection: 0 });
   if (role.kind === 'looking' || role.connection === null) return;

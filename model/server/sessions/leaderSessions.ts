@@ -26,6 +26,7 @@ import { SUPERUSER } from '../../znodes/requests/identity.ts';
 import { claim, expireSessions, forget, markClosing, touch, track, withOwner } from './sessionTracker.ts';
 import { checkCreateOrSet } from '../../znodes/requests/createOrSet.ts';
 import { bytesOf } from '../../znodes/wire/utf8.ts';
+import { takeLate } from './lateRequests.ts';
 
 /** A write, with who asks for it. */
 export interface SubmittedService {
@@ -113,9 +114,10 @@ export function preparedWrite(
 /** A session is tracked from its creation on, before that is committed; from its end on nothing more is taken from it. */
 function prepareSession(
   self: Server,
-  { session, request, server, refused = null }: SubmittedService,
+  { session, cxid, request, server, refused = null }: SubmittedService,
   out: ZabOutbox,
 ): Pick<Check, 'refused' | 'refusedEphemeral'> {
+  const isLate = takeLate(self, session, cxid);
   const tracker = trackerOf(self, out);
   switch (request.type) {
     case 'createSession': {
@@ -128,7 +130,7 @@ function prepareSession(
       return { refused: null };
     default: {
       if (request.type === 'deleteContainer' || session === NO_SESSION) return { refused: null };
-      const asGlobal = refusalOf(self, session, server, out);
+      const asGlobal = refusalOf(self, session, server, out) ?? (isLate ? 'SESSIONMOVED' : null);
       const isUnknown = asGlobal === 'SESSIONEXPIRED' && tracker.sessions.get(session) === undefined;
       if (!isUnknown || !mayBeLocal(self, session)) return { refused: asGlobal };
       return { refused: null, refusedEphemeral: server === self.id ? (refused ?? asGlobal) : asGlobal };

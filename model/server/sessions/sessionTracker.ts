@@ -16,6 +16,8 @@ interface TrackedSession {
   readonly heardMs: number;
   /** Its end is proposed: whatever it still asks is refused. */
   readonly isClosing: boolean;
+  /** Not in ZooKeeper: the cxids of waiting requests that came from a server which its client had left. */
+  readonly late: readonly number[];
 }
 
 export interface SessionTracker {
@@ -39,10 +41,22 @@ export function track(
   nowMs: number,
 ): SessionTracker {
   const { sessions, queue } = tracker;
-  const known = sessions.get(session) ?? { timeoutMs, owner: null, heardMs: nowMs, isClosing: false };
-  const { owner, isClosing } = known;
+  const known = sessions.get(session) ?? {
+    timeoutMs,
+    owner: null,
+    heardMs: nowMs,
+    isClosing: false,
+    late: [],
+  };
+  const { owner, isClosing, late } = known;
   return {
-    sessions: sessions.replace(session, { timeoutMs: known.timeoutMs, owner, heardMs: nowMs, isClosing }),
+    sessions: sessions.replace(session, {
+      timeoutMs: known.timeoutMs,
+      owner,
+      heardMs: nowMs,
+      isClosing,
+      late,
+    }),
     queue: postpone(queue, session, timeoutMs, nowMs),
   };
 }
@@ -76,6 +90,17 @@ export function withOwner(tracker: SessionTracker, session: SessionId, server: n
   const known = tracker.sessions.get(session);
   if (known === undefined || known.isClosing) return tracker;
   return { ...tracker, sessions: tracker.sessions.set(session, { ...known, owner: server }) };
+}
+
+export function withLate(
+  tracker: SessionTracker,
+  session: SessionId,
+  late: readonly number[],
+): SessionTracker {
+  const known = tracker.sessions.get(session);
+  return known === undefined
+    ? tracker
+    : { ...tracker, sessions: tracker.sessions.set(session, { ...known, late }) };
 }
 
 export function markClosing(tracker: SessionTracker, session: SessionId): SessionTracker {

@@ -138,6 +138,8 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'ephemerals-not-indexed':
     '加载模糊快照的服务器不为其中的临时节点建立索引，于是它成为领导者后不会随会话删除它们。',
   'watch-fires-again': '服务器保留已经触发的一次性监视，之后的变化也会报告。',
+  'returned-session-writes':
+    '领导者只在准备写入时才检查会话所在的服务器，所以如果客户端那时已回到原来的服务器，被延迟的写入就会在更晚的写入之后生效。',
   'moved-session-writes':
     '客户端已换到别的服务器，领导者仍接受原服务器转发的写入，于是它可能在更晚的写入之后生效。',
   'ended-session-resumes': '会话已经过期，领导者却告诉返回的客户端会话仍然有效。',

@@ -96,6 +96,7 @@ export const variants = {
   'first-touch-only': '一次心跳只续期一个会话',
   'ephemerals-not-indexed': '加载的快照没有临时节点索引',
   'watch-fires-again': '一次性监视触发后仍然保留',
+  'returned-session-writes': '客户端返回时，旧的写入生效',
   'moved-session-writes': '领导者接受会话原服务器转发的写入',
   'ended-session-resumes': '客户端可以恢复已结束的会话',
   'child-lost-in-replay': '重启后父节点可能缺少一个子节点',

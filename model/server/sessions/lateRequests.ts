@@ -1,0 +1,29 @@
+/**
+ * The model's fix of `returned-session-writes`. ZooKeeper checks the owner of a session only when it prepares a request, and by then the
+ * client may be back on the server that it had left. The model also checks when the request arrives.
+ */
+import { isOn } from '../../bugs/variants.ts';
+import type { SessionId } from '../../znodes/tree/znode.ts';
+import type { Request } from '../message.ts';
+import type { Server } from '../server.ts';
+import { operationClass } from './operationClass.ts';
+import { setService } from './serviceState.ts';
+import { withLate } from './sessionTracker.ts';
+
+/** A request of a client of `server` is queued at the leader. */
+export function noteIfLate(self: Server, { session, cxid, operation }: Request, server: number): void {
+  const { tracker } = self.service;
+  const known = operation.type === 'service' ? tracker?.sessions.get(session) : undefined;
+  if (tracker === null || known === undefined || known.owner === null || known.owner === server) return;
+  if (operationClass(operation) !== 'write' || isOn(self.config, 'returned-session-writes')) return;
+  setService(self, { tracker: withLate(tracker, session, [...known.late, cxid]) });
+}
+
+/** @returns Whether the request that is being prepared was late. That is then forgotten. */
+export function takeLate(self: Server, session: SessionId, cxid: number): boolean {
+  const { tracker } = self.service;
+  const late = tracker?.sessions.get(session)?.late;
+  if (tracker === null || late?.includes(cxid) !== true) return false;
+  setService(self, { tracker: withLate(tracker, session, late.toSpliced(late.indexOf(cxid), 1)) });
+  return !isOn(self.config, 'moved-session-writes');
+}

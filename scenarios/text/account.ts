@@ -2,13 +2,19 @@
 import { propertyTitle } from '../../model/properties/titles.ts';
 import type { BootRefusal } from '../../model/index.ts';
 import { grouped, list, moment } from './format.ts';
-import { refusals } from './fuzz.ts';
+import { fuzzInEnglish, refusals } from './fuzz.ts';
 
 export const NO_LEADER = '"expect: [{ leader: none }]"';
 
 export interface Leaderless {
   /** Virtual time up to which the run was continued. */
   readonly untilUs: number;
+  /** How long that is after its end. Results of earlier releases lack it. */
+  readonly watchedUs?: number;
+  /** Those that have no vote, because they do not trust their empty databases. */
+  readonly untrusted?: readonly number[];
+  /** Those that have a new address. */
+  readonly moved?: readonly number[];
   /** The servers that have ended themselves; with the reason, if they did not start. */
   readonly exited: readonly { readonly server: number; readonly refusal: BootRefusal | null }[];
   /** Those whose `zoo.cfg` has a wrong address or port for another. */
@@ -125,10 +131,14 @@ export const accountInEnglish = {
     }; if that is meant, the story needs ${NO_LEADER}`,
   'account.leaderless': (p: Leaderless) =>
     [
-      `the ensemble stays without a leader (watched until ${moment(p.untilUs, 0)}), although ${p.isFaultLeft ? 'no fault keeps a quorum from electing one' : 'no fault is left'}`,
+      `the ensemble stays without a leader (watched ${p.watchedUs === undefined ? `until ${moment(p.untilUs, 0)}` : `for ${moment(p.watchedUs, 0)} beyond the end`}), although ${p.isFaultLeft ? 'no fault keeps a quorum from electing one' : 'no fault is left'}`,
       ...p.exited.map(({ server, refusal }) =>
         refusal === null ? `${server} exited` : `${server} does not start: ${refusals[refusal]}`,
       ),
+      ...(p.untrusted === undefined
+        ? []
+        : [`${fuzzInEnglish['fuzz.untrusted']({ servers: p.untrusted })} (db.autocreate=false)`]),
+      ...(p.moved === undefined ? [] : [fuzzInEnglish['fuzz.moved']({ servers: p.moved })]),
       ...(p.pending === undefined
         ? []
         : [
@@ -143,6 +153,8 @@ export const accountInEnglish = {
         ? []
         : [`the zoo.cfg of ${list(p.misaddressing, 'en')} has a wrong address or port for another server`]),
     ].join('; '),
+  'account.notRecovered': (p: { seed: string }) =>
+    `the run with the seed ${p.seed} ended without a leader, so an outage is not ruled out`,
   'live.unused': () => 'nothing happened: no client made a request, and no verb changed anything',
   'live.unfinished': (p: { step: string; atUs: number }) =>
     `the run ended at ${moment(p.atUs)}, before the step ${p.step} was over`,

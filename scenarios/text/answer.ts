@@ -33,13 +33,19 @@ export const counted = (texts: readonly string[], timesText: (times: number) => 
   });
 
 export const answerInEnglish = {
-  'answer.if': (p: { property: string; causes: readonly AddedCause[]; hasRequests: boolean }) => {
+  /** `hasMore`: the story fails as it is, and the one that is shown has added steps all the same. */
+  'answer.if': (p: {
+    property: string;
+    causes: readonly AddedCause[];
+    hasRequests: boolean;
+    hasMore?: boolean;
+  }) => {
     const harm = consequences[p.property] ?? `"${propertyTitle(p.property)}" is violated`;
     if (p.causes.length > 0)
       return `${harm} if ${counted(
         p.causes.map((one) => whatOf(one) + whenOf(one)),
         (times) => (times === 2 ? ', twice' : `, ${times} times`),
       ).join(', and ')}`;
-    return `${harm} ${p.hasRequests ? 'as soon as clients make requests' : 'in the story as it is'}, without any added fault`;
+    return `${harm} ${p.hasRequests ? 'as soon as clients make requests' : 'in the story as it is'}, without any added fault${p.hasMore === true ? '; the added steps show what can follow' : ''}`;
   },
 };

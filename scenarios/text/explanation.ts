@@ -1,5 +1,5 @@
 /** The values that violate a property: English. Values of unknown kinds are printed as JSON. */
-import { duration, list } from './format.ts';
+import { list, moment } from './format.ts';
 import { txnText } from './narration/phrases.ts';
 import { zxid } from './narration/words.ts';
 import { isTxn, isVote, isZxid } from './values.ts';
@@ -43,7 +43,7 @@ const labels: Readonly<Record<string, string>> = {
 
 function valueText(key: string, value: unknown): string {
   if (isZxid(key, value)) return zxid(value);
-  if (key === 'deadlineUs' && typeof value === 'number') return duration(value);
+  if (key === 'deadlineUs' && typeof value === 'number') return moment(value);
   if (isVote(value)) return `${value.leader} (epoch ${value.peerEpoch}, zxid ${zxid(value.zxid)})`;
   if (isTxn(value)) return txnText(value);
   if (Array.isArray(value))

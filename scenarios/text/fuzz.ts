@@ -91,6 +91,8 @@ export const fuzzInEnglish = {
     `${list(p.servers, 'en')} exited and ${p.servers.length === 1 ? 'is' : 'are'} not restarted`,
   'fuzz.untrusted': (p: { servers: readonly number[] }) =>
     `the empty ${p.servers.length === 1 ? 'database of' : 'databases of'} ${list(p.servers, 'en')} ${p.servers.length === 1 ? 'is' : 'are'} not trusted, and the other servers are not a quorum`,
+  'fuzz.moved': (p: { servers: readonly number[] }) =>
+    `${list(p.servers, 'en')} ${p.servers.length === 1 ? 'has a new address' : 'have new addresses'}`,
   'fuzz.laterEpoch': (p: { server: number; promised: number; leader: number; epoch: number }) =>
     `${p.server} has promised epoch ${p.promised} and refuses ${p.leader}, the leader of epoch ${p.epoch}: it can join only after another election`,
   'fuzz.lostPacket': (p: { from: number; to: number; seconds: number }) =>

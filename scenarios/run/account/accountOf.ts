@@ -2,7 +2,7 @@
 import { properties as builtIn } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { breachesExpected, type ExpectationResult, resultsOf } from '../expectations/expectationResult.ts';
-import { breachesOf, type Failure, LEADERLESS } from '../failure.ts';
+import { breachesOf, type Failure, failureOf, LEADERLESS } from '../failure.ts';
 import { idleIn } from '../ownFinding.ts';
 import type { ZabRun } from '../runWith.ts';
 import { type Account, type Entry, type Remark, together } from './account.ts';
@@ -41,7 +41,12 @@ export function accountOf(scenario: ResolvedScenario, run: ZabRun, options: Acco
   const skips = options.skipsExpectations === true || scenario.asked?.background !== undefined;
   return [
     { ...END, outcome: 'seen' },
-    ...ensembleEntries(scenario, run, isExcused ? [...expected, LEADERLESS] : expected),
+    ...ensembleEntries(
+      scenario,
+      run,
+      isExcused ? [...expected, LEADERLESS] : expected,
+      isOfModel ? 'model' : 'user',
+    ),
     ...stepEntries(scenario, run, kept, options.verbs),
     ...(skips ? [] : expectationEntries(scenario, run)),
     ...judged,
@@ -80,6 +85,8 @@ function claimEntries({ claim }: ResolvedScenario): readonly Entry[] {
 
 /** The name of the entry that says whether the ensemble has run and served. */
 export const ENSEMBLE = 'ensemble';
+
+const ESTABLISHED = 'a leader is established';
 
 const END = { kind: 'run', name: 'end' } as const;
 
@@ -166,6 +173,7 @@ function ensembleEntries(
   { run: description, asked }: ResolvedScenario,
   run: ZabRun,
   expected: readonly string[],
+  of: 'user' | 'model',
 ): readonly Entry[] {
   const known = conditionsOf(run);
   if (known === undefined) return [];
@@ -178,11 +186,13 @@ function ensembleEntries(
   // Each ensemble is without a leader at first, so an early expectation says nothing about its end.
   const halfwayUs = (known.changedUs + run.world.nowUs) / 2;
   const isExpected =
-    [LEADERLESS, 'a leader is established'].some((name) => expected.includes(name)) ||
+    [LEADERLESS, ESTABLISHED].some((name) => expected.includes(name)) ||
     since.some(
       ({ expectation, met, atUs }) => met && atUs >= halfwayUs && expectsNoLeader(expectation, known.stopped),
     );
-  const leaderless = isExpected ? null : staysLeaderless(description, run);
+  // The property reports this outage.
+  if (!isExpected && failureOf(run, ESTABLISHED) !== null) return [{ ...about, outcome: 'seen' }];
+  const leaderless = isExpected ? null : staysLeaderless(description, run, of);
   if (leaderless !== null) {
     const text = { id: 'account.leaderless', params: leaderless } as const;
     return [{ kind: 'run', name: LEADERLESS, outcome: 'bad', text, atUs: run.world.nowUs }];

@@ -6,6 +6,7 @@ import {
   type Fault,
   type Latency,
   type ProcessId,
+  type ProcessStates,
   type Property,
   property,
 } from '../../../sim/index.ts';
@@ -17,6 +18,8 @@ interface Slowing {
   readonly name: string;
   /** The longest usual delay; null if it has no bound. */
   readonly us: number | null;
+  /** It has happened once, and nothing ends it: it has left dead connections or addresses, which servers may notice. */
+  readonly isPast: boolean;
 }
 
 /** Fields are assigned; what they hold is replaced. */
@@ -28,6 +31,10 @@ export interface Conditions {
   /** Those whose disks have ever lost data or refused it, and those whose clocks are wrong. */
   damaged: readonly ProcessId[];
   wrongClocks: readonly ProcessId[];
+  /** Those whose disks have refused data since they were last started. */
+  refused: readonly ProcessId[];
+  /** Those that have got a new address since the last `settle`. */
+  moved: readonly ProcessId[];
   /** Each fault that slows a server or a link, and has not ended. */
   slowing: readonly Slowing[];
   hasServed: boolean;
@@ -57,19 +64,28 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
     stopped: [],
     damaged: [],
     wrongClocks: [],
+    refused: [],
+    moved: [],
     slowing: [],
     hasServed: false,
     changedUs: 0,
   }),
   copy: (conditions) => ({ ...conditions }),
   observe(known, { kind, process, atUs, data }, states) {
-    if (kind === 'fault') known.slowing = slowingAfter(known.slowing, data as Fault);
-    else if (kind === 'start') {
+    if (kind === 'fault') {
+      const fault = data as Fault;
+      known.slowing = slowingAfter(known.slowing, fault);
+      if (fault.kind === 'settle') known.moved = [];
+      else if (fault.kind === 'move' && typeof fault.process === 'number')
+        known.moved = including(known.moved, fault.process);
+    } else if (kind === 'start') {
+      if (!refusesData(process, states)) known.refused = without(known.refused, process);
       known.started = including(known.started, process);
       known.stopped = without(known.stopped, process);
     } else if (kind === 'diskFault') {
-      if (['data', 'writes'].includes(diskHindranceOf(data as DiskFault)))
-        known.damaged = including(known.damaged, process);
+      const hinders = diskHindranceOf(data as DiskFault);
+      if (hinders === 'data' || hinders === 'writes') known.damaged = including(known.damaged, process);
+      if (hinders === 'writes') known.refused = including(known.refused, process);
     } else if (kind === 'clockChange') {
       const isRight = (data as { readonly ratePpm: number }).ratePpm === TRUE_RATE_PPM;
       known.wrongClocks = (isRight ? without : including)(known.wrongClocks, process);
@@ -83,13 +99,19 @@ export const conditionsProperty: Property<ZabProcess> = property<Conditions, Zab
   },
 });
 
+export function refusesData(id: ProcessId, states: ProcessStates<ZabProcess>): boolean {
+  const { isFull, failing } = states.diskOf(id).condition;
+  return isFull || Object.keys(failing).length > 0;
+}
+
 function slowingAfter(slowing: readonly Slowing[], fault: Fault): readonly Slowing[] {
   // Servers that it leaves out are cut off, which is a fault of its own.
   if (fault.kind === 'settle') return [];
   const change = slowingBy(fault);
   if (change === null) return slowing;
   const [name, us] = change;
-  return [...slowing.filter((one) => one.name !== name), ...(us === 0 ? [] : [{ name, us }])];
+  const isPast = fault.kind === 'forget' || fault.kind === 'move';
+  return [...slowing.filter((one) => one.name !== name), ...(us === 0 ? [] : [{ name, us, isPast }])];
 }
 
 /** @returns A delay of 0 ends the fault of that name. */
@@ -101,7 +123,6 @@ function slowingBy(fault: Fault): readonly [name: string, us: number | null] | n
   if (fault.kind === 'delay') return [name, delayOf(fault.latency)];
   if (fault.kind === 'disk' && fault.disk.kind === 'slow')
     return [name + fault.disk.operations.join(), delayOf(fault.disk.latency)];
-  // Nothing ends `forget` and `move`: servers may wait on a dead connection or address for many minutes.
   return [name, isEnd(fault) ? 0 : null];
 }
 

@@ -12,7 +12,7 @@ import { chronicleOf } from '../chronicle.ts';
 import { type Failure, LEADERLESS } from '../failure.ts';
 import type { ZabRun } from '../runWith.ts';
 import { establishedLeader, serverAt, type ZabStates } from '../serverFacts.ts';
-import { conditionsOf } from './conditions.ts';
+import { type Conditions, conditionsOf, refusesData } from './conditions.ts';
 
 /** Servers that need more events for an election are in a loop. */
 const EVENTS_MAX = 200_000;
@@ -20,54 +20,96 @@ const EVENTS_MAX = 200_000;
 /** A fault that delays a message or a disk by at most this part of the shortest timeout does not hinder an election. */
 const PART_OF_TIMEOUT = 100;
 
+/** TCP gives up a dead connection after a quarter of an hour, and only then does a server dial again. */
+const DEAD_CONNECTION_US = 20 * 60_000_000;
+
 /**
  * Continues a copy of the run for as long as an election may take.
  *
+ * @param of - `model`: the story was drawn, so a damaged disk or a dead connection in its past is reason enough.
  * @returns Null if a leader is there or comes, or a fault is left that may be the reason.
  */
-export function staysLeaderless({ ensemble }: RunDescription, run: ZabRun): Leaderless | null {
+export function staysLeaderless(
+  { ensemble }: RunDescription,
+  run: ZabRun,
+  of: 'user' | 'model' = 'user',
+): Leaderless | null {
   const ids = ensemble.servers.map(({ id }) => id);
   const known = conditionsOf(run);
-  if (known === undefined || hasLeader(ids, run.world.states())) return null;
-  const harmlessUs =
-    (Math.min(ensemble.cnxTimeout, ensemble.tickTime * ensemble.syncLimit) * 1_000) / PART_OF_TIMEOUT;
-  if (known.slowing.some(({ us }) => us === null || us > harmlessUs)) return null;
+  const states = run.world.states();
+  if (known === undefined || hasLeader(ids, states) || isSlowed(known, ensemble)) return null;
   const started = ids.filter((id) => known.started.includes(id));
-  const awake = started.filter((id) => !known.stopped.includes(id) && !run.world.isPaused(id));
-  const group = sidesOf(awake, run.world.states()).find((side) => hasQuorum(side, ensemble, run));
-  if (group === undefined || group.some((id) => [...known.damaged, ...known.wrongClocks].includes(id)))
+  const group = sidesOf(awakeOf(started, known, run), states).find((side) =>
+    hasQuorum(side, ensemble, run, of === 'model' ? 'trusted' : 'all'),
+  );
+  if (group === undefined || group.some((id) => known.wrongClocks.includes(id) || refusesData(id, states)))
     return null;
-  const running = serversOf(group, run.world.states());
-  const untilUs =
-    run.world.states().underWayUntilUs() +
-    Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
+  const mayWait = known.slowing.some(({ isPast }) => isPast);
+  if (of === 'model' && (mayWait || group.some((id) => known.damaged.includes(id)))) return null;
+  const running = serversOf(group, states);
+  const noticedUs = states.underWayUntilUs() + (mayWait ? DEAD_CONNECTION_US : 0);
+  const untilUs = noticedUs + Math.max(0, ...running.map(({ config }) => recoveryBoundMs(config))) * 1_000;
   const world = run.world.fork();
   for (let events = 0; events < EVENTS_MAX && world.step(untilUs); events++) {
     // A link that flaps, or the fault of a trigger.
     if (world.seen.some(({ kind }) => kind === 'linkCut' || kind === 'fault')) return null;
     if (hasLeader(ids, world.states())) return null;
   }
+  const watchedUntilUs = world.nextUs > untilUs ? untilUs : world.nowUs;
+  if (mayWait && watchedUntilUs < noticedUs) return null;
   const exited = group.filter((id) => !world.isUp(id));
   const misaddressing = serversOf(group, world.states()).flatMap(({ id, config }) =>
     config.misaddressed.length + config.wrongQuorumPorts.length > 0 ? [id] : [],
   );
+  const untrusted = hasQuorum(group, ensemble, run) ? [] : running.filter(({ isUntrusted }) => isUntrusted);
   // The voters that a fault keeps away might have made up for those.
   const isVoterAway = started.some(
     (id) => !group.includes(id) && running.every(({ config }) => isVoter(config.quorum, id)),
   );
-  if (isVoterAway && exited.length + misaddressing.length > 0 && lostMembersOf(run).length === 0) return null;
+  const unable = exited.length + misaddressing.length + untrusted.length;
+  if (isVoterAway && unable > 0 && lostMembersOf(run).length === 0) return null;
   const { exits } = chronicleOf(run);
   const pending = running.map(pendingOf).find((one) => one !== null)?.quorum.voters;
+  const moved = group.filter((id) => known.moved.includes(id));
   return {
-    untilUs: world.nextUs > untilUs ? untilUs : world.nowUs,
+    untilUs: watchedUntilUs,
+    watchedUs: watchedUntilUs - run.world.nowUs,
     exited: exited.map((server) => ({
       server,
       refusal: exits.findLast((exit) => exit.server === server)?.refusal ?? null,
     })),
     misaddressing,
     ...(pending !== undefined && { pending }),
-    isFaultLeft: group.length < started.length || known.slowing.length > 0,
+    ...(untrusted.length > 0 && { untrusted: untrusted.map(({ id }) => id) }),
+    ...(moved.length > 0 && { moved }),
+    isFaultLeft: group.length < started.length || known.slowing.some(({ isPast }) => !isPast),
   };
+}
+
+function isSlowed({ slowing }: Conditions, { cnxTimeout, tickTime, syncLimit }: RunDescription['ensemble']) {
+  const harmlessUs = (Math.min(cnxTimeout, tickTime * syncLimit) * 1_000) / PART_OF_TIMEOUT;
+  return slowing.some(({ us, isPast }) => !isPast && (us === null || us > harmlessUs));
+}
+
+/** @returns Those that no fault has stopped or paused. A disk that refuses data stops its server, too. */
+const awakeOf = (started: readonly ProcessId[], known: Conditions, { world }: ZabRun): readonly ProcessId[] =>
+  started.filter(
+    (id) =>
+      !known.stopped.includes(id) && !world.isPaused(id) && (world.isUp(id) || !known.refused.includes(id)),
+  );
+
+/** Whether a fault that has not ended leaves no quorum, or keeps a running server from the others. */
+export function isHinderedByFault({ ensemble }: RunDescription, run: ZabRun): boolean {
+  const known = conditionsOf(run);
+  if (known === undefined) return false;
+  const started = ensemble.servers.flatMap(({ id }) => (known.started.includes(id) ? [id] : []));
+  const awake = awakeOf(started, known, run);
+  return (
+    isSlowed(known, ensemble) ||
+    started.some((id) => run.world.isPaused(id)) ||
+    !hasQuorum(awake, ensemble, run, 'all') ||
+    !sidesOf(awake, run.world.states()).some((side) => side.length === awake.length)
+  );
 }
 
 /** @returns The sets of servers that all reach each other, and no other. ZooKeeper promises nothing where only some do. */
@@ -86,13 +128,14 @@ export function hasQuorum(
   side: readonly ProcessId[],
   { servers }: RunDescription['ensemble'],
   run: ZabRun,
+  counted: 'trusted' | 'all' = 'trusted',
 ): boolean {
   const running = serversOf(side, run.world.states());
   // A server that does not trust its empty disk has no vote.
   const trusted = side.filter((id) => !running.some((server) => server.id === id && server.isUntrusted));
   return running.length === 0
     ? side.length * 2 > servers.filter(({ isSpare }) => isSpare !== true).length
-    : running.every((server) => hasBothQuorums(server, trusted));
+    : running.every((server) => hasBothQuorums(server, counted === 'all' ? side : trusted));
 }
 
 export function leaderlessIn(description: RunDescription, run: ZabRun): Failure | null {
@@ -131,7 +174,7 @@ export function lostMembersOf(run: ZabRun): readonly ProcessId[] {
 const serversOf = (ids: readonly ProcessId[], states: ZabStates): readonly Readonly<Server>[] =>
   ids.flatMap((id) => serverAt(states, id) ?? []);
 
-const hasLeader = (ids: readonly ProcessId[], states: ZabStates): boolean =>
+export const hasLeader = (ids: readonly ProcessId[], states: ZabStates): boolean =>
   establishedLeader(states) !== null || ids.some((id) => serverAt(states, id)?.role.kind === 'standalone');
 
 /**

@@ -22,8 +22,12 @@ export const outage: HarmMonitor = property<Ghost, ZabProcess, QuietTail>({
   observe(ghost, seen, states, quiet) {
     const beforeUs = established.deadlineUs(ghost.owed);
     established.observe(ghost.owed, seen, states, quiet);
+    const servers = quiet.calm ?? [];
+    // Several faults in one instant give the same deadline, but leave other servers.
     if (established.deadlineUs(ghost.owed) !== beforeUs)
-      ghost.facts = { name: 'outage', servers: quiet.calm ?? [], sinceUs: seen.atUs, rows: [] };
+      ghost.facts = { name: 'outage', servers, sinceUs: seen.atUs, rows: [] };
+    else if (ghost.facts?.name === 'outage' && ghost.facts.servers !== servers)
+      ghost.facts = { ...ghost.facts, servers };
     return null;
   },
   deadlineUs: ({ owed }) => established.deadlineUs(owed),

@@ -1,7 +1,10 @@
 /** A failure of a user's story in one sentence: what goes wrong, if which faults happen between which of its steps. */
+import { LEADERLESS } from '../../run/failure.ts';
+import { playStory } from '../../run/play.ts';
 import type { AuthoredStep } from '../../story/authored/authoredStep.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { isRequest, isService } from '../../story/resolve/clients.ts';
+import { resolveScenario } from '../../story/resolve/resolve.ts';
 import { micros } from '../../story/syntax/latencyText.ts';
 import type { AddedCause } from '../../text/answer.ts';
 import type { Message } from '../../text/message.ts';
@@ -38,7 +41,13 @@ export function answerFor(own: Scenario, story: Scenario, property: string): Mes
         before: marks.find((mark) => mark.us > us + lastingMsOf(step) * 1_000)?.number ?? null,
       };
     });
-  return { id: 'answer.if', params: { property, causes, hasRequests: added.length > causes.length } };
+  // Both say that no leader comes.
+  const said = property === LEADERLESS ? 'a leader is established' : property;
+  const isAsWritten = added.length > 0 && playStory(resolveScenario(own), { property }).failure !== null;
+  const params = isAsWritten
+    ? { causes: [], hasRequests: false, hasMore: true }
+    : { causes, hasRequests: added.length > causes.length };
+  return { id: 'answer.if', params: { property: said, ...params } };
 }
 
 function whatOf(step: AuthoredStep): Pick<AddedCause, 'verb' | 'servers'> {

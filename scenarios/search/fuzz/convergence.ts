@@ -10,6 +10,7 @@ import {
 } from '../../../model/index.ts';
 import { hasBothQuorums } from '../../../model/server/roles/reconfigState.ts';
 import { equalValues, type ProcessId } from '../../../sim/index.ts';
+import { conditionsOf } from '../../run/account/conditions.ts';
 import { lostMembersOf } from '../../run/account/leaderless.ts';
 import { chronicleOf } from '../../run/chronicle.ts';
 import type { Message } from '../../text/message.ts';
@@ -142,7 +143,8 @@ function reasonOf(run: ZabRun, { core }: Settled): Message {
     laterEpoch(running, states) ??
     lostPacket(run, running) ??
     differentVotes(running, states) ??
-    lateLeader(running, states) ?? { id: 'fuzz.unexplained', params: {} }
+    lateLeader(running, states) ??
+    newAddresses(run, running) ?? { id: 'fuzz.unexplained', params: {} }
   );
 }
 
@@ -228,6 +230,12 @@ function lateLeader(running: readonly ProcessId[], states: ZabStates): Message |
   if (leader?.role.kind !== 'leading' || counterOf(leader.role.proposals.lastProposed) > 0) return null;
   const areServing = running.flatMap((id) => serverAt(states, id) ?? []).every(isServing);
   return areServing ? { id: 'fuzz.lateLeader', params: { leader: leader.id } } : null;
+}
+
+/** A server may keep a dead connection, or the old address, for minutes or for good. */
+function newAddresses(run: ZabRun, running: readonly ProcessId[]): Message | null {
+  const servers = running.filter((id) => conditionsOf(run)?.moved.includes(id) === true);
+  return servers.length === 0 ? null : { id: 'fuzz.moved', params: { servers } };
 }
 
 /** Only a message that was lost several times takes this long. */

@@ -5,13 +5,15 @@ import { faultCount, faultsIn } from '../../run/faultCount.ts';
 import { type Account, type Remark, together } from '../../run/account/account.ts';
 import { ENSEMBLE } from '../../run/account/accountOf.ts';
 import { effectsProperty } from '../../run/account/effects.ts';
+import { hasLeader, isHinderedByFault } from '../../run/account/leaderless.ts';
 import { remarkText } from '../../run/account/remarkText.ts';
-import { EXPECTED } from '../../run/failure.ts';
+import { EXPECTED, LEADERLESS } from '../../run/failure.ts';
 import { type Judged, judgeStory } from '../../run/judge.ts';
 import { playStory } from '../../run/play.ts';
 import type { RunParts } from '../../run/runWith.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
+import { propertyNames } from '../../story/words/propertyNames.ts';
 import type { Language, LocalText } from '../../text/language.ts';
 import { say } from '../../text/message.ts';
 import { addTo, closingOf, frameOf } from '../added/frame.ts';
@@ -95,6 +97,23 @@ function inStoryAsWritten(remark: Remark): LocalText {
   return { en: sentenceIn('en'), 'zh-CN': sentenceIn('zh-CN') };
 }
 
+/** A violation ends a run before its steps are judged. Those that happen in the whole run have happened, too. */
+function accountAsWritten(own: Scenario, eventsMax: number): Account {
+  const resolved = resolveScenario(own);
+  const { account, failure } = judgeStory(resolved, { eventsMax });
+  if (failure === null || failure.own === true) return account;
+  const whole = judgeStory(resolved, { eventsMax, expected: [...propertyNames, LEADERLESS] }).account;
+  return [...account, ...whole.filter(({ kind, outcome }) => kind === 'step' && outcome === 'seen')];
+}
+
+/** No other run makes up for it. */
+const notRecovered = ({ seed = '1' }: Scenario): Remark => ({
+  kind: 'run',
+  name: 'recovery',
+  outcome: 'missed',
+  text: { id: 'account.notRecovered', params: { seed } },
+});
+
 /**
  * The story fixes the ensemble and the steps. A workload and faults are added, and at the end the ensemble must recover. The account
  * of each run includes that of the story as it is written.
@@ -105,7 +124,7 @@ export function storySubject(
 ): Subject {
   const frame = frameOf(own);
   const { expectedInRecovery: expected, eventsMax } = frame;
-  const asWritten = judgeStory(resolveScenario(own), { eventsMax }).account.flatMap((entry): Account => {
+  const asWritten = accountAsWritten(own, eventsMax).flatMap((entry): Account => {
     if (entry.kind === 'expectation') return isAdapted ? [] : [entry];
     // What is added may hide a failure of the story.
     if (entry.outcome === 'bad') return [{ ...entry, text: inStoryAsWritten(entry) }];
@@ -134,9 +153,11 @@ export function storySubject(
       const { run, failure, isCutShort } = played;
       if (failure !== null || isCutShort) return outcomeOf(played, null);
       const verdict = audit.verdictOf(run);
-      const isOwn = verdict.kind === 'unrecoverable' && !frame.recovers;
+      if (verdict.kind === 'recoverable') return outcomeOf(played, verdict);
+      const isOwn = !frame.recovers && isHinderedByFault(resolved.run, run);
+      const isOpen = find === 'outage' && !hasLeader(frame.ids, run.world.states());
       return outcomeOf(
-        played,
+        isOpen ? { ...played, account: [...played.account, notRecovered(story)] } : played,
         isOwn ? { ...verdict, because: { id: 'fuzz.ownFaults', params: {} } } : verdict,
       );
     },

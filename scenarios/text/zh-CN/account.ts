@@ -2,7 +2,7 @@
 import { type accountInEnglish, type Miss, NO_LEADER } from '../account.ts';
 import type { Translation } from '../catalogue.ts';
 import { grouped, list, moment } from '../format.ts';
-import { refusals } from './fuzz.ts';
+import { fuzzInChinese, refusals } from './fuzz.ts';
 import { propertyInChinese } from './properties.ts';
 
 const misses: Readonly<Record<Miss['why'], string>> = {
@@ -60,10 +60,14 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
     }；如果本意如此，故事中需要写 ${NO_LEADER}`,
   'account.leaderless': (p) =>
     [
-      `${p.isFaultLeft ? '达到法定人数的服务器未受故障妨碍' : '故障都已结束'}，集群却始终没有领导者（观察至 ${moment(p.untilUs, 0)}）`,
+      `${p.isFaultLeft ? '达到法定人数的服务器未受故障妨碍' : '故障都已结束'}，集群却始终没有领导者（${p.watchedUs === undefined ? `观察至 ${moment(p.untilUs, 0)}` : `结束后又观察了 ${moment(p.watchedUs, 0)}`}）`,
       ...p.exited.map(({ server, refusal }) =>
         refusal === null ? `服务器 ${server} 已退出` : `服务器 ${server} 无法启动：${refusals[refusal]}`,
       ),
+      ...(p.untrusted === undefined
+        ? []
+        : [`${fuzzInChinese['fuzz.untrusted']({ servers: p.untrusted })}（db.autocreate=false）`]),
+      ...(p.moved === undefined ? [] : [fuzzInChinese['fuzz.moved']({ servers: p.moved })]),
       ...(p.pending === undefined
         ? []
         : [`把投票者改为 ${list(p.pending, 'zh-CN')} 的变更尚未完成，领导者还需要其中的法定人数`]),
@@ -74,6 +78,7 @@ export const accountInChinese: Translation<typeof accountInEnglish> = {
         ? []
         : [`服务器 ${list(p.misaddressing, 'zh-CN')} 的 zoo.cfg 中，其他服务器的地址或端口有误`]),
     ].join('；'),
+  'account.notRecovered': (p) => `种子为 ${p.seed} 的运行结束时没有领导者，因此不能排除服务中断`,
   'live.unused': () => '什么都没有发生：没有客户端发出请求，也没有命令改变任何东西',
   'live.unfinished': (p) => `运行在 ${moment(p.atUs)} 结束，此时步骤 ${p.step} 尚未完成`,
   'live.unfired': (p) => `触发器 “${p.trigger}” 从未触发`,

@@ -19,7 +19,7 @@ function whenOf({ after, before }: AddedCause): string {
 }
 
 export const answerInChinese: Translation<typeof answerInEnglish> = {
-  'answer.if': ({ property: name, causes, hasRequests }) => {
+  'answer.if': ({ property: name, causes, hasRequests, hasMore = false }) => {
     const harm =
       translatedProperty(name)?.consequence ?? `违反“${propertiesInChinese['property.name']({ name })}”`;
     if (causes.length > 0)
@@ -27,6 +27,6 @@ export const answerInChinese: Translation<typeof answerInEnglish> = {
         causes.map((one) => whenOf(one) + whatOf(one)),
         (times) => ` ${times} 次`,
       ).join('；并且')}，就会${harm}`;
-    return `不增加任何故障，${hasRequests ? '只要客户端发出请求' : '故事本身'}就会${harm}`;
+    return `不增加任何故障，${hasRequests ? '只要客户端发出请求' : '故事本身'}就会${harm}${hasMore ? '；增加的步骤展示可能的后果' : ''}`;
   },
 };

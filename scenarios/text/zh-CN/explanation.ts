@@ -1,7 +1,7 @@
 /** The values that violate a property: Chinese. */
 import type { Translation } from '../catalogue.ts';
 import type { explanationInEnglish } from '../explanation.ts';
-import { duration, list } from '../format.ts';
+import { list, moment } from '../format.ts';
 import { txnText } from '../narration/zh-CN/phrases.ts';
 import { zxid } from '../narration/words.ts';
 import { isTxn, isVote, isZxid } from '../values.ts';
@@ -66,7 +66,7 @@ const words: Readonly<Record<string, string>> = {
 
 function valueText(key: string, value: unknown): string {
   if (isZxid(key, value)) return zxid(value);
-  if (key === 'deadlineUs' && typeof value === 'number') return duration(value);
+  if (key === 'deadlineUs' && typeof value === 'number') return moment(value);
   if (isVote(value)) return `${value.leader}（纪元 ${value.peerEpoch}，zxid ${zxid(value.zxid)}）`;
   if (isTxn(value)) return txnText(value);
   if (Array.isArray(value))

@@ -80,6 +80,7 @@ export const fuzzInChinese: Translation<typeof fuzzInEnglish> = {
     '故障都已结束却没有领导者，ZooKeeper 也是如此：法定人数所需的某个投票者在得知自己是成员之前被重启，因而拒绝启动',
   'fuzz.exited': (p) => `服务器 ${list(p.servers, 'zh-CN')} 已退出，且没有重新启动`,
   'fuzz.untrusted': (p) => `服务器 ${list(p.servers, 'zh-CN')} 的空数据库不可信，其余服务器不足法定人数`,
+  'fuzz.moved': (p) => `服务器 ${list(p.servers, 'zh-CN')} 换了新地址`,
   'fuzz.laterEpoch': (p) =>
     `服务器 ${p.server} 已承诺纪元 ${p.promised}，拒绝领导纪元 ${p.epoch} 的 ${p.leader}：要等下一次选举才能加入`,
   'fuzz.lostPacket': (p) => `从 ${p.from} 到 ${p.to} 的一个数据包多次丢失，TCP 要再过 ${p.seconds} 秒才重传`,

@@ -4,8 +4,13 @@ import type { Translation } from '../catalogue.ts';
 import type { propertiesInEnglish } from '../properties.ts';
 import { titles } from './records/titles.ts';
 
-const titleOf = (name: string): string | undefined =>
-  Object.hasOwn(titles, name) ? titles[name] : undefined;
+const LEADERLESS = 'the ensemble has a leader';
+
+function titleOf(name: string): string | undefined {
+  // It is judged at the end of a run, and is not in the catalogue.
+  if (name === LEADERLESS) return '集群有领导者';
+  return Object.hasOwn(titles, name) ? titles[name] : undefined;
+}
 
 export const propertiesInChinese: Translation<typeof propertiesInEnglish> = {
   'property.name': ({ name }) => titleOf(name) ?? name,
@@ -13,7 +18,6 @@ export const propertiesInChinese: Translation<typeof propertiesInEnglish> = {
 
 /** @returns Its title in Chinese, followed by the English one, which stories accept. */
 export function propertyInChinese(name: string): string {
-  // It is judged at the end of a run, and is not in the catalogue.
-  const title = name === 'the ensemble has a leader' ? '集群有领导者' : titleOf(name);
+  const title = titleOf(name);
   return title === undefined ? name : `${title}（${propertyTitle(name)}）`;
 }

@@ -32,7 +32,8 @@ export function shrinkToHarm(
   // An assertion ends the run, and the invariant of a user says itself what is harmed.
   if (claimNamed(property) === undefined) {
     const short = shrink(story, []);
-    return short && (property === LEADERLESS ? { ...short, harms: ['outage'] } : short);
+    if (short === null || property !== LEADERLESS) return short;
+    return { ...short, story: kept === 0 ? short.story : tidied(short, property), harms: ['outage'] };
   }
   let continuations = 0;
   const reach = (from: Scenario, pursuit: Omit<Pursuit, 'moves' | 'isOver'>) => {

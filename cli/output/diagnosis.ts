@@ -31,7 +31,7 @@ import { prepareRun, withChanges } from '../files/prepareRun.ts';
 import type { FoundStory } from '../files/storySource.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { fullName } from './propertyText.ts';
-import { outageTexts } from './outages.ts';
+import { outageTexts, rivalsBlock } from './outages.ts';
 import { ensembleText, knownBugLabel, ownBug, ownBugTexts } from './releaseText.ts';
 import { type Advice, adviceOf, lossBlocks, networkNoteOf, remedyBlocks } from './remedy.ts';
 import { finding } from './strict.ts';
@@ -220,6 +220,7 @@ export function problemBlocks(
       context.text({ id: 'run.outages', params: {} }),
       [...(diagnosis === null ? [] : outageTexts(diagnosis.before, context)), ...late],
     ],
+    ...(diagnosis === null ? [] : [rivalsBlock(diagnosis.before, context)]),
     ...lossBlocks(advice, context),
     [context.text({ id: 'diagnose.network', params: {} }), networkNote === null ? [] : [networkNote]],
     [context.text({ id: 'diagnose.cause', params: {} }), causes],

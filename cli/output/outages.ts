@@ -2,7 +2,9 @@
 import { moment, type Outage, outageText, type RunResult, say } from '../../scenarios/index.ts';
 import { FIRST_ELECTION_US } from '../../scenarios/analysis/diagnose/measure.ts';
 import type { Context } from '../terminal/context.ts';
+import type { Block } from '../terminal/table.ts';
 import { unbroken } from '../terminal/width.ts';
+import { staleMessage } from './staleReadTexts.ts';
 
 /** This many outages in a row with the same reason are printed as one line. */
 const TOGETHER = 3;
@@ -20,47 +22,62 @@ function groupsOf(outages: readonly Outage[]): readonly (readonly Outage[])[] {
 
 const reasonOf = ({ cause }: Outage): string => JSON.stringify(cause);
 
+function spanText(
+  { fromUs, untilUs }: Pick<Outage, 'fromUs' | 'untilUs'>,
+  endedAtUs: number,
+  reason: string,
+  context: Context,
+): string {
+  const until = untilUs === null ? null : unbroken(moment(untilUs));
+  const lasted = unbroken(moment((untilUs ?? endedAtUs) - fromUs));
+  return context.text({
+    id: 'run.outage',
+    params: { from: unbroken(moment(fromUs)), until, lasted, reason },
+  });
+}
+
+/** Writes succeed meanwhile, so these are not outages. */
+export const rivalsBlock = (
+  { rivalLeaders, endedAtUs }: Pick<RunResult, 'rivalLeaders' | 'endedAtUs'>,
+  context: Context,
+): Block => [
+  context.text(staleMessage('stale.rivals')),
+  rivalLeaders.map((one) =>
+    spanText(
+      one,
+      endedAtUs,
+      say({ id: 'outage.rivalLeaders', params: { leaders: one.leaders } }, context.language),
+      context,
+    ),
+  ),
+];
+
 export function outageTexts(
-  result: Pick<RunResult, 'outages' | 'rivalLeaders' | 'endedAtUs'>,
+  { outages, endedAtUs }: Pick<RunResult, 'outages' | 'endedAtUs'>,
   context: Context,
 ): readonly string[] {
-  const { outages, rivalLeaders, endedAtUs } = result;
-  const lineOf = (fromUs: number, untilUs: number | null, reason: string): string => {
-    const until = untilUs === null ? null : unbroken(moment(untilUs));
-    const lasted = unbroken(moment((untilUs ?? endedAtUs) - fromUs));
-    return context.text({
-      id: 'run.outage',
-      params: { from: unbroken(moment(fromUs)), until, lasted, reason },
-    });
-  };
   const [first] = outages;
   const isQuick =
     first?.cause.kind === 'firstElection' &&
     first.untilUs !== null &&
     first.untilUs - first.fromUs < FIRST_ELECTION_US;
-  const lines = [
-    ...groupsOf(isQuick ? outages.slice(1) : outages).map((group) => {
-      const [outage, last] = [group[0], group.at(-1)];
-      if (outage === undefined || last === undefined) return '';
-      if (group.length === 1)
-        return lineOf(outage.fromUs, outage.untilUs, say(outageText(outage), context.language));
-      const sumOf = (us: (outage: Outage) => number): number =>
-        group.reduce((sum, each) => sum + us(each), 0);
-      const withoutQuorumUs = sumOf((each) => each.withoutQuorumUs);
-      const lastedUs = sumOf(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs);
-      const params = {
-        times: group.length,
-        lasted: unbroken(moment(lastedUs)),
-        from: unbroken(moment(outage.fromUs)),
-        until: last.untilUs === null ? null : unbroken(moment(last.untilUs)),
-        reason: say(outageText({ ...outage, withoutQuorumUs }), context.language),
-      };
-      return context.text({ id: 'run.outagesTogether', params });
-    }),
-    ...rivalLeaders.map(({ fromUs, untilUs, leaders }) =>
-      lineOf(fromUs, untilUs, say({ id: 'outage.rivalLeaders', params: { leaders } }, context.language)),
-    ),
-  ];
+  const lines = groupsOf(isQuick ? outages.slice(1) : outages).map((group) => {
+    const [outage, last] = [group[0], group.at(-1)];
+    if (outage === undefined || last === undefined) return '';
+    if (group.length === 1)
+      return spanText(outage, endedAtUs, say(outageText(outage), context.language), context);
+    const sumOf = (us: (outage: Outage) => number): number => group.reduce((sum, each) => sum + us(each), 0);
+    const withoutQuorumUs = sumOf((each) => each.withoutQuorumUs);
+    const lastedUs = sumOf(({ fromUs, untilUs }) => (untilUs ?? endedAtUs) - fromUs);
+    const params = {
+      times: group.length,
+      lasted: unbroken(moment(lastedUs)),
+      from: unbroken(moment(outage.fromUs)),
+      until: last.untilUs === null ? null : unbroken(moment(last.untilUs)),
+      reason: say(outageText({ ...outage, withoutQuorumUs }), context.language),
+    };
+    return context.text({ id: 'run.outagesTogether', params });
+  });
   if (lines.length > 0 || !isQuick) return lines;
   // A standalone server serves from its start on.
   if (first.untilUs === first.fromUs) return [context.text({ id: 'diagnose.none', params: {} })];

@@ -25,7 +25,7 @@ import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { type Paint, paintServer } from '../terminal/paint.ts';
 import { type Suggestion, suggestions, type TypedRun } from './suggestions.ts';
 import { type Block, table } from '../terminal/table.ts';
-import { outageTexts } from './outages.ts';
+import { outageTexts, rivalsBlock } from './outages.ts';
 import { knownBugLabel, knownBugTexts } from './releaseText.ts';
 import { type Advice, lossBlocks, remedyBlocks } from './remedy.ts';
 import type { StaleReadLog } from './staleReads.ts';
@@ -81,7 +81,9 @@ export function outcomeLines(
     [context.text(runMessage('run.servers')), [serversText(result, context, paint)]],
     [context.text(runMessage('run.zxid')), zxidTexts(result, context)],
     [context.text({ id: 'run.outages', params: {} }), outageTexts(result, context)],
+    rivalsBlock(result, context),
     outcome.staleReads.block(scenario, result, context),
+    outcome.staleReads.holdersBlock(scenario, context),
     ...lossBlocks(outcome.advice, context),
     [
       context.text({ id: 'diagnose.network', params: {} }),

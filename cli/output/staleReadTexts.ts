@@ -2,6 +2,7 @@
 import { CONFIG_PATH } from '../../model/configuration/membership.ts';
 import { count, list, moment } from '../../scenarios/index.ts';
 import { memberIdsIn, type NewerWrite, type StaleRead } from '../../scenarios/run/staleReads.ts';
+import type { TwoHolders } from '../../scenarios/run/twoHolders.ts';
 import { clientText } from '../../scenarios/text/expectations.ts';
 import { dataText } from '../../scenarios/text/format.ts';
 import { messagesOf } from '../terminal/language/message.ts';
@@ -45,6 +46,10 @@ export const english = {
   'stale.label': () => 'stale reads',
   'stale.read': (p: StaleRead & { reader: number | string; writer: number | string }) =>
     `${clientText(p.reader)} asked server ${p.server} at ${at(p.askedUs)}${p.isAfterSync ? ', after sync,' : ''} and got ${found(p)}. Server ${p.missed.server} had answered ${clientText(p.writer)} at ${at(p.missed.answeredUs)}: ${change(p.missed)}.`,
+  'stale.rivals': () => 'two leaders',
+  'stale.holdersLabel': () => 'two holders',
+  'stale.holders': (p: TwoHolders & { before: number | string; after: number | string }) =>
+    `${clientText(p.after)} got ${p.path} from server ${p.second.server} at ${at(p.second.atUs)}. ${clientText(p.before)} had it since ${at(p.first.atUs)}, and had not noticed its loss.`,
   'stale.more': (p: { reads: number }) => `${count(p.reads, 'more read was', 'more reads were')} stale.`,
   'stale.allowed': (p: { isAfterSync: boolean }) =>
     `ZooKeeper allows this: each server answers reads from its own copy${p.isAfterSync ? ', and a leader answers sync without asking a quorum' : ''}.`,

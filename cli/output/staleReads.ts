@@ -1,9 +1,10 @@
-/** The stale reads of a run, in its summary and in its document. */
+/** The stale reads of a run, and its znodes with two holders, in its summary and in its document. */
 import { zxidAsHex } from '../../model/index.ts';
 import type { Requests } from '../../model/client/outcomes/requests.ts';
 import { byResult, type ResolvedScenario, type RunResult } from '../../scenarios/index.ts';
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { type StaleRead, StaleReads } from '../../scenarios/run/staleReads.ts';
+import { Holders, type Party, type TwoHolders } from '../../scenarios/run/twoHolders.ts';
 import type { TraceRow } from '../../sim/index.ts';
 import { seenIn } from '../../sim/trace.ts';
 import type { Context } from '../terminal/context.ts';
@@ -18,11 +19,15 @@ const SHOWN_MAX = 3;
 export class StaleReadLog {
   private readonly finder = new StaleReads();
   private readonly kept: StaleRead[] = [];
+  private readonly holders = new Holders();
+  private readonly twoHolders: TwoHolders[] = [];
   private readonly counts = { plain: 0, afterSync: 0 };
 
   /** @param view - It has noted this row. */
-  note({ latest }: Requests, row: TraceRow): void {
-    for (const event of latest) {
+  note(view: Requests, row: TraceRow): void {
+    for (const event of view.latest) {
+      const two = this.holders.note(event, seenIn(row), view);
+      if (this.twoHolders.length < KEPT_MAX) this.twoHolders.push(...two);
       const read = this.finder.note(event, seenIn(row));
       if (read !== null && ++this.counts[read.isAfterSync ? 'afterSync' : 'plain'] <= KEPT_MAX)
         this.kept.push(read);
@@ -51,6 +56,19 @@ export class StaleReadLog {
     ];
   }
 
+  holdersBlock(scenario: ResolvedScenario, context: Context): Block {
+    return [
+      context.text(staleMessage('stale.holdersLabel')),
+      this.twoHolders.slice(0, SHOWN_MAX).map((two) => {
+        const [before, after] = [
+          clientLabel(scenario, two.first.client),
+          clientLabel(scenario, two.second.client),
+        ];
+        return oneLine(context.text(staleMessage('stale.holders', { ...two, before, after })));
+      }),
+    ];
+  }
+
   document(scenario: ResolvedScenario): object {
     const staleReads = this.kept.map(({ verb, path, client, server, shown, missed, ...read }) => ({
       verb,
@@ -71,7 +89,17 @@ export class StaleReadLog {
         answeredMs: missed.answeredUs / 1_000,
       },
     }));
-    return { staleReads, staleReadCount: this.counts.plain + this.counts.afterSync };
+    const partyOf = ({ client, server, atUs }: Party) => ({
+      client: clientLabel(scenario, client),
+      server,
+      atMs: atUs / 1_000,
+    });
+    const twoHolders = this.twoHolders.map(({ path, first, second }) => ({
+      path,
+      first: partyOf(first),
+      second: partyOf(second),
+    }));
+    return { staleReads, staleReadCount: this.counts.plain + this.counts.afterSync, twoHolders };
   }
 }
 

@@ -42,6 +42,10 @@ export const chinese: Translation<typeof english> = {
   'stale.label': () => '读到旧数据',
   'stale.read': (p) =>
     `客户端 ${p.reader} 在 ${at(p.askedUs)} ${p.isAfterSync ? '先 sync 再' : ''}向服务器 ${p.server} 读取，结果是：${found(p)}。而在 ${at(p.missed.answeredUs)}，服务器 ${p.missed.server} 就已答复客户端 ${p.writer}：${change(p.missed)}。`,
+  'stale.rivals': () => '两个领导者',
+  'stale.holdersLabel': () => '两个持有者',
+  'stale.holders': (p) =>
+    `客户端 ${p.after} 在 ${at(p.second.atUs)} 从服务器 ${p.second.server} 得到 ${p.path}。客户端 ${p.before} 从 ${at(p.first.atUs)} 起持有它，且尚未察觉已经失去它。`,
   'stale.more': (p) => `另有 ${p.reads} 次读到旧数据。`,
   'stale.allowed': (p) =>
     `ZooKeeper 允许这种情况：每台服务器都用自己的副本应答读请求${p.isAfterSync ? '，领导者应答 sync 时也不询问法定人数' : ''}。`,

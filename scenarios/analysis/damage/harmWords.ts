@@ -71,7 +71,11 @@ export const harmsInEnglish = {
   lostWrite({ write: { type, path: whole, data, atMs }, leader, found }: LostWrite): string {
     const path = pathText(whole);
     const answered = `was answered at ${moment(Math.round(atMs * 1_000))}`;
-    const leads = `leader ${leader.server} of epoch ${leader.epoch}`;
+    // Only a standalone server serves in epoch 0.
+    const leads =
+      leader.epoch === 0
+        ? `standalone server ${leader.server}`
+        : `leader ${leader.server} of epoch ${leader.epoch}`;
     if (type === 'delete') return `the deletion of ${path} ${answered}, and is undone: ${leads} has ${path}`;
     const what =
       type === 'create' && (data ?? '') === '' ? `the creation of ${path}` : `${path} = ${valueText(data)}`;

@@ -50,7 +50,7 @@ export interface ServerNotes {
   readonly hasAccepted: boolean;
   /** Zxids of its narrated proposals that are not committed yet. */
   readonly proposals: readonly number[];
-  /** Zxids of the session changes that it has proposed since its last narrated proposal. */
+  /** Zxids of the session changes that it has proposed since its last other proposal. */
   readonly sessions: Backlog<number>;
 }
 

@@ -139,8 +139,8 @@ function afterProposal(
 ): ServerNotes {
   const { zxid, cxid, txn } = record;
   if (changesSession(txn)) return { ...notes, sessions: notes.sessions.push(zxid) };
-  if (txn.type !== 'set') return notes;
-  if (!isWriteReported(asking, cxid, txn.path))
+  // Many are told as a range, so nothing else may lie between them.
+  if (txn.type !== 'set' || !isWriteReported(asking, cxid, txn.path))
     return notes.sessions.length === 0 ? notes : { ...notes, sessions: Backlog.empty() };
   return { ...notes, proposals: [...notes.proposals, zxid], sessions: Backlog.empty() };
 }

@@ -12,20 +12,14 @@ import { type ProcessId, type Property, property, type SeenObservation } from '.
 import { clientLabel } from '../../run/narration/processes.ts';
 import type { ZabStates } from '../../run/serverFacts.ts';
 import { type StaleRead, StaleReads } from '../../run/staleReads.ts';
+import { Holders, type Party, type TwoHolders } from '../../run/twoHolders.ts';
 import { type SightingKind, sightingKinds } from './facts.ts';
 import { sidesIn } from './leaders.ts';
-import { DATA, HOLDER, LOCK, WRITER } from './variation.ts';
-
-interface Party {
-  readonly client: ProcessId;
-  readonly server: ProcessId;
-  readonly atUs: number;
-}
+import { DATA, LOCK, WRITER } from './variation.ts';
 
 export type Sighting = { readonly row: number } & (
   | { readonly kind: 'staleRead' | 'staleAfterSync' | 'oldMembers'; readonly read: StaleRead }
-  /** The first has been connected in its session since it got the lock. */
-  | { readonly kind: 'twoHolders'; readonly path: string; readonly first: Party; readonly second: Party }
+  | ({ readonly kind: 'twoHolders' } & TwoHolders)
   /** `lostUs`: when the client learned that no answer will come. */
   | {
       readonly kind: 'unansweredWrite';
@@ -50,7 +44,7 @@ export class Sightings {
   private readonly sent = new Map<Pending, ProcessId>();
   /** The paths that the client of the new side has changed. */
   private readonly changed = new Set<string>();
-  private holder: Party | null = null;
+  private readonly holders = new Holders();
 
   constructor(ensemble: EnsembleConfig) {
     this.scenario = { run: { ensemble } };
@@ -61,8 +55,13 @@ export class Sightings {
       init: () => null,
       copy: () => null,
       knows: requests,
-      observe: (_ghost, seen, states, { latest }) => {
-        for (const event of latest) this.note(event, seen, states);
+      observe: (_ghost, seen, states, view) => {
+        for (const event of view.latest) {
+          this.note(event, seen, states);
+          for (const two of this.holders.note(event, seen, view))
+            if (isOnOldSide(two.first.server, states))
+              this.see({ kind: 'twoHolders', row: seen.row, ...two });
+        }
         return null;
       },
     });
@@ -81,8 +80,6 @@ export class Sightings {
   private note(event: RequestEvent, seen: SeenObservation, states: ZabStates): void {
     const read = this.stale.note(event, seen);
     const { client } = event.caller;
-    if (event.kind === 'session' && event.state !== 'connected' && client === this.holder?.client)
-      this.holder = null;
     if (event.kind === 'session' || event.kind === 'notified') return;
     const { pending } = event;
     if (event.kind === 'asked') return this.noteAsked(event, pending, states);
@@ -90,7 +87,7 @@ export class Sightings {
     this.sent.delete(pending);
     const { row, atUs } = seen;
     const [path] = writtenPaths(pending.request);
-    if (event.kind === 'answered') this.noteAnswer(event, seen, states);
+    if (event.kind === 'answered') this.noteAnswer(event, states);
     else if (server !== undefined && path !== undefined)
       this.see({
         kind: 'unansweredWrite',
@@ -114,24 +111,17 @@ export class Sightings {
     else this.chances.add(pathOf(request) === DATA ? 'staleRead' : 'oldMembers');
   }
 
-  private noteAnswer(
-    { caller: { client }, answered }: Answer,
-    { atUs, row }: SeenObservation,
-    states: ZabStates,
-  ): void {
-    const { request, reply, server } = answered;
+  private noteAnswer({ caller: { client }, answered }: Answer, states: ZabStates): void {
+    const { request, reply } = answered;
     if (reply.error !== 'OK') return;
     const name = clientLabel(this.scenario, client);
     const isTaken = writtenPaths(request).includes(LOCK);
-    if (name === HOLDER && isTaken) this.holder = { client, server, atUs };
     if (name !== WRITER) return;
     if (request.type === 'reconfig' || request.type === 'setData')
       this.changed.add(pathOf(request) ?? CONFIG_PATH);
     if (pathOf(request) !== LOCK) return;
     // It has found the lock taken, and waits for it.
     if (!isTaken && sidesIn(states).length > 1) this.chances.add('twoHolders');
-    if (isTaken && this.holder !== null && isOnOldSide(this.holder.server, states))
-      this.see({ kind: 'twoHolders', row, path: LOCK, first: this.holder, second: { client, server, atUs } });
   }
 
   private see(sighting: Sighting): void {

@@ -16,7 +16,8 @@ import type { Drawn } from '../subject.ts';
 import { type Leaders, lengthOf, type Overlap, type Rivals } from './leaders.ts';
 
 const READER = 'old-reader';
-export const [HOLDER, WRITER] = ['old-holder', 'new-writer'] as const;
+const HOLDER = 'old-holder';
+export const WRITER = 'new-writer';
 export const [DATA, LOCK] = ['/overlap', '/overlap-lock'] as const;
 
 export interface Variation {

@@ -36,7 +36,8 @@ export const harmsInChinese: typeof harmsInEnglish = {
   lostWrite({ write: { type, path: whole, data, atMs }, leader, found }) {
     const path = pathText(whole);
     const answered = `已在 ${moment(Math.round(atMs * 1_000))} 得到成功的答复`;
-    const leads = `纪元 ${leader.epoch} 的领导者 ${leader.server}`;
+    const leads =
+      leader.epoch === 0 ? `单机服务器 ${leader.server}` : `纪元 ${leader.epoch} 的领导者 ${leader.server}`;
     if (type === 'delete') return `删除 ${path} ${answered}，却被撤销：${leads} 仍有 ${path}`;
     const what = type === 'create' && (data ?? '') === '' ? `创建 ${path}` : `${path} = ${valueText(data)}`;
     return `${what} ${answered}，却不见了：${leads} ${found === null ? `没有 ${path}` : `上是 ${path} = ${valueText(found.data)}`}`;

@@ -1,6 +1,7 @@
 /** Runs a campaign: seeds S/0, S/1, S/2 …, distributed to threads in chunks and counted in order. */
 import { performance } from 'node:perf_hooks';
 import type { Subject } from '../../scenarios/search/subject.ts';
+import { probeNames } from './fuzzChunk.ts';
 import { type ChunkResult, isLast, newStop, requestStop, type WorkerError } from './fuzzTask.ts';
 import type { SubjectOptions } from './subjectOptions.ts';
 import type { WorkerPool } from './pool.ts';
@@ -137,7 +138,12 @@ class CampaignRun {
     const counted = this.builder.summary();
     const sum = (at: number): number =>
       [...this.uncounted.values()].reduce((all, one) => all + (one[at] ?? 0), 0);
-    const done = { ...counted, runs: counted.runs + sum(0), events: counted.events + sum(1) };
+    const reached = Object.fromEntries(
+      probeNames
+        .map((name, at) => [name, (counted.reached[name] ?? 0) + sum(2 + at)] as const)
+        .filter(([, runs]) => runs > 0),
+    );
+    const done = { ...counted, runs: counted.runs + sum(0), events: counted.events + sum(1), reached };
     this.listeners.onProgress(done, this.elapsedMs());
   }
 
@@ -169,7 +175,7 @@ class CampaignRun {
       left,
       isGuided ? span.to - this.next : Math.min(chunkRuns ?? fitting, span.from - this.next),
     );
-    const played = new Int32Array(new SharedArrayBuffer(8));
+    const played = new Int32Array(new SharedArrayBuffer(4 * (2 + probeNames.length)));
     this.uncounted.set(this.next, played);
     const task = { options, campaign: from, from: this.next, count, stop: this.stop, played };
     this.next += count;

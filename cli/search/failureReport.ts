@@ -1,9 +1,11 @@
 /** Saves a failure that a search has found, and completes its record with the files, the commands and the link. */
 import { basename, extname } from 'node:path';
+import { bugNamed } from '../../model/bugs/lookup.ts';
 import {
   type Capsule,
   capsuleOf,
   capsuleToLink,
+  list,
   resolveScenario,
   say,
   type Scenario,
@@ -24,9 +26,11 @@ import { linkOf } from '../output/report/problems.ts';
 import type { FailureRecord } from '../output/report/record.ts';
 import { type Context, contextOf } from '../terminal/context.ts';
 import { shellWords } from '../terminal/oneLine.ts';
+import type { Block } from '../terminal/table.ts';
 import { type FailureFolder, fileWord } from './failureFolder.ts';
 import { type Examined, failureOf, programPart, type Unshrunk } from './failureRecord.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
+import { guidedMessage } from './guidedTexts.ts';
 import type { StoredDamage } from './resultLines.ts';
 
 export interface FailureReport extends Examined {
@@ -48,6 +52,8 @@ export interface Origin {
   readonly file: string | null;
   /** The story of the user to which faults were added. */
   readonly story: Scenario | null;
+  /** The bug that `--bug` has named. */
+  readonly bug?: string | undefined;
   /** The limit of a program, as typed. */
   readonly until: string | undefined;
   /** @returns The words after `zablab` that repeat a run. */
@@ -67,6 +73,7 @@ export function originOf(setting: FuzzSetting, kept: Pick<Origin, 'folder' | 'pa
     words: [profile ?? stemOf(file ?? ''), ...asked.filter((word) => word !== undefined), seed],
     file,
     story,
+    bug: bug?.name,
     until: 'changes' in options ? options.changes.until : undefined,
     again: (run) => ['fuzz', ...drawOptions, '--only', String(run)],
   };
@@ -101,8 +108,10 @@ export function failureReport(
     view: shellWords(['zablab', 'view', saved]),
   };
   const answer = origin.story === null || shrunk === null ? null : answerFor(origin.story, story, property);
+  const told = failureOf(examined, context, why);
   const record = {
-    ...failureOf(examined, context, why),
+    ...told,
+    facts: [...otherBugBlocks(origin, examined, context), ...(told.facts ?? [])],
     condition: answer === null ? null : say(answer, context.language),
     ...(program === null ? {} : programPart(program, examined, context)),
     saved,
@@ -111,6 +120,26 @@ export function failureReport(
   };
   const stored = { capsule: saved, again: commands.repeat, replay: commands.replay, link: linkOf(record) };
   return { ...examined, ...stored, record, findDamage: () => damageIn(examined, record, context) };
+}
+
+/** The release of a bug has other bugs, too. */
+function otherBugBlocks(
+  { bug: asked }: Origin,
+  { mistake, knownBug, sought }: Examined,
+  context: Context,
+): readonly Block[] {
+  const names = mistake === null ? (knownBug?.names ?? []) : (mistake.known?.names ?? mistake.switchedOn);
+  if (
+    asked === undefined ||
+    names.length === 0 ||
+    names.some((name) => (bugNamed(name)?.name ?? name) === asked)
+  )
+    return [];
+  const messages = [
+    guidedMessage('guided.otherBug', { asked, found: list(names, context.language) }),
+    ...(sought === undefined ? [] : [guidedMessage('guided.otherSeed')]),
+  ];
+  return [[context.text(guidedMessage('guided.asked')), messages.map((message) => context.text(message))]];
 }
 
 function damageIn(

@@ -1,31 +1,111 @@
 /** What `fuzz --find` prints besides the report of its harm. */
+import { say, seedOfCase, writeStory } from '../../scenarios/index.ts';
+import type { HarmName } from '../../scenarios/run/harm/harm.ts';
+import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
 import { fullName } from '../output/propertyText.ts';
+import type { FailureRecord } from '../output/report/record.ts';
 import type { Layout } from '../output/report/text.ts';
 import type { Context } from '../terminal/context.ts';
 import { oneLine, shellWords } from '../terminal/oneLine.ts';
 import { wrap } from '../terminal/width.ts';
 import type { FuzzSetting } from './fuzzOptions.ts';
 import { guidedMessage } from './guidedTexts.ts';
+import { type Chosen, waysToOpen } from './overlap/inspectedRun.ts';
+import { type Paragraph, paragraphLines } from './overlap/overlapSummary.ts';
 import type { Summary } from './summary.ts';
+
+/** A search that has not reached its harm. */
+export interface Fruitless extends Pick<Summary, 'runs' | 'unrecoverable'> {
+  readonly harm: HarmName;
+  /** The words after `zablab fuzz` that determine its runs. */
+  readonly options: readonly string[];
+}
+
+/** A run that did not recover is no evidence against an outage. Each reason comes with its first run. */
+export function fruitlessItems(
+  { harm, runs, unrecoverable, options }: Fruitless,
+  context: Context,
+): Paragraph {
+  const open = harm === 'outage' ? unrecoverable : [];
+  const unrecovered = open.reduce((sum, one) => sum + one.runs, 0);
+  return {
+    heading: context.text(
+      unrecovered === 0
+        ? guidedMessage('guided.notFound', { harm, runs })
+        : guidedMessage('guided.notRecovered', { runs: unrecovered, of: runs }),
+    ),
+    items: open.map(({ because, runs: times, first }) => ({
+      text: context.text(
+        guidedMessage('guided.reason', { runs: times, because: say(because, context.language) }),
+      ),
+      command:
+        first === undefined || runs === 1
+          ? null
+          : shellWords(['zablab', 'fuzz', ...options, '--only', String(first)]),
+    })),
+  };
+}
+
+/** @returns The story and the link of the run that the user has chosen, if it did not recover. */
+export function unrecoveredLines(
+  chosen: Chosen,
+  { unrecoverable }: Summary,
+  layout: Layout,
+  context: Context,
+): readonly string[] {
+  const { setting, subject } = chosen;
+  if (setting.isChosen !== true || unrecoverable.length === 0) return [];
+  const { story, kept } = subject.draw(seedOfCase(setting.seed, setting.first));
+  const steps = story.steps.filter(
+    (step, at) => kept === 0 || at < kept || !(isRequest(step) || isService(step)),
+  );
+  const leftOut = story.steps.length - steps.length;
+  return [
+    '',
+    ...wrap(context.text(guidedMessage('guided.storyOfRun', { leftOut })), layout.columns),
+    ...writeStory({ ...story, steps })
+      .trimEnd()
+      .split('\n')
+      .map((line) => `  ${oneLine(line)}`),
+    '',
+    ...waysToOpen(chosen, { story, row: 0, kind: 'unrecovered' }, layout, context),
+  ];
+}
+
+/** @returns The harms of several reports again, since only the last report stays on the screen. */
+export function harmsAgainLines(
+  records: readonly FailureRecord[],
+  { columns, paint }: Layout,
+  context: Context,
+): readonly string[] {
+  const texts = records.flatMap(({ inquiry, run = 0 }) =>
+    (inquiry?.harms ?? []).map(({ text }) =>
+      context.text(guidedMessage('guided.harmOfRun', { text: text[context.language], run })),
+    ),
+  );
+  if (records.length < 2 || texts.length === 0) return [];
+  const items = texts.map((text) => ({ text: oneLine(text), command: null }));
+  return paragraphLines([{ heading: context.text(guidedMessage('guided.harms')), items }], {
+    columns,
+    paint,
+  });
+}
 
 /** @returns Nothing in other searches. A search for split brain that finds none has an answer of its own. */
 export function notFoundLines(
-  { find }: FuzzSetting,
+  { find, drawOptions: options }: FuzzSetting,
   summary: Summary,
-  { columns, paint }: Layout,
+  layout: Layout,
   context: Context,
 ): readonly string[] {
   const { harmed, runs, guided, overlaps } = summary;
   if (find === null || harmed !== undefined || runs === 0) return [];
   if (overlaps === undefined)
-    return [
-      '',
-      ...wrap(context.text(guidedMessage('guided.notFound', { harm: find, runs })), columns).map(paint.bold),
-    ];
+    return paragraphLines([fruitlessItems({ ...summary, harm: find, options }, context)], layout);
   if (guided === undefined || guided.runs === runs) return [];
   return [
     '',
-    ...wrap(context.text(guidedMessage('guided.overlapsOf', { runs: runs - guided.runs })), columns),
+    ...wrap(context.text(guidedMessage('guided.overlapsOf', { runs: runs - guided.runs })), layout.columns),
   ];
 }
 

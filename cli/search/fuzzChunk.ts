@@ -69,7 +69,11 @@ export async function runChunk(
     try {
       const subject = await given;
       count(counts, index, await subject.play(subject.draw(seedOfCase(task.campaign, index))));
-      task.played?.set([counts.digests.length, counts.events]);
+      task.played?.set([
+        counts.digests.length,
+        counts.events,
+        ...probeNames.map((name) => counts.reached[name] ?? 0),
+      ]);
     } catch (error) {
       if (!(error instanceof Interruption)) fault = faultOf(index, error);
       break;

@@ -18,7 +18,7 @@ export interface ChunkTask {
   readonly count: number;
   /** Its first element becomes 1 when the thread should stop. Shared between threads. */
   readonly stop: Int32Array;
-  /** The runs and events of this chunk so far. Shared between threads. */
+  /** The runs and events of this chunk so far, then in how many runs each probe was reached. Shared between threads. */
   readonly played?: Int32Array;
 }
 

@@ -9,10 +9,10 @@ const counted = (amount: number, one: string, many = `${one}s`): string =>
   `${grouped(amount)} ${amount === 1 ? one : many}`;
 
 const harms: Readonly<Record<HarmName, string>> = {
-  'split-brain': 'split brain',
-  'lost-write': 'answered write that is lost',
-  'different-data': 'two servers that keep serving different data',
-  outage: 'outage after all faults have ended',
+  'split-brain': 'No split brain was found',
+  'lost-write': 'No lost write was found',
+  'different-data': 'No servers that keep serving different data were found',
+  outage: 'No outage after all faults have ended was found',
 };
 
 export const english = {
@@ -22,7 +22,18 @@ export const english = {
     }`,
   'guided.heading': (p: { harm: HarmName }) => `find ${p.harm}`,
   'guided.notFound': (p: { harm: HarmName; runs: number }) =>
-    `No ${harms[p.harm]} was found in ${counted(p.runs, 'run')}.`,
+    `${harms[p.harm]} in ${counted(p.runs, 'run')}.`,
+  'guided.notRecovered': (p: { runs: number; of: number }) =>
+    `${p.of === 1 ? 'The run' : `${grouped(p.runs)} of ${counted(p.of, 'run')}`} did not recover:`,
+  'guided.reason': (p: { runs: number; because: string }) => `${counted(p.runs, 'run')}: ${p.because}`,
+  'guided.storyOfRun': (p: { leftOut: number }) =>
+    `The story of this run${p.leftOut === 0 ? '' : `, without ${counted(p.leftOut, 'added step')} of clients`}:`,
+  'guided.otherBug': (p: { asked: string; found: string }) =>
+    `This is ${p.found}, and not ${p.asked}, which --bug has asked for.`,
+  'guided.otherSeed': () => 'The search has ended at this harm; another --seed may reach one of that bug.',
+  'guided.asked': () => 'other bug',
+  'guided.harms': () => 'The harms of the reports above:',
+  'guided.harmOfRun': (p: { text: string; run: number }) => `${p.text} (run ${p.run})`,
   'guided.overlapsOf': (p: { runs: number }) =>
     `Leaders at the same time were counted in the ${counted(p.runs, 'run')} that ${p.runs === 1 ? 'was' : 'were'} not guided.`,
   'guided.openBugs': () => 'The bugs that ZooKeeper still has were fixed in these runs. To search with them:',

@@ -21,7 +21,7 @@ import { type Context, forLines } from '../../terminal/context.ts';
 import { EXIT, exitCodeOf, InputError, inputErrorLine, InternalError } from '../../terminal/errors.ts';
 import { FailureFolder, DEFAULT_FOLDER } from '../../search/failureFolder.ts';
 import { fuzzDocument } from './fuzzDocument.ts';
-import { besidesLines, notFoundLines } from '../../search/findOutput.ts';
+import { besidesLines, harmsAgainLines, notFoundLines, unrecoveredLines } from '../../search/findOutput.ts';
 import { type FuzzSetting, fuzzSetting } from '../../search/fuzzOptions.ts';
 import { FuzzProgress } from '../../search/fuzzProgress.ts';
 import { headingLines, summaryLines } from '../../search/fuzzOutput.ts';
@@ -155,13 +155,22 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   const setup =
     swarm === undefined ? [] : describeSwarm(swarm).map((part) => `· ${say(part, context.language)}`);
   print(table([[context.text({ id: 'fuzz.swarm', params: {} }), setup]], columns, paint));
+  // The reports come last, so that a harm stays on the screen.
+  const cpuMs = results === null ? ran.cpuMs : null;
+  const besides = besidesLines(setting, ran.summary, { ...layout, isDetailed }, context);
+  const isHarmed = ran.summary.harmed !== undefined;
+  if (!isHarmed) print(await splitBrainLines(what, ran.summary, layout, context));
+  print(unrecoveredLines(what, ran.summary, layout, context));
+  print(notFoundLines(setting, ran.summary, layout, context));
+  if (!isHarmed) print(besides);
+  const shown = { isDetailed, isOfModel: setting.file === null };
+  print(summaryLines({ ...ran, cpuMs }, shown, columns, context, paint));
   const found: ShortenedFailure[] = [];
   for await (const one of shortenFailures(setting, ran, { pool, kept, progress }, isInterrupted, context)) {
     found.push(one);
     results?.addFailure(one, writeSteps(one.story));
     print(failureLines(about, one.record, layout, context));
   }
-  const cpuMs = results === null ? ran.cpuMs : null;
   const done = { ...ran, cpuMs, isInterrupted: ran.isInterrupted || isInterrupted() };
   const account = [
     ...ran.summary.account,
@@ -169,10 +178,7 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
   ];
   const summary = { ...ran.summary, account };
   const checked = searchRecord(about, { setting, summary, reports: found, warnings, positionOf }, context);
-  if (summary.harmed === undefined) print(await splitBrainLines(what, summary, layout, context));
-  print(notFoundLines(setting, summary, layout, context));
-  print(besidesLines(setting, summary, { ...layout, isDetailed }, context));
-  print(summaryLines(done, { isDetailed, isOfModel: setting.file === null }, columns, context, paint));
+  if (isHarmed) print(besides);
   // The run of a failure may have violated more properties in the same event.
   const isListed = ({ name }: { readonly name: string }): boolean =>
     summary.groups.some(({ property }) => property === name) ||
@@ -185,6 +191,13 @@ async function search(what: Search, isInterrupted: () => boolean, context: Conte
       ...rest.flatMap((one) => failureLines(checked, one, layout, context)),
       ...missedLines(checked, layout, context),
     ]);
+  print(
+    harmsAgainLines(
+      found.map(({ record }) => record),
+      layout,
+      context,
+    ),
+  );
   if (results !== null) {
     const command = shellWords(['zablab', 'report', results.shown]);
     print(['', context.text(fuzzMessage('fuzz.results', { path: results.shown, command }))]);

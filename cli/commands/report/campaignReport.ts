@@ -6,8 +6,9 @@ import type { Context } from '../../terminal/context.ts';
 import { rate } from '../../terminal/language/fuzz.ts';
 import { LOCAL_PAGE } from '../../files/link.ts';
 import { element, escapeMarkup, page, label, ticks } from '../../output/svg.ts';
+import { fruitlessItems } from '../../search/findOutput.ts';
 import { probeNames } from '../../search/fuzzChunk.ts';
-import { overlapItems } from '../../search/overlap/overlapSummary.ts';
+import { overlapItems, type Paragraph } from '../../search/overlap/overlapSummary.ts';
 import { knownLines } from './knownFailures.ts';
 import type { MergedResults } from './mergedResults.ts';
 import { shellWords } from '../../terminal/oneLine.ts';
@@ -43,6 +44,7 @@ export function campaignReport(results: MergedResults, context: Context, checked
       ),
     ),
     paragraph(context.text(reportMessage('report.size', { runs, events, found: found.length }))),
+    ...results.fruitless.map((one) => paragraphPart(fruitlessItems(one, context))),
     ...doubts.map((doubt) => element('p', {}, element('strong', {}, escapeMarkup(doubt)))),
     heading('report.found'),
     ...(found.length === 0
@@ -52,7 +54,9 @@ export function campaignReport(results: MergedResults, context: Context, checked
       ? [paragraph(text('report.needsPage'))]
       : []),
     ...knownPart(results, context),
-    ...results.overlaps.flatMap((one) => overlapPart(one, context)),
+    ...results.overlaps.flatMap((one) =>
+      overlapItems(one.tally, one.runs, one.options, context).map(paragraphPart),
+    ),
     ...(Object.keys(results.exercised).length === 0
       ? []
       : [
@@ -127,20 +131,15 @@ function knownPart(results: MergedResults, context: Context): readonly string[] 
   ];
 }
 
-function overlapPart(
-  { tally, runs, options }: MergedResults['overlaps'][number],
-  context: Context,
-): readonly string[] {
-  return overlapItems(tally, runs, options, context).map(({ heading, items }) => {
-    const points = items.map(({ text, command }) =>
-      element(
-        'li',
-        {},
-        escapeMarkup(text) + (command === null ? '' : ` · ${element('code', {}, escapeMarkup(command))}`),
-      ),
-    );
-    return element('p', {}, escapeMarkup(heading)) + element('ul', {}, points.join(''));
-  });
+function paragraphPart({ heading, items }: Paragraph): string {
+  const points = items.map(({ text, command }) =>
+    element(
+      'li',
+      {},
+      escapeMarkup(text) + (command === null ? '' : ` · ${element('code', {}, escapeMarkup(command))}`),
+    ),
+  );
+  return element('p', {}, escapeMarkup(heading)) + element('ul', {}, points.join(''));
 }
 
 /** In the order of every report. */

@@ -1,7 +1,10 @@
 /** What the results of one or several machines say together. */
 import { type Account, badIn, type Message, missedIn, together } from '../../../scenarios/index.ts';
+import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import { type OverlapTally, withRuns } from '../../../scenarios/search/overlap/tally.ts';
 import type { Note } from '../../output/report/record.ts';
+import type { Fruitless } from '../../search/findOutput.ts';
+import type { Unrecoverable } from '../../search/fuzzTask.ts';
 import {
   type CampaignLine,
   type ChunkLine,
@@ -45,6 +48,8 @@ export interface MergedResults {
     readonly runs: number;
     readonly tally: OverlapTally;
   }[];
+  /** The searches for a harm that have not reached it. One for split brain has `overlaps` instead. */
+  readonly fruitless: readonly Fruitless[];
   /** Of commands: the failures that were accepted, and what else did not count. */
   readonly known: readonly KnownFailure[];
   readonly warnings: readonly Note[];
@@ -82,6 +87,7 @@ export class ResultsMerger {
       runs: number;
       tally: OverlapTally | null;
       isFound: boolean;
+      readonly reasons: Map<string, Unrecoverable>;
     }
   >();
   private readonly totals = { runs: 0, events: 0, recoverable: 0, guided: 0, damaged: 0 };
@@ -135,11 +141,19 @@ export class ResultsMerger {
       overlaps: campaigns.flatMap(({ lines: [line], runs, tally }) =>
         tally === null ? [] : [{ options: line?.options ?? [], runs, tally }],
       ),
+      fruitless: campaigns.flatMap(({ lines: [line], runs, tally, isFound, reasons }) => {
+        const options = line?.options ?? [];
+        const harm = harmNames.find((name) =>
+          options.some((word, at) => word === name && options[at - 1] === '--find'),
+        );
+        const isOpen = harm !== undefined && !isFound && tally === null && runs > 0;
+        return isOpen ? [{ harm, runs, options, unrecoverable: [...reasons.values()] }] : [];
+      }),
       coverage: campaigns.map(({ lines, done, isFound }) => coverageOf(lines, done, isFound)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
       reached: Object.fromEntries(this.reached),
       exercised: Object.fromEntries(this.exercised),
-      found: found.sort((a, b) => (a.property < b.property ? -1 : 1)),
+      found: found.sort((a, b) => gravityOf(a) - gravityOf(b) || (a.property < b.property ? -1 : 1)),
       saturation: this.saturation(),
       seenOnce: [...this.seen.values()].filter(({ runs }) => runs === 1).length,
       speed: this.times.speed(),
@@ -155,6 +169,7 @@ export class ResultsMerger {
       runs: 0,
       tally: null,
       isFound: false,
+      reasons: new Map<string, Unrecoverable>(),
     };
     this.campaigns.set(campaign, known);
     return known;
@@ -193,8 +208,11 @@ export class ResultsMerger {
     }
     for (const [name, cases] of Object.entries(chunk.exercised ?? {}))
       this.exercised.set(name, (this.exercised.get(name) ?? 0) + cases);
-    for (const { because, runs } of chunk.unrecoverable) {
+    for (const reason of chunk.unrecoverable) {
+      const { because, runs } = reason;
       const key = JSON.stringify(because);
+      const before = campaign.reasons.get(key);
+      campaign.reasons.set(key, before === undefined ? reason : { ...before, runs: before.runs + runs });
       this.reasons.set(key, { because, runs: (this.reasons.get(key)?.runs ?? 0) + runs });
       see(key, runs);
     }
@@ -226,6 +244,13 @@ export class ResultsMerger {
     return [{ x: 0, y: 0 }, ...points, ...last];
   }
 }
+
+/** @returns The place of its gravest harm; after all of these, if it has none. */
+const gravityOf = ({ failure }: FoundProperty): number =>
+  Math.min(
+    harmNames.length,
+    ...(failure?.damage?.inquiry?.harms ?? []).map(({ name }) => harmNames.indexOf(name)),
+  );
 
 /** Steps and expectations have the same names in each file, so those of two files are kept apart. */
 function ofAll(searches: readonly Search[]): Account {

@@ -12,6 +12,7 @@ import { listNotes } from '../../output/report/markdown.ts';
 import { placedText, problemsOf } from '../../output/report/problems.ts';
 import { Reports } from '../../output/report/reports.ts';
 import { layoutOf, recordLines } from '../../output/report/text.ts';
+import { fruitlessItems } from '../../search/findOutput.ts';
 import { overlapDocument, overlapItems, paragraphLines } from '../../search/overlap/overlapSummary.ts';
 import { readResults } from '../../search/resultLines.ts';
 import { oneLine } from '../../terminal/oneLine.ts';
@@ -66,6 +67,10 @@ export async function report(
       ...results.overlaps.flatMap((one) =>
         paragraphLines(overlapItems(one.tally, one.runs, one.options, context), layoutOf(stdout, context)),
       ),
+      ...paragraphLines(
+        results.fruitless.map((one) => fruitlessItems(one, context)),
+        layoutOf(stdout, context),
+      ),
       ...recordLines(checked, layoutOf(stdout, context), context),
     ];
     stdout.write(`${lines.join('\n')}\n`);
@@ -83,6 +88,7 @@ export async function report(
         options: one.options,
         ...overlapDocument(one.tally, one.runs, one.options),
       })),
+      notFound: results.fruitless.map(({ harm, options, runs: of }) => ({ find: harm, options, runs: of })),
       damaged,
       complete: isComplete,
     });

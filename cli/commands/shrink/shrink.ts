@@ -24,7 +24,7 @@ import type { FailureRecord } from '../../output/report/record.ts';
 import { failureLines, layoutOf } from '../../output/report/text.ts';
 import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { playStory } from '../../../scenarios/run/play.ts';
-import { oneLine } from '../../terminal/oneLine.ts';
+import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { startPool } from '../../search/pool.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { startShrinking, waitForShrinking } from '../../search/shrinking.ts';
@@ -77,6 +77,13 @@ export async function shrink([word]: Words, options: ShrinkOptions, context: Con
     });
     progress.clear();
     if (shrunk === null) return EXIT.interrupted;
+    // The story that is left has lost all other harms.
+    if (sought.harm !== undefined && shrunk.harms?.includes(sought.harm) !== true) {
+      if (interrupted) return EXIT.interrupted;
+      const command = shellWords(['zablab', 'shrink', word, ...wordsOf(options)]);
+      const params = { path: word, harm: sought.harm, continuations: shrunk.continuations ?? 0, command };
+      throw new InputError(shrinkMessage('wrong.notReached', params));
+    }
     const file = keep(shrunk.story);
     const asked = { file, property, harm: sought.harm, isInterrupted: interrupted };
     const record = shrunkRecord(story, shrunk, asked, context);

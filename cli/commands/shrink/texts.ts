@@ -1,5 +1,6 @@
 /** Texts that only `zablab shrink` prints. */
 import { count, grouped } from '../../../scenarios/index.ts';
+import type { HarmName } from '../../../scenarios/run/harm/harm.ts';
 import { messagesOf } from '../../terminal/language/message.ts';
 import { chinese } from './zh-CN/texts.ts';
 
@@ -10,6 +11,8 @@ export const english = {
     `${p.path}: only the test that states "${p.property}" can check this property, and it has already minimised the run`,
   'wrong.onlyByPlaces': (p: { path: string }) =>
     `${p.path}: this failure needs each fault at its recorded event, so no shorter story can be searched for ("zablab explain" still works)`,
+  'wrong.notReached': (p: { path: string; harm: HarmName; continuations: number; command: string }) =>
+    `${p.path}: no ${p.harm.replace('-', ' ')} was reached in ${count(p.continuations, 'continuation')} of this story, so nothing was written; to shrink the failure that it has: ${p.command}`,
   'shrink.done': (p: {
     before: number;
     after: number;

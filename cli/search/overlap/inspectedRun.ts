@@ -162,9 +162,10 @@ function narrated(
   return lines;
 }
 
-function waysToOpen(
+/** @param kind - Ends the name of the saved file. */
+export function waysToOpen(
   { setting, kept, isSaving }: Chosen,
-  { story, row }: Excerpt,
+  { story, row, kind = 'overlap' }: Pick<Excerpt, 'story' | 'row'> & { readonly kind?: string },
   { paint }: Layout,
   context: Context,
 ): readonly string[] {
@@ -172,7 +173,7 @@ function waysToOpen(
   const viewing =
     link === null ? [] : [context.text(overlapMessage('overlap.view')), `  ${paint.cyan(link)}`];
   if (!isSaving) return [...viewing, context.text(overlapMessage('overlap.toSave'))];
-  const name = [...originOf(setting, kept).words, String(setting.first), 'overlap'].map(fileWord).join('-');
+  const name = [...originOf(setting, kept).words, String(setting.first), kind].map(fileWord).join('-');
   // A drawn step may find nothing to act on, which would leave `run` without a verdict.
   const text = writeStory({ ...story, steps: story.steps.map((step) => ({ ...step, optional: true })) });
   const command = shellWords(['zablab', 'run', kept.folder.keep(name, text, '.yaml')]);

@@ -8,7 +8,7 @@ import { oneLine, shellWords } from '../../terminal/oneLine.ts';
 import { wrap } from '../../terminal/width.ts';
 import { overlapMessage } from './texts.ts';
 
-interface Paragraph {
+export interface Paragraph {
   readonly heading: string;
   /** Each with the command that shows it. */
   readonly items: readonly { readonly text: string; readonly command: string | null }[];

@@ -16,6 +16,16 @@ export const chinese: Translation<typeof english> = {
     }`,
   'guided.heading': (p) => `寻找 ${p.harm}`,
   'guided.notFound': (p) => `${grouped(p.runs)} 次运行中没有发现${harms[p.harm]}。`,
+  'guided.notRecovered': (p) =>
+    p.of === 1 ? '这次运行没有恢复：' : `${grouped(p.of)} 次运行中有 ${grouped(p.runs)} 次没有恢复：`,
+  'guided.reason': (p) => `${grouped(p.runs)} 次运行：${p.because}`,
+  'guided.storyOfRun': (p) =>
+    `这次运行的故事${p.leftOut === 0 ? '' : `（略去新增的 ${grouped(p.leftOut)} 个客户端步骤）`}：`,
+  'guided.otherBug': (p) => `这是 ${p.found}，而不是 --bug 指定的 ${p.asked}。`,
+  'guided.otherSeed': () => '搜索已在这种危害处结束；换一个 --seed 也许能找到该缺陷造成的危害。',
+  'guided.asked': () => '其他缺陷',
+  'guided.harms': () => '以上各报告中的危害：',
+  'guided.harmOfRun': (p) => `${p.text}（运行 ${p.run}）`,
   'guided.overlapsOf': (p) => `同时存在的领导者只在 ${grouped(p.runs)} 次非引导式运行中统计。`,
   'guided.openBugs': () => '这些运行已修复 ZooKeeper 仍有的缺陷。要带着这些缺陷搜索：',
   'guided.others': (p) =>

@@ -1,3 +1,4 @@
+import { harmsInChinese } from '../../../../scenarios/analysis/damage/zh-CN/harmWords.ts';
 import { grouped, type Translation } from '../../../../scenarios/index.ts';
 import type { english } from '../texts.ts';
 
@@ -6,6 +7,8 @@ export const chinese: Translation<typeof english> = {
   'wrong.ownShrunk': (p) => `${p.path}：只有提出 “${p.property}” 的测试才能检查该性质，而它已缩短了这次运行`,
   'wrong.onlyByPlaces': (p) =>
     `${p.path}：其中的故事本身已不再破坏性质，加上记录的决定也不会，只有各故障落在记录的位置时才会：没有可缩短的故事（“zablab explain” 仍可解释）`,
+  'wrong.notReached': (p) =>
+    `${p.path}：这个故事的 ${grouped(p.continuations)} 种后续都没有出现${harmsInChinese.names[p.harm]}，因此没有写入任何文件；缩短它已有的失败：${p.command}`,
   'shrink.done': (p) =>
     `从 ${p.before} 步到 ${p.after} 步，从 ${grouped(p.eventsBefore)} 个事件到 ${grouped(p.eventsAfter)} 个，尝试 ${grouped(p.attempts)} 次`,
   'shrink.interrupted': () => '被中断：这是目前最短的结果。',

@@ -53,6 +53,6 @@ it('counts the same in a report of shards, also if runs were done twice', async 
 it('reports the failure of a variation, and then does not say that there was no split brain', async () => {
   const { code, out } = await inFolder().type(...SEARCH, '--set', 'variants=ZOOKEEPER-1412', '--runs', '1');
   expect(code).toBe(1);
-  expect(out).toMatch(/answers are current[^]*\/overlap[^]*Split brain was not ruled out/);
+  expect(out).toMatch(/Split brain was not ruled out[^]*answers are current[^]*\/overlap/);
   expect(out).not.toContain('No split brain');
 });

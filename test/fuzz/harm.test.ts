@@ -4,6 +4,7 @@ import { bugStories, playStory, resolveScenario, type Scenario, type Shrunk } fr
 import { harmWordsIn } from '../../scenarios/analysis/damage/inquiry.ts';
 import { harmsOf } from '../../scenarios/run/harm/harmsOf.ts';
 import { ofStories } from '../../scenarios/search/subjects/stories.ts';
+import type { DifferentData } from '../../scenarios/run/harm/harm.ts';
 
 const storyOf = (ensemble: object, until: string, ...steps: Scenario['steps']): Scenario => ({
   zablab: 2,
@@ -139,7 +140,7 @@ it.each(['ack-before-sync', 'own-ack-at-proposal'])(
 it('a stat that differs is different data', () => {
   const story = bugStories.find(({ name }) => name === 'zookeeper-3125') as Scenario;
   const [harm] = harmsIn({ ...story, until: '20s' });
-  expect(harmWordsIn('en').differentData(harm)).toMatch(
+  expect(harmWordsIn('en').differentData(harm as DifferentData)).toMatch(
     /the pzxid of \/\w* is 1\.\d+ on server \d and 1\.\d+ on server \d/,
   );
 });

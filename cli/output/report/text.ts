@@ -146,9 +146,9 @@ function storyLines(
   // An invariant has read them.
   const read = isDetailed || (inquiry?.damage ?? null) === null ? values : [];
   // They are those of the violation, and the causes go on to a later harm.
-  const isEarlier =
-    explanation !== null && inquiry?.harms?.some(({ atUs }) => atUs > explanation.atUs) === true;
-  const shown = isEarlier && read.length > 0 ? [`(${moment(explanation.atUs)})`, ...read] : read;
+  const readUs = explanation !== null && 'atUs' in explanation ? explanation.atUs : Number.POSITIVE_INFINITY;
+  const isEarlier = inquiry?.harms?.some(({ atUs }) => atUs > readUs) === true;
+  const shown = isEarlier && read.length > 0 ? [`(${moment(readUs)})`, ...read] : read;
   return [
     (inquiry?.story ?? steps).map((line) => `  ${oneLine(line)}`),
     causeLines(causes, columns, paint, context),

@@ -1,5 +1,6 @@
 /** What `fuzz --find` prints besides the report of its harm. */
-import { say, seedOfCase, writeStory } from '../../scenarios/index.ts';
+import { badIn, say, seedOfCase, writeStory } from '../../scenarios/index.ts';
+import { LEADERLESS } from '../../scenarios/run/failure.ts';
 import type { HarmName } from '../../scenarios/run/harm/harm.ts';
 import { isRequest, isService } from '../../scenarios/story/resolve/clients.ts';
 import { fullName } from '../output/propertyText.ts';
@@ -15,7 +16,7 @@ import { type Paragraph, paragraphLines } from './overlap/overlapSummary.ts';
 import type { Summary } from './summary.ts';
 
 /** A search that has not reached its harm. */
-export interface Fruitless extends Pick<Summary, 'runs' | 'unrecoverable'> {
+export interface Fruitless extends Pick<Summary, 'runs' | 'unrecoverable' | 'cutShort'> {
   readonly harm: HarmName;
   /** The words after `zablab fuzz` that determine its runs. */
   readonly options: readonly string[];
@@ -23,10 +24,12 @@ export interface Fruitless extends Pick<Summary, 'runs' | 'unrecoverable'> {
 
 /** A run that did not recover is no evidence against an outage. Each reason comes with its first run. */
 export function fruitlessItems(
-  { harm, runs, unrecoverable, options }: Fruitless,
+  { harm, runs, unrecoverable, cutShort, options }: Fruitless,
   context: Context,
 ): Paragraph {
-  const open = harm === 'outage' ? unrecoverable : [];
+  const stopped: Summary['unrecoverable'] =
+    cutShort === 0 ? [] : [{ because: { id: 'account.cutShort', params: {} }, runs: cutShort }];
+  const open = harm === 'outage' ? [...unrecoverable, ...stopped] : [];
   const unrecovered = open.reduce((sum, one) => sum + one.runs, 0);
   return {
     heading: context.text(
@@ -100,6 +103,8 @@ export function notFoundLines(
 ): readonly string[] {
   const { harmed, runs, guided, overlaps } = summary;
   if (find === null || harmed !== undefined || runs === 0) return [];
+  // The story as it is written has one, although no run with added faults has.
+  if (find === 'outage' && badIn(summary.account).some(({ name }) => name === LEADERLESS)) return [];
   if (overlaps === undefined)
     return paragraphLines([fruitlessItems({ ...summary, harm: find, options }, context)], layout);
   if (guided === undefined || guided.runs === runs) return [];

@@ -1,5 +1,6 @@
 /** What the results of one or several machines say together. */
 import { type Account, badIn, type Message, missedIn, together } from '../../../scenarios/index.ts';
+import { LEADERLESS } from '../../../scenarios/run/failure.ts';
 import { harmNames } from '../../../scenarios/run/harm/harm.ts';
 import { type OverlapTally, withRuns } from '../../../scenarios/search/overlap/tally.ts';
 import type { Note } from '../../output/report/record.ts';
@@ -87,6 +88,7 @@ export class ResultsMerger {
       runs: number;
       tally: OverlapTally | null;
       isFound: boolean;
+      cutShort: number;
       readonly reasons: Map<string, Unrecoverable>;
     }
   >();
@@ -141,13 +143,14 @@ export class ResultsMerger {
       overlaps: campaigns.flatMap(({ lines: [line], runs, tally }) =>
         tally === null ? [] : [{ options: line?.options ?? [], runs, tally }],
       ),
-      fruitless: campaigns.flatMap(({ lines: [line], runs, tally, isFound, reasons }) => {
+      fruitless: campaigns.flatMap(({ lines: [line], runs, tally, isFound, reasons, cutShort, account }) => {
         const options = line?.options ?? [];
         const harm = harmNames.find((name) =>
           options.some((word, at) => word === name && options[at - 1] === '--find'),
         );
-        const isOpen = harm !== undefined && !isFound && tally === null && runs > 0;
-        return isOpen ? [{ harm, runs, options, unrecoverable: [...reasons.values()] }] : [];
+        const isAsWritten = harm === 'outage' && badIn(account).some(({ name }) => name === LEADERLESS);
+        const isOpen = harm !== undefined && !isFound && !isAsWritten && tally === null && runs > 0;
+        return isOpen ? [{ harm, runs, options, cutShort, unrecoverable: [...reasons.values()] }] : [];
       }),
       coverage: campaigns.map(({ lines, done, isFound }) => coverageOf(lines, done, isFound)),
       unrecoverable: [...this.reasons.values()].sort((a, b) => b.runs - a.runs),
@@ -169,6 +172,7 @@ export class ResultsMerger {
       runs: 0,
       tally: null,
       isFound: false,
+      cutShort: 0,
       reasons: new Map<string, Unrecoverable>(),
     };
     this.campaigns.set(campaign, known);
@@ -189,6 +193,7 @@ export class ResultsMerger {
     const isFresh = ({ index }: { readonly index: number }): boolean =>
       fresh.some(([from, to]) => index >= from && index < to);
     campaign.runs += sizeOf(fresh);
+    campaign.cutShort += chunk.cutShort;
     campaign.isFound ||= chunk.failures.some(({ harm }) => harm !== undefined);
     this.totals.guided += Math.min(sizeOf(fresh), chunk.guided?.runs ?? 0);
     if (chunk.overlaps !== undefined)

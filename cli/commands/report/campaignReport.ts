@@ -24,7 +24,7 @@ import { repeatOf } from './resultsRecord.ts';
 import { reportMessage } from './texts.ts';
 
 export function campaignReport(results: MergedResults, context: Context, checked: Judged): string {
-  const { runs, events, campaigns, found, saturation, seenOnce, speed, recoverable, unrecoverable } = results;
+  const { runs, events, campaigns, found, saturation, seenOnce, speed } = results;
   const text = (id: TextId): string => context.text(reportMessage(id));
   const heading = (id: TextId): string => element('h2', {}, escapeMarkup(text(id)));
   const paragraph = (words: string): string => element('p', {}, escapeMarkup(words));
@@ -88,25 +88,28 @@ export function campaignReport(results: MergedResults, context: Context, checked
       yText: rate,
     }),
     heading('report.outcomes'),
-    element(
-      'table',
-      {},
-      [
-        [text('report.recovered'), recoverable] as const,
-        ...(results.guided === 0 ? [] : [[text('report.guided'), results.guided] as const]),
-        ...unrecoverable.map(({ because, runs: times }) => [say(because, context.language), times] as const),
-      ]
-        .map(([what, times]) =>
-          element(
-            'tr',
-            {},
-            element('td', { class: 'n' }, grouped(times)) + element('td', {}, escapeMarkup(what)),
-          ),
-        )
-        .join(''),
-    ),
+    outcomesTable(results, context),
   ]);
 }
+
+const outcomesTable = ({ recoverable, guided, unrecoverable }: MergedResults, context: Context): string =>
+  element(
+    'table',
+    {},
+    [
+      [context.text(reportMessage('report.recovered')), recoverable] as const,
+      ...(guided === 0 ? [] : [[context.text(reportMessage('report.guided')), guided] as const]),
+      ...unrecoverable.map(({ because, runs: times }) => [say(because, context.language), times] as const),
+    ]
+      .map(([what, times]) =>
+        element(
+          'tr',
+          {},
+          element('td', { class: 'n' }, grouped(times)) + element('td', {}, escapeMarkup(what)),
+        ),
+      )
+      .join(''),
+  );
 
 type TextId =
   | 'report.title'
@@ -118,8 +121,6 @@ type TextId =
   | 'report.saturation'
   | 'report.speed'
   | 'report.outcomes'
-  | 'report.recovered'
-  | 'report.guided'
   | 'check.view';
 
 function knownPart(results: MergedResults, context: Context): readonly string[] {

@@ -220,6 +220,14 @@ export interface Actor<State, V extends Vocabulary> {
 /** An actor, for code that does not depend on its state and messages. */
 export type AnyActor = Actor<unknown, Vocabulary>;
 
+/** A timer of a process, with the delay that it was last set to. One that is cancelled, or has fired, may be listed for a while. */
+export interface TimerView {
+  readonly timer: string;
+  readonly key: number;
+  readonly delayUs: number;
+  readonly isCancelled: boolean;
+}
+
 /** A read-only look at all processes at one instant. */
 export interface ProcessStates<State> {
   readonly ids: readonly ProcessId[];
@@ -242,6 +250,8 @@ export interface ProcessStates<State> {
   workBoundUs(id: ProcessId, records?: number): number;
   /** When the last message or disk operation that is under way now arrives, whatever was slow when it began; in virtual microseconds. */
   underWayUntilUs(): number;
+  /** The timers of a process, in no order. */
+  timersOf(id: ProcessId): readonly TimerView[];
   /** The disk of a process, running or not: what it sees, and what of that would survive any power failure. */
   diskOf(id: ProcessId): Disk<unknown>;
 }

@@ -5,10 +5,9 @@
  * is settled by ownership: each record names the token of the world that may change it in place, any other world copies it first,
  * and a fork gives both worlds new tokens. So a driver that never forks copies nothing, one that forks every thousand events is a
  * recorder, and one that forks before each event has the state before and after; all three execute the same code.
- *
  * Tuned: V8 notes each reference from an old object to a new one. So `renew` replaces what each event writes to, before it gets old.
  */
-import type { Actor, ProcessId, ProcessStates, Vocabulary } from './actor.ts';
+import type { Actor, ProcessId, ProcessStates, TimerView, Vocabulary } from './actor.ts';
 import { assert } from './assert.ts';
 import { type ClockReading, readClock } from './kernel/clock.ts';
 import { isUnreachable } from './network/sendSegments.ts';
@@ -217,8 +216,7 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   /** @returns The state of a running process, or null of one that is down. Read only. */
   stateOf(id: ProcessId): Readonly<State> | null {
-    // The kernel keeps states without their type; all of them came from this world's actor.
-    return (this.processes[id]?.state ?? null) as Readonly<State> | null;
+    return (this.processes[id]?.state ?? null) as Readonly<State> | null; // It came from this world's actor.
   }
 
   isUp(id: ProcessId): boolean {
@@ -247,6 +245,10 @@ export class World<State, V extends Vocabulary> implements ProcessStates<State> 
 
   underWayUntilUs(): number {
     return underWayUntilUs(this);
+  }
+
+  timersOf(id: ProcessId): readonly TimerView[] {
+    return this.processes[id]?.timers ?? [];
   }
 
   get ids(): readonly ProcessId[] {

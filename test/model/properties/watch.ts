@@ -265,6 +265,7 @@ export class Watch {
       workBoundUs: () => 2_000,
       isHindered: () => false,
       underWayUntilUs: () => this.underWayUntilMs * 1_000,
+      timersOf: () => [],
       diskOf: this.diskOf,
     };
   }

@@ -40,12 +40,14 @@ export const connectionsEndForAReason = {
   name: 'client connections end for a reason',
   mood: 'always',
   sentence:
-    "A server closes a client's connection when the session ends. While it serves and the session is open, it does so only for a request that it refuses.",
+    "A server closes a client's connection when the session ends. While it serves and the session is open, it does so only for a request that it refuses. It accepts no connection or write beyond its limits.",
   harm: 'clients',
   damage: (p) =>
-    p.value('why') === 'kept'
-      ? `Server ${p.server} keeps the connection of a session that has ended`
-      : `Server ${p.server} disconnects a client without a reason`,
+    ({
+      kept: `Server ${p.server} keeps the connection of a session that has ended`,
+      tooMany: `Server ${p.server} accepts more connections of one machine than maxClientCnxns allows`,
+      tooLarge: `Server ${p.server} accepts a write that is larger than jute.maxbuffer`,
+    })[p.value('why')] ?? `Server ${p.server} disconnects a client without a reason`,
   violatedBy: ['ended-session-connected'],
   check: check<Ghost, Requests>({
     watches: [
@@ -54,6 +56,8 @@ export const connectionsEndForAReason = {
       'sessionExpired',
       'sessionChanged',
       'clientFails',
+      'clientAnswered',
+      'requestAnswered',
       'limitExceeded',
       'fault',
       'linkCut',
@@ -72,7 +76,17 @@ export const connectionsEndForAReason = {
             setFor(ghost.roles, process, Math.min(2, (ghost.roles[process] ?? 0) + 1));
           return null;
         case 'sessionChanged':
-          return onSessionChanged(ghost, seen, states);
+          return judgeCount(seen, states) ?? onSessionChanged(ghost, seen, states);
+        case 'clientAnswered': {
+          const { server, operation } = data as Of<typeof kind>;
+          if (operation.type !== 'set') return null;
+          return judgeSize(operation.path.length + operation.value.length, server, seen, states);
+        }
+        case 'requestAnswered': {
+          const { server, request } = data as Of<typeof kind>;
+          if (request.type !== 'setData' && request.type !== 'create') return null;
+          return judgeSize(request.path.length + (request.data?.length ?? 0), server, seen, states);
+        }
         case 'clientFails':
           // Without a lost request, it may never have been connected.
           return view.latest.length === 0
@@ -100,6 +114,34 @@ type Of<Kind> = Extract<ZabObservation, { readonly kind: Kind }>;
 
 const isClient = (id: ProcessId, states: ProcessStates<ZabProcess>): boolean =>
   states.stateOf(id)?.kind === 'client';
+
+/** Clients outside are counted by their host. */
+function judgeCount(
+  { process, row, data }: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const server = asServer(states.stateOf((data as Of<'sessionChanged'>).server));
+  const max = server?.config.maxClientCnxns ?? 0;
+  if (server === null || max <= 0 || server.config.service.clientAddress !== null) return null;
+  const machine = server.config.process.clientHosts.find((clients) => clients.includes(process)) ?? [process];
+  const open = server.clients.filter(({ client }) => machine.includes(client)).length;
+  return open > max ? { rows: [row], values: { server: server.id, why: 'tooMany' } } : null;
+}
+
+/** A write has at least its header, two lengths and one more number beside its path and its data. */
+const WRITE_BYTES_MIN = 20;
+
+/** @param length - Of the path and the data of a write that has been answered. */
+function judgeSize(
+  length: number,
+  id: ProcessId,
+  { row }: SeenObservation,
+  states: ProcessStates<ZabProcess>,
+): Finding | null {
+  const max = asServer(states.stateOf(id))?.config.process.frameBytesMax;
+  const isTooLarge = max !== undefined && length + WRITE_BYTES_MIN > max;
+  return isTooLarge ? { rows: [row], values: { server: id, why: 'tooLarge' } } : null;
+}
 
 /** Its own client gets the reply to `closeSession` first, which may wait for earlier requests. */
 function judgeEnd(

@@ -42,6 +42,7 @@ export const honestTally = {
     watches: [
       'configurationActivated',
       'roundStart',
+      'roundAdopted',
       'voteCompared',
       'voteChanged',
       'voteRecorded',
@@ -59,6 +60,12 @@ export const honestTally = {
           if (quorum !== undefined) setFor(ghost.quorums, process, quorum);
           noteCast(ghost, process, observation.vote, observation.round);
           return null;
+        }
+        case 'roundAdopted': {
+          const role = asServer(states.stateOf(process))?.role;
+          const votes = role?.kind === 'looking' ? role.election?.recvset : undefined;
+          const old = votes?.find(({ round }) => round < observation.round);
+          return old === undefined ? null : miscounted(process, old.sid, row);
         }
         case 'configurationActivated':
           // Its voters were not always the same, so it may have answered any server as a stranger.

@@ -7,12 +7,13 @@ import {
   type SeenObservation,
 } from '../../sim/index.ts';
 import type { LogRecord } from '../server/database/record.ts';
-import { znodesOf } from '../server/database/tree.ts';
+import { type Tree, znodesOf } from '../server/database/tree.ts';
 import { asServer, type Server, type ZabProcess } from '../server/server.ts';
 import type { DataTree } from '../znodes/tree/dataTree.ts';
 import type { Znode } from '../znodes/tree/znode.ts';
 import { type QuietTail, quietTail } from './quietTail.ts';
 import { check, type PropertyRecord } from './record.ts';
+import { hashesCoverLast, hasTrueHashes } from './treeHashes.ts';
 
 /** A container or a TTL znode of the leader, and since when it has been as it is. */
 interface Candidate {
@@ -26,10 +27,15 @@ interface Ghost {
   candidates: readonly Candidate[];
   /** The most that there have been at once. */
   most: number;
+  /** How many transactions have been proposed. */
+  proposals: number;
 }
 
 /** Larger trees are not read as a whole. */
 const NODES_MAX = 200;
+/** The proposals of a run, by their number, at which the leader's hashes are computed again. */
+const FIRST_HASHED = 12;
+const HASHED = [FIRST_HASHED, 48, 192];
 const NONE: readonly never[] = [];
 
 /** Source: "Container Nodes" and "TTL Nodes" of the Programmer's Guide; the Quota's Guide. */
@@ -37,22 +43,29 @@ export const treeUpkeep = {
   name: 'the tree is kept in order',
   mood: 'always',
   sentence:
-    'The indexes of a tree and the counts of its quotas match its znodes. The leader deletes the containers and TTL znodes that are due, and no others.',
+    'The indexes and the hash of a tree and the counts of its quotas match its znodes. The leader deletes the containers and TTL znodes that are due, and no others.',
   harm: 'clients',
   damage: (p) =>
     ({
       kept: `Leader ${p.server} does not delete ${p.value('path')}, which is due`,
       deleted: `Leader ${p.server} deletes ${p.value('path')}, which is not due`,
+      hash: `The hash of server ${p.server} does not match its tree`,
     })[p.value('why')] ?? `Server ${p.server} has a wrong index or count for ${p.value('path')}`,
   about: ['trees'],
   violatedBy: ['ephemerals-not-indexed'],
   check: check<Ghost, QuietTail>({
     watches: ['treeChanged', 'recovered', 'leaderActive', 'proposed'],
-    init: () => ({ leader: 0, candidates: NONE, most: 0 }),
-    copy: ({ leader, candidates, most }) => ({ leader, candidates, most }),
+    init: () => ({ leader: 0, candidates: NONE, most: 0, proposals: 0 }),
+    copy: ({ leader, candidates, most, proposals }) => ({ leader, candidates, most, proposals }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
       const { kind, process, row } = seen;
+      if (kind === 'proposed' && HASHED.includes(++ghost.proposals)) {
+        const tree = asServer(states.stateOf(process))?.database.tree;
+        const isFirst = ghost.proposals === FIRST_HASHED;
+        if (tree !== undefined && !(hasTrueHashes(tree) && (!isFirst || hashesCoverLast(tree))))
+          return { rows: [row], values: { server: process, why: 'hash' } };
+      }
       if (kind === 'proposed' && (ghost.candidates.length === 0 || process !== ghost.leader)) return null;
       const server = asServer(states.stateOf(process));
       if (server === null) return null;
@@ -63,6 +76,9 @@ export const treeUpkeep = {
       const { tree } = server.database;
       const znodes = znodesOf(tree);
       if (server.role.kind === 'leading') noteCandidates(ghost, znodes, seen);
+      const foreign = kind === 'treeChanged' ? deletedForOther(tree) : undefined;
+      if (foreign !== undefined)
+        return { rows: [row], values: { server: process, path: foreign, why: 'deleted' } };
       const changed = tree.service?.changes.map(({ path }) => path) ?? NONE;
       const paths = kind === 'recovered' && znodes.nodes.size <= NODES_MAX ? znodes.nodes.keys() : changed;
       const path =
@@ -72,6 +88,15 @@ export const treeUpkeep = {
     },
   }),
 } as const satisfies PropertyRecord;
+
+/** The end of a session lists the ephemerals that are left. If it lists one that is gone, another client may have made it again. */
+function deletedForOther({ history, service, isLoaded }: Tree): string | undefined {
+  const txn = history.last()?.txn;
+  if (isLoaded || service?.result.type !== 'closeSession') return undefined;
+  if (txn?.type !== 'service' || txn.body.type !== 'closeSession') return undefined;
+  if (txn.body.paths.length > NODES_MAX) return undefined;
+  return txn.body.paths.find((path) => service.changes.every((change) => change.path !== path));
+}
 
 const QUOTAS = '/zookeeper/quota';
 const LIMITS = '/zookeeper_limits';

@@ -4,10 +4,12 @@ import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type * as played from '../model/properties/playedStory.ts';
-import { groups, type WrongRule } from './wrongRules.ts';
+import { groups as ruleGroups, type WrongRule } from './wrongRules.ts';
+import { upkeepGroups } from './wrongUpkeep.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(root, 'dist/wrong-'));
+const groups = [...ruleGroups, ...upkeepGroups];
 const mistakes = groups.flatMap((group) => Object.entries(group.mistakes));
 const switched = { on: '' };
 let outcomeOf: typeof played.outcomeOf;

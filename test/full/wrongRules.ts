@@ -8,13 +8,18 @@ import { atMs, cuts, kill, parts, starts, story, writes } from '../model/propert
 /** `right` is an expression that occurs once in `file`, or that with what comes before it: `before«right»`. */
 export type WrongRule = readonly [file: string, right: string, wrong: string];
 
-interface Group {
+export interface Group {
   readonly property: string;
   readonly story: PlayedStory;
   readonly mistakes: Readonly<Record<string, WrongRule>>;
 }
 
-const asks = (ms: number, client: number, server: number, ...requests: readonly ServiceRequest[]): Step =>
+export const asks = (
+  ms: number,
+  client: number,
+  server: number,
+  ...requests: readonly ServiceRequest[]
+): Step =>
   atMs(ms, {
     kind: 'command',
     process: CLIENT + client,
@@ -22,10 +27,10 @@ const asks = (ms: number, client: number, server: number, ...requests: readonly 
     command: { do: 'ask', requests, timeoutMs: 800 },
   });
 const everyone = (perms: number) => ({ perms, scheme: 'world', id: 'anyone' });
-const create = (path: string, data = '', acl = [everyone(31)]) =>
+export const create = (path: string, data = '', acl = [everyone(31)]) =>
   ({ type: 'create', path, data, acl, flags: 0 }) as const;
-const get = (path: string, watch = false) => ({ type: 'getData', path, watch }) as const;
-const set = (path: string) => ({ type: 'setData', path, data: 'new', version: -1 }) as const;
+export const get = (path: string, watch = false) => ({ type: 'getData', path, watch }) as const;
+export const set = (path: string) => ({ type: 'setData', path, data: 'new', version: -1 }) as const;
 const pause = (process: number): Fault => ({ kind: 'pause', process });
 const second = atMs(1, starts(CLIENT + 2));
 const short = { untilMs: 4_000 };

@@ -226,6 +226,15 @@ export function onEnded(
   return atUs < silence.earliestUs ? blame(scene, 'early', process, silence.sinceUs) : HELD;
 }
 
+/** A learner leaves at a TRUNC, and asks for a snapshot, only if one of its own has transactions that must go. */
+export function onTruncRefused({ mode, zxid }: Of<'syncReceived'>, scene: Scene): Finding | null {
+  const { process, atUs } = scene.seen;
+  const server = mode === 'TRUNC' ? asServer(scene.states.stateOf(process)) : null;
+  if (server?.needsSnapshot !== true || connectionOf(server) !== null) return null;
+  const isNeeded = server.snapshots.some(({ tree }) => (tree.history.last()?.zxid ?? 0) > zxid);
+  return isNeeded ? null : blame(scene, 'needless', process, atUs);
+}
+
 /** A leader steps down because too few followers answer. */
 export function onQuorumLost(known: Connections, scene: Scene): Finding | null {
   const { process } = scene.seen;

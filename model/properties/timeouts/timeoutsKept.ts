@@ -4,7 +4,7 @@ import type { ClientCommand } from '../../client/command.ts';
 import type { ZabObservation } from '../../server/observation.ts';
 import { asServer, type ZabProcess } from '../../server/server.ts';
 import { DISTURBING, isDisturbance, type QuietTail, quietTail } from '../quietTail.ts';
-import { check, type PropertyRecord } from '../record.ts';
+import { check, type PropertyRecord, type Watched } from '../record.ts';
 import {
   type Connections,
   onDisturbance,
@@ -16,17 +16,21 @@ import {
   mayBeOverdue,
   onQuorumLost,
   onRegistered,
+  onTruncRefused,
   onWaitEnded,
   overdue,
 } from './connections.ts';
 import { NEVER, type Scene } from './pace.ts';
+import { judgeTimers } from './timers.ts';
 import {
   beginWait,
   forgetUnsteady,
+  noteLastWait,
   noteTry,
   onBackOff,
   onExpired,
   onGivenUp,
+  onLastWaitEnded,
   onNotConnected,
   onOpened,
   type Waits,
@@ -54,13 +58,16 @@ export const timeoutsKept = {
   name: 'timeouts are kept',
   mood: 'eventually',
   sentence:
-    'Servers that reach each other elect and synchronise without waiting for a timeout, and stay connected. A silent server or session is given up when its timeout ends.',
+    'Servers that reach each other elect and synchronise without waiting for a timeout, and stay connected. A silent server or session is given up when its timeout ends. A timer runs only while its server waits.',
   harm: 'stuck',
   damage: (p) =>
     ({
       needless: `Server ${p.server} gives up a server that answers`,
       early: `A timeout of server ${p.server} ends too early, after ${p.value('waitedMs')} ms`,
       late: `A timeout of server ${p.server} has not ended after ${p.value('waitedMs')} ms`,
+      leftOver: `The timer ${p.value('timer')} of server ${p.server} still runs, although its wait has ended`,
+      notSet: `Server ${p.server} waits without its timer ${p.value('timer')}`,
+      wrongLength: `The timer ${p.value('timer')} of server ${p.server} is not as long as the settings say`,
     })[p.value('why')] ??
     `Server ${p.server} waits for ${p.value('waitedMs')} ms, although nothing holds it up`,
   violatedBy: ['acked-proposal-times-out'],
@@ -70,11 +77,17 @@ export const timeoutsKept = {
       'clockChange',
       'stateChanged',
       'backOff',
+      'finalizeWaitStart',
+      'finalizeWaitRenewed',
+      'finalizeWaitBroken',
+      'finalizeWaitExpired',
       'connectFailed',
       'learnerRegistered',
       'epochProposed',
       'epochAccepted',
       'epochEstablished',
+      'syncReceived',
+      'newLeaderAcked',
       'leaderActive',
       'learnerActive',
       'proposed',
@@ -93,6 +106,7 @@ export const timeoutsKept = {
       proposedUs: NEVER,
       patienceUs: NEVER,
       waits: [],
+      lastWaitsUs: [],
       resends: NONE,
       changedUs: 0,
       hasOwnSettings: false,
@@ -102,7 +116,12 @@ export const timeoutsKept = {
       askedMs: NONE,
       lookedIn: -1,
     }),
-    copy: (ghost) => ({ ...ghost, leaders: ghost.leaders.slice(), waits: ghost.waits.slice() }),
+    copy: (ghost) => ({
+      ...ghost,
+      leaders: ghost.leaders.slice(),
+      waits: ghost.waits.slice(),
+      lastWaitsUs: ghost.lastWaitsUs.slice(),
+    }),
     knows: quietTail,
     observe(ghost, seen, states, quiet) {
       const { kind, atUs } = seen;
@@ -114,6 +133,7 @@ export const timeoutsKept = {
       if (late !== null) return late;
       // Tuned: these are most of the rows, and most need nothing else.
       if (kind === 'backOff' && quiet.calm === null) return null;
+      if (kind === 'finalizeWaitRenewed') return noteLastWait(ghost, seen);
       if (kind !== 'proposed') return judge(ghost, sceneOf(ghost, seen, states, quiet));
       if (seen.process !== ghost.proposer) return null;
       ghost.proposedZxid = (seen.data as Of<'proposed'>).record.zxid;
@@ -139,10 +159,46 @@ const sceneOf = (
   quiet: Readonly<QuietTail>,
 ): Scene => ({ seen, states, quiet, wrongClocks, hasBlockedPorts, flowsUs });
 
-/** Tuned: the kind of the row is read faster than that of its data, which has many shapes. */
 function judge(ghost: Ghost, scene: Scene): Finding | null {
+  const finding = judgeWait(ghost, scene);
+  const { kind, process, row, data } = scene.seen;
+  if (finding?.isHeld !== true && finding !== null) return finding;
+  if (!SHOW_TIMERS.has(kind)) return finding;
+  const server = kind === 'sessionChanged' ? (data as Of<typeof kind>).server : process;
+  return judgeTimers(server, row, scene.states) ?? finding;
+}
+
+/** A wait begins or ends with each of these. */
+const SHOW_TIMERS: ReadonlySet<string> = new Set<Watched>([
+  'stateChanged',
+  'backOff',
+  'finalizeWaitStart',
+  'finalizeWaitBroken',
+  'connectFailed',
+  'learnerRegistered',
+  'epochProposed',
+  'epochAccepted',
+  'syncReceived',
+  'newLeaderAcked',
+  'leaderActive',
+  'learnerActive',
+  'sessionChanged',
+  'sessionExpired',
+]);
+
+/** Tuned: the kind of the row is read faster than that of its data, which has many shapes. */
+function judgeWait(ghost: Ghost, scene: Scene): Finding | null {
   const { kind, process, atUs, data } = scene.seen;
   switch (kind) {
+    case 'finalizeWaitStart':
+      return noteLastWait(ghost, scene.seen);
+    case 'finalizeWaitExpired':
+      return onLastWaitEnded(ghost, scene);
+    case 'finalizeWaitBroken':
+    case 'newLeaderAcked':
+      return null;
+    case 'syncReceived':
+      return onTruncRefused(data as Of<typeof kind>, scene);
     case 'backOff':
       return onBackOff(ghost, scene);
     case 'sessionChanged':

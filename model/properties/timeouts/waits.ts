@@ -1,10 +1,12 @@
 /** What one server waits for: a quorum for its epoch, a connection to its leader, votes, or a word from a client. */
-import { type Finding, HELD, type ProcessId } from '../../../sim/index.ts';
+import { type Finding, HELD, type ProcessId, type SeenObservation } from '../../../sim/index.ts';
+import { isOn } from '../../bugs/variants.ts';
 import type { ZabObservation } from '../../server/observation.ts';
 import { asServer, type Server } from '../../server/server.ts';
 import { type ByProcess, setFor } from '../byProcess.ts';
 import { establishedLeader } from '../quietTail.ts';
 import { allowedUs, areClear, blame, type Scene, steadyServer, ticksUs } from './pace.ts';
+import { LAST_WAIT_US } from './timers.ts';
 
 /** Of a server that has been steady since. */
 interface Wait {
@@ -17,6 +19,8 @@ interface Wait {
 
 export interface Waits {
   readonly waits: ByProcess<Wait>;
+  /** When the last wait of an election began, or began again. */
+  readonly lastWaitsUs: ByProcess<number>;
   /** A server for each time that it has resent its vote since `changedUs`, when any server last changed its role or a fault happened. */
   resends: readonly ProcessId[];
   changedUs: number;
@@ -79,6 +83,21 @@ export function onNotConnected({ waits }: Waits, scene: Scene): Finding | null {
   );
   const retryUs = (config.connectRetryMs ?? release.connectRetryMs) * 1_000;
   return judged(wait, wait.triesLeft === 0 ? 0 : limitUs - retryUs, limitUs, scene);
+}
+
+export function noteLastWait({ lastWaitsUs }: Waits, { process, atUs }: SeenObservation): null {
+  setFor(lastWaitsUs, process, atUs);
+  return null;
+}
+
+/** A server decides only after a time without any vote. The variant shows that safety does not depend on this. */
+export function onLastWaitEnded({ lastWaitsUs }: Waits, scene: Scene): Finding | null {
+  const { process, atUs } = scene.seen;
+  const sinceUs = lastWaitsUs[process] ?? atUs;
+  setFor(lastWaitsUs, process, undefined);
+  const server = steadyServer(process, scene);
+  if (server === null || isOn(server.config, 'no-finalize-wait')) return null;
+  return atUs - sinceUs < LAST_WAIT_US ? blame(scene, 'early', process, sinceUs) : null;
 }
 
 /** The first resend may find a connection that a restart has ended, and the second may meet a server in its last wait. */

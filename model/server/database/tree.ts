@@ -147,7 +147,7 @@ export function readTree(tree: Tree, path: string): string | null {
 }
 
 /** Puts an entry into the hash, or takes it out again: the two are the same operation. */
-function toggled(words: HashWords, key: string, value: string, zxid: Zxid): HashWords {
+export function toggled(words: HashWords, key: string, value: string, zxid: Zxid): HashWords {
   const entry = hashText(hashText([zxid | 0, epochOf(zxid)], key), value);
   return [words[0] ^ entry[0], words[1] ^ entry[1]];
 }

@@ -61,7 +61,7 @@ function drawRequest(choices: RandomChoices): Asked {
     { type: 'setData', path, data: bytesOf(data), version },
     { type: 'setACL', path, acl, version },
     { type: 'getACL', path },
-    { type: 'getAllChildrenNumber', path },
+    { type: 'getAllChildrenNumber', path: version === 1 ? '/' : path },
     { type: 'getEphemerals', prefix: path },
     {
       type: 'multiRead',

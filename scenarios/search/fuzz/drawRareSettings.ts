@@ -23,7 +23,7 @@ export function drawRareSettings<Drawn extends SwarmSettings>(drawn: Drawn, seed
   const isOld = hasZnodes && servers > 1 && !kinds.includes('comeback') && choices.chance(25);
   // The first leader has the largest id. It stays, and another voter does not come back.
   const away = kinds.includes('neededDisk') && choices.chance(35) ? choices.between(1, servers - 1) : null;
-  return {
+  const rare: Drawn = {
     ...drawn,
     ...(isOld && !kinds.includes('changesDuringSnapshots') && { snapCount: null }),
     ...(hasGroups && { ...(needsMajorities ? drawLikeMajority : drawHierarchy)(choices, voters), core: ids }),
@@ -36,6 +36,9 @@ export function drawRareSettings<Drawn extends SwarmSettings>(drawn: Drawn, seed
       ...(hasZnodes && ofSessions(choices, drawn)),
     },
   };
+  // One more than a server takes from their machine. That one needs another server.
+  const max = rare.ensemble?.maxClientCnxns;
+  return max === undefined || servers === 1 ? rare : { ...rare, idleClients: max + 1 };
 }
 
 function ofServers(choices: RandomChoices, { kinds, release, ensemble }: SwarmSettings): Settings {

@@ -1,4 +1,5 @@
 /** Steps for the settings of `drawRareSettings`, and the verbs that no search draws as faults. */
+import { RandomChoices } from '../../run/randomChoices.ts';
 import type { AuthoredAction, AuthoredStep } from '../../story/authored/authoredStep.ts';
 import { type DisturbanceContext, drawServer, ms, thenAfter } from './disturbances/context.ts';
 
@@ -31,6 +32,7 @@ export function drawRareSteps(
     path: '/a',
     through: choices.between(1, Math.max(1, swarm.servers - 1)),
     timeout: ms(choices.pick([3, 4, 6]) * swarm.tickTime),
+    ...(ensemble.maxClientCnxns !== undefined && { host: 'shared' }),
   };
   const large = { path: '/large', data: 'x'.repeat((ensemble.juteMaxBuffer ?? 60) - choices.pick([60, 0])) };
   return [
@@ -68,5 +70,23 @@ export function drawRareSteps(
         ? { create: { ...large, by } }
         : { write: { path: large.path, value: large.data, client: by } },
     ]),
+  ];
+}
+
+/** Most runs end before the reads of their second act. A stream of its own, so that the other runs stay as they are. */
+export function drawPlainReads(
+  { ids, swarm }: DisturbanceContext,
+  endMs: number,
+  seed: string,
+): readonly AuthoredStep[] {
+  const choices = new RandomChoices(seed, 'plain reads');
+  if (swarm.search !== undefined || !choices.chance(30)) return [];
+  const client = choices.between(1, swarm.clients);
+  const at = ms(choices.between(300, endMs - 300));
+  const reader = { through: choices.pick(ids), client, session: 'kept' } as const;
+  return [
+    { at, write: { path: '/a', value: 1, through: choices.pick(ids), client } },
+    ...(choices.chance(50) ? [thenAfter(choices.pick([0, 20]), { sync: reader })] : []),
+    thenAfter(choices.pick([0, 20]), { read: { path: '/a', ...reader } }),
   ];
 }

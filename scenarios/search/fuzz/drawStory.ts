@@ -16,7 +16,7 @@ import { drawWrite, type DisturbanceContext, ms } from './disturbances/context.t
 import { drawSlowSender } from './disturbances/lateJoiner.ts';
 import { drawFormat } from './drawFormat.ts';
 import { drawLostConnections } from './drawLostConnections.ts';
-import { drawRareSteps } from './drawRareSteps.ts';
+import { drawPlainReads, drawRareSteps } from './drawRareSteps.ts';
 import { priorities } from './priorities.ts';
 import type { Swarm } from './swarm.ts';
 import { drawStalls } from './disturbances/rounds.ts';
@@ -175,7 +175,11 @@ function compactSteps(context: DisturbanceContext, swarm: Swarm, seed: string): 
     ...firstAct,
     // Runs with spare servers are also those of the profile `reconfig`, which keeps its seeds.
     ...(swarm.spare === undefined
-      ? [...drawLostConnections(firstAct, busyMs, seed), ...drawRareSteps(context, drawMs, busyMs)]
+      ? [
+          ...drawLostConnections(firstAct, busyMs, seed),
+          ...drawRareSteps(context, drawMs, busyMs),
+          ...drawPlainReads(context, busyMs, seed),
+        ]
       : []),
     { at: ms(busyMs), settle: core },
     {

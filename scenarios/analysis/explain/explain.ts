@@ -6,7 +6,7 @@ import { properties } from '../../../model/index.ts';
 import type { ResolvedScenario } from '../../story/resolve/resolved.ts';
 import { type Failure, isOwn, LEADERLESS } from '../../run/failure.ts';
 import { staysLeaderless } from '../../run/account/leaderless.ts';
-import type { HarmName, HarmSeen } from '../../run/harm/harm.ts';
+import { type HarmSeen, ruleAgainst } from '../../run/harm/harm.ts';
 import { accountInChinese } from '../../text/zh-CN/account.ts';
 import { propertySentence } from '../../text/property.ts';
 import type { TellingMessage } from '../../text/tellingTypes.ts';
@@ -163,14 +163,7 @@ function chainTo(
   };
 }
 
-/** A harm is explained as the violation of the property that is closest to it. */
-const CLOSEST: Readonly<Record<HarmName, string>> = {
-  'split-brain': 'leadership uniqueness',
-  'lost-write': 'nothing answered is lost',
-  'different-data': 'equal trees',
-  outage: 'a leader is established',
-};
-
+/** A harm is explained as a violation of the property that forbids it. */
 function chainToHarm(
   scenario: ResolvedScenario,
   harm: HarmSeen,
@@ -188,7 +181,7 @@ function chainToHarm(
   const breach = harm.rows.filter((row) => row >= 0 && row < rows.length);
   return chainTo(
     scenario,
-    { property: CLOSEST[name], event, atUs, message: null },
+    { property: ruleAgainst[name], event, atUs, message: null },
     { rows, breach, values },
     lines,
   );

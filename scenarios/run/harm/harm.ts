@@ -7,6 +7,14 @@ import type { AnsweredWrite } from '../answeredWrites.ts';
 export const harmNames = ['split-brain', 'lost-write', 'different-data', 'outage'] as const;
 export type HarmName = (typeof harmNames)[number];
 
+/** The built-in property that says of each harm that it must not happen. */
+export const ruleAgainst: Readonly<Record<HarmName, string>> = {
+  'split-brain': 'leadership uniqueness',
+  'lost-write': 'nothing answered is lost',
+  'different-data': 'equal trees',
+  outage: 'a leader is established',
+};
+
 /** @returns What stands in place of a property's name where a run is played, shrunk or explained for a harm. */
 export const propertyOfHarm = (harm: HarmName): string => `harm: ${harm}`;
 

@@ -1,6 +1,6 @@
 /** Continues a run after its violation, with more faults, until it comes to a harm. */
 import { type Failure, failureOf } from '../../run/failure.ts';
-import { type HarmName, propertyOfHarm } from '../../run/harm/harm.ts';
+import { type HarmName, propertyOfHarm, ruleAgainst } from '../../run/harm/harm.ts';
 import { harmsIn } from '../../run/harm/monitors.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { resolveScenario } from '../../story/resolve/resolve.ts';
@@ -140,14 +140,6 @@ function spaceAround({ violation, earlier }: Way, moves: Pursuit['moves']): Spac
   };
 }
 
-/** The property that says of each harm that it must not happen. */
-const RULES: Readonly<Record<HarmName, string>> = {
-  'split-brain': 'leadership uniqueness',
-  'lost-write': 'nothing answered is lost',
-  'different-data': 'equal trees',
-  outage: 'a leader is established',
-};
-
 /** @returns The violation as which a harm is reported. The first one of its run may have nothing to do with it. */
 export const failureOfHarm = ({ run }: Branch, harm: HarmName): Failure | null =>
-  failureOf(run, RULES[harm]) ?? failureOf(run, undefined, HARMS) ?? failureOf(run, propertyOfHarm(harm));
+  failureOf(run, ruleAgainst[harm]) ?? failureOf(run, undefined, HARMS) ?? failureOf(run, propertyOfHarm(harm));

@@ -261,7 +261,7 @@ export const groups: readonly Group[] = [
         'out);\n  const timeMs = Math.floor(«self.clockUs»',
         'self.elapsedUs',
       ],
-      'a session belongs to the leader': [SESSIONS, 'withOwner(tracked, session, «server»', 'self.id'],
+      'a session belongs to the leader': [SESSIONS, 'withOwner(tracked, session, «owner»', 'OWN'],
     },
   },
   {

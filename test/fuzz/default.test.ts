@@ -17,6 +17,7 @@ import {
   type Scenario,
 } from '../../scenarios/index.ts';
 import { isFull } from '../support/amount.ts';
+import { asServer, type Server } from '../../model/index.ts';
 
 const subjectFor = (typed: Parameters<typeof fuzzSetting>[0]) => subjectOf(fuzzSetting(typed).options);
 const chunkOf = (typed: Parameters<typeof fuzzSetting>[0], count: number) =>
@@ -136,6 +137,37 @@ describe('stories that it has found in the sound model', () => {
       violatedBy({ ensemble: { servers: 2, variants }, steps, decisions, until: '10s' });
     expect(violatedWith()).toBeNull();
     expect(violatedWith('returned-session-writes')).toBe('writes keep their client order');
+  });
+
+  it('a write that a server has forwarded before its restart does not follow a newer one', () => {
+    const steps: Scenario['steps'] = [
+      start,
+      { at: '400ms', create: { path: '/a', through: 2 } },
+      { at: '500ms', delay: [2, 3], latency: '1100ms', for: '10ms' },
+      { at: '500ms', set: { path: '/a', data: 'old', timeout: '4s' } },
+      { at: '1s', restart: 2 },
+      { at: '1.5s', set: { path: '/a', data: 'new', through: 2 } },
+    ];
+    const three = { servers: 3, tickTime: 200, syncLimit: 12 };
+    const story = {
+      ensemble: three,
+      network: { latency: '1ms' },
+      bugs: 'as-released',
+      steps,
+      until: '2s',
+    } as const;
+    const { run, failure } = playStory(resolveScenario({ zablab: 1, ...story }));
+    expect(failure).toBeNull();
+    // The old write has got a zxid, and was refused.
+    const { tree } = (asServer(run.world.stateOf(3)) as Server).database;
+    expect(tree.history.last()?.txn).toMatchObject({ body: { error: 'SESSIONMOVED' } });
+  });
+
+  it('a record that one SNAP has discarded does not come back after a SNAP with a lower zxid', () => {
+    const { scenario } = readStory(readFileSync('test/fuzz/lowerSnap.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+    const withBug = { ...scenario, ensemble: { ...scenario.ensemble, variants: ['snap-keeps-log'] } };
+    expect(violatedBy(withBug)).not.toBeNull();
   });
 
   it('a late acknowledgement on an old connection does not count', () => {

@@ -145,11 +145,11 @@ function readServingPacket(
       return packet.touched === undefined ? undefined : touchAll(self, packet.touched, out);
     case 'revalidate': {
       const { session, timeoutMs } = packet;
-      const isValid = reopen(self, session, timeoutMs, sid, out);
+      const isValid = reopen(self, session, timeoutMs, connection, out);
       return queuePacket(handler, { type: 'revalidated', session, isValid }, out);
     }
     case 'request':
-      noteIfLate(self, packet.request, sid);
+      noteIfLate(self, packet.request, connection);
       return out.post('prep', { type: 'submitted', request: packet.request, connection });
     default:
       return out.observe({

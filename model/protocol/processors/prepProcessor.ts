@@ -21,16 +21,16 @@ import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { counterOf, epochOf, makeZxid, type Zxid } from '../../zxid.ts';
 import { operationClass } from '../../server/sessions/operationClass.ts';
 import { passToSyncProcessor } from './syncProcessor.ts';
+import { OWN } from '../../server/sessions/sessionTracker.ts';
 
 /** @param connection - The learner that passed the request on; 0: a client of this server. */
 export function onSubmitted(self: Server, request: Request, connection: ConnectionId, out: ZabOutbox): void {
   if (self.role.kind === 'standalone') return prepareAlone(self, request, out);
   if (operationClass(request.operation) !== 'write') return onRead(self, request, connection, out);
-  const server = connection === 0 ? self.id : findHandler(self, connection)?.sid;
-  if (server === undefined) return; // Its learner is gone, and the client with it.
+  if (connection !== 0 && findHandler(self, connection) === undefined) return; // Its learner is gone, and the client with it.
   const zxid = nextZxid(self, out);
   if (zxid === null) return; // The request is lost without an answer.
-  const txn = txnOf(self, request, server, zxid, out);
+  const txn = txnOf(self, request, connection, zxid, out);
   if (connection === 0) out.post('commit', { type: 'queued', request });
   seeAndPropose(self, recordOf(zxid, request.cxid, txn), out);
 }
@@ -53,7 +53,7 @@ export function onOwnRequest(self: Server, session: string, request: WriteReques
   const isAlone = self.role.kind === 'standalone';
   const zxid = isAlone ? nextZxidAlone(self) : nextZxid(self, out);
   if (zxid === null) return;
-  const txn = preparedTxn(self, { session, cxid: 0, request, ids: [], server: self.id }, zxid, out);
+  const txn = preparedTxn(self, { session, cxid: 0, request, ids: [], owner: OWN }, zxid, out);
   const record = recordOf(zxid, 0, txn);
   if (isAlone) logAlone(self, record, out);
   else seeAndPropose(self, record, out);
@@ -83,7 +83,7 @@ function onRead(self: Server, request: Request, connection: ConnectionId, out: Z
 function txnOf(
   self: Server,
   { session, cxid, operation }: Request,
-  server: number,
+  owner: ConnectionId,
   zxid: Zxid,
   out: ZabOutbox,
 ): Txn {
@@ -96,7 +96,7 @@ function txnOf(
     case 'service': {
       const { request, ids, refused } = operation;
       assert(isWrite(request), 'reads make no transaction');
-      return preparedTxn(self, { session, cxid, request, ids, server, refused }, zxid, out);
+      return preparedTxn(self, { session, cxid, request, ids, owner, refused }, zxid, out);
     }
     case 'get':
     case 'sync':
@@ -128,7 +128,7 @@ function prepareAlone(self: Server, request: Request, out: ZabOutbox): void {
   if (isRead) return out.post('commit', { type: 'queued', request: checkedRead(self, request, out) });
   out.post('commit', { type: 'queued', request });
   const zxid = nextZxidAlone(self);
-  logAlone(self, recordOf(zxid, request.cxid, txnOf(self, request, self.id, zxid, out)), out);
+  logAlone(self, recordOf(zxid, request.cxid, txnOf(self, request, OWN, zxid, out)), out);
 }
 
 function nextZxidAlone(self: Server): Zxid {

@@ -24,7 +24,7 @@ import { isOn } from '../../bugs/variants.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import { makeZxid, type Zxid } from '../../zxid.ts';
 import { deliverInSync } from './deliverInSync.ts';
-import { cutBeyondSnapshot } from './truncAfterSnap.ts';
+import { cutBeyondSnapshot, uncoversLog } from './truncAfterSnap.ts';
 
 /** The learner's main thread continues a moment later: others may be faster. */
 const LEARNER_CHANNEL = 'learner';
@@ -42,7 +42,7 @@ export function beginNewLeader(self: Server, stage: Synchronizing, out: ZabOutbo
 /** The step under way is done, on disk if need be. */
 export function onNewLeaderStepDone(self: Server, stage: Synchronizing, out: ZabOutbox): void {
   const step = stepsOf(self)[stage.newLeaderStep];
-  if (self.needsSnapshot && stage.mode === 'SNAP' && isSnapshotStep(self, stage))
+  if (stage.mode === 'SNAP' && isSnapshotStep(self, stage) && (self.needsSnapshot || uncoversLog(self)))
     cutBeyondSnapshot(self, out);
   if (step === 'epoch') self.currentEpoch = stage.epoch;
   if (step === 'logAll' || step === 'logCommitted') editSyncProcessor(self).soundLength = self.log.length;

@@ -17,6 +17,7 @@ import { editSyncProcessor } from '../../server/roles/syncProcessorState.ts';
 import type { Server } from '../../server/server.ts';
 import type { ZabOutbox } from '../../server/vocabulary.ts';
 import type { Zxid } from '../../zxid.ts';
+import { isOn } from '../../bugs/variants.ts';
 
 const endsAfter = ({ tree }: Snapshot, zxid: Zxid): boolean => (tree.history.last()?.zxid ?? 0) > zxid;
 
@@ -32,7 +33,17 @@ export function cannotTruncate(self: Readonly<Server>, zxid: Zxid): boolean {
   return left.tree.history.last()?.zxid !== history.at(length - 1)?.zxid;
 }
 
-/** The snapshot that it asked for is on disk. A start would load what lies beyond it, so that goes, before the epoch is stored. */
+/**
+ * A part of the fix of `snap-keeps-log`. An earlier SNAP has left an uncommitted record in the log, below its zxid.
+ * @returns Whether this SNAP has a lower zxid than that record, which would be applied again when the role ends.
+ */
+export function uncoversLog({ config, database, log, snapshots }: Readonly<Server>): boolean {
+  const last = log.last()?.record.zxid ?? 0;
+  if (last <= database.lastProcessedZxid || isOn(config, 'snap-keeps-log')) return false;
+  return snapshots.some(({ zxid }) => zxid > last);
+}
+
+/** The snapshot of such a SNAP is on disk. A start would load what lies beyond it, so that goes, before the epoch is stored. */
 export function cutBeyondSnapshot(self: Server, out: ZabOutbox): void {
   const zxid = self.database.lastProcessedZxid;
   const kept = firstBeyond(self.log, zxid);

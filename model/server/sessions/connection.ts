@@ -10,6 +10,7 @@ import { refusesConnection } from './limits.ts';
 import { setService } from './serviceState.ts';
 import { mapped } from '../../../sim/data/mapped.ts';
 import { noteIfLate } from './lateRequests.ts';
+import { OWN } from './sessionTracker.ts';
 
 export function onClientAccepted(
   self: Server,
@@ -62,7 +63,7 @@ export function takeSessionId(self: Server): string {
  */
 export function submit(self: Server, request: Request, out: ZabOutbox): void {
   const { role } = self;
-  if (role.kind === 'leading') noteIfLate(self, request, self.id);
+  if (role.kind === 'leading') noteIfLate(self, request, OWN);
   if (role.kind === 'leading' || role.kind === 'standalone')
     return out.post('prep', { type: 'submitted', request, connection: 0 });
   if (role.kind === 'looking' || role.connection === null) return;

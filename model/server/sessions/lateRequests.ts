@@ -2,6 +2,7 @@
  * The model's fix of `returned-session-writes`. ZooKeeper checks the owner of a session only when it prepares a request, and by then the
  * client may be back on the server that it had left. The model also checks when the request arrives.
  */
+import type { ConnectionId } from '../../../sim/index.ts';
 import { isOn } from '../../bugs/variants.ts';
 import type { SessionId } from '../../znodes/tree/znode.ts';
 import type { Request } from '../message.ts';
@@ -10,11 +11,11 @@ import { operationClass } from './operationClass.ts';
 import { setService } from './serviceState.ts';
 import { withLate } from './sessionTracker.ts';
 
-/** A request of a client of `server` is queued at the leader. */
-export function noteIfLate(self: Server, { session, cxid, operation }: Request, server: number): void {
+/** A request that has come from `owner` is queued at the leader. */
+export function noteIfLate(self: Server, { session, cxid, operation }: Request, owner: ConnectionId): void {
   const { tracker } = self.service;
   const known = operation.type === 'service' ? tracker?.sessions.get(session) : undefined;
-  if (tracker === null || known === undefined || known.owner === null || known.owner === server) return;
+  if (tracker === null || known === undefined || known.owner === null || known.owner === owner) return;
   if (operationClass(operation) !== 'write' || isOn(self.config, 'returned-session-writes')) return;
   setService(self, { tracker: withLate(tracker, session, [...known.late, cxid]) });
 }

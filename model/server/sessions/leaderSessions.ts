@@ -3,6 +3,7 @@
  *
  * Source: `PrepRequestProcessor.pRequest`, `SessionTrackerImpl.run`, `ZooKeeperServer.expire`.
  */
+import type { ConnectionId } from '../../../sim/index.ts';
 import type { ServiceTxn, WriteTxn } from '../database/record.ts';
 import { znodesOf } from '../database/tree.ts';
 import { answersUntilTick } from '../roles/contacts.ts';
@@ -23,7 +24,16 @@ import type { Touch } from './messages.ts';
 import { armExpiry, elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
 import { NO_SESSION } from './sessionId.ts';
 import { SUPERUSER } from '../../znodes/requests/identity.ts';
-import { claim, expireSessions, forget, markClosing, touch, track, withOwner } from './sessionTracker.ts';
+import {
+  claim,
+  expireSessions,
+  forget,
+  markClosing,
+  OWN,
+  touch,
+  track,
+  withOwner,
+} from './sessionTracker.ts';
 import { checkCreateOrSet } from '../../znodes/requests/createOrSet.ts';
 import { bytesOf } from '../../znodes/wire/utf8.ts';
 import { takeLate } from './lateRequests.ts';
@@ -35,8 +45,8 @@ export interface SubmittedService {
   readonly cxid: number;
   readonly request: WriteRequest;
   readonly ids: ServiceOperation['ids'];
-  /** The server that the client is connected to. */
-  readonly server: number;
+  /** The connection of the learner that has forwarded it, or `OWN`. A learner that has connected again is another owner. */
+  readonly owner: ConnectionId;
   /** What this server has found wrong with a request of its own client. */
   readonly refused?: ServiceOperation['refused'];
 }
@@ -114,7 +124,7 @@ export function preparedWrite(
 /** A session is tracked from its creation on, before that is committed; from its end on nothing more is taken from it. */
 function prepareSession(
   self: Server,
-  { session, cxid, request, server, refused = null }: SubmittedService,
+  { session, cxid, request, owner, refused = null }: SubmittedService,
   out: ZabOutbox,
 ): Pick<Check, 'refused' | 'refusedEphemeral'> {
   const isLate = takeLate(self, session, cxid);
@@ -122,7 +132,7 @@ function prepareSession(
   switch (request.type) {
     case 'createSession': {
       const tracked = track(tracker, session, request.timeoutMs, elapsedMs(self));
-      setService(self, { tracker: withOwner(tracked, session, server) });
+      setService(self, { tracker: withOwner(tracked, session, owner) });
       return { refused: null };
     }
     case 'closeSession':
@@ -130,10 +140,10 @@ function prepareSession(
       return { refused: null };
     default: {
       if (request.type === 'deleteContainer' || session === NO_SESSION) return { refused: null };
-      const asGlobal = refusalOf(self, session, server, out) ?? (isLate ? 'SESSIONMOVED' : null);
+      const asGlobal = refusalOf(self, session, owner, out) ?? (isLate ? 'SESSIONMOVED' : null);
       const isUnknown = asGlobal === 'SESSIONEXPIRED' && tracker.sessions.get(session) === undefined;
       if (!isUnknown || !mayBeLocal(self, session)) return { refused: asGlobal };
-      return { refused: null, refusedEphemeral: server === self.id ? (refused ?? asGlobal) : asGlobal };
+      return { refused: null, refusedEphemeral: owner === OWN ? (refused ?? asGlobal) : asGlobal };
     }
   }
 }
@@ -143,8 +153,8 @@ const mayBeLocal = (self: Server, session: SessionId): boolean =>
   keepsSessions(self) && (isLocal(self, session) || !isOwnSession(self, session));
 
 /** @returns Why a request is refused: its session has ended, or the client has gone to another server. */
-function refusalOf(self: Server, session: SessionId, server: number, out: ZabOutbox): Check['refused'] {
-  const claimed = claim(trackerOf(self, out), session, server);
+function refusalOf(self: Server, session: SessionId, owner: ConnectionId, out: ZabOutbox): Check['refused'] {
+  const claimed = claim(trackerOf(self, out), session, owner);
   if (claimed === 'SESSIONEXPIRED' && isOn(self.config, 'ZOOKEEPER-1208')) return null;
   if (claimed === 'SESSIONMOVED' && isOn(self.config, 'moved-session-writes')) return null;
   if (typeof claimed === 'string') return claimed;
@@ -156,7 +166,7 @@ function refusalOf(self: Server, session: SessionId, server: number, out: ZabOut
 export function checkedRead(self: Server, request: Request, out: ZabOutbox): Request {
   const { operation, session } = request;
   if (operation.type !== 'service' || isLocal(self, session)) return request;
-  const refused = refusalOf(self, session, self.id, out);
+  const refused = refusalOf(self, session, OWN, out);
   return refused === null ? request : { ...request, operation: { ...operation, refused } };
 }
 

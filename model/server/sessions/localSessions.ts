@@ -20,6 +20,7 @@ import {
   startTracking,
   touch,
   track,
+  OWN,
   withOwner,
 } from './sessionTracker.ts';
 
@@ -83,7 +84,7 @@ export function submitLocal(
   // A leader knows it from now on: what its client has asked before, and asks until the session is made, is taken.
   if (self.role.kind === 'leading') {
     const tracked = track(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
-    setService(self, { tracker: withOwner(tracked, session, self.id) });
+    setService(self, { tracker: withOwner(tracked, session, OWN) });
   }
   const creation = { type: 'createSession', timeoutMs } as const;
   const upgrade = { ...operation, request: creation, ids: [], connection: NO_CONNECTION };

@@ -23,7 +23,7 @@ import { isLocal, keepsSessions, openLocally, submitLocal, touchLocally } from '
 import type { SessionMessage } from './messages.ts';
 import { elapsedMs, setService, settingsOf, trackerOf } from './serviceState.ts';
 import { passwordOf } from './sessionId.ts';
-import { touch, withOwner } from './sessionTracker.ts';
+import { OWN, touch, withOwner } from './sessionTracker.ts';
 
 type MessageOf<Type extends SessionMessage['type']> = Extract<SessionMessage, { readonly type: Type }>;
 
@@ -95,20 +95,20 @@ function revalidate(
     if (role.connection !== null) out.send(role.connection, { type: 'revalidate', session, timeoutMs });
     return;
   }
-  finishOpening(self, connection, reopen(self, session, timeoutMs, self.id, out) ? 'open' : 'expired', out);
+  finishOpening(self, connection, reopen(self, session, timeoutMs, OWN, out) ? 'open' : 'expired', out);
 }
 
-/** @returns Whether the session is open; then requests count only if they come from this server. */
+/** @returns Whether the session is open; then requests count only if they come from this owner. */
 export function reopen(
   self: Server,
   session: SessionId,
   timeoutMs: number,
-  server: number,
+  owner: ConnectionId,
   out: ZabOutbox,
 ): boolean {
   const touched = touch(trackerOf(self, out), session, timeoutMs, elapsedMs(self));
   if (touched === null) return isOn(self.config, 'ended-session-resumes');
-  setService(self, { tracker: withOwner(touched, session, server) });
+  setService(self, { tracker: withOwner(touched, session, owner) });
   return true;
 }
 

@@ -4,14 +4,17 @@
  *
  * Source: `SessionTrackerImpl`, `LeaderSessionTracker`.
  */
-import { SharedMap } from '../../../sim/index.ts';
+import { type ConnectionId, SharedMap } from '../../../sim/index.ts';
 import type { SessionId } from '../../znodes/tree/znode.ts';
 import { emptyQueue, expire, type ExpiryQueue, postpone, withoutSession } from './expiryQueue.ts';
 
+/** In place of the connection of a learner: the client is one of this server. */
+export const OWN = 0;
+
 interface TrackedSession {
   readonly timeoutMs: number;
-  /** The server that forwards its requests; null until one has, since the leader started. */
-  readonly owner: number | null;
+  /** The connection of the learner that forwards its requests, or `OWN`; null until one has, since the leader started. */
+  readonly owner: ConnectionId | null;
   /** When the leader last heard of it, or began to lead. */
   readonly heardMs: number;
   /** Its end is proposed: whatever it still asks is refused. */
@@ -77,19 +80,19 @@ export function touch(
 export function claim(
   tracker: SessionTracker,
   session: SessionId,
-  server: number,
+  owner: ConnectionId,
 ): SessionTracker | 'SESSIONEXPIRED' | 'SESSIONMOVED' {
   const known = tracker.sessions.get(session);
   if (known === undefined || known.isClosing) return 'SESSIONEXPIRED';
-  if (known.owner === server) return tracker;
-  return known.owner === null ? withOwner(tracker, session, server) : 'SESSIONMOVED';
+  if (known.owner === owner) return tracker;
+  return known.owner === null ? withOwner(tracker, session, owner) : 'SESSIONMOVED';
 }
 
 /** A client has connected to this server: requests that still come from its last one are refused. */
-export function withOwner(tracker: SessionTracker, session: SessionId, server: number): SessionTracker {
+export function withOwner(tracker: SessionTracker, session: SessionId, owner: ConnectionId): SessionTracker {
   const known = tracker.sessions.get(session);
   if (known === undefined || known.isClosing) return tracker;
-  return { ...tracker, sessions: tracker.sessions.set(session, { ...known, owner: server }) };
+  return { ...tracker, sessions: tracker.sessions.set(session, { ...known, owner }) };
 }
 
 export function withLate(

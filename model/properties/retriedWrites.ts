@@ -34,8 +34,8 @@ export function withRetry(
     quiet.calm?.includes(client.server) === true ? asServer(states.stateOf(client.server)) : null;
   const isLinked = states.isLinked(process, client.server) && states.isLinked(client.server, process);
   const others = all.filter((one) => one.client !== process);
-  if (server === null || !servesClients(server) || !isLinked || establishedLeader(quiet, states) === null)
-    return others;
+  if (server === null || !servesClients(server) || !isLinked) return others;
+  if (server.role.kind !== 'standalone' && establishedLeader(quiet, states) === null) return others;
   const before = all.find((one) => one.client === process);
   // A client may still wait on a connection that a fault has broken.
   if (before === undefined)

@@ -2,17 +2,19 @@
 import { expect, it } from 'vitest';
 import { quietTail } from '../../../model/properties/quietTail.ts';
 import { type Retries, withRetry } from '../../../model/properties/retriedWrites.ts';
-import { playStory, resolveScenario } from '../../../scenarios/index.ts';
+import { playStory, resolveScenario, type Scenario } from '../../../scenarios/index.ts';
 
 /** @returns The number of the write, one each second and none answered, that is a violation; null: none of 30 is. */
-function firstViolation(through: number, boundUs: number): number | null {
+function firstViolation(
+  through: number,
+  boundUs: number,
+  ensemble: Scenario['ensemble'] = { servers: 3, leaderServes: false },
+): number | null {
   const steps = [
     { at: '0s', start: 'all' },
     { at: '1s', write: { path: '/x', value: '1', through } },
   ] as const;
-  const { world } = playStory(
-    resolveScenario({ zablab: 1, ensemble: { servers: 3, leaderServes: false }, steps, until: '3s' }),
-  ).run;
+  const { world } = playStory(resolveScenario({ zablab: 1, ensemble, steps, until: '3s' })).run;
   const quiet = { ...quietTail.init(), calm: [1, 2, 3], boundUs };
   const process = world.ids.find((id) => world.stateOf(id)?.kind === 'client') ?? 0;
   let retries: readonly Retries[] = [];
@@ -36,4 +38,8 @@ it('more than ten writes without a reply, for longer than a recovery may take, a
 
 it('but not at a leader that serves no clients', () => {
   expect(firstViolation(3, 1_000_000)).toBeNull();
+});
+
+it('a standalone server owes a reply, too', () => {
+  expect(firstViolation(1, 1_000_000, { servers: 1, standalone: true })).toBe(11);
 });

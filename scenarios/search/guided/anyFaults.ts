@@ -2,37 +2,17 @@
 import { isServing } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { RandomChoices } from '../../run/randomChoices.ts';
-import { establishedLeader, serverAt } from '../../run/serverFacts.ts';
+import { serverAt } from '../../run/serverFacts.ts';
 import type { AuthoredReconfig } from '../../story/authored/authoredService.ts';
 import type { AuthoredAction } from '../../story/authored/authoredStep.ts';
 import { others } from '../fuzz/disturbances/context.ts';
 import type { Branch } from './branch.ts';
 import { QUIET_US, type Space } from './guidedSearch.ts';
-import { hasQuorums, lastOn, standingOf } from './standing.ts';
+import { bareQuorum } from './bareQuorum.ts';
+import { expose } from './expose.ts';
 import { drawClient, drawWrite, writeLast } from './requests.ts';
 
 type Option = readonly [weight: number, draw: () => AuthoredAction];
-
-/**
- * @param rank - Servers with a higher one are left out first.
- * @returns A quorum by the configurations of one server, of which none can be spared. All of `among`, if they are no such quorum.
- */
-function bareQuorum(
-  { root, run }: Branch,
-  among: readonly ProcessId[],
-  choices: RandomChoices,
-  rank: (id: ProcessId) => number = () => 0,
-): readonly ProcessId[] {
-  const all = choices.shuffled(root.cast.servers).map((id) => standingOf(run.world.states(), id));
-  const version = Math.max(...all.map((one) => one.version));
-  const newest = all.filter((one) => one.version === version && one.active !== null);
-  const by = newest.find(({ pending }) => pending !== null) ?? newest[0];
-  if (by === undefined) return among;
-  return choices
-    .shuffled(among)
-    .toSorted((a, b) => rank(b) - rank(a))
-    .reduce((left, id) => (hasQuorums(by, others(left, [id])) ? others(left, [id]) : left), among);
-}
 
 /** Half of the faults hit the server that has just acted. */
 function optionsIn(branch: Branch, choices: RandomChoices): readonly Option[] {
@@ -104,28 +84,6 @@ function optionsIn(branch: Branch, choices: RandomChoices): readonly Option[] {
   ];
 }
 
-/** Some servers are cut off from the leader, and some have slow disks. */
-function writeToFew(branch: Branch, choices: RandomChoices): void {
-  const { servers: ids } = branch.root.cast;
-  if (establishedLeader(branch.run.world.states()) === null) {
-    branch.add((at) => [{ at, settle: ids }]);
-    branch.play({ quietUs: QUIET_US.brief, awaitsOwed: true });
-  }
-  branch.add((at) => {
-    const leader = establishedLeader(branch.run.world.states());
-    const write = drawWrite(branch, choices);
-    if (leader === null || write === null) return [];
-    const away = choices.some(others(ids, [leader]), 45);
-    const slow = choices.some(others(ids, away), 35);
-    return [
-      ...(away.length > 0 ? [{ at, partition: [others(ids, away), away] }] : []),
-      ...slow.map((slowDisk) => ({ at, slowDisk, latency: '150ms' })),
-      { at, ...write },
-    ];
-  });
-  branch.play({ quietUs: QUIET_US.brief });
-}
-
 export const anyFaults: Pick<Space, 'disturb' | 'close' | 'expose'> = {
   disturb(branch, choices) {
     branch.add((at) => {
@@ -142,13 +100,5 @@ export const anyFaults: Pick<Space, 'disturb' | 'close' | 'expose'> = {
     branch.play({ quietUs: QUIET_US.brief, awaitsOwed: true });
     writeLast(branch);
   },
-  expose(branch, choices) {
-    const { servers: ids } = branch.root.cast;
-    if (choices.chance(80)) writeToFew(branch, choices);
-    const states = branch.run.world.states();
-    const settled = bareQuorum(branch, ids, choices, (id) => lastOn(states.diskOf(id).durable));
-    branch.add((at) => [{ at, powerOff: ids, unsynced: 'lost' }]);
-    branch.add((at) => [{ at, settle: settled }]);
-    branch.play({ quietUs: QUIET_US.brief, awaitsOwed: true });
-  },
+  expose,
 };

@@ -20,8 +20,8 @@ export interface Space {
   disturb(branch: Branch, choices: RandomChoices): void;
   /** Ends the faults, and has a client write. */
   close(branch: Branch, choices: RandomChoices): void;
-  /** Has the servers with the shortest histories elect a leader, mostly after a write that reaches few disks. */
-  expose?(branch: Branch, choices: RandomChoices): void;
+  /** Adds the steps that lead to this harm, if the state allows it. */
+  expose?(harm: HarmName, branch: Branch, choices: RandomChoices): void;
 }
 
 export interface SpaceOfRuns extends Space {
@@ -34,7 +34,7 @@ interface Tactics {
   readonly sources: readonly Source[];
   /** Of the branches, so many end with a recovery. */
   readonly closedPercent: number;
-  /** So many have at most one fault, and then try whether the last writes survive. */
+  /** So many have at most one fault, and then the steps that expose the harm. */
   readonly exposedPercent?: number;
 }
 
@@ -45,7 +45,11 @@ const GENERAL = { server: 3, pair: 1, event: 2, needed: 4 };
 
 const TACTICS: Record<HarmName | 'violation', Tactics> = {
   violation: { sources: shares({ ...GENERAL, quorums: 2, rivals: 1, copies: 1 }), closedPercent: 25 },
-  'split-brain': { sources: shares({ ...GENERAL, quorums: 30, rivals: 30, violated: 4 }), closedPercent: 0 },
+  'split-brain': {
+    sources: shares({ ...GENERAL, quorums: 30, rivals: 30, violated: 4 }),
+    closedPercent: 0,
+    exposedPercent: 35,
+  },
   'lost-write': {
     sources: shares({ ...GENERAL, quorums: 4, rivals: 4, copies: 4, violated: 12 }),
     closedPercent: 50,
@@ -70,6 +74,7 @@ export class GuidedSearch {
   private readonly states: RareStates;
   private readonly space: Space;
   private readonly choices: RandomChoices;
+  private readonly aim: HarmName | undefined;
   private readonly tactics: Tactics;
   private readonly watcher: Watcher;
 
@@ -78,7 +83,8 @@ export class GuidedSearch {
     this.space = space;
     this.choices = new RandomChoices(seed, 'guided');
     this.states = new RareStates(this.choices);
-    this.tactics = TACTICS[harms[0] ?? 'violation'];
+    this.aim = harms[0];
+    this.tactics = TACTICS[this.aim ?? 'violation'];
     this.watcher = {
       noteworthy: (seen, branch) => this.note(seen, branch),
       isEnd: (branch) =>
@@ -90,17 +96,16 @@ export class GuidedSearch {
 
   /** Plays one more branch. */
   next(): { readonly from: Point; readonly branch: Branch } {
-    const { space, choices, tactics } = this;
+    const { space, choices, tactics, aim } = this;
     this.branches++;
     const known = choices.chance(space.newPercent ?? 3) ? null : this.states.pick(tactics.sources);
     const from = known ?? space.begin(String(choices.below(ROOT_SEEDS)), choices);
     const branch = new Branch(from, this.watcher);
     if (known === null) space.open(branch, choices);
     const quiets = [QUIET_US.brief, QUIET_US.brief, QUIET_US.election, from.root.timeoutUs + 50_000];
+    const { exposedPercent = 0 } = tactics;
     const exposes =
-      tactics.exposedPercent !== undefined &&
-      space.expose !== undefined &&
-      choices.chance(tactics.exposedPercent);
+      aim !== undefined && exposedPercent > 0 && space.expose !== undefined && choices.chance(exposedPercent);
     for (
       let left = choices.pick(exposes ? [0, 0, 1] : [1, 2, 2, 3, 3, 4]);
       left > 0 && !branch.isOver;
@@ -114,7 +119,7 @@ export class GuidedSearch {
           : { quietUs, count: choices.pick([0, 0, 1, 2, 4, 8, 16, 40]) },
       );
     }
-    if (exposes) space.expose?.(branch, choices);
+    if (exposes) space.expose?.(aim, branch, choices);
     else if (choices.chance(tactics.closedPercent) && !branch.isOver) space.close(branch, choices);
     this.events += branch.run.world.eventCount - from.run.world.eventCount + BRANCH_EVENTS;
     return { from, branch };

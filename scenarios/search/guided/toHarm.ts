@@ -142,4 +142,6 @@ function spaceAround({ violation, earlier }: Way, moves: Pursuit['moves']): Spac
 
 /** @returns The violation as which a harm is reported. The first one of its run may have nothing to do with it. */
 export const failureOfHarm = ({ run }: Branch, harm: HarmName): Failure | null =>
-  failureOf(run, ruleAgainst[harm]) ?? failureOf(run, undefined, HARMS) ?? failureOf(run, propertyOfHarm(harm));
+  failureOf(run, ruleAgainst[harm]) ??
+  failureOf(run, undefined, HARMS) ??
+  failureOf(run, propertyOfHarm(harm));

@@ -101,8 +101,10 @@ decisions: ['1→3 dial election #1: 2ms', '4→1 NOTIFICATION #4: 1.3ms', '4→
 until: 1s
 `,
   );
-  const blamed = async (...more: string[]) =>
-    JSON.parse((await zablab(['run', 'joining.yaml', '--json', ...more], { directory })).out).report?.mistake;
+  const blamed = async (...more: string[]) => {
+    const { out } = await zablab(['run', 'joining.yaml', '--json', ...more], { directory });
+    return (JSON.parse(out) as { report?: { mistake: unknown } | null }).report?.mistake;
+  };
   const only = (bugs: string) => ['--bugs', 'fixed', '--set', `variants=${bugs}`];
   expect(await blamed(...only('activated-before-commit'))).toBeUndefined();
   for (const more of [[], only('activated-before-commit,stale-vote-for-joiner')])

@@ -33,6 +33,8 @@ function* simplerActions(
   const action = actionIn(step);
   const verb = verbOf(step);
   for (const one of withIds(action, verb, happened)) yield [one];
+  // Nothing has happened yet that it could end.
+  if (verb === 'settle' && 'at' in step && step.at === '0s') yield [{ start: action[verb] }];
   const { [verb]: object, ...values } = action;
   if (isFaultVerb(verb))
     for (const one of faultRecords[verb].simpler(object, values, servers)) yield [changed(one, {})];
@@ -99,10 +101,9 @@ function* lessSaid(action: Fields, verb: Verb): Iterable<Fields> {
     if (key === 'latency') for (const latency of ['10ms', '100ms', '1s']) yield { ...action, [key]: latency };
   }
   if (verb === 'clock') for (const rate of [2, 0.5]) yield { ...action, rate };
-  // A znode that goes by itself is a poor example of a loss.
-  if (verb === 'create' && typeof object === 'object' && object !== null)
-    for (const key of ['ttl', 'container'])
-      if (key in object) yield { ...action, create: changed(object, { [key]: undefined }) };
+  // A znode that expires is a poor example of a loss.
+  if (verb === 'create' && typeof object === 'object' && object !== null && 'ttl' in object)
+    yield { ...action, create: changed(object as Fields, { ttl: undefined }) };
   if (typeof object === 'object' && object !== null && 'through' in object)
     for (const request of simplerRequest(object)) yield { ...action, [verb]: request };
 }

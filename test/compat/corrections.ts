@@ -6,6 +6,8 @@ export interface Correction {
   readonly empty?: readonly string[];
   /** It draws other runs now. */
   readonly hasOtherDigest?: true;
+  /** Fields of a shrunk story that now have another of the types that the format has always allowed. */
+  readonly types?: Readonly<Record<string, string>>;
 }
 
 /** By the beginning of the command line. */
@@ -18,6 +20,8 @@ const corrections: readonly (readonly [RegExp, Correction])[] = [
   [/^run fresh-five .*--do /, { empty: ['expectations'] }],
   // The seeds of the default profile were never promised: they change as the search improves.
   [/^fuzz --json --runs 2 --set tickTime=500/, { hasOtherDigest: true }],
+  // It is continued to a harm, for which all servers start.
+  [/^shrink buggy\.yaml --servers 4/, { types: { 'story.steps[].start': 'string' } }],
 ];
 
 export const correctionOf = (line: string): Correction =>

@@ -46,9 +46,10 @@ function* makeConstant(search: Search): Trying {
 export function* keepDelays(search: Search): Trying {
   if (search.kept > 0 || isConstant(search.story)) return;
   // A delay that is constant already is kept.
-  if (yield* keepFewDelays(search, withoutChance(search.story))) return;
-  for (const deliveries of CONSTANTS)
-    if (yield* keepFewDelays(search, constant(search.story, deliveries))) return;
+  yield* keepFewDelays(search, [
+    withoutChance(search.story),
+    ...CONSTANTS.map((deliveries) => constant(search.story, deliveries)),
+  ]);
 }
 
 /** The story with a constant in place of each random latency. */

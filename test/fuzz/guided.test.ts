@@ -10,6 +10,10 @@ import { profileSubject } from '../../scenarios/search/programs/builtIn.ts';
 import { storySubject } from '../../scenarios/search/subjects/stories.ts';
 import { micros } from '../../scenarios/story/syntax/latencyText.ts';
 import type { Outcome, Subject } from '../../scenarios/search/subject.ts';
+import { harmsIn } from '../../scenarios/run/harm/monitors.ts';
+import { RandomChoices } from '../../scenarios/run/randomChoices.ts';
+import { Branch, startOf } from '../../scenarios/search/guided/branch.ts';
+import { expose } from '../../scenarios/search/guided/expose.ts';
 
 const noPrograms = () => Promise.reject(new Error('no run here is a program'));
 
@@ -25,7 +29,7 @@ const procedure: Scenario = {
 };
 
 it.each<[string, () => Space]>([
-  ['the model', () => modelSpace({ bugs: 'as-released' }, false)],
+  ['the model', () => modelSpace({ bugs: 'as-released' })],
   [
     'a story with a named client, a lasting fault and a step after an event',
     () => storySpace(frameOf(procedure), false),
@@ -76,4 +80,27 @@ it('a guided run that fails has a story that fails in the same event, and passes
   expect(playStory(resolveScenario(story)).failure).toEqual(outcome?.failure);
   const fixed = { ...story, ensemble: { ...story.ensemble, variants: [] } };
   expect(playStory(resolveScenario(fixed)).failure).toBeNull();
+});
+
+it('two sides that each have a quorum are cut apart, and both get a leader and a write', () => {
+  const story: Scenario = {
+    zablab: 2,
+    ensemble: { servers: [...[1, 2, 3].map((id) => ({ id, members: [1, 2, 3] })), 4, 5], tickTime: 200 },
+    steps: [
+      { at: '0s', start: [1, 2, 3] },
+      { at: '1s', restart: 3, members: [1, 2, 3, 4, 5] },
+    ],
+  };
+  const exposed = (steps: number) => {
+    const start = startOf(
+      { ...story, steps: story.steps.slice(0, steps) },
+      { clients: 2, watchesHarms: true },
+    );
+    const branch = new Branch(start, { noteworthy: () => 0, isEnd: () => false });
+    branch.playUntil(2_000_000, Number.POSITIVE_INFINITY);
+    expose('split-brain', branch, new RandomChoices('2', 'sides'));
+    return harmsIn(branch.run).map(({ name }) => name);
+  };
+  expect(exposed(2)).toContain('split-brain');
+  expect(exposed(1)).toEqual([]);
 });

@@ -9,6 +9,9 @@ import { withoutThens } from '../../scenarios/search/shrink/moments.ts';
 import { roundedTimes, smaller } from '../../scenarios/search/shrink/roundNumbers.ts';
 import { removeContradictions } from '../../scenarios/search/shrink/removeContradictions.ts';
 import { observeRun } from '../../scenarios/search/shrink/observedRun.ts';
+import { keepFewDelays } from '../../scenarios/search/shrink/keptDelays.ts';
+import type { Search } from '../../scenarios/search/shrink/search.ts';
+import { simplerFaults } from '../../scenarios/search/shrink/simplerFaults.ts';
 
 const story = (steps: readonly AuthoredStep[], more: Partial<Scenario> = {}): Scenario => ({
   zablab: 1,
@@ -198,4 +201,50 @@ it('numbers get rounder and smaller', () => {
   expect(roundedTimes(13_274_000).slice(0, 4)).toEqual([10_000_000, 15_000_000, 13_000_000, 14_000_000]);
   expect(roundedTimes(13_274_000)).not.toContain(13_274_000);
   expect([...smaller(13)]).toEqual([1, 2, 4, 8, 10, 12]);
+});
+
+it('a znode with a TTL may become a plain one, and a container stays one', () => {
+  const simpler = (create: object) => [...simplerFaults({ at: '1s', create } as AuthoredStep, [], [1, 2, 3])];
+  const plain = [{ at: '1s', create: { path: '/x' } }];
+  expect(simpler({ path: '/x', ttl: '1s' })).toContainEqual(plain);
+  expect(simpler({ path: '/x', container: true })).not.toContainEqual(plain);
+});
+
+describe('of random delays', () => {
+  const random = story([], { until: '1s', ensemble: { servers: 5 }, breaks: [] });
+  const constants = ['1ms', '2ms', '3ms', '4ms', '5ms'].map((latency) => ({
+    ...random,
+    network: { latency },
+  }));
+  /** The story fails while it has each `nth` of its first 100 delays. */
+  function keptIfNeeded(nth: number) {
+    let needed: readonly string[] | undefined;
+    const result = { runs: 0, kept: undefined as number | undefined };
+    const search = {
+      story: random,
+      property: 'agreement',
+      harms: [],
+      *breaks({ decisions = [] }: Scenario) {
+        yield;
+        result.runs++;
+        needed ??= decisions.slice(0, 100).filter((_, index) => index % nth === 0);
+        return needed.every((line) => decisions.includes(line));
+      },
+      *take({ decisions }: Scenario) {
+        yield;
+        result.kept = decisions?.length;
+        return true;
+      },
+    };
+    Array.from(keepFewDelays(search as unknown as Search, constants));
+    return result;
+  }
+
+  it('the few that are needed stay', () => expect(keptIfNeeded(10).kept).toBe(10));
+
+  it('many are given up soon', () => {
+    const { runs, kept } = keptIfNeeded(2);
+    expect(kept).toBeUndefined();
+    expect(runs).toBeLessThan(200);
+  });
 });

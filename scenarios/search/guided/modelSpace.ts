@@ -1,5 +1,6 @@
 /** Branches of the model: a small ensemble with short timeouts starts, and any fault may follow. */
 import { rulesOf } from '../../../model/release.ts';
+import type { HarmName } from '../../run/harm/harm.ts';
 import { RandomChoices } from '../../run/randomChoices.ts';
 import type { Scenario } from '../../story/authored/scenario.ts';
 import { applySettings } from '../../story/settings.ts';
@@ -20,7 +21,10 @@ const GROUPS = [
   [[1, 2, 3], [4], [5]],
 ];
 
-function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string): Scenario {
+/** A split brain takes some fifteen steps. With random delays, the shrinker cannot remove one without shifting all that follows. */
+const CONSTANT_PERCENT_FOR_SPLIT_BRAIN = 90;
+
+function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string, find: HarmName | undefined): Scenario {
   const choices = new RandomChoices(seed, 'root');
   const { variants = [], bugs = 'fixed', settings } = options;
   const release = releaseOf(options, seed);
@@ -47,8 +51,9 @@ function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string): Scenario
       release,
       variants,
     },
-    network: { latency: '500us..2ms' },
-    disk: { sync: choices.pick(['1ms..5ms', '1ms..20ms']) },
+    ...(find === 'split-brain' && choices.chance(CONSTANT_PERCENT_FOR_SPLIT_BRAIN)
+      ? { network: { latency: '1ms' }, disk: { sync: choices.pick(['1ms', '10ms']) } }
+      : { network: { latency: '500us..2ms' }, disk: { sync: choices.pick(['1ms..5ms', '1ms..20ms']) } }),
     seed,
     bugs,
     steps: [{ at: '0s', start: ids.filter((id) => id !== absent) }],
@@ -56,10 +61,10 @@ function drawRoot(options: Omit<FuzzOptions, 'profile'>, seed: string): Scenario
   return settings === undefined ? story : applySettings(story, settings);
 }
 
-export const modelSpace = (options: Omit<FuzzOptions, 'profile'>, watchesHarms: boolean): SpaceOfRuns => ({
+export const modelSpace = (options: Omit<FuzzOptions, 'profile'>, find?: HarmName): SpaceOfRuns => ({
   ...anyFaults,
-  plain: (seed) => ({ story: drawRoot(options, seed), kept: 0 }),
-  begin: (seed) => startOf(drawRoot(options, seed), { clients: 4, watchesHarms }),
+  plain: (seed) => ({ story: drawRoot(options, seed, find), kept: 0 }),
+  begin: (seed) => startOf(drawRoot(options, seed, find), { clients: 4, watchesHarms: find !== undefined }),
   open(branch, choices) {
     const count = choices.chance(70) ? Number.POSITIVE_INFINITY : 1 + choices.below(40);
     branch.play({ count, quietUs: QUIET_US.election, awaitsOwed: true });

@@ -108,7 +108,7 @@ export function profileSubject(
   const plain = modelSubject(options, playing);
   const model = find === undefined ? plain : aimedAt(plain, find, anyFaults);
   if (options.profile !== 'all') return model;
-  const guide = { space: modelSpace(options, find !== undefined), events: GUIDED_EVENTS, find };
+  const guide = { space: modelSpace(options, find), events: GUIDED_EVENTS, find };
   return withGuidedRuns(find === undefined ? withPrograms(model, options, playMain) : model, guide);
 }
 

@@ -14,7 +14,7 @@ import {
   textIn,
   wrongAddresses,
 } from '../../scenarios/index.ts';
-import { wordsIn } from '../../scenarios/analysis/damage/damageView.ts';
+import { withFixText } from '../../scenarios/analysis/damage/damageView.ts';
 import { breachesExpected } from '../../scenarios/run/expectations/expectationResult.ts';
 import { equalValues } from '../../sim/index.ts';
 import { headlinesOf } from './report/inquiry.ts';
@@ -167,7 +167,7 @@ function bugBlock({ explanation: { bug } }: MainFailure['record'], context: Cont
     context.text(runMessage('run.actsAt', { at: unbroken(moment(line.atUs)), text: tell(line, language) }));
   const { acts = null, withFix = null } = bug ?? {};
   const later = withFix === null || withFix.beside.row === acts?.row ? [] : [step(withFix.beside)];
-  const instead = withFix === null ? [] : [wordsIn(language).withFix(tell(withFix.line, language))];
+  const instead = withFix === null ? [] : [withFixText(withFix, language, (line) => tell(line, language))];
   return [context.text(runMessage('run.acts')), acts === null ? [] : [step(acts), ...later, ...instead]];
 }
 

@@ -110,3 +110,43 @@ until: 1s
   for (const more of [[], only('activated-before-commit,stale-vote-for-joiner')])
     expect(await blamed(...more)).toMatchObject({ names: ['activated-before-commit'] });
 });
+
+const explained = async (story: string, ...more: string[]): Promise<string> => {
+  writeFileSync(join(directory, 'other.yaml'), `zablab: 2\nnetwork: { latency: 1ms }\n${story}`);
+  return unwrapped((await zablab(['explain', 'other.yaml', ...more], { directory, columns })).out);
+};
+
+it('in an outage that lasts, the mark is where the fix last changes something', async () => {
+  const out = await explained(`ensemble: { servers: 3, release: 3.4.5, tickTime: 200 }
+steps: [{ at: 0s, start: all }, { at: 2s, kill: [2, 3] }, { at: 3s, newAddress: [2, 3] }, { at: 4s, start: 2 }]
+until: 20m`);
+  expect(out).toMatch(/ZOOKEEPER-1506.*▶ 1 [^▶]* 2\b[^▶]* Here the bug acts/);
+  expect(out).not.toContain('takes its next step');
+});
+
+const LOSES_POWER = `disk: { sync: 1ms }
+steps: [{ at: 0s, start: all }, { at: 1s, write: { through: 3, path: /x, value: a } }, { at: 2s, powerOff: all }, { at: 2s, start: all }]
+until: 4s`;
+
+it('with forceSync=no, no cause says that a transaction is on disk', async () => {
+  const out = await explained(`ensemble: { servers: 3, forceSync: false }\n${LOSES_POWER}`);
+  expect(out).toMatch(/3 commits 1\.2: .*? have it in the log, not synced \(forceSync=no\)/);
+  expect(out).not.toMatch(/(it|1\.2) on disk/);
+});
+
+it.each([
+  ['en', 'With the fix this does not happen: 1 unsynced write is lost'],
+  ['zh-CN', '若已修复则不会发生：'],
+])('what the fix spares is named (%s)', async (language, text) => {
+  const story = `ensemble: { servers: 3, tickTime: 200, cnxTimeout: 500, release: 3.4.5 }
+disk: { sync: 1ms }
+bugs: fixed
+steps:
+  - { at: 0s, start: all }
+  - { at: 1s, write: { through: 3, path: /x, value: "1" } }
+  - { at: 2s, create: { path: /a, by: 3, timeout: 600ms, ephemeral: true } }
+  - { at: 3s, powerOff: [2, 3] }
+  - { at: 3s, start: 2 }
+until: 6s`;
+  expect(await explained(story, '--lang', language)).toContain(text);
+});

@@ -38,8 +38,19 @@ export function bugNote(
   const words = wordsIn(language);
   return [
     ...(row === bug?.acts.row ? [bug.isInLoop === true ? words.bugActsInLoop : words.bugActs] : []),
-    ...(row === bug?.withFix?.beside.row ? [words.withFix(tell(bug.withFix.line))] : []),
+    ...(row === bug?.withFix?.beside.row ? [withFixText(bug.withFix, language, tell)] : []),
   ].join(language === 'en' ? ' ' : '');
+}
+
+/** If the fix only leaves out the end of a line, that end is named: "2 loses power; 1 unsynced write is lost". */
+export function withFixText(
+  { line, beside }: NonNullable<BugLines['withFix']>,
+  language: Language,
+  tell: (line: Line) => string,
+): string {
+  const [fixed, own] = [tell(line), tell(beside)];
+  const [, spared] = (own.startsWith(fixed) && /^[;；] ?(.+)/.exec(own.slice(fixed.length))) || [];
+  return spared === undefined ? wordsIn(language).withFix(fixed) : wordsIn(language).notWithFix(spared);
 }
 
 export function evidenceView<Node>(

@@ -37,6 +37,7 @@ export const damageInEnglish = {
   bugActs: 'Here the bug acts.',
   bugActsInLoop: 'Here the bug acts, in a late turn of the loop.',
   withFix: (text: string) => `With the fix: ${text}`,
+  notWithFix: (text: string) => `With the fix this does not happen: ${text}`,
   usual: ({ name, value, usual, isTiming }: NeededSetting) =>
     `${name} = ${value} (default: ${usual})${isTiming ? ', for which its steps are timed' : ''}`,
   empty: 'All logs are empty.',

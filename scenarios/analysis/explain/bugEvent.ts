@@ -12,6 +12,7 @@ import { checkingOnly } from '../../run/checkingOnly.ts';
 import { beginRun } from '../../run/run.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import type { RunDescription } from '../../story/resolve/resolved.ts';
+import { establishedLeader } from '../../run/serverFacts.ts';
 
 export interface BugEvent {
   readonly event: number;
@@ -38,11 +39,16 @@ export function bugEventOf(run: RunDescription, fixed: RunDescription, failure: 
     while (running.world.eventCount < event && running.step(run.untilUs));
     return running;
   };
-  const isPreventedAfter = (before: ZabRun): boolean => {
+  const helpsAfter = (before: ZabRun, isEnough?: (running: ZabRun) => boolean): boolean => {
     fix.isOn = true;
-    return staysFree(before.fork(), run, failure);
+    return staysFree(before.fork(), run, failure, isEnough);
   };
   let early = beginRun({ run }, parts);
+  // Some fixes end a lasting outage however late they come. Such a fix must bring a leader before the story ends.
+  const isNeverLate =
+    failure.property === LEADERLESS && helpsAfter(stepTo(early.fork(), failure.event, false));
+  const isPreventedAfter = (before: ZabRun): boolean =>
+    helpsAfter(before, isNeverLate ? hasLeader : undefined);
   if (!isPreventedAfter(early)) return null;
   let [last, late] = [0, failure.event];
   while (late - last > 1) {
@@ -78,14 +84,24 @@ function switchable(
   };
 }
 
-function staysFree(running: ZabRun, run: RunDescription, { property, event }: Failure): boolean {
+const hasLeader = ({ world }: ZabRun): boolean => establishedLeader(world.states()) !== null;
+
+/** @param isEnough - Decides at the end, in place of the property. */
+function staysFree(
+  running: ZabRun,
+  run: RunDescription,
+  { property, event }: Failure,
+  isEnough?: (running: ZabRun) => boolean,
+): boolean {
   const eventsMax = event * EVENTS_TIMES + EVENTS_MORE;
   try {
     for (let breaches = -1; running.step(run.untilUs); breaches = running.breachCount) {
-      if (running.world.eventCount > eventsMax) return false;
+      // An ensemble with a leader has many more events than one without.
+      if (running.world.eventCount > eventsMax) return property === LEADERLESS && hasLeader(running);
       if (running.breachCount > breaches && failureOf(running, property) !== null) return false;
     }
     running.advance(run.untilUs);
+    if (isEnough !== undefined) return isEnough(running);
     return (property === LEADERLESS ? leaderlessIn(run, running) : failureOf(running, property)) === null;
   } catch (error) {
     // The fix has come in the middle of something that it does in another way.

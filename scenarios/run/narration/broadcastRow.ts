@@ -30,7 +30,7 @@ export function narrateBroadcast(
       return [weightIf(isReported), { id: 'line.logSynced', params: { server, ...observation } }];
     }
     case 'acked':
-      return ['detail', { id: 'line.acked', params: { server, ...observation } }];
+      return ['detail', { id: 'line.acked', params: { server, ...observation, ...unsynced(narration) } }];
     case 'ackCounted': {
       const { learner, zxid, voters } = observation;
       const params = { ...measureOf(narration, server), server, learner, zxid, voters };
@@ -67,11 +67,18 @@ function committed(
   }
   return [
     weightIf(isReported),
-    { id: 'line.committed', params: { ...measureOf(narration, server), server, zxid, voters } },
+    {
+      id: 'line.committed',
+      params: { ...measureOf(narration, server), ...unsynced(narration), server, zxid, voters },
+    },
   ];
 }
 
 const isAlone = ({ scenario }: Narration): boolean => scenario.run.ensemble.standalone ?? false;
+
+/** With `forceSync=no` a server acknowledges what it has only written. */
+const unsynced = ({ scenario }: Narration): { readonly isUnsynced?: true } =>
+  scenario.run.ensemble.forceSync === false ? { isUnsynced: true } : {};
 
 const weightIf = (isReported: boolean): Weight => (isReported ? 'key' : 'detail');
 

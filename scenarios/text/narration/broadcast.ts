@@ -40,6 +40,12 @@ function proposal({ zxid: it, txn, sessions }: Proposed): string {
   return `${zxid(it)}: ${txnText(txn)}${before}`;
 }
 
+export interface Stored {
+  readonly isUnsynced?: true;
+}
+
+const stored = (p: Stored): string => (p.isUnsynced ? 'in the log, not synced (forceSync=no)' : 'on disk');
+
 export const broadcastInEnglish = {
   'line.proposed': (p: Proposed) => `${p.server} proposes ${proposal(p)}`,
   'line.numbered': (p: Proposed) => `${p.server} assigns zxid ${proposal(p)}`,
@@ -47,12 +53,12 @@ export const broadcastInEnglish = {
     `${p.server} appends ${zxid(p.zxid)} to its log: ${txnText(p.txn)}`,
   'line.logSynced': (p: Seen<'logSynced'>) =>
     `${p.server} has synced its log to disk up to ${zxid(p.zxid)}${p.count === 1 ? '' : ` (${count(p.count, 'record')} at once)`}`,
-  'line.acked': (p: Seen<'acked'>) =>
-    `${p.server} acknowledges to ${p.leader} that it has ${zxid(p.zxid)} on disk`,
+  'line.acked': (p: Seen<'acked'> & Stored) =>
+    `${p.server} acknowledges to ${p.leader} that it has ${zxid(p.zxid)} ${stored(p)}`,
   'line.ackCounted': (p: { server: number; learner: number; zxid: number } & Counted) =>
     `${p.server} counts ${p.learner === p.server ? 'its own' : `${p.learner}'s`} ACK of ${zxid(p.zxid)}: ${names(p.voters)} ${soFar(p)} ${have(p.voters)} it`,
-  'line.committed': (p: { server: number; zxid: number } & Counted) =>
-    `${p.server} commits ${zxid(p.zxid)}: ${names(p.voters)} ${asQuorum(p)} ${have(p.voters)} it on disk`,
+  'line.committed': (p: { server: number; zxid: number } & Counted & Stored) =>
+    `${p.server} commits ${zxid(p.zxid)}: ${names(p.voters)} ${asQuorum(p)} ${have(p.voters)} it ${stored(p)}`,
   'line.committedMany': (p: { server: number; epoch: number; total: number; zxid: number }) =>
     `${p.server} has committed ${count(p.total, 'transaction')} of epoch ${p.epoch} so far, up to ${zxid(p.zxid)}`,
   'line.delivered': (p: { server: number; zxid: number; txn: Txn }) =>

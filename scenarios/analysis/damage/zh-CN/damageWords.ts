@@ -27,6 +27,7 @@ export const damageInChinese: typeof damageInEnglish = {
   bugActs: '缺陷在这里起作用。',
   bugActsInLoop: '缺陷在这里起作用，此时循环已重复多轮。',
   withFix: (text) => `若已修复：${text}`,
+  notWithFix: (text) => `若已修复则不会发生：${text}`,
   usual: ({ name, value, usual, isTiming }) =>
     `${name} = ${value}（默认：${usual}）${isTiming ? '，各步骤的时间按它安排' : ''}`,
   empty: '所有日志都是空的。',

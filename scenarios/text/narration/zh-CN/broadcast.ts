@@ -1,6 +1,6 @@
 /** Broadcast: Chinese. */
 import type { Translation } from '../../catalogue.ts';
-import type { broadcastInEnglish, Proposed } from '../broadcast.ts';
+import type { broadcastInEnglish, Proposed, Stored } from '../broadcast.ts';
 import { asQuorum, names, soFar, txnText } from './phrases.ts';
 import { type Seen, zxid, zxidsText } from '../words.ts';
 
@@ -32,16 +32,20 @@ function proposal({ zxid: it, txn, sessions }: Proposed): string {
   return `${zxid(it)}：${txnText(txn)}${before}`;
 }
 
+const stored = (p: Stored): string =>
+  p.isUnsynced ? '已写入日志，但未同步到磁盘（forceSync=no）' : '已落盘';
+
 export const broadcastInChinese: Translation<typeof broadcastInEnglish> = {
   'line.proposed': (p) => `服务器 ${p.server} 提出提案 ${proposal(p)}`,
   'line.numbered': (p) => `服务器 ${p.server} 分配 zxid ${proposal(p)}`,
   'line.appended': (p) => `服务器 ${p.server} 把 ${zxid(p.zxid)} 追加到日志：${txnText(p.txn)}`,
   'line.logSynced': (p) =>
     `服务器 ${p.server} 已将日志同步到磁盘，到 ${zxid(p.zxid)} 为止${p.count === 1 ? '' : `（一次 ${p.count} 条记录）`}`,
-  'line.acked': (p) => `服务器 ${p.server} 向 ${p.leader} 确认 ${zxid(p.zxid)} 已落盘`,
+  'line.acked': (p) => `服务器 ${p.server} 向 ${p.leader} 确认 ${zxid(p.zxid)} ${stored(p)}`,
   'line.ackCounted': (p) =>
     `服务器 ${p.server} 计入${p.learner === p.server ? '自己' : ` ${p.learner} `}对 ${zxid(p.zxid)} 的 ACK：${names(p.voters)}${soFar(p)}已有它`,
-  'line.committed': (p) => `服务器 ${p.server} 提交 ${zxid(p.zxid)}：${names(p.voters)}${asQuorum(p)}已落盘`,
+  'line.committed': (p) =>
+    `服务器 ${p.server} 提交 ${zxid(p.zxid)}：${names(p.voters)}${asQuorum(p)}${stored(p)}`,
   'line.committedMany': (p) =>
     `服务器 ${p.server} 至此已提交纪元 ${p.epoch} 的 ${p.total} 个事务，到 ${zxid(p.zxid)} 为止`,
   'line.delivered': (p) => `服务器 ${p.server} 应用 ${zxid(p.zxid)}：${txnText(p.txn)}`,

@@ -181,3 +181,12 @@ describe("an outage with Curator's LeaderLatch", () => {
     });
   });
 });
+
+it('a violation of the servers has the report of other commands, with the mistake', async () => {
+  const { zablab } = laboratory();
+  const bug = ['--set', 'variants=ack-before-sync'];
+  const { code, out } = await zablab('fuzz', '--exec', client('persists'), ...LOSE, ...bug);
+  expect(code).toBe(1);
+  expect(out).toMatch(/^mistake [^]*ack-before-sync[^]*▶/m);
+  expect(out).not.toContain('bytes:');
+});

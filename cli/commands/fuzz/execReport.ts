@@ -1,12 +1,7 @@
 /** What `fuzz --exec` has found, in sentences, with the files that it keeps. */
+import { inquire } from '../../../scenarios/analysis/damage/inquiry.ts';
 import { clientFaultLines } from '../../../scenarios/analysis/explain/clientFaults.ts';
-import {
-  explainFailure,
-  lostSessions,
-  type Remark,
-  remarkText,
-  resolveScenario,
-} from '../../../scenarios/index.ts';
+import { lostSessions, type Remark, remarkText, resolveScenario } from '../../../scenarios/index.ts';
 import type { LoggedRequest, RequestLog } from '../../../scenarios/run/requestLog.ts';
 import { type AcceptedEntry, entryLines, HEADING_LINES } from '../../../scenarios/search/exec/accepted.ts';
 import { isAppliedAgain, repetitionsOf, type Suspicion } from '../../../scenarios/search/exec/suspicions.ts';
@@ -15,6 +10,7 @@ import { storyOfRun } from '../../../scenarios/search/programs/runRecorder.ts';
 import { readTrigger } from '../../../scenarios/story/syntax/triggerText.ts';
 import { recordingText } from '../../live/serve/recorder.ts';
 import { hasProblem } from '../../output/remedy.ts';
+import { inquiryPart } from '../../output/report/inquiry.ts';
 import type { FailureRecord } from '../../output/report/record.ts';
 import {
   clientsIn,
@@ -56,7 +52,7 @@ export interface Finding {
   readonly recording: string;
   readonly output: string;
   /** For the record. */
-  readonly about: Pick<FailureRecord, 'kind' | 'name' | 'atUs' | 'explanation' | 'file' | 'position'>;
+  readonly about: Omit<FailureRecord, 'sentence'>;
   /** `zablab explain` has something to say about its recording. */
   readonly isExplained: boolean;
 }
@@ -188,7 +184,7 @@ function findingOf(
     output: folder.keep(kept, run.output, '.log'),
     about:
       'outcome' in what
-        ? aboutServers(what, part, setting)
+        ? aboutServers(what, part, setting, context)
         : { kind: 'program', name: 'name' in what ? what.name : kind },
     isExplained: isExplained(what, part),
   };
@@ -210,11 +206,16 @@ function aboutServers(
   { kind, name, atUs, path }: Remark,
   { failure, recorded }: Part,
   { file, positionOf }: ExecSetting,
+  context: Context,
 ): Finding['about'] {
-  const explanation =
-    failure?.property === name ? explainFailure(resolveScenario(storyOfRun(recorded)), failure) : null;
   const { place } = placeField({ position: path === undefined ? null : positionOf(path) }, file);
-  return { kind, name, explanation, ...(atUs !== undefined && { atUs }), ...place };
+  const about = { kind, name, explanation: null, ...(atUs !== undefined && { atUs }), ...place };
+  if (failure?.property !== name) return about;
+  const story = storyOfRun(recorded);
+  const inquiry = inquire(resolveScenario(story), failure, { isBrief: true });
+  const part = inquiryPart(inquiry, { story, failure }, context);
+  // Its story has the bytes that the clients have sent, which do not belong into the log of a CI job.
+  return { ...about, ...part, inquiry: { ...part.inquiry, story: null } };
 }
 
 function messageOf(what: What, { exit, ms }: CommandRun, context: Context): string {

@@ -1,6 +1,7 @@
 import { HELD, SharedLog } from '../../sim/index.ts';
 import type { SessionObservation } from '../server/sessions/observation.ts';
 import type { Zxid } from '../zxid.ts';
+import { type ByProcess, setFor } from './byProcess.ts';
 import { check, type PropertyRecord } from './record.ts';
 
 /** What the first server to apply a transaction came to, with the row that says so. */
@@ -13,11 +14,18 @@ interface FirstTree {
 interface Ghost {
   /** In the order of their zxids. */
   trees: SharedLog<FirstTree>;
+  /** The highest zxid that each server has ever applied. */
+  highest: ByProcess<Zxid>;
 }
 
 type Changed = Extract<SessionObservation, { readonly kind: 'treeChanged' }>;
 
-/** Source: ZooKeeper compares digests of its data trees in the same way (ZOOKEEPER-3114). */
+/**
+ * A server applies transactions before its own log has them. After a restart, its fuzzy snapshot may have their effects, while the leader
+ * sends them again. So its tree counts only from the last of them on.
+ *
+ * Source: ZooKeeper compares digests of its data trees in the same way (ZOOKEEPER-3114; `DataTree.compareDigest`).
+ */
 export const equalTrees = {
   name: 'equal trees',
   mood: 'always',
@@ -34,11 +42,13 @@ export const equalTrees = {
   ],
   check: check<Ghost>({
     watches: ['treeChanged'],
-    init: () => ({ trees: SharedLog.empty() }),
-    copy: ({ trees }) => ({ trees }),
+    init: () => ({ trees: SharedLog.empty(), highest: [] }),
+    copy: ({ trees, highest }) => ({ trees, highest: highest.slice() }),
     observe(ghost, { data, process, row }) {
       const { zxid, hash } = data as Changed;
-      const { trees } = ghost;
+      const { trees, highest } = ghost;
+      if (zxid < (highest[process] ?? 0)) return null;
+      setFor(highest, process, zxid);
       const place = placeOf(zxid, trees);
       const first = trees.at(place);
       if (first?.zxid === zxid)

@@ -170,6 +170,17 @@ describe('stories that it has found in the sound model', () => {
     expect(violatedBy(withBug)).not.toBeNull();
   });
 
+  it('a fuzzy snapshot that is ahead of the log is not different data', () => {
+    const { scenario } = readStory(readFileSync('test/fuzz/fuzzyAheadOfLog.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+  });
+
+  it('a loss of power does not make a flipped record the last of its log', async () => {
+    const { story } = (await subjectFor({})).draw('dec27/42683');
+    expect(story.steps).toContainEqual(expect.objectContaining({ flipByte: 2, of: { record: 1 } }));
+    expect(violatedBy(story)).toBeNull();
+  });
+
   it('a late acknowledgement on an old connection does not count', () => {
     const { scenario } = readStory(readFileSync('test/fuzz/lateAcknowledgement.yaml', 'utf8'));
     expect(violatedBy(scenario)).toBeNull();

@@ -20,16 +20,24 @@ export function neededDisk(context: DisturbanceContext): readonly AuthoredStep[]
   const [damaged = 1, ...rest] = choices.shuffled(ids.slice(0, swarm.servers));
   const behind = rest.slice(0, (swarm.servers - 1) >> 1);
   const ahead = others(rest, behind);
-  return [
+  const before = [
     { at: '450ms', ...write() },
     { at: '550ms', kill: behind },
     thenAfter(RECOVERY_MS, write()),
-    ...drawDamage(context, damaged),
+  ];
+  const damage = drawDamage(context, damaged);
+  // A loss of power may make a flipped record the last one, which a server does not notice.
+  const isFlipped = damage.some((step) => 'flipByte' in step && 'record' in step.of);
+  return [
+    ...before,
+    ...damage,
     thenAfter(150, { repairDisk: damaged }),
     thenAfter(0, { start: damaged }),
     ...(choices.chance(40) ? [thenAfter(RECOVERY_MS, write())] : []),
     thenAfter(choices.pick([1, 100]), { kill: ahead }),
-    ...(choices.chance(60) ? [thenAfter(0, { powerOff: damaged, unsynced: 'lost', for: '5ms' })] : []),
+    ...(choices.chance(60) && !isFlipped
+      ? [thenAfter(0, { powerOff: damaged, unsynced: 'lost', for: '5ms' })]
+      : []),
     thenAfter(10, { start: behind }),
     thenAfter(RECOVERY_MS + 100, write()),
     ...(choices.chance(30) ? [thenAfter(100, { restart: [damaged, ...behind] })] : []),

@@ -72,6 +72,13 @@ export const ofReconfiguration = {
     isOpen: true,
     profile: 'reconfig',
   },
+  'vote-for-removed-server': {
+    title: 'a vote for a removed server blocks the election',
+    sentence:
+      'A server adopts a vote for a removed server that its pending configuration would add again. Voters that do not know that configuration ignore its messages, and an election that needs it never ends.',
+    isOpen: true,
+    profile: 'reconfig',
+  },
   'late-voter-unanswered': {
     title: 'a voter that comes late never hears the best vote',
     sentence:

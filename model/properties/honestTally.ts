@@ -122,6 +122,8 @@ function isCounted(
 ): boolean {
   if (server?.role.kind !== 'looking' || server.role.election === null) return true;
   const { recvset, outOfElection, finalizing } = server.role.election;
+  // The vote has ended an election, and the next one has begun in the same event.
+  if (recvset.length + outOfElection.length === 0) return true;
   let own = 0;
   for (const one of set === 'recvset' ? recvset : outOfElection)
     if (one.sid === from) own += isSameVote(one.vote, vote) ? 1 : 2;

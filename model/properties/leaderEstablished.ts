@@ -30,6 +30,7 @@ export const leaderEstablished = {
     'joiner-round-ignored',
     'joiner-ahead-blocks',
     'late-voter-unanswered',
+    'vote-for-removed-server',
   ],
   check: check<Ghost, QuietTail>({
     watches: [...DISTURBING, 'stateChanged', 'leaderActive', 'learnerActive', 'steppedDown', 'leaderLost'],

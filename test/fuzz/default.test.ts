@@ -170,6 +170,11 @@ describe('stories that it has found in the sound model', () => {
     expect(violatedBy(withBug)).not.toBeNull();
   });
 
+  it('a vote that ends an election is not looked for in the next one', () => {
+    const { scenario } = readStory(readFileSync('test/fuzz/nextElectionAtOnce.yaml', 'utf8'));
+    expect(violatedBy(scenario)).toBeNull();
+  });
+
   it('a fuzzy snapshot that is ahead of the log is not different data', () => {
     const { scenario } = readStory(readFileSync('test/fuzz/fuzzyAheadOfLog.yaml', 'utf8'));
     expect(violatedBy(scenario)).toBeNull();

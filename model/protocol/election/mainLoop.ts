@@ -8,6 +8,7 @@ import { connectAll } from '../connections/dial.ts';
 import { isDialling } from '../connections/dialInTurn.ts';
 import { haveDelivered } from '../connections/sendQueue.ts';
 import { keepsFiles } from '../membership/files.ts';
+import { isVoter } from '../../configuration/quorum.ts';
 import type { Notification } from '../../server/message.ts';
 import { type Election, isValidVoter, type Server } from '../../server/server.ts';
 import { isOn } from '../../bugs/variants.ts';
@@ -50,7 +51,8 @@ function consider(
   notification: Notification,
   out: ZabOutbox,
 ): void {
-  const { vote, round, state, version = 2 } = notification;
+  const { round, state, version = 2 } = notification;
+  const vote = state === 'LOOKING' && isForRemoved(self, notification.vote) ? null : notification.vote;
   // A pending voter has no candidate, and reads no vote of a lower round. ZooKeeper never learns its round: see docs/open-bugs.md.
   if (vote === null && state === 'LOOKING' && round > self.logicalClock && heedsRoundOf(self, from))
     return joinRound(self, election, from, round, out);
@@ -69,6 +71,13 @@ function consider(
       return assertNever(state);
   }
 }
+
+/** The fix of `vote-for-removed-server`. A candidate that only the pending configuration has does not know yet that it was removed. */
+const isForRemoved = (self: Server, vote: Notification['vote']): boolean =>
+  vote !== null &&
+  isValidVoter(self, vote.leader) &&
+  !isVoter(self.config.quorum, vote.leader) &&
+  !isOn(self.config, 'vote-for-removed-server');
 
 const heedsRoundOf = (self: Server, from: number): boolean =>
   keepsFiles(self) && isValidVoter(self, from) && !isOn(self.config, 'joiner-round-ignored');

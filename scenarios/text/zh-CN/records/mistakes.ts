@@ -94,6 +94,8 @@ export const mistakeSentences: Readonly<Record<CauseName, string>> = {
   'joiner-round-ignored':
     '待定的投票者不提名候选者，于是它的消息连同轮次一起被忽略。如果它的轮次更高，它也忽略别人，需要它的选举便永不结束。',
   'joiner-ahead-blocks': '待定的投票者不能当候选者，也不投给日志比自己短的服务器。需要它的选举永不结束。',
+  'vote-for-removed-server':
+    '服务器接受了投给已移除服务器的选票，因为它的待定配置会把那台服务器重新加入。不知道该配置的投票者会忽略它的消息，需要它的选举永不结束。',
   'late-voter-unanswered':
     '选举中的服务器不答复同一轮中更差的选票，而每张这样的选票都会推迟它自己的重发。需要这个迟到投票者的选举永不结束。',
   'observer-acks-without-log':

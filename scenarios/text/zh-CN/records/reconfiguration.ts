@@ -56,6 +56,7 @@ export const variants = {
   'epoch-by-old-quorum': '新旧成员选出同一个纪元',
   'joiner-round-ignored': '轮次更高的加入者使选举停滞',
   'joiner-ahead-blocks': '日志更长的加入者使选举停滞',
+  'vote-for-removed-server': '投给已移除服务器的选票阻塞选举',
   'late-voter-unanswered': '迟到的投票者始终收不到最好的选票',
   'observer-acks-without-log': '正被提升的观察者确认了尚未写入日志的事务',
   'ZOOKEEPER-1699': '没有新的法定人数，领导者仍不退位',

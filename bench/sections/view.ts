@@ -1,10 +1,10 @@
 /** The page in a browser: how much comes with the first load, how soon one can use it, how it plays, how fast it seeks. By the clock. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { at, type Scenario, start, storyToLink, write } from '../../scenarios/index.ts';
+import { FIRST_LOAD_KB_MAX, firstLoad } from '../browser/firstLoad.ts';
 import { launchBrowser } from '../browser/launch.ts';
 import { type Served, serve } from '../browser/serve.ts';
 import { percentile } from '../measure.ts';
@@ -19,7 +19,7 @@ export async function view(): Promise<readonly Row[]> {
   try {
     const bench = { served, browser };
     return [
-      ...(await firstLoad(bench)),
+      ...(await loading(bench)),
       ...(await interactive(bench)),
       ...(await playing(bench)),
       ...(await seeking(bench)),
@@ -46,20 +46,19 @@ async function open({ served, browser }: Bench, hash: string): Promise<Page> {
 
 const close = (page: Page): Promise<void> => page.context().close();
 
-async function firstLoad({ served, browser }: Bench): Promise<readonly Row[]> {
-  const context = await browser.newContext({ locale: 'en-US' });
-  const page = await context.newPage();
-  const scripts = new Set<string>();
-  context.on('request', (request) => scripts.add(new URL(request.url()).pathname));
-  await page.goto(served.url);
-  await page.locator('#scrubber').waitFor();
-  await page.waitForLoadState('networkidle'); // Panels that are open come with the first load, however late.
-  await context.close();
-  const bytes = [...scripts]
-    .filter((path) => path.endsWith('.js'))
-    .map((path) => gzipSync(readFileSync(join(folder, path)), { level: 9 }).length);
-  const kilobytes = bytes.reduce((sum, size) => sum + size, 0) / 1_000;
-  return [row('JavaScript of the first load, page and worker', 'kB gzipped', [kilobytes], atMost(250))];
+async function loading({ served, browser }: Bench): Promise<readonly Row[]> {
+  const kilobytes = [...(await firstLoad(browser, served.url, folder)).values()].reduce(
+    (sum, one) => sum + one,
+    0,
+  );
+  return [
+    row(
+      'JavaScript of the first load, page and worker',
+      'kB gzipped',
+      [kilobytes],
+      atMost(FIRST_LOAD_KB_MAX),
+    ),
+  ];
 }
 
 /** Five servers that do nothing but hold together make this many events in this many virtual seconds. */

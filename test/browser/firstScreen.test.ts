@@ -1,6 +1,7 @@
 /** The first screen: quiet, already electing, and with Kill and Write at each server. */
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
+import { FIRST_LOAD_KB_MAX, firstLoad } from '../../bench/browser/firstLoad.ts';
 import { prepare, violationsHere } from './access.ts';
 import {
   addressWith,
@@ -109,4 +110,10 @@ it('Write and Kill act at once, by keyboard; the tables are one press away, and 
     },
     { isMotionReduced: true },
   );
+});
+
+it(`loads at most ${FIRST_LOAD_KB_MAX} kB of gzipped script`, async () => {
+  const files = await firstLoad(opener.browser, opener.url, 'dist/page');
+  expect([...files.keys()].join()).toContain('simulator');
+  expect([...files.values()].reduce((sum, one) => sum + one)).toBeLessThanOrEqual(FIRST_LOAD_KB_MAX);
 });

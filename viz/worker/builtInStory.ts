@@ -15,6 +15,4 @@ export async function executingBuiltIn(name: string): Promise<Generator<Progress
   return story !== null && isUndecided(story) ? executing(resolveListed(story)) : null;
 }
 
-export { storyTitles };
-
 const isUndecided = (story: Story): story is Story & UndecidedScenario => story.decisions === undefined;

@@ -1,0 +1,30 @@
+/** How much script the first screen loads, in the page and in its worker. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import type { Browser } from 'playwright-core';
+
+export const FIRST_LOAD_KB_MAX = 230;
+
+/** The page asks for the titles of the stories a second after its first picture. */
+const LATE_MS = 1_500;
+
+/** @param url - At which the folder is served. @returns The gzipped kilobytes of each file. */
+export async function firstLoad(
+  browser: Browser,
+  url: string,
+  folder: string,
+): Promise<ReadonlyMap<string, number>> {
+  const context = await browser.newContext({ locale: 'en-US' });
+  const page = await context.newPage();
+  const paths = new Set<string>();
+  context.on('request', (request) => paths.add(new URL(request.url()).pathname));
+  await page.goto(url);
+  await page.locator('#scrubber').waitFor();
+  await page.waitForTimeout(LATE_MS);
+  await page.waitForLoadState('networkidle');
+  await context.close();
+  const kilobytesOf = (path: string): number =>
+    gzipSync(readFileSync(join(folder, path)), { level: 9 }).length / 1_000;
+  return new Map([...paths].filter((path) => path.endsWith('.js')).map((path) => [path, kilobytesOf(path)]));
+}

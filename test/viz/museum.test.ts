@@ -16,6 +16,14 @@ it('has each bug of ZooKeeper that can be switched on, and each kind of harm', (
   expect(new Set(exhibits.map(({ harm }) => harm)).size).toBe(5);
 });
 
+it('says of each bug whether ZooKeeper has it, as the folder of its story does, and what its mistake is', () => {
+  const wrong = exhibits.filter(
+    ({ story, standing, mistake }) =>
+      storyNamed(story)?.group !== `${standing}Bugs` || mistake.en === '' || mistake['zh-CN'] === '',
+  );
+  expect(wrong.map(({ story, standing }) => [story, standing])).toEqual([]);
+});
+
 const summaryOf = (name: string, settings: Readonly<Record<string, string>> = {}) =>
   runStory({ source: { kind: 'story', name }, seed: null, settings, interventions: [] }).summary;
 

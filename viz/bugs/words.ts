@@ -13,7 +13,7 @@ export const museumInEnglish = {
     stuck: 'Servers cannot serve',
     clients: 'Clients see something wrong',
   },
-  invented: 'Invented: a rule is left out',
+  standings: { open: 'Open in ZooKeeper', fixed: 'Fixed', invented: 'Invented: a rule is left out' },
   withFix: 'Run with the fix',
   before: 'What happened before',
   lostSession: (p: { client: string; time: string }) => `${p.client} lost its session at ${p.time}`,

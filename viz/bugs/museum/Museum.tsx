@@ -1,8 +1,7 @@
-/** The bugs as cards, grouped by the harm that they do. */
+/** The bugs as cards, grouped by whether ZooKeeper has them. */
 import type { JSX } from 'preact';
-import { harms } from '../../../model/properties/harm.ts';
 import type { Lab } from '../../app/lab.ts';
-import type { Exhibit } from './exhibit.ts';
+import { type Exhibit, standings } from './exhibit.ts';
 import { exhibits } from './exhibits.ts';
 
 export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
@@ -11,12 +10,12 @@ export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
     <div class="cardPage museum">
       <h2>{own.title}</h2>
       <p>{own.intro}</p>
-      {harms.map((harm) => (
-        <section key={harm}>
-          <h3>{own.harms[harm]}</h3>
+      {standings.map((standing) => (
+        <section key={standing}>
+          <h3>{own.standings[standing]}</h3>
           <ul class="cards">
             {exhibits
-              .filter((exhibit) => exhibit.harm === harm)
+              .filter((exhibit) => exhibit.standing === standing)
               .map((exhibit) => (
                 <Card lab={lab} exhibit={exhibit} key={exhibit.story} />
               ))}
@@ -28,9 +27,10 @@ export function Museum({ lab }: { readonly lab: Lab }): JSX.Element {
 }
 
 function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }): JSX.Element {
-  const { story, title, asks, isInvented, history, fix } = exhibit;
+  const { story, title, harm, mistake, standing, history, fix } = exhibit;
   const { tell, words } = lab.speech.value;
   const own = words.rooms.museum;
+  const names = fix.bug.names.join(', ');
   const open = (): void =>
     lab.act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] });
   return (
@@ -38,8 +38,9 @@ function Card({ lab, exhibit }: { readonly lab: Lab; readonly exhibit: Exhibit }
       <button type="button" onClick={open}>
         {tell(title)}
       </button>
-      <p>{tell(asks)}</p>
-      <p class="quiet">{isInvented ? own.invented : `${fix.bug.names.join(', ')} · ${tell(history)}`}</p>
+      <b>{own.harms[harm]}</b>
+      <p>{tell(mistake)}</p>
+      <p class="quiet">{standing === 'invented' ? names : `${names} · ${tell(history)}`}</p>
     </li>
   );
 }

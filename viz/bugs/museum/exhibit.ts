@@ -3,12 +3,16 @@ import type { Fix } from '../../../scenarios/analysis/damage/fix.ts';
 import type { Harm } from '../../../model/properties/harm.ts';
 import type { LocalText } from '../../../scenarios/text/language.ts';
 
+/** In the order of the page. */
+export const standings = ['open', 'fixed', 'invented'] as const;
+
 export interface Exhibit {
   /** The name of the built-in story that shows it. */
   readonly story: string;
   readonly title: Required<LocalText>;
-  readonly asks: Required<LocalText>;
-  readonly isInvented: boolean;
+  /** The wrong rule, in a sentence. */
+  readonly mistake: Required<LocalText>;
+  readonly standing: (typeof standings)[number];
   readonly harm: Harm;
   /** The releases that fixed and introduced it. */
   readonly history: Required<LocalText>;

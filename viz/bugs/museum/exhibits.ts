@@ -1,18 +1,20 @@
-/** The bugs of the museum: one for each story of a bug. The build writes their values in place of this module. */
+/** The bugs of the museum: one for each story of a bug, the gravest harm first. The build writes their values in place of this module. */
+import { originOf } from '../../../model/bugs/affected.ts';
 import { bugRecords, DEFAULT_RELEASE, hasBug, releases } from '../../../model/index.ts';
 import { claimNamed } from '../../../model/properties/all.ts';
-import type { Harm } from '../../../model/properties/harm.ts';
+import { type Harm, harms } from '../../../model/properties/harm.ts';
 import { bugStories } from '../../../scenarios/story/builtIn/generated/bugStories.ts';
 import type { Story } from '../../../scenarios/story/builtIn/story.ts';
 import { resolveScenario } from '../../../scenarios/story/resolve/resolve.ts';
-import { historyText } from '../../../scenarios/text/bugs.ts';
+import { historyText, mistakeOf } from '../../../scenarios/text/bugs.ts';
+import { inEachLanguage } from '../../../scenarios/text/translated.ts';
 import type { Exhibit } from './exhibit.ts';
 
 /** Of stories that violate no property; the others of them keep servers from serving. */
 const HARMS: Readonly<Record<string, Harm>> = { 'zookeeper-2872': 'lost' };
 
 function exhibitFor(story: Story): Exhibit {
-  const { name, group, title, asks } = story;
+  const { name, title } = story;
   const { ensemble, breaks } = resolveScenario(story).run;
   const { release, variants: switchedOn } = ensemble;
   const record =
@@ -24,13 +26,14 @@ function exhibitFor(story: Story): Exhibit {
   const later =
     releases.slice(releases.indexOf(release) + 1).find((one) => hasBug(record.name, one) === false) ??
     DEFAULT_RELEASE;
+  const { kind } = originOf(record.name) ?? {};
   return {
     story: name,
     title,
-    asks,
-    isInvented: group === 'inventedBugs',
+    mistake: inEachLanguage((language) => mistakeOf(record.name, language) ?? ''),
+    standing: kind === 'open' || kind === 'invented' ? kind : 'fixed',
     harm: claimNamed(breaks[0] ?? '')?.harm ?? HARMS[name] ?? 'stuck',
-    history: { en: historyText(record.name, 'en') ?? '', 'zh-CN': historyText(record.name, 'zh-CN') ?? '' },
+    history: inEachLanguage((language) => historyText(record.name, language) ?? ''),
     fix:
       switchedOn.length > 0
         ? { bug: { names, release, fix: 'switchedOn' }, settings: { variants: '' } }
@@ -38,4 +41,6 @@ function exhibitFor(story: Story): Exhibit {
   };
 }
 
-export const exhibits: readonly Exhibit[] = bugStories.map(exhibitFor);
+export const exhibits: readonly Exhibit[] = bugStories
+  .map(exhibitFor)
+  .toSorted((a, b) => harms.indexOf(a.harm) - harms.indexOf(b.harm));

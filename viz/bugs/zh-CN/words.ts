@@ -13,7 +13,7 @@ export const museumInChinese: typeof museumInEnglish = {
     stuck: '服务器无法提供服务',
     clients: '客户端看到错误的结果',
   },
-  invented: '虚构：去掉了一条规则',
+  standings: { open: 'ZooKeeper 中尚未修复', fixed: '已修复', invented: '虚构：去掉了一条规则' },
   withFix: '修复后再运行',
   before: '此前发生的事',
   lostSession: ({ client, time }) => `${client} 在 ${time} 失去了会话`,

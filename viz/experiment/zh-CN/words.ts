@@ -18,7 +18,7 @@ export const settingsInChinese: typeof settingsInEnglish = {
   observer: '观察者',
   remove: ({ server }) => `移除服务器 ${server}`,
   add: { voter: '添加服务器', observer: '添加观察者' },
-  asWritten: '恢复',
+  asWritten: '重置',
   randomExample: '随机出题',
   decidedBy: '考查',
   askClass: '向全班提问',

@@ -27,7 +27,7 @@ export const pageInChinese: typeof pageInEnglish = {
   changes: ({ shown, more }) => `已改动：${shown.join('；')}${more === 0 ? '' : `；另有 ${more} 处`}。`,
   startsAt: ({ server, time }) => `${server} 在 ${time} 启动`,
   withoutBugs: '没有开启缺陷',
-  resetChanges: '恢复',
+  resetChanges: '重置',
   compare: '对比',
   startOf: ({ server }) => `服务器 ${server}`,
   whatIf: '如果……？',

@@ -16,8 +16,8 @@ const WORDS = [
   here('../scenarios/text/narration/words.ts'),
 ];
 /** They are loaded together, and have many words in common: as one file they weigh less. */
-const ENGLISH = [here('app/words/coreWords.ts'), here('../scenarios/text/first.ts')];
-const CHINESE = [here('app/words/zh-CN/coreWords.ts'), here('../scenarios/text/zh-CN/first.ts')];
+const ENGLISH = [here('words/coreWords.ts'), here('../scenarios/text/first.ts')];
+const CHINESE = [here('words/zh-CN/coreWords.ts'), here('../scenarios/text/zh-CN/first.ts')];
 
 /**
  * Modules of the page that the first picture needs are one file: apart, by who else needs them, they are forty small ones, which weigh eight kilobytes

@@ -13,9 +13,18 @@ export interface LogEntry {
 const LABEL_MAX = 10;
 const VALUE_MAX = 40;
 
-export function logEntryOf({ txn }: LogRecord): LogEntry {
+export function logEntryOf({ txn }: Pick<LogRecord, 'txn'>): LogEntry {
   if (txn.type === 'set') return writing(txn.path, txn.value);
   return txn.type === 'service' ? entryOfBody(txn.body) : changing('');
+}
+
+/** What to call an entry that has no label. */
+export type Purpose = 'createSession' | 'closeSession' | 'refused' | 'write';
+
+export function purposeOf({ txn }: LogRecord): Purpose {
+  const { type } = txn.type === 'service' ? txn.body : txn;
+  if (type === 'createSession' || type === 'closeSession') return type;
+  return logEntryOf({ txn }).label === '' ? 'refused' : 'write';
 }
 
 function entryOfBody(body: TransactionBody): LogEntry {
@@ -50,7 +59,7 @@ const dataOf = ({ data }: { readonly data: string | null }): string =>
 const changing = (label: string): LogEntry => ({ label: shortened(label, LABEL_MAX), written: null });
 
 /** A word stands for itself; a number needs the name of its znode. */
-function writing(path: string, value: string): LogEntry {
+export function writing(path: string, value: string): LogEntry {
   const isClear = /^\p{L}/u.test(value) || path === `/${value}`;
   const label = isClear ? value : `${shortened(shortName(path), LABEL_MAX - 3)}=${value}`;
   return { label: shortened(label, LABEL_MAX), written: { path, value: shortened(value, VALUE_MAX) } };

@@ -1,12 +1,12 @@
 /** What the page should show, computed without it: the run of an address in Node, with all of its windows. */
 import { applyChanges, resolveScenario, runScenario, storyNamed } from '../../scenarios/index.ts';
-import { readAddress } from '../../viz/app/address.ts';
-import type { RunRequest } from '../../viz/app/protocol.ts';
+import { readAddress } from '../../viz/state/address.ts';
+import type { RunRequest } from '../../viz/trace/protocol.ts';
 import { lastRowOfEvent } from '../../viz/trace/instants.ts';
 import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { verdictOf } from '../../viz/picture/verdict.ts';
-import type { Words } from '../../viz/app/words/words.ts';
+import type { Words } from '../../viz/words/words.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { replayOfRun } from '../../tools/generate/gallery/replays.ts';

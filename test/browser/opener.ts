@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { launchBrowser } from '../../bench/browser/launch.ts';
 import { type Served, serve } from '../../bench/browser/serve.ts';
-import type { Counters } from '../../viz/app/counters.ts';
+import type { Counters } from '../../viz/state/counters.ts';
 
 const folder = resolve(import.meta.dirname, '../../dist/page');
 

@@ -1,9 +1,9 @@
 /** The page in a class: comparing two runs, the console, exercises as links, and the layout for a hall. */
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { compareInEnglish as compare } from '../../viz/bugs/compare/words.ts';
-import { exercisesInEnglish as exercises } from '../../viz/learn/exercises/words.ts';
-import { pageInEnglish as own } from '../../viz/app/words/page.ts';
+import { compareInEnglish as compare } from '../../viz/words/compare.ts';
+import { exercisesInEnglish as exercises } from '../../viz/words/exercises.ts';
+import { pageInEnglish as own } from '../../viz/words/page.ts';
 import { addressWith, drawn, goTo, leaderOn, Opener, press, rowOn, shown } from '../browser/opener.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 

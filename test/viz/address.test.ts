@@ -13,7 +13,7 @@ import {
   tabs,
   themes,
   writeAddress,
-} from '../../viz/app/address.ts';
+} from '../../viz/state/address.ts';
 
 const plain = readAddress('#story=fresh-five', 'fresh-five');
 

@@ -1,7 +1,7 @@
 /** What a link says of its run, so that another version can tell from where its own is another. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readAddress } from '../../viz/app/address.ts';
+import { readAddress } from '../../viz/state/address.ts';
 import { divergenceOf, TrailBuilder } from '../../viz/trace/trail.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 

@@ -1,7 +1,7 @@
 /** What a screen reader hears: the sentences of the terminal, with their times. */
 import { describe, expect, it } from 'vitest';
 import { moment, tell } from '../../scenarios/index.ts';
-import type { Shown } from '../../viz/app/lab.ts';
+import type { Shown } from '../../viz/state/lab.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import {
@@ -10,7 +10,7 @@ import {
   verdictAnnouncement,
   whereAmI,
 } from '../../viz/tables/why/announcements.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const english = await loadSpeech('en', true);

@@ -1,8 +1,8 @@
 /** Branches: what is done to a run, where, and how it is taken back. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BRANCHES_MAX, readAddress, writeAddress } from '../../viz/app/address.ts';
-import { continuationAt } from '../../viz/experiment/branches/continuation.ts';
+import { BRANCHES_MAX, readAddress, writeAddress } from '../../viz/state/address.ts';
+import { continuationAt } from '../../viz/state/continuation.ts';
 import {
   fieldsOf,
   noPlan,
@@ -12,7 +12,7 @@ import {
   shownIn,
   undone,
   without,
-} from '../../viz/experiment/branches/plan.ts';
+} from '../../viz/state/plan.ts';
 import {
   afterChange,
   extended,
@@ -23,7 +23,7 @@ import {
   renamed,
   showing,
   withoutBranch,
-} from '../../viz/experiment/branches/planChanges.ts';
+} from '../../viz/state/planChanges.ts';
 import { chinese } from '../../tools/generate/gallery/allWords.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { instantAfter, lastRowOfEvent } from '../../viz/trace/instants.ts';

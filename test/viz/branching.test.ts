@@ -1,18 +1,18 @@
 /** How faults change branches, and the address of the window after each. */
 import { computed, signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Address, INTERVENTIONS_MAX, readAddress } from '../../viz/app/address.ts';
-import { AddressBar } from '../../viz/app/addressBar.ts';
-import type { Shown } from '../../viz/app/lab.ts';
+import { type Address, INTERVENTIONS_MAX, readAddress } from '../../viz/state/address.ts';
+import { AddressBar } from '../../viz/state/addressBar.ts';
+import type { Shown } from '../../viz/state/lab.ts';
 import {
   branchActions,
   type BranchContext,
   type RunOptions,
-} from '../../viz/experiment/branches/branching.ts';
-import { nothingDone, planIn } from '../../viz/experiment/branches/plan.ts';
+} from '../../viz/state/branching.ts';
+import { nothingDone, planIn } from '../../viz/state/plan.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
-import type { Words } from '../../viz/app/words/words.ts';
+import type { Words } from '../../viz/words/words.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 

@@ -14,11 +14,11 @@ import {
 import { capsuleOfOwn } from '../../scenarios/search/capsule/capsule.ts';
 import { zab } from '../../model/index.ts';
 import { assert } from '../../sim/index.ts';
-import { breachAnnouncement, breachTexts, stepBackIn } from '../../viz/bugs/breachTexts.ts';
+import { breachAnnouncement, breachTexts, stepBackIn } from '../../viz/words/breachTexts.ts';
 import { momentOf } from '../../viz/trace/moments.ts';
 import { rowAt } from '../../viz/trace/rows.ts';
 import { momentText } from '../../viz/tables/why/momentTexts.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { explainBreach } from '../../viz/worker/breach.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { runStory } from '../../viz/worker/runStory.ts';

@@ -1,8 +1,8 @@
 /** A run that differs from its story says so, and is not judged by the expectations of the story as written. */
 import { expect, it } from 'vitest';
 import { ScenarioError } from '../../scenarios/index.ts';
-import type { RunRequest } from '../../viz/app/protocol.ts';
-import { mistakeText } from '../../viz/app/words/speech.ts';
+import type { RunRequest } from '../../viz/trace/protocol.ts';
+import { mistakeText } from '../../viz/words/speech.ts';
 import { changesIn } from '../../viz/experiment/Changes.tsx';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';

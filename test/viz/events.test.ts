@@ -17,7 +17,7 @@ import {
 import { conesOf, relationTo } from '../../viz/trace/cones.ts';
 import { kindAt, nodeAt, timeAt, weightAt } from '../../viz/trace/columns.ts';
 import { TraceStore } from '../../viz/trace/traceStore.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';

@@ -1,8 +1,8 @@
 /** Exercises: the page marks what was done to the run, and no run without a change is a solution. */
 import { expect, it } from 'vitest';
-import type { RunRequest } from '../../viz/app/protocol.ts';
+import type { RunRequest } from '../../viz/trace/protocol.ts';
 import { exerciseNamed, exercises, marksOf } from '../../viz/learn/exercises/exercises.ts';
-import { exercisesInEnglish } from '../../viz/learn/exercises/words.ts';
+import { exercisesInEnglish } from '../../viz/words/exercises.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 
 function markOfRun(name: string, changes: Partial<RunRequest>): string {

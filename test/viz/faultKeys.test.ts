@@ -1,8 +1,8 @@
 /** Keys that do something to a server: to the one that was selected when they were pressed. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Selection } from '../../viz/app/address.ts';
-import type { Shown } from '../../viz/app/lab.ts';
+import type { Selection } from '../../viz/state/address.ts';
+import type { Shown } from '../../viz/state/lab.ts';
 import { isPartitionOpen, whyNot } from '../../viz/experiment/faults/menuState.ts';
 import { runKeyAction } from '../../viz/experiment/faults/faultKeys.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';

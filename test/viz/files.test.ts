@@ -20,10 +20,10 @@ import {
 import type { Scenario } from '../../scenarios/index.ts';
 import { tellErrorFrom } from '../../scenarios/text/mistakes/tellErrorFrom.ts';
 import { englishMistakes } from '../../scenarios/text/mistakes/all.ts';
-import type { OpenedRun, RunRequest } from '../../viz/app/protocol.ts';
+import type { OpenedRun, RunRequest } from '../../viz/trace/protocol.ts';
 import { commandLine, commandWords } from '../../viz/experiment/files/commandLine.ts';
 import { shellWords } from '../../scenarios/text/shellWords.ts';
-import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/experiment/files/memoryLink.ts';
+import { isMemoryLink, LINK_CHARACTERS_MAX, memoryLink } from '../../viz/trace/memoryLink.ts';
 import { fileName } from '../../viz/experiment/files/saving.ts';
 import { answerers } from '../../viz/worker/queries.ts';
 import { storyText, traceFile } from '../../viz/worker/exports.ts';

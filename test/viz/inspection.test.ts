@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { applyToTree, emptyTree, type Tree } from '../../model/server/database/tree.ts';
 import { asServer, makeZxid, recordOf, znodesOf, zxidAsPair } from '../../model/index.ts';
 import { dataText } from '../../viz/tables/data/dataText.ts';
-import type { Inspection, InspectionAsked, NodeLine } from '../../viz/tables/data/inspection.ts';
+import type { Inspection, InspectionAsked, NodeLine } from '../../viz/trace/inspection.ts';
 import { nodeTexts } from '../../viz/tables/data/nodeTexts.ts';
 import { treeStep } from '../../viz/tables/data/treeStep.ts';
 import { kindAt } from '../../viz/trace/columns.ts';

@@ -3,8 +3,8 @@ import { signal } from '@preact/signals';
 import { parseHTML } from 'linkedom';
 import { h, type JSX, render } from 'preact';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Lab } from '../../viz/app/lab.ts';
-import { lazy } from '../../viz/app/lazy.tsx';
+import type { Lab } from '../../viz/state/lab.ts';
+import { lazy } from '../../viz/parts/lazy.tsx';
 import { english } from '../../tools/generate/gallery/allWords.ts';
 
 const { document } = parseHTML('<html><body></body></html>');

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { type Scenario, storyToLink } from '../../scenarios/index.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { plain, stageOf, stillAt } from '../../viz/picture/scene.ts';
 import { verdictOf } from '../../viz/picture/verdict.ts';
-import { clusterInEnglish } from '../../viz/picture/words.ts';
+import { clusterInEnglish } from '../../viz/words/picture.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
 import { leadershipAt } from '../../viz/trace/leadership.ts';
 import { runStory } from '../../viz/worker/runStory.ts';

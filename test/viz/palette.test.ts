@@ -7,7 +7,7 @@ import {
   parse,
 } from 'culori';
 import { describe, expect, it } from 'vitest';
-import { lookNames, looks, paletteCss, surfaces, type Theme } from '../../viz/app/style/palette.ts';
+import { lookNames, looks, paletteCss, surfaces, type Theme } from '../../viz/look/palette.ts';
 
 const themes: readonly Theme[] = ['light', 'dark'];
 

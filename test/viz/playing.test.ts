@@ -1,8 +1,8 @@
 /** What plays is one run: another that comes meanwhile is not moved by it. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Direction } from '../../viz/app/lab.ts';
-import { playerOn } from '../../viz/app/playing.ts';
+import type { Direction } from '../../viz/state/lab.ts';
+import { playerOn } from '../../viz/state/playing.ts';
 import type { Cursor } from '../../viz/trace/pace.ts';
 import { cursorAtRow, type Replay } from '../../viz/trace/replay.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';

@@ -9,7 +9,7 @@ import type { Point } from '../../viz/tables/spaceTime/arrowMarks.ts';
 import { type ViewOptions, spaceTimeScene } from '../../viz/tables/spaceTime/spaceTimeScene.ts';
 import { compare, hopsOf } from '../../viz/tables/spaceTime/eventText.ts';
 import { litByDefault, viewOf } from '../../viz/tables/spaceTime/view.ts';
-import { spaceTimeInEnglish } from '../../viz/tables/spaceTime/words.ts';
+import { spaceTimeInEnglish } from '../../viz/words/spaceTime.ts';
 import { kindAt, nodeAt } from '../../viz/trace/columns.ts';
 import { conesOf } from '../../viz/trace/cones.ts';
 import { eventIndexAt, processEventsOf } from '../../viz/trace/processEvents.ts';

@@ -7,7 +7,7 @@ import { runTextOf } from '../../viz/timeline/runLines.ts';
 import { brokenRows, sectionsOf, tracksOf } from '../../viz/timeline/timelineScene.ts';
 import { timeScale, zoomed } from '../../viz/timeline/timeScale.ts';
 import { english } from '../../tools/generate/gallery/allWords.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { execute } from '../../viz/worker/execute.ts';
 import { manyTroubles } from './manyTroubles.ts';
 import { replayOfRun, replayOfStory } from '../../tools/generate/gallery/replays.ts';

@@ -4,15 +4,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import { subjectOf } from '../../viz/picture/subject.ts';
-import { clusterInEnglish } from '../../viz/picture/words.ts';
+import { clusterInEnglish } from '../../viz/words/picture.ts';
 import { stories } from '../../scenarios/index.ts';
 import type { Replay } from '../../viz/trace/replay.ts';
 import { known, rowAt } from '../../viz/trace/rows.ts';
 import { timeAt } from '../../viz/trace/columns.ts';
 import { hasOutageAt, leadershipAt } from '../../viz/trace/leadership.ts';
 import { type Verdict, verdictOf } from '../../viz/picture/verdict.ts';
-import type { Words } from '../../viz/app/words/words.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import type { Words } from '../../viz/words/words.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const english = (await loadSpeech('en', true)).words;

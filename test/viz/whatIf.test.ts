@@ -1,7 +1,7 @@
 /** What would have changed who was established first: each answer is a run of its own. */
 import { describe, expect, it } from 'vitest';
 import { resolveScenario, storyNamed } from '../../scenarios/index.ts';
-import type { RunRequest, WhatIf } from '../../viz/app/protocol.ts';
+import type { RunRequest, WhatIf } from '../../viz/trace/protocol.ts';
 import { finish } from '../../viz/worker/executeWith.ts';
 import { runStory } from '../../viz/worker/runStory.ts';
 import { findAlternatives, otherStarts } from '../../viz/worker/whatIf.ts';

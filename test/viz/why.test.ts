@@ -12,7 +12,7 @@ import { leadingAt } from '../../viz/trace/leadership.ts';
 import { shownMoments } from '../../viz/tables/why/momentTexts.ts';
 import { whyAt } from '../../viz/tables/why/why.ts';
 import { winsOf } from '../../viz/tables/why/election.ts';
-import { loadSpeech } from '../../viz/app/words/speech.ts';
+import { loadSpeech } from '../../viz/words/speech.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 
 const fresh = replayOfStory('fresh-five');

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { given } from '../support/given.ts';
 import { replayOfStory } from '../../tools/generate/gallery/replays.ts';
 import { impossibleIn } from '../../scenarios/story/impossibleDisks.ts';
-import { ELECTION_STORY } from '../../viz/app/requests.ts';
+import { ELECTION_STORY } from '../../viz/state/requests.ts';
 import { electionLadder, rungNames } from '../../viz/experiment/election.ts';
 import { randomExample } from '../../viz/experiment/examples.ts';
 import { withField, withNewServer, withoutServer, withTimeToElect } from '../../viz/experiment/rows.ts';

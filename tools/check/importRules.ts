@@ -30,10 +30,11 @@ const oneWay: IForbiddenRuleType[] = Object.entries(mayImport).map(([folder, all
   },
 }));
 
-/** The folders of `scenarios` and `cli`, lowest first. Each may import only those before it. */
+/** The folders of `scenarios`, `cli` and `viz`, lowest first. Each may import only those before it. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   scenarios: ['text', 'story', 'run', 'live', 'analysis', 'client', 'search'],
   cli: ['terminal', 'files', 'output', 'live', 'search', 'commands', 'entries'],
+  viz: ['look', 'trace', 'worker', 'words', 'state', 'parts', 'picture', 'timeline', 'tables', 'experiment', 'bugs', 'learn', 'app'],
 };
 
 const layered: IForbiddenRuleType[] = Object.entries(layers).flatMap(([top, names]) => [
@@ -41,7 +42,9 @@ const layered: IForbiddenRuleType[] = Object.entries(layers).flatMap(([top, name
     name: `${top}/${name} imports only lower layers`,
     severity: 'error' as const,
     from: { path: `^${top}/${name}/` },
-    to: { path: `^${top}/(?!(${names.slice(0, index + 1).join('|')})/)` },
+    to: { path: `^${top}/(?!(${names.slice(0, index + 1).join('|')})/)`,
+ // A sentence may name the type of the values that it gets.
+ ...(name === 'words' && { dependencyTypesNot: ['type-only' as const] }) },
   })),
   {
     name: `each folder of ${top} is a layer`,

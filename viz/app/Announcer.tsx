@@ -15,11 +15,11 @@ import {
   verdictAnnouncement,
   whereAmI,
 } from '../tables/why/announcements.ts';
-import { summaryRequests } from './panelRequests.ts';
-import type { Lab, Shown } from './lab.ts';
-import type { RunSummary } from './protocol.ts';
-import type { Speech } from './words/speech.ts';
-import { verbosity } from './preferences.ts';
+import { summaryRequests } from '../state/panelRequests.ts';
+import type { Lab, Shown } from '../state/lab.ts';
+import type { RunSummary } from '../trace/protocol.ts';
+import type { Speech } from '../words/speech.ts';
+import { verbosity } from '../state/preferences.ts';
 
 const REST_MS = 300;
 const PLAYING_MS = 2_000;
@@ -51,7 +51,7 @@ interface Voice {
   readonly alert: (text: string) => void;
 }
 
-function announceSteps({ shown, playing, speech, replay }: Lab, { say, alert }: Voice): () => void {
+function announceSteps({ shown, playing, speech, replay, layers }: Lab, { say, alert }: Voice): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let lastMs = Number.NEGATIVE_INFINITY;
   let before: Shown | null = null;
@@ -68,7 +68,8 @@ function announceSteps({ shown, playing, speech, replay }: Lab, { say, alert }: 
     if (broken !== null) alert(broken);
     const heard = verbosity.value.peek();
     const isKey = weightAt(at.replay.columns, at.i) === 'key';
-    if (heard === 'off' || (heard === 'key' && !isKey)) return;
+    // Without all traffic, the caption is read.
+    if (!layers.peek().has('traffic') || heard === 'off' || (heard === 'key' && !isKey)) return;
     if (playing.peek() === null) timer = setTimeout(() => say(announcementAt(at, speech.peek())), REST_MS);
     else if (isKey && performance.now() - lastMs >= PLAYING_MS) {
       lastMs = performance.now();
@@ -101,7 +102,7 @@ function announceRuns({ replay, shown, speech }: Lab, { say, alert }: Voice): ()
 
 /** The card of the breach needs the same code, and reports it if it cannot be loaded. */
 const announceBreach = async (summary: RunSummary, speech: Speech): Promise<string> => {
-  const { breachAnnouncement, breachTexts } = await import('../bugs/breachTexts.ts');
+  const { breachAnnouncement, breachTexts } = await import('../words/breachTexts.ts');
   const texts = breachTexts(summary, null, speech);
   return texts === null ? '' : breachAnnouncement(texts, speech);
 };

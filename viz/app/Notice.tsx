@@ -1,6 +1,6 @@
 /** A line that says why something cannot be shown, until it is dismissed or something else is requested. */
 import type { JSX } from 'preact';
-import type { Lab } from './lab.ts';
+import type { Lab } from '../state/lab.ts';
 
 export function Notice({ lab }: { readonly lab: Lab }): JSX.Element {
   const { notice, words } = lab;

@@ -1,8 +1,8 @@
 /** Selects the story: a built-in one, or the one from a link or a file. */
 import type { JSX } from 'preact';
 import { textIn } from '../../scenarios/text/language.ts';
-import type { Lab } from './lab.ts';
-import type { Source } from './protocol.ts';
+import type { Lab } from '../state/lab.ts';
+import type { Source } from '../trace/protocol.ts';
 import { groupsOf } from './storyGroups.ts';
 
 /** Of the entry for what came by a link: no story has this name. */

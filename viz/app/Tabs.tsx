@@ -1,7 +1,7 @@
 /** Tabs: only the open panel is drawn. Arrow keys move between tabs (WAI-ARIA). */
 import type { JSX } from 'preact';
-import type { Tab } from './address.ts';
-import type { Lab } from './lab.ts';
+import type { Tab } from '../state/address.ts';
+import type { Lab } from '../state/lab.ts';
 import { panelOf } from './panels.tsx';
 
 export function Tabs({ lab, tabs }: { readonly lab: Lab; readonly tabs: readonly Tab[] }): JSX.Element {

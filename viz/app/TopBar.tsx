@@ -1,11 +1,12 @@
 /** The three ways on, the story, and a menu with all else. */
 import type { JSX } from 'preact';
 import { languages } from '../../scenarios/text/language.ts';
-import { presets, themes, type Theme } from './address.ts';
-import type { Lab } from './lab.ts';
-import { lazy } from './lazy.tsx';
-import { Sheet } from './Sheet.tsx';
+import { presets, themes, type Theme } from '../state/address.ts';
+import type { Lab } from '../state/lab.ts';
+import { lazy } from '../parts/lazy.tsx';
+import { Sheet } from '../parts/Sheet.tsx';
 import { StoryChoice } from './StoryChoice.tsx';
+import { layout } from '../state/layout.ts';
 import './topBar.css';
 
 const Files = lazy(() => import('../experiment/files/FilesMenu.tsx').then(({ FilesMenu }) => FilesMenu));
@@ -16,7 +17,8 @@ export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value;
   const screen = lab.screen.value;
   const isPresenting = screen === 'present' && lab.lesson.value === null;
-  const hasStory = lab.lesson.value === null && ['run', 'tables', 'present'].includes(screen);
+  const hasStory = lab.lesson.value === null && !isPresenting && !['learn', 'bugs', 'logs', 'compare'].includes(screen);
+  const isNarrow = layout.value === 'narrow';
   return (
     <header class="top">
       {screen === 'tables' ? (
@@ -47,10 +49,11 @@ export function TopBar({ lab }: { readonly lab: Lab }): JSX.Element {
           ))}
         </nav>
       )}
-      {hasStory ? <StoryChoice lab={lab} /> : null}
+      {hasStory && !isNarrow ? <StoryChoice lab={lab} /> : null}
       <Sheet name="menu" label={own.menu} title={own.menu}>
         {(close) => (
           <>
+            {isNarrow || isPresenting ? <StoryChoice lab={lab} /> : null}
             <Look lab={lab} />
             <Files lab={lab} />
             <button

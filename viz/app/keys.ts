@@ -1,8 +1,8 @@
 /** Keyboard shortcuts. Single keys do nothing in text fields and in controls that have keys of their own. */
-import { searchRequests, summaryRequests } from './panelRequests.ts';
-import type { Lab, Move } from './lab.ts';
-import { reportNotLoaded } from './lazy.tsx';
-import { singleKeys } from './preferences.ts';
+import { searchRequests, summaryRequests } from '../state/panelRequests.ts';
+import type { Lab, Move } from '../state/lab.ts';
+import { reportNotLoaded } from '../state/notLoaded.ts';
+import { singleKeys } from '../state/preferences.ts';
 
 /** @returns A function that stops listening. */
 export function listenToKeys(lab: Lab): () => void {
@@ -10,9 +10,10 @@ export function listenToKeys(lab: Lab): () => void {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey) return;
     const clicked = lab.preset.peek() === 'present' ? moveOfClicker(event) : null;
     if (clicked === null && isTyping(event.target)) return;
-    if (clicked === 'nextChief' && lab.shown.peek()?.i !== 0) showAnswer();
+    const at = lab.shown.peek();
+    if (clicked === 'nextKey' && at?.i === at?.replay.lastRow) showAnswer();
     if (isCharacter(event.key) && singleKeys.value.peek() === 'off') return;
-    const move = moveOf(event) ?? clicked;
+    const move = moveOf(event, lab) ?? clicked;
     if (move !== null) {
       event.preventDefault();
       lab.act.move(move);
@@ -30,7 +31,8 @@ function press(key: string, lab: Lab, event: KeyboardEvent): void {
   const { act, replay } = lab;
   // The selection may change while the code is loading.
   const selection = lab.selection.peek();
-  if (/^[cspxz]$/i.test(key))
+  if (/^x$/i.test(key)) document.querySelector<HTMLElement>('button.opens.cutSheet')?.click();
+  if (/^[cspz]$/i.test(key))
     import('../experiment/faults/faultKeys.ts').then(
       ({ runKeyAction }) => runKeyAction(event, selection, lab),
       () => reportNotLoaded(lab),
@@ -61,15 +63,15 @@ function isTyping(target: EventTarget | null): boolean {
 }
 
 /** Remote controls for presentations send these keys, often while the focus is still on the list of layouts or stories. */
-export function moveOfClicker({ key, target, ctrlKey }: KeyboardEvent): 'nextChief' | 'previousChief' | null {
+function moveOfClicker({ key, target, ctrlKey }: KeyboardEvent): Move | null {
   if (ctrlKey || target instanceof HTMLTextAreaElement) return null;
-  return key === 'PageDown' ? 'nextChief' : key === 'PageUp' ? 'previousChief' : null;
+  return key === 'PageDown' ? 'nextKey' : key === 'PageUp' ? 'previousKey' : null;
 }
 
 /** If the question of the story is shown. */
 const showAnswer = (): void => document.querySelector('.asks details')?.setAttribute('open', '');
 
-function moveOf({ key, shiftKey, altKey, target }: KeyboardEvent): Move | null {
+function moveOf({ key, shiftKey, altKey, target }: KeyboardEvent, { layers }: Lab): Move | null {
   if (key === ' ') {
     const pressesSomething =
       target instanceof Element &&
@@ -87,7 +89,7 @@ function moveOf({ key, shiftKey, altKey, target }: KeyboardEvent): Move | null {
       return 'toEnd';
     case 'r':
     case 'R':
-      return 'playBackwards';
+      return layers.peek().has('traffic') ? 'playBackwards' : 'replay';
     case 'm':
     case 'M':
       return 'alongMessage';

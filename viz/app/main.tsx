@@ -1,8 +1,8 @@
 /** Entry point of the page. */
 import { render } from 'preact';
-import { paletteCss } from './style/palette.ts';
+import { paletteCss } from '../look/palette.ts';
 import { App } from './App.tsx';
-import { createLab } from './createLab.ts';
+import { createLab } from '../state/createLab.ts';
 
 document.head.append(
   Object.assign(document.createElement('style'), { id: 'palette', textContent: paletteCss() }),

@@ -1,10 +1,10 @@
 /** The panels, by the names of their tabs. */
 import type { JSX } from 'preact';
-import { type Tab, tabs } from './address.ts';
-import { Guard } from './Guard.tsx';
-import type { Lab } from './lab.ts';
-import { lazy, type PanelComponent } from './lazy.tsx';
-import type { Layout } from './layout.ts';
+import { type Tab, tabs } from '../state/address.ts';
+import { Guard } from '../parts/Guard.tsx';
+import type { Lab } from '../state/lab.ts';
+import { lazy, type PanelComponent } from '../parts/lazy.tsx';
+import type { Layout } from '../state/layout.ts';
 
 const panels: Readonly<Record<Tab, PanelComponent>> = {
   why: lazy(() => import('../tables/why/WhyPanel.tsx').then(({ WhyPanel }) => WhyPanel)),

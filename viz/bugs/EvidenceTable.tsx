@@ -1,11 +1,11 @@
-/** The logs or trees of some servers side by side, as the report of a campaign has them. */
+/** The trees of some servers, or what an invariant has read of them, side by side, as the report of a campaign has them. */
 import { h, type JSX, type VNode } from 'preact';
 import { EVIDENCE_CSS, evidenceView } from '../../scenarios/analysis/damage/damageView.ts';
 import type { Evidence } from '../../scenarios/analysis/damage/evidence.ts';
 import { useEffect, useState } from 'preact/hooks';
 import './bugs.css';
-import type { Lab } from '../app/lab.ts';
-import type { Asked } from '../app/protocol.ts';
+import type { Lab } from '../state/lab.ts';
+import type { Asked } from '../trace/protocol.ts';
 
 export function EvidenceTable({
   lab,

@@ -5,42 +5,107 @@ import { mistakeOf } from '../../scenarios/text/bugs.ts';
 import type { Fix } from '../../scenarios/analysis/damage/fix.ts';
 import type { Line } from '../../scenarios/index.ts';
 import { moment } from '../../scenarios/text/format.ts';
-import { countDrawing } from '../app/counters.ts';
-import type { Lab } from '../app/lab.ts';
-import type { Explained, RunSummary } from '../app/protocol.ts';
-import { clientText } from '../app/words/clientText.ts';
+import { countDrawing } from '../state/counters.ts';
+import type { Lab } from '../state/lab.ts';
+import type { Explained, RunSummary } from '../trace/protocol.ts';
+import { clientText } from '../trace/clientText.ts';
 import { MomentList } from '../tables/why/MomentList.tsx';
 import { firstRowAt } from '../trace/instants.ts';
-import { breachTexts, stepBackIn } from './breachTexts.ts';
+import { breachTexts } from '../words/breachTexts.ts';
 import './bugs.css';
-import { EvidenceTable, useEvidence } from './EvidenceTable.tsx';
+import { EvidenceTable } from './EvidenceTable.tsx';
 import { exhibitOf } from './museum/exhibitOf.ts';
-import { troubleOf } from './trouble.ts';
+import { troubleOf } from '../trace/trouble.ts';
 
 interface Props {
   readonly lab: Lab;
   readonly summary: RunSummary;
 }
 
-export function FailureCard({ lab }: Pick<Props, 'lab'>): JSX.Element | null {
+/** `harm` stands above the logs and `cause` below them. `violation` is for a story that teaches: one line, once it has happened. */
+export function FailureCard({
+  lab,
+  part,
+}: Pick<Props, 'lab'> & { readonly part: 'harm' | 'cause' | 'violation' }): JSX.Element | null {
   countDrawing('breach');
   const summary = lab.replay.value?.summary ?? null;
   if (summary === null) return null;
-  const unmet = troubleOf(summary)?.unmet ?? null;
+  if (part === 'cause') return <Cause lab={lab} summary={summary} />;
+  const { row = null, unmet = null } = troubleOf(summary) ?? {};
+  const isAhead = row !== null && (lab.shown.value?.i ?? 0) < row;
+  if (part === 'violation' && isAhead) return null;
   const isBroken = summary.breach !== null || summary.lostSession !== null || unmet !== null;
+  const [title, ...others] = harmTexts(lab, summary, unmet);
   return (
-    <section class={isBroken ? 'breach' : 'breach holds'} aria-labelledby="breachTitle">
-      {summary.breach === null && summary.lostSession !== null ? (
-        <LostSession lab={lab} lost={summary.lostSession} />
-      ) : unmet === null ? (
-        <Violation lab={lab} summary={summary} />
-      ) : (
-        <Unmet lab={lab} summary={summary} line={unmet} />
-      )}
-      <Answer lab={lab} summary={summary} />
+    <section class={`breach ${part}${isBroken ? '' : ' holds'}`} aria-labelledby="breachTitle">
+      <h2 id="breachTitle" aria-busy={summary.breach !== null && lab.explained.value === null}>
+        {title}
+      </h2>
+      {others.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      {part === 'harm' && isBroken ? <Bug lab={lab} fix={lab.explained.value?.fix ?? null} /> : null}
     </section>
   );
 }
+
+/** @returns The headline, then what else was harmed. */
+function harmTexts(lab: Lab, summary: RunSummary, unmet: Line | null): readonly string[] {
+  const { tell, words } = lab.speech.value;
+  const { museum, cluster } = words.rooms;
+  const { breach, lostSession: lost } = summary;
+  if (breach === null && lost !== null) {
+    const client = lost.client === null ? lost.session : clientText(lost.client, cluster.client);
+    return [museum.lostSession({ client, time: moment(lost.atUs) }), museum.whyLost(lost.why)];
+  }
+  const exhibit = exhibitOf(lab.request.value);
+  if (unmet !== null) return exhibit === undefined ? [tell(unmet)] : [tell(exhibit.title), tell(unmet)];
+  const explained = lab.explained.value;
+  return explained === null
+    ? [breachTexts(summary, null, lab.speech.value)?.title ?? '']
+    : [explained.damage.headline, ...explained.harms].map(tell);
+}
+
+/** Without a violated property there is no chain of causes: the last key moments take its place. */
+function Cause({ lab, summary }: Props): JSX.Element {
+  const { words, act } = lab;
+  const explained = lab.explained.value;
+  const { row = null, unmet = null } = troubleOf(summary) ?? {};
+  const texts = breachTexts(summary, explained, lab.speech.value);
+  const before = summary.keys.filter((line) => line.row < (row ?? 0) && !/asExpected$/i.test(line.id));
+  const evidence = explained?.damage.evidence;
+  const point = explained?.harm?.row ?? row;
+  return (
+    <section class="cause">
+      {evidence === undefined || evidence.kind === 'logs' ? null : <EvidenceTable lab={lab} evidence={evidence} />}
+      <p class="act">
+        <button type="button" onClick={() => act.move('toStart')}>
+          {words.value.rooms.museum.stepThrough}
+        </button>
+        {point === null ? null : (
+          <button type="button" id="goToBreach" onClick={() => act.goTo(point)}>
+            {words.value.rooms.properties.goToBreach}
+          </button>
+        )}
+      </p>
+      <Answer lab={lab} summary={summary} />
+      {explained === null ? null : <Story lab={lab} explained={explained} />}
+      {unmet === null ? (
+        <Chain lab={lab} chain={explained?.chain ?? summary.lostSession?.lines ?? []} bug={explained?.bug ?? null} />
+      ) : (
+        <Chain lab={lab} chain={before.slice(-LAST_MOMENTS)} title={words.value.rooms.museum.before} />
+      )}
+      {texts === null ? null : (
+        <p class="quiet rule">
+          <b id="breachRule">{words.value.oneAfterTheOther([texts.title])}</b> <span id="breachSentence">{texts.sentence}</span>{' '}
+          <span id="breachWhen">{texts.when}</span> <span id="provenance">{texts.provenance}</span>
+        </p>
+      )}
+    </section>
+  );
+}
+
+const LAST_MOMENTS = 8;
 
 /** The story of a bug opens on its damage, so its question and answer stand here. */
 function Answer({ lab, summary: { showsBug, asks, answer } }: Props): JSX.Element | null {
@@ -50,80 +115,6 @@ function Answer({ lab, summary: { showsBug, asks, answer } }: Props): JSX.Elemen
     <p>
       <b>{tell(asks)}</b> {tell(answer)}
     </p>
-  );
-}
-
-function Violation({ lab, summary }: Props): JSX.Element | null {
-  const { speech, words, act } = lab;
-  const explained = lab.explained.value;
-  const texts = breachTexts(summary, explained, speech.value);
-  if (texts === null) return null;
-  const { breach } = summary;
-  const isWaiting = breach !== null && explained === null;
-  return (
-    <>
-      <h2 id="breachTitle" aria-busy={isWaiting}>
-        {explained === null ? texts.title : speech.value.tell(explained.damage.headline)}
-      </h2>
-      {explained?.harms.map((harm) => (
-        <h3 key={harm.en}>{speech.value.tell(harm)}</h3>
-      ))}
-      {breach === null ? null : <EvidenceTable lab={lab} evidence={explained?.damage.evidence ?? null} />}
-      <p class="quiet rule">
-        {explained === null ? null : <b id="breachRule">{words.value.oneAfterTheOther([texts.title])} </b>}
-        <span id="breachSentence">{texts.sentence}</span>
-      </p>
-      {breach === null ? null : <Bug lab={lab} fix={explained?.fix ?? null} />}
-      {explained === null ? null : <Story lab={lab} explained={explained} />}
-      {explained === null ? null : <Chain lab={lab} chain={explained.chain} bug={explained.bug} />}
-      <p class="breachWhen">
-        <span id="breachWhen">{texts.when}</span>
-        {breach === null ? null : (
-          <button type="button" id="goToBreach" onClick={() => act.goTo(breach.row)}>
-            {words.value.rooms.properties.goToBreach}
-          </button>
-        )}
-      </p>
-      {texts.provenance === '' ? null : (
-        <p class="quiet" id="provenance">
-          {texts.provenance}
-        </p>
-      )}
-    </>
-  );
-}
-
-/** No property is violated, so there is no chain of causes: the last key moments take its place. */
-function Unmet({ lab, summary, line }: Props & { readonly line: Line }): JSX.Element {
-  const servers = summary.cast.servers.map(({ id }) => id);
-  const evidence = useEvidence(lab, { row: line.row, focus: { kind: 'logs', servers, marked: null } });
-  const exhibit = exhibitOf(lab.request.value);
-  const before = summary.keys.filter(({ row, id }) => row < line.row && !/asExpected$/i.test(id));
-  return (
-    <>
-      <h2 id="breachTitle">{lab.speech.value.tell(exhibit?.title ?? line)}</h2>
-      {exhibit === undefined ? null : <p class="quiet">{lab.speech.value.tell(line)}</p>}
-      <EvidenceTable lab={lab} evidence={evidence} />
-      <Bug lab={lab} fix={null} />
-      <Chain lab={lab} chain={before.slice(-LAST_MOMENTS)} title={lab.words.value.rooms.museum.before} />
-    </>
-  );
-}
-
-const LAST_MOMENTS = 8;
-
-function LostSession({
-  lab,
-  lost,
-}: Pick<Props, 'lab'> & { readonly lost: NonNullable<RunSummary['lostSession']> }): JSX.Element {
-  const { museum: own, cluster } = lab.words.value.rooms;
-  const client = lost.client === null ? lost.session : clientText(lost.client, cluster.client);
-  return (
-    <>
-      <h2 id="breachTitle">{own.lostSession({ client, time: moment(lost.atUs) })}</h2>
-      <p id="breachSentence">{own.whyLost(lost.why)}</p>
-      <Chain lab={lab} chain={lost.lines} />
-    </>
   );
 }
 
@@ -153,7 +144,7 @@ function Bug({ lab, fix: found }: Pick<Props, 'lab'> & { readonly fix: Fix | nul
   return (
     <p class="bug">
       {[...mistakes].map((sentence) => (
-        <span key={sentence}>{sentence}</span>
+        <span key={sentence} class="mistake">{sentence}</span>
       ))}
       {issue === undefined ? (
         <span>{text}</span>
@@ -183,7 +174,7 @@ function Story({
   );
 }
 
-/** The steps from fault to damage, and the way back along them. */
+/** The steps from fault to damage. */
 function Chain({
   lab,
   chain,
@@ -197,23 +188,12 @@ function Chain({
   const own = lab.words.value.rooms.properties;
   if (chain.length === 0) return null;
   const i = lab.shown.value?.i ?? 0;
-  const back = stepBackIn(chain, i);
   const noteOf = (line: Line): string => bugNote(bug, line, lab.language.value, lab.speech.value.tell);
   const label = title ?? own.chain({ count: chain.length });
   return (
     <div id="chainBox">
       <h3 id="chainTitle">{label}</h3>
       <MomentList lab={lab} lines={chain} i={i} label={label} noteOf={noteOf} />
-      <button
-        type="button"
-        class="oneStepBack"
-        aria-disabled={back === null}
-        onClick={() => {
-          if (back !== null) lab.act.goTo(back.row);
-        }}
-      >
-        {own.stepBack}
-      </button>
     </div>
   );
 }

@@ -1,8 +1,8 @@
 /** Lists the changes to the story, and resets them. Without it, a link to a changed run would look like the story. */
 import type { JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
-import type { RunRequest } from '../app/protocol.ts';
-import type { Words } from '../app/words/words.ts';
+import type { Lab } from '../state/lab.ts';
+import type { RunRequest } from '../trace/protocol.ts';
+import type { Words } from '../words/words.ts';
 
 /** More would push the picture out of view; the menu of faults and the form list all of them. */
 const SHOWN_MAX = 3;
@@ -11,13 +11,15 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const own = lab.words.value;
   const request = lab.request.value;
   const all = changesIn(request, own);
-  const whatIf = (
+  const summary = lab.replay.value?.summary;
+  // The workbench edits elections.
+  const isElection = summary?.show.headline === 'leader' && summary.capsule === null && summary.cast.clients.length === 0;
+  const whatIf = !isElection ? null : (
     <button type="button" class="whatIf" onClick={() => lab.act.setView('election')}>
       {own.whatIf}
     </button>
   );
-  const isPresented = lab.screen.value === 'present';
-  if (all.length === 0) return isPresented ? null : <p class="changes">{whatIf}</p>;
+  if (all.length === 0) return whatIf && <p class="changes">{whatIf}</p>;
   const reset = (): void =>
     lab.act.ask({ source: request.source, seed: null, settings: {}, interventions: [] });
   return (
@@ -29,7 +31,7 @@ export function Changes({ lab }: { readonly lab: Lab }): JSX.Element | null {
       <button type="button" onClick={() => lab.act.compare('story')}>
         {own.compare}
       </button>{' '}
-      {isPresented ? null : whatIf}
+      {whatIf}
     </p>
   );
 }

@@ -1,8 +1,12 @@
 /** The ladder of the election at the cursor, with the rung that decided lit. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Lab } from '../app/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import { electionLadder, type ElectionLadder } from './election.ts';
+import { Terms } from '../parts/Terms.tsx';
+import { isCut } from '../trace/networkState.ts';
+import { ServerName } from '../parts/ServerName.tsx';
+import { markingServers } from '../words/serverNames.ts';
 import './experiment.css';
 
 export function CurrentLadder({ lab }: { readonly lab: Lab }): JSX.Element | null {
@@ -21,37 +25,58 @@ export function CurrentLadder({ lab }: { readonly lab: Lab }): JSX.Element | nul
   const state = isOver ? store.stateAfter(last.row) : shown.state;
   const ladder = electionLadder(state, summary.cast.config, isOver ? last.leader : null);
   if (ladder === null || (!isOver && ladder.candidates.length < 2)) return null;
-  const absent = summary.cast.servers
-    .filter(({ id, isObserver }) => !isObserver && !ladder.candidates.includes(id))
-    .map(({ id }) => id);
+  const absent = state.servers.flatMap(({ id, isObserver, isUp, lives }): readonly Absent[] => {
+    if (isObserver || ladder.candidates.includes(id)) return [];
+    const isApart = isCut(state.network, id, ladder.best) || isCut(state.network, ladder.best, id);
+    return [{ id, why: lives === 0 ? 'notStarted' : !isUp ? 'down' : isApart ? 'cutOff' : 'late' }];
+  });
   return <Ladder lab={lab} ladder={ladder} absent={absent} isOver={isOver} />;
 }
+
+const reasons = ['notStarted', 'down', 'cutOff', 'late'] as const;
+
+interface Absent {
+  readonly id: number;
+  readonly why: (typeof reasons)[number];
+}
+
+/** Of more candidates, those are shown that stay in longest. */
+const COLUMNS_MAX = 7;
 
 interface LadderProps {
   readonly lab: Lab;
   readonly ladder: ElectionLadder;
   /** Voters that have no part in it. */
-  readonly absent: readonly number[];
+  readonly absent: readonly Absent[];
   readonly isOver: boolean;
 }
 
 function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: LadderProps): JSX.Element {
-  const own = lab.words.value.rooms.settings;
+  const own = markingServers(lab.words.value.rooms.settings);
+  const rungsIn = (at: number): number => rungs.filter(({ cells }) => cells[at]?.standing !== 'out').length;
+  const places = candidates
+    .map((_, at) => at)
+    .toSorted((a, b) => Number(candidates[b] === best) - Number(candidates[a] === best) || rungsIn(b) - rungsIn(a) || b - a)
+    .slice(0, COLUMNS_MAX);
   const lit = rungs.filter(({ standing }) => standing === 'levels' || (isOver && standing === 'decides'));
   const sentences = [
-    ...lit.map(({ name, behind }) => own.decides[name]({ best, behind })),
+    ...lit.map(({ name, behind }) => markingServers(own.decides)[name]({ best, behind })),
     ...(isOver ? [] : [own.bestSoFar({ best })]),
-    ...(isOver && absent.length > 0 ? [own.absent({ servers: absent })] : []),
+    ...(isOver ? reasons : []).flatMap((why) => {
+      const servers = absent.filter((one) => one.why === why).map(({ id }) => id);
+      return servers.length === 0 ? [] : [own.absent({ servers, why })];
+    }),
+    ...(candidates.length > COLUMNS_MAX ? [own.notShown({ count: candidates.length - COLUMNS_MAX })] : []),
   ];
   return (
-    <div class={`electionLadder${candidates.length > 6 ? ' many' : ''}`} data-decided={lit.at(-1)?.name}>
+    <div class={`electionLadder${places.length > 5 ? ' many' : ''}`} data-decided={lit.at(-1)?.name}>
       <table>
         <thead>
           <tr>
             <th scope="col">{own.compared}</th>
-            {candidates.map((id) => (
+            {candidates.map((id, at) => !places.includes(at) ? null : (
               <th scope="col" key={id} class={id === best ? 'best' : ''}>
-                {id}
+                <ServerName lab={lab} id={id} />
               </th>
             ))}
           </tr>
@@ -64,16 +89,16 @@ function Ladder({ lab, ladder: { candidates, best, rungs }, absent, isOver }: La
                 {standing === 'decides' && isOver ? <span> ◀ {own.deciding}</span> : null}
                 {standing === 'levels' ? <span> ◀ {own.levelling}</span> : null}
               </th>
-              {cells.map(({ text, standing: place }, at) => (
+              {cells.map(({ text, standing: place }, at) => !places.includes(at) ? null : (
                 <td key={candidates[at]} class={place}>
-                  {place === 'behind' ? <s>{text}</s> : text}
+                  {place === 'out' ? own.out : place === 'behind' && name !== 'round' ? <s>{text}</s> : text}
                 </td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      <p>{lab.words.value.oneAfterTheOther(sentences)}</p>
+      <p><Terms lab={lab} text={lab.words.value.oneAfterTheOther(sentences)} /></p>
     </div>
   );
 }

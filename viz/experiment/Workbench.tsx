@@ -2,12 +2,12 @@
 import type { JSX } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import { impossibleIn } from '../../scenarios/story/impossibleDisks.ts';
-import type { Lab } from '../app/lab.ts';
-import type { Member, RunSummary } from '../app/protocol.ts';
-import { ELECTION_STORY } from '../app/requests.ts';
-import { Sheet } from '../app/Sheet.tsx';
-import { StoryChoice } from '../app/StoryChoice.tsx';
-import { useMistake } from '../app/useMistake.ts';
+import type { Lab } from '../state/lab.ts';
+import type { Member, RunSummary } from '../trace/protocol.ts';
+import { ELECTION_STORY } from '../state/requests.ts';
+import { Sheet } from '../parts/Sheet.tsx';
+import { CurrentLadder } from './Ladder.tsx';
+import { useMistake } from '../parts/useMistake.ts';
 import { guessFirst } from '../tables/why/Question.tsx';
 import { type RungName, rungNames } from './election.ts';
 import { randomExample } from './examples.ts';
@@ -17,6 +17,7 @@ import {
   type Column,
   columns,
   fieldText,
+  inOneEpoch,
   otherSettingsText,
   SERVERS_MAX,
   type Settings,
@@ -26,6 +27,8 @@ import {
   withoutServer,
   withTimeToElect,
 } from './rows.ts';
+import { readAddress, writeAddress } from '../state/address.ts';
+import { Handout } from './files/Handout.tsx';
 
 export function Workbench({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const summary = lab.replay.value?.summary;
@@ -92,6 +95,7 @@ function Form({ lab, summary }: Props): JSX.Element {
       <p role="status" class="quiet">
         {wrong !== null || impossible === null ? '' : lab.speech.value.tell(impossible)}
       </p>
+      <CurrentLadder lab={lab} />
       <Tools {...editing} />
       <More {...editing} />
     </section>
@@ -132,7 +136,7 @@ function Row({ lab, summary, settings, edit, member }: Editing & { readonly memb
             column={column}
             server={id}
             text={fieldText(settings, member, column)}
-            type={(text) => edit(withField(settings, id, column, text))}
+            type={(text) => edit(withField(column === 'zxid' ? inOneEpoch(settings, summary.members, text) : settings, id, column, text))}
           />
         </td>
       ))}
@@ -180,6 +184,13 @@ function Field({ lab, column, server, text, type }: FieldProps): JSX.Element {
   );
 }
 
+/** The same election, from its start, as a question. */
+function homeworkLink({ link }: Lab): string {
+  const [page = '', hash = ''] = link.value.split('#');
+  const asked = { view: 'run', preset: 'present', lesson: 'homework', at: 0, selection: null, traffic: false, tables: false } as const;
+  return page + writeAddress({ ...readAddress(hash, ELECTION_STORY), ...asked });
+}
+
 function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
   const own = lab.words.value.rooms.settings;
   const [rung, setRung] = useState<RungName>('zxid');
@@ -190,7 +201,7 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
       seed: null,
       settings: randomExample(rung, Math.random),
       interventions: [],
-    });
+    }, 0);
   return (
     <>
       <p class="act">
@@ -229,6 +240,14 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
             {own.askClass}
           </button>
         ) : null}
+        <Sheet name="homeworkSheet" label={own.homework} title={own.homework}>
+          {() => (
+            <>
+              <p>{own.homeworkHelp}</p>
+              <Handout lab={lab} link={homeworkLink(lab)} name="homework" linkLabel={own.homeworkLink} fileLabel={own.homeworkFile} />
+            </>
+          )}
+        </Sheet>
         <Sheet name="saveSheet" label={own.save} title={own.save}>
           {() => <Keeping lab={lab} />}
         </Sheet>
@@ -237,7 +256,7 @@ function Tools({ lab, summary, settings, edit }: Editing): JSX.Element {
   );
 }
 
-/** Other stories, the seed, and all other settings of `--set`. */
+/** The seed, and all other settings of `--set`. */
 function More({ lab, summary, settings, edit }: Editing): JSX.Element {
   const words = lab.words.value;
   const own = words.rooms.settings;
@@ -248,9 +267,6 @@ function More({ lab, summary, settings, edit }: Editing): JSX.Element {
   useEffect(() => setText(others), [others]);
   return (
     <>
-      <div class="act">
-        <StoryChoice lab={lab} />
-      </div>
       <details class="more">
         <summary>{own.more}</summary>
         <label class="field">

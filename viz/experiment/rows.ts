@@ -1,6 +1,6 @@
 /** The rows of the workbench as settings. */
 import { zxidAsPair } from '../../model/zxid.ts';
-import type { Member } from '../app/protocol.ts';
+import type { Member } from '../trace/protocol.ts';
 
 export type Settings = Readonly<Record<string, string>>;
 
@@ -34,6 +34,12 @@ export function withField(
     ...others,
     [`${column}.${server}`]: column === 'start' && /^\d*\.?\d*$/.test(text) ? `${Number(text)}s` : text,
   };
+}
+
+/** A zxid that is typed as a bare number is of epoch 1. The other servers get that epoch, too, so that the zxid decides, as it does in tutorials. */
+export function inOneEpoch(settings: Settings, members: readonly Member[], typed: string): Settings {
+  const isFirst = /^[1-9]\d*$/.test(typed.trim()) && members.every(({ epoch, zxid }) => epoch === 0 && zxid === 0);
+  return isFirst ? { ...Object.fromEntries(members.map(({ id }) => [`zxid.${id}`, '1.0'])), ...settings } : settings;
 }
 
 /** A server that the workbench has added is just not added; one of the story is removed by a setting. */

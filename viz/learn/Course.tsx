@@ -1,6 +1,6 @@
 /** All lessons, with those that were finished marked, and the exercises. */
 import type { JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import { attempt } from './exercises/ExerciseCard.tsx';
 import { exercisesIn } from './exercises/exercises.ts';
 import { lessons, startOf } from './lessons.ts';

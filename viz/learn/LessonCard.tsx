@@ -1,17 +1,18 @@
 /** The lesson that is taken: what has happened, and a question or a button that leads on. */
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
-import type { Lab } from '../app/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import { CurrentLadder } from '../experiment/Ladder.tsx';
-import { ExerciseCard } from './exercises/ExerciseCard.tsx';
+import { ExerciseCard, HandIn } from './exercises/ExerciseCard.tsx';
 import { exerciseNamed } from './exercises/exercises.ts';
-import { GUESS } from './guess.ts';
+import { HOMEWORK, isGuess } from './guess.ts';
 import type { Choice, Step } from './lesson.ts';
 import './lessons.css';
 import { indexOf, lessons, type Place, placeIn, placesOf, startOf } from './lessons.ts';
 import { leave, take } from './taking.ts';
-import { Terms } from './terms/Terms.tsx';
+import { Terms } from '../parts/Terms.tsx';
 import { type Steps, useSteps } from './useSteps.ts';
+import { markedByHand } from '../words/serverNames.ts';
 
 export function LessonCard({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const summary = lab.replay.value?.summary ?? null;
@@ -33,7 +34,7 @@ function Card({ lab, place }: CardProps): JSX.Element {
   const own = lab.words.value.rooms.lessons;
   const steps = useSteps(lab, place);
   const card = useRef<HTMLElement>(null);
-  const { standing, caption } = steps;
+  const { standing } = steps;
   const goOn: Steps['goOn'] = (choice) => {
     // The button that was pressed goes away.
     card.current?.focus({ preventScroll: true });
@@ -48,22 +49,26 @@ function Card({ lab, place }: CardProps): JSX.Element {
           {own.leave}
         </button>
       </header>
-      <div aria-live="polite">
-        {standing === 'atStop' ? <Said lab={lab} place={place} chosen={steps.chosen} /> : null}
-      </div>
+      <div aria-live="polite">{standing === 'atStop' ? <Said lab={lab} place={place} /> : null}</div>
       {standing === 'atStop' ? <Next lab={lab} place={place} goOn={goOn} /> : null}
       {standing === 'going' ? (
         <>
-          <p class="currentLine">{caption}</p>
+          <Asked lab={lab} place={place} step={place.step} />
           <p class="choices">
-            <button type="button" onClick={() => goOn(null)}>
+            <button type="button" class="strong" onClick={() => steps.goOn(null)}>
+              {own.goOn}
+            </button>
+            <button type="button" onClick={() => steps.skip()}>
               {own.skip}
             </button>
           </p>
         </>
       ) : null}
+      {standing === 'atStop' && lesson.name === HOMEWORK && place.step > 0 && place.answer !== undefined ? (
+        <HandIn lab={lab} name={HOMEWORK} />
+      ) : null}
       {standing === 'away' ? (
-        <button type="button" class="strong" onClick={() => steps.comeBack()}>
+        <button type="button" class="strong" onClick={() => take(lab, place)}>
           {own.back}
         </button>
       ) : null}
@@ -71,22 +76,51 @@ function Card({ lab, place }: CardProps): JSX.Element {
   );
 }
 
-function Said({
-  lab,
-  place: { part, step },
-  chosen,
-}: CardProps & { readonly chosen: Choice | null }): JSX.Element {
+const Text = ({ lab, text }: { readonly lab: Lab; readonly text: Choice['text'] }): JSX.Element => (
+  <Terms lab={lab} text={markedByHand(typeof text === 'number' ? `#${text}` : text)} />
+);
+
+/** The question of a step, with what was chosen. Once the run has answered it, with the verdict and the right answer. */
+function Asked({ lab, place, step }: CardProps & { readonly step: number }): JSX.Element | null {
   const own = lab.words.value.rooms.lessons;
-  const { says, hasLadder } = part.steps[step] as Step;
+  const { asks, choices = [] } = place.part.steps[step] ?? {};
+  const chosen = place.answer?.step === step ? choices[place.answer.choice] : undefined;
+  const correct = step < place.step ? choices.find(({ isRight }) => isRight) : undefined;
+  if (asks === undefined) return null;
+  const verdict = correct === undefined || chosen === undefined ? '' : chosen.isRight ? 'right' : 'wrong';
+  return (
+    <div class={`reply ${verdict}`}>
+      <p class="quiet">
+        <Text lab={lab} text={asks} />
+      </p>
+      <p>
+        {chosen === undefined || verdict === 'right' ? null : (
+          <>
+            {own.yourAnswer} <Text lab={lab} text={chosen.text} />
+            {own.stop}
+          </>
+        )}
+        {correct === undefined ? null : (
+          <>
+            <strong>
+              {verdict === '' ? '' : own[verdict]} {own.answerIs} <Text lab={lab} text={correct.text} />
+              {own.stop}
+            </strong>
+            <Text lab={lab} text={(chosen ?? correct).reply} />
+          </>
+        )}
+      </p>
+    </div>
+  );
+}
+
+function Said({ lab, place }: CardProps): JSX.Element {
+  const { says, hasLadder } = place.part.steps[place.step] as Step;
   return (
     <>
-      {chosen === null ? null : (
-        <p class={chosen.isRight ? 'reply right' : 'reply wrong'}>
-          <strong>{chosen.isRight ? own.right : own.wrong}</strong> {chosen.reply}
-        </p>
-      )}
+      <Asked lab={lab} place={place} step={place.step - 1} />
       <p class="says">
-        <Terms text={says} />
+        <Text lab={lab} text={says} />
       </p>
       {hasLadder === true ? <CurrentLadder lab={lab} /> : null}
     </>
@@ -102,17 +136,17 @@ function Next({ lab, place, goOn }: CardProps & Pick<Steps, 'goOn'>): JSX.Elemen
     return (
       <p class="choices">
         <button type="button" class="strong" onClick={() => goOn(null)}>
-          {press ?? own.goOn}
+          {press?.replaceAll('#', '') ?? own.goOn}
         </button>
       </p>
     );
   return (
     <>
-      <p class="question">{asks}</p>
-      <p class="choices" role="group" aria-label={asks}>
+      <p class="question"><Text lab={lab} text={asks ?? ''} /></p>
+      <p class="choices" role="group" aria-label={asks?.replaceAll('#', '')}>
         {choices.map(({ text }, choice) => (
           <button type="button" key={text} onClick={() => goOn(choice)}>
-            {text}
+            {typeof text === 'number' ? <Text lab={lab} text={text} /> : text.replaceAll('#', '')}
           </button>
         ))}
       </p>
@@ -123,7 +157,7 @@ function Next({ lab, place, goOn }: CardProps & Pick<Steps, 'goOn'>): JSX.Elemen
 function End({ lab, place: { lesson } }: CardProps): JSX.Element {
   const own = lab.words.value.rooms.lessons;
   const all = lessons[lab.language.value];
-  const following = lesson.name === GUESS ? undefined : all[all.indexOf(lesson) + 1];
+  const following = isGuess(lesson.name) ? undefined : all[all.indexOf(lesson) + 1];
   return (
     <p class="choices">
       {following === undefined ? null : (

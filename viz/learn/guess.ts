@@ -1,13 +1,15 @@
-/** "Guess first" and "Ask the class": any run as a lesson of one question. It shows the disks and start times, and hides the result. */
+/** "Guess first", "Ask the class" and homework: any run as a lesson of one question. It shows the disks and start times, and hides the result. */
 import type { Language } from '../../scenarios/text/language.ts';
-import type { Member, RunSummary } from '../app/protocol.ts';
+import type { Member, RunSummary } from '../trace/protocol.ts';
 import { type Choice, type Lesson, right, wrong } from './lesson.ts';
 import { english } from './guessWords.ts';
 import { chinese } from './zh-CN/guessWords.ts';
 
-export const GUESS = 'guess';
+export const HOMEWORK = 'homework';
 
-export function guessLesson({ name, members, overview }: RunSummary, language: Language): Lesson {
+export const isGuess = (name: string): boolean => name === 'guess' || name === HOMEWORK;
+
+export function guessLesson(name: string, { name: story, members, overview }: RunSummary, language: Language): Lesson {
   const words = language === 'en' ? english : chinese;
   const first = overview.leading.find(({ established }) => established !== null)?.server;
   const winner = members.find(({ id }) => id === first);
@@ -29,7 +31,6 @@ export function guessLesson({ name, members, overview }: RunSummary, language: L
       choices: [...members.map((member) => choiceOf(member, winner, words)), none],
     },
     {
-      way: [{ text: words.way }],
       at: winner === undefined ? 'end' : { line: 'leaderActive', by: winner.id },
       hasLadder: true,
       headline: winner === undefined ? words.noLeader : words.leads(winner.id),
@@ -38,11 +39,11 @@ export function guessLesson({ name, members, overview }: RunSummary, language: L
     },
   ];
   return {
-    name: GUESS,
-    title: words.title,
+    name,
+    title: name === HOMEWORK ? words.homework : words.title,
     about: words.title,
     minutes: 1,
-    parts: [{ name: GUESS, story: name, layers, steps }],
+    parts: [{ name, story, layers, steps }],
   };
 }
 

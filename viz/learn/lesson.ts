@@ -3,10 +3,9 @@ import type { Line } from '../../scenarios/index.ts';
 import type { LayerName } from '../../scenarios/story/words/show.ts';
 import type { TextsOf } from '../../scenarios/text/catalogue.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { RunRequest } from '../app/protocol.ts';
+import type { RunRequest } from '../trace/protocol.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
 import type { Replay } from '../trace/replay.ts';
-import type { Leg } from '../trace/timedPace.ts';
 
 type NameOf<Id> = Id extends `${string}.${infer Name}` ? Name : never;
 
@@ -50,12 +49,13 @@ export type Moment =
     };
 
 export interface Step {
-  /** At most three captions on the way from the step before. Each is shown until the run reaches its moment; the last needs none. */
-  readonly way?: readonly { readonly text: string; readonly until?: Moment }[];
   readonly at: Moment;
   readonly headline: string;
+  /** In all texts, `#3` is server 3, drawn as in the picture. */
   readonly says: string;
   readonly layers?: readonly LayerName[];
+  /** What clients have read before would give the answer away. */
+  readonly hidesResults?: true;
   /** Shows the ladder of the election. */
   readonly hasLadder?: true;
   /** What the picture shows here, in the words of `test/viz/sceneFacts.ts`. A test checks it, and that the picture has what the text names. */
@@ -112,17 +112,3 @@ export function stopsOf({ steps }: Pick<Part, 'steps'>, run: Run): readonly (num
   return stops;
 }
 
-/** From an answer to its verdict. */
-const WAY_MS = 4_200;
-const CAPTION_MS_MAX = 2_500;
-
-/** @returns One leg for each caption of the step, or one in all. */
-export function legsTo({ way = [] }: Step, from: number, to: number, run: Run): readonly Leg[] {
-  const ms = Math.min(CAPTION_MS_MAX, WAY_MS / Math.max(1, way.length));
-  let before = from;
-  const legs = way.slice(0, -1).map(({ until = 'end' }) => {
-    before = Math.min(to, rowOf(until, before, run) ?? to);
-    return { row: before, ms };
-  });
-  return [...legs, { row: to, ms }];
-}

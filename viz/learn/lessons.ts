@@ -1,7 +1,7 @@
 /** All lessons, in the order in which to take them. */
 import type { Language } from '../../scenarios/text/language.ts';
 import { translated } from '../../scenarios/text/translated.ts';
-import type { RunSummary } from '../app/protocol.ts';
+import type { RunSummary } from '../trace/protocol.ts';
 import { basics } from './course/basics.ts';
 import { basicsInChinese } from './course/zh-CN/basics.ts';
 import { catchingUp } from './course/catchingUp.ts';
@@ -18,17 +18,23 @@ import { watches } from './course/watches.ts';
 import { watchesInChinese } from './course/zh-CN/watches.ts';
 import { writes } from './course/writes.ts';
 import { writesInChinese } from './course/zh-CN/writes.ts';
-import { GUESS, guessLesson } from './guess.ts';
+import { guessLesson, isGuess } from './guess.ts';
 import type { CourseTexts, Lesson, Part } from './lesson.ts';
+import { epochs } from './course/epochs.ts';
+import { epochsInChinese } from './course/zh-CN/epochs.ts';
+import { splitBrain } from './course/splitBrain.ts';
+import { splitBrainInChinese } from './course/zh-CN/splitBrain.ts';
 
-const course = { basics, elections, writes, sizes, catchingUp, faults, sessions, watches };
+const course = { basics, epochs, elections, writes, sizes, catchingUp, splitBrain, faults, sessions, watches };
 
 const chinese: CourseTexts<typeof course> = {
   basics: basicsInChinese,
+  epochs: epochsInChinese,
   elections: electionsInChinese,
   writes: writesInChinese,
   sizes: sizesInChinese,
   catchingUp: catchingUpInChinese,
+  splitBrain: splitBrainInChinese,
   faults: faultsInChinese,
   sessions: sessionsInChinese,
   watches: watchesInChinese,
@@ -44,12 +50,14 @@ export interface Place {
   readonly lesson: Lesson;
   readonly part: Part;
   readonly step: number;
+  /** The last question that was answered, and the choice, both by their places. */
+  readonly answer?: { readonly step: number; readonly choice: number } | undefined;
 }
 
 export const startOf = (lesson: Lesson): Place => ({ lesson, part: lesson.parts[0] as Part, step: 0 });
 
 /**
- * @param text - Of the address: a lesson, a part, or `snap.1` for the second step of a part; `guess` is about the run that is shown.
+ * @param text - Of the address: a lesson, a part, or `snap.1` for the second step of a part; `snap.1.0-2` if the first was answered with its third choice. `guess` and `homework` are about the run that is shown.
  * @param shown - That run.
  */
 export function placeIn(
@@ -57,18 +65,20 @@ export function placeIn(
   language: Language,
   shown: RunSummary | null = null,
 ): Place | null {
-  const [name, digits = ''] = text?.split('.') ?? [];
-  const all = name === GUESS && shown !== null ? [guessLesson(shown, language)] : lessons[language];
+  const [name = '', digits = '', answered = ''] = text?.split('.') ?? [];
+  const all = isGuess(name) && shown !== null ? [guessLesson(name, shown, language)] : lessons[language];
   const step = /^\d{1,3}$/.test(digits) ? Number(digits) : null;
   const whole = all.find((lesson) => lesson.name === name);
   const [found] = all.flatMap((lesson) =>
     lesson.parts.flatMap((part) => (part.name === name ? [{ lesson, part }] : [])),
   );
   if (whole !== undefined && (step === null || found === undefined)) return startOf(whole);
-  return found === undefined ? null : { ...found, step: Math.min(step ?? 0, found.part.steps.length - 1) };
+  const [, asked, choice] = /^(\d{1,3})-(\d{1,3})$/.exec(answered) ?? [];
+  const answer = asked === undefined ? {} : { answer: { step: Number(asked), choice: Number(choice) } };
+  return found === undefined ? null : { ...found, step: Math.min(step ?? 0, found.part.steps.length - 1), ...answer };
 }
 
-export const textOf = ({ part, step }: Place): string => `${part.name}.${step}`;
+export const textOf = ({ part, step, answer }: Place): string => `${part.name}.${step}${answer === undefined ? '' : `.${answer.step}-${answer.choice}`}`;
 
 /** @returns All stops of a lesson, in their order. */
 export const placesOf = (lesson: Lesson): readonly Place[] =>

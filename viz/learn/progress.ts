@@ -1,6 +1,6 @@
 /** Which lessons were finished, as this browser remembers it. */
 import { signal } from '@preact/signals';
-import { recall, remember } from '../app/preferences.ts';
+import { recall, remember } from '../state/preferences.ts';
 
 const KEY = 'zablab.lessons';
 

@@ -1,8 +1,8 @@
 /** Begins, continues and leaves lessons. */
-import type { Lab } from '../app/lab.ts';
-import type { RunRequest } from '../app/protocol.ts';
-import { isSameRun } from '../app/requests.ts';
-import { GUESS } from './guess.ts';
+import type { Lab } from '../state/lab.ts';
+import type { RunRequest } from '../trace/protocol.ts';
+import { isSameRun } from '../state/requests.ts';
+import { isGuess } from './guess.ts';
 import type { Part } from './lesson.ts';
 import { type Place, textOf } from './lessons.ts';
 
@@ -15,7 +15,7 @@ export const requestOf = ({ story, settings = {}, interventions = [] }: Part): R
 
 /** Whether the run is the one that the lesson is about, without changes. */
 export const isRunOf = ({ part }: Place, request: RunRequest): boolean =>
-  part.name === GUESS || isSameRun(requestOf(part), request);
+  isGuess(part.name) || isSameRun(requestOf(part), request);
 
 /** Shows the place, whatever was shown before. */
 export function take({ act }: Lab, place: Place, entry: 'push' | 'replace' = 'push'): void {
@@ -23,7 +23,8 @@ export function take({ act }: Lab, place: Place, entry: 'push' | 'replace' = 'pu
     act.setLesson(textOf(place));
     act.setPreset('present');
     act.select(null);
-    if (place.part.name === GUESS) act.goTo(0);
+    act.setTraffic(false);
+    if (isGuess(place.part.name)) act.goTo(0);
     else act.ask(requestOf(place.part), 0);
   }, entry);
 }

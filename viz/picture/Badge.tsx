@@ -1,6 +1,6 @@
 /** The state of a server as a small icon with shape, colour and letter. */
 import type { JSX } from 'preact';
-import type { Look } from '../app/style/palette.ts';
+import type { Look } from '../look/palette.ts';
 import './badge.css';
 import { badgeSvg } from './badgeSvg.ts';
 

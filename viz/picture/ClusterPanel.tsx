@@ -1,23 +1,30 @@
 /** The ensemble as a picture, drawn by D3. */
-import { computed, effect, type Signal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { countDrawing } from '../app/counters.ts';
-import type { Lab } from '../app/lab.ts';
-import { isProjector } from '../app/layout.ts';
-import { lessMotion } from '../app/playing.ts';
-import { whenDrawn } from '../app/whenDrawn.ts';
-import './badge.css';
+import { countDrawing } from '../state/counters.ts';
+import { timeAt } from '../trace/columns.ts';
+import type * as Traffic from './traffic.ts';
+import type { Lab, Shown } from '../state/lab.ts';
+import { isProjector } from '../state/layout.ts';
+import { lessMotion } from '../state/director.ts';
+import { reportNotLoaded } from '../state/notLoaded.ts';
+import { serviceIn } from '../trace/service.ts';
+import { captionOf } from './caption/captionOf.ts';
+import { listenToCuts } from './cutGesture.ts';
+import { namedMarks, obstaclesIn, routesOf } from './namedMarks.ts';
+import { paintNamed } from './paintNamed.ts';
+import { sessionMarks } from './timerMarks.ts';
 import './cluster.css';
 import { lazyZoom } from './lazyZoom.ts';
 import { Legend } from './Legend.tsx';
 import { operable } from './operate.ts';
-import { pictureIn } from './painter.ts';
+import { type Picture, pictureIn } from './painter.ts';
 import { sidesText } from './partition.ts';
 import './picture.css';
-import { actAt } from './quickActions.ts';
-import { type Layers, layoutOf, type Seats, type Size, TEXT_SIZE } from './ring.ts';
-import { movingAt, type SceneOptions, type Stage, stageOf, stillAt } from './scene.ts';
+import { layoutOf, type Seats, type Size, TEXT_SIZE } from './ring.ts';
+import type { Layers } from '../state/lab.ts';
+import { type SceneOptions, type Stage, stageOf, stillAt, type StillScene } from './scene.ts';
 import { processNames } from './serverText.ts';
 import { Toolbar } from './Toolbar.tsx';
 import type { Zoom } from './zoom.ts';
@@ -38,7 +45,7 @@ export function ClusterPanel({ lab, id = 'picture' }: ClusterPanelProps): JSX.El
       <div class="pictureBox">
         <svg id={id} class="picture" role="group" aria-label={lab.words.value.picture} ref={svg} />
       </div>
-      <Caption lab={lab} />
+      <Sides lab={lab} />
       {lab.screen.value === 'tables' ? (
         <Toolbar
           lab={lab}
@@ -54,7 +61,7 @@ export function ClusterPanel({ lab, id = 'picture' }: ClusterPanelProps): JSX.El
 }
 
 /** What walls say, for those who do not see them. */
-function Caption({ lab }: { readonly lab: Lab }): JSX.Element {
+function Sides({ lab }: { readonly lab: Lab }): JSX.Element {
   const text = useMemo(
     () =>
       computed(() => {
@@ -72,12 +79,6 @@ interface View {
   /** As they were drawn last. */
   seats: Seats;
 }
-
-const noWait = (): void => undefined;
-
-/** On a phone the menu of faults is below the screen, so it is scrolled into view. */
-const showActions = (): (() => void) =>
-  whenDrawn(document.body, '.panel.faults .menuRow', (row) => row.scrollIntoView({ block: 'nearest' }));
 
 /** The smallest text of the picture, in pixels. */
 const TEXT_PX = { usual: { least: 12.1, most: 20 }, present: { least: 20.1, most: 30 } } as const;
@@ -125,22 +126,15 @@ function sizeOf(element: Element): readonly [Signal<Size>, () => void] {
 }
 
 function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
-  const { shown, us, words, selection, layers } = lab;
+  const { shown, words, selection, layers } = lab;
   const box = svg.parentElement as HTMLElement;
   const picture = pictureIn(svg);
   const zoom = lazyZoom(svg, picture.content);
   view.zoom.value = zoom;
-  let stopShowing = noWait;
   const operated = operable(svg, picture.content, {
     selection: () => selection.value,
-    select: (picked) => {
-      lab.act.select(picked);
-      // The menu of faults needs room.
-      if (picked !== null && lab.screen.value === 'start') lab.act.setView('run');
-      stopShowing();
-      stopShowing = picked === null || lab.preset.value === 'embed' ? noWait : showActions();
-    },
-    act: (server, action) => actAt(lab, server, action),
+    select: (picked) => lab.act.select(picked),
+    act: (server, kind) => lab.act.byHand({ kind, server }),
     arrive: (seat) => zoom.show(seat),
   });
   const motion = lessMotion();
@@ -156,33 +150,79 @@ function paint(svg: SVGSVGElement, lab: Lab, view: View): () => void {
     hasFlight: hasFlight.value,
     showsQuiet: view.showsQuiet.value,
   }));
+  const still = computed(() => {
+    const [at, found] = [shown.value, staged.value];
+    if (at === null || found === null || at.replay !== found.stage.replay) return null;
+    return { ...found, at, scene: stillAt(found.stage, at.i, options.value) };
+  });
   let drawn: Stage | null = null;
   const stopDrawing = effect(() => {
-    const [at, found] = [shown.value, staged.value];
-    if (at === null || found === null || at.replay !== found.stage.replay) return;
+    if (still.value === null) return;
+    const { at, stage, scene, leastHeight } = still.value;
     countDrawing('cluster');
-    box.style.setProperty('--least-height', `${found.leastHeight}px`);
+    box.style.setProperty('--least-height', `${leastHeight}px`);
     // Servers move to their side of a partition, but not to another layout.
-    svg.classList.toggle('fresh', drawn !== found.stage);
-    drawn = found.stage;
-    const scene = stillAt(found.stage, at.i, options.value);
+    svg.classList.toggle('fresh', drawn !== stage);
+    svg.classList.toggle('cuttable', stage.layers.has('actions'));
+    drawn = stage;
     view.seats = scene.seats;
-    picture.draw(scene, found.stage.words);
+    picture.draw(scene, stage.words);
     operated.name(processNames(at, words.value), selection.value, scene.seats);
   });
-  const stopMoving = effect(() => {
-    const [at, stage] = [shown.value, staged.value?.stage];
-    if (at === null || at.replay !== stage?.replay) return;
-    const moving = movingAt(stage, { i: at.i, us: us.value }, options.value);
-    // The text of a lesson's stop is not about the messages that happen to be in flight.
-    const isAtStop = lab.staging.value !== null && lab.playing.value === null;
-    picture.move(isAtStop ? { ...moving, messages: [] } : moving);
-  });
+  const stops = [
+    stopDrawing,
+    stopMeasuring,
+    drawNamed(picture, lab, still),
+    drawTraffic(picture, lab, still, options),
+    listenToCuts(svg, {
+      seats: () => (layers.value.has('actions') ? view.seats : null),
+      cut: (side) => lab.act.byHand({ kind: 'cut', side }),
+    }),
+  ];
   return () => {
-    for (const stop of [stopDrawing, stopMoving, stopShowing, stopMeasuring]) stop();
+    for (const stop of stops) stop();
     operated.release();
     motion.removeEventListener('change', onMotion);
     view.zoom.value = null;
     svg.replaceChildren();
   };
+}
+
+type Still = ReadonlySignal<{ readonly at: Shown; readonly stage: Stage; readonly scene: StillScene } | null>;
+
+/** Long after they have arrived, messages would only distract. */
+const LINGER_US = 400_000;
+
+function drawNamed(picture: Picture, { motion, flown, speech }: Lab, still: Still): () => void {
+  const routed = computed(() => {
+    if (still.value === null || motion.value === null) return null;
+    const { at, stage, scene } = still.value;
+    const { columns } = at.replay;
+    const { parts, to } = motion.value;
+    if (at.row.t - timeAt(columns, parts.at(-1)?.row ?? to) > LINGER_US) return null;
+    const { messages } = captionOf(motion.value, at, speech.value, stage.layers);
+    return { routes: routesOf(messages, scene, { columns, state: at.state, to }), obstacles: obstaclesIn(scene) };
+  });
+  return effect(() => {
+    const found = routed.value;
+    paintNamed(picture, found === null ? [] : namedMarks(found.routes, found.obstacles, flown.value));
+  });
+}
+
+function drawTraffic(picture: Picture, lab: Lab, still: Still, options: ReadonlySignal<SceneOptions>): () => void {
+  const code = signal<typeof Traffic | null>(null);
+  const load = async (): Promise<void> => {
+    code.value = await import('./traffic.ts');
+  };
+  return effect(() => {
+    if (still.value === null) return;
+    const { at, stage, scene } = still.value;
+    const traffic = code.value;
+    if (stage.layers.has('traffic')) {
+      if (traffic === null) return void load().catch(() => reportNotLoaded(lab));
+      return traffic.paintTraffic(picture, traffic.movingAt(stage, { i: at.i, us: lab.us.value }, options.value));
+    }
+    traffic?.paintTraffic(picture, { focus: null, timers: [], messages: [] });
+    picture.drawTimers(stage.layers.has('sessions') ? sessionMarks(serviceIn(at.state), scene.seats, at.row.t) : []);
+  });
 }

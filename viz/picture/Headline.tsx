@@ -1,11 +1,11 @@
 /** The headline: who leads and why, or what else the story or the lesson is about. */
 import type { JSX } from 'preact';
-import { countDrawing } from '../app/counters.ts';
-import type { Lab, Shown } from '../app/lab.ts';
-import { Terms } from '../learn/terms/Terms.tsx';
+import { countDrawing } from '../state/counters.ts';
+import type { Lab } from '../state/lab.ts';
+import { Terms } from '../parts/Terms.tsx';
 import { hasOutageAt, leadershipAt } from '../trace/leadership.ts';
-import { Badge } from './Badge.tsx';
-import { valuesWritten } from './quickActions.ts';
+import { markedByHand, markingServers } from '../words/serverNames.ts';
+import { processNames } from './serverText.ts';
 import { subjectOf } from './subject.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -16,48 +16,29 @@ export function Headline({ lab }: { readonly lab: Lab }): JSX.Element | null {
   const { state, replay, i } = shown;
   const { cast, leaders, show } = replay.summary;
   const own = lab.words.value;
-  const isStart = lab.screen.value === 'start';
-  // The first screen has not said what an epoch is.
-  const words = isStart ? { ...own, leads: own.leadsPlainly } : own;
+  const isPlain = lab.layers.value.has('plain');
+  const words = markingServers(isPlain ? { ...own, leads: own.leadsPlainly, leadsCutOff: own.cutOffPlainly } : own);
   const verdict = verdictOf(state, cast, leadershipAt(leaders, i), words, hasOutageAt(replay, i));
-  const ofLesson = lab.staging.value?.headline;
-  const [subject, more] =
-    lab.screen.value === 'election' ? [] : subjectOf(show.headline, shown, own.rooms.cluster);
-  const headline = ofLesson ?? subject ?? verdict.headline;
+  const staging = lab.staging.value;
+  const [subject, more] = subjectOf(show.headline, shown, markingServers(own.rooms.cluster));
+  const headline = (staging?.headline && markedByHand(staging.headline)) ?? (staging === null ? subject : null) ?? verdict.headline;
+  const selection = lab.selection.value;
   const because =
-    subject === undefined
-      ? ((isStart ? lastWriteText(lab, shown) : null) ?? verdict.because)
-      : own.oneAfterTheOther([...(more === undefined ? [] : [more]), verdict.headline]);
+    (selection?.kind === 'process' && lab.screen.value !== 'tables' ? processNames(shown, own).get(selection.id) : null) ??
+    (subject === undefined ? verdict.because : own.oneAfterTheOther([...(more === undefined ? [] : [more]), verdict.headline]));
   return (
     <section class="verdict" data-leader={verdict.leader ?? ''} data-established={verdict.isEstablished}>
       <h2 id="headline">
-        {headline === verdict.headline ? <Badge {...verdict.badge} /> : null}
         <span>
-          <Terms text={headline} />
+          <Terms lab={lab} text={headline} />
         </span>
       </h2>
-      {ofLesson === undefined ? (
+      {staging === null ? (
         <p id="because">
-          <Terms text={because} />
+          <Terms lab={lab} text={because} />
         </p>
       ) : null}
     </section>
   );
 }
 
-/** The first screen draws no client, so it says what became of a Write. @returns Null unless that was done last. */
-function lastWriteText({ request, words }: Lab, shown: Shown): string | null {
-  const { replay, i } = shown;
-  const [value] = valuesWritten(request.value.interventions.slice(-1));
-  const from = replay.summary.interventions.at(-1) ?? -1;
-  if (value === undefined || from < 0 || from > i) return null;
-  const failed = replay.keys.find(
-    ({ id, row }) => row >= from && row <= i && /client(?:Fails|Refused)$/.test(id),
-  );
-  if (failed !== undefined) return words.value.notConfirmed({ value });
-  const hasArrived = [...replay.summary.proposals.values()].some(
-    ({ row, written }) => row >= from && row <= i && written !== null,
-  );
-  const [text] = hasArrived ? subjectOf('data', shown, words.value.rooms.cluster) : [];
-  return words.value.oneAfterTheOther([text ?? words.value.writing({ value })]);
-}

@@ -1,9 +1,9 @@
 /** Explains the signs that occur in this run. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
-import { lazy } from '../app/lazy.tsx';
-import { layout } from '../app/layout.ts';
+import type { Lab } from '../state/lab.ts';
+import { lazy } from '../parts/lazy.tsx';
+import { layout } from '../state/layout.ts';
 
 const Signs = lazy(() => import('./Signs.tsx').then((room) => room.Signs));
 

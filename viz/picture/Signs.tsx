@@ -1,6 +1,6 @@
 /** The signs of this run and what they mean, under headings. */
 import type { JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import { legendOf } from './legendEntries.ts';
 
 export function Signs({ lab }: { readonly lab: Lab }): JSX.Element | null {

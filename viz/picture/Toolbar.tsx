@@ -1,7 +1,7 @@
 /** The buttons below the picture: zoom, pings, legend. */
 import type { ReadonlySignal, Signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import type { Seat } from './ring.ts';
 import type { Zoom } from './zoom.ts';
 

@@ -1,5 +1,5 @@
 /** A small picture of a state, for texts and tables. */
-import { type Look, looks } from '../app/style/palette.ts';
+import { type Look, looks } from '../look/palette.ts';
 import { glyphPaths, shapePath } from './shapes.ts';
 
 /** Its shape, colour and letter. The text holds nothing that a user wrote. */

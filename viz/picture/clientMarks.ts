@@ -3,14 +3,14 @@ import type { Reply } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { shortened } from '../../scenarios/run/logEntry.ts';
 import type { ClientService } from '../trace/service.ts';
-import type { PictureWords } from './words.ts';
+import type { PictureWords } from '../words/picture.ts';
 import { clientStanding, type ClientView } from '../trace/clientView.ts';
-import { clientSign } from '../app/words/clientText.ts';
-import type { Focus } from './focus.ts';
+import { clientSign } from '../trace/clientText.ts';
 import { xy } from './lane.ts';
-import { type Outcome, outcomeOf } from './outcome.ts';
+import { type Outcome, outcomeOf } from '../trace/outcome.ts';
 import { isCut, type NetworkState } from '../trace/networkState.ts';
-import { directionFrom, type Layers, type Point, type Seats, seatIn, towards } from './ring.ts';
+import { directionFrom, type Point, type Seats, seatIn, towards } from './ring.ts';
+import type { Layers } from '../state/lab.ts';
 import { bracketsPath } from './shapes.ts';
 
 export interface ClientMark extends Point {
@@ -50,7 +50,7 @@ function replyText({ error, body }: Reply): string {
 }
 
 interface Context {
-  readonly focus: Focus | null;
+  readonly focused: ProcessId | null;
   readonly selected: ProcessId | null;
   readonly layers: Layers;
   readonly words: PictureWords;
@@ -69,7 +69,7 @@ export function clientMarks(
   all: readonly ClientService[],
   network: NetworkState,
   seats: Seats,
-  { focus, selected, layers, words, width }: Context,
+  { focused, selected, layers, words, width }: Context,
 ): readonly ClientMark[] {
   return all.map(({ client, holds, believes }) => {
     const outcome = outcomeOf(client);
@@ -81,12 +81,12 @@ export function clientMarks(
       name: fitted(typeof client.label === 'string' ? client.label : words.client, width),
       padlock: layers.has('locks') ? padlock : null,
       sign: clientSign(client.label),
-      result: fitted(outcome === 'expired' ? words.sessionExpired : resultOf(client), width - AROUND),
+      result: fitted(outcome === 'expired' ? words.sessionExpired : layers.has('noResults') ? '' : resultOf(client), width - AROUND),
       x,
       y,
       radius,
       outcome,
-      isFocused: focus?.server === client.id,
+      isFocused: focused === client.id,
       isSelected: selected === client.id,
       brackets: bracketsPath(radius + 9),
       link: linkOf(client, network, seats),

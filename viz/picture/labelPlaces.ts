@@ -25,7 +25,7 @@ export function labelPlaces(
   const taken = [...seats.values()].flatMap((seat) =>
     seat.isClient ? [around(seat, 90, 110)] : [plateFrame(seat, layout)],
   );
-  taken.push(...wall.map((point) => around(point, 26, 26)));
+  taken.push(...wall.filter((_, at) => at % 2 === 0).map((point) => around(point, 26, 26)));
   const outlines = sides.flatMap((side) => side.outlines);
   const steps = (from: number, length: number): readonly number[] =>
     Array.from({ length: Math.max(1, Math.floor(length / STEP)) }, (_, k) => from + k * STEP);

@@ -1,11 +1,11 @@
 /** The legend: only signs that occur in this run. */
 import type { Cast } from '../trace/clusterState.ts';
 import type { Occurrences } from '../trace/occurrences.ts';
-import { type Look, looks } from '../app/style/palette.ts';
-import type { Words } from '../app/words/words.ts';
+import { type Look, looks } from '../look/palette.ts';
+import type { Words } from '../words/words.ts';
 import { badgeSvg } from './badgeSvg.ts';
 import { type Family, signPaths, familyOf } from './messageLook.ts';
-import type { Layers } from './ring.ts';
+import type { Layers } from '../state/lab.ts';
 import {
   EYE_PATH,
   ONE_WAY_PATH,
@@ -114,17 +114,14 @@ function others(
     title: own.others,
     entries: [
       { icon: epochAndZxidIcon, text: own.epochAndZxid, isNeeded: layers.has('epochs') },
-      ...(['proposed', 'committed', 'truncated'] as const).map((standing) => ({
-        icon: cellIcon(`entry ${standing} plain`, 'x=1'),
+      ...(['proposed', 'committed'] as const).map((standing) => ({
+        icon: cellIcon(`entry ${standing}`, 'x=1'),
         text: own[standing],
         isNeeded: layers.has('logs'),
       })),
       { icon: cellIcon('members active', '1–3'), text: own.voters, isNeeded: layers.has('members') },
       { icon: cellIcon('members pending', '1–5'), text: own.pendingVoters, isNeeded: layers.has('members') },
-      { icon: promisedIcon, text: own.promised, isNeeded: kinds.has('learnerConnects') },
       { icon: ballotIcon, text: own.ownVote, isNeeded: hasElection },
-      { icon: heardVoteIcon, text: own.heard, isNeeded: hasElection },
-      { icon: tallyRingIcon, text: own.quorum, isNeeded: hasElection },
       { icon: waitIcon, text: own.waits, isNeeded: hasElection },
       { icon: finalizeIcon, text: own.finalizes, isNeeded: kinds.has('finalizeWaitStart') },
       { icon: learnerLinkIcon, text: own.follows, isNeeded: kinds.has('learnerConnects') },
@@ -197,11 +194,10 @@ const heldIcon = icon(
 const lostIcon = icon('<g class="message dropped"><path class="lost" d="M-8,-8L8,8M-8,8L8,-8"/></g>');
 const cellIcon = (look: string, text: string): string =>
   icon(
-    `<g class="cell ${look}"><rect x="-32" y="-13" width="64" height="26" rx="4"/><text>${text}</text>${look.includes('truncated') ? '<path d="M-34,11L34,-11"/>' : ''}</g>`,
+    `<g class="cell ${look}" style="--entry:var(--epoch1)"><rect x="-32" y="-13" width="64" height="26" rx="4"/><text>${text}</text></g>`,
     '-35 -15 70 30',
   );
-const epochAndZxidIcon = cellIcon('fact', 'e2 2.7');
-const promisedIcon = cellIcon('fact promised', 'e2');
+const epochAndZxidIcon = cellIcon('fact', '2.7');
 const sessionIcon = icon(
   '<circle class="timer session" r="9" pathLength="1" stroke-dasharray="0.7 2" transform="rotate(-90)"/>',
 );
@@ -224,10 +220,7 @@ const oneWayIcon = icon(
   `<path class="cross oneWay" transform="translate(8,0)" d="${ONE_WAY_PATH}"/>`,
   '-18 -13 36 26',
 );
-const wallIcon = icon(
-  '<g class="wall"><path class="bricks" d="M-13,0H13"/><path class="mortar" d="M-13,0H13"/>' +
-    '<path class="joints upper" d="M-13,-3.6H13"/><path class="joints lower" d="M-13,3.6H13"/></g>',
-);
+const wallIcon = icon('<path class="wall" d="M-9,0H9"/>');
 const hereIcon = icon('<path class="focusLane" d="M-12,0H6"/><path class="focusHead" d="M12,0L2,-6V6Z"/>');
 const selectedIcon = icon(`<g class="selected"><path class="brackets" d="${bracketsPath(10)}"/></g>`);
 const stuckIcon = icon(
@@ -237,8 +230,6 @@ const ballotIcon = icon(
   '<g class="ballot" transform="scale(.6)"><path class="paper" d="M-21,-14H15L21,-8V14H-21Z"/>' +
     '<path class="arrow" d="M-14,0H-3M-7.5,-4.5L-3,0L-7.5,4.5"/><text x="8">3</text></g>',
 );
-const heardVoteIcon = icon('<g class="heardVotes"><g class="agrees"><circle r="9"/><text>3</text></g></g>');
-const tallyRingIcon = icon('<g class="tallyRing"><circle class="filled" r="9" /></g>');
 const learnerLinkIcon = icon('<path class="learnerLink following" d="M-13,0H13"/>');
 const slowIcon = icon('<path class="link slow" d="M-13,0H13"/>');
 const cutIcon = icon('<path class="link cut" d="M-13,0H13"/><path class="cross" d="M-6,-6L6,6M-6,6L6,-6"/>');

@@ -1,4 +1,4 @@
-/** Lines between servers: connections, cuts, slow links, followers, and the message of the current row. */
+/** Lines between servers: cuts, slow links, followers, and the message of the current row. */
 import type { ProcessId } from '../../sim/index.ts';
 import type { ClusterState } from '../trace/clusterState.ts';
 import type { Focus } from './focus.ts';
@@ -9,13 +9,11 @@ import { directionFrom, type Point, type Seat, type Seats, seatIn, towards } fro
 export interface LinkMark {
   readonly key: string;
   readonly path: string;
-  readonly state: 'none' | 'connected' | 'slow' | 'cut' | 'cutOneWay';
+  readonly state: 'slow' | 'cut' | 'cutOneWay';
   /** Where a cut both ways is shown by a cross; a wall needs none. */
   readonly cross: Point | null;
   /** Where a cut one way is shown: by an arrow, in degrees, that ends at a bar. */
   readonly oneWaySign: (Point & { readonly degrees: number }) | null;
-  /** It goes through the wall between the sides of a partition. */
-  readonly isWalled: boolean;
 }
 
 /** A learner and its leader: what makes of servers an ensemble. */
@@ -33,7 +31,7 @@ export interface FocusMark {
   readonly arrowHead: string;
 }
 
-/** @returns One line for each pair of servers. */
+/** @returns A line for each link that is slow, or cut where no wall shows it. */
 export function linkMarks(
   { network }: ClusterState,
   seats: Seats,
@@ -44,41 +42,32 @@ export function linkMarks(
   const marks: LinkMark[] = [];
   for (const a of servers) {
     for (const b of servers) {
-      if (a.id < b.id) marks.push(linkMark(network, a, b, sideOf(a.id) !== sideOf(b.id)));
+      if (a.id < b.id) marks.push(...linkMark(network, a, b, sideOf(a.id) !== sideOf(b.id)));
     }
   }
   return marks;
 }
 
-function linkMark(network: NetworkState, a: Seat, b: Seat, isBetweenSides: boolean): LinkMark {
+function linkMark(network: NetworkState, a: Seat, b: Seat, isBetweenSides: boolean): readonly LinkMark[] {
   const key = pairKey(a.id, b.id);
   const there = isCut(network, a.id, b.id);
   const back = isCut(network, b.id, a.id);
   const [start, end] = edges(a, b);
-  const isConnected = network.connections.includes(key);
   const slow = isSlow(network, a.id, b.id) || isSlow(network, b.id, a.id);
-  return {
+  if (there && back ? isBetweenSides : !there && !back && !slow) return [];
+  const mark: LinkMark = {
     key,
     path: `M${xy(start)}L${xy(end)}`,
-    state:
-      there && back
-        ? 'cut'
-        : there || back
-          ? 'cutOneWay'
-          : slow
-            ? 'slow'
-            : isConnected
-              ? 'connected'
-              : 'none',
-    cross: there && back && !isBetweenSides ? between(start, end, 0.5) : null,
+    state: there && back ? 'cut' : there || back ? 'cutOneWay' : 'slow',
+    cross: there && back ? between(start, end, 0.5) : null,
     oneWaySign:
       there === back
         ? null
         : there
           ? { ...between(start, end, 0.62), degrees: degreesFrom(start, end) }
           : { ...between(end, start, 0.62), degrees: degreesFrom(end, start) },
-    isWalled: isBetweenSides && there && back,
   };
+  return [mark];
 }
 
 const degreesFrom = (from: Point, to: Point): number => tenth((directionFrom(from, to) * 180) / Math.PI);
@@ -94,10 +83,10 @@ const between = (a: Point, b: Point, share: number): Point => ({
   y: a.y + (b.y - a.y) * share,
 });
 
-export function learnerLinkMarks({ servers }: ClusterState, seats: Seats): readonly LearnerLinkMark[] {
+export function learnerLinkMarks({ servers, network }: ClusterState, seats: Seats): readonly LearnerLinkMark[] {
   return servers.flatMap(({ id, state, leader, isServing }) => {
     const isLearner = state === 'FOLLOWING' || state === 'OBSERVING';
-    if (!isLearner || leader === null || leader === id || !seats.has(leader)) return [];
+    if (!isLearner || leader === null || leader === id || !seats.has(leader) || isCut(network, leader, id)) return [];
     const [start, end] = edges(seatIn(seats, id), seatIn(seats, leader));
     const learner = state === 'FOLLOWING' ? 'following' : 'observing';
     return [{ key: `b${id}`, path: `M${xy(start)}L${xy(end)}`, learner, isServing }];

@@ -34,7 +34,6 @@ export interface MessageMark extends Point, MessageLook {
 export interface MessageOptions {
   /** Messages fly. Otherwise each stays where it was sent, with an arrow along its way. */
   readonly hasFlight: boolean;
-  readonly hasNames: boolean;
   /** Pings and handshakes are shown even beside other messages. */
   readonly showsQuiet: boolean;
   /** Row that sent the selected message. */
@@ -191,7 +190,7 @@ function markOf(
     ...look,
     // It is drawn too small for a letter.
     sign: isWaiting ? '' : look.sign,
-    text: progress > TEXT_UNTIL || !options.hasNames ? [] : text,
+    text: progress > TEXT_UNTIL ? [] : text,
     textSide: isLong ? 'right' : sideFrom(sender, lane.start),
     colour: colourOf(look, state, from),
     tail: `M${xy(pointOn(lane, Math.max(0, progress - TAIL)))}L${xy(point)}`,

@@ -1,17 +1,16 @@
 /** Draws clients: a square with a number, a sign for what became of the last request, and the connection. */
 import type { ClientMark } from './clientMarks.ts';
 import { placed } from './lane.ts';
-import { signPaths } from './messageLook.ts';
 import { paintCells } from './paintPlates.ts';
 import type { ZnodeLine, ZnodeMarks } from './znodeMarks.ts';
-import type { Outcome } from './outcome.ts';
-import { EYE_PATH, glyphPaths, PADLOCK } from './shapes.ts';
+import type { Outcome } from '../trace/outcome.ts';
+import { EYE_PATH, glyphPaths, PADLOCK, TICK_PATH } from './shapes.ts';
 import { attr, type Layer, text } from './attributes.ts';
 
 const outcomePaths: Readonly<Record<Outcome, string | null>> = {
   idle: null,
   waits: glyphPaths.dots ?? null,
-  answered: signPaths['tick'] ?? null,
+  answered: TICK_PATH,
   failed: glyphPaths.cross ?? null,
   expired: glyphPaths.cross ?? null,
   paused: glyphPaths.bars ?? null,

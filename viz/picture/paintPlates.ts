@@ -27,10 +27,11 @@ export function paintCells<Datum>(
     .data(cellsOf, ({ key }) => key)
     .join((entering) => {
       const cell = entering.append('g');
-      for (const tag of ['rect', 'text', 'path']) cell.append(tag);
+      for (const tag of ['rect', 'text']) cell.append(tag);
       return cell;
     });
   attr(cells, 'class', ({ look }) => `cell ${look}`);
+  attr(cells, 'style', ({ colour }) => (colour === undefined ? null : `--entry:${colour}`));
   attr(cells, 'transform', placed);
   attr(cells, 'data-action', ({ action }) => action?.name ?? null);
   attr(cells, 'role', ({ action }) => (action === null ? null : 'button'));
@@ -45,7 +46,4 @@ export function paintCells<Datum>(
   attr(boxes, 'rx', ({ action, height }) => (action === null ? 4 : height / 2));
   attr(cells.select('text'), 'x', ({ width }) => tenth(width / 2));
   text(cells.select('text'), (cell) => cell.text);
-  attr(cells.select('path'), 'd', ({ look, width, height }) =>
-    look.includes('truncated') ? `M-3,${height / 2 - 2}L${tenth(width + 3)},${2 - height / 2}` : null,
-  );
 }

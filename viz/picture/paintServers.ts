@@ -2,8 +2,8 @@
 import type { BaseType, EnterElement, Selection } from 'd3';
 import { placed } from './lane.ts';
 import { TEXT_SIZE } from './ring.ts';
-import type { HeardVoteMark, ServerMark } from './serverMarks.ts';
-import { CROWN_PATH, DISK_PATH, glyphPaths } from './shapes.ts';
+import type { ServerMark } from './serverMarks.ts';
+import { CROWN_PATH, DISK_PATH } from './shapes.ts';
 import { attr, type Layer, text } from './attributes.ts';
 
 type Groups = Selection<SVGGElement, ServerMark, BaseType, unknown>;
@@ -21,10 +21,10 @@ export function paintServers(layer: Layer, servers: readonly ServerMark[]): void
   attr(groups, 'transform', placed);
   attr(groups.select('.halo'), 'r', ({ radius }) => radius + 16);
   attr(groups.select('.brackets'), 'd', ({ brackets }) => brackets);
-  for (const name of ['.body', '.hatch', '.rim']) attr(groups.select(name), 'd', ({ path }) => path);
+  for (const name of ['.body', '.rim']) attr(groups.select(name), 'd', ({ path }) => path);
   const ids = groups.select('.id');
   attr(ids, 'y', (mark) => {
-    const raised = mark.crown !== null ? 0.04 : mark.lower === '' ? 0 : -0.22;
+    const raised = mark.crown !== null ? 0.04 : mark.sign === null ? 0 : -0.22;
     return raised * mark.radius;
   });
   attr(
@@ -33,17 +33,15 @@ export function paintServers(layer: Layer, servers: readonly ServerMark[]): void
     ({ radius, crown }) => `font-size:${Math.max(TEXT_SIZE, radius * (crown === null ? 0.78 : 0.64))}px`,
   );
   text(ids, ({ id }) => id);
-  const lower = groups.select('.lower');
-  attr(lower, 'y', ({ radius, crown }) => radius * (crown === null ? 0.42 : 0.56));
-  text(lower, (mark) => mark.lower);
+  const signs = groups.select('.stateSign');
+  attr(signs, 'd', ({ sign }) => sign);
+  attr(signs, 'transform', ({ radius }) => `translate(0,${radius * 0.5})scale(${radius * 0.24})`);
   attr(
     groups.select('.crown'),
     'transform',
     ({ radius }) => `translate(0,${radius * -0.36})scale(${radius * 0.34})`,
   );
-  paintBadges(groups);
-  paintTallyRings(groups);
-  paintHeardVotes(groups);
+  paintAround(groups);
 }
 
 const classesOf = ({ look, outline, isFocused, isSelected, isHollow, crown }: ServerMark): string =>
@@ -71,34 +69,23 @@ function enterServer(
   const group = entering.append('g').attr('data-process', ({ id }) => id);
   group.append('path').attr('class', 'brackets');
   group.append('circle').attr('class', 'halo');
-  group.append('g').attr('class', 'tallyRing');
-  group.append('g').attr('class', 'heardVotes');
-  for (const name of ['body', 'hatch', 'rim']) group.append('path').attr('class', name);
+  for (const name of ['body', 'rim']) group.append('path').attr('class', name);
   group.append('path').attr('class', 'crown').attr('d', CROWN_PATH);
   group.append('text').attr('class', 'id');
-  group.append('text').attr('class', 'lower');
+  group.append('path').attr('class', 'stateSign');
   const ballot = group.append('g').attr('class', 'ballot');
   ballot.append('path').attr('class', 'paper').attr('d', BALLOT_PATH);
   ballot.append('path').attr('class', 'arrow').attr('d', ARROW_PATH);
   ballot.append('text').attr('x', 8);
-  const badge = group.append('g').attr('class', 'badge');
-  badge.append('circle').attr('r', 14);
-  badge.append('text');
-  badge.append('path').attr('transform', 'scale(8)');
   const disk = group.append('g').attr('class', 'disk');
   disk.append('circle').attr('r', 14);
   disk.append('path').attr('transform', 'scale(8)').attr('d', DISK_PATH);
   return group;
 }
 
-function paintBadges(groups: Groups): void {
-  const badges = groups.select('.badge');
-  attr(badges, 'transform', ({ badge }) => placed(badge));
-  attr(badges, 'display', ({ ballot }) => (ballot === null ? null : 'none'));
-  text(badges.select('text'), ({ glyph }) => (glyphPaths[glyph] === undefined ? glyph : ''));
-  attr(badges.select('path'), 'd', ({ glyph }) => glyphPaths[glyph] ?? null);
+function paintAround(groups: Groups): void {
   const ballots = groups.select('.ballot');
-  attr(ballots, 'transform', ({ badge }) => placed({ x: badge.x + 10 * Math.sign(badge.x), y: badge.y }));
+  attr(ballots, 'transform', ({ ballotPlace }) => placed(ballotPlace));
   attr(ballots, 'display', ({ ballot }) => (ballot === null ? 'none' : null));
   text(ballots.select('text'), ({ ballot }) => ballot ?? '');
   const disks = groups.select('.disk');
@@ -106,31 +93,3 @@ function paintBadges(groups: Groups): void {
   attr(disks, 'transform', ({ disk }) => (disk === null ? null : placed(disk)));
 }
 
-function paintTallyRings(groups: Groups): void {
-  const arcs = groups
-    .select('.tallyRing')
-    .selectAll<SVGPathElement, ServerMark['tallyRing'][number]>('path')
-    .data(({ tallyRing }) => tallyRing)
-    .join('path');
-  attr(arcs, 'class', ({ isFilled }) => (isFilled ? 'filled' : 'open'));
-  attr(arcs, 'd', ({ path }) => path);
-}
-
-function paintHeardVotes(groups: Groups): void {
-  const heardVotes = groups
-    .select('.heardVotes')
-    .selectAll<SVGGElement, HeardVoteMark>('g')
-    .data(
-      ({ heardVotes: heard }) => heard,
-      ({ voter }) => voter,
-    )
-    .join((entering) => {
-      const mark = entering.append('g');
-      mark.append('circle').attr('r', 12);
-      mark.append('text');
-      return mark;
-    });
-  attr(heardVotes, 'class', ({ agrees }) => (agrees ? 'agrees' : 'differs'));
-  attr(heardVotes, 'transform', placed);
-  text(heardVotes.select('text'), ({ digit }) => digit);
-}

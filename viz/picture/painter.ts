@@ -1,16 +1,15 @@
 /** Draws a scene with keyed D3 joins: an element belongs to the same server or message as long as it exists. */
-import { type BaseType, select, type Selection } from 'd3';
+import { select } from 'd3';
 import { placed, tenth } from './lane.ts';
 import type { LearnerLinkMark, LinkMark } from './linkMarks.ts';
-import { paintMessages } from './paintMessages.ts';
 import { paintServers } from './paintServers.ts';
-import type { MovingScene, Scene, StillScene } from './scene.ts';
+import type { StillScene } from './scene.ts';
 import { CROSS_PATH, ONE_WAY_PATH } from './shapes.ts';
 import type { TimerMark } from './timerMarks.ts';
 import { paintClients, paintZnodes } from './paintClients.ts';
 import { paintPartition } from './paintPartition.ts';
 import { paintPlates } from './paintPlates.ts';
-import type { PictureWords } from './words.ts';
+import type { PictureWords } from '../words/picture.ts';
 import { attr, type Layer, text } from './attributes.ts';
 import type { QuorumMark } from './quorumMarks.ts';
 
@@ -18,7 +17,9 @@ export interface Picture {
   /** What changes with the row. */
   draw(scene: StillScene, words: PictureWords): void;
   /** What changes with the time. */
-  move(scene: MovingScene): void;
+  readonly drawTimers: (timers: readonly TimerMark[]) => void;
+  /** For the painters of messages. */
+  readonly layers: Readonly<Record<(typeof LAYERS)[number], Layer>>;
   /** What is moved and scaled to zoom. */
   readonly content: SVGGElement;
 }
@@ -32,6 +33,7 @@ const LAYERS = [
   'walls',
   'crosses',
   'focus',
+  'ways',
   'timers',
   'servers',
   'plates',
@@ -41,11 +43,11 @@ const LAYERS = [
   'quorumLabels',
   'tails',
   'messages',
+  'named',
 ] as const;
 
 export function pictureIn(svg: SVGSVGElement): Picture {
   const root = select<SVGSVGElement, unknown>(svg);
-  paintTextures(root.append('defs'));
   const content = root.append('g').attr('class', 'content');
   const layer = Object.fromEntries(
     LAYERS.map((name) => [name, content.append('g').attr('class', name)]),
@@ -58,24 +60,15 @@ export function pictureIn(svg: SVGSVGElement): Picture {
       paintPartition(layer, scene, words);
       paintQuorums(layer.quorums, layer.quorumLabels, scene.quorums);
       paintLinks(layer.links, layer.crosses, scene);
-      paintFocus(layer.focus, scene);
       paintLearnerLinks(layer.learnerLinks, scene);
       paintServers(layer.servers, scene.servers);
       paintPlates(layer.plates, scene.plates);
       paintZnodes(layer.znodes, scene.znodes);
       paintClients(layer.clientLinks, layer.clients, scene.clients);
     },
-    move(scene) {
-      paintTimers(layer.timers, scene.timers);
-      paintMessages(layer.tails, layer.messages, scene.messages);
-    },
+    drawTimers: (timers) => paintTimers(layer.timers, timers),
+    layers: layer,
   };
-}
-
-/** Everything at once: for pictures that do not move. */
-export function drawWhole(picture: Picture, scene: Scene, words: PictureWords): void {
-  picture.draw(scene, words);
-  picture.move(scene);
 }
 
 function paintQuorums(outlines: Layer, labels: Layer, quorums: readonly QuorumMark[]): void {
@@ -99,7 +92,7 @@ function paintLinks(lines: Layer, crosses: Layer, { links }: StillScene): void {
     .selectAll<SVGPathElement, LinkMark>('path')
     .data(links, ({ key }) => key)
     .join('path');
-  attr(paths, 'class', ({ state, isWalled }) => `link ${state}${isWalled ? ' walled' : ''}`);
+  attr(paths, 'class', ({ state }) => `link ${state}`);
   attr(paths, 'd', ({ path }) => path);
   const signs = crosses
     .selectAll<SVGPathElement, LinkMark>('path')
@@ -126,17 +119,6 @@ function paintLearnerLinks(layer: Layer, { learnerLinks }: StillScene): void {
   attr(paths, 'd', ({ path }) => path);
 }
 
-function paintFocus(layer: Layer, { focus }: StillScene): void {
-  const parts =
-    focus === null ? [] : [['focusLane', focus.path] as const, ['focusHead', focus.arrowHead] as const];
-  const paths = layer
-    .selectAll<SVGPathElement, (typeof parts)[number]>('path')
-    .data(parts, ([name]) => name)
-    .join('path');
-  attr(paths, 'class', ([name]) => name);
-  attr(paths, 'd', ([, path]) => path);
-}
-
 /** A whole circle, of which a part is drawn: only its dashes change with the time. */
 function paintTimers(layer: Layer, timers: readonly TimerMark[]): void {
   const circles = layer
@@ -149,15 +131,3 @@ function paintTimers(layer: Layer, timers: readonly TimerMark[]): void {
   attr(circles, 'stroke-dasharray', ({ turn }) => `${turn} 2`);
 }
 
-/** The hatching of a stopped server, so that colour is not the only difference. */
-function paintTextures(defs: Selection<SVGDefsElement, unknown, BaseType, unknown>): void {
-  defs
-    .append('pattern')
-    .attr('id', 'zab-down')
-    .attr('patternUnits', 'userSpaceOnUse')
-    .attr('width', 9)
-    .attr('height', 9)
-    .append('path')
-    .attr('class', 'zab-down')
-    .attr('d', 'M-2,2L2,-2M0,9L9,0M7,11L11,7');
-}

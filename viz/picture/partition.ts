@@ -1,13 +1,13 @@
 /** A partition in the picture: where its servers gather, its sides, the wall between them, and all this as text. */
 import type { ProcessId } from '../../sim/index.ts';
-import type { Shown } from '../app/lab.ts';
-import type { ClusterState } from '../trace/clusterState.ts';
+import type { Shown } from '../state/lab.ts';
+import { type ClusterState, sidesOf } from '../trace/clusterState.ts';
 import { standingOfSide, type QuorumConfig } from '../trace/members.ts';
 import { gathered } from './gathered.ts';
 import type { Layout, Seats } from './ring.ts';
-import { type SideMark, sideShapes, type SideShape, sidesOf } from './sideMarks.ts';
-import { blockedBetween, type WallMark, wallShape } from './wallMarks.ts';
-import type { PictureWords } from './words.ts';
+import { type SideMark, sideShapes, type SideShape } from './sideMarks.ts';
+import { type WallMark, wallShape } from './wallMarks.ts';
+import type { PictureWords } from '../words/picture.ts';
 
 export interface Partition {
   /** The servers of each side beside each other. */
@@ -20,7 +20,7 @@ interface Shapes {
   readonly groups: readonly (readonly ProcessId[])[];
   readonly seats: Seats;
   readonly sides: readonly SideShape[];
-  readonly wall: Omit<WallMark, 'waiting'>;
+  readonly wall: WallMark;
 }
 
 /** The shapes depend on the cuts alone, which change rarely. */
@@ -54,7 +54,7 @@ export function partitionIn(state: ClusterState, config: QuorumConfig, layout: L
   return {
     seats: shapes.seats,
     sides: shapes.sides.map((side) => ({ ...side, ...standingOfSide(side.members, state.servers, config) })),
-    wall: { ...shapes.wall, waiting: blockedBetween(shapes.groups, state.network) },
+    wall: shapes.wall,
   };
 }
 
@@ -67,6 +67,5 @@ export function sidesText({ state, replay }: Shown, words: PictureWords): string
       members,
       ...standingOfSide(members, state.servers, replay.summary.cast.config),
     })),
-    waiting: blockedBetween(groups, state.network),
   });
 }

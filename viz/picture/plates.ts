@@ -1,32 +1,25 @@
-/** What is drawn beside a server, running or not: its epoch and zxid, its last log entries, and what can be done to it. */
+/** What is drawn beside a server, running or not: its epoch and zxid, the last write that it has, and what can be done to it. */
 import { weightOf } from '../../model/configuration/quorum.ts';
-import { zxidAsPair } from '../../model/zxid.ts';
+import { epochOf, zxidAsPair } from '../../model/zxid.ts';
 import { duration } from '../../scenarios/text/format.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { RunSummary } from '../app/protocol.ts';
+import type { RunSummary } from '../trace/protocol.ts';
 import { type At, lastEntries, positionOf } from '../trace/entries.ts';
 import type { ServerView } from '../trace/serverView.ts';
-import {
-  type Layers,
-  type Layout,
-  type PlateRow,
-  plateFrame,
-  type Point,
-  rowHeights,
-  type Seats,
-  seatIn,
-  widthOf,
-} from './ring.ts';
-import type { PictureWords } from './words.ts';
+import { type Layout, type PlateRow, plateFrame, type Point, rowHeights, type Seats, seatIn, widthOf } from './ring.ts';
+import type { Layers } from '../state/lab.ts';
+import type { PictureWords } from '../words/picture.ts';
 import { configOf } from '../trace/members.ts';
+import { colourOf, epochColour } from '../look/palette.ts';
 
 export type ServerAction = 'kill' | 'start' | 'write';
 
 /** A rectangle with a text. Its place is that of its left edge and its middle, from the centre of its server. */
 export interface Cell extends Point {
   readonly key: string;
-  /** `fact`, `note`, `action`, or `entry` with its standing and colour. */
+  /** `fact`, `note`, `action`, or `entry` with its standing. */
   readonly look: string;
+  readonly colour?: string;
   readonly text: string;
   readonly width: number;
   readonly height: number;
@@ -38,21 +31,18 @@ export interface PlateMark extends Point {
   readonly cells: readonly Cell[];
 }
 
-/** Values that are drawn in their colour. Write uses them in turn. */
-export const colourNames = ['red', 'blue', 'green', 'gold'] as const;
-
 interface Context extends At {
   readonly summary: Pick<RunSummary, 'cast' | 'members'>;
   readonly layers: Layers;
   readonly words: PictureWords;
 }
 
-type Content = Pick<Cell, 'key' | 'look' | 'text' | 'action'>;
+type Content = Pick<Cell, 'key' | 'look' | 'colour' | 'text' | 'action'>;
 
 const GAP = 6;
 /** Facts may be this much wider than their plate. */
 const OVERHANG = 10;
-const ENTRIES_MAX = 6;
+const LOOKED_AT = 8;
 const content = (key: string, look: string, text: string): Content => ({ key, look, text, action: null });
 const cellWidth = ({ text, action }: Content): number => widthOf(text) + (action === null ? 14 : 26);
 
@@ -66,12 +56,7 @@ export function plateMarks(context: Context, layout: Layout, seats: Seats): read
       const y = frame.isAbove ? frame.y + frame.height - used - height / 2 : frame.y + used + height / 2;
       used += height;
       const all = contentOf(row, server, context);
-      const fitting =
-        row === 'log'
-          ? lastFitting(all, frame.width)
-          : row === 'facts'
-            ? firstFitting(all, frame.width + OVERHANG)
-            : all;
+      const fitting = row === 'facts' ? fitted(all, frame.width + OVERHANG) : all;
       const spare = frame.width - totalWidth(fitting);
       let x = frame.x + { start: 0, middle: spare / 2, end: spare }[frame.align];
       x = Math.max(layout.frame.x, Math.min(x, layout.frame.x + layout.frame.width - totalWidth(fitting)));
@@ -88,11 +73,13 @@ export function plateMarks(context: Context, layout: Layout, seats: Seats): read
 const totalWidth = (row: readonly Content[]): number =>
   row.reduce((sum, one) => sum + cellWidth(one) + GAP, -GAP);
 
-const lastFitting = (row: readonly Content[], width: number): readonly Content[] =>
-  row.length <= 1 || totalWidth(row) <= width ? row : lastFitting(row.slice(1), width);
-
-const firstFitting = (row: readonly Content[], width: number): readonly Content[] =>
-  lastFitting(row.toReversed(), width).toReversed();
+/** Where there is little room, facts lose their names, and then the last ones are left out. */
+function fitted(row: readonly Content[], width: number): readonly Content[] {
+  if (row.length <= 1 || totalWidth(row) <= width) return row;
+  const short = row.map((one) => ({ ...one, text: one.key === 'zxid' ? one.text.replace('zxid ', '') : one.text }));
+  if (totalWidth(short) < totalWidth(row)) return fitted(short, width);
+  return fitted(row.some(({ key }) => key === 'epoch') ? row.filter(({ key }) => key !== 'epoch') : row.slice(0, -1), width);
+}
 
 function contentOf(row: PlateRow, server: ServerView, context: Context): readonly Content[] {
   switch (row) {
@@ -103,10 +90,16 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
     case 'starts':
       return startOf(server, context);
     case 'log':
-      return lastEntries(server, context, ENTRIES_MAX).map(({ zxid, label, standing }) => {
-        const colour = colourNames.find((name) => name === label) ?? 'plain';
-        return content(`entry ${zxid}`, `entry ${standing} ${colour}`, label);
-      });
+      return lastEntries(server, context, LOOKED_AT)
+        .filter(({ standing }) => standing !== 'truncated')
+        .slice(-1)
+        .map(({ zxid, label, standing }) => {
+          const colour = colourOf(label);
+          return {
+            ...content('entry', `entry ${standing}`, label),
+            colour: colour === undefined ? epochColour(epochOf(zxid)) : `var(--${colour})`,
+          };
+        });
     case 'actions':
       return (server.isUp ? (['kill', 'write'] as const) : (['start'] as const)).map((name, place) => ({
         ...content(`action ${place}`, 'action', context.words.actions[name]),
@@ -117,9 +110,8 @@ function contentOf(row: PlateRow, server: ServerView, context: Context): readonl
 
 function factsOf(server: ServerView, { summary, layers, words }: Context): readonly Content[] {
   const { quorum } = configOf(server, summary.cast.config);
-  const { id, isObserver, lives, facts } = server;
+  const { id, isObserver, lives } = server;
   const { epoch, zxid } = positionOf(server);
-  const promised = facts.memory?.acceptedEpoch ?? epoch;
   const first = summary.members.find((member) => member.id === id)?.round ?? 1;
   const round = server.round > 0 ? server.round : lives <= 1 ? first : null;
   const hasWeight = quorum.kind === 'hierarchical' && !isObserver;
@@ -128,9 +120,7 @@ function factsOf(server: ServerView, { summary, layers, words }: Context): reado
     ...(layers.has('rounds') && round !== null ? [content('round', 'fact', words.round({ round }))] : []),
     ...(layers.has('epochs')
       ? [
-          content('epoch', 'fact', `e${epoch}`),
-          ...(promised > epoch ? [content('promised', 'fact promised', `e${promised}`)] : []),
-          content('zxid', 'fact zxid', zxidAsPair(zxid)),
+          content('epoch', 'fact', words.epoch({ epoch })), content('zxid', 'fact zxid', `zxid ${zxidAsPair(zxid)}`),
         ]
       : []),
   ];

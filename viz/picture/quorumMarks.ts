@@ -4,7 +4,7 @@ import type { ServerView } from '../trace/serverView.ts';
 import { measureOf } from '../trace/tally.ts';
 import type { Seats } from './ring.ts';
 import { outlineOf, pathOf } from './sideMarks.ts';
-import type { PictureWords } from './words.ts';
+import type { PictureWords } from '../words/picture.ts';
 
 export interface QuorumMark {
   readonly key: 'active' | 'pending';

@@ -2,7 +2,7 @@
  * Positions in the picture. Servers on an ellipse in the order of their ids, the first on top, clockwise, each with a plate for its data. Clients in a
  * row below, and their znodes below them. The layout fills the room that it is given, so that texts keep their size on each screen.
  */
-import type { LayerName } from '../../scenarios/story/words/show.ts';
+import type { Layers } from '../state/lab.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import type { Cast } from '../trace/clusterState.ts';
 
@@ -28,9 +28,6 @@ export interface Seat extends Point {
 }
 
 export type Seats = ReadonlyMap<ProcessId, Seat>;
-
-/** `actions`: Kill and Write at each server. */
-export type Layers = ReadonlySet<LayerName | 'actions'>;
 
 export type PlateRow = 'actions' | 'facts' | 'members' | 'starts' | 'log';
 

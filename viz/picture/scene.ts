@@ -3,31 +3,25 @@
  * back or jumping, the marks are the same.
  */
 import type { ProcessId } from '../../sim/index.ts';
-import type { Selection } from '../app/address.ts';
-import { timeAt } from '../trace/columns.ts';
+import type { Selection } from '../state/address.ts';
 import { committingLeaders } from '../trace/leaders.ts';
-import type { Cursor } from '../trace/pace.ts';
 import type { Replay } from '../trace/replay.ts';
 import { serviceIn } from '../trace/service.ts';
 import { type ClientMark, clientMarks } from './clientMarks.ts';
-import { type Focus, focusOf } from './focus.ts';
 import {
-  type FocusMark,
-  focusMark,
   type LearnerLinkMark,
   learnerLinkMarks,
   type LinkMark,
   linkMarks,
 } from './linkMarks.ts';
-import { type MessageMark, messageMarks } from './messageMarks.ts';
-import { partitionIn, seatsIn } from './partition.ts';
+import { partitionIn } from './partition.ts';
 import { type PlateMark, plateMarks } from './plates.ts';
-import { type Frame, type Layers, type Layout, layoutOf, type Seats, type Size } from './ring.ts';
+import { type Frame, type Layout, layoutOf, type Seats, type Size } from './ring.ts';
+import type { Layers } from '../state/lab.ts';
 import { type ServerMark, serverMarks } from './serverMarks.ts';
 import type { SideMark } from './sideMarks.ts';
-import { sessionMarks, type TimerMark, timerMarks } from './timerMarks.ts';
 import type { WallMark } from './wallMarks.ts';
-import type { PictureWords } from './words.ts';
+import type { PictureWords } from '../words/picture.ts';
 import { type ZnodeMarks, znodeMarks } from './znodeMarks.ts';
 import { type QuorumMark, quorumMarks } from './quorumMarks.ts';
 
@@ -40,20 +34,11 @@ export interface StillScene {
   readonly links: readonly LinkMark[];
   readonly wall: WallMark | null;
   readonly learnerLinks: readonly LearnerLinkMark[];
-  readonly focus: FocusMark | null;
   readonly znodes: ZnodeMarks;
   readonly clients: readonly ClientMark[];
   readonly servers: readonly ServerMark[];
   readonly plates: readonly PlateMark[];
 }
-
-/** What changes with the time between two rows, too. */
-export interface MovingScene {
-  readonly timers: readonly TimerMark[];
-  readonly messages: readonly MessageMark[];
-}
-
-export type Scene = StillScene & MovingScene;
 
 /** What can be chosen about the picture. */
 export interface SceneOptions {
@@ -85,12 +70,6 @@ export function stageOf(
   return { replay, words, layers, layout: layoutOf(replay.summary.cast, layers, room) };
 }
 
-/** @param cursor - At a row whose window is here. */
-export const sceneAt = (stage: Stage, cursor: Cursor, options: SceneOptions = plain): Scene => ({
-  ...stillAt(stage, cursor.i, options),
-  ...movingAt(stage, cursor, options),
-});
-
 export function stillAt(
   { replay, words, layers, layout }: Stage,
   i: number,
@@ -99,8 +78,7 @@ export function stillAt(
   const { store, summary } = replay;
   const { config } = summary.cast;
   const state = store.stateAfter(i);
-  // The event at the cursor is a detail, like the names of messages.
-  const focus = layers.has('epochs') ? focusAt(replay, i) : null;
+  const focused = layers.has('traffic') ? (store.row(i)?.node ?? null) : null;
   const selected: ProcessId | null = selection?.kind === 'process' ? selection.id : null;
   const found = partitionIn(state, config, layout);
   const seats = found?.seats ?? layout.seats;
@@ -119,52 +97,16 @@ export function stillAt(
     ),
     wall: found?.wall ?? null,
     learnerLinks: learnerLinkMarks(state, seats),
-    focus: focusMark(focus, seats),
     znodes: znodeMarks(service, layers, layout),
     clients: clientMarks(service, state.network, seats, {
-      focus,
+      focused,
       selected,
       layers,
       words,
       width: layout.clientWidth,
     }),
-    servers: serverMarks(state, config, seats, {
-      committing: committingLeaders(state, config),
-      focus,
-      selected,
-      layers,
-      words,
-    }),
+    servers: serverMarks(state, seats, { committing: committingLeaders(state, config), focused, selected, layers }),
     plates: plateMarks({ state, proposals: summary.proposals, i, summary, layers, words }, layout, seats),
   };
 }
 
-export function movingAt(
-  { replay, layers, layout }: Stage,
-  { i, us }: Cursor,
-  { selection, hasFlight, showsQuiet }: SceneOptions,
-): MovingScene {
-  const state = replay.store.stateAfter(i);
-  const seats = seatsIn(state, layout);
-  const selectedSend = selection?.kind === 'message' ? selection.send : null;
-  const at = { i, us, focus: focusAt(replay, i) };
-  const hasNames = layers.has('epochs');
-  const timers = layers.has('votes') ? timerMarks(state.servers, seats, us) : [];
-  return {
-    timers: [
-      ...timers.filter(({ name }) => hasNames || name === 'finalize'),
-      ...(layers.has('sessions') ? sessionMarks(serviceIn(state), seats, us) : []),
-    ],
-    messages: messageMarks(state, (message) => replay.future(message), seats, at, {
-      hasFlight,
-      hasNames,
-      showsQuiet,
-      selectedSend,
-    }),
-  };
-}
-
-function focusAt({ store, columns }: Replay, i: number): Focus | null {
-  const row = store.row(i);
-  return row === undefined ? null : focusOf(row, timeAt(columns, row.msg));
-}

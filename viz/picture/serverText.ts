@@ -1,7 +1,7 @@
 /** A server or client of the picture in one line: its accessible name. */
 import { zxidAsPair } from '../../model/zxid.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { Shown } from '../app/lab.ts';
+import type { Shown } from '../state/lab.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import { lastEntries, positionOf } from '../trace/entries.ts';
 import { type ClientService, serviceIn } from '../trace/service.ts';
@@ -9,8 +9,8 @@ import { committingLeaders } from '../trace/leaders.ts';
 import { clientStanding } from '../trace/clientView.ts';
 import { ballotCastBy, lookOf, type ServerView, standingOf } from '../trace/serverView.ts';
 import { tallyOf } from '../trace/tally.ts';
-import type { Words } from '../app/words/words.ts';
-import { outcomeOf } from './outcome.ts';
+import type { Words } from '../words/words.ts';
+import { outcomeOf } from '../trace/outcome.ts';
 import { configOf } from '../trace/members.ts';
 
 /** @returns By the numbers of the processes. */

@@ -1,7 +1,7 @@
 /** Outlines and glyphs as paths around (0, 0). */
 import type { Family } from './messageLook.ts';
-import type { Glyph, Shape } from '../app/style/palette.ts';
-import { type Point, towards } from './ring.ts';
+import type { Glyph, Shape } from '../look/palette.ts';
+import { towards } from './ring.ts';
 import { tenth, xy } from './lane.ts';
 
 export function shapePath(shape: Shape, radius: number): string {
@@ -55,13 +55,6 @@ export const familyPaths: Readonly<Record<Family, string>> = {
   quiet: circlePath(4),
 };
 
-/** @returns An arc around (0, 0), clockwise from `start`; both in turns. */
-export function arcPath(radius: number, start: number, end: number): string {
-  const at = (turns: number): Point => towards({ x: 0, y: 0 }, turns * 2 * Math.PI - Math.PI / 2, radius);
-  const r = tenth(radius);
-  return `M${xy(at(start))}A${r},${r} 0 ${end - start > 0.5 ? 1 : 0} 1 ${xy(at(end))}`;
-}
-
 /** @returns The four corners of a square around (0, 0): what they bracket is selected. */
 export function bracketsPath(half: number): string {
   const [edge, arm] = [tenth(half), tenth(half * 0.36)];
@@ -77,3 +70,5 @@ export const ONE_WAY_PATH = 'M-22,0H-6M-13,-6L-6,0L-13,6M0,-10V10';
 /** A padlock of 26 by 32 units around (0, 0). */
 export const PADLOCK = { body: 'M-13,-3H13V17H-13Z', shackle: 'M-8,-3V-8A8,8 0 0 1 8,-8V-3' } as const;
 export const EYE_PATH = 'M-13,0Q0,-14 13,0Q0,14 -13,0ZM0,-2.5A2.5,2.5 0 1 1 0,2.5A2.5,2.5 0 1 1 0,-2.5Z';
+
+export const TICK_PATH = 'M-0.65,0.05L-0.15,0.55L0.7,-0.5';

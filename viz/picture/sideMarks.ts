@@ -1,8 +1,6 @@
 /** The sides of a partition: which servers can reach each other, and whether they have a quorum. */
 import { polygonHull } from 'd3';
 import type { ProcessId } from '../../sim/index.ts';
-import type { ClusterState } from '../trace/clusterState.ts';
-import { isCut } from '../trace/networkState.ts';
 import type { SideStanding } from '../trace/members.ts';
 import { labelPlaces, type Outline } from './labelPlaces.ts';
 import { xy } from './lane.ts';
@@ -36,25 +34,6 @@ export function sideShapes(
     path: (sides[index]?.outlines ?? []).map(pathOf).join(''),
     label: places[index] ?? { x: 0, y: 0 },
   }));
-}
-
-/** @returns Groups within which there is a way from each to each in both directions. */
-export function sidesOf(state: ClusterState): readonly (readonly ProcessId[])[] {
-  const areLinked = (a: ProcessId, b: ProcessId) =>
-    !isCut(state.network, a, b) && !isCut(state.network, b, a);
-  const left = new Set(state.servers.map(({ id }) => id));
-  const sides: ProcessId[][] = [];
-  for (const { id: first } of state.servers) {
-    if (!left.delete(first)) continue;
-    const side = [first];
-    for (const member of side) {
-      for (const other of left) {
-        if (areLinked(member, other) && left.delete(other)) side.push(other);
-      }
-    }
-    sides.push(side.sort((a, b) => a - b));
-  }
-  return sides;
 }
 
 /** @returns The members of a side that sit next to each other, group by group. */

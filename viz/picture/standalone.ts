@@ -1,5 +1,5 @@
 /** The picture as an SVG file, with its styles inside. */
-import { paletteCss, type Theme } from '../app/style/palette.ts';
+import { paletteCss, type Theme } from '../look/palette.ts';
 
 const FRAME =
   'svg{background:var(--page);color:var(--ink);font-family:system-ui,"Segoe UI",Roboto,"Noto Sans",sans-serif}';

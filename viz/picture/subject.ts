@@ -1,11 +1,11 @@
 /** Headlines about something else than the leader: the value that was written last, the locks, or the watches. */
 import { withoutZeros } from '../../scenarios/run/logEntry.ts';
 import type { HeadlineName } from '../../scenarios/story/words/show.ts';
-import type { Shown } from '../app/lab.ts';
-import { clientText } from '../app/words/clientText.ts';
+import type { Shown } from '../state/lab.ts';
+import { clientText } from '../trace/clientText.ts';
 import { lastEntries } from '../trace/entries.ts';
 import { type ClientService, serviceIn } from '../trace/service.ts';
-import type { PictureWords } from './words.ts';
+import type { PictureWords } from '../words/picture.ts';
 
 const SENTENCES_MAX = 2;
 

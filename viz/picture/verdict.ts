@@ -1,13 +1,13 @@
 /** The headline: who leads at the cursor, whether writes can be committed, and why; or how far an election is. */
 import type { ProcessId } from '../../sim/index.ts';
-import type { Look } from '../app/style/palette.ts';
+import type { Look } from '../look/palette.ts';
 import type { Cast, ClusterState } from '../trace/clusterState.ts';
 import { type LeaderNow, leadersIn } from '../trace/leaders.ts';
 import type { Leadership } from '../trace/leadership.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../trace/serverView.ts';
 import { configIn, configOf, type QuorumConfig } from '../trace/members.ts';
 import { type Measure, measureOf, tallyOf } from '../trace/tally.ts';
-import type { Words } from '../app/words/words.ts';
+import type { Words } from '../words/words.ts';
 
 export interface Verdict {
   /** The one server that leads; null: none, or several that can all commit writes. */

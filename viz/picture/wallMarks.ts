@@ -1,9 +1,9 @@
 /** The wall between the sides of a partition. */
 import type { ProcessId } from '../../sim/index.ts';
-import { isCut, type NetworkState } from '../trace/networkState.ts';
 import {
   CENTRE,
   directionFrom,
+  distanceBetween,
   onOrbit,
   type Point,
   type Seats,
@@ -16,36 +16,27 @@ import { xy } from './lane.ts';
 export interface WallMark {
   readonly key: string;
   readonly path: string;
-  /** The middles of its two rows of bricks. */
-  readonly courses: readonly [string, string];
-  /** Where it says how many messages wait at it. */
-  readonly sign: Point;
   /** Some points on it, which labels keep clear of. */
   readonly points: readonly Point[];
-  /** Messages on their way that do not come through. */
-  readonly waiting: number;
 }
 
-/** From the middle of a wall to the middle of a row of its bricks. */
-const COURSE = 3.6;
 const OUTSIDE = 16;
 /** From the centre, where a wall with two ends bends. */
 const BEND = 44;
 
 /** @param sides - At least two. */
-export function wallShape(sides: Sides, seats: Seats, orbit: Size): Omit<WallMark, 'waiting'> {
+export function wallShape(sides: Sides, seats: Seats, orbit: Size): WallMark {
   const ends = gapsBetween(sides.flat(), sideByServer(sides), seats, orbit);
   const lines = ends.length === 2 ? [bent(ends)] : ends.map((end) => [end, CENTRE]);
   return {
     key: sides.map((members) => members.join(',')).join('|'),
     path: pathOf(lines),
-    courses: [
-      pathOf(lines.map((line) => beside(line, COURSE))),
-      pathOf(lines.map((line) => beside(line, -COURSE))),
-    ],
-    sign: ends[0] ?? CENTRE,
-    points: ends.flatMap(({ x, y }) =>
-      [0.2, 0.4, 0.6, 0.8, 1].map((share) => ({ x: share * x, y: share * y })),
+    points: lines.flatMap((line) =>
+      line.flatMap((point, at) => {
+        const next = line[at + 1] ?? point;
+        const steps = Math.ceil(distanceBetween(point, next) / 12) + 1;
+        return Array.from({ length: steps }, (_, k) => towards(point, directionFrom(point, next), 12 * k));
+      }),
     ),
   };
 }
@@ -54,15 +45,6 @@ type Sides = readonly (readonly ProcessId[])[];
 
 const sideByServer = (sides: Sides): ReadonlyMap<ProcessId, number> =>
   new Map(sides.flatMap((members, side) => members.map((id) => [id, side] as const)));
-
-/** @returns How many messages wait at the wall. */
-export function blockedBetween(sides: Sides, network: NetworkState): number {
-  const sideOf = sideByServer(sides);
-  return network.inFlight.filter(
-    ({ from, to }) =>
-      sideOf.has(from) && sideOf.get(from) !== sideOf.get(to) && sideOf.has(to) && isCut(network, from, to),
-  ).length;
-}
 
 /** @returns Points at the edge of the ring, where neighbours are of different sides; clockwise. */
 function gapsBetween(
@@ -92,13 +74,6 @@ function bent([start = CENTRE, end = CENTRE]: readonly Point[]): readonly Point[
   });
   return [start, before, ...curve, after, end];
 }
-
-/** A line at a distance to the left of another; to the right if that is negative. */
-const beside = (line: readonly Point[], distance: number): readonly Point[] =>
-  line.map((point, at) => {
-    const [before, after] = [line[Math.max(0, at - 1)] ?? point, line[at + 1] ?? point];
-    return towards(point, directionFrom(before, after) - Math.PI / 2, distance);
-  });
 
 const pathOf = (lines: readonly (readonly Point[])[]): string =>
   lines.map((line) => `M${line.map(xy).join('L')}`).join('');

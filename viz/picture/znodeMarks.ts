@@ -4,7 +4,8 @@ import type { ProcessId } from '../../sim/index.ts';
 import type { ClientService } from '../trace/service.ts';
 import { xy } from './lane.ts';
 import type { Cell } from './plates.ts';
-import { type Layers, type Layout, type Point, seatIn, widthOf } from './ring.ts';
+import { type Layout, type Point, seatIn, widthOf } from './ring.ts';
+import type { Layers } from '../state/lab.ts';
 
 export interface ZnodeLine {
   readonly key: string;

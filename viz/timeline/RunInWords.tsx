@@ -1,8 +1,8 @@
 /** The timeline as text, with a legend, loaded when it is opened. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
-import { lazy } from '../app/lazy.tsx';
+import type { Lab } from '../state/lab.ts';
+import { lazy } from '../parts/lazy.tsx';
 import type { Replay } from '../trace/replay.ts';
 
 const Text = lazy(() => import('./RunText.tsx').then((room) => room.RunText));

@@ -1,6 +1,6 @@
 /** The timeline as text, and its legend. */
 import type { JSX } from 'preact';
-import type { Lab } from '../app/lab.ts';
+import type { Lab } from '../state/lab.ts';
 import type { Replay } from '../trace/replay.ts';
 import { runTextOf } from './runLines.ts';
 import { signPaths } from './signs.ts';

@@ -2,9 +2,9 @@
 import { type Signal, useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { countDrawing } from '../app/counters.ts';
-import type { Lab } from '../app/lab.ts';
-import { isProjector } from '../app/layout.ts';
+import { countDrawing } from '../state/counters.ts';
+import type { Lab } from '../state/lab.ts';
+import { isProjector } from '../state/layout.ts';
 import { firstRowAt } from '../trace/instants.ts';
 import './timeline.css';
 import { tracksOf } from './timelineScene.ts';

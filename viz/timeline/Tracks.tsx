@@ -1,7 +1,7 @@
 /** The time axis and the tracks as SVG. Equal bars share one path. */
 import type { JSX } from 'preact';
 import { moment } from '../../scenarios/text/format.ts';
-import { Hatch } from '../app/style/Hatch.tsx';
+import { Hatch } from '../parts/Hatch.tsx';
 import { signPaths } from './signs.ts';
 import type { Bar, Track } from './timelineScene.ts';
 import type { TimeScale } from './timeScale.ts';

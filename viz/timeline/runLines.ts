@@ -5,8 +5,8 @@ import type { ProcessId } from '../../sim/index.ts';
 import { timeAt } from '../trace/columns.ts';
 import type { LeadingSpan } from '../trace/overview.ts';
 import type { Replay } from '../trace/replay.ts';
-import type { Words } from '../app/words/words.ts';
-import type { Speech } from '../app/words/speech.ts';
+import type { Words } from '../words/words.ts';
+import type { Speech } from '../words/speech.ts';
 import { brokenRows, outageSpans, sectionsOf } from './timelineScene.ts';
 
 interface TextLane {

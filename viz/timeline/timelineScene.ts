@@ -4,13 +4,13 @@
  */
 import type { Outage } from '../../scenarios/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import { clientSign } from '../app/words/clientText.ts';
+import { clientSign } from '../trace/clientText.ts';
 import { timeAt } from '../trace/columns.ts';
 import { firstRowAt } from '../trace/instants.ts';
 import type { ClientMoment, LeadingSpan, TroubleKind } from '../trace/overview.ts';
 import type { Replay } from '../trace/replay.ts';
 import type { TimeScale } from './timeScale.ts';
-import type { TimelineWords } from './words.ts';
+import type { TimelineWords } from '../words/timeline.ts';
 
 export interface Bar {
   readonly x: number;

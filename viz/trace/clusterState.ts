@@ -3,7 +3,7 @@ import type { QuorumSystem } from '../../model/index.ts';
 import type { QuorumConfig } from './members.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { type ClientView, idleClient } from './clientView.ts';
-import { type NetworkState, quietNetwork } from './networkState.ts';
+import { isCut, type NetworkState, quietNetwork } from './networkState.ts';
 import { notStarted, type ServerView } from './serverView.ts';
 import { noZxids, type ZxidRanges } from './zxidRanges.ts';
 
@@ -48,3 +48,23 @@ export const stateBefore = (cast: Cast): ClusterState => ({
   answered: noZxids,
   lastElection: null,
 });
+
+/** @returns Groups within which there is a way from each to each in both directions. */
+export function sidesOf(state: ClusterState): readonly (readonly ProcessId[])[] {
+  const areLinked = (a: ProcessId, b: ProcessId) =>
+    !isCut(state.network, a, b) && !isCut(state.network, b, a);
+  const left = new Set(state.servers.map(({ id }) => id));
+  const sides: ProcessId[][] = [];
+  for (const { id: first } of state.servers) {
+    if (!left.delete(first)) continue;
+    const side = [first];
+    for (const member of side) {
+      for (const other of left) {
+        if (areLinked(member, other) && left.delete(other)) side.push(other);
+      }
+    }
+    sides.push(side.sort((a, b) => a - b));
+  }
+  return sides;
+}
+

@@ -1,12 +1,13 @@
 /** The last entries of a server's log, with their values and what has become of them. */
-import { type Zxid, zxidAsPair } from '../../model/zxid.ts';
-import type { LogEntry } from '../../scenarios/run/logEntry.ts';
+import { counterOf, type Zxid } from '../../model/zxid.ts';
+import type { LogEntry, Purpose } from '../../scenarios/run/logEntry.ts';
 import type { ClusterState } from './clusterState.ts';
 import type { ServerView } from './serverView.ts';
-import { holds, lastOf, union, without, type ZxidRanges } from './zxidRanges.ts';
+import { firstOf, holds, lastOf, union, without, type ZxidRanges } from './zxidRanges.ts';
 
 export interface Proposal extends LogEntry {
   readonly row: number;
+  readonly purpose: Purpose;
   /** A standalone server that has lost a transaction uses its zxid again. */
   readonly earlier: Proposal | null;
 }
@@ -29,7 +30,7 @@ export interface At {
 /** Sessions may open and close for long without a write. */
 const LOOKED_AT_MAX = 64;
 
-/** @returns At most `count`, oldest first. Transactions that change no znode are left out. */
+/** @returns At most `count`, oldest first. Transactions that change no znode, or are from before the run, are left out. */
 export function lastEntries(
   server: ServerView,
   { state, proposals, i }: At,
@@ -42,20 +43,35 @@ export function lastEntries(
   let lookedAt = 0;
   for (const zxid of descending(all)) {
     if (entries.length >= count || ++lookedAt > LOOKED_AT_MAX) break;
-    const { label, written } = entryAt(proposals, zxid, i);
+    const { label = '', written = null } = proposalAt({ proposals, i }, zxid) ?? {};
     if (label === '') continue;
-    const standing = !holds(held, zxid)
-      ? 'truncated'
-      : isCommitted(server, state, zxid)
-        ? 'committed'
-        : 'proposed';
+    const standing = standingAt(server, state, zxid, held) ?? 'truncated';
     entries.unshift({ zxid, label, written, standing });
   }
   return entries;
 }
 
+/** @returns Null if the server never had this transaction. */
+export function standingAt(
+  server: ServerView,
+  state: ClusterState,
+  zxid: Zxid,
+  held = heldBy(server),
+): Entry['standing'] | null {
+  const { facts, cuts, isUp } = server;
+  const { logged, applied, inSnapshot, snapshot } = facts.log;
+  // A snapshot from before the run has only its last transaction, and stands for all before it.
+  const first = firstOf(inSnapshot);
+  if (snapshot !== null && first !== null && counterOf(first) > 1 && zxid < first) return 'committed';
+  const isPassedOver = isUp && zxid < (lastOf(applied) ?? 0) && !holds(applied, zxid);
+  if (holds(held, zxid) && !isPassedOver) return isCommitted(server, state, zxid) ? 'committed' : 'proposed';
+  return holds(logged, zxid) || cuts.some(({ zxids }) => holds(zxids, zxid)) ? 'truncated' : null;
+}
+
+export const isHeld = (standing: Entry['standing'] | null): boolean => standing !== null && standing !== 'truncated';
+
 /** @returns The history of a server. After a SNAP its log file still has what the snapshot has replaced. */
-function heldBy({ facts: { log } }: ServerView): ZxidRanges {
+export function heldBy({ facts: { log } }: ServerView): ZxidRanges {
   const { logged, unsynced, applied, snapshot, inSnapshot } = log;
   const afterSnapshot = snapshot === null ? logged : without(logged, [{ from: 0, to: snapshot }]);
   return [unsynced, applied, inSnapshot].reduce(union, afterSnapshot);
@@ -67,10 +83,11 @@ function isCommitted({ isStandalone, facts: { log } }: ServerView, state: Cluste
   return isKnown && (isStandalone || holds(state.committed, zxid));
 }
 
-function entryAt(proposals: Proposals, zxid: Zxid, i: number): LogEntry {
+/** @returns Null for a transaction from before the run. */
+export function proposalAt({ proposals, i }: Omit<At, 'state'>, zxid: Zxid): Proposal | null {
   let proposal = proposals.get(zxid);
   while (proposal !== undefined && proposal.row > i && proposal.earlier !== null) proposal = proposal.earlier;
-  return proposal ?? { label: zxidAsPair(zxid), written: null };
+  return proposal ?? null;
 }
 
 function* descending(set: ZxidRanges): Generator<Zxid> {

@@ -1,6 +1,6 @@
 /** The whole run at a glance, for the timeline and the lifelines: states, leaders, epochs, faults. */
 import type { ProcessId } from '../../sim/index.ts';
-import type { Look } from '../app/style/palette.ts';
+import type { Look } from '../look/palette.ts';
 
 /** A server in the state LEADING. */
 export interface LeadingSpan {

@@ -1,6 +1,6 @@
 /** A run that can be shown at any of its rows. */
 import type { Line } from '../../scenarios/index.ts';
-import type { RanRun, RunSummary } from '../app/protocol.ts';
+import type { RanRun, RunSummary } from './protocol.ts';
 import { type Columns, timeAt } from './columns.ts';
 import { type Flight, flightOf } from './flights.ts';
 import type { InFlight } from './networkState.ts';

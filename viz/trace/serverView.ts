@@ -1,7 +1,7 @@
 /** What can be seen of one server after some row of the trace. */
 import type { Phase, ServerState, Vote, VoteCompared, ZabObservation, Zxid } from '../../model/index.ts';
 import type { ProcessId } from '../../sim/index.ts';
-import type { Look } from '../app/style/palette.ts';
+import type { Look } from '../look/palette.ts';
 import { noZxids, type ZxidRanges } from './zxidRanges.ts';
 import type { TimerView } from './timerView.ts';
 import type { Membership } from '../../model/configuration/membership.ts';

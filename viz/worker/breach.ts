@@ -12,8 +12,9 @@ import {
   type ZabRun,
 } from '../../scenarios/index.ts';
 import type { AssertionError } from '../../sim/index.ts';
-import type { Breach, Explained } from '../app/protocol.ts';
+import type { Breach, Explained } from '../trace/protocol.ts';
 import { type Columns, timeAt } from '../trace/columns.ts';
+import type { HarmSeen } from '../../scenarios/run/harm/harm.ts';
 
 interface Happened {
   readonly run: ZabRun;
@@ -84,7 +85,8 @@ export async function explainBreach(
     scenario,
     story,
     begin,
-  }: { readonly scenario: ResolvedScenario; readonly story?: Scenario; readonly begin: () => ZabRun },
+    columns,
+  }: { readonly scenario: ResolvedScenario; readonly story?: Scenario; readonly begin: () => ZabRun; readonly columns: Columns },
   { failure, isExpected }: Breach,
 ): Promise<Explained> {
   const [{ inquire, isBuiltIn }, { fixOf }, { storyToPaste }] = await Promise.all([
@@ -92,7 +94,7 @@ export async function explainBreach(
     import('../../scenarios/analysis/damage/fix.ts'),
     import('../../scenarios/search/shrink/storyToPaste.ts'),
   ]);
-  const { explanation, damage, harms, mistake, needs } = inquire(scenario, failure, {
+  const { explanation, damage, harms, firstHarm, mistake, needs } = inquire(scenario, failure, {
     begin,
     depth: isExpected ? 'mistake' : 'all',
   });
@@ -105,8 +107,23 @@ export async function explainBreach(
     bug: explanation.bug ?? null,
     damage: { ...damage, headline },
     harms: others,
+    harm: firstHarm === null || !isBuiltIn(failure) ? null : placeOf(firstHarm, columns),
     fix: fixOf(scenario, mistake),
     needs,
     story: isPasted ? storyToPaste(story, failure).join('\n') : null,
   };
+}
+
+function placeOf(harm: HarmSeen, columns: Columns): Explained['harm'] {
+  const row = Math.max(0, columns.events.findLastIndex((event) => event > 0 && event <= harm.event));
+  switch (harm.name) {
+    case 'split-brain':
+      return { row, servers: harm.leaders.map(({ server }) => server), zxid: harm.zxid };
+    case 'lost-write':
+      return { row, servers: [harm.leader.server], zxid: harm.write.zxid };
+    case 'different-data':
+      return { row, servers: harm.servers, zxid: null };
+    case 'outage':
+      return { row, servers: [], zxid: null };
+  }
 }

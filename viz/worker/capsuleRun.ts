@@ -10,7 +10,7 @@ import {
 } from '../../scenarios/index.ts';
 import { replayCapsule } from '../../scenarios/search/capsule/replay.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
-import type { CapsuleFacts, Fidelity, RunSummary } from '../app/protocol.ts';
+import type { CapsuleFacts, Fidelity, RunSummary } from '../trace/protocol.ts';
 import { recordedBreach } from './breach.ts';
 import { capsuleInLink, REPLAY_EVENTS_MAX } from './imports.ts';
 import { executing } from './execute.ts';

@@ -1,7 +1,7 @@
 /** Watches a whole run for the tracks of its clients, and for the transactions and members that are proposed. */
 import type { Zxid } from '../../model/index.ts';
 import { expiriesAfter, noExpiries } from '../../model/client/outcomes/expiries.ts';
-import { logEntryOf } from '../../scenarios/run/logEntry.ts';
+import { logEntryOf, purposeOf } from '../../scenarios/run/logEntry.ts';
 import type { ProcessId } from '../../sim/index.ts';
 import { seenIn } from '../../sim/trace.ts';
 import { type ClientView, clientStanding } from '../trace/clientView.ts';
@@ -30,7 +30,7 @@ export class ClientReader {
     if (row.kind === 'proposed') {
       const { record } = row.data;
       const earlier = this.proposals.get(record.zxid) ?? null;
-      this.proposals.set(record.zxid, { ...logEntryOf(record), row: row.i, earlier });
+      this.proposals.set(record.zxid, { ...logEntryOf(record), purpose: purposeOf(record), row: row.i, earlier });
     }
     if (row.kind === 'configurationLoaded' || row.kind === 'configurationSeen')
       for (const one of [row.data.active, row.data.pending ?? row.data.active])

@@ -6,7 +6,7 @@ import { narrateEnding, type ResolvedScenario, VERSION, type ZabRun } from '../.
 import { clientLabel } from '../../scenarios/run/narration/processes.ts';
 import { factsOf, type RunFacts } from '../../scenarios/run/runResult.ts';
 import type { PropertyVerdict } from '../../sim/index.ts';
-import type { RunSummary } from '../app/protocol.ts';
+import type { RunSummary } from '../trace/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import type { Columns } from '../trace/columns.ts';
 import type { breachOf } from './breach.ts';
@@ -98,7 +98,7 @@ export function* executingWith(
 
 function summaryOf(
   scenario: ResolvedScenario,
-  { reader, keys, leaders, occurrences, overview, clients, trail }: PageRecording,
+  { reader, keys, leaders, occurrences, overview, clients, happenings, trail }: PageRecording,
   result: RunFacts,
   {
     untilUs,
@@ -133,6 +133,7 @@ function summaryOf(
     endedAtUs: result.endedAtUs,
     leaders,
     keys,
+    happenings: happenings.all,
     overview: overview.read(),
     occurrences: occurrences.read(),
     outages: result.outages,

@@ -2,7 +2,7 @@
 import { VERSION, type ZabRun } from '../../scenarios/index.ts';
 import { writeStory } from '../../scenarios/story/syntax/writeStory.ts';
 import { AssertionError, Trace, TRACE_VERSION } from '../../sim/index.ts';
-import type { RunRequest, TraceExport } from '../app/protocol.ts';
+import type { RunRequest, TraceExport } from '../trace/protocol.ts';
 import { rowAt } from '../trace/rows.ts';
 import type { ExecutedRun } from './executeWith.ts';
 import { changed, storyOfSource } from './runStory.ts';

@@ -13,8 +13,8 @@ import { readRecorded } from '../../scenarios/live/readRecorded.ts';
 import { commandFor, type FileKind, PAGE_KINDS } from '../../scenarios/story/syntax/fileKinds.ts';
 import { readStory } from '../../scenarios/story/syntax/readStory.ts';
 import { readTraceStory, TRACE_LINE_BYTES_MAX } from '../../scenarios/run/readTraceStory.ts';
-import type { Opened } from '../app/protocol.ts';
-import { LINK_CHARACTERS_MAX } from '../experiment/files/memoryLink.ts';
+import type { Opened } from '../trace/protocol.ts';
+import { LINK_CHARACTERS_MAX } from '../trace/memoryLink.ts';
 import { beginningOf } from './fileStream.ts';
 import { rememberCapsule, rememberStory } from './imports.ts';
 

@@ -9,7 +9,7 @@ import {
   PAGE_KINDS,
 } from '../../scenarios/story/syntax/fileKinds.ts';
 import { ScenarioError } from '../../scenarios/text/mistakes/scenarioError.ts';
-import type { Opened } from '../app/protocol.ts';
+import type { Opened } from '../trace/protocol.ts';
 import { beginningOf, chunksOf } from './fileStream.ts';
 import { openFile } from './openFile.ts';
 
@@ -29,11 +29,19 @@ export async function openFiles([first, ...others]: readonly [File, ...File[]]):
       failure ??= error;
     }
   if (logs.length === 0) throw failure;
-  return { address: logViewOf(timelineOf(logs)).join('=') };
+  return { address: logViewOf(timelineOf(logs)).map((one) => one.join('=')).join('&') };
 }
 
-const kindIn = async (file: File): Promise<FileKind> =>
-  kindOf(file.name, new TextDecoder().decode(await beginningOf(file, BEGINNING_BYTES)), PAGE_KINDS);
+/** Where a tar archive has its signature. */
+const TAR = { at: 257, signature: 'ustar' };
+
+async function kindIn(file: File): Promise<FileKind> {
+  const bytes = await beginningOf(file, BEGINNING_BYTES);
+  const decoder = new TextDecoder();
+  if (decoder.decode(bytes.slice(TAR.at, TAR.at + TAR.signature.length)) === TAR.signature)
+    throw new ScenarioError([], { id: 'file.archive', params: {} });
+  return kindOf(file.name, decoder.decode(bytes), PAGE_KINDS);
+}
 
 async function readLog(file: File): Promise<ReadLog> {
   const reader = new LogReader(file.name);

@@ -1,5 +1,5 @@
 /** What the page asks beside runs: each is answered once, and what it takes beyond a run is loaded when it is first needed. */
-import type { AnswerTo, Asked, Query } from '../app/protocol.ts';
+import type { AnswerTo, Asked, Query } from '../trace/protocol.ts';
 import type { ExecutedRun } from './executeWith.ts';
 
 /** @param performed - The run that is shown, and what made it. */

@@ -16,6 +16,7 @@ import { OverviewReader } from './overviewReader.ts';
 import { FlightLog } from './flightLog.ts';
 import { type Limits, type Listener, noListener, type Reader } from './reader.ts';
 import { RunAtRow } from './runAtRow.ts';
+import { HappeningReader } from './happeningReader.ts';
 
 /** This many windows are kept as they were read; others are read again. */
 const WINDOWS_KEPT = 64;
@@ -33,6 +34,7 @@ export class PageRecording {
   readonly occurrences = new OccurrencesFound();
   readonly overview = new OverviewReader();
   readonly clients = new ClientReader();
+  readonly happenings = new HappeningReader();
   readonly trail = new TrailBuilder();
   /** At the end. */
   readonly reader: Reader;
@@ -57,6 +59,7 @@ export class PageRecording {
         this.occurrences.note(row);
         this.overview.note(row, state);
         this.clients.note(row, state);
+        this.happenings.note(row, line);
         if (line?.weight === 'key') this.keys.push(line);
       },
       leader: (row, leader) => this.leaders.push({ row, leader }),

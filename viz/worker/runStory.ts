@@ -13,7 +13,7 @@ import {
   suggest,
 } from '../../scenarios/index.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
-import type { RunRequest, RunSummary, Source } from '../app/protocol.ts';
+import type { RunRequest, RunSummary, Source } from '../trace/protocol.ts';
 import { firstRowAt, lastRowOfEvent } from '../trace/instants.ts';
 import { executingCapsule } from './capsuleRun.ts';
 import { capsuleInLink, storyInLink } from './imports.ts';

@@ -3,7 +3,7 @@ import { asServer } from '../../model/index.ts';
 import { type ResolvedScenario, startTimes, type ZabRun } from '../../scenarios/index.ts';
 import { posedOf } from '../../scenarios/story/impossibleDisks.ts';
 import { layerNames, type LayerName } from '../../scenarios/story/words/show.ts';
-import type { Member, RunSummary } from '../app/protocol.ts';
+import type { Member, RunSummary } from '../trace/protocol.ts';
 import type { Cast } from '../trace/clusterState.ts';
 import type { ClientReader } from './clientReader.ts';
 

@@ -10,7 +10,7 @@ import { duration } from '../../scenarios/text/format.ts';
 import { beginRun } from '../../scenarios/run/run.ts';
 import { startTimes } from '../../scenarios/run/expectations/startTimes.ts';
 import { AssertionError, type ProcessId } from '../../sim/index.ts';
-import type { Outcome, RunRequest, WhatIf } from '../app/protocol.ts';
+import type { Outcome, RunRequest, WhatIf } from '../trace/protocol.ts';
 import { changed, storyOfSource } from './runStory.ts';
 
 /** This many starts are moved. */

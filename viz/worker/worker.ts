@@ -10,7 +10,7 @@ import type {
   Reply,
   RunRequest,
   ToWorker,
-} from '../app/protocol.ts';
+} from '../trace/protocol.ts';
 import { buffersOf } from '../trace/columns.ts';
 import { answerers } from './queries.ts';
 import { firstRun } from './firstRun.ts';

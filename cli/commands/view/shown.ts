@@ -44,5 +44,5 @@ export async function shownFor(
   if (input !== undefined) return pageParameters(input, settingsOf(options), options.do ?? []);
   const [option] = wordsOf(options);
   if (option !== undefined) throw new InputError(viewMessage('wrong.optionWithLogs', { option }));
-  return [[...logViewOf(timelineOf(logs, knownSettingsIn(files)))]];
+  return logViewOf(timelineOf(logs, knownSettingsIn(files))).map(([key, link]) => [key, link]);
 }

@@ -67,11 +67,11 @@ export function evidenceView<Node>(
       make('small', {}, `${words.roles[role]}${epoch === null ? '' : words.epoch(epoch)}`),
     ),
   );
-  const cellOf = ({ text, standing }: EvidenceCell): Node =>
+  const cellOf = ({ text, session, standing }: EvidenceCell): Node =>
     make(
       'td',
       { class: standing },
-      ...(standing === 'missing' ? [] : [make('b', {}, text === '' ? words.noChange : text), ' ']),
+      ...(standing === 'missing' ? [] : [make('b', {}, session === undefined ? text || words.noChange : words.sessions[session]), ' ']),
       make('small', {}, words.standings[standing]),
     );
   const lines = rows.map(({ name, isMarked, cells }) =>

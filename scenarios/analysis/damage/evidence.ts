@@ -10,7 +10,7 @@ import {
 import { statOf, type Znode } from '../../../model/znodes/tree/znode.ts';
 import { textOf } from '../../../model/znodes/wire/utf8.ts';
 import type { ProcessId, SharedLog } from '../../../sim/index.ts';
-import { logEntryOf, shortened } from '../../run/logEntry.ts';
+import { logEntryOf, purposeOf, shortened } from '../../run/logEntry.ts';
 import type { ZabRun } from '../../run/runWith.ts';
 import { modeOf } from '../../run/serverFacts.ts';
 import type { ServerValues } from '../explain/serverValues.ts';
@@ -42,6 +42,8 @@ export interface Evidence {
 export interface EvidenceCell {
   /** Empty for a transaction that changes no znode. */
   readonly text: string;
+  /** Of a transaction that opens or closes a session, and changes no znode. */
+  readonly session?: 'opened' | 'closed';
   /** `logged`: in its log and not in its tree. */
   readonly standing: 'applied' | 'logged' | 'removed' | 'missing' | 'read';
 }
@@ -60,28 +62,37 @@ export function evidenceIn({ world }: ZabRun, { kind, servers: ids, marked }: Fo
     }>;
     const cells = new Map<Zxid, EvidenceCell>();
     const add = (record: LogRecord, standing: EvidenceCell['standing']): unknown =>
-      cells.set(record.zxid, { text: logEntryOf(record).label, standing });
+      cells.set(record.zxid, { ...contentOf(record), standing });
     for (const { record } of log.toArray(0)) add(record, 'logged');
     for (const record of server?.database.tree.history.toArray(0) ?? []) add(record, 'applied');
     return cells;
   });
   if (marked?.isRemoved === true) {
     // A log is cut at its end, so all later entries go, too.
-    for (const [zxid, { text }] of logs[0] ?? [])
-      if (zxid > marked.zxid) logs[0]?.set(zxid, { text, standing: 'removed' });
-    logs[0]?.set(marked.zxid, { text: marked.label, standing: 'removed' });
+    for (const [zxid, cell] of logs[0] ?? [])
+      if (zxid > marked.zxid) logs[0]?.set(zxid, { ...cell, standing: 'removed' });
+    logs[0]?.set(marked.zxid, { ...logs[0].get(marked.zxid), text: marked.label, standing: 'removed' });
   }
   const zxids = [
     ...new Set([...logs.flatMap((log) => [...log.keys()]), ...(marked === null ? [] : [marked.zxid])]),
   ].toSorted((a, b) => a - b);
-  const middle = marked === null ? zxids.length : zxids.indexOf(marked.zxid);
+  const differs = (zxid: Zxid): boolean => new Set(logs.map((log) => log.get(zxid)?.standing)).size > 1;
+  // A property may name an entry that all have, such as the first after a gap.
+  const wrong = marked === null ? undefined : [marked.zxid, ...zxids].find((zxid) => differs(zxid) || logs.every((log) => !log.has(zxid)));
+  const middle = marked === null ? zxids.length : zxids.indexOf(wrong ?? marked.zxid);
   const first = Math.max(0, Math.min(zxids.length - ROWS_MAX, middle - Math.floor(ROWS_MAX / 2)));
   const rows = zxids.slice(first, first + ROWS_MAX).map((zxid) => ({
     name: zxidAsPair(zxid),
-    isMarked: zxid === marked?.zxid,
+    isMarked: zxid === wrong,
     cells: logs.map((log) => log.get(zxid) ?? MISSING),
   }));
   return { kind, servers, rows };
+}
+
+function contentOf(record: LogRecord): Omit<EvidenceCell, 'standing'> {
+  const [text, purpose] = [logEntryOf(record).label, purposeOf(record)];
+  if (text !== '' || !purpose.endsWith('Session')) return { text };
+  return { text, session: purpose === 'createSession' ? 'opened' : 'closed' };
 }
 
 /** The last row is marked: what an invariant reads last has decided. */

@@ -30,6 +30,8 @@ interface ToldHarm {
 export interface Inquiry {
   /** The one that was asked for, then the gravest first. Null: the run cannot be continued, or is too long. */
   readonly harms: readonly ToldHarm[] | null;
+  /** The facts of the first of them. */
+  readonly firstHarm: HarmSeen | null;
   /** Of the violation. */
   readonly damage: Damage;
   /** Behind the first harm; without one, behind the violation. `sparesHarm`: its fix ends only the violation. */
@@ -78,6 +80,7 @@ export function inquire(scenario: ResolvedScenario, failure: Failure, asked: Ask
   const worst = harm ?? violation;
   return {
     harms: seen?.map((one) => ({ name: one.name, atUs: one.atUs, text: harmText(one, run) })) ?? null,
+    firstHarm: seen?.[0] ?? null,
     damage: damageOf(scenario, failure, begin),
     mistake: blame && { ...blame.mistake, sparesHarm: harm !== null && ofHarm === null },
     knownBug,

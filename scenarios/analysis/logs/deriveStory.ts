@@ -19,6 +19,8 @@ export interface DerivedStory {
   readonly story: Scenario;
   /** Whether its run has the leaders and epochs of the logs, and their outages within 2 s or 15 %. */
   readonly agrees: boolean;
+  /** The time in the logs at which a story that agrees begins. */
+  readonly zeroAt?: number;
 }
 
 /** Of longer logs, the story has the time around the last outage. */
@@ -70,17 +72,22 @@ export function deriveStory(timeline: Timeline): DerivedStory | null {
         const key = JSON.stringify(story);
         const run = tried.has(key) ? null : measure(story, budget);
         tried.add(key);
-        if (run !== null && agrees(run, part)) return { story, agrees: true };
+        if (run !== null && agrees(run, part)) return { story, agrees: true, zeroAt: zeroOf(part, repairMs) };
         if (run !== null) first ??= story;
       }
   const title = logText('disagreeingTitle');
   return first && { story: { ...first, title }, agrees: false };
 }
 
-function storyOf(timeline: Timeline, repairMs: number): Scenario {
-  const { voters, observers, release, tickTime, initLimit, syncLimit, fromAt, endAt, reigns } = timeline;
+function zeroOf(timeline: Timeline, repairMs: number): number {
   const { actions, running } = inferredFaults(timeline, repairMs);
-  const zeroAt = Math.min(fromAt, ...actions.map(({ at }) => at)) - (running.length > 0 ? LEAD_IN_MS : 0);
+  return Math.min(timeline.fromAt, ...actions.map(({ at }) => at)) - (running.length > 0 ? LEAD_IN_MS : 0);
+}
+
+function storyOf(timeline: Timeline, repairMs: number): Scenario {
+  const { voters, observers, release, tickTime, initLimit, syncLimit, endAt, reigns } = timeline;
+  const { actions, running } = inferredFaults(timeline, repairMs);
+  const zeroAt = zeroOf(timeline, repairMs);
   const time = (at: number): string => duration(Math.max(0, Math.round(at - zeroAt)) * 1_000);
   const stepOf = ({ at, action }: TimedAction): AuthoredStep => ({ at: time(at), ...action });
   const untilAt = Math.max(endAt, ...actions.map(({ at }) => at)) + 5_000;

@@ -1,4 +1,4 @@
-/** What the page shows of logs: the derived story if its run agrees with them, else the roles that they show. */
+/** What the page shows of logs: their diagnosis, with the derived story if its run agrees with them, else with the roles that they show. */
 import { storyToLink } from '../../story/link/storyLink.ts';
 import { deriveStory } from './deriveStory.ts';
 import { reportOf } from './report.ts';
@@ -14,11 +14,14 @@ export type LogView = readonly [key: 'file' | 'logs', link: string];
 /** Of each kind of statement the last ones. */
 const SENTENCES_MAX = 5;
 
-export function logViewOf(timeline: Timeline): LogView {
-  const derived = deriveStory(timeline);
-  return derived?.agrees === true
-    ? ['file', storyToLink(derived.story)]
-    : ['logs', chartToLink(chartOf(timeline))];
+export function logViewOf(timeline: Timeline): readonly LogView[] {
+  const { story, zeroAt } = deriveStory(timeline) ?? {};
+  const chart = chartOf(timeline);
+  if (story === undefined || zeroAt === undefined) return [['logs', chartToLink(chart)]];
+  return [
+    ['file', storyToLink(story)],
+    ['logs', chartToLink({ ...chart, tracks: [], zeroAt })],
+  ];
 }
 
 function chartOf(timeline: Timeline): RoleChart {
@@ -46,12 +49,10 @@ function chartOf(timeline: Timeline): RoleChart {
       .toSorted((a, b) => (a.server.id ?? 0) - (b.server.id ?? 0))
       .map(({ server, bars }) => ({ name: String(server.id ?? server.name), bars: since(bars) })),
     outages: since(timeline.outages.map(({ from, to }) => ({ from, to: to ?? endAt }))),
-    sentences: [
-      ...[leaders, elections, outages, troubles, knownBugs, notes].flatMap((statements) =>
+    sentences: [leaders, elections, outages, troubles, knownBugs, notes].flatMap((statements) =>
         statements.slice(-SENTENCES_MAX).map(cited),
       ),
-      ...advice.slice(0, SENTENCES_MAX),
-    ],
+    advice: advice.slice(0, SENTENCES_MAX),
   };
 }
 

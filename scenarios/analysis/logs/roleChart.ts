@@ -19,8 +19,11 @@ export interface RoleChart {
   /** The name is the server's id, or its file. */
   readonly tracks: readonly { readonly name: string; readonly bars: readonly RoleBar[] }[];
   readonly outages: readonly { readonly from: number; readonly to: number }[];
-  /** The statements of the report, each with its lines, and the advice. */
+  /** The statements of the report, each with its lines. In links of 0.2.0 they end with the advice. */
   readonly sentences: readonly Texts[];
+  readonly advice?: readonly Texts[];
+  /** The time at which the story that was derived from the logs begins, if the link has one. */
+  readonly zeroAt?: number;
 }
 
 export const CHART_ITEMS_MAX = 200;
@@ -62,4 +65,6 @@ const isChart = objectOf({
   tracks: listOf(objectOf({ name: isText, bars: listOf(isBar) })),
   outages: listOf(objectOf(span)),
   sentences: listOf(isTexts),
+  advice: (value) => value === undefined || listOf(isTexts)(value),
+  zeroAt: (value) => value === undefined || isTime(value),
 });

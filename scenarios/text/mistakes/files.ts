@@ -26,6 +26,7 @@ export const filesInEnglish = {
       'en',
     )}, found ${fileKindsInEnglish[p.kind]}: use "${p.command}"`,
   'file.gzip': () => 'this gzip file is damaged or incomplete',
+  'file.archive': () => 'this is a tar archive: unpack it, and open the logs of one ensemble',
   'file.mixedLog': () =>
     'the lines of several servers are mixed here, and do not say whose they are: pass the log of each server, or one with prefixes',
   'file.foreignLog': () =>

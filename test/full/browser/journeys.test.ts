@@ -1,7 +1,7 @@
 /** What people do on the page, from end to end; what they should see is computed in Node, from the trace. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { containsQuorum } from '../../../model/index.ts';
-import { readAddress } from '../../../viz/app/address.ts';
+import { readAddress } from '../../../viz/state/address.ts';
 import { leadershipAt } from '../../../viz/trace/leadership.ts';
 import { chinese } from '../../../tools/generate/gallery/allWords.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';

@@ -11,7 +11,7 @@ import {
   tell,
 } from '../../../scenarios/index.ts';
 import { Trace } from '../../../sim/index.ts';
-import { tabs } from '../../../viz/app/address.ts';
+import { tabs } from '../../../viz/state/address.ts';
 import { oneIn } from '../../support/amount.ts';
 import { pairwise } from '../../support/pairwise.ts';
 import { chinese, english } from '../../../tools/generate/gallery/allWords.ts';

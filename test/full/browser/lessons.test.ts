@@ -2,8 +2,8 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, it } from 'vitest';
 import { lessons, placesOf } from '../../../viz/learn/lessons.ts';
-import { termsInEnglish as terms } from '../../../viz/learn/terms/words.ts';
-import { lessonsInEnglish as own } from '../../../viz/learn/words.ts';
+import { termsInEnglish as terms } from '../../../viz/words/terms.ts';
+import { lessonsInEnglish as own } from '../../../viz/words/lessons.ts';
 import { oneIn } from '../../support/amount.ts';
 import {
   entriesAt,

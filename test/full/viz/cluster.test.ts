@@ -14,7 +14,7 @@ import { cursorAtRow, type Replay } from '../../../viz/trace/replay.ts';
 import { rowAt } from '../../../viz/trace/rows.ts';
 import { execute } from '../../../viz/worker/execute.ts';
 import { chinese } from '../../../tools/generate/gallery/allWords.ts';
-import type { Words } from '../../../viz/app/words/words.ts';
+import type { Words } from '../../../viz/words/words.ts';
 import { english } from '../../../tools/generate/gallery/allWords.ts';
 import { busyRun } from '../../viz/busyRun.ts';
 import { manyTroubles } from '../../viz/manyTroubles.ts';

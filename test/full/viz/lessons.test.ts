@@ -7,7 +7,7 @@ import { lessons, placeIn, placesOf, textOf } from '../../../viz/learn/lessons.t
 import { requestOf } from '../../../viz/learn/taking.ts';
 import type { Size } from '../../../viz/picture/ring.ts';
 import { sceneAt, stageOf } from '../../../viz/picture/scene.ts';
-import { clusterInEnglish } from '../../../viz/picture/words.ts';
+import { clusterInEnglish } from '../../../viz/words/picture.ts';
 import { cursorAtRow } from '../../../viz/trace/replay.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';
 import { notDrawn, untrueOf } from '../../viz/sceneFacts.ts';

@@ -7,7 +7,7 @@ import type { Replay } from '../../../viz/trace/replay.ts';
 import { drawWhole, pictureIn } from '../../../viz/picture/painter.ts';
 import { svgFile } from '../../../viz/picture/standalone.ts';
 import { plain, type SceneOptions, sceneAt, stageOf } from '../../../viz/picture/scene.ts';
-import type { Theme } from '../../../viz/app/style/palette.ts';
+import type { Theme } from '../../../viz/look/palette.ts';
 import { english } from './allWords.ts';
 import { replayOfStory } from './replays.ts';
 

@@ -1,6 +1,6 @@
 /** Pictures of a run in time for the documents: its lifelines, and its lanes. The page's own components, without the page around them. */
 import { h } from 'preact';
-import type { Theme } from '../../../viz/app/style/palette.ts';
+import type { Theme } from '../../../viz/look/palette.ts';
 import { heightOf, Tracks } from '../../../viz/timeline/Tracks.tsx';
 import { tracksOf } from '../../../viz/timeline/timelineScene.ts';
 import { timeScale } from '../../../viz/timeline/timeScale.ts';

@@ -1,5 +1,5 @@
 /** Runs of our stories, ready to be drawn: the same data that the page gets from its worker, without a browser. */
-import type { RanRun, RunRequest } from '../../../viz/app/protocol.ts';
+import type { RanRun, RunRequest } from '../../../viz/trace/protocol.ts';
 import { type Replay, replayOf } from '../../../viz/trace/replay.ts';
 import type { ExecutedRun } from '../../../viz/worker/executeWith.ts';
 import { runStory } from '../../../viz/worker/runStory.ts';

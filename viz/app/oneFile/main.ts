@@ -1,8 +1,8 @@
 /** Entry point of the page that is one file: the page and its worker have most of their code in common. */
-import '../style/page.css';
-import '../style/panels.css';
+import '../../look/page.css';
+import '../../look/panels.css';
 import '../../timeline/transport.css';
-import '../style/layout.css';
+import '../layout.css';
 
 if (typeof document !== 'undefined' && location.hash === '') {
   // What `zablab view --export` has written.

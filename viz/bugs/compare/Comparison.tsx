@@ -5,11 +5,11 @@ import { releases } from '../../../model/release.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import type { Focus } from '../../../scenarios/analysis/damage/evidence.ts';
 import { FaultMenuButton } from '../../experiment/faults/FaultMenuButton.tsx';
-import type { Lab } from '../../app/lab.ts';
-import type { RunSummary } from '../../app/protocol.ts';
-import { isSameRun } from '../../app/requests.ts';
-import { useMistake } from '../../app/useMistake.ts';
-import { shownIn } from '../../experiment/branches/plan.ts';
+import type { Lab } from '../../state/lab.ts';
+import type { RunSummary } from '../../trace/protocol.ts';
+import { isSameRun } from '../../state/requests.ts';
+import { useMistake } from '../../parts/useMistake.ts';
+import { shownIn } from '../../state/plan.ts';
 import { Badge } from '../../picture/Badge.tsx';
 import { ClusterPanel } from '../../picture/ClusterPanel.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
@@ -18,10 +18,11 @@ import { verdictOf } from '../../picture/verdict.ts';
 import { type Beside, besideIn, requestBeside } from './beside.ts';
 import { EvidenceTable, useEvidence } from '../EvidenceTable.tsx';
 import { exhibitOf } from '../museum/exhibitOf.ts';
-import { troubleOf } from '../trouble.ts';
+import { troubleOf } from '../../trace/trouble.ts';
 import { differenceOf, endsWithoutLeader, fails } from './difference.ts';
 import type { Divergence } from './divergence.ts';
 import { secondRunOf } from './secondRun.ts';
+import { Logs } from '../../picture/Logs.tsx';
 import './compare.css';
 
 export function Comparison({ lab }: { readonly lab: Lab }): JSX.Element {
@@ -141,7 +142,8 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
   const replay = lab.replay.value;
   const damage = lab.explained.value?.damage;
   const marked = focus?.marked ?? null;
-  const isAsked = replay !== null && focus !== null && replay.summary.breach === null;
+  const isOfTrees = focus?.kind === 'trees';
+  const isAsked = replay !== null && isOfTrees && replay.summary.breach === null;
   const atEnd = useEvidence(
     lab,
     isAsked
@@ -155,7 +157,7 @@ function Side({ lab, name, focus, picture }: SideProps): JSX.Element {
     <section class="compared" aria-label={name} tabIndex={0}>
       <h3>{name}</h3>
       {replay === null ? null : <Outcome lab={lab} summary={replay.summary} />}
-      {focus === null ? null : <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} />}
+      {isOfTrees ? <EvidenceTable lab={lab} evidence={damage?.evidence ?? atEnd} /> : focus === null ? null : <Logs lab={lab} />}
       <Headline lab={lab} />
       <ClusterPanel lab={lab} id={picture} />
     </section>

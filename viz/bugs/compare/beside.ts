@@ -1,6 +1,6 @@
 /** The second run of a comparison, as the address names it: `story`, `branch.1`, `seed.7`, `release.3.4.14`, `without.variants=-`. */
-import type { RunRequest } from '../../app/protocol.ts';
-import type { Plan } from '../../experiment/branches/plan.ts';
+import type { RunRequest } from '../../trace/protocol.ts';
+import type { Plan } from '../../state/plan.ts';
 
 export type Beside =
   /** The story as it was written, or the failure as it was recorded. */

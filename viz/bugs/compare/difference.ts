@@ -1,10 +1,10 @@
 /** How the results of two runs differ: in their verdicts, and in the state in which they end. */
 import type { ProcessId } from '../../../sim/index.ts';
-import type { RunSummary } from '../../app/protocol.ts';
+import type { RunSummary } from '../../trace/protocol.ts';
 import { positionOf } from '../../trace/entries.ts';
 import { committingLeaders } from '../../trace/leaders.ts';
 import { lookOf } from '../../trace/serverView.ts';
-import { troubleOf } from '../trouble.ts';
+import { troubleOf } from '../../trace/trouble.ts';
 
 export interface Difference {
   /** Which of the two runs violate a property or miss an expectation. `unjudged`: one misses an expectation, and the other has none. */

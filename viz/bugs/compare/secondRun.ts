@@ -1,8 +1,8 @@
 /** A second run with a worker of its own, shown at the time of the first. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import type { Lab, Shown } from '../../app/lab.ts';
-import type { Explained, Mistake, RunRequest } from '../../app/protocol.ts';
-import { Simulation } from '../../app/simulation.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
+import type { Explained, Mistake, RunRequest } from '../../trace/protocol.ts';
+import { Simulation } from '../../state/simulation.ts';
 import { firstRowAt } from '../../trace/instants.ts';
 import { type Replay, replayOf } from '../../trace/replay.ts';
 import { type Divergence, divergenceOf } from './divergence.ts';
@@ -70,6 +70,7 @@ export function secondRunOf(first: Lab): SecondRun {
       request,
       arrivals,
       explained,
+      motion: signal(null),
       act: { ...first.act, query: (kind, asked) => simulation.query(kind, asked) },
     },
     divergence,

@@ -1,6 +1,6 @@
 /** The bugs as cards, grouped by whether ZooKeeper has them. */
 import type { JSX } from 'preact';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { type Exhibit, standings } from './exhibit.ts';
 import { exhibits } from './exhibits.ts';
 

@@ -1,4 +1,4 @@
-import type { RunRequest } from '../../app/protocol.ts';
+import type { RunRequest } from '../../trace/protocol.ts';
 import type { Exhibit } from './exhibit.ts';
 import { exhibits } from './exhibits.ts';
 

@@ -1,12 +1,12 @@
 /** The current branch, its changes, and undo. */
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { BranchText } from '../../app/address.ts';
-import { NAME_CHARACTERS_MAX } from '../../app/address.ts';
-import type { Lab } from '../../app/lab.ts';
-import { Sheet } from '../../app/Sheet.tsx';
+import type { BranchText } from '../../state/address.ts';
+import { NAME_CHARACTERS_MAX } from '../../state/address.ts';
+import type { Lab } from '../../state/lab.ts';
+import { Sheet } from '../../parts/Sheet.tsx';
 import { lastRowOfEvent } from '../../trace/instants.ts';
-import { shownIn } from './plan.ts';
+import { shownIn } from '../../state/plan.ts';
 import './branches.css';
 
 interface BranchBarProps {

@@ -1,6 +1,6 @@
 /** Says that this version runs the story of a link differently, and from which event on. */
 import type { JSX } from 'preact';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 
 export function DriftNotice({ lab }: { readonly lab: Lab }): JSX.Element {
   const { drift, words, act } = lab;

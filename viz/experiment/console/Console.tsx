@@ -3,14 +3,14 @@ import { effect, untracked, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { ScenarioError } from '../../../scenarios/text/mistakes/scenarioError.ts';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { newClientName, requestWords } from '../faults/clientRequests.ts';
 import { stateWord } from '../faults/stateWord.ts';
 import { aclText } from '../../tables/data/nodeTexts.ts';
 import { timeAt } from '../../trace/columns.ts';
 import { lastRowOfEvent } from '../../trace/instants.ts';
 import type { Replay } from '../../trace/replay.ts';
-import { mistakeText } from '../../app/words/speech.ts';
+import { mistakeText } from '../../words/speech.ts';
 import { type Command, commandIn, type Speaker } from './command.ts';
 import './console.css';
 
@@ -61,7 +61,7 @@ export function Console({ lab }: { readonly lab: Lab }): JSX.Element {
         speaker.value = command.speaker;
         return answer(line, own.speaks(command.speaker));
       case 'do':
-        void lab.act.interveneHere(command.words, { plays: false, isQuick: true });
+        void lab.act.interveneHere(command.words, { plays: false });
         whenRun(lab, (replay) => answer(line, ...(replay === null ? [] : answersIn(lab, replay))));
     }
   };
@@ -161,8 +161,7 @@ async function walk(
     const ran = new Promise<Replay | null>((done) => whenRun(lab, done));
     const form = { client: speaker.client, path: one, data: '', isEphemeral: false };
     await lab.act.interveneHere(requestWords('delete', form, speaker.through), {
-      plays: false,
-      isQuick: true,
+      plays: false
     });
     const replay = await ran;
     if (replay === null) break;

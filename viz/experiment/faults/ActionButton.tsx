@@ -1,7 +1,7 @@
 /** A button that injects a fault, or shows why that is not possible now. */
 import type { JSX } from 'preact';
 import { useId } from 'preact/hooks';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import type { FaultAction } from './faultActions.ts';
 
 interface DeedButtonProps {

@@ -1,10 +1,10 @@
 /** Faults on a client, and the requests that it can send. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import type { ClientView } from '../../trace/clientView.ts';
 import { ActionButton } from './ActionButton.tsx';
 import { RequestForm } from './RequestForm.tsx';
-import { Sheet } from '../../app/Sheet.tsx';
+import { Sheet } from '../../parts/Sheet.tsx';
 
 /** Longer than the timeout that clients ask for: the session expires meanwhile. */
 const PAUSE = ' for 10s';

@@ -2,21 +2,20 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { moment } from '../../../scenarios/text/format.ts';
-import { Panel } from '../../app/Panel.tsx';
-import type { Selection } from '../../app/address.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { lazy } from '../../app/lazy.tsx';
-import { continuationAt } from '../branches/continuation.ts';
+import { Panel } from '../../parts/Panel.tsx';
+import type { Selection } from '../../state/address.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { lazy } from '../../parts/lazy.tsx';
+import { continuationAt } from '../../state/continuation.ts';
 import { BranchBar } from '../branches/BranchBar.tsx';
-import { clientText } from '../../app/words/clientText.ts';
+import { clientText } from '../../trace/clientText.ts';
 import { ClientActions } from './ClientActions.tsx';
-import { isPartitionOpen, whyNot } from './menuState.ts';
+import { whyNot } from './menuState.ts';
 import { ActionButton } from './ActionButton.tsx';
 import { factsOf, healAll } from './faultActions.ts';
 import { stateWord } from './stateWord.ts';
 import { messageName } from '../../picture/messageLook.ts';
 import { MessageActions } from './MessageActions.tsx';
-import { PartitionEditor } from './PartitionEditor.tsx';
 import { ServerActions } from './ServerActions.tsx';
 import './faults.css';
 
@@ -28,7 +27,6 @@ export function FaultMenu({ lab }: { readonly lab: Lab }): JSX.Element {
   return (
     <Panel name="faults" title={own.title} isTitleHidden>
       {at === null ? null : <Menu lab={lab} at={at} />}
-      <PartitionEditor lab={lab} />
       <BranchBar lab={lab} note={at === null ? '' : noteAt(lab, at)} />
       <Commands lab={lab} />
     </Panel>
@@ -76,18 +74,6 @@ function Menu({ lab, at }: { readonly lab: Lab; readonly at: Shown }): JSX.Eleme
           <MessageActions lab={lab} at={at} send={subject.send} />
         ) : (
           <>
-            <button
-              type="button"
-              aria-haspopup="dialog"
-              aria-keyshortcuts="X"
-              aria-disabled={facts.servers.length < 2}
-              onClick={() => {
-                if (facts.servers.length >= 2) isPartitionOpen.value = true;
-              }}
-            >
-              {own.partition}
-              <kbd aria-hidden="true">X</kbd>
-            </button>
             <ActionButton lab={lab} action={healAll(facts)} label={own.healAll} />
             {facts.held.map((name) => (
               <ActionButton

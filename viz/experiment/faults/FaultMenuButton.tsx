@@ -1,11 +1,10 @@
-/** The button that opens the menu of faults. The menu is loaded when this button, a server or a message is selected. */
+/** The button that opens the menu of faults. Beside the tables, it also opens when a server or a message is selected, or the run was changed. */
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { isPartitionOpen } from './menuState.ts';
-import type { Lab } from '../../app/lab.ts';
-import { lazy } from '../../app/lazy.tsx';
-import { whenDrawn } from '../../app/whenDrawn.ts';
+import type { Lab } from '../../state/lab.ts';
+import { lazy } from '../../parts/lazy.tsx';
+import { whenDrawn } from '../../parts/whenDrawn.ts';
 
 const Faults = lazy(() => import('./FaultMenu.tsx').then(({ FaultMenu }) => FaultMenu));
 
@@ -14,7 +13,7 @@ export function FaultMenuButton({ lab }: { readonly lab: Lab }): JSX.Element {
   const wasWanted = useRef(false);
   const { selection, request, plan, words } = lab;
   const hasDone = request.value.interventions.length > 0 || plan.value.branches.length > 1;
-  wasWanted.current ||= isPressed.value || hasDone || selection.value !== null || isPartitionOpen.value;
+  wasWanted.current ||= isPressed.value || (lab.screen.value === 'tables' && (hasDone || selection.value !== null)) || selection.value?.kind === 'message';
   useEffect(() => (isPressed.value ? focusWhenDrawn() : undefined), [isPressed.value]);
   if (wasWanted.current) return <Faults lab={lab} />;
   return (

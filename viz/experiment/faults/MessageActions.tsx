@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { holdOfMessage } from '../../../scenarios/story/intervention/holdMessage.ts';
 import { momentAt } from '../../../scenarios/story/intervention/moments.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { rowFrom } from '../../trace/columns.ts';
 import { ActionButton } from './ActionButton.tsx';
 

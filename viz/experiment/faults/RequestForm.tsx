@@ -2,9 +2,9 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { picked } from '../../tables/data/picked.ts';
-import type { ClientLabel } from '../../app/words/clientText.ts';
+import type { ClientLabel } from '../../trace/clientText.ts';
 import {
   canAsk,
   newClientName,

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { WorldFacts } from '../../../scenarios/story/intervention/possibleFaults.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { ActionButton } from './ActionButton.tsx';
 import {
@@ -21,7 +21,7 @@ import {
 } from './faultActions.ts';
 import { askingClients } from './clientRequests.ts';
 import { RequestForm } from './RequestForm.tsx';
-import { Sheet } from '../../app/Sheet.tsx';
+import { Sheet } from '../../parts/Sheet.tsx';
 
 interface ServerProps {
   readonly lab: Lab;

@@ -3,7 +3,7 @@ import { pathMistake } from '../../../model/znodes/requests/path.ts';
 import { writeIntervention } from '../../../scenarios/story/intervention/writeIntervention.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import type { ClientView } from '../../trace/clientView.ts';
-import type { ClientLabel } from '../../app/words/clientText.ts';
+import type { ClientLabel } from '../../trace/clientText.ts';
 
 export const requestNames = ['create', 'set', 'get', 'getAndWatch', 'syncAndGet', 'delete'] as const;
 export type RequestName = (typeof requestNames)[number];

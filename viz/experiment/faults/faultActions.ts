@@ -154,7 +154,7 @@ export function isolate(facts: WorldFacts, server: ProcessId): FaultAction<'isol
 }
 
 /** @param sides - At least two; a server on several sides can reach all of them. */
-export const partition = (sides: readonly (readonly ProcessId[])[]): string =>
+const partition = (sides: readonly (readonly ProcessId[])[]): string =>
   `partition ${sides.map((side) => side.join(',')).join('|')}`;
 
 export const healAll = (facts: WorldFacts): FaultAction<'healAll'> => ({

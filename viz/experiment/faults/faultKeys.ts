@@ -1,7 +1,7 @@
 /** Single keys that inject faults on the selected server, and undo. */
-import type { Selection } from '../../app/address.ts';
-import type { Lab } from '../../app/lab.ts';
-import { isPartitionOpen, whyNot } from './menuState.ts';
+import type { Selection } from '../../state/address.ts';
+import type { Lab } from '../../state/lab.ts';
+import { whyNot } from './menuState.ts';
 import { actionOfKey, factsOf } from './faultActions.ts';
 
 /** @param selection - What was selected when the key was pressed. */
@@ -21,10 +21,6 @@ export function runKeyAction(
     case 'Z':
       if (shiftKey) act.redo();
       else act.undo();
-      return;
-    case 'x':
-    case 'X':
-      isPartitionOpen.value = at.state.servers.length > 1;
       return;
     default: {
       if (shiftKey || selection?.kind !== 'process') return;

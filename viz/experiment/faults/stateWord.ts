@@ -1,5 +1,5 @@
 /** The state of a server in one word. */
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { lookOf, type ServerView } from '../../trace/serverView.ts';
 
 export function stateWord({ words }: Pick<Lab, 'words'>, server: ServerView): string {

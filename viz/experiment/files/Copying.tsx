@@ -1,7 +1,7 @@
 /** A text that can be copied: a link or a command. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { copy } from './saving.ts';
 import './files.css';
 

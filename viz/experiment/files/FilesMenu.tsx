@@ -1,10 +1,10 @@
 /** Opens files, and saves or shares the run: as a link, a picture, a page, a story, a trace or a command. */
 import type { JSX } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import type { Lab } from '../../app/lab.ts';
-import { useMistake } from '../../app/useMistake.ts';
+import type { Lab } from '../../state/lab.ts';
+import { useMistake } from '../../parts/useMistake.ts';
 import { commandLine } from './commandLine.ts';
-import { isMemoryLink } from './memoryLink.ts';
+import { isMemoryLink } from '../../trace/memoryLink.ts';
 import { Copying } from './Copying.tsx';
 import { pageFile, pictureFile } from './ownFiles.ts';
 import { fileName, save } from './saving.ts';
@@ -115,7 +115,7 @@ function Saving({ lab }: { readonly lab: Lab }): JSX.Element {
         {own.savePicture}
       </button>
       {source.kind !== 'story' && isMemoryLink(source.link) ? null : (
-        <button type="button" onClick={() => void saveOwn(pageFile(lab), 'html')}>
+        <button type="button" onClick={() => void saveOwn(pageFile(lab.link.peek()), 'html')}>
           {own.savePage}
         </button>
       )}

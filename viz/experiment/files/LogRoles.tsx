@@ -1,19 +1,50 @@
-/** The roles of servers on a timeline, as their logs show them. It stands in for a run where no story agrees with the logs. */
+/** What `diagnose` says of the logs of servers. Where no story agrees with them, their roles on a timeline stand in for the picture. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { chartFromLink, chartRoles, type RoleChart } from '../../../scenarios/analysis/logs/roleChart.ts';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import './logRoles.css';
 
-export function LogRoles({ lab }: { readonly lab: Lab }): JSX.Element {
+export function Diagnosis({ lab }: { readonly lab: Lab }): JSX.Element {
   const own = lab.words.value.rooms.files;
   const language = lab.language.value;
   const link = lab.logs.value;
   const chart = useMemo(() => chartFromLink(link), [link]);
   if (chart === null) return <p role="alert">{own.badLogsLink}</p>;
+  const { verdict, advice = [], sentences, zeroAt } = chart;
+  const items = (all: RoleChart['sentences']) => all.map((text, index) => <li key={index}>{text[language]}</li>);
   return (
-    <div class="cardPage logRoles">
-      <h2>{chart.verdict[language]}</h2>
+    <section class="diagnosis">
+      <h2>{verdict[language]}</h2>
+      {advice.length === 0 ? null : <ul class="advice">{items(advice)}</ul>}
+      <details open={zeroAt === undefined}>
+        <summary>{own.fromLogs}</summary>
+        <ul>{items(sentences)}</ul>
+      </details>
+      {zeroAt === undefined ? null : (
+        <p id="clock">{own.clock({ time: clock({ fromAt: zeroAt }, Math.round(lab.us.value / 1_000)) })}</p>
+      )}
+    </section>
+  );
+}
+
+export function LogRoles({ lab }: { readonly lab: Lab }): JSX.Element {
+  const link = lab.logs.value;
+  const chart = useMemo(() => chartFromLink(link), [link]);
+  return (
+    <div class="stage logRoles">
+      <div class="column narrative" tabIndex={0}>
+        <Diagnosis lab={lab} />
+      </div>
+      {chart === null ? null : <Roles lab={lab} chart={chart} />}
+    </div>
+  );
+}
+
+function Roles({ lab, chart }: { readonly lab: Lab; readonly chart: RoleChart }): JSX.Element {
+  const own = lab.words.value.rooms.files;
+  return (
+    <div class="column shown">
       <p class="quiet">{own.rolesOnly}</p>
       <dl>
         {chart.tracks.map(({ name, bars }, index) => (
@@ -41,11 +72,6 @@ export function LogRoles({ lab }: { readonly lab: Lab }): JSX.Element {
           </span>
         ))}
       </p>
-      <ul>
-        {chart.sentences.map((sentence, index) => (
-          <li key={index}>{sentence[language]}</li>
-        ))}
-      </ul>
     </div>
   );
 }
@@ -87,7 +113,7 @@ function Track({ chart, name, bars }: TrackProps): JSX.Element {
 const DAY_MS = 86_400_000;
 
 /** Lines without a date are on the first day of 1970. */
-const clock = ({ fromAt }: RoleChart, ms: number): string =>
+const clock = ({ fromAt }: Pick<RoleChart, 'fromAt'>, ms: number): string =>
   new Date(fromAt + ms)
     .toISOString()
     .slice(fromAt < DAY_MS ? 11 : 0, 21)

@@ -1,5 +1,5 @@
 /** The command for the current run. */
-import type { RunRequest } from '../../app/protocol.ts';
+import type { RunRequest } from '../../trace/protocol.ts';
 import { shellWords } from '../../../scenarios/text/shellWords.ts';
 
 /** What begins with a dash would be taken for an option: so each value stands after an equals sign there. */

@@ -1,6 +1,6 @@
 /** Opens files that were dropped on the page. */
-import type { Lab } from '../../app/lab.ts';
-import { loadSpeech, mistakeText } from '../../app/words/speech.ts';
+import type { Lab } from '../../state/lab.ts';
+import { loadSpeech, mistakeText } from '../../words/speech.ts';
 import { opened, openFiles } from './openFile.ts';
 
 /** Reports the outcome in the notice, because no form is open. */

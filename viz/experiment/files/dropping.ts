@@ -1,5 +1,5 @@
 /** Opens files that are dropped on the page. */
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 
 /** @returns A function that stops listening. */
 export function listenToDrops(lab: Lab): () => void {

@@ -1,8 +1,8 @@
 /** Shows the files that the user opens. The worker recognises and reads them. */
 import { signal } from '@preact/signals';
-import { readAddress, writeAddress } from '../../app/address.ts';
-import type { Lab } from '../../app/lab.ts';
-import type { Mistake } from '../../app/protocol.ts';
+import { readAddress, writeAddress } from '../../state/address.ts';
+import type { Lab } from '../../state/lab.ts';
+import type { Mistake } from '../../trace/protocol.ts';
 
 type Outcome =
   | { readonly kind: 'opened'; readonly isLinkable: boolean }

@@ -1,11 +1,12 @@
 /** Files that the page makes of what it shows: the picture, and the page itself with its address. */
 import { withAddress } from '../../../scenarios/story/link/pageFile.ts';
-import type { Lab } from '../../app/lab.ts';
-import { drawWhole, pictureIn } from '../../picture/painter.ts';
+import type { Lab } from '../../state/lab.ts';
+import { pictureIn } from '../../picture/painter.ts';
 import sheet from '../../picture/picture.css?raw';
-import { plain, sceneAt, stageOf } from '../../picture/scene.ts';
+import { plain, stageOf } from '../../picture/scene.ts';
 import { svgFile } from '../../picture/standalone.ts';
 import { cursorAtRow } from '../../trace/replay.ts';
+import { drawWhole, sceneAt } from '../../picture/traffic.ts';
 
 /** @returns The picture at the cursor, without its buttons; null if no run is shown. */
 export function pictureFile({ shown, us, layers, words, screen }: Lab): Blob | null {
@@ -22,13 +23,14 @@ export function pictureFile({ shown, us, layers, words, screen }: Lab): Blob | n
   const elected = screen.peek() === 'election' ? (at.state.lastElection?.row ?? -1) : -1;
   const isElection = elected >= 0 && at.replay.store.has(elected);
   const cursor = isElection ? cursorAtRow(at.replay, elected) : { i: at.i, us: us.peek() };
-  drawWhole(pictureIn(svg), sceneAt(stage, cursor, plain), stage.words);
+  const scene = sceneAt(stage, cursor, plain);
+  drawWhole(pictureIn(svg), stage.layers.has('traffic') ? scene : { ...scene, focus: null, timers: [], messages: [] }, stage.words);
   const title = document.querySelector('#headline > span:last-child')?.textContent ?? own.picture;
   return new Blob([svgFile(svg, { title, theme: 'light', sheets: [sheet] })], { type: 'image/svg+xml' });
 }
 
-/** @returns The page in one file, which opens what is shown; null if that file cannot be loaded. */
-export async function pageFile({ link }: Lab): Promise<Blob | null> {
+/** @returns The page in one file, which opens this link; null if that file cannot be loaded. */
+export async function pageFile(link: string): Promise<Blob | null> {
   const html = isOneFile()
     ? ownSource()
     : await fetch('./zablab.html').then(
@@ -37,7 +39,7 @@ export async function pageFile({ link }: Lab): Promise<Blob | null> {
       );
   return html === null
     ? null
-    : new Blob([withAddress(html, link.peek().replace(/^[^#]*/, ''))], { type: 'text/html' });
+    : new Blob([withAddress(html, link.replace(/^[^#]*/, ''))], { type: 'text/html' });
 }
 
 export const isOneFile = (): boolean => document.querySelector('#packed') !== null;

@@ -20,10 +20,6 @@ const one = {
       ],
     },
     {
-      way: [
-        { text: 'The server crashes.', until: { line: 'killed' } },
-        { text: 'The client tries to connect.' },
-      ],
       at: { line: 'clientFails' },
       headline: 'One server is not enough',
       says: '"green" is still on its disk, but each program that needs it has to wait.',
@@ -51,17 +47,16 @@ const copies = {
       headline: 'Three servers, three copies',
       says: 'So ZooKeeper runs on several servers. Each keeps its own copy of "green".',
       scene: ['1,2,3: green committed'],
-      asks: 'Server 1 crashes. Can the client read its value?',
+      asks: 'Server #1 crashes. Can the client read its value?',
       choices: [
         right('Yes', 'It asks another server.'),
         wrong('No', 'It can: any server that has a copy can answer.'),
       ],
     },
     {
-      way: [{ text: 'Server 1 crashes.', until: { line: 'killed' } }, { text: 'The client asks server 2.' }],
       at: { line: 'clientAnswered' },
       headline: 'A copy answers',
-      says: 'Server 2 answers "green". But copies help only while they are equal.',
+      says: 'Server #2 answers "green". But copies help only while they are equal.',
       scene: ['1 is down', '2: green committed', 'client reads "green"'],
       asks: 'Two clients write red and blue at once, through different servers. Who decides which is last?',
       choices: [
@@ -70,11 +65,6 @@ const copies = {
       ],
     },
     {
-      way: [
-        { text: 'Server 1 is back.', until: { line: 'learnerActive', by: 1 } },
-        { text: 'Both writes go to server 3.', until: { line: 'proposed', skip: 1 } },
-        { text: '3 sends them to all, in one order.' },
-      ],
       at: 'end',
       headline: 'One server leads',
       says: 'The leader, with the crown, puts all writes in one order: each log has "red", then "blue". The servers elect it.',
@@ -91,23 +81,18 @@ const quorum = {
     {
       at: { line: 'voteChanged', by: 1 },
       headline: 'Five servers elect a leader',
-      says: 'A leader needs a quorum: the votes of more than half of all servers, here three. So far 1 and 2 run, and vote for the larger number.',
+      says: 'A leader needs a quorum: the votes of more than half of all servers, here three. So far #1 and #2 run, and vote for the larger number.',
       scene: ['1,2 votes for 2', '3,4,5 has not started'],
-      asks: '3, 4 and 5 start one after another. Who will lead?',
+      asks: '#3, #4 and #5 start one after another. Who will lead?',
       choices: [
-        wrong(1, '1 already votes for a larger number.'),
-        wrong(2, '2 has only two votes, and loses them when 3 starts.'),
-        right(3, 'With 3, there are three votes.'),
-        wrong(4, '4 starts after the election has ended.'),
-        wrong(5, '5 has the largest number, but starts too late.'),
+        wrong(1, '#1 already votes for a larger number.'),
+        wrong(2, '#2 has only two votes, and loses them when #3 starts.'),
+        right(3, 'With #3, there are three votes.'),
+        wrong(4, '#4 starts after the election has ended.'),
+        wrong(5, '#5 has the largest number, but starts too late.'),
       ],
     },
     {
-      way: [
-        { text: '3 starts, and gets three votes.', until: { line: 'waiting', by: 3 } },
-        { text: '3 becomes the leader.', until: { line: 'leaderActive' } },
-        { text: '4 and 5 start, and follow 3.' },
-      ],
       at: { line: 'learnerActive', by: 5 },
       headline: 'Server 3 leads',
       says: 'The first three servers were a quorum. A server that comes later follows the leader that it finds.',
@@ -119,42 +104,34 @@ const quorum = {
       ],
     },
     {
-      way: [{ text: '3 crashes.', until: { line: 'killed' } }, { text: 'The other four vote.' }],
       at: { line: 'leaderActive', by: 5 },
       headline: 'Server 5 leads',
-      says: 'The four servers that are left have elected 5.',
+      says: 'The four servers that are left have elected #5.',
       scene: ['5 leads', '3 is down'],
       press: 'Start 3 again, then split the network',
     },
     {
-      way: [{ text: '3 starts, and follows 5.' }],
       at: { line: 'partitioned' },
       headline: 'The network splits',
-      says: 'The leader, 5, now reaches only 1.',
+      says: 'The leader, #5, now reaches only #1.',
       scene: ['sides 1,5|2,3,4', '3 runs'],
-      asks: 'A client asks 5 to save red. Will 5 confirm it?',
+      asks: 'A client asks #5 to save red. Will #5 confirm it?',
       choices: [
-        wrong('Yes', 'A write needs a quorum, too, and 5 reaches only two servers.'),
+        wrong('Yes', 'A write needs a quorum, too, and #5 reaches only two servers.'),
         right('No', 'A write needs a quorum, too.'),
       ],
     },
     {
-      way: [
-        { text: '5 and 1 write red to their logs.', until: { line: 'proposed' } },
-        { text: 'No third server answers.', until: { line: 'steppedDown' } },
-        { text: '2, 3 and 4 elect a leader.' },
-      ],
       at: { line: 'leaderActive', by: 4 },
       headline: 'Two of five cannot save a write',
-      says: '"red" stays hollow on 1 and 5: proposed, never confirmed. The other three have elected 4.',
+      says: '"red" stays hollow on #1 and #5: proposed, never confirmed. The other three have elected #4.',
       scene: ['1,5: red proposed', '!2,3,4: red proposed', '4 leads', 'sides 1,5|2,3,4'],
       press: 'Ask 4 to save blue',
     },
     {
-      way: [{ text: '4 sends blue to 2 and 3.' }],
       at: { line: 'healed', isJustBefore: true },
       headline: 'Three of five can',
-      says: '"blue" is solid: three servers have it, so 4 has confirmed it. 1 and 5 still have "red".',
+      says: '"blue" is solid: three servers have it, so #4 has confirmed it. #1 and #5 still have "red".',
       scene: ['2,3,4: blue committed', '1,5: red proposed'],
       asks: 'The network heals. Which colour will all five have?',
       choices: [
@@ -163,10 +140,6 @@ const quorum = {
       ],
     },
     {
-      way: [
-        { text: 'The network heals.', until: { line: 'healed' } },
-        { text: '1 and 5 take the data of the leader.' },
-      ],
       at: 'end',
       headline: 'All five have blue',
       says: '"red" is struck out. Any three of five include a server with "blue", so no later leader can miss it. That is what a quorum is for.',

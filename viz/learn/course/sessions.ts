@@ -11,22 +11,18 @@ const session = {
     {
       at: { line: 'killed', isJustBefore: true },
       headline: 'alice holds a lock',
-      says: 'The lock is /lock, an ephemeral znode: it lasts as long as her session, the ring. She is connected to 1.',
+      says: 'The lock is /lock, an ephemeral znode: it lasts as long as her session, the ring. She is connected to #1.',
       scene: ['alice holds', 'alice owns /lock', 'alice has a session', 'alice is connected to 1'],
-      asks: 'Server 1 crashes. Does she keep the lock?',
+      asks: 'Server #1 crashes. Does she keep the lock?',
       choices: [
         right('Yes', 'Each server knows her session.'),
         wrong('No', 'She does: she loses a connection, not her session.'),
       ],
     },
     {
-      way: [
-        { text: '1 crashes.', until: { line: 'sessionDisconnected' } },
-        { text: 'alice looks for another server.' },
-      ],
       at: { line: 'sessionConnected' },
       headline: 'A connection is not a session',
-      says: 'alice continues her session through 2, and still has the lock.',
+      says: 'alice continues her session through #2, and still has the lock.',
       scene: ['1 is down', 'alice is connected to 2', 'alice holds'],
     },
   ],
@@ -50,11 +46,6 @@ const expiry = {
       ],
     },
     {
-      way: [
-        { text: 'The ring of alice drains.', until: { line: 'sessionExpired' } },
-        { text: 'The leader ends her session.', until: { line: 'watchFired' } },
-        { text: 'The watch informs bob.' },
-      ],
       at: { line: 'requestAnswered', by: 5 },
       headline: 'bob holds the lock',
       says: 'The end of her session deleted /lock, and bob has created it again.',
@@ -80,11 +71,6 @@ const lock = {
       ],
     },
     {
-      way: [
-        { text: 'The ring of alice drains.', until: { line: 'sessionExpired' } },
-        { text: 'bob takes the lock.', until: { line: 'requestAnswered', by: 5 } },
-        { text: 'alice resumes.' },
-      ],
       at: { line: 'resumed', by: 4 },
       headline: 'Two clients, one lock',
       says: 'bob holds /lock. alice still believes that she does: her lock is dashed.',
@@ -96,10 +82,9 @@ const lock = {
       ],
     },
     {
-      way: [{ text: 'alice connects again.' }],
       at: { line: 'sessionEnded' },
       headline: 'She learns it too late',
-      says: 'So send the czxid of the lock with each write, and let the database refuse a smaller one than it has seen.',
+      says: 'Each new lock is created with a larger zxid. So send that number with each write, and let the database refuse a smaller one than it has seen.',
       scene: ['bob holds', '!alice believes', 'alice is expired'],
     },
   ],
@@ -113,19 +98,15 @@ const master = {
     {
       at: { line: 'partitioned' },
       headline: 'The master is cut off',
-      says: 'alice is master of a job: she holds /master. Her server, 1, is cut off, but still answers her.',
+      says: 'alice is master of a job: she holds /master. Her server, #1, is cut off, but still answers her.',
       scene: ['alice holds', 'alice is connected to 1', 'sides 1|2,3', 'bob watches /master'],
       asks: 'Can there be two masters?',
       choices: [
         right('Yes', 'The leader does not hear her pings.'),
-        wrong('No', 'There can: her pings reach 1, but not the leader.'),
+        wrong('No', 'There can: her pings reach #1, but not the leader.'),
       ],
     },
     {
-      way: [
-        { text: 'The leader ends her session.', until: { line: 'watchFired' } },
-        { text: 'bob becomes master.' },
-      ],
       at: { line: 'requestAnswered', by: 5 },
       headline: 'Two masters',
       says: 'bob holds /master, and alice, still connected, does not know. Workers must refuse the commands of the older master.',

@@ -9,9 +9,9 @@ const watch = {
     {
       at: { line: 'killed', isJustBefore: true },
       headline: 'bob watches a znode',
-      says: 'bob has a watch on /config, through server 1.',
+      says: 'bob has a watch on /config, through server #1.',
       scene: ['bob watches /config', 'bob is connected to 1'],
-      asks: '1 crashes. While bob is away, alice deletes the znode and creates it again. How many events does he get?',
+      asks: '#1 crashes. While bob is away, alice deletes the znode and creates it again. How many events does he get?',
       choices: [
         wrong('none', 'His new server sees that the znode is newer than what he has read.'),
         right('one', 'He learns only that it has new data.'),
@@ -19,11 +19,6 @@ const watch = {
       ],
     },
     {
-      way: [
-        { text: '1 crashes.', until: { line: 'sessionDisconnected' } },
-        { text: 'alice deletes and creates it.', until: { line: 'requestAnswered', skip: 1 } },
-        { text: 'bob connects to 2.' },
-      ],
       at: { line: 'watchFired' },
       headline: 'Two changes, one event',
       says: 'The log has "−config" and a new value. His watch has fired and is gone, so bob must read again.',
@@ -39,6 +34,7 @@ const lostReply = {
   steps: [
     {
       at: { line: 'requestLost' },
+      layers: ['clients'],
       headline: 'A request without a reply',
       says: 'alice has asked for a place in a line: a znode with a number. Her server has crashed before its reply.',
       scene: ['1 is down', 'alice is failed'],
@@ -49,10 +45,6 @@ const lostReply = {
       ],
     },
     {
-      way: [
-        { text: 'alice connects to 2.', until: { line: 'sessionConnected' } },
-        { text: 'She asks again.' },
-      ],
       at: 'end',
       headline: 'alice waits for herself',
       says: 'She owns /lock/place-0, the lock, and waits with /lock/place-1. With an id of her own in the name, she would have found the first.',
@@ -79,10 +71,6 @@ const herd = {
       ],
     },
     {
-      way: [
-        { text: 'All four wake up, and try.', until: { line: 'requestAnswered', skip: 4 } },
-        { text: 'Then they form a line instead.' },
-      ],
       at: { line: 'requestAnswered', by: 6, skip: 2 },
       headline: 'A line wakes one at a time',
       says: 'dave has got /lock. For another lock they form a line: bob watches only /line/1, and carol only /line/2, the place before their own.',

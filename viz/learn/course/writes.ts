@@ -9,41 +9,38 @@ const write = {
     {
       at: { line: 'clientAsks' },
       headline: 'One write',
-      says: '3 leads. A client asks server 1 to set x to 1.',
+      says: '#3 leads. A client asks server #1 to set x to 1.',
       scene: ['3 leads', 'client is connected to 1'],
       asks: 'Which server decides about this write?',
       choices: [
-        wrong(1, '1 only passes it on.'),
-        wrong(2, '2 follows, as 1 does.'),
+        wrong(1, '#1 only passes it on.'),
+        wrong(2, '#2 follows, as #1 does.'),
         right(3, 'Each write goes to the leader.'),
       ],
     },
     {
-      way: [{ text: '1 passes the request to the leader.' }],
       at: { line: 'proposed', by: 3 },
       headline: 'The leader proposes it',
-      says: '"x=1" is hollow in the log of 3: proposed to all, and not valid yet.',
+      says: '"x=1" is hollow in the log of #3: proposed to all, and not valid yet.',
       scene: ['3: x=1 proposed'],
       asks: 'How many of the three must save it before it is valid?',
       choices: [
-        wrong(1, 'Then one crash could lose it.'),
-        right(2, 'Two of three are a quorum.'),
-        wrong(3, 'Then one slow server would stop all writes.'),
+        wrong('one', 'Then one crash could lose it.'),
+        right('two', 'Two of three are a quorum.'),
+        wrong('three', 'Then one slow server would stop all writes.'),
       ],
     },
     {
-      way: [{ text: 'The followers save it, and say so.' }],
       at: { line: 'committed', by: 3 },
       headline: 'The leader commits it',
-      says: '"x=1" is solid on 3. The followers do not know that yet.',
+      says: '"x=1" is solid on #3. The followers do not know that yet.',
       scene: ['3: x=1 committed', '1,2: x=1 proposed'],
       press: 'Send the reply',
     },
     {
-      way: [{ text: '3 informs the followers.' }],
       at: { line: 'clientAnswered' },
       headline: 'The client has its reply',
-      says: '1 replies once "x=1" is committed there. No crash of one server can undo it now.',
+      says: '#1 replies once "x=1" is committed there. No crash of one server can undo it now.',
       scene: ['1,3: x=1 committed'],
     },
   ],
@@ -57,7 +54,7 @@ const noAnswer = {
     {
       at: { line: 'poweredOff' },
       headline: 'A write without a reply',
-      says: '3 and 1 have "second=2" on disk. The leader, 3, loses power before it can reply or inform 2.',
+      says: '#3 and #1 have "second=2" on disk. The leader, #3, loses power before it can reply or inform #2.',
       scene: ['3 is down', '1: second=2 proposed', '3: last is second=2', '!2: last is second=2'],
       asks: 'Will the write survive?',
       choices: [
@@ -66,10 +63,6 @@ const noAnswer = {
       ],
     },
     {
-      way: [
-        { text: '1 has the newest data, and is elected.', until: { line: 'elected', by: 1 } },
-        { text: '1 sends the write to 2.' },
-      ],
       at: { line: 'learnerActive', by: 2 },
       headline: 'The write has succeeded',
       says: '"second=2" is committed. A client that gets no reply has to read before it tries again.',
@@ -85,20 +78,17 @@ const stale = {
   steps: [
     {
       at: { line: 'delayed' },
+      hidesResults: true,
       headline: 'A slow follower',
-      says: 'Each server has "old". From now on, what the leader sends to 1 takes half a second.',
+      says: 'Each server has "old". From now on, what the leader sends to #1 takes half a second.',
       scene: ['1,2,3: old committed', 'slow 1-3', 'bob is connected to 1'],
-      asks: 'alice writes new, and gets her reply. Then bob reads through 1. What does he get?',
+      asks: 'alice writes new, and gets her reply. Then bob reads through #1. What does he get?',
       choices: [
-        right('old', 'The write has not reached 1 yet.'),
-        wrong('new', 'New is committed, but 1 does not have it yet.'),
+        right('old', 'The write has not reached #1 yet.'),
+        wrong('new', 'New is committed, but #1 does not have it yet.'),
       ],
     },
     {
-      way: [
-        { text: '2 and 3 commit new.', until: { line: 'requestAnswered', by: 4 } },
-        { text: 'bob asks 1.' },
-      ],
       at: { line: 'requestAnswered', by: 5 },
       headline: 'A read can be old',
       says: 'bob gets "old", although "new" is committed. A server answers reads from its own copy.',
@@ -110,7 +100,6 @@ const stale = {
       ],
     },
     {
-      way: [{ text: '1 catches up with the leader.' }],
       at: { line: 'requestAnswered', by: 5, skip: 1 },
       headline: 'sync catches up',
       says: 'bob gets "new". That is no strict guarantee: a leader that has just lost its quorum still answers sync for a moment.',

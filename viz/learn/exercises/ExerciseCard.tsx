@@ -1,11 +1,9 @@
 /** The task, and which of its conditions the run meets. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Lab } from '../../app/lab.ts';
-import { DEFAULT_STORY, isPlain } from '../../app/requests.ts';
-import { Copying } from '../../experiment/files/Copying.tsx';
-import { isOneFile, pageFile } from '../../experiment/files/ownFiles.ts';
-import { fileName, save } from '../../experiment/files/saving.ts';
+import type { Lab } from '../../state/lab.ts';
+import { DEFAULT_STORY, isPlain } from '../../state/requests.ts';
+import { Handout } from '../../experiment/files/Handout.tsx';
 import { type Exercise, marksOf } from './exercises.ts';
 
 /** Shows the story of the exercise, unchanged, with everything that can be done to it. */
@@ -17,8 +15,8 @@ export function attempt(
   act.together(() => {
     act.setLesson(name);
     act.setPreset('explore');
+    act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] }, ({ lastRow }) => lastRow);
     act.setView(view);
-    act.ask({ source: { kind: 'story', name: story }, seed: null, settings: {}, interventions: [] });
   }, entry);
 }
 
@@ -59,27 +57,12 @@ export function ExerciseCard({ lab, exercise }: ExerciseCardProps): JSX.Element 
       <p class={isSolved ? 'solved' : 'quiet'} role="status">
         {isSolved ? own.solved : own.notYet}
       </p>
-      {isSolved ? <HandIn lab={lab} exercise={exercise} /> : null}
+      {isSolved ? <HandIn lab={lab} name={exercise.name} /> : null}
     </section>
   );
 }
 
-/** A link to a file on the learner's disk would not open anywhere else, so a file is handed in instead. */
-function HandIn({ lab, exercise }: ExerciseCardProps): JSX.Element {
-  const own = lab.words.value.rooms.exercises;
-  const saveFile = async (): Promise<void> => {
-    const file = await pageFile(lab);
-    if (file === null) lab.notice.value = lab.words.value.notLoaded;
-    else save(file, fileName(exercise.name, 'html'));
-  };
-  return (
-    <>
-      {isOneFile() ? null : <Copying lab={lab} label={own.handIn} text={lab.link.value} />}
-      <p>
-        <button type="button" onClick={() => void saveFile()}>
-          {own.handInFile}
-        </button>
-      </p>
-    </>
-  );
+export function HandIn({ lab, name }: { readonly lab: Lab; readonly name: string }): JSX.Element {
+  const { handIn, handInFile } = lab.words.value.rooms.exercises;
+  return <Handout lab={lab} link={lab.link.value} name={name} linkLabel={handIn} fileLabel={handInFile} />;
 }

@@ -1,11 +1,11 @@
 /** Tasks that the page marks itself. Each condition is judged by the run, not by the text of a command. */
 import type { Language } from '../../../scenarios/text/language.ts';
 import { translated } from '../../../scenarios/text/translated.ts';
-import type { RunRequest, RunSummary } from '../../app/protocol.ts';
-import { sidesOf } from '../../picture/sideMarks.ts';
+import type { RunRequest, RunSummary } from '../../trace/protocol.ts';
+import { sidesOf } from '../../trace/clusterState.ts';
 import { lastEntries } from '../../trace/entries.ts';
 import { committingLeaders } from '../../trace/leaders.ts';
-import type { exercisesInEnglish } from './words.ts';
+import type { exercisesInEnglish } from '../../words/exercises.ts';
 import { chinese } from './zh-CN/exercises.ts';
 
 interface Condition {
@@ -68,7 +68,7 @@ export const exercises = [
     story: 'fresh-five',
     view: 'run',
     title: 'Stop all writes with a partition',
-    task: 'Split the network into at most three parts, so that no write can succeed although all five servers run. Use "Inject a fault", then "Partition".',
+    task: 'Split the network into at most three parts, so that no write can succeed although all five servers run. Drag lines across the ring, or use "Cut the network".',
     changesMax: 2,
     conditions: [
       {
@@ -109,6 +109,21 @@ export const exercises = [
           ),
       },
       { text: 'At the end a leader has /x = 1', isMet: leaderHasX },
+    ],
+  },
+  {
+    name: 'try-recovery',
+    story: 'recovery-by-zxid',
+    view: 'election',
+    title: 'Make 2 lead after a power cut',
+    task: '1 has the newest data, and leads. Change what is on one disk so that 2 leads, although 1 still takes part.',
+    changesMax: 1,
+    conditions: [
+      { text: '2 leads at the end', isMet: (run) => leadersAtEnd(run).join() === '2' },
+      {
+        text: '1, 2 and 3 start together',
+        isMet: ({ members }) => members.filter(({ id, start, isObserver }) => id <= 3 && start === 0 && !isObserver).length === 3,
+      },
     ],
   },
 ] as const satisfies readonly Exercise[];

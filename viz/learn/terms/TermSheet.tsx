@@ -2,14 +2,14 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { zxidAsPair } from '../../../model/zxid.ts';
-import type { Tab } from '../../app/address.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Tab } from '../../state/address.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { measureOf } from '../../trace/tally.ts';
-import { askedTerm } from './Terms.tsx';
-import type { Term, termsInEnglish } from './words.ts';
-import { chineseTerms } from './zh-CN/Terms.ts';
+import { askedTerm } from '../../parts/Terms.tsx';
+import type { Term, termsInEnglish } from '../../words/terms.ts';
+import { chineseTerms } from '../../parts/zh-CN/Terms.ts';
 import { configIn } from '../../trace/members.ts';
-import '../../app/sheet.css';
+import '../../parts/sheet.css';
 
 const terms: readonly { readonly term: Term; readonly tab: Tab }[] = [
   { term: 'quorum', tab: 'votes' },

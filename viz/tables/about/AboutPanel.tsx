@@ -2,13 +2,13 @@
 import type { JSX } from 'preact';
 import { grouped, list, moment } from '../../../scenarios/text/format.ts';
 import { textIn } from '../../../scenarios/text/language.ts';
-import { summaryRequests } from '../../app/panelRequests.ts';
-import { keyMap, otherKeys } from '../../app/keyMap.ts';
-import type { Lab } from '../../app/lab.ts';
-import { Panel } from '../../app/Panel.tsx';
-import { singleKeys, verbosities, verbosity } from '../../app/preferences.ts';
-import type { RunSummary } from '../../app/protocol.ts';
-import { provenanceOf } from '../../bugs/breachTexts.ts';
+import { summaryRequests } from '../../state/panelRequests.ts';
+import { keyMap, otherKeys } from '../../state/keyMap.ts';
+import type { Lab } from '../../state/lab.ts';
+import { Panel } from '../../parts/Panel.tsx';
+import { singleKeys, verbosities, verbosity } from '../../state/preferences.ts';
+import type { RunSummary } from '../../trace/protocol.ts';
+import { provenanceOf } from '../../words/breachTexts.ts';
 import type { Replay } from '../../trace/replay.ts';
 import './about.css';
 

@@ -4,15 +4,15 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { Panel } from '../../app/Panel.tsx';
-import type { Inspection, TransactionRange } from './inspection.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { Panel } from '../../parts/Panel.tsx';
+import type { Inspection, TransactionRange } from '../../trace/inspection.ts';
 import { NodeDetails } from './NodeDetails.tsx';
 import { NodeTree } from './NodeTree.tsx';
 import { Sessions, Watches } from './SessionTables.tsx';
 import { picked } from './picked.ts';
 import { useInspection } from './useInspection.ts';
-import type { Range } from './words.ts';
+import type { Range } from '../../words/data.ts';
 import './data.css';
 
 /** It outlasts the panel: another tab and back, and the same znodes are open. */

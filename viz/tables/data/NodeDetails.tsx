@@ -1,8 +1,8 @@
 /** Data, access list and stat of the selected znode; where servers differ, each value with its servers. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { holderOf } from './holderOf.ts';
-import type { Inspection } from './inspection.ts';
+import type { Inspection } from '../../trace/inspection.ts';
 import { nodeTexts } from './nodeTexts.ts';
 
 interface NodeDetailsProps {

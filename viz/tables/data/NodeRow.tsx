@@ -1,8 +1,8 @@
 /** One znode: its name, and what each server has in its place. */
 import type { JSX } from 'preact';
 import { dataText } from './dataText.ts';
-import type { InspectedServer, NodeCell, NodeLine } from './inspection.ts';
-import type { DataWords } from './words.ts';
+import type { InspectedServer, NodeCell, NodeLine } from '../../trace/inspection.ts';
+import type { DataWords } from '../../words/data.ts';
 
 interface NodeRowProps {
   readonly own: DataWords;

@@ -2,8 +2,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { zxidAsPair } from '../../../model/zxid.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { layout } from '../../app/layout.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { layout } from '../../state/layout.ts';
 import { Badge } from '../../picture/Badge.tsx';
 import {
   drawnRows,
@@ -14,7 +14,7 @@ import {
   scrollToSee,
 } from '../events/windowed.ts';
 import { lookOf } from '../../trace/serverView.ts';
-import type { Inspection } from './inspection.ts';
+import type { Inspection } from '../../trace/inspection.ts';
 import { NodeRow } from './NodeRow.tsx';
 import { treeStep } from './treeStep.ts';
 

@@ -2,10 +2,10 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { holderOf } from './holderOf.ts';
-import type { Inspection, Listed, SessionFacts } from './inspection.ts';
-import type { DataWords } from './words.ts';
+import type { Inspection, Listed, SessionFacts } from '../../trace/inspection.ts';
+import type { DataWords } from '../../words/data.ts';
 
 interface TableProps {
   readonly lab: Lab;

@@ -4,8 +4,8 @@ import { duration, moment } from '../../../scenarios/text/format.ts';
 import type { Acl } from '../../../model/znodes/tree/znode.ts';
 import type { ProcessId } from '../../../sim/index.ts';
 import { dataText } from './dataText.ts';
-import type { Inspection, NodeFields } from './inspection.ts';
-import type { DataWords } from './words.ts';
+import type { Inspection, NodeFields } from '../../trace/inspection.ts';
+import type { DataWords } from '../../words/data.ts';
 
 export interface FieldText {
   readonly name: keyof DataWords['fields'];

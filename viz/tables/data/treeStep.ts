@@ -1,5 +1,5 @@
 /** What the left and right arrows do in a tree: open a node, close it, or go to its first child or its parent (WAI-ARIA). */
-import type { NodeLine } from './inspection.ts';
+import type { NodeLine } from '../../trace/inspection.ts';
 
 export type TreeStep =
   | { readonly type: 'toggle'; readonly key: string }

@@ -1,7 +1,7 @@
 /** Asks the worker for what the panel shows, one question at a time: while it answers, only the newest question is kept. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Lab } from '../../app/lab.ts';
-import type { Inspection, InspectionAsked } from './inspection.ts';
+import type { Lab } from '../../state/lab.ts';
+import type { Inspection, InspectionAsked } from '../../trace/inspection.ts';
 
 interface Asking {
   isWaiting: boolean;

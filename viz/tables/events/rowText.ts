@@ -3,7 +3,7 @@ import type { Line } from '../../../scenarios/index.ts';
 import { duration } from '../../../scenarios/text/format.ts';
 import type { TraceRow } from '../../../sim/index.ts';
 import type { TraceStore } from '../../trace/traceStore.ts';
-import type { Speech } from '../../app/words/speech.ts';
+import type { Speech } from '../../words/speech.ts';
 import type { Texts } from './filterRows.ts';
 
 /** @returns Null where the window of the row is not here. */

@@ -4,9 +4,9 @@ import { useMemo } from 'preact/hooks';
 import { byResult } from '../../../scenarios/run/propertyResults.ts';
 import { moment } from '../../../scenarios/text/format.ts';
 import { propertySentence } from '../../../scenarios/text/property.ts';
-import { propertyLabel } from '../../app/propertyLabel.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { Panel } from '../../app/Panel.tsx';
+import { propertyLabel } from '../../words/propertyLabel.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { Panel } from '../../parts/Panel.tsx';
 import {
   placed,
   type PropertyGroup,

@@ -1,7 +1,7 @@
 /** The state of each property, at the cursor and in the whole run. */
 import type { Mood } from '../../../sim/index.ts';
 import { propertyResult } from '../../../scenarios/run/propertyResults.ts';
-import type { PropertyOutcome, RunSummary } from '../../app/protocol.ts';
+import type { PropertyOutcome, RunSummary } from '../../trace/protocol.ts';
 import { type Columns, timeAt } from '../../trace/columns.ts';
 
 /** `pending`: what should come true is not overdue yet. */

@@ -1,7 +1,7 @@
 /** The picture as tables: all servers, clients and messages at this moment. They can be selected here without a pointer. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { Panel } from '../../app/Panel.tsx';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { Panel } from '../../parts/Panel.tsx';
 import { Badge } from '../../picture/Badge.tsx';
 import { leadershipAt } from '../../trace/leadership.ts';
 import { clientRow, messageRows, serverRow } from './serverRows.ts';

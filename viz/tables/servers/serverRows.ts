@@ -6,15 +6,15 @@ import type { ProcessId } from '../../../sim/index.ts';
 import { messageLook } from '../../picture/messageLook.ts';
 import { onTheWay } from '../../picture/messageMarks.ts';
 import { timerShown } from '../../picture/timerMarks.ts';
-import type { Shown } from '../../app/lab.ts';
-import type { Speech } from '../../app/words/speech.ts';
+import type { Shown } from '../../state/lab.ts';
+import type { Speech } from '../../words/speech.ts';
 import type { ClientView, Operation } from '../../trace/clientView.ts';
 import { isAtStop } from '../../trace/flights.ts';
 import { isCut } from '../../trace/networkState.ts';
 import { ballotCastBy, lookOf, type ServerView } from '../../trace/serverView.ts';
 import type { TimerView } from '../../trace/timerView.ts';
-import type { Look } from '../../app/style/palette.ts';
-import type { Words } from '../../app/words/words.ts';
+import type { Look } from '../../look/palette.ts';
+import type { Words } from '../../words/words.ts';
 
 export interface ServerRow {
   readonly id: ProcessId;

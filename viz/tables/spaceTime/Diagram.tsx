@@ -2,7 +2,7 @@
 import type { Signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { chainPath, pinMarks } from './paths.ts';
 import { pickedAt, pinOn } from './diagramOptions.ts';
 import { LANE_MIN, laneCount } from './lanes.ts';

@@ -1,6 +1,6 @@
 /** The diagram as a table, and its legend. */
 import type { JSX } from 'preact';
-import type { Shown } from '../../app/lab.ts';
+import type { Shown } from '../../state/lab.ts';
 import type { ArrowFamily, Arrow } from './arrowMarks.ts';
 import type { EventMark } from './spaceTimeScene.ts';
 import type { Place } from './diagramOptions.ts';

@@ -1,9 +1,9 @@
 /** Draws the diagram as SVG. The table and the keyboard give access to the same events. */
 import type { JSX } from 'preact';
-import { Hatch } from '../../app/style/Hatch.tsx';
+import { Hatch } from '../../parts/Hatch.tsx';
 import { moment } from '../../../scenarios/text/format.ts';
 import { glyphPaths } from '../../picture/shapes.ts';
-import { looks } from '../../app/style/palette.ts';
+import { looks } from '../../look/palette.ts';
 import { arrowPaths, bandPaths, type DrawnPath, eventPaths, xy } from './paths.ts';
 import type { Point } from './arrowMarks.ts';
 import type { BandMark, LaneMark, SpaceTimeScene } from './spaceTimeScene.ts';

@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useId, useMemo, useRef } from 'preact/hooks';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { layout } from '../../app/layout.ts';
-import { Panel } from '../../app/Panel.tsx';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { layout } from '../../state/layout.ts';
+import { Panel } from '../../parts/Panel.tsx';
 import { processEventsOf } from '../../trace/processEvents.ts';
 import { clearPicked, type DiagramOptions, diagramOptionsOf, pickedAt } from './diagramOptions.ts';
 import { Diagram, type Size } from './Diagram.tsx';

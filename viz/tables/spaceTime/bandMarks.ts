@@ -1,6 +1,6 @@
 /** The state of each server along its lifeline. */
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Look } from '../../app/style/palette.ts';
+import type { Look } from '../../look/palette.ts';
 import type { Overview, LookFrom } from '../../trace/overview.ts';
 
 /** From one row to another a server looks the same. */

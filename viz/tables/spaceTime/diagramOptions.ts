@@ -1,6 +1,6 @@
 /** Options and selection of the diagram. They are kept while its tab is closed. */
 import { batch, type Signal, signal } from '@preact/signals';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import type { Quiet } from '../../trace/processEvents.ts';
 import type { Scale } from './page.ts';
 import type { View } from './view.ts';

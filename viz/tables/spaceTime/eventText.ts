@@ -7,7 +7,7 @@ import type { Replay } from '../../trace/replay.ts';
 import type { ZabMessage } from '../../../model/index.ts';
 import { messageLook } from '../../picture/messageLook.ts';
 import type { Cast } from '../../trace/clusterState.ts';
-import type { Speech } from '../../app/words/speech.ts';
+import type { Speech } from '../../words/speech.ts';
 
 type Own = Speech['words']['rooms']['spaceTime'];
 

@@ -1,7 +1,7 @@
 /** The lifelines: the outside (story and faults), servers, clients. */
 import type { ProcessId } from '../../../sim/index.ts';
 import type { Cast } from '../../trace/clusterState.ts';
-import { clientSign } from '../../app/words/clientText.ts';
+import { clientSign } from '../../trace/clientText.ts';
 
 export interface Lane {
   readonly process: ProcessId;

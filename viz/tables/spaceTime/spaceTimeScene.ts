@@ -3,7 +3,7 @@
  * lit. Time goes to the right, or down where there is little width.
  */
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Look } from '../../app/style/palette.ts';
+import type { Look } from '../../look/palette.ts';
 import { type Columns, kindAt, nodeAt, weightAt } from '../../trace/columns.ts';
 import { type Cones, type Relation, relationOfEvent } from '../../trace/cones.ts';
 import {

@@ -1,6 +1,6 @@
 /** The last comparison of two votes, step by step, with buttons for other comparisons. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { comparisonNear } from './comparisons.ts';
 import type { Ladder, Rung } from './ladder.ts';
 

@@ -1,7 +1,7 @@
 /** Votes of servers that already have a leader, as a table. */
 import type { JSX } from 'preact';
 import { zxidAsPair } from '../../../model/zxid.ts';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import type { VoteRow } from './votesView.ts';
 
 export interface OutsideProps {

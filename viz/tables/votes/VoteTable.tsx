@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { Badge } from '../../picture/Badge.tsx';
 import type { TallyShown, VoteRow } from './votesView.ts';
 

@@ -1,13 +1,13 @@
 /** The state of the election, and what decided the last comparison of votes. */
 import type { JSX } from 'preact';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { Panel } from '../../app/Panel.tsx';
+import type { Lab, Shown } from '../../state/lab.ts';
+import { Panel } from '../../parts/Panel.tsx';
 import { LadderBlock } from './LadderBlock.tsx';
 import { type Standing, type VoteRow, votesView } from './votesView.ts';
 import { VoteTable } from './VoteTable.tsx';
 import './votes.css';
 import { useState } from 'preact/hooks';
-import { lazy } from '../../app/lazy.tsx';
+import { lazy } from '../../parts/lazy.tsx';
 import type { OutsideProps } from './OutsideTable.tsx';
 
 export function VotesPanel({ lab }: { readonly lab: Lab }): JSX.Element | null {

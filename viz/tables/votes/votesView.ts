@@ -2,7 +2,7 @@
 import { totalOfQuorum } from '../../../model/configuration/quorum.ts';
 import { isSameVote, type Vote } from '../../../model/server/vote.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Look } from '../../app/style/palette.ts';
+import type { Look } from '../../look/palette.ts';
 import type { ClusterState, Election } from '../../trace/clusterState.ts';
 import {
   ballotCastBy,

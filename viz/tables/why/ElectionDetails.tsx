@@ -1,15 +1,15 @@
 /** Why a server was elected, and what would have changed the result. */
 import type { JSX } from 'preact';
 import { duration } from '../../../scenarios/text/format.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import type { LeadingSpan } from '../../trace/overview.ts';
-import type { WhatIf } from '../../app/protocol.ts';
+import type { WhatIf } from '../../trace/protocol.ts';
 import { type Election, electionOf, isFirstEstablished, winsOf } from './election.ts';
 import { RowButton } from './RowButton.tsx';
 import { useEffect } from 'preact/hooks';
 import type { Replay } from '../../trace/replay.ts';
 import { measureOf } from '../../trace/tally.ts';
-import type { Words } from '../../app/words/words.ts';
+import type { Words } from '../../words/words.ts';
 import { configOf } from '../../trace/members.ts';
 
 export interface ElectionProps {

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Line } from '../../../scenarios/index.ts';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab } from '../../app/lab.ts';
+import type { Lab } from '../../state/lab.ts';
 import { momentOf } from '../../trace/moments.ts';
 import { shownMoments, momentText } from './momentTexts.ts';
 import './why.css';

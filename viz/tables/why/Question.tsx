@@ -1,28 +1,21 @@
 /** The question of the story, and its answer for those who want it. */
 import type { JSX } from 'preact';
 import { textIn } from '../../../scenarios/text/language.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
-import { Terms } from '../../learn/terms/Terms.tsx';
+import type { Lab } from '../../state/lab.ts';
+import { Terms } from '../../parts/Terms.tsx';
 
-interface QuestionProps {
-  readonly lab: Lab;
-  readonly shown: Shown;
-}
-
-/** Whether it is shown: before the run and when it is over. In between there is more to read. */
-export const isAsked = ({ i, replay }: Shown): boolean =>
-  replay.summary.asks !== null && (i === 0 || i >= replay.lastRow);
-
-export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
-  const { asks, answer, digest, show } = shown.replay.summary;
-  const own = lab.words.value.rooms.why;
+export function Question({ lab }: { readonly lab: Lab }): JSX.Element | null {
+  const summary = lab.replay.value?.summary;
+  if (summary === undefined) return null;
+  const { asks, answer, digest, show } = summary;
+  const own = lab.words.value;
   const language = lab.language.value;
-  if (asks === null || !isAsked(shown)) return null;
+  if (asks === null) return null;
   return (
-    <section class="block asks">
+    <section class="asks">
       <h3>{own.asks}</h3>
       <p id="asks">{textIn(asks, language)}</p>
-      {show.headline === 'leader' ? (
+      {show.headline === 'leader' && summary.proposals.size === 0 ? (
         <button type="button" class="guessFirst" onClick={() => guessFirst(lab)}>
           {own.guessFirst}
         </button>
@@ -34,7 +27,7 @@ export function Question({ lab, shown }: QuestionProps): JSX.Element | null {
         >
           <summary>{own.tellMe}</summary>
           <p id="answer">
-            <Terms text={textIn(answer, language)} />
+            <Terms lab={lab} text={textIn(answer, language)} />
           </p>
         </details>
       )}

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab, Shown } from '../../app/lab.ts';
+import type { Lab, Shown } from '../../state/lab.ts';
 import { timeAt } from '../../trace/columns.ts';
 import { MomentButton } from './MomentList.tsx';
 

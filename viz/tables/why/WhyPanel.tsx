@@ -2,17 +2,16 @@
 import type { JSX } from 'preact';
 import { zxidAsPair } from '../../../model/zxid.ts';
 import { moment } from '../../../scenarios/text/format.ts';
-import type { Lab, Move, Shown } from '../../app/lab.ts';
-import { Panel } from '../../app/Panel.tsx';
-import { clientText } from '../../app/words/clientText.ts';
+import type { Lab, Move, Shown } from '../../state/lab.ts';
+import { Panel } from '../../parts/Panel.tsx';
+import { clientText } from '../../trace/clientText.ts';
 import { MomentButton, MomentList } from './MomentList.tsx';
-import { isAsked, Question } from './Question.tsx';
 import { RowButton } from './RowButton.tsx';
 import { brokenAt } from './announcements.ts';
 import { type SyncBounds, type Why, whyAt } from './why.ts';
 import './why.css';
 import { useEffect, useState } from 'preact/hooks';
-import { lazy } from '../../app/lazy.tsx';
+import { lazy } from '../../parts/lazy.tsx';
 import type { ElectionProps } from './ElectionDetails.tsx';
 import { leadingAt } from '../../trace/leadership.ts';
 
@@ -35,17 +34,10 @@ interface BlockProps {
 function Blocks({ lab, shown }: BlockProps): JSX.Element {
   const why = whyAt(shown.replay, shown.i);
   const { moments } = lab.words.value.rooms.why;
-  // At the end of a story its answer says more than a met expectation.
-  const isOnlyExpectation = isAsked(shown) && why.line?.id === 'line.asExpected';
   return (
     <>
-      <Question lab={lab} shown={shown} />
-      {isOnlyExpectation ? null : (
-        <>
-          <Happened lab={lab} shown={shown} why={why} />
-          <Reasons lab={lab} shown={shown} why={why} />
-        </>
-      )}
+      <Happened lab={lab} shown={shown} why={why} />
+      <Reasons lab={lab} shown={shown} why={why} />
       <ElectionBlock lab={lab} shown={shown} />
       <Next lab={lab} shown={shown} why={why} />
       <section class="block">
@@ -145,7 +137,7 @@ function Next({ lab, shown, why }: WhyProps): JSX.Element {
           )}
         </div>
       )}
-      <p class="quiet">{own.inFlight({ messages: shown.state.network.inFlight.length })}</p>
+      <p class="quiet">{lab.words.value.inFlight({ messages: shown.state.network.inFlight.length })}</p>
       <Ways lab={lab} shown={shown} />
     </section>
   );

@@ -1,10 +1,10 @@
 /** Announcements for screen readers, with the same sentences as on the page. */
 import { moment } from '../../../scenarios/text/format.ts';
-import { propertyLabel } from '../../app/propertyLabel.ts';
-import type { Shown } from '../../app/lab.ts';
+import { propertyLabel } from '../../words/propertyLabel.ts';
+import type { Shown } from '../../state/lab.ts';
 import type { Replay } from '../../trace/replay.ts';
 import { hasOutageAt, leadershipAt } from '../../trace/leadership.ts';
-import type { Speech } from '../../app/words/speech.ts';
+import type { Speech } from '../../words/speech.ts';
 import { verdictOf } from '../../picture/verdict.ts';
 
 /** @returns The sentence of a row with its time, and what broke there. */
@@ -13,7 +13,7 @@ export function announcementAt(shown: Shown, speech: Speech): string {
   const broken = brokenAt(shown, speech);
   const sentences = [linesAt(shown, speech), ...(broken === null ? [] : [broken])];
   const text = sentences.length === 1 ? (sentences[0] ?? '') : words.oneAfterTheOther(sentences);
-  return words.rooms.why.announced({ time: moment(shown.row.t), text });
+  return words.announced({ time: moment(shown.row.t), text });
 }
 
 /** @returns What broke at that very row; null: nothing did. */
@@ -36,7 +36,7 @@ export function passedBreach(from: number, { replay, i }: Pick<Shown, 'replay' |
 export function whereAmI(shown: Shown, speech: Speech): string {
   const { words } = speech;
   const { headline, because } = verdictAt(shown, speech);
-  const messages = words.rooms.why.inFlight({ messages: shown.state.network.inFlight.length });
+  const messages = words.inFlight({ messages: shown.state.network.inFlight.length });
   return words.oneAfterTheOther([headline, because, announcementAt(shown, speech), messages]);
 }
 

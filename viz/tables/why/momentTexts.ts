@@ -1,7 +1,7 @@
 /** The text of a key moment in the list, and which moments are in the list. */
 import type { Line } from '../../../scenarios/index.ts';
-import { propertyLabel } from '../../app/propertyLabel.ts';
-import type { Speech } from '../../app/words/speech.ts';
+import { propertyLabel } from '../../words/propertyLabel.ts';
+import type { Speech } from '../../words/speech.ts';
 
 /** What a property says stands elsewhere, and its time beside it. */
 export function momentText(line: Line, speech: Speech): string {

@@ -3,7 +3,7 @@ import { asServer, type Tree } from '../../../model/index.ts';
 import { emptyTree } from '../../../model/server/database/tree.ts';
 import { establishedLeader, type ZabRun } from '../../../scenarios/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Inspection, InspectionAsked, PickedNode } from '../../tables/data/inspection.ts';
+import type { Inspection, InspectionAsked, PickedNode } from '../../trace/inspection.ts';
 import { type TreeDifference, treeDifferenceOf } from './treeDifference.ts';
 import { linesOf, type ServerTree } from './lines.ts';
 import { fieldsOf, nodeAt } from './nodes.ts';

@@ -1,7 +1,7 @@
 /** The trees of all servers as one list: a line for each node that is open, whichever servers have it. */
 import type { Tree } from '../../../model/index.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { InspectionAsked, NodeCell, NodeLine } from '../../tables/data/inspection.ts';
+import type { InspectionAsked, NodeCell, NodeLine } from '../../trace/inspection.ts';
 import { childKeys, childrenOnlyIn, parentKey, placeOf, withKeys } from './children.ts';
 import { nameOf } from '../../../model/znodes/tree/dataTree.ts';
 import type { Znode } from '../../../model/znodes/tree/znode.ts';

@@ -3,7 +3,7 @@ import { type Tree, znodesOf } from '../../../model/index.ts';
 import { isSameHash } from '../../../model/server/database/tree.ts';
 import { znodeHash } from '../../../model/znodes/tree/stateHash.ts';
 import { statOf, type Znode } from '../../../model/znodes/tree/znode.ts';
-import type { NodeFields } from '../../tables/data/inspection.ts';
+import type { NodeFields } from '../../trace/inspection.ts';
 
 export const nodeAt = (tree: Tree, path: string): Znode | null => znodesOf(tree).nodes.get(path) ?? null;
 

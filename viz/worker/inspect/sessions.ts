@@ -2,7 +2,7 @@
 import { type Server, type Tree, znodesOf } from '../../../model/index.ts';
 import { type Mode, modes } from '../../../model/znodes/watches/watchTable.ts';
 import type { ProcessId } from '../../../sim/index.ts';
-import type { Listed, SessionFacts, WatchFacts } from '../../tables/data/inspection.ts';
+import type { Listed, SessionFacts, WatchFacts } from '../../trace/inspection.ts';
 
 /** More would take long to draw. */
 const SESSIONS_MAX = 100;

@@ -1,6 +1,6 @@
 /** Which transactions one tree has and another lacks, and which nodes they changed. */
 import type { LogRecord, ServiceChange, Tree } from '../../../model/index.ts';
-import type { TransactionRange } from '../../tables/data/inspection.ts';
+import type { TransactionRange } from '../../trace/inspection.ts';
 
 export interface TreeDifference {
   readonly lacks: TransactionRange | null;

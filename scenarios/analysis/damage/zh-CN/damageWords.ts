@@ -20,6 +20,7 @@ export const damageInChinese: typeof damageInEnglish = {
   },
   standings: { applied: '', logged: '仅在日志中', removed: '被删除', missing: '没有', read: '' },
   noChange: '不改数据',
+  sessions: { opened: '会话建立', closed: '会话关闭' },
   createSession: '建立会话',
   closeSession: '结束会话',
   marked: '已标出',

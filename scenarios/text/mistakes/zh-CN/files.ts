@@ -25,6 +25,7 @@ export const filesInChinese: Translation<typeof filesInEnglish> = {
       'zh-CN',
     )}，实为${fileKindsInChinese[p.kind]}：请使用 “${p.command}”`,
   'file.gzip': () => '应为完整的 gzip 文件，实为损坏或被截断的文件',
+  'file.archive': () => '这是一个 tar 归档：请先解包，再打开其中一个集群的日志',
   'file.mixedLog': () =>
     '这里混有多台服务器的日志行，且无法分辨各属于哪一台：请分别传入各服务器的日志，或传入带前缀的日志',
   'file.foreignLog': () => '这份日志中没有 ZooKeeper 服务器的消息：请传入服务器的 INFO 级别日志',

@@ -7,17 +7,16 @@ const session: Texts['parts'][0] = {
   steps: [
     {
       headline: 'alice 持有一把锁',
-      says: '这把锁是临时节点 /lock：它与她的会话（圆环）同在。她连接着 1。',
-      asks: '服务器 1 崩溃。她还持有这把锁吗？',
+      says: '这把锁是临时节点 /lock：它与她的会话（圆环）同在。她连接着 #1。',
+      asks: '服务器 #1 崩溃。她还持有这把锁吗？',
       choices: [
         { text: '是', reply: '每台服务器都知道她的会话。' },
         { text: '否', reply: '她仍然持有：她失去的是连接，不是会话。' },
       ],
     },
     {
-      way: ['1 崩溃。', 'alice 去找另一台服务器。'],
       headline: '连接不是会话',
-      says: 'alice 通过 2 继续她的会话，仍然持有这把锁。',
+      says: 'alice 通过 #2 继续她的会话，仍然持有这把锁。',
     },
   ],
 };
@@ -35,7 +34,6 @@ const expiry: Texts['parts'][1] = {
       ],
     },
     {
-      way: ['alice 的圆环逐渐变短。', 'Leader 结束她的会话。', '监视通知了 bob。'],
       headline: 'bob 持有这把锁',
       says: 'alice 的会话结束，/lock 随之删除，bob 又创建了它。',
     },
@@ -54,7 +52,6 @@ const lock: Texts['parts'][2] = {
       ],
     },
     {
-      way: ['alice 的圆环逐渐变短。', 'bob 拿到锁。', 'alice 恢复运行。'],
       headline: '一把锁，两个客户端',
       says: 'bob 持有 /lock。alice 仍以为自己持有：她的锁是虚线的。',
       asks: '她现在向数据库写入。谁能阻止她？',
@@ -64,9 +61,8 @@ const lock: Texts['parts'][2] = {
       ],
     },
     {
-      way: ['alice 重新连接。'],
       headline: '她知道得太晚了',
-      says: '所以每次写入都要附上锁的 czxid，并让数据库拒绝比见过的更小的值。',
+      says: '每把新锁创建时的 zxid 都更大。所以每次写入都要附上这个数，并让数据库拒绝比见过的更小的值。',
     },
   ],
 };
@@ -75,15 +71,14 @@ const master: Texts['parts'][3] = {
   steps: [
     {
       headline: '主节点被隔离',
-      says: 'alice 是一项任务的主节点：她持有 /master。她的服务器 1 被隔离了，但仍然应答她。',
+      says: 'alice 是一项任务的主节点：她持有 /master。她的服务器 #1 被隔离了，但仍然应答她。',
       asks: '会出现两个主节点吗？',
       choices: [
         { text: '是', reply: 'Leader 收不到她的心跳。' },
-        { text: '否', reply: '会：她的心跳到得了 1，却到不了 Leader。' },
+        { text: '否', reply: '会：她的心跳到得了 #1，却到不了 Leader。' },
       ],
     },
     {
-      way: ['Leader 结束她的会话。', 'bob 成为主节点。'],
       headline: '两个主节点',
       says: 'bob 持有 /master，而 alice 仍连接着，并不知情。执行者必须拒绝旧主节点的命令。',
     },

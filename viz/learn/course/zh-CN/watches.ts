@@ -7,8 +7,8 @@ const watch: Texts['parts'][0] = {
   steps: [
     {
       headline: 'bob 监视一个 znode',
-      says: 'bob 通过服务器 1 监视着 /config。',
-      asks: '1 崩溃。bob 不在线时，alice 删除这个 znode，又重新创建。他会收到几个事件？',
+      says: 'bob 通过服务器 #1 监视着 /config。',
+      asks: '#1 崩溃。bob 不在线时，alice 删除这个 znode，又重新创建。他会收到几个事件？',
       choices: [
         { text: '没有', reply: '他的新服务器发现这个 znode 比他读到的更新。' },
         { text: '一个', reply: '他只得知它有了新数据。' },
@@ -16,7 +16,6 @@ const watch: Texts['parts'][0] = {
       ],
     },
     {
-      way: ['1 崩溃。', 'alice 删除又创建。', 'bob 连接到 2。'],
       headline: '两次变化，一个事件',
       says: '日志里有 “−config” 和一个新值。他的监视已经触发并消失，所以 bob 必须重新读取。',
     },
@@ -35,7 +34,6 @@ const lostReply: Texts['parts'][1] = {
       ],
     },
     {
-      way: ['alice 连接到 2。', '她再次请求。'],
       headline: 'alice 在等她自己',
       says: '她拥有 /lock/place-0，也就是锁，却拿着 /lock/place-1 在等待。名称中若有她自己的标识，她就能找到第一个。',
     },
@@ -55,7 +53,6 @@ const herd: Texts['parts'][2] = {
       ],
     },
     {
-      way: ['四个都醒来，都去尝试。', '然后它们改为排队。'],
       headline: '排队时一次只唤醒一个',
       says: 'dave 得到了 /lock。为了另一把锁，他们排成一队：bob 只监视 /line/1，carol 只监视 /line/2，也就是各自前面的那个位置。',
     },

@@ -7,35 +7,32 @@ const write: Texts['parts'][0] = {
   steps: [
     {
       headline: '一次写入',
-      says: '3 是 Leader。客户端请服务器 1 把 x 设为 1。',
+      says: '#3 是 Leader。客户端请服务器 #1 把 x 设为 1。',
       asks: '由哪台服务器决定这次写入？',
       choices: [
-        { reply: '1 只负责转发。' },
-        { reply: '2 和 1 一样，只是跟随。' },
+        { reply: '#1 只负责转发。' },
+        { reply: '#2 和 #1 一样，只是跟随。' },
         { reply: '每次写入都交给 Leader。' },
       ],
     },
     {
-      way: ['1 把请求转给 Leader。'],
       headline: 'Leader 提出提议',
-      says: '3 的日志里 “x=1” 是空心的：已向所有服务器提议，但还没有生效。',
+      says: '#3 的日志里 “x=1” 是空心的：已向所有服务器提议，但还没有生效。',
       asks: '三台中要有几台保存了它，它才生效？',
       choices: [
-        { reply: '那样的话，一次崩溃就可能让它丢失。' },
-        { reply: '三台中的两台就是法定人数。' },
-        { reply: '那样的话，一台慢服务器就会拖住所有写入。' },
+        { text: '一台', reply: '那样的话，一次崩溃就可能让它丢失。' },
+        { text: '两台', reply: '三台中的两台就是法定人数。' },
+        { text: '三台', reply: '那样的话，一台慢服务器就会拖住所有写入。' },
       ],
     },
     {
-      way: ['跟随者保存它，并作出确认。'],
       headline: 'Leader 提交它',
-      says: '3 上的 “x=1” 变成了实心。跟随者还不知道。',
+      says: '#3 上的 “x=1” 变成了实心。跟随者还不知道。',
       press: '发出应答',
     },
     {
-      way: ['3 通知跟随者。'],
       headline: '客户端得到应答',
-      says: '“x=1” 在 1 上提交之后，1 才应答。现在任何一台服务器崩溃都不能撤销它。',
+      says: '“x=1” 在 #1 上提交之后，#1 才应答。现在任何一台服务器崩溃都不能撤销它。',
     },
   ],
 };
@@ -44,7 +41,7 @@ const noAnswer: Texts['parts'][1] = {
   steps: [
     {
       headline: '没有应答的写入',
-      says: '3 和 1 的磁盘上已有 “second=2”。Leader 3 还没来得及应答或通知 2 就断电了。',
+      says: '#3 和 #1 的磁盘上已有 “second=2”。Leader #3 还没来得及应答或通知 #2 就断电了。',
       asks: '这次写入会保留下来吗？',
       choices: [
         { text: '是', reply: '任何法定人数里都有一台保存着它。' },
@@ -52,7 +49,6 @@ const noAnswer: Texts['parts'][1] = {
       ],
     },
     {
-      way: ['1 的数据最新，于是当选。', '1 把这次写入发给 2。'],
       headline: '写入成功了',
       says: '“second=2” 已提交。没有得到应答的客户端，应当先读取，再决定是否重试。',
     },
@@ -63,15 +59,14 @@ const stale: Texts['parts'][2] = {
   steps: [
     {
       headline: '变慢的跟随者',
-      says: '每台服务器上都是 “old”。从现在起，Leader 发给 1 的消息要半秒才到。',
-      asks: 'alice 写入 new 并得到应答。然后 bob 通过 1 读取。他得到什么？',
+      says: '每台服务器上都是 “old”。从现在起，Leader 发给 #1 的消息要半秒才到。',
+      asks: 'alice 写入 new 并得到应答。然后 bob 通过 #1 读取。他得到什么？',
       choices: [
-        { text: 'old', reply: '这次写入还没有到达 1。' },
-        { text: 'new', reply: 'new 已经提交，但 1 还没有收到。' },
+        { text: 'old', reply: '这次写入还没有到达 #1。' },
+        { text: 'new', reply: 'new 已经提交，但 #1 还没有收到。' },
       ],
     },
     {
-      way: ['2 和 3 提交 new。', 'bob 去问 1。'],
       headline: '读到的可能是旧值',
       says: '虽然 “new” 已经提交，bob 读到的却是 “old”。服务器用自己的副本应答读请求。',
       asks: '怎样做能帮 bob 读到较新的值？',
@@ -81,7 +76,6 @@ const stale: Texts['parts'][2] = {
       ],
     },
     {
-      way: ['1 赶上 Leader。'],
       headline: 'sync 让服务器赶上',
       says: 'bob 读到了 “new”。但这不是严格的保证：刚失去法定人数的 Leader 在短时间内仍会应答 sync。',
     },

@@ -9,7 +9,7 @@ export const chinese: CourseTexts<typeof exercises> = [
   },
   {
     title: '把网络分成三份，使写入停止',
-    task: '把网络最多分成三份，使得五台服务器都在运行，却没有写入能成功。请用“注入故障”里的“分区”。',
+    task: '把网络最多分成三份，使得五台服务器都在运行，却没有写入能成功。请拖线穿过圆环，或使用“切断网络”。',
     conditions: [
       '结束时五台服务器都在运行，磁盘正常',
       '网络被分成两份或三份',
@@ -20,5 +20,10 @@ export const chinese: CourseTexts<typeof exercises> = [
     title: '三台崩溃，什么也不丢',
     task: '一个客户端在三台服务器上保存 /x = 1。此后让每台至少崩溃一次。最后必须有一个 Leader 仍保存着 /x。',
     conditions: ['客户端得到了应答', '此后三台服务器都崩溃过', '结束时有一个 Leader 仍保存着 /x = 1'],
+  },
+  {
+    title: '断电之后，让 2 成为 Leader',
+    task: '1 的数据最新，所以它是 Leader。改动一块磁盘上的内容，让 2 成为 Leader，而 1 仍然参加选举。',
+    conditions: ['结束时 2 是 Leader', '1、2、3 同时启动'],
   },
 ];

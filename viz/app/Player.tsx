@@ -1,0 +1,111 @@
+/**
+ * The one layout in which a run is shown. Left: what it is about, and the logs. Right: the picture and its caption. What the left column has follows from
+ * the run: a question, a lesson, a failure, a diagnosis or the workbench.
+ */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Changes } from '../experiment/Changes.tsx';
+import { FaultMenuButton } from '../experiment/faults/FaultMenuButton.tsx';
+import { HandTools } from '../experiment/HandTools.tsx';
+import { Guard } from '../parts/Guard.tsx';
+import { lazy } from '../parts/lazy.tsx';
+import { Caption } from '../picture/Caption.tsx';
+import { ClusterPanel } from '../picture/ClusterPanel.tsx';
+import { Headline } from '../picture/Headline.tsx';
+import type { Lab } from '../state/lab.ts';
+import { isTall, layout } from '../state/layout.ts';
+import { troubleOf } from '../trace/trouble.ts';
+import { panelOf, tabsFor } from './panels.tsx';
+import { Tabs } from './Tabs.tsx';
+
+const FailureCard = lazy(() => import('../bugs/FailureCard.tsx').then((file) => file.FailureCard));
+const Diagnosis = lazy(() => import('../experiment/files/LogRoles.tsx').then((file) => file.Diagnosis));
+const CurrentLadder = lazy(() => import('../experiment/Ladder.tsx').then((file) => file.CurrentLadder));
+const Workbench = lazy(() => import('../experiment/Workbench.tsx').then((file) => file.Workbench));
+const LessonCard = lazy(() => import('../learn/LessonCard.tsx').then((file) => file.LessonCard));
+const Logs = lazy(() => import('../picture/Logs.tsx').then((file) => file.Logs));
+const Question = lazy(() => import('../tables/why/Question.tsx').then((file) => file.Question));
+
+interface Props {
+  readonly lab: Lab;
+}
+
+export function Player({ lab }: Props): JSX.Element {
+  const screen = lab.screen.value;
+  const isWideTables = screen === 'tables' && layout.value === 'wide';
+  const isAll = isWideTables && lab.preset.value === 'lab';
+  const column = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (column.current !== null) column.current.scrollTop = 0;
+  }, [JSON.stringify(lab.request.value.source)]);
+  return (
+    <div class={`stage${isAll ? ' all' : ''}`}>
+      <div class="column narrative" tabIndex={-1} ref={column}>
+        <Subject lab={lab} />
+        {isWideTables ? panelOf('why', lab) : null}
+        {isAll ? panelOf('properties', lab) : null}
+      </div>
+      <div class="column shown">
+        <Guard lab={lab}>
+          <ClusterPanel lab={lab} />
+          <Caption lab={lab} />
+        </Guard>
+        {isWideTables && (isTall.value || isAll) ? panelOf('time', lab) : null}
+      </div>
+      {screen !== 'tables' ? null : (
+        <div class="column asked">
+          {isAll ? (
+            (['votes', 'log', 'servers', 'events', 'about'] as const).map((tab) => panelOf(tab, lab))
+          ) : (
+            <Tabs lab={lab} tabs={tabsFor(layout.value, isTall.value)} />
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Subject({ lab }: Props): JSX.Element | null {
+  const summary = lab.replay.value?.summary;
+  if (summary === undefined) return null;
+  const [screen, layers, lesson] = [lab.screen.value, lab.layers.value, lab.lesson.value];
+  const isStaged = lab.staging.value !== null || (lesson !== null && screen === 'present');
+  const isStory = !isStaged && ['run', 'tables', 'present'].includes(screen);
+  // A story that teaches has its question first, and shows what is violated when that has happened.
+  const trouble = isStory ? troubleOf(summary) : null;
+  const isFailure = trouble !== null && (lab.request.value.source.kind !== 'story' || summary.showsBug === true);
+  const isDiagnosis = isStory && lab.logs.value !== '';
+  const hasEntries = summary.proposals.size > 0 || summary.members.some(({ zxid }) => zxid > 0);
+  const logs = layers.has('logs') && hasEntries && screen !== 'tables' ? <Logs lab={lab} /> : null;
+  return (
+    <>
+      <div class="heading">
+        {screen === 'start' ? <p class="about">{lab.words.value.about}</p> : null}
+        {isDiagnosis ? <Diagnosis lab={lab} /> : null}
+        {summary.name === 'reconstruction' && summary.title !== null ? (
+          <p class="quiet reconstruction">{lab.speech.value.tell(summary.title)}</p>
+        ) : null}
+        {isFailure ? <FailureCard lab={lab} part="harm" /> : null}
+        <Headline lab={lab} />
+      </div>
+      {screen === 'embed' ? null : (
+        <div class="aside">
+          {lesson === null ? null : <LessonCard lab={lab} />}
+          {screen === 'election' ? <Workbench lab={lab} /> : null}
+          {isStory && !isFailure && summary.asks !== null ? <Question lab={lab} /> : null}
+          {layers.has('actions') || screen === 'tables' ? <HandTools lab={lab} /> : null}
+          {logs}
+          {isFailure ? <FailureCard lab={lab} part="cause" /> : null}
+          {trouble !== null && !isFailure ? <FailureCard lab={lab} part="violation" /> : null}
+          {screen === 'present' && isStory && summary.show.headline === 'leader' && !isFailure ? <CurrentLadder lab={lab} /> : null}
+          {isStory && screen !== 'present' ? <Changes lab={lab} /> : null}
+          {screen === 'run' || screen === 'tables' ? (
+            <Guard lab={lab}>
+              <FaultMenuButton lab={lab} />
+            </Guard>
+          ) : null}
+        </div>
+      )}
+    </>
+  );
+}

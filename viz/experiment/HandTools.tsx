@@ -1,0 +1,88 @@
+/** Cut and Heal without dragging, Undo, and the switch that makes half of the servers a quorum. */
+import { useSignal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { ServerName } from '../parts/ServerName.tsx';
+import { Sheet } from '../parts/Sheet.tsx';
+import type { Lab } from '../state/lab.ts';
+
+/** Only an even number of servers has halves. */
+const HALF = { servers: '4', variants: 'half-is-a-quorum' };
+
+export function HandTools({ lab }: { readonly lab: Lab }): JSX.Element | null {
+  const own = lab.words.value;
+  const { act } = lab;
+  const state = lab.shown.value?.state;
+  const { source, settings } = lab.request.value;
+  const isHalf = settings['variants'] === HALF.variants;
+  const isStart = lab.screen.value === 'start';
+  if (state === undefined) return null;
+  return (
+    <div class="handTools">
+      <div class="act">
+        {state.servers.length < 2 ? null : (
+          <Sheet name="cutSheet" label={own.cutNetwork} title={own.cutNetwork}>
+            {(close) => <Sides lab={lab} close={close} />}
+          </Sheet>
+        )}
+        <button type="button" aria-disabled={state.network.cuts.length === 0} onClick={() => state.network.cuts.length > 0 && act.byHand({ kind: 'heal' })}>
+          {own.heal}
+        </button>
+        {lab.canUndo.value ? (
+          <button type="button" onClick={() => act.undo()}>
+            {own.undo}
+          </button>
+        ) : null}
+        {isStart ? (
+          <label class="switch">
+            <input
+              type="checkbox"
+              role="switch"
+              checked={isHalf}
+              aria-checked={isHalf}
+              onChange={() => act.ask({ source, seed: null, settings: isHalf ? {} : HALF, interventions: [] })}
+            />{' '}
+            {own.halfIsEnough}
+          </label>
+        ) : null}
+      </div>
+      {isStart && isHalf ? <p class="quiet">{own.halfHelp}</p> : null}
+    </div>
+  );
+}
+
+function Sides({ lab, close }: { readonly lab: Lab; readonly close: () => void }): JSX.Element {
+  const own = lab.words.value;
+  const side = useSignal<readonly number[]>([]);
+  const ids = lab.shown.value?.state.servers.map(({ id }) => id) ?? [];
+  const chosen = ids.filter((id) => side.value.includes(id));
+  const isReady = chosen.length > 0 && chosen.length < ids.length;
+  const cut = (): void => {
+    if (!isReady) return;
+    side.value = [];
+    close();
+    lab.act.byHand({ kind: 'cut', side: chosen });
+  };
+  return (
+    <>
+      <p>{own.chooseSide}</p>
+      <p class="act">
+        {ids.map((id) => (
+          <button
+            type="button"
+            key={id}
+            aria-label={own.startOf({ server: id })}
+            aria-pressed={chosen.includes(id)}
+            onClick={() => {
+              side.value = chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id];
+            }}
+          >
+            <ServerName lab={lab} id={id} />
+          </button>
+        ))}
+        <button type="button" class="strong" aria-disabled={!isReady} onClick={cut}>
+          {own.cut}
+        </button>
+      </p>
+    </>
+  );
+}

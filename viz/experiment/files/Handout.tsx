@@ -1,0 +1,32 @@
+/** An address to give away, as a link and as a file. A link to a file on the user's disk would not open anywhere else. */
+import type { JSX } from 'preact';
+import type { Lab } from '../../state/lab.ts';
+import { Copying } from './Copying.tsx';
+import { isOneFile, pageFile } from './ownFiles.ts';
+import { fileName, save } from './saving.ts';
+
+interface HandoutProps {
+  readonly lab: Lab;
+  readonly link: string;
+  readonly name: string;
+  readonly linkLabel: string;
+  readonly fileLabel: string;
+}
+
+export function Handout({ lab, link, name, linkLabel, fileLabel }: HandoutProps): JSX.Element {
+  const saveFile = async (): Promise<void> => {
+    const file = await pageFile(link);
+    if (file === null) lab.notice.value = lab.words.value.notLoaded;
+    else save(file, fileName(name, 'html'));
+  };
+  return (
+    <>
+      {isOneFile() ? null : <Copying lab={lab} label={linkLabel} text={link} />}
+      <p>
+        <button type="button" onClick={() => void saveFile()}>
+          {fileLabel}
+        </button>
+      </p>
+    </>
+  );
+}

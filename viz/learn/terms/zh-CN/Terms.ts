@@ -1,9 +1,0 @@
-import type { Term } from '../words.ts';
-
-export const chineseTerms: Readonly<Record<Exclude<Term, 'zxid'>, string>> = {
-  quorum: '法定人数',
-  epoch: '纪元',
-  round: '轮次',
-  session: '会话',
-  watch: '监视',
-};

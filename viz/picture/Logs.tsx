@@ -1,0 +1,136 @@
+/** The logs of all servers, lined up by zxid and coloured by epoch. */
+import { Fragment, type JSX } from 'preact';
+import { zxidAsPair } from '../../model/zxid.ts';
+import { colourOf, epochColour } from '../look/palette.ts';
+import { ServerName } from '../parts/ServerName.tsx';
+import { countDrawing } from '../state/counters.ts';
+import type { Lab } from '../state/lab.ts';
+import { layout } from '../state/layout.ts';
+import { type LogCell, type LogColumn, logGridOf } from '../trace/logGrid.ts';
+import type { Suspects } from '../trace/protocol.ts';
+import { troubleOf } from '../trace/trouble.ts';
+import type { CaptionWords } from '../words/captions.ts';
+import './logs.css';
+
+interface LogsProps {
+  readonly lab: Lab;
+  /** Many columns, also those of sessions. */
+  readonly isWhole?: boolean;
+}
+
+const COLUMNS_MAX = { narrow: 4, medium: 4, wide: 5, whole: 24 };
+
+export function Logs({ lab, isWhole = false }: LogsProps): JSX.Element | null {
+  const shown = lab.shown.value;
+  countDrawing('logs');
+  if (shown === null) return null;
+  const { replay, state, i } = shown;
+  const words = lab.words.value.rooms.captions;
+  const isPlain = lab.layers.value.has('plain') && !isWhole;
+  const { columns, rows, leftOutAfter } = logGridOf(
+    { state, i, proposals: replay.summary.proposals },
+    {
+      columnsMax: COLUMNS_MAX[isWhole ? 'whole' : layout.value],
+      hasSessions: isWhole || (!isPlain && lab.staging.value === null && troubleOf(replay.summary) !== null),
+      suspects: suspectsIn(lab, i),
+    },
+  );
+  if (columns.length === 0) return isWhole ? <p class="quiet">{words.noEntries}</p> : null;
+  const gaps = [...columns.map(({ leftOut }) => leftOut), leftOutAfter].map((count) => (isPlain ? 0 : count));
+  const gap = (place: number): JSX.Element | null => (gaps[place] === 0 ? null : <td class="gap" aria-hidden="true">⋯</td>);
+  const isFirstOfEpoch = (place: number): boolean => columns[place]?.epoch !== columns[place - 1]?.epoch;
+  return (
+    <div class="logs" tabIndex={0} role="region" aria-label={words.logs}>
+      <table>
+        <thead class={isPlain ? 'plain' : ''}>
+          <tr>
+            <th scope="col">{words.logs}</th>
+            {columns.map(({ zxid, epoch, isAnswered }, place) => (
+              <Fragment key={zxid}>
+                <Gap count={gaps[place] ?? 0} words={words} />
+                <th scope="col" style={`--epoch:${epochColour(epoch)}`}>
+                  <small>{isFirstOfEpoch(place) ? words.epoch(epoch) : null}</small>
+                  <span>{zxidAsPair(zxid)}</span>
+                  {isAnswered && rows.some(({ cells }) => cells[place]?.isMarked) ? <small>{words.answered}</small> : null}
+                </th>
+              </Fragment>
+            ))}
+            <Gap count={gaps.at(-1) ?? 0} words={words} />
+            <td />
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ server, cells, sync }) => (
+            <tr key={server} data-log={server}>
+              <th scope="row">
+                <ServerName lab={lab} id={server} />
+              </th>
+              {columns.map((column, place) => (
+                <Fragment key={column.zxid}>
+                  {gap(place)}
+                  <Cell column={column} cell={cells[place] as LogCell} words={words} />
+                </Fragment>
+              ))}
+              {gap(columns.length)}
+              <td class="sync">{isPlain ? null : sync}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p class="logKey" aria-hidden="true">
+        {(['proposed', 'committed', 'truncated'] as const)
+          .filter((standing) => rows.some(({ cells }) => cells.some((cell) => cell.standing === standing)))
+          .map((standing) => (
+            <span key={standing} class={`entry ${standing}`}>
+              {words.standings[standing]}
+            </span>
+          ))}
+      </p>
+    </div>
+  );
+}
+
+/** Before the violation, a difference is no damage yet. */
+function suspectsIn({ explained, replay, layers }: Lab, i: number): readonly Suspects[] {
+  const summary = replay.value?.summary;
+  const row = summary === undefined ? null : (troubleOf(summary)?.row ?? null);
+  if (summary === undefined || row === null || i < row || layers.value.has('plain')) return [];
+  const { harm = null, damage } = explained.value ?? {};
+  if (damage === undefined)
+    return summary.breach === null && summary.showsBug === true ? [{ servers: summary.cast.servers.map(({ id }) => id), zxid: null }] : [];
+  const { servers, marked } = damage.focus;
+  const isAboutData = damage.harm === 'lost' || damage.harm === 'disagree';
+  return [...(harm === null || i < harm.row ? [] : [harm]), ...(isAboutData ? [{ servers, zxid: marked?.zxid ?? null }] : [])];
+}
+
+const Gap = ({ count, words }: { readonly count: number; readonly words: CaptionWords }): JSX.Element | null =>
+  count === 0 ? null : (
+    <th scope="col" class="gap" title={words.leftOut(count)}>
+      <span aria-hidden="true">{count > 1 ? `+${count}` : ''}</span>
+      <span class="unseen">{words.leftOut(count)}</span>
+    </th>
+  );
+
+interface CellProps {
+  readonly column: LogColumn;
+  readonly cell: LogCell;
+  readonly words: CaptionWords;
+}
+
+function Cell({ column: { proposal, epoch }, cell: { standing, isMarked, isReceived }, words }: CellProps): JSX.Element {
+  const label = proposal?.label ?? '';
+  const colour = colourOf(label);
+  const notes = [standing === null ? '' : words.standings[standing], isReceived ? words.received : '', isMarked ? words.differs : ''];
+  return (
+    <td class={isMarked ? 'marked' : ''} style={`--epoch:${epochColour(epoch)};--entry:${colour === undefined ? 'var(--epoch)' : `var(--${colour})`}`}>
+      {standing === null ? (
+        <span class={isMarked ? 'absent' : 'unseen'}>{words.missing}</span>
+      ) : (
+        <span class={`entry ${standing}${isReceived ? ' received' : ''}${label === '' ? ' minor' : ''}`}>
+          {label === '' ? words.purposes[proposal?.purpose ?? 'write'] : label}
+        </span>
+      )}
+      <span class="unseen">{notes.map((note) => (note === '' ? '' : `, ${note}`))}</span>
+    </td>
+  );
+}

@@ -1,0 +1,104 @@
+/** The caption of any motion. */
+import { zxidAsPair } from '../../../model/zxid.ts';
+import { shortened, withoutZeros } from '../../../scenarios/run/logEntry.ts';
+import { list } from '../../../scenarios/text/format.ts';
+import type { Layers, Shown } from '../../state/lab.ts';
+import { clientText } from '../../trace/clientText.ts';
+import { lastEntries } from '../../trace/entries.ts';
+import { type Happening, ofKind, paramsIn } from '../../trace/happening.ts';
+import { standingOfSide } from '../../trace/members.ts';
+import type { Motion } from '../../trace/motions.ts';
+import { markingServers, withServers } from '../../words/serverNames.ts';
+import type { Speech } from '../../words/speech.ts';
+import { sidesOf } from '../../trace/clusterState.ts';
+import { ascending, type Caption, type Context, groupedBy, nodesOf } from './caption.ts';
+import { electionCaption, leaderTexts } from './election.ts';
+import { entryName, named, writeCaption } from './write.ts';
+
+/** Replies end with the zxid of their server. */
+const LAST_ZXID = / ?[(\uff08][^(\uff08]*\d\.\d+[)\uff09]$/;
+
+export function captionOf(
+  { subject, parts }: Motion,
+  shown: Pick<Shown, 'replay' | 'state' | 'i'>,
+  speech: Pick<Speech, 'words' | 'tell' | 'language'>,
+  layers: Layers,
+): Caption {
+  const { captions, cluster } = speech.words.rooms;
+  const context: Context = {
+    ...shown,
+    words: { ...markingServers(captions), sync: markingServers(captions.sync) },
+    tell: (line) => withServers(speech.tell, line).replace(LAST_ZXID, ''),
+    clientName(id) {
+      const label = shown.state.clients.find((client) => client.id === id)?.label;
+      return label === undefined || !layers.has('clients') ? captions.aClient : clientText(label, cluster.client);
+    },
+    isPlain: layers.has('plain'),
+  };
+  if (subject === 'other') return otherCaption(parts, context);
+  const { action, outcome, messages } =
+    subject === 'sync'
+      ? syncCaption(parts, context, (items) => list(items, speech.language))
+      : { election: electionCaption, write: writeCaption }[subject](parts, context);
+  const after = [...outcome, ...ofKind(parts, 'other').flatMap(({ line }) => (line === null ? [] : [context.tell(line)]))];
+  return action.length === 0 ? { action: after, outcome: [], messages } : { action, outcome: after, messages };
+}
+
+const REMOVED_MAX = 3;
+
+function syncCaption(parts: readonly Happening[], context: Context, listed: (items: readonly string[]) => string): Caption {
+  const { words, state, replay, i, isPlain } = context;
+  const syncs = ofKind(parts, 'sync').flatMap(({ sent, line }) =>
+    line?.id === 'line.syncDecided' ? [{ sent, ...line.params }] : [],
+  );
+  const removedBy = (id: number): string => {
+    const server = state.servers.find((one) => one.id === id);
+    const cut = paramsIn(parts, 'line.truncated').flatMap((one) => (one.server === id ? one.removed : []));
+    const at = { state, proposals: replay.summary.proposals, i };
+    const writes = server === undefined ? [] : lastEntries(server, at, 8).filter(({ standing }) => standing === 'truncated');
+    const zxids = writes.length > 0 ? writes.map(({ zxid }) => zxid) : cut;
+    return listed(zxids.slice(-REMOVED_MAX).map((zxid) => entryName(zxid, context)));
+  };
+  const removals = groupedBy(nodesOf(ofKind(parts, 'removal')), removedBy).filter(([what]) => what !== '');
+  const served = ascending(syncs.map(({ learner }) => learner)).filter((id) =>
+    state.servers.some((one) => one.id === id && one.isSynchronized),
+  );
+  return {
+    action: groupedBy(syncs, ({ mode }) => mode).map(([mode, same]) =>
+      words.sync[mode]({ server: same[0]?.server ?? 0, servers: ascending(same.map(({ learner }) => learner)) }),
+    ),
+    outcome: [
+      ...removals.map(([what, servers]) => words.remove({ servers, what })),
+      ...(served.length === 0 ? [] : [words.upToDate({ servers: served })]),
+      ...leaderTexts(parts, context),
+    ],
+    messages: syncs.flatMap(({ sent, mode, committed, outstanding, zxid }) => {
+      const detail = { DIFF: `+${committed + outstanding}`, SNAP: words.allData, TRUNC: isPlain ? '' : words.after(zxidAsPair(zxid)) }[mode];
+      return sent.map((one) => ({ ...one, look: 'plain', text: detail === '' ? [mode] : [mode, detail] }));
+    }),
+  };
+}
+
+function otherCaption(parts: readonly Happening[], context: Context): Caption {
+  const { words, tell, state, replay, clientName } = context;
+  const own = ofKind(parts, 'other', 'bug');
+  const said = own.flatMap(({ line }) => (line === null ? [] : [tell(line)]));
+  const messages = own.flatMap((one) =>
+    paramsIn([one], 'told.watchFired').flatMap(({ event }) => named([one], shortened(withoutZeros(event.path), 14))),
+  );
+  if (messages.length > 0) {
+    const action = groupedBy(messages, ({ from, text }) => `${from} ${text.join()}`).map(([, [first, ...others]]) =>
+      words.notifies({
+        server: first?.from ?? 0,
+        client: [first, ...others].map((one) => clientName(one?.to ?? 0)).join(', '),
+        what: first?.text.join() ?? '',
+      }),
+    );
+    return { action, outcome: own.slice(0, 1).flatMap(({ line }) => (line === null ? [] : [tell(line)])), messages };
+  }
+  const sides = paramsIn(own, 'line.partitioned').length === 0 ? [] : sidesOf(state);
+  const outcome = sides.map((servers) =>
+    words.side({ servers, ...standingOfSide(servers, state.servers, replay.summary.cast.config) }),
+  );
+  return sides.length > 1 ? { action: [words.cut], outcome, messages } : { action: said, outcome: [], messages };
+}

@@ -1,0 +1,128 @@
+/** The messages that a caption names: an arrow for each, and a label with its content wherever that covers nothing. */
+import type { ClusterState } from '../trace/clusterState.ts';
+import type { Columns } from '../trace/columns.ts';
+import { kindAt } from '../trace/columns.ts';
+import { isCut } from '../trace/networkState.ts';
+import type { NamedMessage } from './caption/caption.ts';
+import { arrowHead, type Lane, laneBetween, lanePath, pointOn } from './lane.ts';
+import { directionFrom, distanceBetween, type Frame, type Point, seatIn, towards, widthOf } from './ring.ts';
+import type { StillScene } from './scene.ts';
+
+export interface NamedMark extends Frame {
+  readonly key: number;
+  readonly message: NamedMessage;
+  /** Empty where it has no room: it is a dot then. `x` and `y` are its middle. */
+  readonly text: readonly string[];
+  readonly path: string;
+  /** How much of the path is drawn, from 0 to 1. */
+  readonly drawn: number;
+  /** At the end of the motion: the head of its arrow, or the place at which it was stopped. */
+  readonly head: string | null;
+  readonly stop: Point | null;
+}
+
+/** A message with the place at which its label comes to rest. */
+export interface Route {
+  readonly message: NamedMessage;
+  readonly lane: Lane;
+  readonly fate: 'arrives' | 'stopped' | 'late';
+  /** Shares of the lane, for the arrow and for the label; and how far beside the lane the label rests. */
+  readonly reach: number;
+  readonly rest: number;
+  readonly aside: number;
+}
+
+const LINE = 21;
+const PADDING = 16;
+const DOT = 16;
+
+const boxOf = (text: readonly string[], { x, y }: Point): Frame => ({
+  x,
+  y,
+  width: Math.max(0, ...text.map(widthOf)) + PADDING,
+  height: LINE * text.length + 8,
+});
+
+/** Of boxes that are given by their middles. */
+export const overlap = (a: Frame, b: Frame): boolean =>
+  Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2 + 2;
+
+/** @returns What a label must not cover, by its middle. */
+export function obstaclesIn({ servers, clients, plates, sides, quorums, znodes }: StillScene): readonly Frame[] {
+  const cellBox = (cell: Frame, { x, y }: Point): Frame => ({ ...cell, x: x + cell.x + cell.width / 2, y: y + cell.y });
+  return [
+    ...servers.flatMap(({ x, y, radius, ballotPlace }) => [
+      { x, y, width: 1.8 * radius, height: 1.9 * radius },
+      { x: x + ballotPlace.x, y: y + ballotPlace.y, width: 44, height: 30 },
+    ]),
+    ...clients.flatMap(({ x, y, result }) => [
+      { x: x - 10, y: y + 14, width: 104, height: 84 },
+      { x: x + 38 + widthOf(result) / 2, y: y + 6, width: widthOf(result), height: 24 },
+    ]),
+    ...plates.flatMap((plate) => plate.cells.map((cell) => cellBox(cell, plate))),
+    ...znodes.cells.map((cell) => cellBox(cell, { x: 0, y: 0 })),
+    ...sides.map(({ label }) => ({ ...label, width: 116, height: 46 })),
+    ...quorums.slice(0, 1).map(() => ({ x: 0, y: 0, width: 170, height: 48 })),
+  ];
+}
+
+interface Run {
+  readonly columns: Columns;
+  readonly state: ClusterState;
+  /** The row with which the motion ends. */
+  readonly to: number;
+}
+
+/** Labels rest as near to their receivers as there is room. A message to or from a process that is not drawn is left out. */
+export function routesOf(messages: readonly NamedMessage[], scene: StillScene, { columns, state, to }: Run): readonly Route[] {
+  const { seats, wall, frame } = scene;
+  const taken = [...obstaclesIn(scene)];
+  return messages
+    .filter((one) => seats.has(one.from) && seats.has(one.to))
+    .map((message): Route => {
+      const lane = laneBetween(seatIn(seats, message.from), seatIn(seats, message.to));
+      const end = columns.ends[message.send] ?? -1;
+      const hasEnded = end >= 0 && end <= to;
+      const isStopped = hasEnded ? kindAt(columns, end) !== 'deliver' : isCut(state.network, message.from, message.to);
+      const fate = isStopped ? 'stopped' : hasEnded ? 'arrives' : 'late';
+      const atWall = SHARES.findLast((share) => wall?.points.some((point) => distanceBetween(point, pointOn(lane, share)) < 14));
+      const reach = fate === 'arrives' ? 1 : fate === 'late' ? 0.6 : (atWall ?? 0.5);
+      const sizes = (place: Point): readonly Frame[] => [message.text, message.arrivedText ?? []].map((text) => boxOf(text, place));
+      const isFree = ({ rest, aside }: Pick<Route, 'rest' | 'aside'>): boolean =>
+        sizes(placeOn(lane, rest, aside)).every(
+          (box) => Math.abs(box.x) + box.width / 2 < frame.width / 2 && !taken.some((other) => overlap(box, other)),
+        );
+      const place = ASIDES.flatMap((aside) => SHARES.filter((rest) => rest <= reach - (isStopped ? 0.12 : 0)).map((rest) => ({ rest, aside }))).find(isFree) ?? { rest: reach, aside: 0 };
+      taken.push(...sizes(placeOn(lane, place.rest, place.aside)));
+      return { message, lane, fate, reach, ...place };
+    });
+}
+
+const SHARES = Array.from({ length: 24 }, (_, k) => 0.96 - 0.04 * k);
+const ASIDES = [0, 26, -26, 52, -52, 78, -78];
+
+const placeOn = (lane: Lane, share: number, aside: number): Point =>
+  towards(pointOn(lane, share), directionFrom(lane.start, lane.end) + Math.PI / 2, aside);
+
+/** @param flown - From 0 to 1. */
+export function namedMarks(routes: readonly Route[], obstacles: readonly Frame[], flown: number): readonly NamedMark[] {
+  const taken = [...obstacles];
+  const eased = 1 - (1 - flown) ** 2;
+  return routes.map(({ message, lane, fate, reach, rest, aside }) => {
+    const isOver = flown >= 1;
+    const text = (isOver && fate === 'arrives' ? message.arrivedText : undefined) ?? message.text;
+    const box = boxOf(text, placeOn(lane, rest * eased, aside * eased));
+    const hasRoom = !taken.some((other) => overlap(box, other));
+    if (hasRoom) taken.push(box);
+    return {
+      ...box,
+      ...(hasRoom ? { text } : { text: [], width: DOT, height: DOT }),
+      key: message.send,
+      message,
+      path: lanePath(lane),
+      drawn: (isOver ? reach : rest) * eased,
+      head: isOver && fate === 'arrives' ? arrowHead(lane) : null,
+      stop: isOver && fate === 'stopped' ? pointOn(lane, reach) : null,
+    };
+  });
+}

@@ -1,0 +1,68 @@
+/** Kill, Start, Write, Cut and Heal in the picture: the interventions for each, and how far the changed run plays. */
+import { momentAt } from '../../scenarios/story/intervention/moments.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import { colourNames } from '../look/palette.ts';
+import { sidesOf } from '../trace/clusterState.ts';
+import { timeAt } from '../trace/columns.ts';
+import { ofKind } from '../trace/happening.ts';
+import { leadersIn } from '../trace/leaders.ts';
+import type { Motion } from '../trace/motions.ts';
+import type { HandAction, Shown } from './lab.ts';
+import { valuesWritten, WRITTEN_PATH } from './requests.ts';
+
+/** Time enough to open a session. A fault comes this much later, so that a later Write can open one before it. */
+const OPENING_US = 50_000;
+
+const at = (us: number, words: string): string => `${momentAt(1_000 * Math.ceil(us / 1_000)).at} ${words}`;
+
+/** @param done - The interventions of the run. @returns Those to add; the last is the action itself. */
+export function interventionsFor(action: HandAction, shown: Shown, done: readonly string[]): readonly string[] {
+  const laterUs = shown.row.t + OPENING_US + 1_000;
+  switch (action.kind) {
+    case 'write':
+      return writing(action.server, shown, done);
+    case 'heal':
+      return [at(laterUs, 'heal all')];
+    case 'cut': {
+      const sides = sidesOf(shown.state)
+        .flatMap((side) => [true, false].map((isIn) => side.filter((id) => action.side.includes(id) === isIn)))
+        .filter((side) => side.length > 0);
+      return sides.length === sidesOf(shown.state).length ? [] : [at(laterUs, `partition ${sides.join('|')}`)];
+    }
+    default:
+      return [at(laterUs, `${action.kind} ${action.server}`)];
+  }
+}
+
+/**
+ * Each Write has a client of its own. A real client tries again during an election, so it waits until its server will serve. Without a quorum no session
+ * can be opened, so that is done before the fault.
+ */
+function writing(id: ProcessId, { replay, state, row, i }: Shown, done: readonly string[]): readonly string[] {
+  const { cast, overview } = replay.summary;
+  const value = colourNames[valuesWritten(done).length % colourNames.length];
+  const client = 1 + Math.max(0, ...cast.clientLabels.filter((label) => typeof label === 'number'));
+  const write = `write ${id} ${WRITTEN_PATH}=${value} client ${client}`;
+  const leader = leadersIn(state, cast.config).find(
+    ({ server, followers, isEstablished }) => isEstablished && (server.id === id || followers.includes(id)),
+  );
+  const isServing = state.servers.some((one) => one.id === id && one.isServing);
+  if (isServing && (cast.isStandalone || leader?.canCommit === true)) return [at(row.t + 1, write)];
+  const next = overview.looks.find((look) => look.server === id && look.isServing && look.row > i);
+  if (next !== undefined && (leader === undefined || !isServing))
+    return [at(timeAt(replay.columns, next.row) + OPENING_US, write)];
+  const open = overview.troubles.filter(({ from, to }) => from <= i && (to === null || to > i));
+  const faultUs = Math.max(0, ...open.map(({ from }) => timeAt(replay.columns, from)));
+  if (!isServing || faultUs < OPENING_US) return [at(row.t + 1, write)];
+  return [at(faultUs - OPENING_US, `open ${id} client ${client}`), at(row.t + 1, `${write} session kept`)];
+}
+
+/** @param from - The row of the action. @returns The row at which its outcome can be told. A cut waits at once, so that both sides can be written to. */
+export function outcomeRow({ kind }: HandAction, from: number, motions: readonly Motion[]): number {
+  const later = motions.filter(({ to }) => to >= from);
+  const isOutcome = ({ parts }: Motion): boolean =>
+    kind === 'write'
+      ? ofKind(parts, 'proposal', 'forward').length > 0 || parts.some(({ line }) => line?.id === 'line.clientFails')
+      : kind === 'cut' || (kind === 'kill' && ofKind(parts, 'established').length > 0);
+  return (later.find(isOutcome) ?? later.at(-1))?.to ?? from;
+}

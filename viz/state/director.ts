@@ -1,0 +1,120 @@
+/** Plays motions: one, after which it waits, or several with time to read between them. */
+import { batch } from '@preact/signals';
+import type { Motion } from '../trace/motions.ts';
+import type { LabState } from './state.ts';
+
+export const lessMotion = (): MediaQueryList => matchMedia('(prefers-reduced-motion: reduce)');
+
+const FLIGHT_MS = 1_300;
+/** Of a motion without messages, such as a crash. */
+const CHANGE_MS = 400;
+const READING_MS = 1_300;
+
+type Stage = Pick<LabState, 'motions' | 'flight' | 'cursor' | 'playing' | 'staging' | 'replay' | 'address'>;
+
+export class Director {
+  private readonly stage: Stage;
+  private readonly goTo: (row: number) => void;
+  private frame = 0;
+
+  constructor(stage: Stage, goTo: (row: number) => void) {
+    this.stage = stage;
+    this.goTo = goTo;
+  }
+
+  /** The cursor stays where it is. */
+  stop(): void {
+    cancelAnimationFrame(this.frame);
+    batch(() => {
+      this.stage.flight.value = null;
+      this.stage.playing.value = null;
+    });
+  }
+
+  /** A motion that plays comes to its end at once. @returns Whether one was playing. */
+  finish(): boolean {
+    const motion = this.stage.flight.peek()?.motion;
+    batch(() => {
+      this.stop();
+      if (motion !== undefined) this.goTo(motion.to);
+    });
+    return motion !== undefined;
+  }
+
+  next(): void {
+    if (this.finish()) return;
+    const { staging, cursor } = this.stage;
+    const lesson = staging.peek();
+    if (lesson !== null && cursor.peek().i >= (lesson.stops.at(-1) ?? 0)) return lesson.leave('forwards');
+    const [motion, stop] = [this.coming(), this.nextStop()];
+    if (motion === undefined || motion.to > stop) this.goTo(stop);
+    else this.play(motion);
+  }
+
+  back(): void {
+    const { staging, cursor, flight, motions } = this.stage;
+    const lesson = staging.peek();
+    const from = flight.peek()?.motion.to ?? cursor.peek().i;
+    this.stop();
+    if (lesson !== null && from <= (lesson.stops[0] ?? 0)) return lesson.leave('backwards');
+    const ends = [0, ...(lesson?.stops ?? []), ...motions.peek().map(({ to }) => to)];
+    this.goTo(ends.reduce((last, row) => (row < from ? Math.max(last, row) : last), 0));
+  }
+
+  play(motion: Motion, then?: () => void): void {
+    cancelAnimationFrame(this.frame);
+    const { flight } = this.stage;
+    const arrive = (): void => {
+      batch(() => {
+        flight.value = null;
+        this.goTo(motion.to);
+      });
+      then?.();
+    };
+    if (lessMotion().matches) return arrive();
+    batch(() => {
+      flight.value = { motion, flown: 0 };
+      this.goTo(motion.at);
+    });
+    this.during(motion.parts.some(({ sent }) => sent.length > 0) ? FLIGHT_MS : CHANGE_MS, (flown) => {
+      if (flown < 1) flight.value = { motion, flown };
+      else arrive();
+    });
+  }
+
+  /** Plays all motions up to a row, and goes there. By default that is the next stop of a lesson, or the end. */
+  playUntil(row = this.nextStop()): void {
+    const motion = this.coming();
+    if (motion === undefined || motion.to > row) {
+      this.stop();
+      return this.goTo(row);
+    }
+    this.stage.playing.value = 'forwards';
+    this.play(motion, () => {
+      if (motion.to >= row) this.stop();
+      else this.during(READING_MS, (share) => (share < 1 ? undefined : this.playUntil(row)));
+    });
+  }
+
+  private coming(): Motion | undefined {
+    const { i } = this.stage.cursor.peek();
+    return this.stage.motions.peek().find(({ to }) => to > i);
+  }
+
+  private nextStop(): number {
+    const { staging, cursor, replay } = this.stage;
+    const { i } = cursor.peek();
+    const stops = staging.peek()?.stops ?? [replay.peek()?.lastRow ?? 0];
+    return stops.find((stop) => stop > i) ?? i;
+  }
+
+  private during(ms: number, show: (share: number) => void): void {
+    const beginMs = performance.now();
+    const tick = (): void => {
+      const share = Math.min(1, ((performance.now() - beginMs) * this.stage.address.peek().speed) / ms);
+      if (share < 1) this.frame = requestAnimationFrame(tick);
+      show(share);
+    };
+    this.frame = requestAnimationFrame(tick);
+  }
+}

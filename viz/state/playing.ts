@@ -1,0 +1,106 @@
+/** Moves the cursor: from motion to motion, or with all traffic from row to row. */
+import { effect, untracked } from '@preact/signals';
+import { cursorAtRow, type Replay } from '../trace/replay.ts';
+import { Director, lessMotion } from './director.ts';
+import type { Direction, Move } from './lab.ts';
+import { Player } from './player.ts';
+import type { Seeker } from './seeker.ts';
+import type { LabState } from './state.ts';
+
+export class Playing {
+  readonly director: Director;
+  private readonly player: Player;
+  private readonly state: LabState;
+  private readonly seeker: Seeker;
+
+  constructor(state: LabState, seeker: Seeker) {
+    this.state = state;
+    this.seeker = seeker;
+    this.director = new Director(state, (row) => seeker.goTo(row));
+    this.player = new Player({
+      show(to) {
+        const run = state.replay.value;
+        // If its window has not come, the cursor follows as soon as it has.
+        if (run !== null && !seeker.show(run, to)) seeker.goTo(to.i);
+      },
+      stopped: () => {
+        state.playing.value = null;
+      },
+      prefersLessMotion: () => lessMotion().matches,
+    });
+    // What played until now was another run: its times and rows are not those of the one that has come.
+    effect(() => {
+      if (state.replay.value !== null) untracked(() => this.stop());
+    });
+  }
+
+  stop(): void {
+    this.player.stop();
+    this.director.stop();
+  }
+
+  move(to: Move): void {
+    const { replay, layers, playing, motion, cursor, address, shown } = this.state;
+    const run = replay.value;
+    if (run === null) return;
+    const { director } = this;
+    const hasTraffic = layers.value.has('traffic');
+    if (to === 'play' || to === 'playBackwards') {
+      const way = to === 'play' ? 'forwards' : 'backwards';
+      if (to === 'play' ? playing.value === null : playing.value !== way) return this.play(run, way);
+      return void (hasTraffic ? this.stop() : director.finish());
+    }
+    if (!hasTraffic && (to === 'stepForward' || to === 'nextKey')) return director.next();
+    if (!hasTraffic && (to === 'stepBack' || to === 'previousKey')) return director.back();
+    const current = motion.value;
+    this.stop();
+    if (to === 'replay') return hasTraffic || current === null ? undefined : director.play(current);
+    const { selection } = address.value;
+    const server = selection?.kind === 'process' ? selection.id : (shown.value?.row.node ?? 0);
+    this.seeker.goTo(placeOf(run, to, cursor.value.i, server));
+  }
+
+  /** Forwards from the end begins at the beginning. */
+  private play(run: Replay, direction: Direction): void {
+    const { cursor, playing, address, layers, staging } = this.state;
+    this.stop();
+    const isOver = direction === 'forwards' && cursor.value.i >= run.lastRow && staging.value === null;
+    if (isOver) this.seeker.goTo(0);
+    if (isOver && !run.store.has(0)) return;
+    if (!layers.value.has('traffic')) return direction === 'forwards' ? this.director.playUntil() : undefined;
+    const stepFrom = (i: number, way: Direction) =>
+      cursorAtRow(run, way === 'forwards' ? run.steps.next(i, 'detail') : run.steps.previous(i, 'detail'));
+    this.player.speed = address.value.speed;
+    this.player.play({ pace: run.pace, stepFrom }, cursor.value, direction);
+    playing.value = this.player.direction;
+  }
+}
+
+/** @param server - The one whose rows are followed. */
+function placeOf(
+  { steps, lastRow }: Replay,
+  to: Exclude<Move, 'play' | 'playBackwards' | 'replay'>,
+  i: number,
+  server: number,
+): number {
+  switch (to) {
+    case 'toStart':
+      return 0;
+    case 'toEnd':
+      return lastRow;
+    case 'stepBack':
+      return steps.previous(i, 'detail');
+    case 'stepForward':
+      return steps.next(i, 'detail');
+    case 'previousKey':
+      return steps.previous(i, 'key');
+    case 'nextKey':
+      return steps.next(i, 'key');
+    case 'previousOfServer':
+      return steps.previousOf(server, i);
+    case 'nextOfServer':
+      return steps.nextOf(server, i);
+    case 'alongMessage':
+      return steps.alongMessage(i);
+  }
+}

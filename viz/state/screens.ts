@@ -1,0 +1,51 @@
+/** Which screen an address asks for, and the layers of its picture. */
+import type { Layers, Staging } from './lab.ts';
+import type { Address } from './address.ts';
+import type { RunSummary } from '../trace/protocol.ts';
+
+export type Screen =
+  | 'start'
+  | 'run'
+  | 'tables'
+  | 'present'
+  | 'embed'
+  | 'compare'
+  | 'election'
+  | 'learn'
+  | 'bugs'
+  | 'logs';
+
+/** @param remembered - The choice of this browser, for an address that makes none. */
+export function screenOf({ view, preset, beside, tables }: Address, remembered: 'open' | 'closed'): Screen {
+  if (view === 'learn' || view === 'bugs' || view === 'logs') return view;
+  if (beside !== null) return 'compare';
+  if (preset === 'present' || preset === 'embed') return preset;
+  if (view === 'election') return view;
+  return preset === 'lab' || (tables ?? remembered === 'open') ? 'tables' : view;
+}
+
+export const showsTraffic = ({ traffic, lesson }: Address, screen: Screen): boolean =>
+  traffic ?? (screen === 'tables' && lesson === null);
+
+/** The story chooses what is drawn, or a lesson that plays it. */
+export function layerNamesOf(
+  screen: Screen,
+  summary: RunSummary | null,
+  { staging, hasTraffic }: { readonly staging: Pick<Staging, 'layers'> | null; readonly hasTraffic: boolean },
+): Layers {
+  const own = summary?.show.layers ?? [];
+  const traffic = hasTraffic ? (['traffic'] as const) : [];
+  if (screen === 'start') return new Set(['votes', 'logs', 'actions', 'plain', ...traffic]);
+  if (staging !== null)
+    return new Set([...staging.layers, ...traffic, ...(staging.layers.includes('epochs') ? [] : (['plain'] as const))]);
+  const isAboutLeader = summary?.show.headline === 'leader';
+  const wanted = {
+    epochs: screen === 'tables' || (screen === 'election' && isAboutLeader),
+    // A class needs to know which servers start when, to say who will lead.
+    starts: screen === 'present' && own.includes('epochs') && summary?.members.some(({ start }) => start !== 0) === true,
+    actions: screen === 'run' && summary?.showsBug === undefined && summary?.capsule === null && summary.lostSession === null && summary.name !== 'reconstruction',
+  };
+  // The entries of a run that was derived from logs are invented.
+  const drawn = summary?.name === 'reconstruction' ? (['votes', 'epochs'] as const) : own;
+  return new Set([...drawn, ...traffic, ...(['epochs', 'starts', 'actions'] as const).filter((name) => wanted[name])]);
+}

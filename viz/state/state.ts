@@ -1,0 +1,114 @@
+/** The signals of the page, and the values derived from them. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { StoryTitle } from '../../scenarios/story/builtIn/story.ts';
+import { nothingDone, planIn, type Undoing } from './plan.ts';
+import type { Cursor } from '../trace/pace.ts';
+import type { Replay } from '../trace/replay.ts';
+import type { Explained } from '../trace/protocol.ts';
+import type { WhatIf } from '../trace/protocol.ts';
+import type { Speech } from '../words/speech.ts';
+import type { Address } from './address.ts';
+import type { Direction, Layers, Linked, Shown, Staging } from './lab.ts';
+import type { Drift } from '../trace/trail.ts';
+import type { Mistake, RunRequest } from '../trace/protocol.ts';
+import { motionsIn } from './motionsShown.ts';
+import { type Motion, motionAt } from '../trace/motions.ts';
+import { tables } from './preferences.ts';
+import { layerNamesOf, screenOf, showsTraffic } from './screens.ts';
+import { isSameRun, requestIn } from './requests.ts';
+
+export type LabState = ReturnType<typeof labState>;
+
+/** @param spoken - Speech that has been loaded. */
+export function labState(asked: Address, announced: Speech) {
+  const address = signal<Address>(asked);
+  const speech = signal<Speech>(announced);
+  const replay = signal<Replay | null>(null);
+  const cursor = signal<Cursor>({ i: 0, us: 0 });
+  const staging = signal<Staging | null>(null);
+  const screen = computed(() => screenOf(address.value, tables.value.value));
+  // A text, so that the picture is laid out again only for other layers.
+  const layerText = computed(() => {
+    const chosen = { staging: staging.value, hasTraffic: showsTraffic(address.value, screen.value) };
+    return [...layerNamesOf(screen.value, replay.value?.summary ?? null, chosen)].join();
+  });
+  const layers = computed(() => new Set(layerText.value.split(',')) as Layers);
+  const explained = signal<Explained | null>(null);
+  const stopsText = computed(() => JSON.stringify(staging.value?.stops ?? []));
+  const motions = computed(() =>
+    replay.value === null
+      ? []
+      : motionsIn(replay.value, layers.value, explained.value, JSON.parse(stopsText.value) as number[]),
+  );
+  const flight = signal<{ readonly motion: Motion; readonly flown: number } | null>(null);
+  const shown = shownOf(replay, cursor);
+  const motion = computed(() => {
+    const at = shown.value;
+    if (at === null || layers.value.has('traffic')) return null;
+    const found = flight.value?.motion ?? motionAt(motions.value, at.i);
+    const first = staging.value?.stops[0] ?? 0;
+    const isOver = at.i >= at.replay.lastRow && found !== null && found.to < at.i;
+    return found === null || found.to <= first || isOver ? null : found;
+  });
+  return {
+    address,
+    staging,
+    screen,
+    layers,
+    motions,
+    flight,
+    motion,
+    // A jump into a motion shows it half way.
+    flown: computed(() => flight.value?.flown ?? ((shown.value?.i ?? 0) < (motion.value?.to ?? 0) ? 0.5 : 1)),
+    partingUs: signal<number | null>(null),
+    speech,
+    /** Whether the words of panels are needed. */
+    arePanelWordsWanted: signal(false),
+    words: computed(() => speech.value.words),
+    replay,
+    cursor,
+    shown,
+    arrivals: signal(0),
+    explained,
+    whatIf: signal<WhatIf | 'asked' | null>(null),
+    playing: signal<Direction | null>(null),
+    stories: signal<readonly StoryTitle[]>([]),
+    progress: signal<number | null>(null),
+    notice: signal<string | null>(null),
+    linked: signal<Linked | null>(null),
+    drift: signal<Drift | null>(null),
+    refusal: signal<Mistake | null>(null),
+    undoing: signal<Undoing>(nothingDone),
+    plan: computed(() => planIn(address.value)),
+    request: requestOf(address),
+    change: (fields: Partial<Address>): void => {
+      address.value = { ...address.value, ...fields };
+    },
+  };
+}
+
+function shownOf(
+  replay: ReadonlySignal<Replay | null>,
+  cursor: ReadonlySignal<Cursor>,
+): ReadonlySignal<Shown | null> {
+  // Time flows on between two rows: what is shown is the same until the next.
+  const row = computed(() => cursor.value.i);
+  return computed(() => {
+    const run = replay.value;
+    const i = row.value;
+    const traceRow = run?.store.row(i);
+    return run === null || traceRow === undefined
+      ? null
+      : { replay: run, i, row: traceRow, state: run.store.stateAfter(i) };
+  });
+}
+
+/** The same one as before while nothing of it has changed: else every step would be another. */
+function requestOf(address: ReadonlySignal<Address>): ReadonlySignal<RunRequest> {
+  let last: RunRequest | null = null;
+  return computed(() => {
+    const now = requestIn(address.value);
+    if (last === null || !isSameRun(last, now)) last = now;
+    return last;
+  });
+}

@@ -1,0 +1,142 @@
+/** The logs of all servers, lined up: a row for each server, a column for each zxid that matters, and a gap where others are left out. */
+import { epochOf, type Zxid } from '../../model/zxid.ts';
+import type { ProcessId } from '../../sim/index.ts';
+import { type At, type Entry, heldBy, isHeld, type Proposal, proposalAt, standingAt } from './entries.ts';
+import type { Suspects } from './protocol.ts';
+import type { ServerView } from './serverView.ts';
+import { common, holds, sizeOf, union, withZxid, type ZxidRanges } from './zxidRanges.ts';
+
+export interface LogColumn {
+  readonly zxid: Zxid;
+  readonly epoch: number;
+  /** Null: it was on a disk before the run. */
+  readonly proposal: Proposal | null;
+  /** How many entries are left out before it. */
+  readonly leftOut: number;
+  readonly isAnswered: boolean;
+}
+
+export interface LogCell {
+  /** Null: the server never had it. */
+  readonly standing: Entry['standing'] | null;
+  /** The last synchronisation has brought it. */
+  readonly isReceived: boolean;
+  readonly isMarked: boolean;
+}
+
+export interface LogGrid {
+  readonly columns: readonly LogColumn[];
+  readonly leftOutAfter: number;
+  readonly rows: readonly {
+    readonly server: ProcessId;
+    readonly cells: readonly LogCell[];
+    /** How its leader has changed its log. */
+    readonly sync: 'DIFF' | 'TRUNC' | 'SNAP' | null;
+  }[];
+}
+
+export interface LogChoice {
+  readonly columnsMax: number;
+  /** Whether entries that change no znode get columns, too. */
+  readonly hasSessions: boolean;
+  /** The first of these that shows a difference gets the mark. */
+  readonly suspects: readonly Suspects[];
+}
+
+/** Logs can differ only where a range of one of them begins or ends. This many zxids are looked at there. */
+const NEAR_AN_END = 12;
+const RANGES_MAX = 12;
+
+export function logGridOf(at: At, { columnsMax, hasSessions, suspects }: LogChoice): LogGrid {
+  const { state } = at;
+  const { servers } = state;
+  const held = servers.map(heldBy);
+  const sets = [...held, ...servers.flatMap(({ facts, cuts }) => [facts.log.logged, ...cuts.map(({ zxids }) => zxids)])];
+  const named = suspects.flatMap(({ zxid }) => (zxid !== null && holds(state.answered, zxid) ? [zxid] : []));
+  const all = named.reduce(withZxid, sets.reduce(union, []));
+  const standings = new Map(
+    candidatesIn(sets, suspects.flatMap(({ zxid }) => (zxid !== null && holds(all, zxid) ? [zxid] : [])), columnsMax).map(
+      (zxid) => [zxid, servers.map((server, place) => standingAt(server, state, zxid, held[place]))],
+    ),
+  );
+  const mark = markIn(at, standings, suspects);
+  const differs = (zxid: Zxid): boolean => new Set(standings.get(zxid)?.map(isHeld)).size > 1;
+  // An entry next to a difference shows up to where the logs agree.
+  const rank = (zxid: Zxid): number => {
+    if (zxid === mark?.zxid) return 9;
+    const [same, before, after] = [zxid, zxid - 1, zxid + 1].map((one) => standings.get(one)?.map(isHeld).join());
+    const isAtEnd = same !== before || same !== after;
+    const isWrite = proposalAt(at, zxid)?.label !== '';
+    return Number(isAtEnd && (differs(zxid) || differs(zxid + 1))) + Number(differs(zxid)) + 2 * Number(isWrite);
+  };
+  const zxids = [...standings.keys()]
+    .filter((zxid) => hasSessions || zxid === mark?.zxid || proposalAt(at, zxid)?.label !== '')
+    .map((zxid) => [zxid, rank(zxid)] as const)
+    .toSorted((a, b) => b[1] - a[1] || b[0] - a[0])
+    .slice(0, columnsMax)
+    .map(([zxid]) => zxid)
+    .toSorted((a, b) => a - b);
+  const between = (from: Zxid, to: Zxid): number => (from > to ? 0 : sizeOf(common(all, [{ from, to }])));
+  return {
+    columns: zxids.map((zxid, place) => ({
+      zxid,
+      epoch: epochOf(zxid),
+      proposal: proposalAt(at, zxid),
+      leftOut: between((zxids[place - 1] ?? 0) + 1, zxid - 1),
+      isAnswered: holds(state.answered, zxid),
+    })),
+    leftOutAfter: between((zxids.at(-1) ?? 0) + 1, Number.MAX_SAFE_INTEGER),
+    rows: servers.map((server, place) => {
+      const cells = zxids.map((zxid) => {
+        const standing = standings.get(zxid)?.[place] ?? null;
+        const isMarked = zxid === mark?.zxid && mark.servers.includes(server.id);
+        return { standing, isMarked, isReceived: isHeld(standing) && isReceived(server, zxid) };
+      });
+      const isChanged = cells.some((cell) => cell.isReceived || cell.standing === 'truncated');
+      return { server: server.id, cells, sync: isChanged ? syncOf(server) : null };
+    }),
+  };
+}
+
+function candidatesIn(sets: readonly ZxidRanges[], named: readonly Zxid[], columnsMax: number): readonly Zxid[] {
+  const zxids = new Set(named);
+  for (const { from, to } of sets.flatMap((set) => set.slice(-RANGES_MAX))) {
+    zxids.add(from);
+    for (let zxid = Math.max(from, to - Math.max(NEAR_AN_END, columnsMax)); zxid <= to; zxid++) zxids.add(zxid);
+  }
+  return [...zxids].toSorted((a, b) => a - b);
+}
+
+/**
+ * @returns The cells that are wrong: where a committed entry is missing, or where an entry is that another suspect does not have. Null if the logs of
+ * the suspects are equal.
+ */
+function markIn(
+  { state }: At,
+  standings: ReadonlyMap<Zxid, readonly (Entry['standing'] | null)[]>,
+  suspects: readonly Suspects[],
+): { readonly zxid: Zxid; readonly servers: readonly ProcessId[] } | null {
+  const places = [
+    ...suspects.flatMap(({ servers, zxid }) => (zxid === null ? [] : [{ servers, zxid }])),
+    ...suspects.flatMap(({ servers }) => [...standings.keys()].map((zxid) => ({ servers, zxid }))),
+  ];
+  for (const { servers, zxid } of places) {
+    const all = standings.get(zxid) ?? [];
+    const holders = state.servers.filter((_, place) => isHeld(all[place] ?? null)).map(({ id }) => id);
+    const lacking = servers.filter((id) => !holders.includes(id));
+    const isDue = holds(state.committed, zxid) || holds(state.answered, zxid);
+    const isLost = holds(state.answered, zxid) && suspects.some((one) => one.zxid === zxid);
+    if (lacking.length > 0 && (lacking.length < servers.length || isLost))
+      return { zxid, servers: isDue ? lacking : servers.filter((id) => holders.includes(id)) };
+  }
+  return null;
+}
+
+function isReceived({ sync, received }: ServerView, zxid: Zxid): boolean {
+  const last = received.at(-1);
+  if (sync === null || last === undefined || last.row < sync.row) return false;
+  return zxid <= last.to && (last.how === 'SNAP' ? zxid > sync.peerZxid : zxid > last.after);
+}
+
+const syncOf = ({ sync }: ServerView): LogGrid['rows'][number]['sync'] =>
+  sync === null || sync.rule === 'equal' ? null : sync.mode;

@@ -1,0 +1,37 @@
+/** Words of the menu Files: English. */
+import { grouped } from '../../scenarios/text/format.ts';
+
+export const filesInEnglish = {
+  open: 'Open a file',
+  chooseFile: 'Story, failure, recording, trace or logs of servers',
+  openHelp: 'You can also drop the file on the page. It is not uploaded.',
+  opened: (p: { name: string }) => `Opened ${p.name}.`,
+  openedInMemory: (p: { name: string }) =>
+    `Opened ${p.name}. It is too large for a link, so it is lost when you close the page.`,
+  unreadable: (p: { name: string }) => `${p.name} cannot be read.`,
+  fromLogs: 'What the logs show',
+  clock: (p: { time: string }) => `In the logs it is now ${p.time}.`,
+  rolesOnly:
+    'The roles that the logs show. Nothing here is simulated: no story was found whose run agrees with these logs.',
+  logOf: (p: { name: string }) => `Server ${p.name}`,
+  noWrites: 'No writes',
+  badLogsLink: 'This link is damaged or cut off. Open the logs again.',
+  keep: 'Save or share this run',
+  link: 'Link to this row',
+  noLink: 'This run is too large for a link. Save it as a story.',
+  command: 'Command for this run',
+  saveFirst: (p: { file: string }) => `First save the story as ${p.file}.`,
+  copy: 'Copy',
+  copied: 'Copied.',
+  selected: 'Selected. Press Ctrl+C to copy.',
+  savePicture: 'Save the picture (SVG)',
+  savePage: 'Save as one HTML file',
+  saveStory: 'Save as a story (YAML)',
+  saveTrace: 'Save the trace (NDJSON)',
+  working: 'Working …',
+  failed: 'Nothing to save.',
+  saved: (p: { name: string }) => `Saved as ${p.name}.`,
+  savedRows: (p: { rows: number }) => `Saved ${grouped(p.rows)} rows.`,
+  savedFirstRows: (p: { rows: number }) =>
+    `Saved the first ${grouped(p.rows)} rows. The whole trace is too large for a browser; use the command with --trace.`,
+};

@@ -1,0 +1,210 @@
+/** Words of the headline, the controls and the tabs: English. */
+import { list } from '../../scenarios/text/format.ts';
+import type { Measure } from '../trace/tally.ts';
+
+const names = (servers: readonly number[]): string => list(servers, 'en');
+
+function measure({ needed, total, unit }: Measure): string {
+  if (unit === 'voters') return `${needed} of ${total} make a quorum`;
+  const weight = 'more than half of the weight';
+  return total === 1 ? `${weight} is a quorum` : `${weight} in ${needed} of ${total} groups is a quorum`;
+}
+
+export const pageInEnglish = {
+  title: 'zablab: how a ZooKeeper ensemble agrees',
+  about: 'zablab simulates ZooKeeper: five servers elect a leader and keep copies of your data.',
+  waysOn: 'Parts of zablab',
+  ways: { learn: 'Learn', election: 'Experiment', bugs: 'Bugs' },
+  tables: 'Tables',
+  cutOffPlainly: (p: { leader: number }) => `Server ${p.leader} leads, but cannot commit writes`,
+  back: 'Back',
+  replay: 'Replay',
+  next: 'Next',
+  fromStart: 'From the start',
+  allTraffic: 'All traffic',
+  cutNetwork: 'Cut the network',
+  chooseSide: 'Choose the servers of one side. You can also drag a line across the ring.',
+  cut: 'Cut',
+  heal: 'Heal',
+  undo: 'Undo',
+  halfIsEnough: 'Half is enough',
+  halfHelp: 'A mistake on purpose: 2 of 4 count as a quorum. Cut them in half, and write on each side.',
+  leadsPlainly: (p: { leader: number }) => `Server ${p.leader} leads`,
+  asks: 'Question',
+  tellMe: 'Show the answer',
+  guessFirst: 'Guess who leads',
+  inFlight: (p: { messages: number }) =>
+    p.messages === 0
+      ? 'No messages in flight.'
+      : p.messages === 1
+        ? '1 message in flight.'
+        : `${p.messages} messages in flight.`,
+  announced: (p: { time: string; text: string }) => `${p.time}: ${p.text}`,
+  languageName: 'Language',
+  story: 'Story',
+  seed: 'Seed',
+  changes: (p: { shown: readonly string[]; more: number }) =>
+    `Changed: ${p.shown.join('; ')}${p.more === 0 ? '' : `; and ${p.more} more`}.`,
+  startsAt: (p: { server: string; time: string }) => `${p.server} starts at ${p.time}`,
+  withoutBugs: 'no bug switched on',
+  resetChanges: 'Reset',
+  compare: 'Compare',
+  startOf: (p: { server: number }) => `Server ${p.server}`,
+  whatIf: 'What if?',
+  fileGone:
+    'This address refers to an opened file that was too large for a link. Open the file again. The first story is shown instead.',
+  menu: 'Menu',
+  help: 'Help',
+  close: 'Close',
+  storyGroups: {
+    elections: 'Elections',
+    recovery: 'Who leads after a crash',
+    writes: 'Writes',
+    catchingUp: 'Catching up',
+    sessions: 'Sessions and watches',
+    quorums: 'Quorums',
+    trouble: 'Faults',
+    operation: 'Operations',
+    corners: 'Corner cases',
+  },
+  ourFault: (p: { message: string }) => `The simulator stopped because of an internal error: ${p.message}`,
+
+  // What broke, and links to it.
+  broken: (p: { property: string }) => `Violated: ${p.property}`,
+  brokenAsExpected: (p: { property: string }) => `Violated, as this story expects: ${p.property}`,
+  brokenHere: (p: { property: string }) => `Violated here: ${p.property}`,
+  brokenAt: (p: { time: string; event: number }) => `At ${p.time}, event ${p.event}`,
+  tooLong: (p: { time: string }) =>
+    `This run has more events than the page can hold. It is shown up to ${p.time}.`,
+  oneAfterTheOther: (sentences: readonly string[]) =>
+    sentences.map((sentence) => `${sentence.replace(/\.$/, '')}.`).join(' '),
+  opened: (p: { what: string }) => `Opened: ${p.what}`,
+  noLink:
+    'This link is incomplete or not a zablab link. Copy the whole link and try again. The first story is shown instead.',
+  badLink: (p: { why: string }) => `This link cannot be opened: ${p.why}. The first story is shown instead.`,
+
+  // Who leads.
+  leads: (p: { leader: number; epoch: number }) => `Server ${p.leader} leads epoch ${p.epoch}`,
+  leadsBecause: (p: { followers: readonly number[] } & Measure) =>
+    `${p.followers.length === 0 ? 'No server follows it.' : `Followed by ${names(p.followers)}.`} It can commit writes: ${measure(p)}.`,
+  /** Established, but without a quorum now. */
+  leadsCutOff: (p: { leader: number; epoch: number }) =>
+    `Server ${p.leader} leads epoch ${p.epoch} but cannot commit writes`,
+  cutOffBecause: (p: { followers: readonly number[] } & Measure) =>
+    `It reaches ${p.followers.length === 0 ? 'no follower' : `only ${names(p.followers)}`}, but ${measure(p)}. It steps down if no quorum answers in time.`,
+  changingBecause: (p: {
+    followers: readonly number[];
+    active: readonly number[];
+    pending: readonly number[];
+  }) =>
+    `The members are changing: it needs a quorum of ${names(p.active)}, and one of ${names(p.pending)}. It reaches ${p.followers.length === 0 ? 'no follower' : names(p.followers)}.`,
+  notLoggedBecause: 'No quorum logs what it proposes: disks hang, or messages do not arrive.',
+  pausedBecause: 'It is paused. Its followers look for a new leader if the pause lasts too long.',
+  splitBrain: (p: { leaders: readonly number[] }) =>
+    `Split brain: ${names(p.leaders)} ${p.leaders.length === 2 ? 'both' : 'all'} lead`,
+  splitBrainBecause: (p: {
+    leaders: readonly { readonly leader: number; readonly followers: readonly number[] }[];
+  }) =>
+    p.leaders
+      .map(({ leader, followers }) =>
+        followers.length === 0
+          ? `${leader} can commit writes alone.`
+          : `${leader} can commit writes with ${names(followers)}.`,
+      )
+      .join(' '),
+  elected: (p: { leader: number }) => `Server ${p.leader} is elected, not yet established`,
+  electedBecause: (p: { voters: readonly number[]; round: number } & Measure) =>
+    `Elected by ${names(p.voters)} in round ${p.round} (${measure(p)}). `,
+  nextEpoch: 'Next, a quorum must promise to follow its new epoch. Until then it serves no clients.',
+  nextHistory: (p: { epoch: number }) =>
+    `A quorum has promised to follow epoch ${p.epoch}. Next, a quorum must receive its history. Until then it serves no clients.`,
+  stillBelieve: (p: { leaders: readonly number[] }) =>
+    ` ${names(p.leaders)} still ${p.leaders.length === 1 ? 'acts as leader' : 'act as leaders'}, but cannot commit writes.`,
+  electedAlone: (p: Measure) => `Too few of the servers that voted for it still support it: ${measure(p)}.`,
+  runsAlone: (p: { server: number }) => `Server ${p.server} runs alone`,
+  runsAloneBecause: 'Standalone mode: there is no election, and it serves clients as soon as it has started.',
+  noLeader: 'No leader yet',
+  ledLast: 'No leader now',
+  ledUntilNow: (p: { leader: number } & Measure) =>
+    `${p.leader} was the last leader. The servers must elect a new one: ${measure(p)}.`,
+  tooFew: (p: { running: number } & Measure) =>
+    `Too few voters are running to elect a leader: ${measure(p)}. Start ${p.needed - p.running} more.`,
+  noVotes: (p: Measure) => `No server has voted yet: ${measure(p)}.`,
+  mostVotes: (p: { candidate: number; voters: readonly number[]; counted: number } & Measure) => {
+    const { candidate, voters, counted, needed } = p;
+    if (p.unit === 'groups')
+      return `${names(voters)} ${voters.length === 1 ? 'votes' : 'vote'} for ${candidate}: ${measure(p)}.`;
+    if (voters.length < needed)
+      return `Server ${candidate} has ${voters.length} of the ${needed} votes it needs.`;
+    return `Server ${candidate} has the ${needed} votes it needs. ${counted >= needed ? 'Its voters wait briefly for a better vote.' : 'No server has counted all of them yet.'}`;
+  },
+  beforeAll: 'Nothing has happened yet.',
+
+  // Tables.
+  picture: 'The ensemble',
+  servers: 'Servers',
+  server: 'Server',
+  state: 'State',
+  phase: 'Phase',
+  epoch: 'Epoch',
+  phaseNames: {
+    election: 'election',
+    discovery: 'discovery',
+    synchronization: 'synchronisation',
+    broadcast: 'broadcast',
+  },
+  leavesRole: 'leaves its role',
+  disks: { slow: 'slow disk', failing: 'failing disk', full: 'full disk' },
+  clients: 'Clients',
+
+  panelFailed: (p: { failure: string }) =>
+    `This panel failed because of an internal error: ${p.failure}. The address of the page reproduces it. The rest of the page still works.`,
+  notLoaded:
+    'A part of the page could not be loaded. Check that its server is still running, then try again or reload the page.',
+  injectFault: 'More faults …',
+  /** Until the user gives a branch a name. */
+  branchName: (p: { what: string; time: string }) => `${p.what} at ${p.time}`,
+  tooManyBranches: 'Too many branches, or too many changes in one branch. Delete some first.',
+  computing: 'Computing …',
+  dismiss: 'Dismiss',
+  panels: 'Panels',
+  presets: { explore: 'Explore', lab: 'Lab', present: 'Present', embed: 'Embed' },
+  preset: 'Layout',
+  theme: 'Theme',
+  themes: { system: 'System', light: 'Light', dark: 'Dark' },
+  tabs: {
+    why: 'Why',
+    votes: 'Votes',
+    log: 'Log',
+    time: 'Space-time',
+    servers: 'Servers',
+    data: 'Data',
+    properties: 'Properties',
+    events: 'Events',
+    about: 'About',
+  },
+
+  // Moving.
+  skipToControls: 'Skip to the controls',
+  playBackwards: 'Play backwards',
+  play: 'Play',
+  playFromStart: 'Play from the start',
+  pause: 'Pause',
+  position: 'Position in the run',
+  positionText: (p: { row: number; rows: number; time: string; text: string }) =>
+    `row ${p.row} of ${p.rows}, ${p.time}, ${p.text}`,
+  speed: 'Speed',
+
+  // The picture.
+  looks: {
+    LOOKING: 'LOOKING: no leader known',
+    FOLLOWING: 'FOLLOWING',
+    LEADING: 'LEADING',
+    OBSERVING: 'OBSERVING: receives all writes, does not vote',
+    STANDALONE: 'standalone',
+    CRASHED: 'down',
+    PAUSED: 'paused',
+    ABSENT: 'not started',
+  },
+  legend: 'What the signs mean',
+};

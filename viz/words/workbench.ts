@@ -1,0 +1,54 @@
+/** Words of the workbench and its ladder: English. */
+import { list } from '../../scenarios/text/format.ts';
+
+export interface Outcome {
+  readonly best: number;
+  readonly behind: readonly number[];
+}
+
+const names = (servers: readonly number[]): string => list(servers, 'en');
+
+export const settingsInEnglish = {
+  title: 'Set up an election',
+  columns: { server: 'Running', start: 'Starts at (s)', round: 'Round', epoch: 'Epoch', zxid: 'Last zxid' },
+  field: (p: { column: string; server: number }) => `Server ${p.server}: ${p.column}`,
+  runs: (p: { server: number }) => `Server ${p.server}: running`,
+  observer: 'observer',
+  remove: (p: { server: number }) => `Remove server ${p.server}`,
+  add: { voter: 'Add a server', observer: 'Add an observer' },
+  asWritten: 'Reset',
+  randomExample: 'Random example',
+  decidedBy: 'about the',
+  askClass: 'Ask the class',
+  homework: 'Set as homework',
+  homeworkHelp: 'Students open this link or file, say who will lead, and hand in a link or a file with their answer.',
+  homeworkLink: 'Link for students',
+  homeworkFile: 'Save a file for students',
+  save: 'Save',
+  more: 'Seed and other settings',
+  seedHelp: 'Each seed gives different network delays.',
+  otherSettings: 'Other settings, one per line',
+  apply: 'Run with these',
+
+  compared: 'Server',
+  rungs: { round: 'round', peerEpoch: 'epoch', zxid: 'zxid', sid: 'id' },
+  deciding: 'decides',
+  levelling: 'first',
+  bestSoFar: (p: { best: number }) =>
+    `${p.best} has the best vote so far, but a leader needs the votes of more than half of all voters`,
+  decides: {
+    round: (p: Outcome) =>
+      `The round comes first: ${names(p.behind)} must move to the highest round and vote again`,
+    peerEpoch: (p: Outcome) => `${p.best} has the latest epoch, so zxids and ids do not count`,
+    zxid: (p: Outcome) => `${p.best} has a newer zxid than ${names(p.behind)}, so ids do not count`,
+    sid: (p: Outcome) =>
+      `${names([...p.behind, p.best])} have the same epoch and zxid, so the largest id wins`,
+  },
+  out: 'out',
+  absent: (p: { servers: readonly number[]; why: 'notStarted' | 'down' | 'cutOff' | 'late' }) => {
+    const was = p.servers.length === 1 ? 'was' : 'were';
+    const why = { notStarted: 'had not started', down: `${was} down`, cutOff: `${was} cut off`, late: 'came too late' };
+    return `${names(p.servers)} ${why[p.why]}, and had no part in it`;
+  },
+  notShown: (p: { count: number }) => `${p.count} more servers have worse votes`,
+};

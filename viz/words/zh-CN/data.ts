@@ -1,0 +1,98 @@
+/** Words of the panel Data: Chinese. */
+import { list } from '../../../scenarios/text/format.ts';
+import type { DataWords } from '../data.ts';
+
+const servers = (ids: readonly number[]): string => `服务器 ${list(ids, 'zh-CN')}`;
+
+const range = ({ count, first, last }: { count: number; first: string; last: string }): string =>
+  count === 1 ? first : `${first} 到 ${last}（${count} 个事务）`;
+
+export const dataInChinese: DataWords = {
+  tree: '每台服务器的 znode',
+  treeHelp: '方向键移动；右方向键展开 znode，左方向键收起',
+  node: 'Znode',
+  open: ({ name }) => `展开 ${name}`,
+  close: ({ name }) => `收起 ${name}`,
+  server: ({ id }) => `服务器 ${id}`,
+  down: '已停机',
+  allEqual: '运行中的服务器数据全部相同。',
+  oneRuns: ({ id }) => `只有服务器 ${id} 在运行。`,
+  noneRuns: '没有服务器在运行，所以内存中没有数据。',
+  lacks: ({ id, range: lacked }) => `服务器 ${id} 尚未应用 ${range(lacked)}。`,
+  hasAlone: ({ id, range: alone }) => `服务器 ${id} 已应用 ${range(alone)}，而最新的树没有。`,
+  noDataHere: '无数据',
+  notHere: '不存在',
+  isDifferent: '与最新的树不同',
+  differsBelow: (p) => `${servers(p.servers)}：下级有差异`,
+  differsBelowSign: '下级有差异',
+  tags: { persistent: '', ephemeral: '临时', container: '容器', ttl: 'TTL' },
+
+  details: ({ path }) => `Znode ${path}`,
+  onServers: (p) => servers(p.servers),
+  fields: {
+    data: '数据',
+    kind: '类型',
+    acl: '访问控制列表',
+    version: '数据版本',
+    created: '创建',
+    written: '最后写入',
+    children: '子节点',
+    childrenChanged: '子节点最后变更',
+    aclVersion: '访问控制列表的版本',
+  },
+  stats: {
+    data: '',
+    kind: 'ephemeralOwner',
+    acl: 'getAcl',
+    version: 'dataVersion',
+    created: 'cZxid, ctime',
+    written: 'mZxid, mtime',
+    children: 'numChildren, cversion',
+    childrenChanged: 'pZxid',
+    aclVersion: 'aclVersion',
+  },
+  notThere: '没有这个 znode',
+  noData: '无',
+  cutData: ({ text, bytes }) => `${text}…（共 ${bytes} 字节）`,
+  fromTheStart: '一开始就存在',
+  zxidAt: ({ zxid, time }) => `${zxid}，${time}`,
+  lifetimes: {
+    persistent: '持久：直到被删除',
+    container: '容器：最后一个子节点删除后自动删除',
+  },
+  ephemeralOf: ({ session, client }) =>
+    `临时：${client === null ? '其客户端' : `${client} `}的会话结束时删除（${session}）`,
+  ttlOf: ({ time }) => `TTL：最后一次写入 ${time} 后删除，除非它有子节点`,
+  childCount: ({ count, changes }) => `${count} 个，变更过 ${changes} 次`,
+  anyone: '任何人',
+  mayDo: ({ who, permissions, letters }) => `${who}可以${permissions.join('、')}（${letters}）`,
+  permissions: { c: '创建子节点', d: '删除子节点', r: '读取', w: '写入', a: '修改此列表' },
+
+  sessions: '会话',
+  sessionsAt: ({ id }) => `服务器 ${id} 上的会话`,
+  noSessions: '没有。',
+  client: '客户端',
+  connectedTo: '服务器',
+  expires: '过期',
+  ephemerals: '临时节点',
+  unknownClient: '未知',
+  unconnected: '无',
+  never: '永不',
+  isClosing: '正在关闭',
+  expiresIn: ({ left, timeout }) => `还剩 ${left}，超时 ${timeout}`,
+  timeout: ({ timeout }) => `超时 ${timeout}`,
+  none: '无',
+  andMore: ({ count }) => `还有 ${count} 个`,
+  watches: '监视',
+  watchesAt: ({ id }) => `服务器 ${id} 上的监视`,
+  noWatches: '没有。',
+  path: '路径',
+  kind: '何时触发',
+  watchKinds: {
+    data: '创建、数据变化、删除；一次',
+    children: '子节点创建或删除；一次',
+    persistent: '它或其子节点的每次变化',
+    recursive: '它或其下任何节点的每次变化',
+  },
+  showAll: '显示所有服务器',
+};

@@ -1,0 +1,36 @@
+/** Words of the menu Files: Chinese. */
+import { grouped } from '../../../scenarios/text/format.ts';
+import type { filesInEnglish } from '../files.ts';
+
+export const filesInChinese: typeof filesInEnglish = {
+  open: '打开文件',
+  chooseFile: '故事、失败、录制文件、轨迹或服务器日志',
+  openHelp: '也可以把文件拖到页面上。文件不会上传。',
+  opened: ({ name }) => `已打开 ${name}。`,
+  openedInMemory: ({ name }) => `已打开 ${name}。它太大，放不进链接，关闭页面后就会丢失。`,
+  unreadable: ({ name }) => `${name} 无法读取。`,
+  fromLogs: '日志显示了什么',
+  clock: ({ time }) => `日志中此刻是 ${time}。`,
+  rolesOnly: '日志所示的角色。这里没有任何模拟：未找到运行结果与这些日志相符的故事。',
+  logOf: ({ name }) => `服务器 ${name}`,
+  noWrites: '无法写入',
+  badLogsLink: '这个链接已损坏或不完整。请重新打开日志。',
+  keep: '保存或分享这次运行',
+  link: '指向这一行的链接',
+  noLink: '这次运行太大，放不进链接。请保存为故事。',
+  command: '在命令行中重现这次运行',
+  saveFirst: ({ file }) => `请先把故事保存为 ${file}。`,
+  copy: '复制',
+  copied: '已复制。',
+  selected: '已选中：请按 Ctrl+C。',
+  savePicture: '保存图片（SVG）',
+  savePage: '保存为单个 HTML 文件',
+  saveStory: '保存为故事（YAML）',
+  saveTrace: '保存轨迹（NDJSON）',
+  working: '正在处理 …',
+  failed: '没有可以保存的内容。',
+  saved: ({ name }) => `已保存为 ${name}。`,
+  savedRows: ({ rows }) => `已保存：${grouped(rows)} 行。`,
+  savedFirstRows: ({ rows }) =>
+    `已保存前 ${grouped(rows)} 行。完整的轨迹对浏览器来说太大：请用命令行加 --trace。`,
+};

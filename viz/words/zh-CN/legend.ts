@@ -1,0 +1,47 @@
+/** Words of the legend: Chinese. */
+import type { legendInEnglish } from '../legend.ts';
+
+export const legendInChinese: typeof legendInEnglish = {
+  servers: '服务器',
+  messages: '消息',
+  others: '其他符号',
+
+  elected: 'LEADING，空心王冠：已当选，地位尚未确立',
+  established: 'LEADING，王冠：地位已确立，为客户端服务',
+  deserted: '虚线王冠：已失去法定人数（quorum）',
+  hollow: '空心：还不为客户端服务',
+  disk: '它的磁盘变慢、已满或出错',
+
+  vote: '选票：数字是提议的领导者',
+  discovery: '发现（discovery）：商定纪元',
+  sync: '同步（synchronisation）：DIFF、TRUNC 或 SNAP',
+  newLeader: 'NEWLEADER、UPTODATE',
+  broadcast: 'PROPOSAL、ACK、COMMIT',
+  client: '客户端的请求或答复；转发的请求',
+  quiet: 'ping、握手',
+  filled: '实心：来自领导者；空心：发给领导者',
+  held: '被扣留在网络中',
+  stuck: '被切断的链路挡住',
+  lost: '丢失',
+
+  epochAndZxid: '当前纪元（epoch）和最后的 zxid（纪元.计数）；停机时来自磁盘',
+  proposed: '它最后的写入，空心：已提议',
+  committed: '它最后的写入，实心：已提交',
+  session: '会话：Leader 收不到客户端的消息时，圆环逐渐变短',
+  padlock: '拥有一个临时节点，例如一把锁；顺序节点中排第一的',
+  believed: '它的会话已经结束，锁已失去，而它还不知道',
+  watch: '对 znode 的监视（watch）',
+  voters: '它自己的配置中的投票者；实线圈出的是 Leader 的配置中的投票者',
+  pendingVoters: '虚线：尚未提交的变更中的投票者。写入需要两者各自的法定人数',
+  ownVote: '选举时它投给谁',
+  waits: '还要等多久：等选票、等法定人数、等领导者或跟随者的消息',
+  finalizes: '最后一次等待更好的选票；满了就作决定',
+  follows: '跟随领导者；虚线表示还没有同步好',
+  slow: '慢链路',
+  cut: '链路切断',
+  oneWay: '单向切断：箭头方向不通',
+  wall: '网络分区',
+  here: '这一行发生在这里；箭头是它收到的消息',
+  selected: '选中',
+  clientMark: '客户端：等待、已答复、没有答复',
+};

@@ -1,0 +1,55 @@
+/** Words of the workbench and its ladder: Chinese. The terms of Chinese tutorials stand beside ours. */
+import { list } from '../../../scenarios/text/format.ts';
+import type { settingsInEnglish } from '../workbench.ts';
+
+const names = (servers: readonly number[]): string => list(servers, 'zh-CN');
+
+export const settingsInChinese: typeof settingsInEnglish = {
+  title: '设定一次选举（半数机制：得票过半者当选）',
+  columns: {
+    server: '运行（myid）',
+    start: '启动时刻（秒）',
+    round: '轮次（逻辑时钟）',
+    epoch: '纪元（epoch）',
+    zxid: 'zxid（数据 id）',
+  },
+  field: ({ column, server }) => `服务器 ${server}：${column}`,
+  runs: ({ server }) => `服务器 ${server}：运行`,
+  observer: '观察者',
+  remove: ({ server }) => `移除服务器 ${server}`,
+  add: { voter: '添加服务器', observer: '添加观察者' },
+  asWritten: '重置',
+  randomExample: '随机出题',
+  decidedBy: '考查',
+  askClass: '向全班提问',
+  homework: '布置为作业',
+  homeworkHelp: '学生打开这个链接或文件，回答谁会成为 Leader，再交回带有答案的链接或文件。',
+  homeworkLink: '给学生的链接',
+  homeworkFile: '保存给学生的文件',
+  save: '保存',
+  more: '种子和其他设置',
+  seedHelp: '每个种子对应另一组网络延迟。',
+  otherSettings: '其他设置，每行一个',
+  apply: '用这些设置运行',
+
+  compared: '服务器',
+  rungs: {
+    round: '轮次（逻辑时钟）',
+    peerEpoch: '纪元（epoch）',
+    zxid: 'zxid（数据 id）',
+    sid: '编号（myid）',
+  },
+  deciding: '决定',
+  levelling: '先比',
+  bestSoFar: ({ best }) => `目前 ${best} 的选票最优，但按半数机制，Leader 需要全体投票者中过半数的选票`,
+  decides: {
+    round: ({ behind }) => `先比轮次：${names(behind)} 要进入最高的一轮，重新投票`,
+    peerEpoch: ({ best }) => `${best} 的纪元最新，所以不再比较 zxid 和编号`,
+    zxid: ({ best, behind }) => `${best} 的 zxid 比 ${names(behind)} 的新，所以不再比较编号`,
+    sid: ({ best, behind }) => `${names([...behind, best])} 的纪元和 zxid 相同，所以编号最大者当选`,
+  },
+  out: '出局',
+  absent: ({ servers, why }) =>
+    `${names(servers)} ${{ notStarted: '尚未启动', down: '已停机', cutOff: '被隔离', late: '来迟了' }[why]}，没有参与`,
+  notShown: ({ count }) => `另有 ${count} 台服务器的选票更差`,
+};
